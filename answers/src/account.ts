@@ -7,7 +7,6 @@ import {
   account,
   accountText,
   bytes,
-  count,
   flag,
   integer,
   list,
@@ -16,8 +15,9 @@ import {
   stated,
   text,
 } from './forms.js';
-import { own, refused, withoutOwn } from './hide.js';
+import { refused, withoutOwn } from './hide.js';
 import { profileOf } from './leaves/account.js';
+import { meter, profile } from './leaves/schemas.js';
 import { method } from './method.js';
 import { pageAfter } from './page.js';
 import { anchor, leafProof, proveLeaf } from './proof.js';
@@ -25,58 +25,6 @@ import { atTip, leavesAt, provable } from './read.js';
 import type { Sight } from './sight.js';
 import type { StateOfHeight } from './view.js';
 
-const meter = z.object({
-  id: accountText('its account'),
-  number: own(text('the number on it')),
-  participant: accountText('whose it is'),
-  market: text('where it is enrolled from `fromPeriod` on; empty: nowhere'),
-  fromPeriod: integer('first period in `market`; of a meter that is not bound any more: chain ms'),
-  previousMarket: text('where it is enrolled before; empty: nowhere'),
-  sequence: integer('number of the newest accepted reading'),
-  endMs: integer('end of the newest accepted period, chain ms'),
-  importWh: own(integer('register there')),
-  exportWh: own(integer('register there')),
-});
-
-const credit = z
-  .object({
-    C: count('credit, at most 100'),
-    D: count('performed periods in a row'),
-    i: count('defaults since the last compensation'),
-    n: count('right verifications in a row'),
-    correct: count('right verifications'),
-    wrong: count('wrong verifications'),
-  })
-  .describe('null: an account of the chain itself');
-
-const connection = z
-  .object({
-    pMaxImportW: integer('most that it may draw'),
-    pMaxExportW: integer('most that it may feed in'),
-    green: flag('whether it makes green energy'),
-    node: text('its node of the grid'),
-  })
-  .describe('null: an account of the chain itself');
-
-const profile = {
-  account: accountText('its id'),
-  publicKey: bytes('null: an account of the chain itself').nullable(),
-  roles: list(text('names')).describe('what it may do; one each'),
-  status: z.enum(['active', 'suspended', 'system']),
-  nickname: text('name that it chose for its neighbours; empty: none'),
-  organisation: own(text('name, or the organisation it belongs to')),
-  available: own(signed('money that it may use')),
-  locked: own(integer('money that is held for orders and contracts')),
-  arrears: own(integer('money that it owes')),
-  credit: credit.nullable(),
-  green: flag('whether it makes green energy; null: an account of the chain itself').nullable(),
-  reputation: integer('ppm; null: its market keeps none').nullable(),
-  activity: signed('null: its market keeps none').nullable(),
-  connection: own(connection.nullable()),
-  expiresMs: integer('end of its admission, chain ms; 0: none'),
-  meter: meter.nullable(),
-  market: text('market of its meter for the period that takes orders now').nullable(),
-};
 const answer = stated({
   ...profile,
   proof: anchor.extend({ account: leafProof, balance: leafProof }).optional(),
@@ -89,8 +37,6 @@ const listed = z.object({
   organisation: text('name, or the organisation it belongs to'),
   available: signed('money that it may use'),
 });
-
-export type Profile = z.output<z.ZodObject<typeof profile>>;
 
 export const accountMethods = {
   account_get: method({

@@ -18,78 +18,15 @@ import {
   TRADES,
 } from '../../state/src/schema.js';
 import type { World } from '../../state/src/world.js';
-import { accountText, count, flag, hash, integer, list, marketId, paged, stated } from './forms.js';
+import { count, flag, hash, integer, list, marketId, paged, stated } from './forms.js';
 import { contractAt, listingView, tradeOf } from './leaves/contract.js';
+import { contract, type Contract, credit, listing, signedContract } from './leaves/schemas.js';
 import { method } from './method.js';
 import { newestFirst, pageOfPeriods, type Past, periodsOf } from './page.js';
 import { leavesAt, notHere } from './read.js';
 import type { Sight } from './sight.js';
-import { isParty, signedContract, signedFor, signedOf } from './signed.js';
+import { isParty, signedFor, signedOf } from './signed.js';
 import type { NodeView } from './view.js';
-
-const delivery = z.object({
-  deliveredWh: integer('of the contract'),
-  shortSellerWh: integer('what the seller did not deliver'),
-  shortBuyerWh: integer('what the buyer did not take'),
-  energyMoney: integer('to the seller'),
-  surplus: integer('where a market has two prices: what the buyer pays above it, to the reserve'),
-  penaltySeller: integer('of the seller'),
-  penaltyBuyer: integer('of the buyer'),
-  wheeling: integer('of the buyer; in a negotiated contract the seller pays as much'),
-});
-
-const right = z.object({
-  id: hash('id of its transaction'),
-  energyWh: integer('on offer'),
-  price: integer('asked for'),
-  until: integer('end of the offer, chain ms'),
-});
-
-const contract = z.object({
-  id: hash('of the contract'),
-  kind: z.enum(['bilateral', 'trade', 'replacement']),
-  state: z.enum(['open', 'settled']),
-  market: marketId.describe('the market that settles it'),
-  period: integer('delivery period'),
-  index: integer('place among the trades of the period'),
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
-  energyWh: integer('what is left of it where a right was sold on'),
-  price: integer('per kWh'),
-  after: hash('contract that its right was sold on from').nullable(),
-  listing: hash('listing that it was made from').nullable(),
-  rights: list(right).describe('what its buyer offers for resale'),
-  delivery: delivery.describe('null: not settled').nullable(),
-  disputed: flag('a party says that something else was delivered').optional(),
-});
-export type Contract = z.output<typeof contract>;
-
-const listing = z.object({
-  id: hash('id of its transaction'),
-  state: z.enum(['LISTED', 'APPROVED', 'REJECTED', 'EXPIRED', 'CONTRACT']),
-  market: marketId,
-  period: integer('first delivery period'),
-  count: count('of periods; one contract each'),
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
-  energyWh: integer('of each period'),
-  price: integer('per kWh'),
-  replaces: hash('contract in whose place it stands').nullable(),
-  noteHash: hash('of what the two agreed on beside this'),
-  committee: list(accountText('ids')).describe('validators that review it'),
-  ballots: list(
-    z.object({
-      validator: accountText('who voted'),
-      bits: count('1: for, 0: against'),
-    }),
-  ),
-  sellerConfirmed: flag('whether the seller has'),
-  buyerConfirmed: flag('whether the buyer has'),
-  sellerLock: integer('money of the seller that is held'),
-  buyerLock: integer('money of the buyer that is held'),
-  contracts: list(hash('ids')).describe('ids of the contracts made from it'),
-});
-export type ListingView = z.output<typeof listing>;
 
 const creditMove = z.object({
   market: marketId,
@@ -153,12 +90,7 @@ export const contractMethods = {
       'Settled periods with contracts of an account, newest first, with the effect on its credit.',
     params: z.strictObject(periodsOf),
     result: paged({
-      credit: z.object({
-        C: count('credit, at most 100'),
-        D: count('performed periods in a row'),
-        i: count('defaults since the last compensation'),
-        n: count('right verifications in a row'),
-      }),
+      credit: credit.pick({ C: true, D: true, i: true, n: true }),
       periods: list(creditMove),
     }),
     run: (view, { account, ...past }) => creditView(view, account, past),

@@ -1,6 +1,6 @@
 // One answer: who may ask, the question, the words, the result, and the function that reads it from
 // a node. Its type, rpc.discover and the reference page follow from the schemas.
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { CallContext, Method } from '../../rpc/src/method.js';
 import type { Sight } from './sight.js';
 import type { NodeView } from './view.js';
@@ -22,6 +22,9 @@ export interface MethodOf<P extends z.ZodObject, R extends z.ZodType>
   /** What `forHomes` leaves out, in words. */
   readonly hidden?: string;
 }
+
+/** A method where it does not matter which. */
+export type AnyMethod = MethodOf<z.ZodObject, z.ZodType>;
 
 export const method = <P extends z.ZodObject, R extends z.ZodType>(
   definition: MethodOf<P, R>,

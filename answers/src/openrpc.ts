@@ -1,7 +1,7 @@
 // The OpenRPC 1.3 document of a table of methods, from their schemas.
 import { z } from 'zod';
 import { isOwned } from './hide.js';
-import type { AnyMethod } from './table.js';
+import type { AnyMethod } from './method.js';
 
 /** As much of a JSON schema as these schemas use. */
 export interface Schema {

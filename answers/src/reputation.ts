@@ -20,10 +20,10 @@ import { BIDDINGS, type Contract, PRICES } from '../../state/src/markets/reputat
 import { ACCOUNTS, CLOSED, periodGroup, type PeriodKey, PERIODS } from '../../state/src/schema.js';
 import type { World } from '../../state/src/world.js';
 import { accountText, count, flag, hash, integer, list, next, text } from './forms.js';
+import { signedContract } from './leaves/schemas.js';
 import { pageFrom } from './page.js';
 import type { Leaves } from './read.js';
 import { signedView } from './leaves/signed.js';
-import { signedContract } from './signed.js';
 
 const quote = z.object({
   account: accountText('whose quote it is'),

@@ -9,8 +9,9 @@ import { findLeaf } from '../../state/src/tree/tree.js';
 import { readerOf } from '../../state/src/world.js';
 import { eventsOf, isEventFor } from './events.js';
 import { meterOf } from './leaves/account.js';
+import type { AnyMethod } from './method.js';
 import { type Meters, sightOf } from './sight.js';
-import { type AnyMethod, METHODS } from './table.js';
+import { METHODS } from './table.js';
 import type { NodeView } from './view.js';
 
 export interface Served {

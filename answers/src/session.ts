@@ -1,6 +1,6 @@
 // session_get: what the caller may do, so that a page shows nothing that would be refused.
 import { z } from 'zod';
-import type { Scope } from '../../rpc/src/method.js';
+import type { Scope } from '../../rpc/src/access.js';
 import { accountText, list } from './forms.js';
 import { method } from './method.js';
 

@@ -11,46 +11,13 @@ import {
   SETTLEMENTS,
 } from '../../state/src/schema.js';
 import type { World } from '../../state/src/world.js';
-import {
-  account,
-  accountText,
-  count,
-  cursor,
-  integer,
-  list,
-  marketId,
-  paged,
-  side,
-  signed,
-  text,
-} from './forms.js';
+import { account, count, cursor, integer, list, marketId, paged } from './forms.js';
+import { settlementLine } from './leaves/schemas.js';
 import { lineOf } from './leaves/settlement.js';
 import { method } from './method.js';
 import { pageFrom } from './page.js';
 import { checkKept, knownMarket, leavesAt } from './read.js';
 import type { NodeView } from './view.js';
-
-const line = z.object({
-  account: accountText('whose line it is'),
-  version: count('1 as it was settled first; each correction makes a new one'),
-  side: side.describe('null: no order').nullable(),
-  declaredWh: integer('what was ordered'),
-  tradedWh: integer('what was traded'),
-  importWh: integer('what the meter counted'),
-  exportWh: integer('what the meter counted'),
-  quality: text('metered, substitute or corrected'),
-  gridCharge: integer('for energy from the grid'),
-  gridCredit: integer('for energy to the grid'),
-  energyMoney: signed('of its contracts; 0 where they were paid before'),
-  shortfallWh: integer('what was missing of its contracts'),
-  penalty: integer('that it paid'),
-  penaltyShare: integer('that it got of the penalties of others'),
-  fees: integer('that it paid'),
-  credit: count('after the period'),
-  rewardDue: signed('before scaling; negative: a fine'),
-  reward: signed('as paid'),
-});
-export type SettlementLine = z.output<typeof line>;
 
 const question = z.strictObject({
   market: marketId,
@@ -70,7 +37,9 @@ export const settlementMethods = {
       market: marketId,
       period: integer('delivery period'),
       version: count('the newest of its lines; 0: not settled yet'),
-      lines: list(line).describe('with a version given: that one, or the one that stood then'),
+      lines: list(settlementLine).describe(
+        'with a version given: that one, or the one that stood then',
+      ),
     }),
     run(view, query) {
       const answer = settlementView(view, query);

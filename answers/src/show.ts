@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { present } from '../../core/src/assert.js';
 import type { Receipt } from '../../core/src/block.js';
 import type { MarketConfig } from '../../core/src/markets.js';
+import { receiptLine } from './leaves/schemas.js';
 import { marketConfig, marketView } from './marketConfig.js';
 import { keyText } from '../../core/src/bytes.js';
 import { tryDecode } from '../../core/src/codec/codec.js';
@@ -15,27 +16,12 @@ import { decodeTx, systemTxField } from '../../core/src/tx.js';
 import { stepOf } from '../../state/src/boundary/step.js';
 import { shownField, showLine } from './leaves/line.js';
 import type { Sight } from './sight.js';
-import { accountText, count, hash, list, named, signed, text } from './forms.js';
-
-const money = z.object({
-  available: signed('money that the account could use'),
-  locked: signed('money that was held'),
-});
-
-const line = z.object({
-  kind: text('kind of the line'),
-  account: accountText('whose line it is'),
-  n: count('number of the line of this kind and account'),
-  fields: named<bigint | number | string | Uint8Array>('by kind: lines.md'),
-  before: money,
-  after: money,
-  creditAfter: count('credit then; null: an account of the chain itself').nullable(),
-});
+import { accountText, hash, list, named, text } from './forms.js';
 
 export const receipt = z.object({
   id: hash('of the transaction or the boundary step'),
   code: text('OK, or why it did nothing'),
-  lines: list(line),
+  lines: list(receiptLine),
 });
 
 export { showLine };
@@ -57,7 +43,6 @@ export const transaction = z.object({
   body: named<Shown>('by kind: transactions.md'),
 });
 
-export type LineView = z.output<typeof line>;
 export type ReceiptView = z.output<typeof receipt>;
 export type TransactionView = z.output<typeof transaction>;
 

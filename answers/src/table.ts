@@ -17,7 +17,7 @@ import { invitationMethods } from './invitation.js';
 import { journalMethods } from './journal.js';
 import { lightMethods } from './light.js';
 import { marketMethods } from './market.js';
-import { type MethodOf, method } from './method.js';
+import { type AnyMethod, method } from './method.js';
 import { neighbourMethods } from './neighbours.js';
 import { nodeMethods } from './node.js';
 import { offerMethods } from './offer.js';
@@ -85,8 +85,6 @@ const discover = {
 export const TYPED_METHODS = { ...discover, ...called };
 export type MethodTable = typeof TYPED_METHODS;
 
-/** A method where it does not matter which. */
-export type AnyMethod = MethodOf<z.ZodObject, z.ZodType>;
 export const METHODS: Readonly<Record<string, AnyMethod>> = TYPED_METHODS as never;
 
 let document: Verbatim | undefined;

@@ -16,7 +16,7 @@ import type { TotalsKey } from '../../state/src/totals/tables.js';
 import type { TreeNode } from '../../state/src/tree/tree.js';
 import type { Table } from '../../state/src/table.js';
 import type { World } from '../../state/src/world.js';
-import type { HomeInvitations } from './invitation.js';
+import type { HomeInvitations } from './invitationForm.js';
 
 export interface Tip {
   readonly height: bigint;

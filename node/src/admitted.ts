@@ -11,7 +11,7 @@ import type { World } from '../../state/src/world.js';
 import type { FinalBlock } from '../../answers/src/view.js';
 import type { Executor } from './executor.js';
 import type { PeerAddress, Transport } from './net/transport.js';
-import type { NodeParts } from './node.js';
+import type { NodeParts } from './parts.js';
 
 /** Centres and validators, with those that are about to be. */
 export function membersOf(world: World): readonly PublicKey[] {

@@ -11,11 +11,11 @@ import type { Homes } from './homes/homes.js';
 import type { OtherHomes } from './homes/others.js';
 import type { AddressedLinks } from './links.js';
 import type { PeerAddress } from './net/transport.js';
-import type { NodeParts } from './node.js';
 import { viewOf } from './nodeView.js';
 import { openFor } from './opening.js';
+import type { NodeParts } from './parts.js';
 import { rolesIn } from './roles.js';
-import type { ServiceOptions } from './service.js';
+import type { ServiceOptions } from './serviceOptions.js';
 
 /** Of genesis and of the options, which stand before it. */
 export function peersOf({

@@ -1,7 +1,7 @@
 // What is wrong with this node itself, by code: `node_status` lists it, `why` explains it, and the
 // metrics have it for alarms.
 import type { ErrorCode } from '../../core/src/errors.js';
-import type { RunningParts } from './node.js';
+import type { RunningParts } from './parts.js';
 import type { ClockFault } from './peerClocks.js';
 
 /** What a busy machine or a slow line adds to the way of a status, wall ms. */

@@ -3,8 +3,8 @@ import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { present } from '../../core/src/assert.js';
 import type { PublicKey } from '../../core/src/ids.js';
-import type { LinkEvents, OpenLinks } from './node.js';
 import type { PeerAddress, Transport, TransportHandlers } from './net/transport.js';
+import type { LinkEvents, OpenLinks } from './parts.js';
 
 const keyOf = (name: string): PublicKey =>
   present(fromHex(name, 32), 'a peer is named by its key') as PublicKey;

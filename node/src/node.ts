@@ -1,30 +1,35 @@
 // The composition root: constructs every part, starts them in order, stops them in reverse. No
 // rules. What the parts need of each other is in their own files.
-import { type BeaconKey, verifyBeacon } from '../../core/src/beaconKey.js';
+import { verifyBeacon } from '../../core/src/beaconKey.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { installSha256 } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import type { Tx } from '../../core/src/tx.js';
 import type { VerifySignature } from '../../core/src/vote.js';
 import { createMachine } from '../../consensus/src/machine.js';
-import type { Genesis } from '../../state/src/genesis/genesis.js';
 import { networkOf } from '../../state/src/draw.js';
 import { alwaysAdmitted, membersOf } from './admitted.js';
 import { Heralds } from './beacon/heralds.js';
 import { registerOwnKey } from './beacon/ownKey.js';
+import type {
+  Foundation,
+  FoundationOptions,
+  NodeOptions,
+  NodeParts,
+  OpenLinks,
+  RunningParts,
+} from './parts.js';
 import { VotingStart } from './votingStart.js';
 import { BlockCache } from './blocks.js';
 import { Committer } from './commit.js';
 import { accuse } from './conduct/accuse.js';
-import { type ApprovalRule, Approvals } from './conduct/approvals.js';
+import { Approvals } from './conduct/approvals.js';
 import { verifyDeliveries } from './conduct/deliveries.js';
 import { comeBack } from './conduct/comeBack.js';
 import { Inclusion } from './conduct/inclusion.js';
 import { OwnTxs } from './conduct/ownTx.js';
 import { Witness } from './conduct/witness.js';
-import type { CryptoBackend, KeyPair } from './crypto/backend.js';
 import { nativeSha256 } from './crypto/sha256.js';
-import type { Verifier } from './crypto/verifier.js';
 import { degradedOf } from './degraded.js';
 import { Ending } from './ending.js';
 import { Executor } from './executor.js';
@@ -40,98 +45,19 @@ import { PeerClocks } from './peerClocks.js';
 import { peerNames } from './peerNames.js';
 import { Pulse } from './pulse.js';
 import { FirstBlocks } from './firstBlocks.js';
-import type { Counters, Links, Log, NodeClock, Stop, Timers } from './ports.js';
 import { Reasons } from './reasons.js';
 import { SignatureMemory } from './signatures.js';
 import { ReviewDuty } from './review.js';
-import { openSigner, type Signer } from './signer/signer.js';
+import { openSigner } from './signer/signer.js';
 import { Standing } from './standing.js';
 import { linksOf, openStoredState } from './start.js';
 import { openStore } from './store/open.js';
 import { Pruning } from './store/prune.js';
-import type { BlockStore } from './store/store.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync.js';
 import { withWayOut } from './trouble.js';
 import { Upgrades } from './upgrades/upgrades.js';
 import { FRAMES, readGossip } from './wire.js';
-
-/** What the network calls; see net/. */
-export interface LinkEvents {
-  onFrame(peer: PublicKey, frame: number, bytes: Uint8Array): boolean;
-  onTxs(bytes: Uint8Array): 'accept' | 'ignore' | 'reject';
-  onRequest(peer: PublicKey, bytes: Uint8Array): Uint8Array;
-  onConnected(peer: PublicKey): void;
-}
-
-export interface OpenLinks extends Links {
-  close(): Promise<void>;
-}
-
-export interface NodeOptions {
-  readonly genesis: Genesis;
-  readonly dataDir: string;
-  readonly keyPair: KeyPair;
-  /** With which it may be a herald (consensus 4.5); a node that validates has one. */
-  readonly beaconKey?: BeaconKey;
-  readonly backend: CryptoBackend;
-  readonly verifier: Verifier;
-  readonly clock: NodeClock;
-  readonly timers: Timers;
-  readonly log: Log;
-  readonly counters: Counters;
-  readonly stop: Stop;
-  /** false: listings are voted on by hand (`busbar contract vote`). */
-  readonly review?: boolean;
-  /** Changes that this node approves by itself; none unless given. */
-  readonly approve?: readonly ApprovalRule[];
-  /** undefined: blocks keep their transactions for good. */
-  readonly pruneAfterDays?: number | undefined;
-  /** Another process answers with this node's key; asked before anything is signed. */
-  readonly isKeyElsewhere?: () => Promise<boolean>;
-  /** Opens the network once the node knows who is admitted. */
-  readonly openLinks: (admitted: readonly PublicKey[], events: LinkEvents) => Promise<OpenLinks>;
-}
-
-export type FoundationOptions = Pick<
-  NodeOptions,
-  'genesis' | 'dataDir' | 'keyPair' | 'backend' | 'clock' | 'counters' | 'stop' | 'log'
->;
-
-/** Parts that stand on the disk and on nothing else. */
-export interface Foundation {
-  readonly store: BlockStore;
-  readonly executor: Executor;
-  readonly mempool: Mempool;
-  readonly committer: Committer;
-  readonly signer: Signer;
-  readonly machine: ReturnType<typeof createMachine>;
-  readonly signatures: SignatureMemory;
-  readonly beacons: SignatureMemory<Uint8Array>;
-  readonly blocks: BlockCache;
-  readonly upgrades: Upgrades;
-}
-
-/** Everything of a running node. */
-export interface RunningParts extends Foundation {
-  readonly options: NodeOptions;
-  readonly intake: Intake;
-  readonly loop: Loop;
-  readonly sync: Sync;
-  readonly links: OpenLinks;
-  readonly pulse: Pulse;
-  readonly peerClocks: PeerClocks;
-  readonly keyUse: KeyUse;
-  readonly storeWatch: StoreWatch;
-  readonly otherChains: OtherChains;
-  readonly standing: Standing;
-  readonly firstBlocks: FirstBlocks;
-  readonly witness: Witness;
-}
-
-export interface NodeParts extends RunningParts {
-  close(): Promise<void>;
-}
 
 /** What a start does before it talks to anybody. */
 export async function layFoundation(options: FoundationOptions): Promise<Foundation> {

@@ -1,5 +1,6 @@
 // The node as its readers see it (view.ts): answers from the decided state, the store and the
 // mempool.
+import type { HomeInvitations } from '../../answers/src/invitationForm.js';
 import { decodeReceipts, type Receipt } from '../../core/src/block.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
@@ -15,10 +16,9 @@ import type { Role } from './config.js';
 import { degradedOf } from './degraded.js';
 import { committeeView } from './committee.js';
 import { headerBytesAt } from './headers.js';
-import type { NodeParts } from './node.js';
-import type { HomeInvitations } from '../../answers/src/invitation.js';
 import type { CommitteeView, NodeView, PeerView, Tip, TxStatus } from '../../answers/src/view.js';
 import { ownUnvoted } from './ownVote.js';
+import type { NodeParts } from './parts.js';
 import { rolesIn } from './roles.js';
 import { Snapshots } from './snapshot/snapshots.js';
 import { whyView } from './whyView.js';

@@ -6,8 +6,8 @@ import { endingSoon, NOTICE_DAYS } from './expiry.js';
 import type { LogFields, Logger } from './log.js';
 import { type Labels, type Metrics, type TimeName, watchLoopLag } from './metrics.js';
 import type { NetCounter } from './net/transport.js';
-import type { NodeParts } from './node.js';
 import { ownUnvoted } from './ownVote.js';
+import type { NodeParts } from './parts.js';
 import type { Counters, Log, Span } from './ports.js';
 import { TROUBLES } from './standing.js';
 

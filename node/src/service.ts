@@ -3,13 +3,9 @@
 import { toHex } from '../../core/src/bytes.js';
 import { publicKeyOf } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import type { TokenEntry } from '../../rpc/src/access.js';
-import type { Genesis } from '../../state/src/genesis/genesis.js';
 import { watchAdmissions } from './admitted.js';
 import { openBeaconKey } from './beacon/ownKey.js';
 import { openPorts, orElse, peersOf } from './answering.js';
-import type { ApprovalRule } from './conduct/approvals.js';
-import type { Role } from './config.js';
 import { openCrypto } from './crypto/backend.js';
 import { createVerifier, defaultWorkers } from './crypto/verifier.js';
 import { OtherHomes } from './homes/others.js';
@@ -18,63 +14,17 @@ import { type AddressedLinks, type LinkOptions, openLinks } from './links.js';
 import { createLibp2pTransport } from './net/libp2p/adapter.js';
 import { txTopic } from './net/libp2p/gossip.js';
 import { knock, OWN_KEY_SEEN } from './net/libp2p/ownKey.js';
-import { besideMates, type Mates } from './net/mates.js';
-import type { PeerAddress } from './net/transport.js';
+import { besideMates } from './net/mates.js';
 import { MetPeers } from './metPeers.js';
-import { type NodeParts, startNode } from './node.js';
+import { startNode } from './node.js';
 import { openFor } from './opening.js';
+import type { NodeParts } from './parts.js';
 import { peerNames } from './peerNames.js';
-import type { Counters, Log, NodeClock, Timers } from './ports.js';
+import type { Timers } from './ports.js';
 import { QUIET_HEIGHTS, seekNews } from './seekNews.js';
+import type { ServiceOptions } from './serviceOptions.js';
 import { SharedSnapshot } from './snapshot/share.js';
 import { Twin } from './twin.js';
-
-export interface ServiceOptions {
-  readonly name: string;
-  /** What the options mean it for. */
-  readonly role?: Role;
-  readonly version: string;
-  readonly dataDir: string;
-  readonly genesis: Genesis;
-  /** Ed25519 seed of the node's key. */
-  readonly seed: Uint8Array;
-  readonly listen: string;
-  /** How transactions spread. */
-  readonly gossip: 'direct' | 'gossipsub';
-  /** Besides the peers of genesis; the same key overrides. */
-  readonly peers: readonly PeerAddress[];
-  /** Nodes of the same chain in this process. */
-  readonly mates?: Mates | undefined;
-  readonly rpc: {
-    readonly host: string;
-    readonly port: number;
-    readonly exposed: boolean;
-    /** Names by which it may be called, beside those of loopback. */
-    readonly hosts: readonly string[];
-    /** Other nodes whose pages may ask this one, as its own may ask them. */
-    readonly others?: readonly string[];
-    readonly tokens: readonly TokenEntry[];
-  };
-  /** For homes that join. */
-  readonly genesisText?: () => string;
-  /** The port for homes; without `listen` there is none. */
-  readonly homes?: { readonly listen?: string | undefined; readonly address?: string | undefined };
-  /** Threads for signatures; undefined: as many as the machine has to spare. */
-  readonly verifyWorkers: number | undefined;
-  /** false: listings are voted on by hand. */
-  readonly review: boolean;
-  /** Changes that are approved automatically; by hand unless given. */
-  readonly approve?: readonly ApprovalRule[];
-  /** Blocks keep their transactions so long; undefined: for good. */
-  readonly pruneAfterDays?: number | undefined;
-  readonly clock: NodeClock;
-  readonly log: Log;
-  readonly counters: Counters;
-  /** Text of /metrics. */
-  readonly metrics: (() => Promise<string>) | undefined;
-  /** The node cannot go on; called once. */
-  readonly onFatal: (error: ProtocolError) => void;
-}
 
 export interface Service {
   readonly parts: NodeParts;

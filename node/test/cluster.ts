@@ -20,13 +20,8 @@ import { watchAdmissions } from '../src/admitted.js';
 import { type AddressedLinks, openLinks } from '../src/links.js';
 import { MemoryNetwork } from '../src/net/memory.js';
 import type { TransportHandlers } from '../src/net/transport.js';
-import {
-  type LinkEvents,
-  type NodeOptions,
-  type NodeParts,
-  type OpenLinks,
-  startNode,
-} from '../src/node.js';
+import { startNode } from '../src/node.js';
+import type { LinkEvents, NodeOptions, NodeParts, OpenLinks } from '../src/parts.js';
 import type { Counters, Log, NodeClock, Timers } from '../src/ports.js';
 
 export const quietLog: Log = { debug() {}, info() {}, warn() {}, error() {} };

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { centresOf } from '../../state/src/centres/turns.js';
 import { ACCOUNTS } from '../../state/src/schema.js';
 import { person } from '../../state/test/harness.js';
-import type { OpenLinks } from '../src/node.js';
+import type { OpenLinks } from '../src/parts.js';
 import { Cluster, keepBusy } from './cluster.js';
 import { type Liar, twoBlocks, twoVotes } from './liars.js';
 

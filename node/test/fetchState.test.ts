@@ -12,7 +12,7 @@ import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { optionsSchema } from '../src/config.js';
 import { openLinks } from '../src/links.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
-import type { LinkEvents } from '../src/node.js';
+import type { LinkEvents } from '../src/parts.js';
 import { writeKeyFile } from '../src/signer/keyfile.js';
 import { fetchFromPeers } from '../src/snapshot/fetch.js';
 import { SharedSnapshot } from '../src/snapshot/share.js';

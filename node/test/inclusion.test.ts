@@ -8,7 +8,7 @@ import { equalBytes } from '../../core/src/bytes.js';
 import { sha256 } from '../../core/src/hash.js';
 import type { Tx } from '../../core/src/tx.js';
 import { PERIOD, person } from '../../state/test/harness.js';
-import type { NodeParts } from '../src/node.js';
+import type { NodeParts } from '../src/parts.js';
 import { Cluster, keepBusy } from './cluster.js';
 
 /** Makes its blocks without anything of one sender. */

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Money } from '../../core/src/amount.js';
-import type { NodeParts } from '../src/node.js';
 import { person } from '../../state/test/harness.js';
+import type { NodeParts } from '../src/parts.js';
 import { Cluster } from './cluster.js';
 
 const transfer = (cluster: Cluster, amount: bigint) =>

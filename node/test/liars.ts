@@ -6,7 +6,7 @@ import { sign } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
 import { decodeHeader, encodeHeader, headerHash } from '../../core/src/header.js';
 import { NIL, proposalBytes, voteBytes, type VoteStep } from '../../core/src/vote.js';
-import type { OpenLinks } from '../src/node.js';
+import type { OpenLinks } from '../src/parts.js';
 import { FRAMES, proposalMessage, voteMessage } from '../src/wire.js';
 
 export interface Liar {

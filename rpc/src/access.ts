@@ -3,7 +3,10 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { accountIn } from '../../core/src/ids.js';
 import { Budget, Share } from './budget.js';
-import type { Scope } from './method.js';
+
+export const SCOPES = ['read', 'trade', 'operate'] as const;
+
+export type Scope = (typeof SCOPES)[number];
 
 export interface TokenEntry {
   readonly token: string;

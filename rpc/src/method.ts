@@ -1,11 +1,8 @@
 // A method as the server knows it: who may call it, what it takes and gives, and the call itself.
 // What there is to call is not known here: the server is handed a table (answers/src/table.ts).
 import type { z } from 'zod';
-import type { Session } from './access.js';
+import type { Scope, Session } from './access.js';
 import type { Topic } from './events.js';
-
-export const SCOPES = ['read', 'trade', 'operate'] as const;
-export type Scope = (typeof SCOPES)[number];
 
 export interface Filter {
   readonly topic: Topic;

@@ -10,8 +10,8 @@ import { createMetrics } from '../../node/src/metrics.js';
 import { countersOf } from '../../node/src/observe.js';
 import { person } from '../../state/test/harness.js';
 import { createClient } from '../../answers/src/client.js';
-import { SCOPES } from '../src/method.js';
 import { METHODS } from '../../answers/src/table.js';
+import { SCOPES } from '../src/access.js';
 import { createRpcServer } from '../src/server.js';
 import { fixture, headersOf } from './fixture.js';
 

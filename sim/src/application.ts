@@ -2,36 +2,13 @@
 // transaction ids, and invalid exactly if its maker marked it so. Everything else that a node
 // checks of a block is checked here too. The state machine itself takes its place in town/books.ts.
 import { encodeWire } from '../../core/src/codec/codec.js';
-import type { Block } from '../../core/src/block.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import type { Evidence } from '../../core/src/conduct.js';
 import { type Hash, sha256 } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
-import type { HeaderSummary } from '../../consensus/src/input.js';
 import { proposerOf } from '../../consensus/src/proposer.js';
-import type { ChainEntry } from './messages.js';
+import type { Act, ChainEntry, ToyBlock } from './messages.js';
 import { isOwnValue, type Standing } from './standing.js';
-
-export interface ToyBlock {
-  readonly header: HeaderSummary;
-  readonly ids: readonly Hash[];
-  /** Executes wrongly: every honest node finds it invalid. */
-  readonly isBad: boolean;
-  /** Of the rules: 1, or 2 after an upgrade. */
-  readonly version: number;
-  readonly acts: readonly Act[];
-  /** v(h-1) of consensus 4.5, or nothing. */
-  readonly heraldValue: Uint8Array;
-  /** Of a chain with the real state. */
-  readonly content?: Block;
-}
-
-/** What a block does to the network itself. */
-export interface Act {
-  /** member: a node gets or loses its vote. accuse: a centre signed twice. return: it is back. */
-  readonly kind: 'member' | 'accuse' | 'return';
-  readonly node: number;
-}
 
 export interface BlockFields {
   readonly height: bigint;

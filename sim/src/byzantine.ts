@@ -3,13 +3,13 @@
 import { NIL, PREVOTE } from '../../core/src/vote.js';
 import type { SignedVote } from '../../consensus/src/input.js';
 import { proposerOf } from '../../consensus/src/proposer.js';
-import type { Application, ToyBlock } from './application.js';
+import type { Application } from './application.js';
 import type { VoteLedger } from './check/ledger.js';
 import type { Coverage } from './coverage.js';
 import type { Ring } from './keys.js';
-import type { Message, ProposalWire } from './messages.js';
-import type { Policy } from './node.js';
+import type { Message, ProposalWire, ToyBlock } from './messages.js';
 import type { Prng } from './prng.js';
+import type { Policy } from './process/life.js';
 import type { World } from './world.js';
 
 export interface ByzantineNeeds {

@@ -4,7 +4,7 @@
 import { parseArgs } from 'node:util';
 import { missedFloors } from './floors.js';
 import { MUTANTS } from './mutants.js';
-import type { Quirks } from './node.js';
+import type { Quirks } from './process/life.js';
 import { type RunResult, runSeed } from './run.js';
 import { runSeeds } from './seeds.js';
 

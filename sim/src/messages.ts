@@ -1,4 +1,5 @@
 // What simulated nodes send each other; the bytes of a block travel apart from its proposal.
+import type { Block } from '../../core/src/block.js';
 import type { Hash } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import type { Certificate } from '../../core/src/vote.js';
@@ -8,7 +9,27 @@ import type {
   SignedVote,
   Step,
 } from '../../consensus/src/input.js';
-import type { ToyBlock } from './application.js';
+
+export interface ToyBlock {
+  readonly header: HeaderSummary;
+  readonly ids: readonly Hash[];
+  /** Executes wrongly: every honest node finds it invalid. */
+  readonly isBad: boolean;
+  /** Of the rules: 1, or 2 after an upgrade. */
+  readonly version: number;
+  readonly acts: readonly Act[];
+  /** v(h-1) of consensus 4.5, or nothing. */
+  readonly heraldValue: Uint8Array;
+  /** Of a chain with the real state. */
+  readonly content?: Block;
+}
+
+/** What a block does to the network itself. */
+export interface Act {
+  /** member: a node gets or loses its vote. accuse: a centre signed twice. return: it is back. */
+  readonly kind: 'member' | 'accuse' | 'return';
+  readonly node: number;
+}
 
 /** A decided block with the certificate that proves it. */
 export interface ChainEntry {

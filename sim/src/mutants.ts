@@ -5,7 +5,7 @@ import { packCertificate, PRECOMMIT, PREVOTE, type VoteSubject } from '../../cor
 import type { Effect } from '../../consensus/src/effect.js';
 import type { Input, SignedVote } from '../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../consensus/src/port.js';
-import type { Quirks } from './node.js';
+import type { Quirks } from './process/life.js';
 
 export interface Mutant {
   readonly name: string;

@@ -4,78 +4,16 @@ import type { Input, LockRecord, SignMark } from '../../consensus/src/input.js';
 import { createMachine } from '../../consensus/src/machine.js';
 import type { ConsensusMachine } from '../../consensus/src/port.js';
 import { OtherRules } from '../../node/src/upgrades/otherRules.js';
-import type { Application, ToyBlock } from './application.js';
-import type { Coverage } from './coverage.js';
-import type { Disk } from './disk.js';
-import type { Ring } from './keys.js';
-import type { ChainEntry, Message } from './messages.js';
+import type { Message, ToyBlock } from './messages.js';
 import { execute } from './process/blocks.js';
 import { giveReason, startHeight } from './process/chain.js';
 import { noConduct } from './process/conduct.js';
-import { deliver } from './process/deliver.js';
+import { approved, deliver } from './process/deliver.js';
 import { beginInDoubt, loseSignState, vouch } from './process/doubt.js';
 import { describe, perform } from './process/effects.js';
-import { type Life, tipOf } from './process/life.js';
-import { approved } from './process/rules.js';
-import type { Prng } from './prng.js';
-import type { EventQueue } from './queue.js';
+import { type Conditions, type Life, type NodeNeeds, tipOf } from './process/life.js';
 import { signaturesOf } from './signer.js';
-import type { LockSlots, Watch } from './watch.js';
-import type { World } from './world.js';
-
-/** What the profile does to a node; may change at any time. */
-export interface Conditions {
-  /** Chain clock minus virtual time, ms. */
-  skewMs: number;
-  /** Least and greatest duration of an execution, virtual ms. */
-  executeMs: readonly [number, number];
-  /** Probability that a block it builds is invalid. */
-  badBlocks: number;
-  /** Of 100 transactions, those that it never takes; others do, so that pools differ for good. */
-  refusesPercent?: number;
-  /** Gives no value when it is the herald. */
-  isMute?: boolean;
-  /** First height of newer rules, once the node has the approvals. */
-  upgradeAt?: bigint;
-}
-
-/** Planted bugs that sit in the shell (mutants.ts); all absent in a sound node. */
-export interface Quirks {
-  readonly wrap?: (machine: ConsensusMachine, node: number) => ConsensusMachine;
-  readonly syncs?: boolean;
-  readonly executes?: boolean;
-  readonly keepsSignState?: boolean;
-  /** Takes a block by old rules on which others are locked. */
-  readonly heedsLocks?: boolean;
-  readonly keepsLock?: boolean;
-  readonly keepsLockedBlock?: boolean;
-}
-
-/** What a node says to each, if it does not say the same to all (byzantine.ts). */
-export type Policy = (to: number, message: Message) => Message | undefined;
-
-export interface NodeNeeds {
-  readonly index: number;
-  readonly world: World;
-  readonly queue: EventQueue;
-  readonly prng: Prng;
-  readonly disk: Disk;
-  /** Decided blocks; how many count is on the disk. */
-  readonly platter: ChainEntry[];
-  readonly application: Application;
-  readonly watch: Watch;
-  readonly coverage: Coverage;
-  readonly ring: Ring;
-  readonly quirks: Quirks;
-  readonly conditions: Conditions;
-  readonly policy?: Policy;
-  readonly send: (to: number, message: Message) => void;
-  /** A place where the process may die: throws if it does. */
-  readonly crashPoint: (name: string) => void;
-  /** Runs an event of this node and buries it if it dies. */
-  readonly guard: (run: () => void) => void;
-  readonly trace: (line: () => string) => void;
-}
+import type { LockSlots } from './watch.js';
 
 export interface SimNode {
   readonly index: number;

@@ -1,7 +1,7 @@
 // Many seeds one after the other, and what they amounted to.
 import { createHash } from 'node:crypto';
+import type { Quirks } from './process/life.js';
 import { type RunResult, runSeed } from './run.js';
-import type { Quirks } from './node.js';
 
 export interface SeedsOptions {
   readonly from: number;

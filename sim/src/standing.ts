@@ -18,10 +18,9 @@ import { centresOf, noteTurn, putLast, standInOf } from '../../state/src/centres
 import type { Chain as ChainFacts } from '../../state/src/chain.js';
 import { NETWORK } from '../../state/src/schema.js';
 import { World as RuleState } from '../../state/src/world.js';
-import type { Act, ToyBlock } from './application.js';
 import { keyOfNode, makeSet } from './keys.js';
 import { centresIn, type Layout } from './layout.js';
-import type { ChainEntry } from './messages.js';
+import type { Act, ChainEntry, ToyBlock } from './messages.js';
 
 export interface ReferenceCommittee {
   /** Places in the set. */

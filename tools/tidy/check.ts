@@ -1,4 +1,5 @@
 // All rules over all sources, less the exceptions; an exception that nothing needs is a finding.
+import { circles } from './circles.js';
 import { dead } from './dead.js';
 import { EXCEPTIONS, type Exception } from './exceptions.js';
 import { byPlace, type Finding } from './finding.js';
@@ -18,6 +19,7 @@ export function check(
   const all = [
     ...sources.flatMap((source) => RULES.flatMap((rule) => rule(source))),
     ...dead(sources),
+    ...circles(sources),
   ];
   const excepts = (finding: Finding) => (exception: Exception) =>
     exception.rule === finding.rule && exception.file === finding.file;

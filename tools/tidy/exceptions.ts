@@ -23,4 +23,6 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'market/src/shares.ts', 'how many shares get one more, below their number'),
   exception('number', 'state/src/certificates/share.ts', 'a share in ppm, at most 10^6'),
   exception('number', 'market/src/settle/sharing.ts', 'units below a sum of credits, exact'),
+  exception('circle', 'node/src/outbound.ts', 'takes summaryOf from the loop that drives it'),
+  exception('circle', 'node/src/net/libp2p/ownKey.ts', 'knock opens a host, which watches for it'),
 ];

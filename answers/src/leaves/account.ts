@@ -21,8 +21,8 @@ import {
 } from '../../../state/src/schema.js';
 import { isSuspended, marketOfMeter } from '../../../state/src/tx/context.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
-import type { Profile } from '../account.js';
 import { type Leaves, notHere } from '../read.js';
+import type { Profile } from './schemas.js';
 
 export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profile {
   const balance = read(BALANCES, id) ?? notHere('the account');

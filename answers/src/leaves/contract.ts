@@ -8,9 +8,8 @@ import { DISPUTES } from '../../../state/src/verification/tables.js';
 import { CONTRACTS, type Listing, LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
 import { CONTRACTS as SIGNED } from '../../../state/src/markets/reputation/tables.js';
 import { CLOSED, DELIVERIES, type TradeKey, TRADES } from '../../../state/src/schema.js';
-import type { Contract, ListingView } from '../contract.js';
 import { type Leaves, notHere } from '../read.js';
-import type { SignedContract } from '../signed.js';
+import type { Contract, ListingView, SignedContract } from './schemas.js';
 import { signedView } from './signed.js';
 
 interface Found {

@@ -2,7 +2,7 @@
 import { present } from '../../../core/src/assert.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { type LineValue, readLine } from '../../../core/src/line.js';
-import type { LineView } from '../show.js';
+import type { LineView } from './schemas.js';
 
 /** Fields of lines and bodies that hold an account. */
 const ACCOUNT_FIELDS = new Set([

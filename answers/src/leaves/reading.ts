@@ -15,7 +15,7 @@ import {
 } from '../../../state/src/schema.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import { type Leaves, notHere } from '../read.js';
-import type { ReadingQuestion, ReadPeriod, ReadRegisters } from '../reading.js';
+import type { ReadingQuestion, ReadPeriod, ReadRegisters } from './schemas.js';
 
 function findMeter(read: ReadLeaf, name: string): { id: AccountId; meter: Meter } {
   const id = name.startsWith('bb1')

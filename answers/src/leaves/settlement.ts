@@ -2,7 +2,7 @@
 import { printAccount } from '../../../core/src/ids.js';
 import { OLD_SETTLEMENTS, type OrderKey, SETTLEMENTS } from '../../../state/src/schema.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
-import type { SettlementLine } from '../settlement.js';
+import type { SettlementLine } from './schemas.js';
 
 /** undefined: the period is not settled for it. */
 export function lineOf(

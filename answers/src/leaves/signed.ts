@@ -5,7 +5,7 @@ import { marketOf } from '../../../state/src/chain.js';
 import type { Contract } from '../../../state/src/markets/reputation/tables.js';
 import { waitingOf } from '../../../state/src/markets/reputation/waits.js';
 import type { Leaves } from '../read.js';
-import type { SignedContract } from '../signed.js';
+import type { SignedContract } from './schemas.js';
 
 export function signedView({ read, chain }: Leaves, id: Uint8Array, one: Contract): SignedContract {
   const { market, period, number, biddingRound, state, lock } = one;

@@ -7,7 +7,8 @@ import type { Profiles } from '../demo/profiles.js';
 import { DAY_MS, dayStart, localDayOf } from './calendar.js';
 import { profilesOfDay } from './day.js';
 import type { Data } from './folder.js';
-import { type Fill, spanOf } from './gaps.js';
+import { spanOf } from './gaps.js';
+import type { Fill } from './options.js';
 
 export const WAYS = ['gridOnly', 'static', 'dynamic', 'metered'] as const;
 /** Base units of money, below 0 what the home gets. */

@@ -11,7 +11,8 @@ import {
 } from '../demo/profiles.js';
 import { DAY_MS, dayStart, localDayOf } from './calendar.js';
 import type { Data } from './folder.js';
-import { type Fill, filled, gapsOf, type Span, spanOf } from './gaps.js';
+import { filled, gapsOf, type Span, spanOf } from './gaps.js';
+import type { Fill } from './options.js';
 import type { HomeSeries } from './series.js';
 import { localText } from './understood.js';
 

@@ -1,8 +1,7 @@
 // What a home lacks between two moments, and how it is filled where somebody asks for it.
 import { DAY_MS } from './calendar.js';
+import type { Fill } from './options.js';
 import type { HomeSeries, Series } from './series.js';
-
-export type Fill = 'zero' | 'last';
 
 export interface Span {
   /** ms of UTC; `toMs` is the end of the last interval. */

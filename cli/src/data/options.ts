@@ -3,10 +3,11 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { zoneOf } from './calendar.js';
-import type { Fill } from './gaps.js';
 import type { Columns, Kind } from './layout.js';
 import { type Unit, UNITS, unitOf } from './names.js';
 import type { DateOrder } from './stamp.js';
+
+export type Fill = 'zero' | 'last';
 
 export interface DataOptions {
   readonly columns?: Columns;

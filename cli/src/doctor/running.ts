@@ -2,7 +2,7 @@
 // validators are by now.
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
 import { createClient } from '../../../answers/src/client.js';
-import { addressIn } from '../ownNode.js';
+import { addressIn } from '../client.js';
 import type { Seat } from './community.js';
 import { type Finding, fault, warning } from './finding.js';
 

@@ -20,8 +20,8 @@ import {
   signed,
   text,
 } from '../../../answers/src/forms.js';
+import type { Scope } from '../../../rpc/src/access.js';
 import type { Encoded } from '../../../rpc/src/encode.js';
-import type { Scope } from '../../../rpc/src/method.js';
 import type { AgentEvent } from '../agent/events.js';
 import { REMARKS } from '../agent/remarks.js';
 import { QUIET_REASONS } from '../agent/sentences.js';

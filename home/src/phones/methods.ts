@@ -2,7 +2,7 @@
 // those of my/my.ts are. Times are those of the wall clock, ms: phones do not live by the chain's.
 import { z } from 'zod';
 import { integer, list, text } from '../../../answers/src/forms.js';
-import type { Scope } from '../../../rpc/src/method.js';
+import type { Scope } from '../../../rpc/src/access.js';
 
 const phone = z.object({
   id: text('of the phone'),

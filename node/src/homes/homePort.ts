@@ -1,11 +1,11 @@
 // What a node says of the port for homes: where homes reach it, who has an invitation, and how a
 // home with a one-time key asks to join (joining 2, 3).
 import {
-  type HomeNodeView,
   type HomeInvitations,
-  type JoinRequest,
+  type HomeNodeView,
   joinRequest,
-} from '../../../answers/src/invitation.js';
+  type JoinRequest,
+} from '../../../answers/src/invitationForm.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';

@@ -4,7 +4,7 @@ import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { encode } from '../../../core/src/codec/codec.js';
 import { SNAPSHOT_PIECE_BYTES } from '../../../core/src/limits.js';
-import type { LinkEvents } from '../node.js';
+import type { LinkEvents } from '../parts.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
 import { readMessage, snapshotAnswer, snapshotRequest } from '../wire.js';

@@ -3,8 +3,8 @@
 import { equalBytes } from '../../../core/src/bytes.js';
 import { PREVOTE, signersOf } from '../../../core/src/vote.js';
 import type { SignedVote } from '../../../consensus/src/input.js';
-import type { ToyBlock } from '../application.js';
 import type { Disk } from '../disk.js';
+import type { ToyBlock } from '../messages.js';
 import { isSameMark } from '../signer.js';
 import { type LockSlots, type SignedProposal, type SignStateRecord, Violation } from '../watch.js';
 import type { World } from '../world.js';

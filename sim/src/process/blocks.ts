@@ -2,7 +2,7 @@
 // bytes may have to be fetched.
 import { toHex } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
-import type { ToyBlock } from '../application.js';
+import type { ToyBlock } from '../messages.js';
 import { isJudged, versionAt } from './rules.js';
 import { actsOf, heraldValueFor, sparesAccused } from './conduct.js';
 import {

@@ -5,23 +5,10 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import type { Evidence, Statement } from '../../../core/src/conduct.js';
 import { PREVOTE } from '../../../core/src/vote.js';
 import type { SignedVote } from '../../../consensus/src/input.js';
-import type { Act } from '../application.js';
 import { centresIn } from '../layout.js';
-import type { ProposalWire } from '../messages.js';
+import type { Act, ProposalWire } from '../messages.js';
 import { isOwnValue, type Standing, valueOfHerald } from '../standing.js';
-import { broadcast, type Life, send } from './life.js';
-
-export interface Conduct {
-  /** First proposal that was seen of each round of this height. */
-  readonly shown: Map<number, ProposalWire>;
-  /** Voters that were told of it, by round. */
-  readonly told: Set<string>;
-  /** Centres that signed twice, and such that want their turn back. */
-  readonly accused: Set<number>;
-  readonly returning: Set<number>;
-  /** The newest value of a herald. */
-  herald?: { readonly height: bigint; readonly value: Uint8Array };
-}
+import { broadcast, type Conduct, type Life, send } from './life.js';
 
 export const noConduct = (): Conduct => ({
   shown: new Map(),

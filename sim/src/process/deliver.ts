@@ -2,8 +2,8 @@
 // verify is dropped before the machine sees it.
 import { unreachable } from '../../../core/src/assert.js';
 import type { Message } from '../messages.js';
-import { serveBlock, takeBlock } from './blocks.js';
-import { serveChain, takeChain, takeTransaction } from './chain.js';
+import { execute, serveBlock, takeBlock } from './blocks.js';
+import { askForChain, serveChain, takeChain, takeTransaction } from './chain.js';
 import { answerVote, noteProposal } from './conduct.js';
 import type { Life } from './life.js';
 import { takeProposal } from './signing.js';
@@ -65,4 +65,10 @@ function takeCertificate(life: Life, m: Certified, peer: string): void {
   const offer = { kind: 'certificate', certificateKind, height, round, blockHash } as const;
   if (life.machine.wants(offer) && life.needs.ring.isCertificate(certificate))
     life.feed({ kind: 'certificate', certificateKind, certificate, peer });
+}
+
+/** The file with the approvals arrives at a node that runs. */
+export function approved(life: Life): void {
+  for (const hash of life.otherRules.takeAll()) execute(life, hash);
+  askForChain(life, undefined);
 }

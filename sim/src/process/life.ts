@@ -7,15 +7,86 @@ import type { Input, Own } from '../../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../../consensus/src/port.js';
 import type { Listener } from '../../../node/src/listen.js';
 import type { OtherRules } from '../../../node/src/upgrades/otherRules.js';
-import type { ToyBlock } from '../application.js';
-import type { ChainEntry, Message, ProposalWire } from '../messages.js';
-import type { NodeNeeds } from '../node.js';
-import type { Conduct } from './conduct.js';
+import type { Application } from '../application.js';
+import type { Coverage } from '../coverage.js';
+import type { Disk } from '../disk.js';
+import type { Ring } from '../keys.js';
+import type { ChainEntry, Message, ProposalWire, ToyBlock } from '../messages.js';
+import type { Prng } from '../prng.js';
+import type { EventQueue } from '../queue.js';
+import type { Watch } from '../watch.js';
+import type { World } from '../world.js';
 
 export interface Waiting {
   readonly id: Hash;
   /** Virtual ms at which it came. */
   readonly sinceMs: number;
+}
+
+/** What the profile does to a node; may change at any time. */
+export interface Conditions {
+  /** Chain clock minus virtual time, ms. */
+  skewMs: number;
+  /** Least and greatest duration of an execution, virtual ms. */
+  executeMs: readonly [number, number];
+  /** Probability that a block it builds is invalid. */
+  badBlocks: number;
+  /** Of 100 transactions, those that it never takes; others do, so that pools differ for good. */
+  refusesPercent?: number;
+  /** Gives no value when it is the herald. */
+  isMute?: boolean;
+  /** First height of newer rules, once the node has the approvals. */
+  upgradeAt?: bigint;
+}
+
+/** Planted bugs that sit in the shell (mutants.ts); all absent in a sound node. */
+export interface Quirks {
+  readonly wrap?: (machine: ConsensusMachine, node: number) => ConsensusMachine;
+  readonly syncs?: boolean;
+  readonly executes?: boolean;
+  readonly keepsSignState?: boolean;
+  /** Takes a block by old rules on which others are locked. */
+  readonly heedsLocks?: boolean;
+  readonly keepsLock?: boolean;
+  readonly keepsLockedBlock?: boolean;
+}
+
+/** What a node says to each, if it does not say the same to all (byzantine.ts). */
+export type Policy = (to: number, message: Message) => Message | undefined;
+
+export interface NodeNeeds {
+  readonly index: number;
+  readonly world: World;
+  readonly queue: EventQueue;
+  readonly prng: Prng;
+  readonly disk: Disk;
+  /** Decided blocks; how many count is on the disk. */
+  readonly platter: ChainEntry[];
+  readonly application: Application;
+  readonly watch: Watch;
+  readonly coverage: Coverage;
+  readonly ring: Ring;
+  readonly quirks: Quirks;
+  readonly conditions: Conditions;
+  readonly policy?: Policy;
+  readonly send: (to: number, message: Message) => void;
+  /** A place where the process may die: throws if it does. */
+  readonly crashPoint: (name: string) => void;
+  /** Runs an event of this node and buries it if it dies. */
+  readonly guard: (run: () => void) => void;
+  readonly trace: (line: () => string) => void;
+}
+
+export interface Conduct {
+  /** First proposal that was seen of each round of this height. */
+  readonly shown: Map<number, ProposalWire>;
+  /** Voters that were told of it, by round. */
+  readonly told: Set<string>;
+  /** Centres that signed twice, and such that want their turn back. */
+  readonly accused: Set<number>;
+  readonly returning: Set<number>;
+  /** The newest value of a herald. */
+  herald?: { readonly height: bigint; readonly value: Uint8Array };
 }
 
 export interface Life {

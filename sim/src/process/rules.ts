@@ -1,9 +1,6 @@
 // Rules of the next block at a simulated node (consensus 8.6): those of the block before, or newer
 // ones from the height on for which the node has approvals.
-import type { ToyBlock } from '../application.js';
-import type { ChainEntry } from '../messages.js';
-import { execute } from './blocks.js';
-import { askForChain } from './chain.js';
+import type { ChainEntry, ToyBlock } from '../messages.js';
 import { type Life, tipOf } from './life.js';
 
 const versionOfTip = (life: Life): number =>
@@ -31,10 +28,4 @@ export function known(life: Life, entries: readonly ChainEntry[]): readonly Chai
   if (end < 0) return entries;
   life.needs.coverage.count('stoppedBeforeUpgrade');
   return entries.slice(0, end);
-}
-
-/** The file with the approvals arrives at a node that runs. */
-export function approved(life: Life): void {
-  for (const hash of life.otherRules.takeAll()) execute(life, hash);
-  askForChain(life, undefined);
 }

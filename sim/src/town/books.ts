@@ -15,8 +15,8 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { checkTx, type VerifyTx } from '../../../state/src/tx/rules.js';
-import { type Application, type BlockFields, isBlockValid, type ToyBlock } from '../application.js';
-import type { ChainEntry } from '../messages.js';
+import { type Application, type BlockFields, isBlockValid } from '../application.js';
+import type { ChainEntry, ToyBlock } from '../messages.js';
 import type { Standing } from '../standing.js';
 import { isSealOf } from './people.js';
 

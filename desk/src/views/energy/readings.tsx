@@ -6,7 +6,7 @@ import { clock, money, shortDay } from '../../show/numbers.js';
 import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { who } from '../../source/who.js';
-import type { Market } from '../market/market.js';
+import type { Market } from '../market/props.js';
 import type { OfAccount } from './contracts.js';
 import { exceptionsIn, qualitiesOf, type Span } from './quality.js';
 import { energyWords } from './words.js';

@@ -7,7 +7,7 @@ import { wordsOf } from '../../show/language.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useMy } from '../../source/live.js';
 import { todayWords } from '../today/words.js';
-import type { Period } from './market.js';
+import type { Period } from './props.js';
 import { Wish } from './wish.js';
 
 interface AheadWords {

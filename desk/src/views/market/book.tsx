@@ -3,7 +3,7 @@ import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
-import type { OfPeriod } from './market.js';
+import type { OfPeriod } from './props.js';
 import { useLast } from './time.js';
 
 interface BookWords {

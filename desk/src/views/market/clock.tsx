@@ -1,7 +1,7 @@
 // How the price of the next period is decided: its phases as a band in time, and where it stands.
 import { Section } from '../../kit/section.js';
 import { clock } from '../../show/numbers.js';
-import type { Period } from './market.js';
+import type { Period } from './props.js';
 import { marketWords } from './words.js';
 
 interface ClockProps {

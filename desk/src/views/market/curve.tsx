@@ -6,7 +6,7 @@ import { wordsOf } from '../../show/language.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import type { Quote } from './fill.js';
-import type { OfMarket } from './market.js';
+import type { OfMarket } from './props.js';
 
 interface CurveWords {
   readonly title: (from: string, to: string) => string;

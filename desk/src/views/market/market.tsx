@@ -1,7 +1,6 @@
 // What is energy worth here, now and next? The price with one's own part in it, how the next one is
 // decided, own orders, and prices over time. What only one mechanism has stands in its own file.
 import type { ComponentType } from 'preact';
-import type { ResultOf } from '../../../../answers/src/client.js';
 import { Trouble } from '../../kit/trouble.js';
 import { useTold } from '../../source/live.js';
 import { hrefOf, route } from '../../source/route.js';
@@ -15,21 +14,11 @@ import { Metered } from './metered.js';
 import { Orders } from './orders.js';
 import { Path } from './path.js';
 import { Prices } from './prices.js';
+import type { Market, OfMarket, OfPeriod } from './props.js';
 import { Reputed } from './reputation.js';
 import { useLast, useNow } from './time.js';
 import { marketWords } from './words.js';
 import { Worth } from './worth.js';
-
-export type Market = ResultOf<'market_list'>['markets'][number];
-export type Period = ResultOf<'market_period'>;
-
-export interface OfMarket {
-  readonly market: Market;
-  /** Whose orders are shown; undefined: nobody's. */
-  readonly account: string | undefined;
-  /** Chain ms. */
-  readonly nowMs: number;
-}
 
 export function MarketView() {
   const { value, trouble } = useTold('market_list', {}, 0);
@@ -66,11 +55,6 @@ const Choice = ({ markets, chosen }: ChoiceProps) => (
     ))}
   </nav>
 );
-
-/** With the period that is traded now. */
-export interface OfPeriod extends OfMarket {
-  readonly period: Period;
-}
 
 /** What a market has beside price, clock, own orders and prices over time. */
 const OWN: Readonly<Record<string, readonly ComponentType<OfPeriod>[]>> = {

@@ -4,7 +4,7 @@ import { Seal } from '../../kit/seal.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, energy, percent } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
-import type { Market, OfPeriod } from './market.js';
+import type { Market, OfPeriod } from './props.js';
 import { useLast } from './time.js';
 
 interface MeteredWords {

@@ -10,7 +10,7 @@ import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { who } from '../../source/who.js';
 import { fillOf } from './fill.js';
-import type { Market } from './market.js';
+import type { Market } from './props.js';
 import type { Order } from './worth.js';
 
 interface OrderWords {

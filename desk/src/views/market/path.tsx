@@ -5,7 +5,7 @@ import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, energy } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
-import type { Market, OfPeriod } from './market.js';
+import type { Market, OfPeriod } from './props.js';
 import { useLast } from './time.js';
 
 interface PathWords {

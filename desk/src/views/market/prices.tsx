@@ -8,7 +8,7 @@ import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { energy, price, shortDay } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
-import type { Market } from './market.js';
+import type { Market } from './props.js';
 
 interface PriceWords {
   readonly title: string;

@@ -4,7 +4,7 @@ import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, energy, money, price } from '../../show/numbers.js';
 import { Side } from './book.js';
-import type { OfPeriod, Period } from './market.js';
+import type { OfPeriod, Period } from './props.js';
 
 interface ReputationWords {
   readonly title: string;

@@ -1,7 +1,7 @@
 // Coming delivery periods that still take orders, with the time until when.
 import type { MyPlan } from '../../../../home/src/my/my.js';
 import { who } from '../../source/who.js';
-import type { Period } from './market.js';
+import type { Period } from './props.js';
 
 /** Phases in which a period takes new orders. */
 const TAKES: ReadonlySet<string> = new Set(['declare', 'orders', 'flex', 'listing']);

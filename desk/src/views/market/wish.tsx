@@ -18,7 +18,7 @@ import {
 import { my, Refused } from '../../source/call.js';
 import { who } from '../../source/who.js';
 import { Amount, fieldWords, Sides, When } from './fields.js';
-import type { Period } from './market.js';
+import type { Period } from './props.js';
 import { type Slot, slotsOf } from './slots.js';
 
 interface WishWords {

@@ -6,7 +6,7 @@ import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
-import type { OfMarket } from './market.js';
+import type { OfMarket } from './props.js';
 import { marketWords, partOf } from './words.js';
 
 export type Order = ResultOf<'account_orders'>['orders'][number];

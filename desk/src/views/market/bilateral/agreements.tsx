@@ -5,8 +5,8 @@ import { clock, energy, money, price, shortDay } from '../../../show/numbers.js'
 import { useTold } from '../../../source/live.js';
 import { hrefOf } from '../../../source/route.js';
 import { who } from '../../../source/who.js';
-import type { Market } from '../market.js';
 import { Neighbour } from '../neighbour.js';
+import type { Market } from '../props.js';
 import type { Deed } from './sure.js';
 import { bilateralWords } from './words.js';
 

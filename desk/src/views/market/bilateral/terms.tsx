@@ -10,7 +10,7 @@ import { wordsOf } from '../../../show/language.js';
 import { readAmount, unit, writeAmount, WH_DECIMALS } from '../../../show/numbers.js';
 import { my, type Refused } from '../../../source/call.js';
 import { Amount, Sides, When } from '../fields.js';
-import type { Market, OfPeriod } from '../market.js';
+import type { Market, OfPeriod } from '../props.js';
 import { slotsOf } from '../slots.js';
 
 interface TermsWords {

@@ -1,0 +1,105 @@
+// What a node is handed, and the parts that it is made of; node.ts makes and joins them.
+import { createMachine } from '../../consensus/src/machine.js';
+import type { BeaconKey } from '../../core/src/beaconKey.js';
+import type { PublicKey } from '../../core/src/ids.js';
+import type { Genesis } from '../../state/src/genesis/genesis.js';
+import { BlockCache } from './blocks.js';
+import { Committer } from './commit.js';
+import type { ApprovalRule } from './conduct/approvals.js';
+import { Witness } from './conduct/witness.js';
+import type { CryptoBackend, KeyPair } from './crypto/backend.js';
+import type { Verifier } from './crypto/verifier.js';
+import { Executor } from './executor.js';
+import { FirstBlocks } from './firstBlocks.js';
+import { Intake } from './intake.js';
+import { KeyUse } from './keyUse.js';
+import { Loop } from './loop.js';
+import { Mempool } from './mempool.js';
+import { OtherChains } from './otherChains.js';
+import { PeerClocks } from './peerClocks.js';
+import type { Counters, Links, Log, NodeClock, Stop, Timers } from './ports.js';
+import { Pulse } from './pulse.js';
+import { SignatureMemory } from './signatures.js';
+import type { Signer } from './signer/signer.js';
+import { Standing } from './standing.js';
+import type { BlockStore } from './store/store.js';
+import { StoreWatch } from './store/watch.js';
+import { Sync } from './sync.js';
+import { Upgrades } from './upgrades/upgrades.js';
+
+/** What the network calls; see net/. */
+export interface LinkEvents {
+  onFrame(peer: PublicKey, frame: number, bytes: Uint8Array): boolean;
+  onTxs(bytes: Uint8Array): 'accept' | 'ignore' | 'reject';
+  onRequest(peer: PublicKey, bytes: Uint8Array): Uint8Array;
+  onConnected(peer: PublicKey): void;
+}
+
+export interface OpenLinks extends Links {
+  close(): Promise<void>;
+}
+
+export interface NodeOptions {
+  readonly genesis: Genesis;
+  readonly dataDir: string;
+  readonly keyPair: KeyPair;
+  /** With which it may be a herald (consensus 4.5); a node that validates has one. */
+  readonly beaconKey?: BeaconKey;
+  readonly backend: CryptoBackend;
+  readonly verifier: Verifier;
+  readonly clock: NodeClock;
+  readonly timers: Timers;
+  readonly log: Log;
+  readonly counters: Counters;
+  readonly stop: Stop;
+  /** false: listings are voted on by hand (`busbar contract vote`). */
+  readonly review?: boolean;
+  /** Changes that this node approves by itself; none unless given. */
+  readonly approve?: readonly ApprovalRule[];
+  /** undefined: blocks keep their transactions for good. */
+  readonly pruneAfterDays?: number | undefined;
+  /** Another process answers with this node's key; asked before anything is signed. */
+  readonly isKeyElsewhere?: () => Promise<boolean>;
+  /** Opens the network once the node knows who is admitted. */
+  readonly openLinks: (admitted: readonly PublicKey[], events: LinkEvents) => Promise<OpenLinks>;
+}
+
+export type FoundationOptions = Pick<
+  NodeOptions,
+  'genesis' | 'dataDir' | 'keyPair' | 'backend' | 'clock' | 'counters' | 'stop' | 'log'
+>;
+
+/** Parts that stand on the disk and on nothing else. */
+export interface Foundation {
+  readonly store: BlockStore;
+  readonly executor: Executor;
+  readonly mempool: Mempool;
+  readonly committer: Committer;
+  readonly signer: Signer;
+  readonly machine: ReturnType<typeof createMachine>;
+  readonly signatures: SignatureMemory;
+  readonly beacons: SignatureMemory<Uint8Array>;
+  readonly blocks: BlockCache;
+  readonly upgrades: Upgrades;
+}
+
+/** Everything of a running node. */
+export interface RunningParts extends Foundation {
+  readonly options: NodeOptions;
+  readonly intake: Intake;
+  readonly loop: Loop;
+  readonly sync: Sync;
+  readonly links: OpenLinks;
+  readonly pulse: Pulse;
+  readonly peerClocks: PeerClocks;
+  readonly keyUse: KeyUse;
+  readonly storeWatch: StoreWatch;
+  readonly otherChains: OtherChains;
+  readonly standing: Standing;
+  readonly firstBlocks: FirstBlocks;
+  readonly witness: Witness;
+}
+
+export interface NodeParts extends RunningParts {
+  close(): Promise<void>;
+}
