@@ -108,11 +108,20 @@ export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   return out;
 }
 
+/** A view of a new small array would move it out of the heap of V8, which costs far more. */
+const EIGHT = new Uint8Array(8);
+const EIGHT_VIEW = new DataView(EIGHT.buffer);
+
 export function u64be(value: bigint): Uint8Array {
   assert(value >= 0n && value < 1n << 64n, 'u64be: out of range');
-  const out = new Uint8Array(8);
-  new DataView(out.buffer).setBigUint64(0, value);
-  return out;
+  EIGHT_VIEW.setBigUint64(0, value);
+  return EIGHT.slice();
+}
+
+/** The number that `u64be` made eight bytes of. */
+export function readU64be(bytes: Uint8Array, at = 0): bigint {
+  for (let i = 0; i < 8; i++) EIGHT[i] = bytes[at + i] as number;
+  return EIGHT_VIEW.getBigUint64(0);
 }
 
 export function u32be(value: number): Uint8Array {

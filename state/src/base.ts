@@ -2,7 +2,7 @@
 // Of a group that nobody has written for a while, as a settled period, only the keys are kept: its
 // leaves are read from the state tree, which has them anyway (1 kB less for each).
 import { assert, present } from '../../core/src/assert.js';
-import { keyBytes, keyText } from '../../core/src/bytes.js';
+import { compareBytes, keyBytes, keyText } from '../../core/src/bytes.js';
 import { decode } from '../../core/src/codec/codec.js';
 import { MAX_LEAF_BYTES } from '../../core/src/limits.js';
 import { treePath } from '../../core/src/treeProof.js';
@@ -36,6 +36,8 @@ interface TableData {
   readonly members: Set<string>;
   /** The newest of `quiet`. */
   last: KeyList | undefined;
+  /** What `sorted` gave last, until the table is written. */
+  listed: { readonly group: string | undefined; readonly entries: readonly AnyEntry[] } | undefined;
 }
 
 /**
@@ -51,6 +53,8 @@ export const groupOfKey = (table: AnyTable, bytes: Uint8Array): string =>
 
 const groupIn = (table: AnyTable, text: string): string => groupOfKey(table, keyBytes(text));
 
+export const byKey = (a: AnyEntry, b: AnyEntry): number => compareBytes(a.keyBytes, b.keyBytes);
+
 export class BaseState {
   private readonly tables = new Map<number, TableData>();
   /** Has the leaves of all quiet groups. */
@@ -61,7 +65,15 @@ export class BaseState {
     let data = this.tables.get(table.kind);
     if (data === undefined) {
       const [entries, groups, quiet] = [new Map(), new Map(), new Map()];
-      data = { table, entries, groups, quiet, members: new Set(), last: undefined };
+      data = {
+        table,
+        entries,
+        groups,
+        quiet,
+        members: new Set(),
+        last: undefined,
+        listed: undefined,
+      };
       this.tables.set(table.kind, data);
     }
     return data;
@@ -108,6 +120,14 @@ export class BaseState {
     return found;
   }
 
+  /** Of a group or the whole table, in ascending key bytes. Each part of a long step asks again. */
+  sorted(table: AnyTable, group: string | undefined): readonly AnyEntry[] {
+    const data = this.data(table);
+    if (data.listed === undefined || data.listed.group !== group)
+      data.listed = { group, entries: this.entries(table, group, undefined).sort(byKey) };
+    return data.listed.entries;
+  }
+
   /** Keys of a group. */
   texts(table: AnyTable, group: string): Iterable<string> {
     const { groups, quiet } = this.data(table);
@@ -127,6 +147,7 @@ export class BaseState {
 
   put(table: AnyTable, entry: AnyEntry): void {
     const data = this.data(table);
+    data.listed = undefined;
     const text = keyText(entry.keyBytes);
     if (table.members !== undefined) {
       assert(!data.entries.has(text), 'a leaf with members is written once');
@@ -138,6 +159,7 @@ export class BaseState {
 
   remove(table: AnyTable, text: string): void {
     const data = this.data(table);
+    data.listed = undefined;
     if (data.quiet.size > 0 && !data.entries.has(text)) {
       const name = groupIn(table, text);
       if (data.quiet.has(name)) this.written(data, name);

@@ -1,6 +1,6 @@
 // Kinds of leaves of the state tree: a table says under which number its leaves stand, which fields
 // their keys are made of and what they hold. All tables: schema.ts; who reads and writes: world.ts.
-import { concatBytes, keyText, u64be, utf8ToBytes } from '../../core/src/bytes.js';
+import { concatBytes, keyText, readU64be, u64be, utf8ToBytes } from '../../core/src/bytes.js';
 import { type Field, type RecordOf, u32, u64 } from '../../core/src/codec/codec.js';
 
 export interface Entry<K, V> {
@@ -65,6 +65,13 @@ interface Form {
 
 const viewOf = ({ buffer, byteOffset }: Uint8Array): DataView => new DataView(buffer, byteOffset);
 
+/** Nearly always the market of the key before. */
+let lastText = { text: '', bytes: utf8ToBytes('') };
+function textBytes(text: string): Uint8Array {
+  if (text !== lastText.text) lastText = { text, bytes: utf8ToBytes(text) };
+  return lastText.bytes.slice();
+}
+
 function formOf(field: Field<unknown>): Form {
   const { length, words } = field;
   if (length !== undefined)
@@ -82,8 +89,8 @@ function formOf(field: Field<unknown>): Form {
       read: (bytes) => viewOf(bytes).getUint32(4),
     };
   return field === u64
-    ? { size: 8, write: u64be, read: (bytes) => viewOf(bytes).getBigUint64(0) }
-    : { write: utf8ToBytes, read: keyText };
+    ? { size: 8, write: u64be, read: readU64be }
+    : { write: textBytes, read: keyText };
 }
 
 type Parts = Readonly<Record<string, unknown>>;

@@ -1,10 +1,10 @@
 // A typed view of the key space: tables over a base, with an overlay that a block writes and that
 // is either taken over whole or forgotten. Iteration is always sorted by key bytes (reliability
 // D6).
-import { compareBytes, keyText } from '../../core/src/bytes.js';
+import { keyText } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { assert } from '../../core/src/assert.js';
-import type { BaseState } from './base.js';
+import { type BaseState, byKey } from './base.js';
 import type { AnyTable, Entry, Table } from './table.js';
 
 interface Change {
@@ -30,9 +30,18 @@ export interface LeafWrite {
   readonly value: Uint8Array | undefined;
 }
 
+function addTo(groups: Map<string, Set<string>>, group: string | undefined, text: string): void {
+  if (group !== undefined) groups.set(group, (groups.get(group) ?? new Set<string>()).add(text));
+}
+
 /** Reads through to the base; writes stay here until they are taken over. */
 export class World {
   private readonly changes = new Map<number, Map<string, Change>>();
+  /**
+   * Keys that were written, by table and group, from the first time that a group of the table is
+   * asked for. What has since been deleted, or has moved to another group, is still among them.
+   */
+  private grouped: Map<number, Map<string, Set<string>>> | undefined;
   private readonly base: BaseState;
   /** Undo list while a transaction is tried. */
   private journal: { text: string; kind: number; before: Change | undefined }[] | undefined;
@@ -71,19 +80,38 @@ export class World {
     }
     this.journal?.push({ text, kind: table.kind, before: changes.get(text) });
     changes.set(text, { table, key, keyBytes, value });
+    const groups = this.grouped?.get(table.kind);
+    if (groups !== undefined) addTo(groups, table.group?.(key), text);
+  }
+
+  /** Without going through all changes: a settlement asks for a group of each home. */
+  private writtenIn(table: AnyTable, group: string): Iterable<string> {
+    this.grouped ??= new Map();
+    let groups = this.grouped.get(table.kind);
+    if (groups === undefined) {
+      groups = new Map();
+      for (const [text, { key }] of this.changes.get(table.kind) ?? [])
+        addTo(groups, table.group?.(key), text);
+      this.grouped.set(table.kind, groups);
+    }
+    return groups.get(group) ?? [];
   }
 
   /** All entries of a table, or of one of its groups, in ascending key bytes. */
   entries<K, V>(table: Table<K, V>, group?: string): readonly Entry<K, V>[] {
     assert(group === undefined || table.group !== undefined, 'a table without groups');
     const changes = this.changes.get(table.kind);
+    if (changes === undefined)
+      return this.base.sorted(table as AnyTable, group) as readonly Entry<K, V>[];
     const found = this.base.entries(table as AnyTable, group, changes);
-    for (const change of changes?.values() ?? []) {
-      if (change.value === undefined) continue;
+    const texts = group === undefined ? changes.keys() : this.writtenIn(table as AnyTable, group);
+    for (const text of texts) {
+      const change = changes.get(text);
+      if (change?.value === undefined) continue;
       if (group !== undefined && table.group?.(change.key as K) !== group) continue;
       found.push({ key: change.key, keyBytes: change.keyBytes, value: change.value });
     }
-    found.sort((a, b) => compareBytes(a.keyBytes, b.keyBytes));
+    found.sort(byKey);
     return found as unknown as readonly Entry<K, V>[];
   }
 
@@ -121,6 +149,7 @@ export class World {
     const journal = this.journal;
     this.journal = undefined;
     if (done) return true;
+    this.grouped = undefined;
     for (const { text, kind, before } of journal.reverse()) {
       const changes = this.changes.get(kind);
       if (before === undefined) changes?.delete(text);

@@ -1,7 +1,7 @@
 // Every value in the store: version u8 | height u64 | payload | checksum (first 8 bytes of SHA-256
 // over key, version, height and payload). The key is under the checksum, so that a record that
 // lies at the wrong place is refused like a damaged one (reliability D14).
-import { concatBytes, equalBytes, toHex } from '../../../core/src/bytes.js';
+import { concatBytes, equalBytes, readU64be, toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES, sha256Into } from '../../../core/src/hash.js';
 import { Slab } from '../../../core/src/slab.js';
@@ -58,6 +58,5 @@ export function unseal(key: Uint8Array, value: Uint8Array): Opened {
     throw new ProtocolError('STORE_DAMAGED', 'a record does not match its checksum', {
       key: toHex(key.subarray(0, 40)),
     });
-  const view = new DataView(value.buffer, value.byteOffset, value.byteLength);
-  return { height: view.getBigUint64(1), payload: value.subarray(HEAD_BYTES, end) };
+  return { height: readU64be(value, 1), payload: value.subarray(HEAD_BYTES, end) };
 }

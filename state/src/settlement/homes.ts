@@ -17,6 +17,7 @@ import { available, type EntryType, locked } from '../ledger/ledger.js';
 import {
   ACCOUNTS,
   type Balance,
+  type Meter,
   METERS,
   type OrderKey,
   type Position,
@@ -31,6 +32,8 @@ import { meteredOf } from '../tx/reading.js';
 import { limitOf, releaseLock } from '../tx/locks.js';
 import type { MarketStep } from '../boundary/step.js';
 import { periodTimes } from '../boundary/timing.js';
+import { nextItems, oncePerList } from '../boundary/lists.js';
+import type { Entry } from '../table.js';
 
 export interface Home {
   readonly account: AccountId;
@@ -40,14 +43,30 @@ export interface Home {
 /** Periods whose imports a substitute looks back on. */
 const RECENT_PERIODS = 96;
 
+type MeterEntry = Entry<AccountId, Meter>;
+
+const byParticipant = oncePerList((meters: readonly MeterEntry[]) =>
+  [...meters].sort((a, b) => compareBytes(a.value.participant, b.value.participant)),
+);
+
+const settledBy =
+  ({ chain, market, due }: MarketStep) =>
+  ({ value }: MeterEntry): boolean =>
+    isEnrolled(chain, value, { market, period: due.period });
+
+const homeOf = ({ key, value }: MeterEntry): Home => ({ account: value.participant, meterId: key });
+
 /** Every participant whose meter this market settles in the period, in ascending id. */
-export function homesOf({ world, chain, market, due }: MarketStep): readonly Home[] {
-  return world
-    .entries(METERS)
-    .filter(({ value }) => isEnrolled(chain, value, { market, period: due.period }))
-    .map(({ key, value }) => ({ account: value.participant, meterId: key }))
-    .sort((a, b) => compareBytes(a.account, b.account));
-}
+export const homesOf = (step: MarketStep): readonly Home[] =>
+  byParticipant(step.world.entries(METERS)).filter(settledBy(step)).map(homeOf);
+
+/** Those of the part after an account, and one more where another part follows. */
+export const nextHomes = (step: MarketStep, after: AccountId | undefined): readonly Home[] =>
+  nextItems(
+    byParticipant(step.world.entries(METERS)),
+    ({ value }) => after !== undefined && compareBytes(value.participant, after) <= 0,
+    settledBy(step),
+  ).map(homeOf);
 
 export const orderKey = ({ due }: MarketStep, account: AccountId): OrderKey => ({
   market: due.market,

@@ -7,6 +7,7 @@ import { SHARES } from '../markets/metered/tables.js';
 import { DELIVERIES, periodGroup, type Settling, TRADES } from '../schema.js';
 import { finishPart } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../boundary/step.js';
+import { nextItems } from '../boundary/lists.js';
 
 /** One part; after the last one the settlement goes on at barrier `then`. */
 export function moveClean(step: MarketStep, progress: Settling, then: number): StepResult {
@@ -17,7 +18,7 @@ export function moveClean(step: MarketStep, progress: Settling, then: number): S
   const group = periodGroup(due);
   const shares = world.entries(SHARES, group);
   const all = shares.length > 0 ? shares : world.entries(TRADES, group);
-  const rest = all.filter(({ key }) => key.index >= from);
+  const rest = nextItems<(typeof all)[number]>(all, ({ key }) => key.index < from);
   const part = rest.slice(0, PART_ACCOUNTS);
   for (const { key, value } of part) {
     const { seller, buyer } = value;

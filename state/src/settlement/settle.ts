@@ -9,14 +9,13 @@
 // contract, has no first two: its barriers count from the bills (markets/call/settle.ts). Penalties
 // rest in pool:reserve between 1 and 2; what nobody may share stays there (G7).
 import { present } from '../../../core/src/assert.js';
-import { compareBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { finishPart, settlingOf } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, periodKey, type StepResult } from '../boundary/step.js';
 import { hasCleanStep, produce } from '../certificates/clean.js';
 import { payArrears, payOrOwe } from '../ledger/arrears.js';
 import { CLOSED, PERIODS, type Settlement, SETTLEMENTS, type Settling } from '../schema.js';
-import { charge, type Home, homesOf, lineOf, orderKey, releasePosition } from './homes.js';
+import { charge, type Home, lineOf, nextHomes, orderKey, releasePosition } from './homes.js';
 import { moveClean } from './moveClean.js';
 import { chargeFine, countDue, payReward, poolAtBarrier } from './rewards.js';
 
@@ -47,7 +46,7 @@ interface Closing {
 export interface Contracts extends Closing {
   /** Writes what is due to every home into its settlement; gives the work. */
   judge(step: MarketStep): number;
-  /** Those from an index on, in the order of matching. */
+  /** Those from an index on, in the order of matching: all, or more than a part takes. */
   unpaid(step: MarketStep, from: bigint): readonly Unpaid[];
 }
 
@@ -87,9 +86,7 @@ export function settleHomes(step: MarketStep, bills: Bills): StepResult {
   const { barrier, after } = progress;
   const [clean, close] = [bills.first + 1, bills.first + 2];
   if (barrier === clean) return moveClean(step, progress, close);
-  const rest = homesOf(step).filter(
-    ({ account }) => after === undefined || compareBytes(account, after) > 0,
-  );
+  const rest = nextHomes(step, after);
   const part = rest.slice(0, PART_ACCOUNTS);
   const next =
     barrier === close

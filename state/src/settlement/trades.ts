@@ -17,6 +17,7 @@ import { deliveredAgain } from './again.js';
 import { charge } from './homes.js';
 import { type Judged, type Judging, judgePeriod, rulesOf } from './judge.js';
 import { type Contracts, settleContracts, type SettleRules, type Unpaid } from './settle.js';
+import { nextItems } from '../boundary/lists.js';
 
 type PriceOf = (step: MarketStep, key: TradeKey, trade: Trade) => ContractPrice;
 
@@ -39,10 +40,11 @@ function judgingOf(step: MarketStep, priceOf: PriceOf): Judging {
 }
 
 function unpaid(step: MarketStep, from: bigint): readonly Unpaid[] {
-  return step.world
-    .entries(TRADES, periodGroup(step.due))
-    .filter(({ key, value }) => key.index >= from && value.energyWh > 0n)
-    .map(({ key, value }) => ({ next: key.index + 1n, pay: () => payTrade(step, key, value) }));
+  return nextItems(
+    step.world.entries(TRADES, periodGroup(step.due)),
+    ({ key }) => key.index < from,
+    ({ value }) => value.energyWh > 0n,
+  ).map(({ key, value }) => ({ next: key.index + 1n, pay: () => payTrade(step, key, value) }));
 }
 
 function payTrade(step: MarketStep, key: TradeKey, { seller, buyer }: Trade): void {

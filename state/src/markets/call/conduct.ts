@@ -6,27 +6,29 @@ import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { conductOf, type OwnConduct } from '../../../../market/src/settle/conduct.js';
 import { creditStep } from '../../../../market/src/settle/credit.js';
-import { periodGroup, POSITIONS, TRADES } from '../../schema.js';
+import { periodGroup, POSITIONS, type Trade, TRADES } from '../../schema.js';
 import { creditOf, creditRulesOf, keepCredit, toleranceOf } from '../../settlement/credits.js';
 import { orderKey } from '../../settlement/homes.js';
 import type { MarketStep } from '../../boundary/step.js';
+import { oncePerList } from '../../boundary/lists.js';
 
 /** Energies of each account's trades in the order of matching, by the text of its id. */
 export type TradedBy = ReadonlyMap<string, readonly bigint[]>;
 
 /** Nothing where the conduct does not count. */
-export function tradedBy({ world, market, due }: MarketStep): TradedBy {
+export const tradedBy = ({ world, market, due }: MarketStep): TradedBy =>
+  market.params.creditOnly ? tradedIn(world.entries(TRADES, periodGroup(due))) : new Map();
+
+const tradedIn = oncePerList((trades: readonly { readonly value: Trade }[]): TradedBy => {
   const by = new Map<string, bigint[]>();
-  if (!market.params.creditOnly) return by;
-  const group = periodGroup({ market: due.market, period: due.period });
-  for (const { value } of world.entries(TRADES, group))
+  for (const { value } of trades)
     for (const name of [value.seller, value.buyer].map(keyText)) {
       const own = by.get(name);
       if (own === undefined) by.set(name, [value.energyWh]);
       else own.push(value.energyWh);
     }
   return by;
-}
+});
 
 interface Metered {
   readonly energy: { readonly importWh: WattHour; readonly exportWh: WattHour };

@@ -10,35 +10,34 @@ import { changePeriod } from '../../tx/orders.js';
 import { orderKey } from '../../settlement/homes.js';
 import { finishPart, settlingOf } from '../../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../../boundary/step.js';
+import { nextItems, oncePerList } from '../../boundary/lists.js';
 
 export function pay(step: MarketStep): StepResult {
   const progress = settlingOf(step);
   const { after } = progress;
-  const byBuyer = tradesByBuyer(step);
-  const buyers = [...byBuyer.values()]
-    .map((trades) => present(trades[0], 'a buyer has a trade').buyer)
-    .filter((buyer) => after === undefined || compareBytes(buyer, after) > 0)
-    .sort(compareBytes);
+  const buyers = nextItems(
+    buyersIn(step.world.entries(TRADES, periodGroup(step.due))),
+    ({ buyer }) => after !== undefined && compareBytes(buyer, after) <= 0,
+  );
   const part = buyers.slice(0, PART_ACCOUNTS);
-  for (const buyer of part) {
-    for (const trade of byBuyer.get(keyText(buyer)) ?? []) payTrade(step, trade);
-  }
+  for (const { trades } of part) for (const trade of trades) payTrade(step, trade);
   if (buyers.length > part.length)
-    return finishPart(step, part.length, { ...progress, after: part.at(-1) });
+    return finishPart(step, part.length, { ...progress, after: part.at(-1)?.buyer });
   changePeriod(step.world, step.due, () => ({ status: 'paid' }));
   return finishPart(step, part.length);
 }
 
-function tradesByBuyer({ world, due }: MarketStep): Map<string, Trade[]> {
-  const group = periodGroup(due);
-  const byBuyer = new Map<string, Trade[]>();
-  for (const { value } of world.entries(TRADES, group)) {
-    const trades = byBuyer.get(keyText(value.buyer));
-    if (trades === undefined) byBuyer.set(keyText(value.buyer), [value]);
-    else trades.push(value);
+/** In ascending id, each with its trades in the order of matching. */
+const buyersIn = oncePerList((all: readonly { readonly value: Trade }[]) => {
+  const buyers = new Map<string, { buyer: AccountId; trades: Trade[] }>();
+  for (const { value } of all) {
+    const { buyer } = value;
+    const known = buyers.get(keyText(buyer));
+    if (known === undefined) buyers.set(keyText(buyer), { buyer, trades: [value] });
+    else known.trades.push(value);
   }
-  return byBuyer;
-}
+  return [...buyers.values()].sort((a, b) => compareBytes(a.buyer, b.buyer));
+});
 
 function payTrade(step: MarketStep, { seller, buyer, energyWh, price }: Trade): void {
   const amount = cost(energyWh, price);

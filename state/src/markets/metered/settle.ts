@@ -30,6 +30,7 @@ import { freeOf } from '../../tx/standing.js';
 import { readerOf } from '../../world.js';
 import { termsOf } from './limits.js';
 import { type Share, SHARES } from './tables.js';
+import { nextItems } from '../../boundary/lists.js';
 
 export const settle = (step: MarketStep): StepResult =>
   settleContracts(step, { judge: shareAll, unpaid });
@@ -128,10 +129,9 @@ function writeShares(step: MarketStep, homes: readonly MeteredAccount[], shared:
 
 /** Buyers count for what they can pay, so neighbours are paid in full (7, 9). */
 const unpaid = (step: MarketStep, from: bigint): readonly Unpaid[] =>
-  step.world
-    .entries(SHARES, periodGroup(step.due))
-    .filter(({ key }) => key.index >= from)
-    .map(({ key, value }) => ({ next: key.index + 1n, pay: () => payShare(step, value) }));
+  nextItems(step.world.entries(SHARES, periodGroup(step.due)), ({ key }) => key.index < from).map(
+    ({ key, value }) => ({ next: key.index + 1n, pay: () => payShare(step, value) }),
+  );
 
 function payShare(step: MarketStep, { seller, buyer: account, energyWh }: Share): void {
   const { price, wheeling } = pricesOf(step);
