@@ -25,7 +25,8 @@ import {
 } from '../evidence.js';
 import { ownGenesisIfThere, ownGenesisOf } from '../ownGenesis.js';
 import { printDiagnostic, printFound, printJson, printLine } from '../print.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { sends } from '../sends.js';
+import { withSubmit } from '../submit.js';
 import { toJson } from '../../../rpc/src/encode.js';
 
 interface AccountOptions extends PageOptions {
@@ -55,19 +56,14 @@ export function register(program: Command): void {
     .option('--genesis <file>', 'genesis file for --out; default: the one beside the node')
     .addHelpText('after', '\nExample:\n  $ busbar account journal bb1... --dir ./net --json')
     .action(journal);
+  // An empty name takes it back.
   withSubmit(account.command('name <name>'))
     .description('choose the name under which neighbours see your home')
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar account name "Mill Lane" --key home.json --dir ./net',
     )
-    .action(rename);
-}
-
-/** Of this home; an empty one takes it back. */
-async function rename(name: string, options: SubmitOptions): Promise<void> {
-  const body = { market: '', name };
-  await submitAndPrint(await openActor(options), { kind: 'nickname', body }, options);
+    .action(sends('nickname'));
 }
 
 async function show(given: string | undefined, options: AccountOptions): Promise<void> {

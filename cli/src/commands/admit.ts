@@ -19,6 +19,7 @@ import { gridNodes } from '../feeder.js';
 import { accountNamed, publicKeyIn } from '../keyInfo.js';
 import { wholeOption } from '../network/local.js';
 import { printDiagnostic } from '../print.js';
+import { sends, type Typed } from '../sends.js';
 import {
   type Actor,
   openCentre,
@@ -96,15 +97,17 @@ export function register(program: Command): void {
       'after',
       '\nExample:\n  $ busbar suspend bb1... --reason "moved" --key centre.json --dir ./net',
     )
-    .action(suspend);
+    .action(sends('suspend', { open: openCentre, about: whom }));
   withSubmit(program.command('readmit'))
     .description(
       'let a suspended account back in, or take away the end of an admission (centre only)',
     )
     .argument('<account>', 'account id (bb1...), or its key file')
     .addHelpText('after', '\nExample:\n  $ busbar readmit bb1... --key centre.json --dir ./net')
-    .action(readmit);
+    .action(sends('readmit', { open: openCentre, about: whom }));
 }
+
+const whom = (_: Typed, { account }: BodyOf<'readmit'>) => ({ account: printAccount(account) });
 
 function keyOf({ publicKey, keyOf: file }: AdmitOptions): PublicKey {
   if (file !== undefined && publicKey === undefined) return publicKeyIn(file);
@@ -222,22 +225,4 @@ async function meterBefore({ client }: Actor, home: AccountId) {
   const { publicKey } = await client.call('account_get', { account: meter.id });
   const key = publicKey === null ? undefined : fromHex(publicKey, 32);
   return key && { publicKey: key as PublicKey, market: meter.previousMarket };
-}
-
-async function suspend(
-  text: string,
-  options: SubmitOptions & { readonly reason: string },
-): Promise<void> {
-  const actor = await openCentre(options);
-  const account = accountNamed(text, actor.chainId);
-  const body = { market: '', account, reason: options.reason };
-  const about = { account: printAccount(account) };
-  await submitAndPrint(actor, { kind: 'suspend', body, about }, options);
-}
-
-async function readmit(text: string, options: SubmitOptions): Promise<void> {
-  const actor = await openCentre(options);
-  const account = accountNamed(text, actor.chainId);
-  const about = { account: printAccount(account) };
-  await submitAndPrint(actor, { kind: 'readmit', body: { market: '', account }, about }, options);
 }

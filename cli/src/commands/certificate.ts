@@ -8,7 +8,8 @@ import { accountOfKey } from '../accountPage.js';
 import { wholeOf } from '../arguments.js';
 import { type NodeOptions, openClient, withNode } from '../client.js';
 import { printFound, printJson, printLine, printTable } from '../print.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { sends } from '../sends.js';
+import { withSubmit } from '../submit.js';
 
 interface ListOptions extends NodeOptions {
   readonly key?: string;
@@ -17,8 +18,6 @@ interface ListOptions extends NodeOptions {
   readonly cursor?: string;
   readonly json?: boolean;
 }
-
-const NO_MARKET = '';
 
 export function register(program: Command): void {
   const certificate = program
@@ -49,7 +48,12 @@ export function register(program: Command): void {
       'after',
       '\nExample:\n  $ busbar certificate transfer 17 bb1... --key home.json --dir ./net --wait',
     )
-    .action(transfer);
+    .action(
+      sends('transferCertificate', {
+        read: { to: ({ account = '' }) => parseAccount(account) },
+        about: ({ serial = '', account = '' }) => ({ serial, to: account }),
+      }),
+    );
   withSubmit(certificate.command('retire'))
     .description('claim the energy of a certificate; it can be used only once')
     .argument('<serial>', 'number of the certificate')
@@ -57,10 +61,8 @@ export function register(program: Command): void {
       'after',
       '\nExample:\n  $ busbar certificate retire 17 --key home.json --dir ./net --wait',
     )
-    .action(retire);
+    .action(sends('retireCertificate', { about: ({ serial = '' }) => ({ serial }) }));
 }
-
-const serialOf = (text: string): bigint => wholeOf(text, 'serial');
 
 type Listed = ResultOf<'certificate_list'>;
 
@@ -103,7 +105,7 @@ function printList({ certificates, labels, made, retired, cursor }: Listed): voi
 async function show(serial: string, options: ListOptions): Promise<void> {
   const client = openClient(options);
   const found = await client.call('certificate_list', {
-    serial: String(serialOf(serial)),
+    serial: String(wholeOf(serial, 'serial')),
     ...(options.proof === true && { proof: true }),
   });
   if (options.json === true) return printJson(found);
@@ -118,17 +120,4 @@ async function show(serial: string, options: ListOptions): Promise<void> {
       { title: 'account of the meter', of: (o) => o.meter },
     ]);
   }
-}
-
-async function transfer(serial: string, account: string, options: SubmitOptions): Promise<void> {
-  const actor = await openActor(options);
-  const body = { market: NO_MARKET, serial: serialOf(serial), to: parseAccount(account) };
-  const about = { serial, to: account };
-  await submitAndPrint(actor, { kind: 'transferCertificate', body, about }, options);
-}
-
-async function retire(serial: string, options: SubmitOptions): Promise<void> {
-  const actor = await openActor(options);
-  const body = { market: NO_MARKET, serial: serialOf(serial) };
-  await submitAndPrint(actor, { kind: 'retireCertificate', body, about: { serial } }, options);
 }

@@ -1,18 +1,8 @@
 // `busbar correct`: the centre replaces the registers of a meter at the end of a period; the chain
 // settles the periods on both sides again (settlement 3.5).
 import type { Command } from 'commander';
-import type { ChainMs, WattHour } from '../../../core/src/amount.js';
-import { parseAccount } from '../../../core/src/ids.js';
-import { energyIn, wholeOf } from '../arguments.js';
-import { openCentre, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
-
-interface CorrectOptions extends SubmitOptions {
-  readonly market: string;
-  readonly end: string;
-  readonly import: string;
-  readonly export: string;
-  readonly reason: string;
-}
+import { sends } from '../sends.js';
+import { openCentre, withSubmit } from '../submit.js';
 
 const HELP = `
 The old settlement stays available: busbar rpc market_settlement with "version".
@@ -31,19 +21,5 @@ export function register(program: Command): void {
     .requiredOption('--export <kWh>', 'export register at that time')
     .requiredOption('--reason <text>', 'public reason, at most 64 characters')
     .addHelpText('after', HELP)
-    .action(correct);
-}
-
-async function correct(meter: string, options: CorrectOptions): Promise<void> {
-  const register = (field: 'import' | 'export'): WattHour => energyIn(options[field], field);
-  const actor = await openCentre(options);
-  const body = {
-    market: options.market,
-    meter: parseAccount(meter),
-    endMs: wholeOf(options.end, 'end') as ChainMs,
-    importWh: register('import'),
-    exportWh: register('export'),
-    reason: options.reason,
-  };
-  await submitAndPrint(actor, { kind: 'correct', body, about: { meter } }, options);
+    .action(sends('correct', { open: openCentre, about: ({ meter = '' }) => ({ meter }) }));
 }

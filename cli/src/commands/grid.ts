@@ -4,9 +4,10 @@ import type { Command } from 'commander';
 import type { Money, Price } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
-import { energyIn, flowIn, moneyIn, periodIn, priceIn } from '../arguments.js';
+import { flowIn, moneyIn, priceIn } from '../arguments.js';
 import { type Published, publishedBy } from '../feeder.js';
 import { marketOf } from '../marketNow.js';
+import { sends } from '../sends.js';
 import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
 
 interface DataOptions extends SubmitOptions, Partial<Readonly<Record<PriceOption, string>>> {
@@ -16,13 +17,6 @@ interface DataOptions extends SubmitOptions, Partial<Readonly<Record<PriceOption
 }
 const PRICES = ['c1', 'c2', 'c3', 'up', 'down', 'subsidy'] as const;
 type PriceOption = (typeof PRICES)[number];
-
-interface CurtailOptions extends SubmitOptions {
-  readonly market: string;
-  readonly period: string;
-  readonly line: string;
-  readonly energy: string;
-}
 
 const DATA_HELP = `
 Values that are not given stay as last published (\`rpc market_grid\` shows it):
@@ -62,7 +56,7 @@ export function register(program: Command): void {
       '\nExample:\n  $ busbar grid curtail --market street --period 7 --line L1 --energy 3 \\\n' +
         '      --key grid.json --dir ./net',
     )
-    .action(curtail);
+    .action(sends('curtail'));
 }
 
 /** Of every line, or of those that are named; the others keep theirs. Throws USAGE, NOT_FOUND. */
@@ -111,15 +105,4 @@ async function data(options: DataOptions): Promise<void> {
       budget === undefined ? (BigInt(old.budget) as Money) : moneyIn(budget, actor.scale, 'budget'),
   };
   await submitAndPrint(actor, { kind: 'gridData', body }, options);
-}
-
-async function curtail(options: CurtailOptions): Promise<void> {
-  const actor = await openActor(options);
-  const body = {
-    market: options.market,
-    period: periodIn(options.period),
-    line: options.line,
-    energyWh: energyIn(options.energy),
-  };
-  await submitAndPrint(actor, { kind: 'curtail', body }, options);
 }

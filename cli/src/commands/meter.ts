@@ -9,6 +9,7 @@ import { energyIn, pointed, wholeOf } from '../arguments.js';
 import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
 import { accountNamed } from '../keyInfo.js';
 import { printJson, printLine, printFound, printTable } from '../print.js';
+import { sends, type Typed } from '../sends.js';
 import {
   chainNow,
   type Actor,
@@ -23,11 +24,6 @@ interface ReadOptions extends SubmitOptions {
   readonly export: string;
   readonly end?: string;
   readonly sequence?: string;
-}
-
-interface EnrolOptions extends SubmitOptions {
-  readonly market: string;
-  readonly gridNode?: string;
 }
 
 interface EndOptions extends SubmitOptions {
@@ -74,7 +70,7 @@ export function register(program: Command): void {
       'after',
       '\nExample:\n  $ busbar meter enrol --market street --key home.json --dir ./net --wait',
     )
-    .action(enrol);
+    .action(sends('enrol', { read: { node: gridNodeOf } }));
   withSubmit(meter.command('end'))
     .description('take the meter from a home that moved out or got another one (centre only)')
     .argument('<account>', 'account of the home (bb1...), or its key file')
@@ -126,12 +122,9 @@ function periodThatEnds(
   return { market, period: `${endMs / periodMs - 1n}`, from: from ?? '', to: to ?? '' };
 }
 
-async function enrol(options: EnrolOptions): Promise<void> {
-  const actor = await openActor(options);
-  const account = printAccount(actor.account);
-  const { connection } = await actor.client.call('account_get', { account });
-  const body = { market: options.market, node: options.gridNode ?? connection?.node ?? '' };
-  await submitAndPrint(actor, { kind: 'enrol', body }, options);
+async function gridNodeOf({ gridNode }: Typed, { client, account }: Actor): Promise<string> {
+  const { connection } = await client.call('account_get', { account: printAccount(account) });
+  return gridNode ?? connection?.node ?? '';
 }
 
 async function end(text: string, options: EndOptions): Promise<void> {

@@ -6,9 +6,10 @@ import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
-import { idOf, moneyIn, wholeOf } from '../arguments.js';
+import { moneyIn, wholeOf } from '../arguments.js';
 import { type NodeOptions, openClient, scaleOf, withNode } from '../client.js';
 import { printJson, printLine, printFound } from '../print.js';
+import { sends } from '../sends.js';
 import { checkSpending } from '../spending.js';
 import { chainNow, openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
 
@@ -57,11 +58,7 @@ export function registerOffers(points: Command): void {
         'after',
         `\nExample:\n  $ busbar points ${name} ID --key home.json --dir ./net --wait`,
       )
-      .action(async (id: string, options: SubmitOptions) => {
-        const actor = await openActor(options);
-        const body = { market: NO_MARKET, offer: idOf(id) };
-        await submitAndPrint(actor, { kind, body }, options);
-      });
+      .action(sends(kind));
   }
 }
 

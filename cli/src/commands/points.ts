@@ -1,15 +1,16 @@
 // `busbar points issue|redeem|transfer|audit`: points in and out by the centre, between accounts,
 // and every issue, redemption and grant. Points for legal money: pointOffers.ts.
 import type { Command } from 'commander';
-import type { Money } from '../../../core/src/amount.js';
 import { fromHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount, systemAccountId } from '../../../core/src/ids.js';
 import { printMinimal } from '../../../core/src/decimal.js';
+import type { BodyOf } from '../../../core/src/tx.js';
 import { moneyIn } from '../arguments.js';
 import { moneyOf, type NodeOptions, openClient, scaleOf, withNode } from '../client.js';
 import { accountNamed } from '../keyInfo.js';
 import { printJson, printLine, printTable } from '../print.js';
+import { sends, type Typed } from '../sends.js';
 import { checkSpending } from '../spending.js';
 import { registerBank } from './pointBank.js';
 import { registerOffers } from './pointOffers.js';
@@ -22,7 +23,6 @@ import {
 } from '../submit.js';
 
 interface PointsOptions extends SubmitOptions {
-  readonly reference?: string;
   readonly memo?: string;
 }
 
@@ -46,9 +46,7 @@ export function register(program: Command): void {
         'after',
         `\nExample:\n  $ busbar points ${kind} bb1... 100 --key centre.json --dir ./net --wait`,
       )
-      .action((account: string, amount: string, options: PointsOptions) =>
-        change(kind, { account, amount }, options),
-      );
+      .action(sends(kind, { read: { account: funded, reference: referenceOf }, about: whom }));
   }
   withSubmit(points.command('transfer'))
     .description('transfer points to another account')
@@ -59,9 +57,7 @@ export function register(program: Command): void {
       'after',
       '\nExample:\n  $ busbar points transfer bb1... 2.50 --key home.json --dir ./net --wait',
     )
-    .action((account: string, amount: string, options: PointsOptions) =>
-      transfer({ account, amount }, options),
-    );
+    .action(transfer);
   withNode(points.command('audit'))
     .description('list all issues, redemptions and grants, newest first, with their totals')
     .option('--from <ms>', 'from this block time on, chain ms')
@@ -74,23 +70,18 @@ export function register(program: Command): void {
   registerOffers(points);
 }
 
-interface Words {
-  readonly account: string;
-  readonly amount: string;
-}
-
 /** The centre funds the pools by name. */
 const POOLS = ['pool:reward', 'pool:grants'] as const;
-function fundedBy({ chainId }: Actor, text: string): { id: AccountId; name: string } {
-  const pool = POOLS.find((name) => name === text);
-  if (pool !== undefined) return { id: systemAccountId(chainId, pool), name: pool };
-  const id = accountNamed(text, chainId);
-  return { id, name: printAccount(id) };
+function funded({ account = '' }: Typed, { chainId }: Actor): AccountId {
+  const pool = POOLS.find((name) => name === account);
+  return pool === undefined ? accountNamed(account, chainId) : systemAccountId(chainId, pool);
 }
 
-const amountOf = (actor: Actor, text: string): Money => moneyIn(text, actor.scale, 'amount');
+const whom = (typed: Typed, { account }: BodyOf<'issue'>) => ({
+  account: POOLS.find((name) => name === typed.account) ?? printAccount(account),
+});
 
-function referenceOf({ reference = '' }: PointsOptions): Uint8Array {
+function referenceOf({ reference = '' }: Typed): Uint8Array {
   const bytes = fromHex(reference);
   if (bytes !== undefined && bytes.length <= MAX_REFERENCE_BYTES) return bytes;
   throw new ProtocolError('USAGE', '--reference: expected at most 32 bytes in lower-case hex');
@@ -102,29 +93,13 @@ function memoOf({ memo = '' }: PointsOptions): Uint8Array {
   throw new ProtocolError('USAGE', '--memo: at most 64 bytes allowed');
 }
 
-async function change(
-  kind: 'issue' | 'redeem',
-  { account, amount }: Words,
-  options: PointsOptions,
-): Promise<void> {
-  const actor = await openActor(options);
-  const { id, name } = fundedBy(actor, account);
-  const body = {
-    market: NO_MARKET,
-    account: id,
-    amount: amountOf(actor, amount),
-    reference: referenceOf(options),
-  };
-  await submitAndPrint(actor, { kind, body, about: { account: name } }, options);
-}
-
-async function transfer({ account, amount }: Words, options: PointsOptions): Promise<void> {
+async function transfer(account: string, amount: string, options: PointsOptions): Promise<void> {
   const actor = await openActor(options);
   const to = accountNamed(account, actor.chainId);
   const body = {
     market: NO_MARKET,
     to,
-    amount: amountOf(actor, amount),
+    amount: moneyIn(amount, actor.scale, 'amount'),
     memo: memoOf(options),
   };
   await checkSpending(actor, body.amount, options);

@@ -4,17 +4,16 @@ import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { printMore } from '../accountPage.js';
-import { energyIn, idOf, periodIn, priceIn } from '../arguments.js';
+import { energyIn, idOf, priceIn } from '../arguments.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import { type FilterOptions, openList, withFilter } from '../offerList.js';
 import { printJson, printFound } from '../print.js';
+import { sends } from '../sends.js';
 import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
 
 interface RightOptions extends SubmitOptions {
   readonly energy: string;
   readonly price: string;
-  readonly market: string;
-  readonly period: string;
 }
 
 export function register(program: Command): void {
@@ -38,7 +37,7 @@ export function register(program: Command): void {
       'after',
       '\nExample:\n  $ busbar right take ID --market pairs --period 9 --key home.json --dir ./net',
     )
-    .action(take);
+    .action(sends('takeRight'));
   withFilter(right.command('list'))
     .description('list energy offered for resale')
     .addHelpText('after', '\nExample:\n  $ busbar right list --market pairs --period 9 --dir ./net')
@@ -76,10 +75,4 @@ async function offer(id: string, options: RightOptions): Promise<void> {
     until: (period * BigInt(market?.periodMs ?? '0')) as ChainMs,
   };
   await submitAndPrint(actor, { kind: 'offerRight', body }, options);
-}
-
-async function take(id: string, options: RightOptions): Promise<void> {
-  const actor = await openActor(options);
-  const body = { market: options.market, period: periodIn(options.period), offer: idOf(id) };
-  await submitAndPrint(actor, { kind: 'takeRight', body }, options);
 }
