@@ -1,59 +1,18 @@
 // Transactions that change the chain itself, each with the approvals of a quorum of the validators
 // (consensus 8.5): `approve`, and what can be approved.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from './beaconBytes.js';
-import { bin, bool, encodeWire, optional, record, u32, u64 } from './codec/codec.js';
+import { bin, bool, encodeWire, optional, records, u32, u64 } from './codec/codec.js';
 import { label } from './codec/text.js';
 import { account, hash, market, period, publicKey, signature } from './fields.js';
 import type { Hash } from './hash.js';
 import type { AccountId } from './ids.js';
 import { marketField } from './markets.js';
 
-const upgrade = record('upgrade', {
-  market,
-  /** Of the rules. */
-  version: u32,
-  /** Of the first block by them. */
-  height: u64,
-});
-const approve = record('approve', {
-  market,
-  /** Id of the transaction that proposed it. */
-  change: hash,
-  /** false: against it. Until it is decided a validator may vote again. */
-  yes: bool,
-});
-
 /** For the lot of the committees (consensus 4.5); both empty: none. */
 const beacon = {
   beaconKey: bin({ maxLength: BEACON_KEY_BYTES }),
   beaconProof: bin({ maxLength: BEACON_SIGNATURE_BYTES }),
 };
-/** The sender becomes a validator. */
-const join = record('join', {
-  market,
-  name: label(64),
-  organisation: label(64),
-  ...beacon,
-  /** Whose credit counts, mostly the household that runs it; nil: its own. */
-  creditOf: optional(account),
-  /** Of that account, over consentBytes('credit'); nil for its own. */
-  consent: optional(signature),
-});
-const leave = record('leave', {
-  market,
-  validator: account,
-  reason: label(64),
-  /** Fewer than four stay, so that none of them may fail. */
-  allowSmall: bool,
-});
-/** Another key takes the place of the sender among the validators. */
-const newKey = record('newKey', {
-  market,
-  publicKey,
-  ...beacon,
-  /** Of the new key, over consentBytes('newKey'). */
-  consent: signature,
-});
 
 /**
  * What somebody signs who lets a validator count on their credit, and what the new key of a
@@ -65,36 +24,70 @@ export const consentBytes = (
   validator: AccountId,
 ): Uint8Array => encodeWire([tag, chainId, validator]);
 
-/** What a validator does alone: it has another beacon key (consensus 4.5f). */
-const beaconKey = record('beaconKey', {
-  market,
-  /** Of the sender, from `beaconDelay` heights on. */
-  beaconKey: bin({ length: BEACON_KEY_BYTES }),
-  /** Shows that the sender has it. */
-  beaconProof: bin({ length: BEACON_SIGNATURE_BYTES }),
+export const CHANGE_BODIES = records({
+  approve: {
+    market,
+    /** Id of the transaction that proposed it. */
+    change: hash,
+    /** false: against it. Until it is decided a validator may vote again. */
+    yes: bool,
+  },
+  upgrade: {
+    market,
+    /** Of the rules. */
+    version: u32,
+    /** Of the first block by them. */
+    height: u64,
+  },
+  /** The sender becomes a validator. */
+  join: {
+    market,
+    name: label(64),
+    organisation: label(64),
+    ...beacon,
+    /** Whose credit counts, mostly the household that runs it; nil: its own. */
+    creditOf: optional(account),
+    /** Of that account, over consentBytes('credit'); nil for its own. */
+    consent: optional(signature),
+  },
+  leave: {
+    market,
+    validator: account,
+    reason: label(64),
+    /** Fewer than four stay, so that none of them may fail. */
+    allowSmall: bool,
+  },
+  /** Another key takes the place of the sender among the validators. */
+  newKey: {
+    market,
+    publicKey,
+    ...beacon,
+    /** Of the new key, over consentBytes('newKey'). */
+    consent: signature,
+  },
+  /** What a validator does alone: it has another beacon key (consensus 4.5f). */
+  beaconKey: {
+    market,
+    /** Of the sender, from `beaconDelay` heights on. */
+    beaconKey: bin({ length: BEACON_KEY_BYTES }),
+    /** Shows that the sender has it. */
+    beaconProof: bin({ length: BEACON_SIGNATURE_BYTES }),
+  },
+  /** A centre that signed twice has its office again. */
+  reinstate: { market, centre: account },
+  terms: {
+    market,
+    /** First delivery period that they hold for. */
+    period,
+    /** The whole market: a new one, or one of which prices, fees and rates are other ones. */
+    config: marketField,
+  },
+  closeMarket: {
+    market,
+    /** First delivery period without it. */
+    period,
+  },
 });
-
-/** A centre that signed twice has its office again. */
-const reinstate = record('reinstate', { market, centre: account });
-
-const terms = record('terms', {
-  market,
-  /** First delivery period that they hold for. */
-  period,
-  /** The whole market: a new one, or one of which prices, fees and rates are other ones. */
-  config: marketField,
-});
-const closeMarket = record('closeMarket', {
-  market,
-  /** First delivery period without it. */
-  period,
-});
-
-export const CHANGE_BODIES = {
-  ...{ approve, upgrade, join, leave },
-  ...{ newKey, beaconKey, reinstate },
-  ...{ terms, closeMarket },
-} as const;
 
 /** What takes a quorum. */
 export const CHANGE_KINDS = [

@@ -1,7 +1,7 @@
 // Transactions on how those who keep the chain going behave: `evidence` that a key signed twice
 // (consensus 6.2), and `reclaim`, a centre that was away is back (consensus 3.8).
 import { equalBytes } from './bytes.js';
-import { bin, oneOf, record, u32, u64, type ValueOf } from './codec/codec.js';
+import { bin, oneOf, record, records, u32, u64, type ValueOf } from './codec/codec.js';
 import { market, publicKey, signature } from './fields.js';
 import type { Hash } from './hash.js';
 import type { PublicKey } from './ids.js';
@@ -14,22 +14,22 @@ const statement = record('signed statement', {
   validRound: u32,
   signature,
 });
-const evidence = record('evidence', {
-  market,
-  /** Who signed both. */
-  publicKey,
-  height: u64,
-  round: u32,
-  step: oneOf('proposal', 'prevote', 'precommit'),
-  first: statement,
-  second: statement,
-});
-export type Evidence = Omit<ValueOf<typeof evidence>, 'market'>;
+export type Evidence = Omit<ValueOf<typeof CONDUCT_BODIES.evidence>, 'market'>;
 export type Statement = Evidence['first'];
 
-const reclaim = record('reclaim', { market });
-
-export const CONDUCT_BODIES = { evidence, reclaim } as const;
+export const CONDUCT_BODIES = records({
+  evidence: {
+    market,
+    /** Who signed both. */
+    publicKey,
+    height: u64,
+    round: u32,
+    step: oneOf('proposal', 'prevote', 'precommit'),
+    first: statement,
+    second: statement,
+  },
+  reclaim: { market },
+});
 
 /** The bytes that were signed: made anew, so that nobody is shown to have signed other ones. */
 export function statementBytes(

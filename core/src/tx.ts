@@ -19,6 +19,7 @@ import {
   oneOf,
   optional,
   record,
+  records,
   str,
   tryDecode,
   u32,
@@ -68,308 +69,262 @@ export const ROLES = [
 export const role = oneOf(...ROLES);
 export type Role = ValueOf<typeof role>;
 
-const admit = record('admit', {
-  market,
-  publicKey,
-  role: oneOf('prosumer', 'full', 'validator'),
-  organisation: label(64),
-  /** Connection, W. */
-  pMaxImportW: u64,
-  pMaxExportW: u64,
-  green: bool,
-  node: str(32),
-  /** Chain ms; 0: does not run out. */
-  expiresMs: chainMs,
-  /** Salted commitment to personal data, which stays off the chain. */
-  commitment: optional(hash),
-});
-const suspend = record('suspend', { market, account, reason: label(64) });
-const readmit = record('readmit', { market, account });
-const enrol = record('enrol', { market, node: str(32) });
-const bindMeter = record('bindMeter', {
-  market,
-  participant: account,
-  number: str(12),
-  meterKey: publicKey,
-  importWh: energyWh,
-  exportWh: energyWh,
-});
-const unbindMeter = record('unbindMeter', {
-  market,
-  participant: account,
-  /** What the meter shows last. */
-  importWh: energyWh,
-  exportWh: energyWh,
-});
-const nickname = record('nickname', {
-  market,
-  /** Under which neighbours see the home; empty: under none. */
-  name: label(MAX_NICKNAME_BYTES),
-});
-const issue = record('issue', {
-  market,
-  account,
-  amount: money,
-  reference: bin({ maxLength: 32 }),
-});
-const redeem = record('redeem', {
-  market,
-  account,
-  amount: money,
-  reference: bin({ maxLength: 32 }),
-});
-const transfer = record('transfer', {
-  market,
-  to: account,
-  amount: money,
-  memo: bin({ maxLength: 64 }),
-});
-const sealBid = record('sealBid', {
-  market,
-  period,
-  biddingRound: u32,
-  hash,
-  /** Open at declaration in `call` (conventions "Sealed bid"), else nil. */
-  side: optional(side),
-  energyWh: optional(energyWh),
-});
-const revealBid = record('revealBid', {
-  market,
-  period,
-  biddingRound: u32,
-  side,
-  energyWh,
-  price,
-  nonce: bin({ length: 16 }),
-  activate: bool,
-});
-const order = record('order', {
-  market,
-  period,
-  side,
-  energyWh,
-  price,
-  /** Generation type; "" where the market trades one. */
-  type: str(32),
-  /** Commitment to the reservation price (market-two-round 4.12). */
-  reserve: optional(hash),
-  /** Contract whose energy is sold on (settlement 7.4). */
-  right: optional(hash),
-});
-const reduce = record('reduce', {
-  market,
-  period,
-  order: hash,
-  /** What shall stand of it, less than now. */
-  energyWh,
-});
-const adjust = record('adjust', {
-  market,
-  period,
-  /** Quotes for steps 1..maxSteps of round 2, 10^-6 currency per kWh. */
-  prices: list(u64, 64),
-});
-const cancel = record('cancel', { market, period, order: hash });
-const correct = record('correct', {
-  market,
-  meter: account,
-  /** End of the period whose registers were wrong, chain ms. */
-  endMs: chainMs,
-  importWh: energyWh,
-  exportWh: energyWh,
-  reason: label(64),
-});
-const reading = record('reading', {
-  market,
-  /** End of the period, chain ms. */
-  endMs: chainMs,
-  /** Cumulative registers, Wh. */
-  importWh: energyWh,
-  exportWh: energyWh,
-  sequence: u64,
-});
-
-const activate = record('activate', {
-  market,
-  period,
-  contracts: list(hash, MAX_CONTRACTS_PER_TX),
-});
-const forecast = record('forecast', {
-  market,
-  period,
-  /** Import less export of the delivery period, Wh. */
-  netWh: i64,
-});
-/** Seller [g, k, emin, emax], demand 0; buyer [demand], the rest 0. */
-const flex = record('flex', {
-  market,
-  period,
-  /** Energy for use or sale. */
-  g: energyWh,
-  /** Weight of own use, in money. */
-  k: money,
-  emin: energyWh,
-  emax: energyWh,
-  demand: energyWh,
-});
-const auction = record('auction', {
-  market,
-  period,
-  biddingRound: u32,
-  /** Of the auction of the sender's own node. */
-  result: hash,
-});
-const choose = record('choose', {
-  market,
-  period,
-  biddingRound: u32,
-  /** nil: all that stands. */
-  energyWh: optional(energyWh),
-  /** In the order of preference; none: any. */
-  partners: list(account, MAX_PARTNERS),
-  decline: bool,
-});
 const contracts = list(hash, MAX_CONTRACTS_PER_TX);
-const sign = record('sign', { market, period, contracts });
-const confirm = record('confirm', { market, period, contracts });
-const dispute = record('dispute', { market, period, contracts });
-const resolve = record('resolve', {
-  market,
-  period,
-  contract: hash,
-  /** false: it counts as not delivered. */
-  settled: bool,
-});
-const rate = record('rate', { market, period, contract: hash, good: bool });
-const gridData = record('gridData', {
-  market,
-  /** By line of the feeder, Wh of one period, away from the grid positive. */
-  baseWh: list(i64, MAX_FEEDER_LINES),
-  c1: price,
-  c2: price,
-  c3: price,
-  cUp: price,
-  cDown: price,
-  /** Currency per clean kWh, and in all of a period. */
-  subsidy: price,
-  budget: money,
-});
-const curtail = record('curtail', { market, period, line: str(32), energyWh });
-const offer = record('offer', {
-  market,
-  side,
-  energyWh,
-  /** nil: to be talked about. */
-  price: optional(price),
-  firstPeriod: period,
-  lastPeriod: period,
-  /** Chain ms at which it lapses. */
-  until: chainMs,
-});
-const list_ = record('list', {
-  ...listingFields,
-  /** Of the party that does not send it, over the same fields (tag "listing"). */
-  signature,
-});
-const ballot = record('ballot', {
-  market,
-  period,
-  /** A: before delivery, of a listing; B: after it, of a contract. */
-  phase: oneOf('A', 'B'),
-  contract: hash,
-  /** Phase A: 1 for, 0 against. */
-  bits: u32,
-  readings: optional(hash),
-});
-const verify = record('verify', {
-  market,
-  period,
-  /** Of all deliveries, and of its sender (market-bilateral V4). */
-  result: hash,
-});
-const confirmListing = record('confirmListing', { market, period, listing: hash });
-const offerRight = record('offerRight', {
-  market,
-  period,
-  contract: hash,
-  energyWh,
-  price,
-  /** Chain ms at which it lapses. */
-  until: chainMs,
-});
-const takeRight = record('takeRight', { market, period, offer: hash });
 
-const offerPoints = record('offerPoints', {
-  market,
-  amount: money,
-  /** SHA-256 of the text that says what legal money is asked for, and how it is paid. */
-  terms: hash,
-  /** Chain ms at which it lapses. */
-  until: chainMs,
-});
-const takePoints = record('takePoints', { market, offer: hash });
-const releasePoints = record('releasePoints', { market, offer: hash });
-const transferCertificate = record('transferCertificate', { market, serial: u64, to: account });
-const retireCertificate = record('retireCertificate', { market, serial: u64 });
-
-const limits = record('limits', {
-  market,
-  /** Sells to neighbours where they pay at least that; nil: sells to the grid alone. */
-  sellFrom: optional(price),
-  /** Buys from neighbours where they ask at most that, with wheeling; nil: the grid alone. */
-  buyUpTo: optional(price),
-  /** Green energy of neighbours comes to those first who prefer it. */
-  preferGreen: bool,
+const TRADE_BODIES = records({
+  admit: {
+    market,
+    publicKey,
+    role: oneOf('prosumer', 'full', 'validator'),
+    organisation: label(64),
+    /** Connection, W. */
+    pMaxImportW: u64,
+    pMaxExportW: u64,
+    green: bool,
+    node: str(32),
+    /** Chain ms; 0: does not run out. */
+    expiresMs: chainMs,
+    /** Salted commitment to personal data, which stays off the chain. */
+    commitment: optional(hash),
+  },
+  suspend: { market, account, reason: label(64) },
+  readmit: { market, account },
+  enrol: { market, node: str(32) },
+  bindMeter: {
+    market,
+    participant: account,
+    number: str(12),
+    meterKey: publicKey,
+    importWh: energyWh,
+    exportWh: energyWh,
+  },
+  issue: {
+    market,
+    account,
+    amount: money,
+    reference: bin({ maxLength: 32 }),
+  },
+  redeem: {
+    market,
+    account,
+    amount: money,
+    reference: bin({ maxLength: 32 }),
+  },
+  transfer: {
+    market,
+    to: account,
+    amount: money,
+    memo: bin({ maxLength: 64 }),
+  },
+  sealBid: {
+    market,
+    period,
+    biddingRound: u32,
+    hash,
+    /** Open at declaration in `call` (conventions "Sealed bid"), else nil. */
+    side: optional(side),
+    energyWh: optional(energyWh),
+  },
+  revealBid: {
+    market,
+    period,
+    biddingRound: u32,
+    side,
+    energyWh,
+    price,
+    nonce: bin({ length: 16 }),
+    activate: bool,
+  },
+  order: {
+    market,
+    period,
+    side,
+    energyWh,
+    price,
+    /** Generation type; "" where the market trades one. */
+    type: str(32),
+    /** Commitment to the reservation price (market-two-round 4.12). */
+    reserve: optional(hash),
+    /** Contract whose energy is sold on (settlement 7.4). */
+    right: optional(hash),
+  },
+  reduce: {
+    market,
+    period,
+    order: hash,
+    /** What shall stand of it, less than now. */
+    energyWh,
+  },
+  adjust: {
+    market,
+    period,
+    /** Quotes for steps 1..maxSteps of round 2, 10^-6 currency per kWh. */
+    prices: list(u64, 64),
+  },
+  cancel: { market, period, order: hash },
+  reading: {
+    market,
+    /** End of the period, chain ms. */
+    endMs: chainMs,
+    /** Cumulative registers, Wh. */
+    importWh: energyWh,
+    exportWh: energyWh,
+    sequence: u64,
+  },
+  correct: {
+    market,
+    meter: account,
+    /** End of the period whose registers were wrong, chain ms. */
+    endMs: chainMs,
+    importWh: energyWh,
+    exportWh: energyWh,
+    reason: label(64),
+  },
+  activate: {
+    market,
+    period,
+    contracts: list(hash, MAX_CONTRACTS_PER_TX),
+  },
+  forecast: {
+    market,
+    period,
+    /** Import less export of the delivery period, Wh. */
+    netWh: i64,
+  },
+  /** Seller [g, k, emin, emax], demand 0; buyer [demand], the rest 0. */
+  flex: {
+    market,
+    period,
+    /** Energy for use or sale. */
+    g: energyWh,
+    /** Weight of own use, in money. */
+    k: money,
+    emin: energyWh,
+    emax: energyWh,
+    demand: energyWh,
+  },
+  auction: {
+    market,
+    period,
+    biddingRound: u32,
+    /** Of the auction of the sender's own node. */
+    result: hash,
+  },
+  choose: {
+    market,
+    period,
+    biddingRound: u32,
+    /** nil: all that stands. */
+    energyWh: optional(energyWh),
+    /** In the order of preference; none: any. */
+    partners: list(account, MAX_PARTNERS),
+    decline: bool,
+  },
+  sign: { market, period, contracts },
+  confirm: { market, period, contracts },
+  dispute: { market, period, contracts },
+  resolve: {
+    market,
+    period,
+    contract: hash,
+    /** false: it counts as not delivered. */
+    settled: bool,
+  },
+  rate: { market, period, contract: hash, good: bool },
+  gridData: {
+    market,
+    /** By line of the feeder, Wh of one period, away from the grid positive. */
+    baseWh: list(i64, MAX_FEEDER_LINES),
+    c1: price,
+    c2: price,
+    c3: price,
+    cUp: price,
+    cDown: price,
+    /** Currency per clean kWh, and in all of a period. */
+    subsidy: price,
+    budget: money,
+  },
+  curtail: { market, period, line: str(32), energyWh },
+  offer: {
+    market,
+    side,
+    energyWh,
+    /** nil: to be talked about. */
+    price: optional(price),
+    firstPeriod: period,
+    lastPeriod: period,
+    /** Chain ms at which it lapses. */
+    until: chainMs,
+  },
+  list: {
+    ...listingFields,
+    /** Of the party that does not send it, over the same fields (tag "listing"). */
+    signature,
+  },
+  ballot: {
+    market,
+    period,
+    /** A: before delivery, of a listing; B: after it, of a contract. */
+    phase: oneOf('A', 'B'),
+    contract: hash,
+    /** Phase A: 1 for, 0 against. */
+    bits: u32,
+    readings: optional(hash),
+  },
+  confirmListing: { market, period, listing: hash },
+  offerRight: {
+    market,
+    period,
+    contract: hash,
+    energyWh,
+    price,
+    /** Chain ms at which it lapses. */
+    until: chainMs,
+  },
+  takeRight: { market, period, offer: hash },
+  offerPoints: {
+    market,
+    amount: money,
+    /** SHA-256 of the text that says what legal money is asked for, and how it is paid. */
+    terms: hash,
+    /** Chain ms at which it lapses. */
+    until: chainMs,
+  },
+  takePoints: { market, offer: hash },
+  releasePoints: { market, offer: hash },
+  transferCertificate: { market, serial: u64, to: account },
+  retireCertificate: { market, serial: u64 },
+  limits: {
+    market,
+    /** Sells to neighbours where they pay at least that; nil: sells to the grid alone. */
+    sellFrom: optional(price),
+    /** Buys from neighbours where they ask at most that, with wheeling; nil: the grid alone. */
+    buyUpTo: optional(price),
+    /** Green energy of neighbours comes to those first who prefer it. */
+    preferGreen: bool,
+  },
+  unbindMeter: {
+    market,
+    participant: account,
+    /** What the meter shows last. */
+    importWh: energyWh,
+    exportWh: energyWh,
+  },
+  nickname: {
+    market,
+    /** Under which neighbours see the home; empty: under none. */
+    name: label(MAX_NICKNAME_BYTES),
+  },
+  verify: {
+    market,
+    period,
+    /** Of all deliveries, and of its sender (market-bilateral V4). */
+    result: hash,
+  },
 });
 
 /** Every transaction kind with the form of its body. */
-export const BODIES = {
-  admit,
-  suspend,
-  readmit,
-  enrol,
-  bindMeter,
-  issue,
-  redeem,
-  transfer,
-  sealBid,
-  revealBid,
-  order,
-  reduce,
-  adjust,
-  cancel,
-  reading,
-  correct,
-  activate,
-  forecast,
-  flex,
-  auction,
-  choose,
-  sign,
-  confirm,
-  dispute,
-  resolve,
-  rate,
-  gridData,
-  curtail,
-  offer,
-  list: list_,
-  ballot,
-  confirmListing,
-  offerRight,
-  takeRight,
-  offerPoints,
-  takePoints,
-  releasePoints,
-  transferCertificate,
-  retireCertificate,
-  limits,
-  unbindMeter,
-  nickname,
-  verify,
-  ...CHANGE_BODIES,
-  ...CONDUCT_BODIES,
-} as const;
+export const BODIES = { ...TRADE_BODIES, ...CHANGE_BODIES, ...CONDUCT_BODIES } as const;
 
 export type TxKind = keyof typeof BODIES;
 export type BodyOf<K extends TxKind> = ValueOf<(typeof BODIES)[K]>;

@@ -29,14 +29,16 @@ export type AnyTable = Table<unknown, unknown>;
 export type KeyOf<T> = T extends Table<infer K, infer _> ? K : never;
 
 type Key<K, V = unknown> = Pick<Table<K, V>, 'keyBytes' | 'readKey'>;
-interface Described<K, V> extends Omit<Table<K, V>, 'keyBytes' | 'readKey'> {
+interface Described<K, V> extends Omit<Table<K, V>, 'name' | 'keyBytes' | 'readKey'> {
+  /** That of its record unless given. */
+  readonly name?: string;
   readonly key: Key<K, V>;
 }
 
 /** Every table has its fields in one order: they are read all the time. */
 export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
   kind: of.kind,
-  name: of.name,
+  name: of.name ?? of.value.name,
   keyBytes: key.keyBytes,
   readKey: key.readKey,
   value: of.value,

@@ -20,7 +20,7 @@ import { LINE_KINDS } from '../../core/src/receipt.js';
 import { NEWEST_VERSION, VERSIONS } from '../../core/src/rules.js';
 import { BODIES, ROLES } from '../../core/src/tx.js';
 import * as netLimits from '../../node/src/net/limits.js';
-import { docstrings, headings, recordDocs } from './docstrings.js';
+import { docstrings, headings } from './docstrings.js';
 import { fieldRows } from './fields.js';
 import { code, type Page, table } from './markdown.js';
 
@@ -70,7 +70,7 @@ export function transactions(): Page {
       '',
       ...table(
         ['field', 'type', 'what'],
-        fieldRows(field as Field<unknown>, recordDocs(fileOf(kind), kind)),
+        fieldRows(field as Field<unknown>, docstrings(fileOf(kind), `\n  ${kind}: {`, '},\n')),
       ),
     ]),
   ];

@@ -171,6 +171,14 @@ export function record<const F extends Readonly<Record<string, unknown>>>(
   };
 }
 
+/** Records that are called what they stand under. */
+export function records<const T extends Readonly<Record<string, Record<string, unknown>>>>(
+  all: T,
+): { readonly [N in keyof T]: Field<RecordOf<T[N]>> } {
+  const named = Object.entries(all).map(([name, fields]) => [name, record(name, fields)]);
+  return Object.fromEntries(named);
+}
+
 export const encode = <T>(schema: Field<T>, value: T): Uint8Array =>
   encodeWire(schema.toWire(value));
 

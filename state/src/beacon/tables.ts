@@ -25,7 +25,6 @@ export const HERALD = single(
 
 export const NEXT_KEYS = table({
   kind: 106,
-  name: 'next beacon key',
   key: keyIs(account),
   value: record('next beacon key', {
     beaconKey,

@@ -20,7 +20,6 @@ export const MISSED = single(
 
 export const STOOD_IN = table({
   kind: 109,
-  name: 'centre that others stand in for',
   key: keyIs(publicKey),
   value: record('centre that others stand in for', {
     /** none: it is back. */
@@ -37,7 +36,6 @@ export type StandIn = ValueOf<typeof STOOD_IN.value>;
 
 export const OFFENCES = table({
   kind: 110,
-  name: 'offences',
   key: keyIs(account),
   value: record('offences', {
     count: u32,
@@ -52,7 +50,6 @@ export type Offences = ValueOf<typeof OFFENCES.value>;
 
 export const SEATS = table({
   kind: 111,
-  name: 'seat',
   key: keyIs(publicKey),
   value: record('seat', {
     /** Who answers for it: after a change of keys the new one. */

@@ -33,14 +33,12 @@ export type QueueName = ValueOf<typeof queue>;
 
 export const LABEL_METERS = table({
   kind: 70,
-  name: 'labels of a meter',
   key: keyIs(account),
   value: record('labels of a meter', { openWh: i64, minted: u64 }),
   about: 'key: account of the meter. Labels it has made; Wh that wait, below 0 after a correction.',
 });
 export const QUEUES = table({
   kind: 71,
-  name: 'queue of labels',
   key: keyOf({ account, queue }),
   value: record('queue of labels', {
     first: u64,
@@ -54,7 +52,6 @@ export type Queue = ValueOf<typeof QUEUES.value>;
 export type QueueKey = KeyOf<typeof QUEUES>;
 export const LABELS = table({
   kind: 72,
-  name: 'labels',
   key: keyOf({ account, queue, index: u64 }),
   value: record('labels', { ranges: list(rangeField, LABEL_RANGES_PER_LEAF) }),
   about: 'key: account id, queue, index. Ranges of labels of one meter and period, oldest first.',
@@ -62,7 +59,6 @@ export const LABELS = table({
 export type LabelKey = KeyOf<typeof LABELS>;
 export const OWED = table({
   kind: 73,
-  name: 'labels owed',
   key: keyOf({ seller: account, index: u64 }),
   value: record('labels owed', { buyer: account, count: u64 }),
   group: (k) => keyText(k.seller),
@@ -70,7 +66,6 @@ export const OWED = table({
 });
 export const CLEAN_PAIRS = table({
   kind: 74,
-  name: 'clean energy of a pair',
   key: keyOf({ market, seller: account, buyer: account }),
   value: record('clean energy of a pair', { openWh: i64 }),
   about: 'key: market, seller, buyer. Delivered clean Wh that are no whole kWh yet; absent: 0.',

@@ -26,7 +26,6 @@ export const endOf = ({ proposedMs }: { readonly proposedMs: ChainMs }): ChainMs
 
 export const CHANGES = table({
   kind: 98,
-  name: 'change',
   key: keyWith({ id: hash }, { proposedMs: chainMs }),
   value: record('change', {
     /** Kind of the transaction that proposed it, and its body. */

@@ -21,14 +21,12 @@ export const GRANTED = single(
 );
 export const PACKED = table({
   kind: 81,
-  name: 'blocks packed',
   key: keyIs(account),
   value: record('blocks packed', { blocks: u64 }),
   about: 'key: proposer. Final blocks of it whose grant waits for the next settlement.',
 });
 export const VERIFIED = table({
   kind: 82,
-  name: 'verified auction',
   key: keyOf({ market, period, biddingRound: u64, node: str(32) }),
   value: record('verified auction', { by: account }),
   group: (k) => `${k.market}/${k.period}`,
@@ -39,7 +37,6 @@ export type TaskKey = KeyOf<typeof VERIFIED>;
 
 export const POINT_OFFERS = table({
   kind: 83,
-  name: 'points on offer',
   key: keyWith({ id: hash }, { seller: account }),
   value: record('points on offer', {
     seller: account,

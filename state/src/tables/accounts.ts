@@ -30,7 +30,6 @@ import { keyIs, keyOf, single, table } from '../table.js';
 
 export const ACCOUNTS = table({
   kind: 1,
-  name: 'account',
   key: keyIs(account),
   value: record('account', {
     publicKey,
@@ -55,7 +54,6 @@ export type Account = ValueOf<typeof ACCOUNTS.value>;
 
 export const BALANCES = table({
   kind: 2,
-  name: 'balance',
   key: keyIs(account),
   value: record('balance', { available: i64, locked: u64, arrears: u64 }),
   about: 'key: account id. Available, locked, sum of arrears (money units).',
@@ -75,7 +73,6 @@ export const KEYS = table({
 
 export const METERS = table({
   kind: 10,
-  name: 'meter',
   key: keyIs(account),
   value: record('meter', {
     participant: account,
@@ -105,7 +102,6 @@ export const METER_NUMBERS = table({
 
 export const REGISTERS = table({
   kind: 12,
-  name: 'registers',
   key: keyOf({ meter: account, endMs: chainMs }),
   value: record('registers', {
     importWh: energyWh,
@@ -121,7 +117,6 @@ export type Registers = ValueOf<typeof REGISTERS.value>;
 
 export const RECENT = table({
   kind: 13,
-  name: 'recent imports',
   key: keyIs(account),
   value: record('recent imports', { importsWh: list(energyWh, 96) }),
   about: 'key: meter. Imports of its last 96 valid periods, for substitutes.',
@@ -130,7 +125,6 @@ export const RECENT = table({
 export const arrearGroup = (debtor: AccountId): string => keyText(debtor);
 export const ARREARS = table({
   kind: 21,
-  name: 'arrear',
   key: keyOf({ debtor: account, number: u64 }),
   value: record('arrear', { debtor: account, creditor: account, amount: money, market, period }),
   group: (k) => arrearGroup(k.debtor),
@@ -148,7 +142,6 @@ export const ENROLLED = table({
 
 export const CREDITS = table({
   kind: 26,
-  name: 'credit counters',
   key: keyIs(account),
   value: record('credit counters', {
     D: u32,
@@ -164,7 +157,6 @@ export type Credits = ValueOf<typeof CREDITS.value>;
 const nickname = label(MAX_NICKNAME_BYTES);
 export const NICKNAMES = table({
   kind: 30,
-  name: 'nickname',
   key: keyIs(account),
   value: record('nickname', { name: nickname }),
   about: 'key: account id. The name that a home chose for its neighbours.',

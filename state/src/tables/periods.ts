@@ -32,7 +32,6 @@ const tradeKey = keyOf({ market, period, index: u64 });
 
 export const PERIODS = table({
   kind: 15,
-  name: 'period',
   key: periodKey,
   value: record('period', {
     sealed: u32,
@@ -55,7 +54,6 @@ export const periodGroup = (k: PeriodKey): string => `${k.market}/${k.period}`;
 
 export const ORDERS = table({
   kind: 16,
-  name: 'order',
   key: accountKey,
   value: record('order', {
     id: hash,
@@ -77,7 +75,6 @@ export type OrderKey = KeyOf<typeof ORDERS>;
 
 export const TRADES = table({
   kind: 17,
-  name: 'trade',
   key: tradeKey,
   value: record('trade', {
     seller: account,
@@ -95,7 +92,6 @@ export type TradeKey = KeyOf<typeof TRADES>;
 
 export const POSITIONS = table({
   kind: 18,
-  name: 'position',
   key: accountKey,
   value: record('position', {
     side,
@@ -115,7 +111,6 @@ export type Position = ValueOf<typeof POSITIONS.value>;
 
 export const SETTLEMENTS = table({
   kind: 19,
-  name: 'settlement',
   key: accountKey,
   value: record('settlement', {
     side: optional(side),
@@ -147,7 +142,6 @@ export type Settlement = ValueOf<typeof SETTLEMENTS.value>;
 
 export const SETTLING = table({
   kind: 20,
-  name: 'settling',
   key: periodKey,
   value: record('settling', {
     barrier: u32,
@@ -195,7 +189,6 @@ const openOrderField = record('open order', {
 export type OpenOrder = ValueOf<typeof openOrderField>;
 export const BOOK = table({
   kind: 24,
-  name: 'open orders',
   key: accountKey,
   value: record('open orders', { orders: list(openOrderField, MAX_ORDERS_OF_ACCOUNT) }),
   group: periodGroup,
@@ -204,7 +197,6 @@ export const BOOK = table({
 
 export const REFERENCES = table({
   kind: 25,
-  name: 'references',
   key: keyOf({ market, period, type: str(32) }),
   value: record('references', { askMax: optional(u64), bidMin: optional(u64) }),
   group: periodGroup,
@@ -213,7 +205,6 @@ export const REFERENCES = table({
 
 export const DELIVERIES = table({
   kind: 27,
-  name: 'delivery',
   key: tradeKey,
   value: record('delivery', {
     deliveredWh: energyWh,
@@ -234,7 +225,6 @@ export type Delivery = ValueOf<typeof DELIVERIES.value>;
 
 export const CORRECTIONS = table({
   kind: 28,
-  name: 'correction',
   key: keyOf({ market, period, meter: account }),
   value: record('correction', { reason: label(64) }),
   about: 'key: market, period, meter. A settled period that waits to be settled again.',

@@ -12,7 +12,6 @@ const amounts = (name: string, each: Field<bigint>): Field<Amounts> =>
 
 export const TOTALS = table({
   kind: 95,
-  name: 'totals',
   key: keyOf({ market, account }),
   value: record('totals', {
     /** The newest one in them. */

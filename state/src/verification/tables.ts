@@ -8,7 +8,6 @@ import { keyOf, table } from '../table.js';
 const ballot = record('ballot on deliveries', { validator: account, right: bool });
 export const VERIFYING = table({
   kind: 113,
-  name: 'deliveries under verification',
   key: keyOf({ market, period }),
   value: record('deliveries under verification', {
     /** Of all deliveries as they were settled. */
@@ -24,7 +23,6 @@ export type Verifying = ValueOf<typeof VERIFYING.value>;
 
 export const DISPUTES = table({
   kind: 114,
-  name: 'dispute',
   key: keyOf({ market, period, index: u64 }),
   value: record('dispute', { by: account, atMs: chainMs }),
   group: (k) => `${k.market}/${k.period}`,

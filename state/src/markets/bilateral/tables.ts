@@ -31,7 +31,6 @@ import { keyIs, keyOf, keyWith, table } from '../../table.js';
 export const offerGroup = (owner: AccountId): string => keyText(owner);
 export const OFFERS = table({
   kind: 50,
-  name: 'offer',
   key: keyOf({ account, id: hash }),
   value: record('offer', {
     market,
@@ -55,7 +54,6 @@ const ballotField = record('ballot', {
 });
 export const LISTINGS = table({
   kind: 51,
-  name: 'listing',
   key: keyWith({ id: hash }, { startMs: u64 }),
   value: record('listing', {
     ...listingFields,
@@ -82,7 +80,6 @@ export type Listing = ValueOf<typeof LISTINGS.value>;
 
 export const CONTRACTS = table({
   kind: 52,
-  name: 'contract',
   key: keyOf({ market, period, index: u64 }),
   value: record('contract', {
     /** Which contracts are served before which (settlement 5.2). */
@@ -101,7 +98,6 @@ export type Contract = ValueOf<typeof CONTRACTS.value>;
 
 export const LISTED = table({
   kind: 53,
-  name: 'open listings',
   key: keyIs(account),
   value: record('open listings', { listings: u32 }),
   about: 'key: account id. How many listings of it are neither contract nor at their end.',
@@ -110,7 +106,6 @@ export const LISTED = table({
 export const rightGroup = (k: TradeKey): string => `${periodGroup(k)}/${k.index}`;
 export const RIGHTS = table({
   kind: 54,
-  name: 'right on offer',
   key: keyWith({ id: hash }, { market, period, index: u64 }),
   value: record('right on offer', {
     market,
@@ -128,7 +123,6 @@ export type Right = ValueOf<typeof RIGHTS.value>;
 
 export const DUTIES = table({
   kind: 55,
-  name: 'order of validators',
   key: keyIs(market),
   value: record('order of validators', {
     period,

@@ -25,7 +25,6 @@ export type DatedTerms = ValueOf<typeof termsField>;
 
 export const LIMITS = table({
   kind: 90,
-  name: 'limits',
   key: keyOf({ market, account }),
   value: record('limits', {
     /** Oldest first; the last ones hold until they are replaced. */

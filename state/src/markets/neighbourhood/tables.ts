@@ -29,7 +29,6 @@ export const MAX_FORECASTS = 8;
 
 export const REQUESTS = table({
   kind: 60,
-  name: 'request',
   key: keyOf({ market, period, account }),
   value: record('request', {
     /** Of the transaction that sealed it. */
@@ -54,7 +53,6 @@ export type SealedRequest = ValueOf<typeof REQUESTS.value>;
 
 export const FLEXES = table({
   kind: 61,
-  name: 'flexible energy',
   key: keyOf({ market, period, account }),
   value: record('flexible energy', {
     id: hash,
@@ -76,7 +74,6 @@ export type Flex = ValueOf<typeof FLEXES.value>;
 
 export const TERMS = table({
   kind: 62,
-  name: 'interval contract',
   key: keyOf({ market, period, id: hash }),
   value: record('interval contract', {
     /** Place in the order of matching: the index of its trade. */
@@ -102,7 +99,6 @@ export type TermsKey = KeyOf<typeof TERMS>;
 
 export const CONDUCT = table({
   kind: 63,
-  name: 'conduct',
   key: keyOf({ market, account }),
   value: record('conduct', {
     /** UTC day of the information tokens that were spent. */

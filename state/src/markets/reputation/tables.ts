@@ -35,7 +35,6 @@ export const sealGroup = (k: RoundKey): string => `${periodGroup(k)}/${k.bidding
 
 export const SEALS = table({
   kind: 40,
-  name: 'sealed quote',
   key: keyOf({ market, period, biddingRound: u32, account }),
   value: record('sealed quote', {
     /** Of the transaction. */
@@ -52,7 +51,6 @@ export type SealKey = KeyOf<typeof SEALS>;
 
 export const QUOTES = table({
   kind: 41,
-  name: 'quote',
   key: keyOf({ market, period, account }),
   value: record('quote', {
     /** Of the transaction that sealed what stands; before that, of the first bid. */
@@ -112,7 +110,6 @@ const CONTRACT_STATES = [
 
 export const CONTRACTS = table({
   kind: 42,
-  name: 'contract of reputation',
   key: keyWith({ id: hash }, { market, period }),
   value: record('contract of reputation', {
     market,
@@ -157,7 +154,6 @@ export type ContractKey = KeyOf<typeof CONTRACTS>;
 
 export const BIDDINGS = table({
   kind: 43,
-  name: 'bidding round',
   key: keyOf({ market, period, biddingRound: u32 }),
   value: record('bidding round', {
     void: bool,
@@ -176,7 +172,6 @@ export type RoundKey = KeyOf<typeof BIDDINGS>;
 
 export const DELIVERY_PERIODS = table({
   kind: 44,
-  name: 'period of contracts',
   key: keyOf({ market, period }),
   value: record('period of contracts', {
     /** Contracts so far. */
@@ -200,7 +195,6 @@ export type DeliveryPeriod = ValueOf<typeof DELIVERY_PERIODS.value>;
 
 export const STANDINGS = table({
   kind: 45,
-  name: 'standing',
   key: keyOf({ market, account }),
   value: record('standing', {
     /** Ppm. */
@@ -225,7 +219,6 @@ export type Standing = ValueOf<typeof STANDINGS.value>;
 
 export const PRICES = table({
   kind: 46,
-  name: 'prices of reputation',
   key: keyIs(market),
   value: record('prices of reputation', {
     /** Lowest deal of the last closed period, as a sum of two quotes. */
@@ -243,7 +236,6 @@ export type Prices = ValueOf<typeof PRICES.value>;
 
 export const GRID_DATA = table({
   kind: 47,
-  name: 'grid data',
   key: keyOf({ market, period }),
   value: record('grid data', {
     baseWh: list(i64, MAX_FEEDER_LINES),
@@ -278,7 +270,6 @@ export const FEEDER = single(
 
 export const REGISTERED = table({
   kind: 49,
-  name: 'registration',
   key: keyIs(account),
   value: record('registration', { place: u64 }),
   about: 'key: account id. When it was registered, where a market of reputation ranks by it.',
