@@ -5,6 +5,7 @@ import { chance } from '../home/src/agent/draw.js';
 import type { Guess } from '../home/src/agent/forecast.js';
 import { ownStrategy } from '../home/src/agent/strategy.js';
 import { clearCall } from '../market/src/call/clear.js';
+import type { Registers } from '../market/src/settle/allocate.js';
 import { NEW_CREDIT } from '../market/src/settle/credit.js';
 import { settlePeriod } from '../market/src/settle/period.js';
 import { onePrice, type PeriodRules } from '../market/src/settle/rules.js';
@@ -32,11 +33,6 @@ export const MARKETS = {
 } as const;
 export type MarketName = keyof typeof MARKETS;
 
-export interface Metered {
-  readonly importWh: bigint;
-  readonly exportWh: bigint;
-}
-
 export interface Outcome {
   /** What was traded and both meters bore out. */
   readonly deliveredWh: number;
@@ -48,7 +44,7 @@ interface Period {
   readonly startMs: number;
   readonly periodMs: number;
   readonly guesses: readonly (Guess | undefined)[];
-  readonly metered: readonly Metered[];
+  readonly metered: readonly Registers[];
 }
 
 export function trade(
@@ -87,7 +83,7 @@ export function trade(
 }
 
 /** Without neighbours. */
-export const gridBill = (metered: readonly Metered[]): number =>
+export const gridBill = (metered: readonly Registers[]): number =>
   metered.reduce((sum, { importWh, exportWh }) => {
     return sum + Number(importWh * RETAIL - exportWh * FEED_IN) / UNIT / ENERGY;
   }, 0);

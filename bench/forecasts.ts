@@ -6,6 +6,7 @@ import { profilesSince } from '../cli/src/data/day.js';
 import { readData } from '../cli/src/data/folder.js';
 import { spanOf } from '../cli/src/data/gaps.js';
 import type { HomeProfile } from '../cli/src/demo/profiles.js';
+import { DAY_MS } from '../core/src/time.js';
 import { type Forecast, type Guess, ownForecast } from '../home/src/agent/forecast.js';
 import { type Counted, netOf, PAST_DAYS } from '../home/src/agent/past.js';
 import { gridBill, MARKETS, type MarketName, trade } from './forecastMarket.js';
@@ -21,7 +22,6 @@ const { values, positionals: files } = parseArgs({
 });
 const FROM = Number(values.from);
 const [FIRST = 1, LAST = 1000] = values.homes.split('-').map(Number);
-const DAY_MS = 86_400_000;
 /** Bids are due a period before delivery, and the meter has counted the one before that. */
 const AHEAD = 2;
 

@@ -5,11 +5,11 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { PROGRAM } from '../cli/src/installation.js';
+import { HOUR_MS } from '../core/src/time.js';
 import { Community } from '../home/test/community.js';
 
 const { values } = parseArgs({ options: { seconds: { type: 'string', default: '60' } } });
 const MS = 1000 * Number(values.seconds);
-const HOUR_MS = 3_600_000;
 const MOST_MB = 96;
 const MOST_PERCENT = 1;
 /** Of /proc/PID/stat: ticks of user and system. */

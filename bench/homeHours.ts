@@ -1,13 +1,14 @@
 // Some chain hours of a market with the homes of a demo: a chain in this process, on a clock of its
 // own, so that what comes of them depends on no machine.
 import { served } from '../answers/src/serve.js';
+import { sumOf } from '../core/src/amount.js';
 import { present } from '../core/src/assert.js';
 import { toHex } from '../core/src/bytes.js';
 import type { MarketConfig } from '../core/src/markets.js';
 import type { Tx } from '../core/src/tx.js';
 import { GridCompany } from '../cli/src/demo/gridCompany.js';
 import { Homes, type Standing } from '../cli/src/demo/homes.js';
-import { balanceOf, type Profiles, sumOf } from '../cli/src/demo/profiles.js';
+import { balanceOf, type Profiles } from '../cli/src/demo/profiles.js';
 import { RunRecord } from '../cli/src/demo/record.js';
 import { leadMsOf, makeGenesis } from '../cli/src/network/genesis.js';
 import { newHomes, secretOf } from '../cli/src/network/keys.js';

@@ -8,6 +8,7 @@ import { GENERATED_START_MS, generateProfiles } from '../cli/src/demo/generate.j
 import { cutProfiles, type Profiles, resample } from '../cli/src/demo/profiles.js';
 import { kWh, percent } from '../cli/src/demo/show.js';
 import { periodMsOf } from '../cli/src/network/genesis.js';
+import { HOUR_MS } from '../core/src/time.js';
 import { type Forecast, ownForecast } from '../home/src/agent/forecast.js';
 import { type Came, tradeHours } from './homeHours.js';
 import { yesterdayAgain } from './yardsticks.js';
@@ -31,7 +32,6 @@ const FORECASTS: Readonly<Record<string, Forecast | undefined>> = {
   yesterday: yesterdayAgain,
 };
 const DAYS_BEFORE = 14;
-const HOUR_MS = 3_600_000;
 const [FIRST = 1, LAST = FIRST] = values.seeds.split('-').map(Number);
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
 const STARTS = values.from.split(',').map(Number);

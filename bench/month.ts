@@ -1,12 +1,12 @@
 // What a state of 30 days takes in memory, without waiting for a chain of 30 days: the settled
 // periods of a shorter one are there again, with later periods in their keys.
+import { CHAIN_DAY_MS } from '../core/src/time.js';
 import type { BlockStore } from '../node/src/store/store.js';
 import { Restoring, type StoredLeaf } from '../state/src/restore.js';
 import { POSITIONS, REGISTERS, SETTLEMENTS } from '../state/src/schema.js';
 
 const MONTH = 30;
 const PERIODS_OF_DAY = 96n;
-const DAY_MS = 86_400_000n;
 
 /** Where the period stands in a key, and how many of its units a day has. */
 interface Place {
@@ -15,7 +15,7 @@ interface Place {
 }
 const afterMarket: Place = { at: (key) => 1 + (key[0] as number), day: PERIODS_OF_DAY };
 const PLACES: ReadonlyMap<number, Place> = new Map([
-  [REGISTERS.kind, { at: () => 20, day: DAY_MS }],
+  [REGISTERS.kind, { at: () => 20, day: CHAIN_DAY_MS }],
   [POSITIONS.kind, afterMarket],
   [SETTLEMENTS.kind, afterMarket],
 ]);

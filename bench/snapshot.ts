@@ -9,8 +9,15 @@
 // weighed, whole and pruned.
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { readFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -23,7 +30,7 @@ import { encode } from '../core/src/codec/codec.js';
 import { installSha256 } from '../core/src/hash.js';
 import type { Tx } from '../core/src/tx.js';
 import { nativeSha256 } from '../node/src/crypto/sha256.js';
-import { exportFrom, importInto } from '../node/src/snapshot/folder.js';
+import { exportFrom, fatal, importInto } from '../node/src/snapshot/folder.js';
 import { openStoredState } from '../node/src/start.js';
 import { pruneSome } from '../node/src/store/prune.js';
 import { withStore } from '../node/src/store/stopped.js';
@@ -65,10 +72,6 @@ const MONEY = '100000';
 
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
-
-const fatal = (error: Error): never => {
-  throw error;
-};
 
 async function makeChain(): Promise<void> {
   const names = Array.from({ length: homes }, (_, i) => `home ${i}`);

@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { asHash, HASH_BYTES, sha256 } from '../core/src/hash.js';
 import { openCrypto } from '../node/src/crypto/backend.js';
+import { fatal } from '../node/src/snapshot/folder.js';
 import { checkStore, type LinksOf } from '../node/src/store/check.js';
 import { keyIn, SPACE } from '../node/src/store/keys.js';
 import { openLevel } from '../node/src/store/level.js';
@@ -25,9 +26,6 @@ const { values } = parseArgs({
 });
 const [blocks, bytes] = [Number(values.blocks), Number(values.bytes)];
 
-const fatal = (error: Error): never => {
-  throw error;
-};
 /** A block is the hash of its parent and chance. */
 const linksOf: LinksOf = (block) => ({
   hash: sha256(block),

@@ -1,8 +1,8 @@
 // Forecasts that take no thought: what any other has to beat.
+import { DAY_MS } from '../core/src/time.js';
 import type { Forecast, Guess } from '../home/src/agent/forecast.js';
 import { type Asked, netOf } from '../home/src/agent/past.js';
 
-const DAY_MS = 86_400_000;
 const WEEK = [1, 2, 3, 4, 5, 6, 7];
 
 const sure = (wh: number): Guess => ({ low: wh, likely: wh, high: wh });

@@ -32,7 +32,7 @@ export const isFalse = (code: string): code is ErrorCode =>
 type Path = ResultOf<'light_path'>;
 type Standing = Pick<TrustedHeader, 'height' | 'hash'>;
 
-const nonsense = (name = 'the node'): ProtocolError =>
+export const nonsense = (name = 'the node'): ProtocolError =>
   new ProtocolError('RPC_FAULT', `${name} does not answer as a node of Busbar does`);
 
 /** Reads an answer. A node that gives something else than it should is one that has failed. */
@@ -44,7 +44,7 @@ function readAnswer<T>({ name }: Asked, read: () => T): T {
   }
 }
 
-function bytesOf<T extends Uint8Array>(hex: string): T {
+export function bytesOf<T extends Uint8Array>(hex: string): T {
   const bytes = fromHex(hex);
   if (bytes === undefined) throw nonsense();
   return bytes as T;

@@ -16,7 +16,7 @@ export interface Schema {
   readonly required?: readonly string[];
 }
 
-interface Descriptor {
+export interface Descriptor {
   readonly name: string;
   readonly required: boolean;
   readonly description?: string;

@@ -2,9 +2,8 @@
 // the final or an older state.
 import { tryDecode } from '../../core/src/codec/codec.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { asHash } from '../../core/src/hash.js';
+import { asHash, type Hash } from '../../core/src/hash.js';
 import { decodeHeader, type Header, headerHash } from '../../core/src/header.js';
-import type { Hash } from '../../core/src/hash.js';
 import { present } from '../../core/src/assert.js';
 import { treePath } from '../../core/src/treeProof.js';
 import { findLeaf } from '../../state/src/tree/tree.js';

@@ -3,8 +3,7 @@
 import { z } from 'zod';
 import type { ChainMs, PeriodIndex } from '../../core/src/amount.js';
 import { equalBytes } from '../../core/src/bytes.js';
-import type { AccountId } from '../../core/src/ids.js';
-import { printAccount } from '../../core/src/ids.js';
+import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { RPC_PAGE } from '../../core/src/limits.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { tradingPeriod } from '../../state/src/boundary/timing.js';

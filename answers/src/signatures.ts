@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import type { PeriodIndex, Price, WattHour } from '../../core/src/amount.js';
 import { equalBytes } from '../../core/src/bytes.js';
-import { verifyStrict } from '../../core/src/ed25519.js';
+import { SIGNATURE_BYTES, verifyStrict } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { ZERO_HASH } from '../../core/src/hash.js';
 import { printAccount } from '../../core/src/ids.js';
@@ -20,8 +20,6 @@ import { account, accountText, bytes, integer, list, marketId, stated } from './
 import { method } from './method.js';
 import { atTip, keptFor, knownMarket } from './read.js';
 import type { NodeView } from './view.js';
-
-const SIGNATURE_BYTES = 64;
 
 const agreed = {
   market: marketId,

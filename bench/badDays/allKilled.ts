@@ -7,6 +7,7 @@ import { toHex } from '../../core/src/bytes.js';
 import { openFileDevice } from '../../node/src/signer/device.js';
 import { LockFile, type LockRecord } from '../../node/src/signer/lockFile.js';
 import { LOCK_FILE } from '../../node/src/signer/signer.js';
+import { fatal } from '../../node/src/snapshot/folder.js';
 import { openLevel } from '../../node/src/store/level.js';
 import { BlockStore } from '../../node/src/store/store.js';
 import type { Sight } from '../../test/e2e/devNetwork.js';
@@ -35,10 +36,6 @@ async function untilLocked(folders: readonly string[]): Promise<void> {
   });
   stop.abort();
 }
-
-const fatal = (error: Error): never => {
-  throw error;
-};
 
 async function tipIn(dataDir: string): Promise<Sight> {
   const store = new BlockStore(await openLevel(join(dataDir, 'store')), fatal);

@@ -4,6 +4,7 @@ import { present } from '../../core/src/assert.js';
 import { fromHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { secretOf } from '../../cli/src/network/keys.js';
+import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { chainIdOf, finalTime, settle } from '../../test/e2e/desk.js';
 import { until } from '../../test/e2e/devNetwork.js';
@@ -22,9 +23,6 @@ export const differs = (what: string): never => {
   throw new ProtocolError('CHECK_FAILED', what);
 };
 
-/** Chain ms. */
-export const DAY_MS = 86_400_000n;
-
 /** A payment from one home to the other; gives the wall ms until it is final. */
 export async function pay(nodes: OwnNodes, at: string): Promise<number> {
   const client = nodes.client(at);
@@ -35,7 +33,7 @@ export async function pay(nodes: OwnNodes, at: string): Promise<number> {
   }) as [Signer, Signer];
   const body = { market: '', to: to.id, amount: 1n as Money, memo: new Uint8Array(0) };
   const now = await finalTime(client);
-  const tx = from.tx('transfer', body, { from: now, until: now + DAY_MS });
+  const tx = from.tx('transfer', body, { from: now, until: now + CHAIN_DAY_MS });
   const started = performance.now();
   const became = await settle(client, tx);
   if (became !== 'final') differs(`a payment was refused with ${became}`);

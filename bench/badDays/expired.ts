@@ -1,8 +1,9 @@
 // The admissions of all validators end on one day.
+import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { finalTime } from '../../test/e2e/desk.js';
 import { until } from '../../test/e2e/devNetwork.js';
 import type { OwnNodes } from '../../test/e2e/ownNodes.js';
-import { type BadDay, DAY_MS, differs, eligibleAt, pay, signersAt } from './day.js';
+import { type BadDay, differs, eligibleAt, pay, signersAt } from './day.js';
 import { admit, dayAfter, join, leave } from './set.js';
 
 const FIRST = 'v1';
@@ -18,7 +19,7 @@ async function run(nodes: OwnNodes): Promise<string> {
   nodes.startAll(['centre', FIRST, ...LATER]);
   await nodes.reach(1n, [FIRST]);
   const client = nodes.client(FIRST);
-  const endMs = ((await finalTime(client)) / DAY_MS + DAYS) * DAY_MS;
+  const endMs = ((await finalTime(client)) / CHAIN_DAY_MS + DAYS) * CHAIN_DAY_MS;
   await admit(nodes, LATER, { centre: 'centre', expiresMs: endMs });
   const set = [FIRST];
   for (const name of LATER) {

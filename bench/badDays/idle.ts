@@ -1,11 +1,11 @@
 // An hour in which nobody sends anything, and then a payment.
+import { CHAIN_HOUR_MS } from '../../core/src/time.js';
 import { finalTime } from '../../test/e2e/desk.js';
 import { until } from '../../test/e2e/devNetwork.js';
 import type { OwnNodes } from '../../test/e2e/ownNodes.js';
 import { type BadDay, pay } from './day.js';
 
 const ALL = ['v1', 'v2', 'v3', 'v4'];
-const HOUR_MS = 3_600_000n;
 /** An hour is 15 s long. */
 const RATE = 240;
 
@@ -18,7 +18,7 @@ async function run(nodes: OwnNodes): Promise<string> {
   const start = await nodes.sight('v1');
   const startMs = await finalTime(nodes.client('v1'));
   await until('an hour is over', async () =>
-    (await finalTime(nodes.client('v1'))) >= startMs + HOUR_MS ? true : undefined,
+    (await finalTime(nodes.client('v1'))) >= startMs + CHAIN_HOUR_MS ? true : undefined,
   );
   const { height } = await nodes.sight('v1');
   const after = await pay(nodes, 'v1');

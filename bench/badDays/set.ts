@@ -1,13 +1,14 @@
 // Validators that come and go, as docs/operate/validators.md has it: proposed on the machine of the
 // node, approved on those of the others.
+import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { finalTime } from '../../test/e2e/desk.js';
 import { until } from '../../test/e2e/devNetwork.js';
 import type { OwnNodes } from '../../test/e2e/ownNodes.js';
 import { quorumOf } from '../../core/src/validators.js';
-import { DAY_MS, untilSigns, validatorsAt } from './day.js';
+import { untilSigns, validatorsAt } from './day.js';
 
 export const dayAt = async (nodes: OwnNodes, at: string): Promise<bigint> =>
-  (await finalTime(nodes.client(at))) / DAY_MS;
+  (await finalTime(nodes.client(at))) / CHAIN_DAY_MS;
 
 /** On one day a third may come, and a third may go (consensus 8.5f). */
 export const dayAfter = (nodes: OwnNodes, at: string, day: bigint): Promise<true> =>

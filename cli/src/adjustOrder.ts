@@ -7,7 +7,7 @@ import { agentQuotes, quoteDecimals, quotesPerPrice } from '../../market/src/two
 import type { ResultOf } from '../../answers/src/client.js';
 import { priceIn } from './arguments.js';
 import { type MarketView, marketThatIs } from './marketNow.js';
-import type { PeriodView } from './bidCheck.js';
+import type { PeriodView } from './phaseText.js';
 import { periodOf } from './sealedOrder.js';
 import { type Actor, openActor, submitAndPrint, type SubmitOptions } from './submit.js';
 

@@ -11,6 +11,7 @@ import { fromHex } from '../../core/src/bytes.js';
 import { type DecimalGrammar, parseDecimal } from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash, ZERO_HASH } from '../../core/src/hash.js';
+import type { Side } from '../../core/src/tx.js';
 import { ENERGY_DECIMALS, type Scale } from './client.js';
 
 /** Throws USAGE. */
@@ -35,6 +36,11 @@ function amountIn(text: string | undefined, grammar: DecimalGrammar): bigint {
   const value = parseDecimal(text, grammar);
   if (value <= MAX_AMOUNT && value >= -MAX_AMOUNT) return value;
   throw new ProtocolError('AMOUNT_RANGE', `${grammar.field}: too large`);
+}
+
+export function wholeNumber(option: string, text: string): bigint {
+  if (/^[0-9]{1,15}$/.test(text)) return BigInt(text);
+  throw new ProtocolError('USAGE', `${option}: expected a whole number`);
 }
 
 export const wholeOf = (text: string | undefined, field: string): bigint =>
@@ -64,3 +70,8 @@ export const priceIn = (text: string | undefined, scale: Scale, field = 'price')
 
 export const moneyIn = (text: string, scale: Scale, field: string): Money =>
   amountIn(text, { field, decimals: scale.money }) as Money;
+
+export const sideOf = (text: string | undefined): Side => {
+  if (text === 'sell' || text === 'buy') return text;
+  throw new ProtocolError('USAGE', '--side: expected sell or buy');
+};

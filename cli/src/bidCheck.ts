@@ -5,7 +5,7 @@ import type { Price, WattHour } from '../../core/src/amount.js';
 import { printMinimal } from '../../core/src/decimal.js';
 import { CODES, type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import type { MarketConfig } from '../../core/src/markets.js';
-import type { ResultOf } from '../../answers/src/client.js';
+import { MINUTE_MS } from '../../core/src/time.js';
 import { tradesAtOnce } from '../../state/src/markets/openBook/schedule.js';
 import { refuseTerms } from '../../state/src/tx/bids.js';
 import { type Connection, limitOf } from '../../state/src/tx/locks.js';
@@ -13,9 +13,8 @@ import type { Bidder, EarlierQuote, Terms } from '../../state/src/tx/terms.js';
 import type { StoredBid } from './bidFile.js';
 import { ENERGY_DECIMALS } from './client.js';
 import { configOf } from './marketConfig.js';
+import type { PeriodView } from './phaseText.js';
 import { accountAt, type Actor } from './submit.js';
-
-export type PeriodView = ResultOf<'market_period'>;
 
 export interface Bidding {
   /** The period with the order of this account. */
@@ -90,8 +89,6 @@ interface Refused {
   readonly terms: Terms;
   readonly bidder: Bidder;
 }
-
-const MINUTE_MS = 60_000;
 
 /** With the figures that decide; undefined: the code says it all. */
 function reasonOf(

@@ -24,7 +24,7 @@ export async function changesOf(
 
 const LEAST_DIGITS = 4;
 /** Digits of an id that lists show; they are enough to name it. */
-const SHOWN_DIGITS = 12;
+export const SHOWN_DIGITS = 12;
 
 /** The open change whose id begins like this. Throws USAGE, UNKNOWN_CHANGE. */
 export function changeThatIs(changes: readonly ChangeView[], id: string): ChangeView {

@@ -20,7 +20,7 @@ function idsOf(texts: readonly string[]): readonly Hash[] {
   throw new ProtocolError('USAGE', `at most ${MAX_CONTRACTS_PER_TX} contracts at once`);
 }
 
-type Found = ResultOf<'contract_get'>;
+export type Found = ResultOf<'contract_get'>;
 type Made = NonNullable<Found['signed'] | Found['contract']>;
 
 /** Of any market; one that knows no such step refuses it. */

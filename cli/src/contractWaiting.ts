@@ -4,11 +4,11 @@
 import type { Command } from 'commander';
 import { printMinimal } from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import type { ResultOf } from '../../answers/src/client.js';
 import { type AccountAt, openAccount, type PageOptions } from './accountPage.js';
 import { periodIn } from './arguments.js';
 import { ENERGY_DECIMALS, withNode } from './client.js';
 import type { MarketView } from './marketNow.js';
+import { type PeriodView, timeOf } from './phaseText.js';
 import { printJson, printLine, printTable } from './print.js';
 
 interface WaitingOptions extends PageOptions {
@@ -56,7 +56,6 @@ interface At extends AccountAt {
   readonly market: MarketView;
   readonly roles: readonly string[];
 }
-type PeriodView = ResultOf<'market_period'>;
 
 async function waiting(options: WaitingOptions): Promise<void> {
   const at = await openAccount(options.account, options);
@@ -105,7 +104,6 @@ const periodOf = ({ client, market, page }: At, period?: bigint, cursor?: string
     ...(cursor !== undefined && { cursor }),
   });
 
-const isoTime = (ms: string): string => new Date(Number(ms)).toISOString();
 const energyText = (wh: string): string => printMinimal(BigInt(wh), ENERGY_DECIMALS);
 
 /** Newest first: what is signed now comes before what was delivered, and that before disputes. */
@@ -175,7 +173,7 @@ function signedRow(at: At, one: Signed): WaitingContract {
     energy: energyText(one.energyWh),
     // Half of bid + ask: one decimal more than a price.
     price: printMinimal(BigInt(one.priceSum) * 5n, at.scale.price + 1),
-    deadline: deadline === null ? null : isoTime(deadline),
+    deadline: deadline === null ? null : timeOf(deadline),
   };
 }
 
@@ -188,7 +186,7 @@ const activations = ({ scale }: At, view: PeriodView): readonly WaitingContract[
     counterparties: [one.counterparty],
     energy: energyText(one.energyWh),
     price: printMinimal(BigInt(one.price), scale.price),
-    deadline: isoTime(one.until),
+    deadline: timeOf(one.until),
   }));
 
 /** Approved listings that this party has not confirmed; they expire when delivery begins. */
@@ -210,7 +208,7 @@ async function confirmations(
         counterparties: [side === 'sell' ? one.buyer : one.seller],
         energy: energyText(one.energyWh),
         price: printMinimal(BigInt(one.price), scale.price),
-        deadline: isoTime(String(start)),
+        deadline: timeOf(String(start)),
       };
     });
 }

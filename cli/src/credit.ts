@@ -3,16 +3,16 @@
 import { existsSync } from 'node:fs';
 import { toHex, fromHex } from '../../core/src/bytes.js';
 import { consentBytes } from '../../core/src/changes.js';
+import { SIGNATURE_BYTES } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash } from '../../core/src/hash.js';
 import { type AccountId, accountIdOf, accountIn, printAccount } from '../../core/src/ids.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { readSettings } from '../../home/src/folder/settings.js';
+import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { homeOf, type NodeOptions, openClient } from './client.js';
-import { type KeyOptions, openSigner, type Signer } from './keystore.js';
+import { type KeyOptions, openSigner } from './keystore.js';
 import { bytesOf } from './submit.js';
-
-const SIGNATURE_BYTES = 64;
 
 export interface Consent {
   readonly creditOf: AccountId;
@@ -31,7 +31,7 @@ export function consentIn(text: string): Consent {
 
 interface Household {
   readonly chainId: Hash;
-  readonly signer: Signer;
+  readonly signer: KeyPair;
 }
 
 /** Whose key is given; the folder of a home has it, and the home need not run. */

@@ -4,20 +4,15 @@ import { Writable } from 'node:stream';
 import { type Command, Option } from 'commander';
 import { publicKeyOf, sign } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import type { PublicKey } from '../../core/src/ids.js';
+import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
+import { askLine } from './askLine.js';
 import { readKeyInfo } from './keyInfo.js';
 import { readText } from './read.js';
 
 export interface KeyOptions {
   readonly key?: string;
   readonly passwordFile?: string;
-}
-
-/** A key that can sign. */
-export interface Signer {
-  readonly publicKey: PublicKey;
-  sign(message: Uint8Array): Uint8Array;
 }
 
 export function withKey(command: Command): Command {
@@ -54,14 +49,7 @@ export const firstLineOf = (file: string): string =>
 /** Whether the person at the keyboard types `yes`; undefined where there is nobody to ask. */
 export async function confirmed(question: string): Promise<boolean | undefined> {
   if (!process.stdin.isTTY) return undefined;
-  const lines = createInterface({ input: process.stdin, output: process.stderr });
-  return new Promise((resolve) => {
-    lines.once('close', () => resolve(false));
-    lines.question(question, (answer) => {
-      resolve(answer.trim() === 'yes');
-      lines.close();
-    });
-  });
+  return (await askLine(question)) === 'yes';
 }
 
 /** Asks without showing what is typed. Throws USAGE where the person leaves it (Ctrl-C, Ctrl-D). */
@@ -82,7 +70,7 @@ export function askSecret(prompt: string): Promise<string> {
 }
 
 /** Opens the key of `--key`; one in plain text only for a demo chain. */
-export async function openSigner(options: KeyOptions, demo: boolean): Promise<Signer> {
+export async function openSigner(options: KeyOptions, demo: boolean): Promise<KeyPair> {
   const { key } = options;
   if (key === undefined) throw new ProtocolError('USAGE', 'which key should sign? Give --key FILE');
   const password = readKeyInfo(key).plain ? undefined : await passwordOf(options);

@@ -9,7 +9,7 @@ import { homePaths } from '../../home/src/folder/paths.js';
 import { readSettings } from '../../home/src/folder/settings.js';
 import type { MyMethods } from '../../home/src/my/my.js';
 import { askRunning } from '../../home/src/serve/door.js';
-import { METHOD_NOT_FOUND } from '../../rpc/src/envelope.js';
+import { METHOD_NOT_FOUND, REFUSED } from '../../rpc/src/envelope.js';
 import { printDiagnostic } from './print.js';
 
 /** Networks hold key files, too, and one may be called home.json. */
@@ -36,7 +36,6 @@ function inJsonRpc(answer: unknown, dir: string): unknown {
     return refuse('RPC_TOKEN', 'a home does not answer this: it is for the operator, at a node');
   return typeof code === 'string' ? refuse(code, String(message)) : answer;
 }
-const REFUSED = -32000;
 
 /** A client of the home in `dir`, for the command with these options. */
 export function clientOfHome(dir: string, options: object): RpcClient {

@@ -3,7 +3,7 @@
 import type { TxKind } from '../../core/src/tx.js';
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 
-type PeriodView = ResultOf<'market_period'>;
+export type PeriodView = ResultOf<'market_period'>;
 
 /** Phase in which a kind of transaction is taken; the others have none of that kind. */
 const PHASES: { readonly [kind in TxKind]?: string } = {
@@ -31,7 +31,7 @@ export interface PhaseQuestion {
   };
 }
 
-const timeOf = (chainMs: string): string => new Date(Number(chainMs)).toISOString();
+export const timeOf = (chainMs: string): string => new Date(Number(chainMs)).toISOString();
 
 export function phaseText(view: PeriodView, { kind, body }: PhaseQuestion): string {
   const wanted = PHASES[kind];

@@ -5,6 +5,10 @@ import { ProtocolError } from '../../core/src/errors.js';
 /** A failure whose document is on stdout already. */
 export class ReportedFailure extends ProtocolError {}
 
+export interface JsonOption {
+  readonly json?: boolean;
+}
+
 export function printJson(document: unknown): void {
   process.stdout.write(`${JSON.stringify(document)}\n`);
 }

@@ -2,6 +2,7 @@
 // options name signs, and who proposes learns what has to happen next.
 import { printAccount } from '../../core/src/ids.js';
 import type { TxKind } from '../../core/src/tx.js';
+import { SHOWN_DIGITS } from './changeList.js';
 import { centreKeyIn, ownNode } from './ownNode.js';
 import { printDiagnostic } from './print.js';
 import { type Actor, type NewTx, openActor, submitAndPrint, type SubmitOptions } from './submit.js';
@@ -24,8 +25,6 @@ export async function propose<K extends TxKind>(
   const own = validators.some((one) => one.id === printAccount(actor.account)) ? 1n : 0n;
   printDiagnostic(nextText(BigInt(quorum) - own, id));
 }
-
-const SHOWN_DIGITS = 12;
 
 /** A validator approves what it proposes. */
 function nextText(missing: bigint, id: string): string {

@@ -1,8 +1,7 @@
 // Files with statements (answers/src/statement): JSON, a page to print, a table for spreadsheets.
 import { extname } from 'node:path';
 import { type Checked, checkStatement } from '../../answers/src/statement/check.js';
-import type { Fault, Statement } from '../../answers/src/statement/form.js';
-import { STATEMENT_FORM } from '../../answers/src/statement/form.js';
+import { type Fault, type Statement, STATEMENT_FORM } from '../../answers/src/statement/form.js';
 import { embeddedIn } from '../../answers/src/statement/markup.js';
 import { type Seal, sealOf, statementPage } from '../../answers/src/statement/page.js';
 import { pageFaults } from '../../answers/src/statement/pageFaults.js';

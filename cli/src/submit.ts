@@ -11,6 +11,7 @@ import { asHash, type Hash } from '../../core/src/hash.js';
 import { type AccountId, accountIdOf, printAccount } from '../../core/src/ids.js';
 import { BODIES, type BodyOf, buildTx, type Tx, type TxKind } from '../../core/src/tx.js';
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { notOffered, payeeOf } from '../../state/src/tx/offered.js';
 import {
   type NodeOptions,
@@ -20,7 +21,7 @@ import {
   scaleOf,
   withNode,
 } from './client.js';
-import { type KeyOptions, openSigner, type Signer, withKey } from './keystore.js';
+import { type KeyOptions, openSigner, withKey } from './keystore.js';
 import { centreKeyIn } from './ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { printJson, printLine } from './print.js';
@@ -41,7 +42,7 @@ export interface Actor {
   readonly parameters: Parameters;
   readonly scale: Scale;
   readonly chainId: Hash;
-  readonly signer: Signer;
+  readonly signer: KeyPair;
   readonly account: AccountId;
 }
 

@@ -6,13 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { profilesOfDay, rebinned } from '../src/data/day.js';
 import { dataOf, readData } from '../src/data/folder.js';
 import { ordersIn } from '../src/data/orders.js';
 import type { DataOptions } from '../src/data/options.js';
 import { type Understood, understoodOf } from '../src/data/understood.js';
-import { type Profiles, sumOf } from '../src/demo/profiles.js';
+import type { Profiles } from '../src/demo/profiles.js';
 import { priceDecimalsFor } from '../src/prices.js';
 import { connectionKw, connectionWh } from '../src/network/genesis.js';
 

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { profilesOfDay } from '../src/data/day.js';
 import { readData } from '../src/data/folder.js';
@@ -14,7 +15,6 @@ import {
   type Profiles,
   registersOf,
   selfSufficiency,
-  sumOf,
   wholeWh,
 } from '../src/demo/profiles.js';
 import { connectionWh } from '../src/network/genesis.js';

@@ -1,6 +1,5 @@
 // The part `tree` of golden/light.json: roots and proofs of the state tree (light-clients 2).
 import { toHex } from '../../core/src/bytes.js';
-import { sha256 } from '../../core/src/hash.js';
 import { treePath } from '../../core/src/treeProof.js';
 import { verifyTreeProof } from '../../light/src/leaf.js';
 import { proveTree } from '../../state/src/tree/prove.js';
@@ -8,7 +7,7 @@ import {
   EMPTY_TREE,
   rootOf,
   type TreeNode,
-  type TreeUpdate,
+  updateOf,
   updateTree,
 } from '../../state/src/tree/tree.js';
 import type { LightVectors } from './lightForm.js';
@@ -16,11 +15,6 @@ import { type Tally, verdict } from './tally.js';
 
 type TreeVectors = LightVectors['tree'];
 type Entry = TreeVectors['entries'][number];
-
-const updateOf = ({ kind, key, value }: Entry): TreeUpdate => ({
-  path: treePath(kind, key),
-  value: { bytes: value, hash: sha256(value) },
-});
 
 /** The last entry of a key stands, as if they had been written one after another. */
 function treeOf(entries: readonly Entry[]): TreeNode {

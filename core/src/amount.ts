@@ -17,6 +17,9 @@ export type PeriodIndex = bigint & { readonly [unit]: 'period' };
 /** Largest amount of anything: 2^63 - 1 (province scale, conventions). */
 export const MAX_AMOUNT = (1n << 63n) - 1n;
 
+/** A whole, in parts per million. */
+export const PPM = 1_000_000n;
+
 const inRange = (value: bigint): boolean => value >= -MAX_AMOUNT && value <= MAX_AMOUNT;
 
 /** Energy in Wh, 0..2^63-1. */
@@ -56,6 +59,11 @@ export const subMoney = (a: Money, b: Money): Money => money(a - b);
 export const least = <T extends bigint>(a: T, b: T): T => (a < b ? a : b);
 export const largest = <T extends bigint>(a: T, b: T): T => (a > b ? a : b);
 
+export const sumOf = (values: readonly bigint[]): bigint =>
+  values.reduce((sum, value) => sum + value, 0n);
+
+export const magnitude = (value: bigint): bigint => (value < 0n ? -value : value);
+
 /** Quotient rounded toward minus infinity; the divisor is positive. */
 export function divFloor(a: bigint, b: bigint): bigint {
   assert(b > 0n, 'divFloor: divisor must be positive');
@@ -68,4 +76,16 @@ export function divHalfAway(a: bigint, b: bigint): bigint {
   assert(b > 0n, 'divHalfAway: divisor must be positive');
   const quotient = (2n * (a < 0n ? -a : a) + b) / (2n * b);
   return a < 0n ? -quotient : quotient;
+}
+
+/** Largest integer whose square is at most `value` (Newton from above). */
+export function isqrt(value: bigint): bigint {
+  assert(value >= 0n, 'a root of a negative number');
+  if (value === 0n) return 0n;
+  let root = 1n << BigInt((value.toString(2).length + 1) >> 1);
+  for (;;) {
+    const next = (root + value / root) >> 1n;
+    if (next >= root) return root;
+    root = next;
+  }
 }

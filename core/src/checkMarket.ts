@@ -13,14 +13,9 @@ import {
   PARAM_NAMES,
   wheelingOf,
 } from './markets.js';
+import { outside } from './params.js';
 import { faultOf } from './tariffs.js';
-
-const DAY_MS = 86_400_000n;
-const HOUR_MS = 3_600_000n;
-
-const outside = (name: string, why: string): never => {
-  throw new ProtocolError('PARAM_RANGE', `${name}: ${why}`, { name });
-};
+import { CHAIN_DAY_MS, CHAIN_HOUR_MS } from './time.js';
 
 /** Mechanisms that number and hold their contracts themselves. */
 const OWN_CONTRACTS: readonly Mechanism[] = ['neighbourhood', 'reputation'];
@@ -58,7 +53,7 @@ function checkPriced(market: MarketConfig): void {
   const { id, params, periodMs } = market;
   if (!/^[a-z][a-z0-9-]{0,31}$/.test(id))
     outside('id', 'expected 1 to 32 characters a-z, 0-9 and -, starting with a letter');
-  if (periodMs < 60_000n || periodMs > DAY_MS)
+  if (periodMs < 60_000n || periodMs > CHAIN_DAY_MS)
     outside('periodMs', 'must be between one minute and one day');
   checkOffsets(market);
   for (const name of PARAM_NAMES) {
@@ -84,7 +79,7 @@ function checkMetered(market: MarketConfig): void {
   const { periodMs, params } = market;
   const { feedIn, retail, price, tick } = params;
   const fees = wheelingOf(market);
-  if (periodMs > HOUR_MS) outside('periodMs', 'must not exceed one hour in a metered market');
+  if (periodMs > CHAIN_HOUR_MS) outside('periodMs', 'must not exceed one hour in a metered market');
   if (feedIn + fees > retail)
     outside('wheeling', 'leaves no price for neighbours between feedIn and retail');
   if (price % tick !== 0n) outside('price', 'must be a multiple of the tick');
@@ -104,12 +99,12 @@ function checkOffsets(market: MarketConfig): void {
   if (mechanism === 'bilateral') {
     if (first < 1n || first > 96n)
       outside('offsets.review', 'must be 1 to 96 periods before delivery');
-    if (last > DAY_MS)
+    if (last > CHAIN_DAY_MS)
       outside('offsets.ballots', 'must be within one day after the reading deadline');
     return;
   }
   if (mechanism === 'continuous') {
-    if (first < -30n * DAY_MS || last > 0n)
+    if (first < -30n * CHAIN_DAY_MS || last > 0n)
       outside('offsets', 'must be before the start of delivery, by at most 30 days');
     return;
   }
@@ -148,7 +143,7 @@ function checkBiddingRounds({ offsets, params, periodMs }: MarketConfig): void {
 function checkDisputes({ params }: MarketConfig): void {
   const settled = params.readingDeadlineMs + MIN_RECEIPT_MS;
   const receipt = params.receiptMs > settled ? params.receiptMs : settled;
-  if (receipt + params.disputeMs > BigInt(params.correctionDays) * DAY_MS)
+  if (receipt + params.disputeMs > BigInt(params.correctionDays) * CHAIN_DAY_MS)
     outside('disputeMs', 'receipt and dispute times together must not exceed correctionDays');
 }
 

@@ -48,7 +48,6 @@ const recoveryField = record('recovery', {
   owner: secret,
   meter: secret,
 });
-export type Recovery = ValueOf<typeof recoveryField>;
 
 /** Bytes as text that people may copy: a slip of the pen is noticed, capitals mean the same. */
 interface TextForm<T> {

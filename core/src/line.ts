@@ -1,8 +1,7 @@
 // A line of a receipt by the names of its fields (light-clients 4.2). Lines come from this node's
 // own receipts or from event proofs; who believes those: light/src/event.ts.
 import { type Field, tryDecode } from './codec/codec.js';
-import type { AccountId } from './ids.js';
-import { ACCOUNT_ID_BYTES } from './ids.js';
+import { ACCOUNT_ID_BYTES, type AccountId } from './ids.js';
 import { MAX_LINE_BYTES } from './limits.js';
 import { type BalancePair, LINE_KINDS, type LineKind } from './receipt.js';
 

@@ -1,6 +1,7 @@
 // Markets as data (parameters 3, 4): mechanisms, their offsets, and every parameter with its unit,
 // default and range in one table. The canonical bytes, the genesis file and the reference page
 // are made from it. What a mechanism does with its parameters is in market/ and state/.
+import { PPM } from './amount.js';
 import {
   bool,
   type Field,
@@ -18,6 +19,7 @@ import { MONEY_MORE } from './decimal.js';
 import { bandAt, SUMMER_TIMES, type TariffBand, tariffsField } from './tariffs.js';
 import { NEWEST_VERSION, type Version, VERSIONS } from './rules.js';
 import { MAX_EDGES, MAX_MARKETS, MAX_ORDERS_PER_MARKET } from './limits.js';
+import { CHAIN_DAY_MS } from './time.js';
 
 /** Mechanisms that a chain can run. */
 export const CHAIN_MECHANISMS = [
@@ -147,8 +149,6 @@ export function decimalsOf({ kind }: Param, priceDecimals: number): number | und
 const DELIVERED = CHAIN_MECHANISMS.filter((mechanism) => mechanism !== 'call');
 const NEIGHBOURHOOD = ['neighbourhood'] as const;
 const REPUTATION = ['reputation'] as const;
-const DAY_MS = 86_400_000n;
-const PPM = 1_000_000n;
 /** Least time between settlement and receipt, chain ms (market-reputation 1.10). */
 export const MIN_RECEIPT_MS = 1_200_000n;
 
@@ -260,10 +260,14 @@ export const MARKET_PARAMS = {
   cUp: param('price', 'cUp', 0n, { max: 10n ** 12n, of: REPUTATION }),
   cDown: param('price', 'cDown', 0n, { max: 10n ** 12n, of: REPUTATION }),
   rangeSides: param('word', 'rangeSides', 'both', { words: ['both', 'buyers'], of: REPUTATION }),
-  receiptMs: param('ms', 'receiptMs', 1_800_000n, { min: 1n, max: DAY_MS, of: REPUTATION }),
-  disputeMs: param('ms', 'disputeMs', DAY_MS, { min: 60_000n, max: 30n * DAY_MS, of: REPUTATION }),
+  receiptMs: param('ms', 'receiptMs', 1_800_000n, { min: 1n, max: CHAIN_DAY_MS, of: REPUTATION }),
+  disputeMs: param('ms', 'disputeMs', CHAIN_DAY_MS, {
+    min: 60_000n,
+    max: 30n * CHAIN_DAY_MS,
+    of: REPUTATION,
+  }),
   rankingReward: param('money', 'rankingReward', 0n, { max: 10n ** 15n, of: REPUTATION }),
-  ratingMs: param('ms', 'ratingMs', 3_600_000n, { min: 1n, max: DAY_MS, of: REPUTATION }),
+  ratingMs: param('ms', 'ratingMs', 3_600_000n, { min: 1n, max: CHAIN_DAY_MS, of: REPUTATION }),
   // Negotiated contracts (market-bilateral L, V).
   fees: param('flag', 'fees', false, {
     module: true,
@@ -272,9 +276,9 @@ export const MARKET_PARAMS = {
   }),
   handlingFee: param('money', 'handlingFee', 0n, { max: 10n ** 15n, of: ['bilateral'] }),
   beside: param('names', 'beside', [], { of: ['bilateral'] }),
-  adjudicationMs: param('ms', 'adjudicationMs', DAY_MS, {
+  adjudicationMs: param('ms', 'adjudicationMs', CHAIN_DAY_MS, {
     min: 60_000n,
-    max: 30n * DAY_MS,
+    max: 30n * CHAIN_DAY_MS,
     of: ['bilateral'],
     isIdle: true,
   }),

@@ -115,7 +115,7 @@ export function paramsBytes({ version, consensus, markets }: ChainParams): Uint8
 /** paramsRoot of the header (light-clients 1.3). */
 export const paramsRootOf = (params: ChainParams): Hash => sha256(paramsBytes(params));
 
-const outside = (name: string, why: string): never => {
+export const outside = (name: string, why: string): never => {
   throw new ProtocolError('PARAM_RANGE', `${name}: ${why}`, { name });
 };
 

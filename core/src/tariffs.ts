@@ -3,6 +3,7 @@
 // zones that nodes could disagree about.
 import { list, record, u32, u64, type ValueOf } from './codec/codec.js';
 import { MAX_TARIFF_BANDS } from './limits.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from './time.js';
 
 const bandField = record('tariff band', {
   /** First day of its season: month x 100 + day. */
@@ -37,9 +38,6 @@ export const seasonOf = (text: string): number | undefined => pairOf(text, '-', 
 /** "06:30" as the minute of a day. */
 export const minuteOf = (text: string): number | undefined => pairOf(text, ':', 60);
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 86_400_000;
 const MARCH = 2;
 const OCTOBER = 9;
 

@@ -2,7 +2,6 @@
 // signature of a buyer waits for its seller at every node that the buyer knows, and listings are on
 // the chain again. What a node tells here costs nothing if it is false: the chain takes no listing
 // without both signatures, and each home signs for itself.
-import type { RpcClient } from '../../answers/src/client.js';
 import {
   type ChainMs,
   largest,
@@ -16,12 +15,11 @@ import { parseAccount, printAccount } from '../../core/src/ids.js';
 import type { ListingTerms } from '../../core/src/listing.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { windowOf } from '../../state/src/boundary/timing.js';
+import type { Caller } from './agent/news.js';
 import { idOf } from './agent/periodWork.js';
 import { type Meeting, meetsMs, type Offer, type Place } from './agent/meeting.js';
 import type { Parcel } from './agent/outbox.js';
 import type { Wallet } from './agent/wallet.js';
-
-type Caller = Pick<RpcClient, 'call'>;
 
 export interface NodeMeetingOptions {
   readonly markets: readonly MarketConfig[];

@@ -1,10 +1,8 @@
 // Dividing an amount, by the two rules there are (settlement 3.6): cumulative floors for scaled
 // rewards and shares of penalties, largest remainder for everything called pro rata. Callers pass
 // weights in canonical order; ties then go to the earlier one.
-import { type Money, money } from '../../core/src/amount.js';
+import { money, type Money, sumOf } from '../../core/src/amount.js';
 import { assert } from '../../core/src/assert.js';
-
-const sumOf = (values: readonly bigint[]): bigint => values.reduce((sum, value) => sum + value, 0n);
 
 /** Part of `amount` that falls to the first weights, which sum to `soFar` of `total`. */
 export function cumulativeFloor(amount: bigint, soFar: bigint, total: bigint): bigint {

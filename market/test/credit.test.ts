@@ -2,14 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { isqrt } from '../../core/src/amount.js';
 import { type CreditState, creditStep, deductionOf } from '../src/settle/credit.js';
-import {
-  isqrt,
-  penaltyOf,
-  penaltyRatio,
-  priceRulesHold,
-  rewardCredit,
-} from '../src/settle/penalty.js';
+import { penaltyOf, penaltyRatio, priceRulesHold, rewardCredit } from '../src/settle/penalty.js';
 import type { CreditRules } from '../src/settle/rules.js';
 import { SIGMOID_END, SIGMOID_SQUARED } from '../src/settle/sigmoid.js';
 import { ratioOfDecimals } from './decimals.js';

@@ -3,11 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { magnitude } from '../../core/src/amount.js';
 import { clearDocument } from '../src/file/clear.js';
 import { congestionFee, forecastOf } from '../src/grid/congestion.js';
 import { curtailment, type Pusher } from '../src/grid/curtail.js';
 import { lineFault } from '../src/grid/faults.js';
-import { flowsWith, magnitude, securityCheck } from '../src/grid/flow.js';
+import { flowsWith, securityCheck } from '../src/grid/flow.js';
 import { type Grid, type GridTrade, gridOf, usesOf } from '../src/grid/tree.js';
 import { wh } from './books.js';
 import { anyNetwork } from './reputationBooks.js';

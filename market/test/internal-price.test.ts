@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { WattHour } from '../../core/src/amount.js';
+import { isqrt, type WattHour } from '../../core/src/amount.js';
 import { clearDocument } from '../src/file/clear.js';
-import { CLOSED_FORM_DECIMALS, closedForm, integerRoot } from '../src/internalPrice/closedForm.js';
+import { CLOSED_FORM_DECIMALS, closedForm } from '../src/internalPrice/closedForm.js';
 import type { InternalPriceReport } from '../src/internalPrice/file.js';
 import { gameContracts, type GameSeller, ownUse, playGame } from '../src/internalPrice/game.js';
 import { mill, wh } from './books.js';
@@ -74,7 +74,7 @@ test('own use: floor of k/p less e1, inside its limits, all of it at price nough
 test('the root is the largest whole number below', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 1n << 200n }), (value) => {
-      const root = integerRoot(value);
+      const root = isqrt(value);
       assert.ok(root * root <= value && value < (root + 1n) * (root + 1n));
     }),
   );

@@ -2,12 +2,12 @@
 // be drawn no more is told 30 days before, to all of them.
 import { printAccount } from '../../core/src/ids.js';
 import { RULES } from '../../core/src/rules.js';
+import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { networkOf } from '../../state/src/draw.js';
 import { ACCOUNTS, KEYS } from '../../state/src/schema.js';
 import type { WhyView } from '../../answers/src/view.js';
 import type { VoterNeeds } from './ownVote.js';
 
-const DAY_MS = 86_400_000n;
 /** Days before the end at which alarms go out. */
 export const NOTICE_DAYS = [30, 7, 1] as const;
 const [FIRST_DAYS] = NOTICE_DAYS;
@@ -43,7 +43,7 @@ export function endingSoon({ executor, signer }: VoterNeeds): readonly Ending[] 
   const found = new Map<string, Ending>();
   for (const id of ids) {
     const endMs = world.get(ACCOUNTS, id)?.expiresMs ?? 0n;
-    const days = endMs > timeMs ? Number((endMs - timeMs) / DAY_MS) : 0;
+    const days = endMs > timeMs ? Number((endMs - timeMs) / CHAIN_DAY_MS) : 0;
     if (endMs === 0n || days >= FIRST_DAYS) continue;
     const account = printAccount(id);
     const isOwn = account === ownText;

@@ -1,5 +1,4 @@
 // What consensus is told about a height, from the decided state: the set, the proposers, the draw.
-import { present } from '../../core/src/assert.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { faultyOf, type Validator } from '../../core/src/validators.js';
@@ -82,6 +81,3 @@ export function placeOf(set: readonly Validator[], key: PublicKey): number | und
   const place = set.findIndex((v) => equalBytes(v.publicKey, key));
   return place < 0 ? undefined : place;
 }
-
-export const keyAt = (set: readonly Validator[], place: number): PublicKey =>
-  present(set[place], 'a place of the set').publicKey;

@@ -2,7 +2,6 @@
 // transaction, vote or peer message: those are metrics. Only named fields are logged, never
 // whole messages, so that no personal data slips in (reliability D29).
 import { type DestinationStream, pino } from 'pino';
-import { ProtocolError } from '../../core/src/errors.js';
 
 /** What a line may carry. */
 export type LogFields = Readonly<Record<string, string | number | boolean | bigint | undefined>>;
@@ -66,12 +65,3 @@ export function createLogger(options: LogOptions): Logger {
   };
   return wrap(destination === undefined ? pino(settings) : pino(settings, destination));
 }
-
-/** A logger that writes nothing. */
-export const silentLogger = (): Logger => createLogger({ name: 'silent', level: 'silent' });
-
-/** Code and message of an error as fields. */
-export const errorFields = (error: unknown): LogFields =>
-  error instanceof ProtocolError
-    ? { ...error.data, code: error.code, error: error.message }
-    : { error: error instanceof Error ? (error.stack ?? error.message) : String(error) };

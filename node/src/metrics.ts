@@ -167,16 +167,6 @@ function createOne(registry: Registry, name: string, row: MetricRow): Counter | 
   return new Histogram({ ...common, buckets: [...buckets] });
 }
 
-/** For tests and tools: counts nothing. */
-export const noMetrics = (): Metrics => ({
-  count: () => undefined,
-  set: () => undefined,
-  observe: () => undefined,
-  took: () => undefined,
-  beforeScrape: () => undefined,
-  expose: async () => '',
-});
-
 /** Watches the event loop: how late a timer of `everyMs` fires. Returns what stops it. */
 export function watchLoopLag(observe: (lagMs: number) => void, everyMs = 500): () => void {
   let due = performance.now() + everyMs;

@@ -1,5 +1,6 @@
 // How far this machine's clock is from those of its peers (consensus 5.3), by their statuses, each
 // compared when it arrived. For people and alarms; no rule asks.
+import { magnitude } from '../../core/src/amount.js';
 import { toHex } from '../../core/src/bytes.js';
 import type { PublicKey } from '../../core/src/ids.js';
 
@@ -12,8 +13,6 @@ export interface ClockFault {
   /** Whose clocks differ from the own one. */
   readonly peers: readonly PublicKey[];
 }
-
-const absolute = (value: bigint): bigint => (value < 0n ? -value : value);
 
 /** In the middle, or the upper of two. */
 const median = (values: readonly bigint[]): bigint | undefined =>
@@ -45,7 +44,7 @@ export class PeerClocks {
     const mostMs = BigInt(by.mostMs * by.rate);
     const known = connected.filter((key) => this.#ahead.has(toHex(key)));
     const aheadOf = (key: PublicKey): bigint => this.#ahead.get(toHex(key)) ?? 0n;
-    const peers = known.filter((key) => absolute(aheadOf(key)) > mostMs);
+    const peers = known.filter((key) => magnitude(aheadOf(key)) > mostMs);
     const middle = median(peers.map(aheadOf));
     if (middle === undefined) return undefined;
     const isOwn = 2 * peers.length > known.length;

@@ -12,23 +12,15 @@ import { marketOf } from '../../state/src/chain.js';
 import { networkOf } from '../../state/src/draw.js';
 import type { Named } from '../../state/src/markets/bilateral/listing.js';
 import { opinionOf, reviewsOf } from '../../state/src/markets/bilateral/review.js';
-import type { Executor } from './executor.js';
-import type { Mempool } from './mempool.js';
-import type { Log, NodeClock } from './ports.js';
-import type { Signer } from './signer/signer.js';
-import type { SubmitResult } from '../../answers/src/view.js';
+import type { OwnTxNeeds } from './conduct/ownTx.js';
+import type { NodeClock } from './ports.js';
 
-export interface ReviewNeeds {
-  readonly executor: Pick<Executor, 'world' | 'at'>;
-  readonly mempool: Pick<Mempool, 'candidates'>;
-  readonly signer: Pick<Signer, 'publicKey' | 'signOther'>;
+export interface ReviewNeeds extends OwnTxNeeds {
   readonly clock: Pick<NodeClock, 'chainNowMs'>;
-  readonly log: Pick<Log, 'info' | 'warn'>;
   /** A tip older than this is not voted by, chain ms. */
   readonly freshMs: bigint;
   /** The node follows the chain and may sign. */
   readonly mayVote: () => boolean;
-  readonly submit: (bytes: Uint8Array) => Promise<SubmitResult>;
 }
 
 const SALT_BYTES = 8;

@@ -5,7 +5,7 @@ import { publicKeyOf } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { watchAdmissions } from './admitted.js';
 import { openBeaconKey } from './beacon/ownKey.js';
-import { openPorts, orElse, peersOf } from './answering.js';
+import { type Answering, openPorts, orElse, peersOf } from './answering.js';
 import { openCrypto } from './crypto/backend.js';
 import { createVerifier, defaultWorkers } from './crypto/verifier.js';
 import { OtherHomes } from './homes/others.js';
@@ -26,13 +26,9 @@ import type { ServiceOptions } from './serviceOptions.js';
 import { SharedSnapshot } from './snapshot/share.js';
 import { Twin } from './twin.js';
 
-export interface Service {
+export interface Service extends Answering {
   readonly parts: NodeParts;
-  readonly rpcUrl: string;
   readonly address: string;
-  /** Where it listens for homes. */
-  readonly homesAddress: string | undefined;
-  close(): Promise<void>;
 }
 
 export const realTimers: Timers = {

@@ -4,7 +4,6 @@ import { BEACON_SIGNATURE_BYTES } from '../../core/src/beaconBytes.js';
 import {
   bin,
   bool,
-  encode,
   list,
   oneOf,
   optional,
@@ -17,7 +16,7 @@ import {
   type ValueOf,
 } from '../../core/src/codec/codec.js';
 import { label } from '../../core/src/codec/text.js';
-import type { Hash } from '../../core/src/hash.js';
+import { hash, signature } from '../../core/src/fields.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import {
   MAX_CERTIFICATE_BYTES,
@@ -31,8 +30,6 @@ import {
   SYNC_MAX_BLOCKS,
 } from '../../core/src/limits.js';
 
-const hash = bin<Hash>({ length: 32 });
-const signature = bin({ length: 64 });
 const certificate = bin({ maxLength: MAX_CERTIFICATE_BYTES });
 
 /** Type bytes of direct frames; a number keeps its meaning. */
@@ -53,7 +50,6 @@ export const FRAMES = {
   /** Pending transactions for one peer; may be dropped if it does not keep up. */
   txs: 128,
 } as const;
-export type FrameName = keyof typeof FRAMES;
 
 export const proposalMessage = record('proposal', {
   height: u64,
@@ -74,7 +70,6 @@ export const voteMessage = record('vote', {
   validatorIndex: u32,
   signature,
 });
-export type VoteWire = ValueOf<typeof voteMessage>;
 
 export const certificateMessage = record('certificate', {
   kind: oneOf('commit', 'committee', 'proofOfLock'),
@@ -140,8 +135,6 @@ export const snapshotAnswer = record('snapshot answer', {
   size: u64,
   piece: bin({ maxLength: SNAPSHOT_PIECE_BYTES }),
 });
-
-export const encodeMessage = encode;
 
 /** The message, or undefined where the bytes are not of that form. */
 export const readMessage = <T>(form: Field<T>, bytes: Uint8Array): T | undefined =>

@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
 import { createChainClock } from '../src/clock.js';
 import { checkOptions, loadOptions } from '../src/config.js';
-import { createLogger, errorFields } from '../src/log.js';
+import { createLogger } from '../src/log.js';
 import { createMetrics, METRICS, watchLoopLag } from '../src/metrics.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-config-'));
@@ -65,7 +65,7 @@ test('a log line is one JSON object with level, time and fields; bigints as text
   const log = createLogger({ name: 'ann', level: 'info', destination });
   log.debug('not written');
   log.child({ room: 'net' }).info('block', { height: 7n, txs: 3, code: undefined });
-  log.error('refused', errorFields(new ProtocolError('CONFIG', 'why', { option: 'x' })));
+  log.error('refused', { option: 'x', code: 'CONFIG', error: 'why' });
   assert.equal(lines.length, 2);
   const [first, second] = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
   assert.match(String(first?.['time']), /^\d{4}-\d\d-\d\dT/);

@@ -1,8 +1,8 @@
 // A client, for Node and for browsers, of whatever methods its type says there are. Refusals of the
 // node are thrown as ProtocolError with the node's code.
 import { RPC_ANSWER_MS } from '../../core/src/limits.js';
-import { CODES, type ErrorCode, type ErrorData, ProtocolError } from '../../core/src/errors.js';
-import { METHOD_NOT_FOUND } from './envelope.js';
+import { CODES, type ErrorCode, ProtocolError } from '../../core/src/errors.js';
+import { type Fault, METHOD_NOT_FOUND } from './envelope.js';
 
 /** What a method takes and gives, as JSON. */
 export interface Form {
@@ -34,19 +34,14 @@ export interface ClientOf<T extends Readonly<Record<keyof T, Form>>> {
   ): Promise<readonly Answer<T[M]['result']>[]>;
 }
 
-interface WireError {
-  readonly code: number;
-  readonly message: string;
-  readonly data?: ErrorData;
-}
 interface WireAnswer {
   readonly id?: unknown;
   readonly result?: unknown;
-  readonly error?: WireError;
+  readonly error?: Fault;
 }
 
 /** The error an answer stands for. */
-export function errorOf({ code, message, data = {} }: WireError): ProtocolError {
+export function errorOf({ code, message, data = {} }: Fault): ProtocolError {
   const known = typeof data.code === 'string' && Object.hasOwn(CODES, data.code);
   if (known) return new ProtocolError(data.code as ErrorCode, message, data);
   const about = typeof data.param === 'string' ? `${data.param}: ` : '';

@@ -1,7 +1,7 @@
 // What a run tells its checkers, and what a checker says when it finds something. The checkers sit
 // outside the machine and its shell and believe nothing that they have not seen themselves.
 import type { Hash } from '../../core/src/hash.js';
-import type { Certificate } from '../../core/src/vote.js';
+import type { Certificate, ProposalSubject } from '../../core/src/vote.js';
 import type { LockRecord, SignedVote, SignMark } from '../../consensus/src/input.js';
 import type { Disk } from './disk.js';
 import type { ChainEntry } from './messages.js';
@@ -17,17 +17,10 @@ export class Violation extends Error {
   }
 }
 
-export interface SignedProposal {
-  readonly height: bigint;
-  readonly round: number;
-  readonly validRound: number;
-  readonly blockHash: Hash;
-}
-
 /** Calls in the order in which things happen. Only honest nodes are watched. */
 export interface Watch {
   signedVote(node: number, vote: SignedVote): void;
-  signedProposal(node: number, proposal: SignedProposal): void;
+  signedProposal(node: number, proposal: ProposalSubject): void;
   /** Directly before a vote leaves; `disk` is that of the node. */
   publishesVote(node: number, vote: SignedVote, disk: Disk): void;
   executed(node: number, hash: Hash, valid: boolean): void;

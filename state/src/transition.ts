@@ -13,13 +13,12 @@ import { type VerifyBeacon, verifyBeacon } from '../../core/src/beaconKey.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { nextBeacon } from '../../core/src/draw.js';
 import type { ErrorCode } from '../../core/src/errors.js';
-import { type Hash, sha256 } from '../../core/src/hash.js';
+import type { Hash } from '../../core/src/hash.js';
 import { encodeHeader, type Header, headerHash } from '../../core/src/header.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
 import { appendPeak, rootOfPeaks } from '../../core/src/merkle.js';
 import { receiptRootOf, sortLines } from '../../core/src/receipt.js';
-import { treePath } from '../../core/src/treeProof.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
 import type { BaseState } from './base.js';
 import { type BoundaryRun, runBoundaries } from './boundary/run.js';
@@ -35,7 +34,7 @@ import { Ledger } from './ledger/ledger.js';
 import { payArrears } from './ledger/arrears.js';
 import { drawDuties } from './markets/bilateral/duty.js';
 import { HISTORY, KEYS } from './schema.js';
-import { rootOf, type TreeNode, updateTree } from './tree/tree.js';
+import { rootOf, type TreeNode, updateOf, updateTree } from './tree/tree.js';
 import { BlockIds } from './tx/replay.js';
 import { judgeTx, type TxEnv, type VerifyTx } from './tx/rules.js';
 import { drawVerifiers } from './verification/deliveries.js';
@@ -227,11 +226,6 @@ function seal(at: StateAt, opening: Opening, s: Sealing): Executed {
 
 /** v of a height that has no herald, or whose herald is silent. */
 const NOTHING = new Uint8Array(0);
-
-const updateOf = ({ kind, key, value }: LeafWrite) => ({
-  path: treePath(kind, key),
-  value: value && { bytes: value, hash: sha256(value) },
-});
 
 /** What execution asks of its shell about transactions. */
 export interface TxChecks {

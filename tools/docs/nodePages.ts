@@ -4,6 +4,7 @@ import { METRICS, type MetricRow } from '../../node/src/metrics.js';
 import { METHODS } from '../../answers/src/table.js';
 import {
   type Described,
+  type Descriptor,
   openRpc,
   type Schema,
   schemaOf,
@@ -59,13 +60,6 @@ export function metrics(): Page {
   return { file: 'metrics.md', title: 'Metrics', source: file, body };
 }
 
-interface Param {
-  readonly name: string;
-  readonly required: boolean;
-  readonly description?: string;
-  readonly schema: Schema;
-}
-
 /** The form of a value in words. */
 function formOf(schema: Schema): string {
   const { type, pattern = '', enum: words, items, anyOf } = schema;
@@ -116,7 +110,7 @@ type Methods = Readonly<Record<string, Described & { readonly household?: true }
 
 function methodsOf(methods: Methods): readonly string[] {
   const document = openRpc(methods) as {
-    readonly methods: readonly { readonly name: string; readonly params: readonly Param[] }[];
+    readonly methods: readonly { readonly name: string; readonly params: readonly Descriptor[] }[];
   };
   return document.methods.flatMap(({ name, params }) => {
     const method = methods[name] as Methods[string];

@@ -3,6 +3,7 @@
 import type { Finding } from './finding.js';
 import { roomOf } from './path.js';
 import type { Piece, Source } from './source.js';
+import type { Ban } from './words.js';
 
 const HYPHENATED = [
   'light-clients',
@@ -14,18 +15,12 @@ export const PAGES = [
   'conventions|consensus|settlement|parameters|interfaces|reliability|joining',
 ].join('|');
 
-interface Check {
-  readonly rule: string;
-  readonly pattern: RegExp;
-  readonly instead: string;
-}
-
-const LATER: Check = {
+const LATER: Ban = {
   rule: 'later',
   pattern: /\b(TODO|FIXME|XXX|HACK)\b/,
   instead: 'open an issue; the code says what is',
 };
-const MACHINE: Check = {
+const MACHINE: Ban = {
   rule: 'machine path',
   pattern: /(?<![\w.:/)\]}])\/(home|root|Users|tmp|work|mnt)\/\w/,
   instead: 'a path that exists on every machine, or os.tmpdir()',
@@ -34,19 +29,19 @@ const WORDS = 'rules?|sections?|sec\\.|paragraph|no\\.|§|#';
 /**
  * A page, a word for its parts, a number: there is one form of a rule id, and a search finds it.
  */
-const LONG_ID: Check = {
+const LONG_ID: Ban = {
   rule: 'rule id',
   pattern: new RegExp(`\\b(${PAGES})(\\.md)?,? (${WORDS}) ?[A-Z]?\\d`),
   instead: 'page and number, as in "consensus 3.5"',
 };
 /** A page with a hyphen is no word of the language: it stands for a rule. */
-const NO_NUMBER: Check = {
+const NO_NUMBER: Ban = {
   rule: 'rule id',
   pattern: new RegExp(`\\b(${HYPHENATED})\\b(?!(\\.md)?,? ("|[A-Z]?\\d|[A-Z]\\b))(?!\\.md\\b)`),
   instead: 'say which rule, as in "market-call 8"',
 };
 
-function found(source: Source, pieces: readonly Piece[], checks: readonly Check[]) {
+function found(source: Source, pieces: readonly Piece[], checks: readonly Ban[]) {
   const findings: Finding[] = [];
   for (const piece of pieces)
     piece.text.split('\n').forEach((text, i) => {

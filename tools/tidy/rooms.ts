@@ -16,8 +16,6 @@ export const ROOMS = [
   'sim',
 ] as const;
 export type Room = (typeof ROOMS)[number];
-/** Folders with programs about the rooms: they may import any of them. */
-export const WORKSHOPS = ['tools', 'bench', 'test'] as const;
 
 export interface Way {
   readonly to: Room;

@@ -5,7 +5,7 @@ import type { Finding } from './finding.js';
 import { lineAt, type Source } from './source.js';
 import { isPure } from './path.js';
 
-interface Ban {
+export interface Ban {
   readonly rule: string;
   readonly pattern: RegExp;
   readonly instead: string;

@@ -2,6 +2,7 @@
 // looks into each period, newest first, and sees proven where the account had no order.
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { type OrderNow, ordersNow } from '../../../state/src/orderNow.js';
 import type { PeriodKey } from '../../../state/src/schema.js';
@@ -10,7 +11,6 @@ import { type Leaves, numberIn } from '../read.js';
 
 /** Periods that one page looks into: each is up to six leaves. */
 const MAX_PERIODS = 16;
-const DAY_MS = 86_400_000n;
 
 /** Periods of all markets that the state may know of, newest first. */
 function* periodsOf(
@@ -20,7 +20,7 @@ function* periodsOf(
   const below = cursor === undefined ? to : numberIn(cursor);
   const next = chain.markets.map((market) => {
     const newest = tradingPeriod(market, timeMs as ChainMs) + 1n;
-    const kept = (BigInt(market.params.correctionDays) * DAY_MS) / market.periodMs;
+    const kept = (BigInt(market.params.correctionDays) * CHAIN_DAY_MS) / market.periodMs;
     const oldest = newest - kept > from ? newest - kept : from;
     const first = below !== undefined && below <= newest ? below - 1n : newest;
     return { market: market.id, period: first, oldest };

@@ -1,7 +1,7 @@
 // Makes a statement from what a node, or a home, answers. Nothing of it is believed here: whoever
 // has the genesis file checks what comes out (check.ts).
 import { largest } from '../../../core/src/amount.js';
-import { fromHex, toHex } from '../../../core/src/bytes.js';
+import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeEventProof } from '../../../core/src/eventProof.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
@@ -11,6 +11,7 @@ import { isVersion, RULES } from '../../../core/src/rules.js';
 import { amountsBy } from '../../../core/src/totals.js';
 import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
 import type { ResultOf, RpcClient } from '../client.js';
+import { bytesOf, nonsense } from '../given.js';
 import {
   added,
   compose,
@@ -194,15 +195,6 @@ function standing(hex: string): { fromHeight: string; fromHash: string } {
   const header = decodeHeader(bytes);
   if (header === undefined) throw nonsense();
   return { fromHeight: String(header.height), fromHash: toHex(headerHash(bytes)) };
-}
-
-const nonsense = (): ProtocolError =>
-  new ProtocolError('RPC_FAULT', 'the node does not answer as a node of Busbar does');
-
-function bytesOf(hex: string): Uint8Array {
-  const bytes = fromHex(hex);
-  if (bytes === undefined) throw nonsense();
-  return bytes;
 }
 
 /** By place; rows without a settled period have the same one. */

@@ -3,20 +3,15 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
 import { RULES } from '../../../core/src/rules.js';
+import type { ClockOrigin } from '../../../core/src/time.js';
 import { trustedGenesis } from '../../../light/src/start.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { ResultOf } from '../client.js';
 import type { StatementGround } from './check.js';
 import type { Community, Tariff } from './form.js';
 
-interface Clock {
-  readonly wallStartMs: bigint;
-  readonly chainStartMs: bigint;
-  readonly rate: number;
-}
-
 /** A chain that runs faster than life has days of its own. */
-const aheadMs = ({ wallStartMs, chainStartMs, rate }: Clock): string =>
+const aheadMs = ({ wallStartMs, chainStartMs, rate }: ClockOrigin): string =>
   rate === 1 ? String(wallStartMs - chainStartMs) : '0';
 
 interface Grid {

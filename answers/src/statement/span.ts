@@ -1,6 +1,7 @@
 // Which hours, days or months a statement lists, in the local time of its reader, and when each
 // begins. Time zones are those of the platform: nothing here knows their rules.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 
 /** From the first day to the last, both as 2026-12-31. */
 export interface Span {
@@ -18,8 +19,6 @@ export interface RowOf {
   readonly toMs: number;
 }
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** A longer span is listed by month. */
 const MOST_DAYS = 62;
 export const MAX_SPAN_DAYS = 1100;

@@ -7,7 +7,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
 import { MAX_MARKET_FILE_BYTES } from '../../../core/src/limits.js';
-import { auctionHash, type Deal } from '../../../state/src/markets/neighbourhood/contracts.js';
+import {
+  type AuctionDeal,
+  auctionHash,
+} from '../../../state/src/markets/neighbourhood/contracts.js';
 import { energyIn, idOf, periodIn, priceIn } from '../arguments.js';
 import type { Scale } from '../client.js';
 import { marketThatIs, periodNow } from '../marketNow.js';
@@ -73,7 +76,7 @@ function readTrades(path: string): Trades {
   }
 }
 
-function dealOf(trade: Trades[number], scale: Scale): Deal {
+function dealOf(trade: Trades[number], scale: Scale): AuctionDeal {
   const { seller, buyer, energy, price, buyPrice = price, sellPrice = price } = trade;
   return {
     seller: parseAccount(seller),

@@ -2,7 +2,7 @@
 // the lot of those to come (consensus 4).
 import type { Command } from 'commander';
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { wholeNumber } from '../arguments.js';
 import { type NodeOptions, openClient, withNode } from '../client.js';
 import { printJson, printLine, printTable } from '../print.js';
 
@@ -33,11 +33,6 @@ export function register(program: Command): void {
     .action(committee);
 }
 
-const wholeIn = (text: string, option: string): bigint => {
-  if (/^[0-9]{1,15}$/.test(text)) return BigInt(text);
-  throw new ProtocolError('USAGE', `${option}: expected a whole number`);
-};
-
 const tipOf = async (client: RpcClient): Promise<bigint> =>
   BigInt((await client.call('node_status', {})).height.final);
 
@@ -50,11 +45,11 @@ async function valueOf(client: RpcClient, height: bigint): Promise<string | unde
 async function committee(given: string | undefined, options: CommitteeOptions): Promise<void> {
   const client = openClient(options);
   const tip = await tipOf(client);
-  const height = given === undefined ? tip : wholeIn(given, 'height');
+  const height = given === undefined ? tip : wholeNumber('height', given);
   const round =
     options.round === undefined
       ? await roundOf(client, { height, tip })
-      : String(wholeIn(options.round, '--round'));
+      : String(wholeNumber('--round', options.round));
   const at = { height: String(height) };
   const drawn = await client.call('chain_committee', { ...at, round });
   const value = drawn.herald === null ? undefined : await valueOf(client, height);

@@ -14,7 +14,7 @@ import { openAccount, type PageOptions, printMore, withPages } from '../accountP
 import { countIn, energyIn, idOf, periodIn, priceIn } from '../arguments.js';
 import { ENERGY_DECIMALS, openClient, type Scale, scaleOf, withNode } from '../client.js';
 import { checkProposal } from '../contractCheck.js';
-import { confirmReceipt, registerParty } from '../contractParty.js';
+import { confirmReceipt, type Found, registerParty } from '../contractParty.js';
 import { registerDisputes } from '../contractDisputes.js';
 import { registerWaiting } from '../contractWaiting.js';
 import { configOf } from '../marketConfig.js';
@@ -141,7 +141,6 @@ async function submit(path: string, options: SubmitOptions): Promise<void> {
   await submitAndPrint(actor, { kind: 'list', body: { ...terms, signature } }, options);
 }
 
-type Found = ResultOf<'contract_get'>;
 type Listing = NonNullable<Found['listing']>;
 
 async function listingOf(actor: Actor, id: string): Promise<Listing> {

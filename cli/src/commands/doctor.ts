@@ -7,6 +7,7 @@ import type { Examined } from '../doctor/examine.js';
 import { nodePaths } from '../network/files.js';
 import { openNetwork } from '../network/network.js';
 import { printDiagnostic, printJson, printLine, ReportedFailure } from '../print.js';
+import type { NodeFolders } from '../upgrade/install.js';
 
 const HELP = `
 Looks at the files of a node, at its chain and at this machine, for about ten seconds. It changes
@@ -18,10 +19,7 @@ Examples:
   $ busbar doctor --dir /var/lib/busbar/node    # before a start, or while it runs
   $ busbar doctor genesis.json                  # a new chain, before there are nodes`;
 
-interface DoctorOptions {
-  readonly dir?: string;
-  readonly config?: string;
-  readonly node?: string;
+interface DoctorOptions extends NodeFolders {
   readonly json?: boolean;
 }
 

@@ -19,13 +19,9 @@ import {
   withMarket,
 } from '../genesisMarket.js';
 import { priceDecimalsFor } from '../prices.js';
-import { printJson, printLine } from '../print.js';
+import { type JsonOption, printJson, printLine } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
-
-interface JsonOption {
-  readonly json?: boolean;
-}
 
 interface NewOptions extends JsonOption, MarketOptions {
   readonly name: string;

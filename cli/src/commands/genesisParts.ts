@@ -15,11 +15,8 @@ import {
 } from '../genesisFile.js';
 import { type MarketOptions, marketJson, withMarket } from '../genesisMarket.js';
 import { readKeyInfo } from '../keyInfo.js';
+import type { JsonOption } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
-
-interface JsonOption {
-  readonly json?: boolean;
-}
 
 interface NodeOfChain extends JsonOption {
   readonly name: string;

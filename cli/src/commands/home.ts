@@ -13,17 +13,12 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyPointed, pointed } from '../arguments.js';
 import { registerBill } from './homeBill.js';
 import { registerJoin } from './homeJoin.js';
-import { registerRun } from './homeRun.js';
+import { type HomeOptions, registerRun } from './homeRun.js';
 import { wholeOption } from '../network/local.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import { registerAlerts } from './homeAlerts.js';
 import { registerMoney } from './homeMoney.js';
 import { registerPhone } from './homePhone.js';
-
-interface HomeOptions {
-  readonly dir: string;
-  readonly json?: boolean;
-}
 
 interface TermsOptions extends HomeOptions {
   readonly sellFrom?: string;

@@ -15,7 +15,7 @@ import { untilSignal } from '../network/signals.js';
 import { printJson, printLine } from '../print.js';
 import { isAtTerminal, linkTo, showPage } from '../showPage.js';
 
-interface HomeOptions {
+export interface HomeOptions {
   readonly dir: string;
   readonly json?: boolean;
 }

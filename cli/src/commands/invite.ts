@@ -13,6 +13,7 @@ import {
   invitationName,
   invite as inviteAll,
 } from '../../../answers/src/inviting.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { energyIn, moneyIn, moneyPointed, pointed } from '../arguments.js';
 import { type NodeOptions, openClient, type Parameters, scaleOf, withNode } from '../client.js';
 import { isName, type Member, readMembers } from '../memberFile.js';
@@ -47,8 +48,6 @@ interface InviteOptions extends NodeOptions {
   readonly withdraw?: number;
   readonly json?: boolean;
 }
-
-const DAY_MS = 86_400_000;
 
 export function register(program: Command): void {
   withNode(program.command('invite'))

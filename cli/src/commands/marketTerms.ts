@@ -11,6 +11,7 @@ import {
   PARAM_NAMES,
 } from '../../../core/src/markets.js';
 import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { firstFreeMs } from '../../../state/src/changes/markets.js';
 import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
@@ -24,9 +25,8 @@ import type { MarketView } from '../marketNow.js';
 import { openNode, propose as proposeTo } from '../proposal.js';
 import { chainNow, type Actor, type SubmitOptions, withSubmit } from '../submit.js';
 
-const DAY_MS = 86_400_000n;
 /** Validators vote by hand, and people want to know before it happens. */
-const NOTICE_MS = 7n * DAY_MS;
+const NOTICE_MS = 7n * CHAIN_DAY_MS;
 
 const PROPOSE_HELP = `
 What is not named stays as it is. Periods that are open for trade keep their terms. A centre or a

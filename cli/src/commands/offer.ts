@@ -3,11 +3,11 @@
 import type { Command } from 'commander';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Side } from '../../../core/src/tx.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { printMore } from '../accountPage.js';
-import { energyIn, periodIn, priceIn } from '../arguments.js';
+import { energyIn, periodIn, priceIn, sideOf } from '../arguments.js';
 import { ENERGY_DECIMALS } from '../client.js';
+import { marketOf } from '../marketNow.js';
 import { type FilterOptions, openList, withFilter } from '../offerList.js';
 import { printJson, printFound } from '../print.js';
 import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
@@ -52,11 +52,6 @@ function needed(option: string, value: string | undefined): string {
   throw new ProtocolError('USAGE', `${option} is missing; to see open offers: busbar offer list`);
 }
 
-const sideOf = (side: string): Side => {
-  if (side === 'sell' || side === 'buy') return side;
-  throw new ProtocolError('USAGE', '--side: expected sell or buy');
-};
-
 async function list(options: FilterOptions & { readonly side?: string }): Promise<void> {
   const side = options.side === undefined ? undefined : sideOf(options.side);
   const { client, scale, filter } = await openList(options);
@@ -84,8 +79,7 @@ async function offer(options: OfferOptions): Promise<void> {
   const first = needed('--first', options.first);
   const { price, last = first } = options;
   const actor = await openActor(options);
-  const market = actor.parameters.markets.find((one) => one.id === id);
-  if (market === undefined) throw new ProtocolError('UNKNOWN_MARKET', `unknown market ${id}`);
+  const market = marketOf(actor, id);
   const lastPeriod = periodIn(last, 'last');
   const body = {
     market: id,

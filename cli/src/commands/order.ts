@@ -5,9 +5,8 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
-import type { Side } from '../../../core/src/tx.js';
 import { openAccount, type PageOptions, printMore, withPages } from '../accountPage.js';
-import { energyIn, idOf, periodIn, priceIn } from '../arguments.js';
+import { energyIn, idOf, periodIn, priceIn, sideOf } from '../arguments.js';
 import { checkBid } from '../bidCheck.js';
 import { registerAdjust } from '../adjustOrder.js';
 import { ENERGY_DECIMALS } from '../client.js';
@@ -93,11 +92,6 @@ export function register(program: Command): void {
     .addHelpText('after', '\nExample:\n  $ busbar order list --key home.json --dir ./net')
     .action(list);
 }
-
-const sideOf = (text: string | undefined): Side => {
-  if (text === 'sell' || text === 'buy') return text;
-  throw new ProtocolError('USAGE', '--side: expected sell or buy');
-};
 
 async function submit(options: OrderOptions): Promise<void> {
   const side = sideOf(options.side);

@@ -9,6 +9,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { byReference, printReference, referenceOf } from '../../../home/src/money/reference.js';
 import { wholeOption } from '../network/local.js';
@@ -161,7 +162,6 @@ async function makeAll(actor: Actor, changes: readonly Change[], batch: Batch): 
   }
 }
 const SALT_BYTES = 8;
-const DAY_MS = 86_400_000;
 
 type State = 'issued' | 'issued before' | 'to be issued' | 'no such home' | 'no reference';
 interface Topup {

@@ -6,6 +6,7 @@ import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
+import { CHAIN_HOUR_MS } from '../../../core/src/time.js';
 import { moneyIn, wholeOf } from '../arguments.js';
 import { type NodeOptions, openClient, scaleOf, withNode } from '../client.js';
 import { printJson, printLine, printFound } from '../print.js';
@@ -24,7 +25,6 @@ interface OffersOptions extends NodeOptions {
 }
 
 const NO_MARKET = '';
-const HOUR_MS = 3_600_000n;
 
 /** Commands below `busbar points`. */
 export function registerOffers(points: Command): void {
@@ -71,7 +71,7 @@ async function offer(amount: string, options: OfferOptions): Promise<void> {
     market: NO_MARKET,
     amount: moneyIn(amount, actor.scale, 'amount'),
     terms: sha256(utf8ToBytes(options.terms)),
-    until: ((await chainNow(actor)) + hours * HOUR_MS) as ChainMs,
+    until: ((await chainNow(actor)) + hours * CHAIN_HOUR_MS) as ChainMs,
   };
   await checkSpending(actor, body.amount, options);
   await submitAndPrint(actor, { kind: 'offerPoints', body }, options);

@@ -2,9 +2,10 @@
 // coefficients, and in a metered market with the usual price and terms.
 import { middlePrice } from '../../../core/src/markets.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { shareDay, shareMetered } from '../demo/sharing.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { shareDay, shareMetered, type Tariffs } from '../demo/sharing.js';
 import type { Profiles } from '../demo/profiles.js';
-import { DAY_MS, dayStart, localDayOf } from './calendar.js';
+import { dayStart, localDayOf } from './calendar.js';
 import { profilesOfDay } from './day.js';
 import type { Data } from './folder.js';
 import { spanOf } from './gaps.js';
@@ -24,11 +25,6 @@ export interface Compared {
   readonly sharedWh: bigint;
   /** Per kWh between neighbours there. */
   readonly price: bigint;
-}
-
-export interface Tariffs {
-  readonly retail: bigint;
-  readonly feedIn: bigint;
 }
 
 const NONE: Bills = { gridOnly: 0n, static: 0n, dynamic: 0n, metered: 0n };

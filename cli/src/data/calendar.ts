@@ -2,9 +2,7 @@
 // or, where there is neither, by the stamps as they are written. Days have 23 or 25 hours where
 // the clock is changed.
 import { ProtocolError } from '../../../core/src/errors.js';
-
-const HOUR_MS = 3_600_000;
-export const DAY_MS = 24 * HOUR_MS;
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 
 export interface Calendar {
   /** For people: the zone, or how the times were taken. */

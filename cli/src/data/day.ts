@@ -1,5 +1,6 @@
 // One local day of the data as profiles of homes, in periods that a market can take.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { PAST_DAYS } from '../../../home/src/agent/past.js';
 import {
   type Flows,
@@ -9,7 +10,7 @@ import {
   type Profiles,
   resample,
 } from '../demo/profiles.js';
-import { DAY_MS, dayStart, localDayOf } from './calendar.js';
+import { dayStart, localDayOf } from './calendar.js';
 import type { Data } from './folder.js';
 import { filled, gapsOf, type Span, spanOf } from './gaps.js';
 import type { Fill } from './options.js';

@@ -1,5 +1,5 @@
 // What a home lacks between two moments, and how it is filled where somebody asks for it.
-import { DAY_MS } from './calendar.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Fill } from './options.js';
 import type { HomeSeries, Series } from './series.js';
 

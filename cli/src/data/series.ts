@@ -3,6 +3,7 @@
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import { RAW_DECIMALS } from '../demo/profiles.js';
 import type { Calendar } from './calendar.js';
 import type { Kind } from './layout.js';
@@ -28,7 +29,6 @@ export interface Series {
 }
 
 const KWH = 10n ** BigInt(RAW_DECIMALS);
-const HOUR_MS = 3_600_000;
 /** What a load below zero may be, for noise of programs: half a Wh. */
 const NOISE = KWH / 2000n;
 /** What an inverter takes at night may stand as generation below zero. */

@@ -1,6 +1,7 @@
 // Points in time as files write them: ISO with or without offset, day-month-year, a clock of
 // twelve hours, seconds since 1970. What the clock on the wall showed, and the offset where it is
 // there; which moment that was is for ./calendar.ts.
+import { MINUTE_MS } from '../../../core/src/time.js';
 
 export interface Stamp {
   /** The digits as if they were UTC, ms. */
@@ -28,7 +29,6 @@ const CLOCK = new RegExp(
     /\s*([AaPp]\.?[Mm]\.?)?\s*(Z|UTC|GMT|[+-][0-9]{2}:?(?:[0-9]{2})?)?$/.source,
 );
 const SINCE_1970 = /^([0-9]{10})(?:\.0*)?$|^([0-9]{13})$/;
-const MINUTE_MS = 60_000;
 
 /** A time of day alone. */
 export const isClock = (text: string): boolean => CLOCK.test(text);

@@ -1,19 +1,10 @@
 // From the stamps of a file to moments, its interval, and whether a stamp is the start or the end.
 import { ProtocolError } from '../../../core/src/errors.js';
-import {
-  AS_WRITTEN,
-  type Calendar,
-  DAY_MS,
-  momentsOf,
-  writtenOffsets,
-  zoneOf,
-} from './calendar.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
+import { AS_WRITTEN, type Calendar, momentsOf, writtenOffsets, zoneOf } from './calendar.js';
 import type { DataOptions } from './options.js';
 import { type FileRows, type HomeRows, refuse } from './rows.js';
 import { type DateOrder, orderIn, readStamp, type Stamp } from './stamp.js';
-
-const HOUR_MS = 3_600_000;
-const MINUTE_MS = 60_000;
 
 export interface Times {
   readonly calendar: Calendar;

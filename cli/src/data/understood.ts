@@ -1,12 +1,13 @@
 // What was understood of a data file, as one JSON document and in a line for people: the first
 // thing that anybody who brings their own data wants to see.
+import { sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { RAW_DECIMALS, sumOf } from '../demo/profiles.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
+import { RAW_DECIMALS } from '../demo/profiles.js';
 import type { Calendar } from './calendar.js';
 import type { Data } from './folder.js';
 import { gapsOf, spanOf } from './gaps.js';
 
-const MINUTE_MS = 60_000;
 /** Gaps that are listed; the notes say how many there are. */
 const LISTED = 100;
 

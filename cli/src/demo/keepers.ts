@@ -2,6 +2,7 @@
 // a meter, and over bills that are asked for when somebody looks.
 import { toHex } from '../../../core/src/bytes.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
 import type { Outbox } from '../../../home/src/agent/outbox.js';
@@ -24,8 +25,6 @@ export interface KeepersOptions {
   readonly pool: NodePool;
   readonly outbox: Outbox;
 }
-
-const HOUR_MS = 3_600_000;
 
 export class Keepers {
   readonly #options: KeepersOptions;

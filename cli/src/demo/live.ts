@@ -4,6 +4,7 @@
 import type { Money } from '../../../core/src/amount.js';
 import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { DEFAULT_TERMS } from '../../../home/src/agent/terms.js';
 import { type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
@@ -30,7 +31,6 @@ export interface LiveOptions {
 const SEED = 1;
 /** Then the same days come again. */
 const DAYS = 7;
-const DAY_MS = 86_400_000;
 /** How long a transaction is good that issues money, chain ms. */
 const WINDOW_MS = 3_600_000n;
 const FORECAST_ERROR = 0.05;

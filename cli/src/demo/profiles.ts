@@ -2,6 +2,7 @@
 // netting meter: per period either its import or its export register moves. Energies are whole Wh;
 // parts of a Wh are carried on by differences of the rounded cumulative sum, half up
 // (meters-and-grid "Meters").
+import { sumOf } from '../../../core/src/amount.js';
 
 /** What the registers of a meter count in each period, Wh. */
 export interface Flows {
@@ -157,9 +158,6 @@ export function flowedBy(
   const part = (at.nowMs - at.startMs) / at.periodMs;
   return part < 0 || part >= 1 ? wh : BigInt(Math.floor(Number(wh) * part));
 }
-
-export const sumOf = (values: readonly bigint[]): bigint =>
-  values.reduce((sum, value) => sum + value, 0n);
 
 export interface Balance {
   readonly surplusWh: bigint;

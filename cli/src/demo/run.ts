@@ -2,36 +2,23 @@
 // the chain is asked for what it came to. Who makes the network: commands/demo.ts.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
-import type { Forecast } from '../../../home/src/agent/forecast.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
-import type { NodeEndpoint } from '../network/client.js';
 import { MARKET_ID } from '../network/genesis.js';
-import type { Network } from '../network/network.js';
 import { collect } from './collect.js';
-import { Community } from './community.js';
+import { Community, type CommunityOptions } from './community.js';
 import { dutiesOf } from './duty.js';
 import { dayAfterDay } from './live.js';
-import { balanceOf, type Profiles } from './profiles.js';
+import { balanceOf } from './profiles.js';
 import type { Progress } from './progress.js';
 import { RunRecord } from './record.js';
 import { dayTime, kWh, moneyWords } from './show.js';
 import { soldIn } from './sold.js';
 import { type Summary, summarise } from './summary.js';
 
-export interface DemoOptions {
-  readonly network: Network;
-  readonly endpoints: readonly NodeEndpoint[];
-  readonly profiles: Profiles;
-  readonly seed: number;
-  readonly forecastError: number;
-  /** So many homes promise more than they keep. */
-  readonly unreliable?: number | undefined;
-  /** Of every home, from its meter; absent: it knows its profile, but for the error. */
-  readonly forecast?: Forecast | undefined;
-  /** Wall ms that an empty block took before the start. */
-  readonly finalityMs: number | undefined;
+export interface DemoOptions
+  extends Omit<CommunityOptions, 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
   readonly progress: Progress;
   /** Aborted: the run ends where it stands, without a summary. */
   readonly stop: AbortSignal;

@@ -1,7 +1,13 @@
 // What the homes of a run would have paid without a market, as a community that shares by
 // coefficients: on the same metered profiles, static ones (equal: every home of the demo has the
 // same connection) and dynamic ones, a share at the price of feed-in. Pure.
-import { MAX_AMOUNT, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
+import {
+  MAX_AMOUNT,
+  type Money,
+  type Price,
+  sumOf,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import {
   billOf,
   coefficientsBy,
@@ -11,7 +17,12 @@ import {
   shareStatic,
 } from '../../../market/src/baseline/sharing.js';
 import { defaultTerms, share, sharesOf } from '../../../market/src/metered/share.js';
-import { type Profiles, sumOf } from './profiles.js';
+import type { Profiles } from './profiles.js';
+
+export interface Tariffs {
+  readonly retail: bigint;
+  readonly feedIn: bigint;
+}
 
 /** A number for each of the two rules. */
 export interface ByCoefficients {
@@ -24,11 +35,6 @@ export interface SharedDay {
   readonly bills: readonly ByCoefficients[];
   /** Energy of neighbours that homes used, Wh. */
   readonly usedWh: ByCoefficients;
-}
-
-interface Tariffs {
-  readonly retail: bigint;
-  readonly feedIn: bigint;
 }
 
 export function shareDay(profiles: Profiles, tariffs: Tariffs): SharedDay {

@@ -1,11 +1,12 @@
 // The summary of a run: energy against the physical bound, bills against the grid alone, rewards,
 // and what the chain did; and the checks that say whether the run was right. Pure.
+import { sumOf } from '../../../core/src/amount.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
 import type { Collected } from './collect.js';
 import type { Duty } from './duty.js';
-import { balanceOf, type Profiles, selfSufficiency, sumOf } from './profiles.js';
+import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
 import { energyOf, moneyOf, soldIn } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';

@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { ConsensusParams } from '../../../core/src/params.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { quorumOf } from '../../../core/src/validators.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { type Finding, fault, warning } from './finding.js';
@@ -90,7 +91,6 @@ function sizeOf(folder: string): number {
 
 /** Written when a node begins in this folder (node/src/process.ts), with the id of its chain. */
 export const firstStartOf = (dataDir: string): string => join(dataDir, 'genesis-checked');
-const DAY_MS = 86_400_000;
 
 /** What it took of late is better than any sum; undefined before the first day is over. */
 function grownBytes(dataDir: string): number | undefined {

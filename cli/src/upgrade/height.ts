@@ -19,11 +19,6 @@ export interface Pace {
   readonly blockMs: number;
 }
 
-export function wholeNumber(option: string, text: string): bigint {
-  if (/^[0-9]{1,15}$/.test(text)) return BigInt(text);
-  throw new ProtocolError('USAGE', `${option}: expected a whole number`);
-}
-
 export async function paceOf(client: Pick<RpcClient, 'call'>): Promise<Pace> {
   const { height: at, time } = await client.call('node_status', {});
   const { clock, consensus } = await client.call('chain_parameters', {});

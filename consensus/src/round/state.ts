@@ -20,7 +20,7 @@ import type {
   Verdict,
 } from '../input.js';
 import { proposerOf } from '../proposer.js';
-import { emptyTally, keyOf, type Tally } from '../votes/tally.js';
+import { emptyTally, type Tally } from '../votes/tally.js';
 
 /** Votes of this many rounds ahead are kept as votes; of rounds beyond, one slot per validator. */
 export const ROUNDS_AHEAD = 2;
@@ -211,10 +211,6 @@ export const isOwnKey = (s: HeightState, key: PublicKey): boolean =>
   s.start.own !== undefined && equalBytes(s.start.own.key, key);
 
 export const ownIndex = (s: HeightState): number | undefined => s.start.own?.index;
-
-export function blockOf(s: HeightState, hash: Hash): BlockInfo | undefined {
-  return s.blocks.get(keyOf(hash));
-}
 
 export const isValid = (s: HeightState, key: string): boolean =>
   s.blocks.get(key)?.verdict?.valid === true;

@@ -1,6 +1,7 @@
 // What the reader has to know about the whole page, once on each view: that a node lied, since when
 // there is no newer block, that the clock of this device hinders proofs.
 import { useEffect } from 'preact/hooks';
+import { DAY_MS } from '../../../core/src/time.js';
 import { language, wordsOf } from '../show/language.js';
 import { isAway } from '../source/call.js';
 import { leave, type Liar, liars } from '../source/leave.js';
@@ -51,8 +52,6 @@ const words = wordsOf({
       'beweisen, was sie zeigt.',
   },
 });
-
-const DAY_MS = 86_400_000;
 
 /** By the clock of the reader's wall, whatever time the chain has. */
 function wallTime(ms: number): string {

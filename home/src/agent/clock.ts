@@ -1,4 +1,5 @@
 // Chain time by the wall clock, as every node of the network has it (consensus 5.1).
+import type { ClockOrigin } from '../../../core/src/time.js';
 
 export interface ChainClock {
   readonly rate: number;
@@ -6,12 +7,6 @@ export interface ChainClock {
   now(): number;
   /** UTC ms at which the chain's clock shows `chainMs`. */
   wallAt(chainMs: number): number;
-}
-
-export interface ClockOrigin {
-  readonly wallStartMs: bigint;
-  readonly chainStartMs: bigint;
-  readonly rate: number;
 }
 
 /** `wallNow`: UTC ms. */

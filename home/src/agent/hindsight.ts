@@ -1,6 +1,7 @@
 // What a home expected of periods that are over: its forecast, made again from what its meter had
 // counted when a bid was due. Each is made once, with a pause for whatever else the program does.
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { guessOf } from './decide.js';
 import type { Guess } from './forecast.js';
 import { changesUntilMs } from './habits.js';
@@ -21,7 +22,6 @@ export interface Expected {
   readonly guess: Guess;
 }
 
-const DAY_MS = 86_400_000;
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export class Hindsight {

@@ -1,12 +1,9 @@
 // What the chain shows of a delivery period, as a node told it: the phase by the final state, and
 // what an account has in it. Whoever runs an agent asks for it; many agents may look at one answer.
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { Pair } from './meeting.js';
 
-export interface Trade {
-  readonly seller: string;
-  readonly buyer: string;
-  readonly energyWh: bigint;
-  readonly price: bigint;
+export interface Trade extends Pair {
   /** Place among the trades of the period, where a right to it may be sold on. */
   readonly index?: bigint;
 }
@@ -93,7 +90,7 @@ const DEALING: ReadonlySet<string> = new Set([
 const NO_DEAL: ReadonlySet<string> = new Set(['PROPOSED', 'CANCELLED']);
 
 type PeriodView = ResultOf<'market_period'>;
-type Caller = Pick<RpcClient, 'call'>;
+export type Caller = Pick<RpcClient, 'call'>;
 
 interface Query {
   readonly market: string;

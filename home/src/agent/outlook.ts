@@ -4,6 +4,7 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Bid } from './bid.js';
 import { type Deciding, guessOf } from './decide.js';
@@ -47,7 +48,6 @@ interface Made {
   readonly atMs: number;
 }
 
-const HOUR_MS = 3_600_000;
 /** Periods that are planned. */
 const PLANNED = 8;
 /** So far ahead it is said until when something lasts. */

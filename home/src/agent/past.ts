@@ -1,4 +1,5 @@
 // What the meter of a home counted, period by period: what its forecasts are made from.
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Keep } from './keep.js';
 
 /** What flowed in a period, Wh. */
@@ -34,7 +35,6 @@ export interface Past {
   since(atMs: number): readonly Registers[];
 }
 
-const DAY_MS = 86_400_000;
 /** Older days say little about the next one. */
 export const PAST_DAYS = 28;
 /** Of the meter of the home; others behind it have names of their own. */

@@ -1,7 +1,7 @@
 // Energy that was bought for a period and will not be needed is sold on before delivery begins,
 // since who does not take what it bought loses credit; and who needs more takes what others offer
 // so (settlement 7). A promise for each, so that nothing is sold on twice.
-import { largest, least, type Price, type WattHour } from '../../../core/src/amount.js';
+import { largest, least, PPM, type Price, type WattHour } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { contractIdOf } from '../../../core/src/listing.js';
 import { guessOf } from './decide.js';
@@ -10,8 +10,6 @@ import { middleOf } from './forecast.js';
 import { limitsOf } from './limits.js';
 import type { PeriodNews, Trade } from './news.js';
 import { soldOn } from './promises.js';
-
-const PPM = 1_000_000n;
 
 /** Asked whenever the chain shows what the home has traded, until delivery begins. */
 export function tradeRights(work: PeriodWork, news: PeriodNews): void {

@@ -24,15 +24,6 @@ export const DEFAULT_TERMS: Terms = {
   reserve: 0n,
 };
 
-/** As it stands in the file of a home. */
-export interface WrittenTerms {
-  readonly sellFrom?: string | null;
-  readonly buyUpTo?: string | null;
-  readonly onlyGreen?: boolean;
-  readonly paused?: boolean;
-  readonly reserve?: string;
-}
-
 const NAMES = Object.keys(DEFAULT_TERMS);
 
 const refuse = (why: string): never => {

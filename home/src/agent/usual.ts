@@ -1,9 +1,8 @@
 // What a meter usually counts at a time of day, how far each day was off it, and how much of that
 // lasts: the statistics behind a home's forecast (forecast.ts). Floating point, as there.
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { type Asked, netOf } from './past.js';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** Days that are looked at; each counts for a little less than the one after it. */
 const DAYS = 28;
 const FADING = 0.93;

@@ -1,9 +1,8 @@
 // What needs a person, and how long it has to be so before anybody is told. What passes by itself
 // is no news, and what comes and goes is told once.
 
+import { MINUTE_MS } from '../../../core/src/time.js';
 import type { ConditionName } from '../events.js';
-
-const MINUTE_MS = 60_000;
 
 export interface Condition {
   /** In a subject, after the name of the home. */

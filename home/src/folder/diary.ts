@@ -2,7 +2,7 @@
 // blanks between them. The newest megabyte is kept, and the one before it.
 import { appendFileSync, renameSync, statSync } from 'node:fs';
 import { type HomeEvent, timeText, type Weight } from '../events.js';
-import { readIfThere } from './durable.js';
+import { PRIVATE, readIfThere } from './durable.js';
 
 export interface DiaryLine {
   /** RFC 3339, UTC. */
@@ -14,7 +14,6 @@ export interface DiaryLine {
 
 const MAX_BYTES = 1 << 20;
 const LOOK_EVERY = 100;
-const PRIVATE = 0o600;
 
 /** Names and reasons come from others: a line stays a line, and a terminal is told nothing. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is replaced

@@ -13,7 +13,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { swapText, syncDirectory } from '../../../node/src/directory.js';
 
-const PRIVATE = 0o600;
+export const PRIVATE = 0o600;
 
 /** What the disk said, and what to do. */
 export const writeFailed = (path: string, cause: unknown): ProtocolError =>

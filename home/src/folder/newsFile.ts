@@ -5,10 +5,9 @@ import { appendFileSync, renameSync, statSync } from 'node:fs';
 import type { AgentEvent } from '../agent/events.js';
 import type { MyNews } from '../my/my.js';
 import { newestOf, newsOf, type NewsBook } from '../my/news.js';
-import { readIfThere } from './durable.js';
+import { PRIVATE, readIfThere } from './durable.js';
 
 const MAX_BYTES = 1 << 18;
-const PRIVATE = 0o600;
 
 export class NewsFile implements NewsBook {
   readonly #path: string;

@@ -46,7 +46,6 @@ const form = z.strictObject({
   port: z.int().min(0).max(65_535).default(HOME_PORT),
 });
 
-export type HomeNode = z.output<typeof nodeForm>;
 export type Checkpoint = z.output<typeof checkpointForm>;
 export type HomeSettings = z.output<typeof form>;
 

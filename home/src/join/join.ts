@@ -8,21 +8,17 @@ import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { type Invitation, joinDigits } from '../../../core/src/joining.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { writeDurably } from '../folder/durable.js';
-import type { HomeKeys } from '../folder/keys.js';
 import { homePaths } from '../folder/paths.js';
 import { writeSettings } from '../folder/settings.js';
 import { type HomeNode, type Link, openLinks } from '../link/link.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { proveAdmission } from './prove.js';
-import { askToJoin, type House, type JoinAnswer, type Reading } from './request.js';
+import { type Asking, askToJoin, type JoinAnswer, type Reading } from './request.js';
 
-export interface JoinOptions {
+export interface JoinOptions extends Asking {
   readonly dir: string;
   /** Of the home, in its log and on its pages. */
   readonly name: string;
-  readonly invitation: Invitation;
-  readonly keys: HomeKeys;
-  readonly house: House;
   readonly meter: MeterSettings;
   /** Registers of the meter now. */
   readonly read: (clock: JoinAnswer['clock'] | undefined) => Promise<Reading>;

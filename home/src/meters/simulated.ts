@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { between, chance } from '../agent/draw.js';
 import type { Meter, MeterContext, Registers } from './meter.js';
 import type { SimulatedSettings } from './settings.js';
@@ -18,7 +19,6 @@ export interface Cycle {
 }
 
 const STEP_MS = 900_000;
-const DAY_MS = 86_400_000;
 const STEPS_PER_DAY = DAY_MS / STEP_MS;
 const HOURS = 24 / STEPS_PER_DAY;
 const DAYS = 7;

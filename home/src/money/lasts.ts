@@ -1,6 +1,7 @@
 // Warns before the money of a home runs out: how long it lasts at the rate of the last days, by
 // what the chain settled for them.
 import { printFixed } from '../../../core/src/decimal.js';
+import { DAY_MS } from '../../../core/src/time.js';
 
 export interface Balance {
   /** Money in base units. */
@@ -20,7 +21,6 @@ export interface BalanceWarning {
   readonly text: string;
 }
 
-const DAY_MS = 86_400_000;
 /** A week has its washing day and its Sunday. */
 const DAYS = 7;
 const WARN_DAYS = 7n;

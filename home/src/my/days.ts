@@ -1,7 +1,6 @@
 // Where a day begins by the clocks of a place: bills and plots go by days that people have.
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function formatOf(timeZone: string): Intl.DateTimeFormat {

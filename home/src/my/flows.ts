@@ -1,5 +1,6 @@
 // What flows at the moment, from registers that meters show now and then: the energy of the last
 // minutes by their length. A register counts whole Wh, so a shorter while would tell nothing.
+import { HOUR_MS } from '../../../core/src/time.js';
 import type { Registers } from '../agent/past.js';
 
 /** W. */
@@ -14,7 +15,6 @@ export interface Flow {
 
 type Watts = Pick<Flow, 'atMs' | 'importW' | 'exportW'>;
 
-const HOUR_MS = 3_600_000;
 /** Chain ms that are looked at: 20 W are one Wh. */
 const WHILE_MS = 180_000;
 /** Readings that are kept of them. */

@@ -5,6 +5,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { CODES, ProtocolError } from '../../../core/src/errors.js';
 import { MY_MAX_NEWS } from '../../../core/src/limits.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Agent } from '../agent/agent.js';
 import type { Bid } from '../agent/bid.js';
@@ -197,7 +198,6 @@ export class Keeper implements MyKeeper {
   }
 }
 
-const HOUR_MS = 3_600_000;
 const NOTHING = { soldWh: 0n, boughtWh: 0n };
 
 const whole = (value: number): string => String(Math.round(value));

@@ -2,6 +2,7 @@
 // counted, what was settled, what is expected. Energies of forecasts are guesses, all others exact.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MY_MAX_PERIODS } from '../../../core/src/limits.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Outlook } from '../agent/outlook.js';
 import type { Past, Registers } from '../agent/past.js';
 import type { Billed } from '../run/bill.js';
@@ -62,7 +63,6 @@ export function checkSpan(
     });
 }
 
-const DAY_MS = 86_400_000;
 /** Of a date in JavaScript. */
 const MAX_TIME_MS = 8_640_000_000_000_000;
 

@@ -3,6 +3,7 @@
 import { createHash, createPrivateKey, randomBytes, webcrypto, X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { present } from '../../../core/src/assert.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { readIfThere, writeDurably } from '../folder/durable.js';
 
 export interface Identity {
@@ -11,7 +12,6 @@ export interface Identity {
   readonly cert: string;
 }
 
-const DAY_MS = 86_400_000;
 /** iOS takes none that is valid for more than 825 days. */
 const VALID_DAYS = 820;
 const RENEW_DAYS = 30;

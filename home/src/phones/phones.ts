@@ -3,6 +3,7 @@
 // of the phone.
 import type { Server } from 'node:https';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { HomeEvents } from '../events.js';
 import type { HomePaths } from '../folder/paths.js';
 import { type Answer, portFor } from '../serve/listener.js';
@@ -38,7 +39,6 @@ export interface PhonesOptions {
 
 /** The first port that is tried for a home; phones then know it by that port. */
 const PHONE_PORT = 9443;
-const DAY_MS = 86_400_000;
 
 interface Opened {
   readonly server: Server;

@@ -1,5 +1,6 @@
 // Meters of roof and battery, behind that of the home: they tell its owner where energy came from.
 // Nothing of them goes to the chain, and trading needs none of them.
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Keep } from '../agent/keep.js';
 import { type Counted, MeterPast } from '../agent/past.js';
 import type { HomeEvents } from '../events.js';
@@ -24,7 +25,6 @@ export interface BehindOptions {
   readonly now: () => number;
 }
 
-const DAY_MS = 86_400_000;
 /** Days whose mean tells what the roof will probably make. */
 const DAYS = 3;
 

@@ -5,6 +5,7 @@ import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
 import type { AgentEvent } from '../agent/events.js';
@@ -25,7 +26,6 @@ export interface Billed {
 }
 
 const NAME = 'bill/';
-const DAY_MS = 86_400_000;
 const KEPT_MS = 40 * DAY_MS;
 /** A period that nobody settled by then had no reading and no order. */
 const PATIENCE_MS = DAY_MS;

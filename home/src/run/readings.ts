@@ -2,6 +2,7 @@
 // not have yet, one after the other, since the chain takes them in order alone. After a break the
 // periods before are settled again with them, as far back as corrections go (meters-and-grid
 // "Readings").
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Parcel } from '../agent/outbox.js';
 import type { Past } from '../agent/past.js';
 import type { Wallet } from '../agent/wallet.js';
@@ -28,8 +29,6 @@ export interface ReadingsOptions {
 export interface Reading extends Parcel {
   readonly endMs: number;
 }
-
-const DAY_MS = 86_400_000;
 
 /** 'fallen': the meter shows less than the chain has: it was replaced, or counts anew. */
 export function nextReading(

@@ -1,6 +1,7 @@
 // How the home is, at a glance: for its owner, and as JSON with decimals as people write them.
 import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { divHalfAway } from '../../../core/src/amount.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { HomeChain } from '../chain.js';
 import { type HomeEvents, timeText } from '../events.js';
 import type { Counter } from '../meters/counter.js';
@@ -62,8 +63,6 @@ export interface HomeStatus {
   /** Where programs of this machine ask the home. */
   readonly url: string | null;
 }
-
-const DAY_MS = 86_400_000;
 
 /** Midnight where the home is; where the chain's clock runs faster, that of its own days. */
 export function todayMs({ clock }: Pick<HomeChain, 'clock'>): number {

@@ -1,7 +1,7 @@
 // The orders of a `market compare` file shared by coefficients in place of a market: what is for
 // sale is what a member feeds in, what is wanted is what it takes. The field `sharing` of the file:
 // {"price": "0.10", "coefficients": "equal" | "power" | {"ACCOUNT": "0.25", ...}}.
-import type { Price, WattHour } from '../../../core/src/amount.js';
+import { type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { Side } from '../../../core/src/tx.js';
 import { type FileBook, readBook } from '../file/book.js';
@@ -93,7 +93,7 @@ function givenCoefficients(members: readonly FileMember[], sharing: Fields): Coe
   const coefficients = members.map(({ account }) =>
     fields.ppm(account, { from: 0n, to: COEFFICIENTS }, 0n),
   );
-  const sum = coefficients.reduce((total, one) => total + one, 0n);
+  const sum = sumOf(coefficients);
   if (sum !== COEFFICIENTS)
     refuse('PARAM_RANGE', path, `must sum to 1, not ${printMinimal(sum, 6)}`);
   return coefficients;

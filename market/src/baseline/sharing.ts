@@ -4,7 +4,7 @@
 // goes to the grid at feed-in, even where a neighbour buys at retail. Dynamic ones (the French
 // default) follow what each takes in the period: nothing is left while somebody lacks energy. The
 // yardstick of `market compare` and of the demo; no chain settles by it.
-import { least, type Price, type WattHour } from '../../../core/src/amount.js';
+import { least, type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import { largestRemainder } from '../shares.js';
 
@@ -39,7 +39,6 @@ export interface SharingTariffs {
 export const coefficientsBy = (weights: readonly bigint[]): Coefficients =>
   largestRemainder(COEFFICIENTS, weights);
 
-const sumOf = (values: readonly bigint[]): bigint => values.reduce((sum, value) => sum + value, 0n);
 const surplusOf = (members: readonly Member[]): bigint =>
   sumOf(members.map(({ exportWh }) => exportWh));
 

@@ -1,10 +1,8 @@
 // Accuracy coefficient and reward of the call market (market-call 18, 19; formulas 5 and 7). Exact
 // until the one division at the very end, which is cut toward zero.
-import { MAX_AMOUNT, type Money, money, type WattHour } from '../../../core/src/amount.js';
+import { MAX_AMOUNT, money, type Money, PPM, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import { cut, type Ratio, ratio } from '../ratio.js';
-
-const PPM = 1_000_000n;
 
 export interface AccuracyInput {
   /** D: what the account declared, also where it traded less (A5). */

@@ -1,11 +1,10 @@
 // Orders of a `market clear` file: strict reading, then the rules that leave a single order out
 // with a code (interfaces "Refusals"). The order of the result is that of submission.
-import type { Price, WattHour } from '../../../core/src/amount.js';
-import { MAX_AMOUNT } from '../../../core/src/amount.js';
+import { MAX_AMOUNT, type Price, type WattHour } from '../../../core/src/amount.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
-import type { Side } from '../../../core/src/tx.js';
+import type { CallOrder } from '../call/clear.js';
 import { checkPrice, checkQuantity, checkReserve } from '../order.js';
 import { NONCE_BYTES, sealCda1, sealDda1, sealFileBid, sealPriceText } from '../seal.js';
 import { Fields, refuse } from './document.js';
@@ -17,20 +16,15 @@ export const ORDER_FIELDS: ReadonlySet<string> = new Set(
   grade valuations choices`.split(/\s+/),
 );
 
-export interface FileOrder {
+export interface FileOrder extends CallOrder {
   readonly id: string;
   readonly account: string;
-  readonly side: Side;
-  readonly energyWh: WattHour;
-  readonly price: Price;
   readonly reserve: Price;
-  readonly green: boolean;
   /** Whether the quote may move inside the reservation price (market-two-round 4.5). */
   readonly adjust: boolean;
   /** Position in the file. */
   readonly place: number;
   readonly seq: number;
-  readonly type?: string | undefined;
   /** Its place in the grid. */
   readonly node?: string | undefined;
   readonly pMaxWh?: WattHour | undefined;

@@ -1,7 +1,7 @@
 // Parameters of a market in files (parameters 3): names, defaults and ranges are those of a chain
 // (core/src/markets.ts), and what differs stands here with its reason. Parameters of other
 // mechanisms are known by name and left unread.
-import { MAX_AMOUNT, type Price, type WattHour } from '../../../core/src/amount.js';
+import { MAX_AMOUNT, PPM, type Price, type WattHour } from '../../../core/src/amount.js';
 import {
   type MarketParams as ChainParams,
   decimalsOf,
@@ -172,7 +172,6 @@ export interface CepParams {
 }
 
 const FRACTION = /^([1-9][0-9]{0,3})\/([1-9][0-9]{0,3})$/;
-const PPM = 1_000_000n;
 
 /** cepN and cepBeta ("10/9", or a decimal). */
 export function cepParams(fields: Fields): CepParams {

@@ -1,7 +1,7 @@
 // Parameters of `market settle` (parameters 3): how the period is paid, and its modules with their
 // own parameters. A module that is off is absent or zero. What contradicts the way of paying is
 // refused by name (settlement 4.3), and so is a module whose results no field of the report has.
-import type { Money } from '../../../core/src/amount.js';
+import { type Money, PPM } from '../../../core/src/amount.js';
 import { NEWEST_VERSION, RULES } from '../../../core/src/rules.js';
 import { priceRulesHold } from '../settle/penalty.js';
 import type { CreditRules, FeeRules, PenaltyRules, PeriodRules } from '../settle/rules.js';
@@ -64,8 +64,6 @@ const rewardRules = (fields: Fields, { scale, feedIn, retail }: MarketParams) =>
   coefficientFloorPpm: floorOf(fields),
   amountBasis: fields.word('amountBasis', ['exact', 'rounded-average'], 'exact'),
 });
-
-const PPM = 1_000_000n;
 
 /** The least accuracy coefficient, ppm; null: none, which no chain has (market-call A4). */
 function floorOf(fields: Fields): bigint | undefined {

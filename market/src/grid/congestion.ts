@@ -1,12 +1,10 @@
 // Forecast of congestion (market-reputation 1.9 step 1, formula 10): which lines are flagged, and
 // the fee per Wh that covers the redispatch of an overload. Fees are published with the board and
 // paid by the buyer on the delivered part.
-import type { Money, Price } from '../../../core/src/amount.js';
+import { magnitude, type Money, PPM, type Price } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
-import { type Flows, flowsWith, magnitude } from './flow.js';
+import { type Flows, flowsWith } from './flow.js';
 import { type Grid, type GridTrade, usesOf } from './tree.js';
-
-const PPM = 1_000_000n;
 
 export interface CongestionRules {
   /** Part of the capacity from which a line is flagged, ppm. */

@@ -1,6 +1,7 @@
 // What must hold of flows, found by other means than those that made them: they are summed from the
 // subtrees below each line, not along paths. Tests, files and full counts call it.
-import { type Flows, magnitude } from './flow.js';
+import { magnitude } from '../../../core/src/amount.js';
+import type { Flows } from './flow.js';
 import type { Grid, GridTrade } from './tree.js';
 
 /** The first thing that does not hold, in words; undefined where everything does. */

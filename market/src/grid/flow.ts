@@ -1,14 +1,12 @@
 // Flows and the security check (market-reputation 1.9, step 3): in the order of matching, against
 // base flow and the trades passed so far. A flow is signed, away from the grid positive. Decides
 // which trades pass; what becomes of the others is the market's business.
-import type { WattHour } from '../../../core/src/amount.js';
+import { magnitude, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import { type Grid, type GridTrade, usesOf } from './tree.js';
 
 /** Flow per line, signed Wh of one period. */
 export type Flows = readonly bigint[];
-
-export const magnitude = (value: bigint): bigint => (value < 0n ? -value : value);
 
 /** Base flow plus all trades (formula 9). */
 export function flowsWith(grid: Grid, baseWh: Flows, trades: readonly GridTrade[]): Flows {

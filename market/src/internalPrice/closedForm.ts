@@ -1,8 +1,7 @@
 // The internal price where no limit binds, in closed form (market-neighbourhood 1.7):
 // p* = sqrt(p_r K / A). A report beside the scan of game.ts, never in consensus. Real numbers are
 // integers in 10^-SCALE of their unit, cut.
-import { largest, least } from '../../../core/src/amount.js';
-import { assert } from '../../../core/src/assert.js';
+import { isqrt, largest, least, sumOf } from '../../../core/src/amount.js';
 import type { GameOptions, GamePlayers } from './game.js';
 
 const SCALE = 12;
@@ -21,18 +20,6 @@ export interface ClosedForm {
   readonly supply: bigint;
 }
 
-/** Largest integer whose square is at most `value` (Newton from above). */
-export function integerRoot(value: bigint): bigint {
-  assert(value >= 0n, 'a root of a negative number');
-  if (value === 0n) return 0n;
-  let root = 1n << BigInt((value.toString(2).length + 1) >> 1);
-  for (;;) {
-    const next = (root + value / root) >> 1n;
-    if (next >= root) return root;
-    root = next;
-  }
-}
-
 /** Without limits of own use; undefined where there is nothing to sell or to use. */
 export function closedForm(
   { sellers, demand }: GamePlayers,
@@ -40,9 +27,9 @@ export function closedForm(
 ): ClosedForm | undefined {
   const a = sellers.reduce((sum, { g }) => sum + g + e1, 0n);
   const k = sellers.reduce((sum, seller) => sum + seller.k, 0n);
-  const wanted = demand.reduce((sum, wh) => sum + wh, 0n);
+  const wanted = sumOf(demand);
   if (a === 0n || k === 0n) return undefined;
-  const root = integerRoot((retail * k * UNIT_SQUARED) / a);
+  const root = isqrt((retail * k * UNIT_SQUARED) / a);
   const price = least(largest(root, feedIn * UNIT), retail * UNIT);
   if (price === 0n) return undefined;
   const supply = a * UNIT - (k * UNIT_SQUARED) / price;

@@ -2,7 +2,7 @@
 // choose the price at which they pay least, sellers follow with their own use. Whole numbers only:
 // every price step is tried, so consensus needs no square root. Decides price, sale and shares;
 // knows no accounts, money or time. Players come in ascending order of their ids.
-import { largest, least, type Price, type WattHour } from '../../../core/src/amount.js';
+import { largest, least, type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import { largestRemainder } from '../shares.js';
 
@@ -66,7 +66,7 @@ export function playGame({ sellers, demand }: GamePlayers, options: GameOptions)
   assert(tick > 0n && feedIn <= retail, 'prices of the grid in order');
   for (const { g, emin, emax } of sellers)
     assert(emin <= emax && emax <= g, 'own use within what there is');
-  const wanted = demand.reduce((sum, wh) => sum + wh, 0n);
+  const wanted = sumOf(demand);
   // Net energies of eq. 5 and 6: at feed-in a seller uses what it usually uses.
   const usual = supplyAt(sellers, feedIn, e1);
   const kind: GameCase = usual === 0n ? 1 : usual <= wanted ? 2 : 3;
@@ -74,7 +74,7 @@ export function playGame({ sellers, demand }: GamePlayers, options: GameOptions)
   const at = kind === 1 ? feedIn : price;
   const consumption = sellers.map((seller) => ownUse(seller, at, e1));
   const sale = sellers.map(({ g }, i) => (g - (consumption[i] as bigint)) as WattHour);
-  const sold = sale.reduce((sum, wh) => sum + wh, 0n);
+  const sold = sumOf(sale);
   const shared = largestRemainder(least(sold, wanted), demand) as readonly WattHour[];
   const inside = kind === 3 ? (largestRemainder(wanted, sale) as readonly WattHour[]) : sale;
   return { case: kind, price, consumption, sale, inside, shares: shared };

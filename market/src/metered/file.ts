@@ -1,7 +1,13 @@
 // A metered market in files (interfaces "Market clear", "Market settle"): what the meters of homes
 // counted in a period, with the limits they set, in place of orders. `clear` says who shares with
 // whom, `settle` what each home pays.
-import { MAX_AMOUNT, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
+import {
+  magnitude,
+  MAX_AMOUNT,
+  type Money,
+  type Price,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
 import { middlePrice } from '../../../core/src/markets.js';
 import type { FileOrder } from '../file/clearOrders.js';
@@ -140,11 +146,10 @@ function shareFile(document: Fields): SharedFile {
 const orderOf = ({ id, place, netWh, green }: FileHome): FileOrder => ({
   ...{ id, account: id, node: id, place, seq: place, green, adjust: false },
   side: netWh > 0n ? 'sell' : 'buy',
-  energyWh: sizeOf(netWh) as WattHour,
+  energyWh: magnitude(netWh) as WattHour,
   price: 0n as Price,
   reserve: 0n as Price,
 });
-const sizeOf = (wh: bigint): bigint => (wh < 0n ? -wh : wh);
 
 /** Clears a document whose mechanism is "metered". */
 export function clearMeteredDocument(document: Fields): ClearReport {
@@ -163,7 +168,7 @@ export function clearMeteredDocument(document: Fields): ClearReport {
       },
     })),
     remainingWh: homes.map(
-      ({ netWh }, i) => (sizeOf(netWh) - sizeOf(matchedWh[i] ?? 0n)) as WattHour,
+      ({ netWh }, i) => (magnitude(netWh) - magnitude(matchedWh[i] ?? 0n)) as WattHour,
     ),
     rejected: [],
   });

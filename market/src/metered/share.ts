@@ -2,7 +2,7 @@
 // to neighbours, which part of each need comes from them, and who is billed with whom. The price is
 // known before and moves nobody's quantity. Knows no account, no time, no storage; the chain and
 // `busbar market` call the same function.
-import { least, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
+import { least, type Money, type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MemberShare } from '../baseline/sharing.js';
 import { largestRemainder } from '../shares.js';
@@ -69,8 +69,6 @@ function needOf({ netWh, terms, available }: MeteredHome, prices: SharePrices): 
   const covered = available > 0n ? available : 0n;
   return cost === 0n ? -netWh : least(-netWh, covered / cost);
 }
-
-const sumOf = (values: readonly bigint[]): bigint => values.reduce((sum, value) => sum + value, 0n);
 
 /** The short side is served in full, the long one pro rata. */
 export function share(homes: readonly MeteredHome[], prices: SharePrices): Shared {

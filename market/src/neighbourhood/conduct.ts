@@ -1,10 +1,10 @@
 // What an account's history says of it (market-neighbourhood 1.2): information tokens with a daily
 // quota, mismatch of declared and metered energy, flags of the last intervals, SUSPECT. A record
 // per account, read and written by those who keep it.
+import { PPM } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 
-const DAY_MS = 86_400_000n;
-const PPM = 1_000_000n;
 /** Intervals in which flags count. */
 const FLAG_WINDOW = 12n;
 /** Intervals that a record keeps: the window, and those that settle after later ones began. */
@@ -25,7 +25,7 @@ export interface TokenRules {
 }
 
 const spentToday = ({ day, spent }: Tokens, timeMs: bigint): number =>
-  day === timeMs / DAY_MS ? spent : 0;
+  day === timeMs / CHAIN_DAY_MS ? spent : 0;
 
 /** What an account may still spend today; tokens of another day have lapsed. */
 export const tokensLeft = (tokens: Tokens, { timeMs, tokensPerDay }: TokenRules): number =>
@@ -35,7 +35,7 @@ export const tokensLeft = (tokens: Tokens, { timeMs, tokensPerDay }: TokenRules)
 export function spendToken(tokens: Tokens, rules: TokenRules): Tokens | undefined {
   if (tokensLeft(tokens, rules) === 0) return undefined;
   const { timeMs } = rules;
-  return { day: timeMs / DAY_MS, spent: spentToday(tokens, timeMs) + 1 };
+  return { day: timeMs / CHAIN_DAY_MS, spent: spentToday(tokens, timeMs) + 1 };
 }
 
 export interface MismatchRules {

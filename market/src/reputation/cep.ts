@@ -1,13 +1,11 @@
 // What the equilibrium price is used for in this market (market-reputation 1.8): deals weighed by
 // their price sums, advice to the unmatched, the supervisor's alarm, beta from the three factors.
-import type { Price } from '../../../core/src/amount.js';
+import { PPM, type Price } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import type { Side } from '../../../core/src/tx.js';
 import { type CepOptions, equilibriumPrice } from '../cep.js';
 import { type Ratio, ratio } from '../ratio.js';
 import type { PriceSum } from './quote.js';
-
-const PPM = 1_000_000n;
 
 /** Rounded half up to the tick, once; undefined where there was no deal. Oldest deal first. */
 export function equilibriumOf(deals: readonly PriceSum[], options: CepOptions): Price | undefined {

@@ -1,7 +1,6 @@
 // CHOOSE (market-reputation 1.3, 1.6): a node may name partners, lower its quantity or decline;
 // silence means any feasible partner. Whether a choice may stand, and what it leaves of a quote.
-import type { WattHour } from '../../../core/src/amount.js';
-import { NO_ENERGY } from '../../../core/src/amount.js';
+import { NO_ENERGY, type WattHour } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { type Board, isFeasible } from './board.js';
 

@@ -1,6 +1,6 @@
 // What orders of this market carry in files beyond those of every market (interfaces
 // "reputation"): grade or reputation, valuations, choices.
-import type { Price } from '../../../core/src/amount.js';
+import { PPM, type Price } from '../../../core/src/amount.js';
 import { compareIds, utf8ToBytes } from '../../../core/src/bytes.js';
 import { type FileOrder, orderFields } from '../file/clearOrders.js';
 import { Fields, refuse } from '../file/document.js';
@@ -25,7 +25,6 @@ export interface Own {
   readonly hasReserve: boolean;
 }
 
-const PPM = 1_000_000n;
 /** Of a node without history (market-reputation 1.5). */
 const UNKNOWN_PPM = 500_000n;
 

@@ -1,9 +1,8 @@
 // Reputation (market-reputation 1.5, formula 4), penalties, ranking and grades. From counters of
 // closed periods; how they come about (ratings, contracts, rounds) is told by the caller.
-import type { WattHour } from '../../../core/src/amount.js';
+import { PPM, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 
-const PPM = 1_000_000n;
 const NEUTRAL_PPM = 500_000n;
 
 /** Counters of one node in one delivery period that has entered the window. */

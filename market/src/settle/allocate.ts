@@ -1,6 +1,7 @@
 // Which contract a metered Wh belongs to (settlement 4.2; market-bilateral 2, 3;
 // market-neighbourhood 1.5). Each side is judged on its own register; what both have is delivered.
 // Decides energy only.
+import { least, sumOf } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
 import { largestRemainder } from '../shares.js';
 import type { AllocationRule } from './rules.js';
@@ -42,7 +43,6 @@ interface Left {
   readonly importWh: bigint[];
 }
 
-const leastOf = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 const energyAt = (list: readonly bigint[], account: number): bigint =>
   present(list[account], 'a contract names accounts of the list');
 
@@ -93,7 +93,7 @@ function allocationOf({ energyWh }: EnergyContract, { offerWh, takeWh }: Part): 
   return {
     offerWh,
     takeWh,
-    deliveredWh: leastOf(offerWh, takeWh),
+    deliveredWh: least(offerWh, takeWh),
     shortSellerWh: energyWh - offerWh,
     shortBuyerWh: energyWh - takeWh,
   };
@@ -104,8 +104,8 @@ const inOrder: PartsOf = (contracts, left) =>
 
 /** Each side sets aside its own part, whatever the other one has (market-bilateral 2). */
 function takeFirst({ seller, buyer, energyWh }: EnergyContract, left: Left): Part {
-  const offerWh = leastOf(energyWh, energyAt(left.exportWh, seller));
-  const takeWh = leastOf(energyWh, energyAt(left.importWh, buyer));
+  const offerWh = least(energyWh, energyAt(left.exportWh, seller));
+  const takeWh = least(energyWh, energyAt(left.importWh, buyer));
   left.exportWh[seller] = energyAt(left.exportWh, seller) - offerWh;
   left.importWh[buyer] = energyAt(left.importWh, buyer) - takeWh;
   return { offerWh, takeWh };
@@ -137,7 +137,7 @@ function shareRegister(
   for (const [account, of] of places) {
     const weights = of.map((i) => energyAt(parts, i));
     const meteredWh = energyAt(leftWh, account);
-    if (meteredWh >= weights.reduce((sum, wh) => sum + wh, 0n)) continue;
+    if (meteredWh >= sumOf(weights)) continue;
     const shares = largestRemainder(meteredWh, weights);
     of.forEach((i, at) => {
       parts[i] = energyAt(shares, at);
@@ -164,8 +164,8 @@ function replace(
   contracts.forEach((contract, i) => {
     if (contract.kind !== 'replacement') return;
     const { seller, buyer, energyWh } = contract;
-    const both = leastOf(energyAt(left.exportWh, seller), energyAt(left.importWh, buyer));
-    const partWh = leastOf(energyWh, both);
+    const both = least(energyAt(left.exportWh, seller), energyAt(left.importWh, buyer));
+    const partWh = least(energyWh, both);
     use(contract, partWh);
     result[i] = {
       offerWh: partWh,

@@ -1,6 +1,7 @@
 // What one account did of its contracts in a period (market-bilateral 2, 5, 7): each side is judged
 // on its own register, so its conduct can be told without the others. Used where a default counts
 // in the credit and nothing else hangs on it (settlement 4.3).
+import { sumOf } from '../../../core/src/amount.js';
 import { allocate, type EnergyContract } from './allocate.js';
 import type { Conduct } from './credit.js';
 import { defaultsOf } from './defaults.js';
@@ -22,7 +23,7 @@ export function conductOf(
   { meteredWh, energiesWh }: OwnContracts,
   tolerance: Tolerance,
 ): OwnConduct {
-  const contractWh = energiesWh.reduce((sum, wh) => sum + wh, 0n);
+  const contractWh = sumOf(energiesWh);
   const contracts = energiesWh.map(
     (energyWh): EnergyContract => ({ seller: 0, buyer: 1, energyWh, kind: 'trade' }),
   );

@@ -2,6 +2,7 @@
 // tolerance, each side on its own register. Version 1 of the rules measures a contract at a time,
 // so a home whose contracts are all small could deliver nothing and lose nothing; since version 2
 // all contracts of a home's side are measured together. How much it costs is not decided here.
+import { PPM } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { Allocation, EnergyContract } from './allocate.js';
 import type { Tolerance } from './rules.js';
@@ -17,8 +18,6 @@ interface Sums {
   contractWh: bigint;
   shortWh: bigint;
 }
-
-const PPM = 1_000_000n;
 
 function hasFailed({ shortWh, contractWh }: Sums, tolerance: Tolerance): boolean {
   const { tolAbsWh, tolRelPpm, tolerancePer } = tolerance;

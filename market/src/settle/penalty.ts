@@ -1,6 +1,7 @@
 // The penalty price (market-bilateral 3, formulas 6-9) in the normative integers of that section:
 // every value unsigned, every division a floor, the square root floored. Who pays at all, and who
 // gets it: defaults are found in period.ts, shares in sharing.ts.
+import { isqrt } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
 import type { PriceRules } from './rules.js';
 import { SIGMOID_END, SIGMOID_SQUARED } from './sigmoid.js';
@@ -15,18 +16,6 @@ const MAX_PRODUCT = 99n * TRILLION;
 /** Whether the parameters leave a price for every credit; files and new chains are held to it. */
 export const priceRulesHold = ({ k1Ppm, k2Ppm, gPpm }: PriceRules): boolean =>
   k1Ppm >= 0n && k2Ppm >= 0n && gPpm >= 0n && k2Ppm * (k1Ppm + gPpm) <= MAX_PRODUCT;
-
-/** Floor of the square root, by Newton from above. */
-export function isqrt(value: bigint): bigint {
-  assert(value >= 0n, 'a root of a negative number');
-  if (value < 2n) return value;
-  let root = 1n << BigInt(Math.ceil(value.toString(2).length / 2));
-  for (;;) {
-    const next = (root + value / root) / 2n;
-    if (next >= root) return root;
-    root = next;
-  }
-}
 
 /** Verification reward credit Cv of formula 6, scale 10^12. */
 export function rewardCredit(n: number, k1Ppm: bigint): bigint {

@@ -1,6 +1,7 @@
 // Who gets the penalties of a period (market-bilateral 10, D1, G7; formula 10). All from one
 // snapshot of credits, by cumulative floors in canonical order, so that every penalty is paid out
 // to the last unit. Decides amounts only.
+import { PPM } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
 import type { PenaltyRules } from './rules.js';
 
@@ -28,8 +29,6 @@ export interface Shared {
   /** What nobody may share (G7). */
   readonly reserve: bigint;
 }
-
-const PPM = 1_000_000n;
 
 /** Shares of all penalties; they and the reserve sum to the penalties. */
 export function sharePenalties(

@@ -2,11 +2,11 @@
 // quotes of an agent inside its reservation price, and the check of quotes that an agent sent. All
 // quotes here are in 10^-6 currency per kWh (finer where prices are finer) and never rounded to the
 // tick.
+import { PPM } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Side } from '../../../core/src/tx.js';
 
 const QUOTE_DECIMALS = 6;
-const PPM = 1_000_000n;
 
 /** Decimals of quotes in round 2, where prices have `priceDecimals`. */
 export const quoteDecimals = (priceDecimals: number): number =>

@@ -11,7 +11,7 @@ import { withStore } from '../store/stopped.js';
 import { type Loaded, type LoadOptions, loadSnapshot } from './load.js';
 import { type Saved, saveSnapshot } from './save.js';
 
-const fatal = (error: Error): never => {
+export const fatal = (error: Error): never => {
   throw error;
 };
 

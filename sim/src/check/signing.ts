@@ -1,18 +1,18 @@
 // Invariant I21 (reliability 4.2) and the order of effects: over all lives of a node no two values
 // for one (height, round, step), and what protects a signature is durable before it leaves.
 import { equalBytes } from '../../../core/src/bytes.js';
-import { PREVOTE, signersOf } from '../../../core/src/vote.js';
+import { PREVOTE, type ProposalSubject, signersOf } from '../../../core/src/vote.js';
 import type { SignedVote } from '../../../consensus/src/input.js';
 import type { Disk } from '../disk.js';
 import type { ToyBlock } from '../messages.js';
 import { isSameMark } from '../signer.js';
-import { type LockSlots, type SignedProposal, type SignStateRecord, Violation } from '../watch.js';
+import { type LockSlots, type SignStateRecord, Violation } from '../watch.js';
 import type { World } from '../world.js';
 import { hashName } from './ledger.js';
 
 export interface SigningCheck {
   vote(node: number, vote: SignedVote): void;
-  proposal(node: number, proposal: SignedProposal): void;
+  proposal(node: number, proposal: ProposalSubject): void;
   publishes(node: number, vote: SignedVote, disk: Disk): void;
 }
 

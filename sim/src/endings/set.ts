@@ -1,7 +1,8 @@
 // Bad days of the validator set: nobody to draw, many suspended, all dates over, many that come and
 // go, and a centre that wants the set for itself.
 import { present } from '../../../core/src/assert.js';
-import { DAY_MS, Town } from '../town/town.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { Town } from '../town/town.js';
 import { type Ending, expect, expectSame } from './ending.js';
 import { goesOn } from './goesOn.js';
 import { admit, approve, join, leave, wantsToJoin } from './members.js';

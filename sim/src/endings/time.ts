@@ -1,12 +1,11 @@
 // Bad days of the clocks, and days on which there is nothing to do.
 import { equalBytes } from '../../../core/src/bytes.js';
 import { MISSED_TURNS } from '../../../core/src/limits.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import { Town } from '../town/town.js';
 import { type Ending, expect } from './ending.js';
 import { goesOn, seconds } from './goesOn.js';
 import { admit } from './members.js';
-
-const HOUR_MS = 3_600_000;
 
 function setClocks(town: Town, nodes: readonly number[], skewMs: number): void {
   for (const { index, conditions } of town.nodes)

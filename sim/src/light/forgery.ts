@@ -3,10 +3,15 @@ import type { Receipt } from '../../../core/src/block.js';
 import { concatBytes, u32be, utf8ToBytes } from '../../../core/src/bytes.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { receiptRootOf } from '../../../core/src/receipt.js';
-import { treePath } from '../../../core/src/treeProof.js';
 import type { BelieveOptions } from '../../../light/src/believe.js';
 import type { CryptoBackend } from '../../../node/src/crypto/backend.js';
-import { EMPTY_TREE, rootOf, type TreeNode, updateTree } from '../../../state/src/tree/tree.js';
+import {
+  EMPTY_TREE,
+  rootOf,
+  type TreeNode,
+  updateOf,
+  updateTree,
+} from '../../../state/src/tree/tree.js';
 import type { Prng } from '../prng.js';
 import { MadeChain, type Member } from './chain.js';
 
@@ -48,13 +53,7 @@ export function makeScene({ seed, validators, crypto, chance }: ScenePlan): Scen
     key: bytesOf(`key ${i}`).slice(0, 20),
     value: bytesOf(`value ${i}`),
   }));
-  const tree = updateTree(
-    EMPTY_TREE,
-    leaves.map(({ kind, key, value }) => ({
-      path: treePath(kind, key),
-      value: { bytes: value, hash: sha256(value) },
-    })),
-  );
+  const tree = updateTree(EMPTY_TREE, leaves.map(updateOf));
   const receipts = Array.from({ length: 9 }, (_, i) => ({
     id: bytesOf(`transaction ${i}`),
     code: i % 4 === 3 ? 'DUST' : 'OK',

@@ -29,6 +29,7 @@ import {
   createTable,
   hashOf,
   headerOf,
+  HEIGHT,
   NOWHERE,
   type Table,
   voteOf,
@@ -40,7 +41,6 @@ interface Replay {
   state: State;
 }
 
-const HEIGHT = 1n;
 const STEPS = ['propose', 'prevote', 'precommit'];
 
 /** Who has voted so; with the faulty one where two others have. */

@@ -7,7 +7,7 @@ import type { HeaderSummary, SignedVote, StartHeight } from '../../../consensus/
 import { FAULTY, NIL, roundOfBlock } from './height.js';
 import type { Scenario } from './rules.js';
 
-const HEIGHT = 1n;
+export const HEIGHT = 1n;
 /** Nobody checks it: who may say what is the model's. */
 export const SIGNATURE = new Uint8Array(64);
 /** A block that nobody has: the faulty one votes for it where its vote must not count. */

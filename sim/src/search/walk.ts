@@ -28,9 +28,17 @@ import {
 } from './height.js';
 import { movesOf, type Scenario } from './rules.js';
 import { createShipped, type Shipped, voteName } from './shipped.js';
-import { certificateOf, createTable, hashOf, headerOf, type Table, voteOf } from './table.js';
+import {
+  certificateOf,
+  createTable,
+  hashOf,
+  headerOf,
+  HEIGHT,
+  type Subject,
+  type Table,
+  voteOf,
+} from './table.js';
 
-const HEIGHT = 1n;
 const STEPS = ['propose', 'prevote', 'precommit'];
 /** Moves of a node that one message can bring about. */
 const MOST_MOVES = 5;
@@ -40,12 +48,6 @@ interface Walk {
   readonly table: Table;
   readonly nodes: readonly Shipped[];
   readonly prng: Prng;
-}
-
-interface Subject {
-  readonly step: VoteStep;
-  readonly round: number;
-  readonly value: number;
 }
 
 const hasVoted = (node: Shipped, { step, round, value }: Subject): boolean =>

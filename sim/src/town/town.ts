@@ -8,6 +8,7 @@ import type { Hash } from '../../../core/src/hash.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import type { ConsensusParams } from '../../../core/src/params.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { CHAIN_HOUR_MS, DAY_MS } from '../../../core/src/time.js';
 import { type BodyOf, buildTx, type Tx, type TxKind } from '../../../core/src/tx.js';
 import { accuse } from '../../../node/src/conduct/accuse.js';
 import { comeBack } from '../../../node/src/conduct/comeBack.js';
@@ -41,8 +42,6 @@ export interface TownOptions {
 const CENTRES = 2;
 /** Somebody without a node. */
 const GRID = 1_000_000;
-const HOUR_MS = 3_600_000n;
-export const DAY_MS = 24 * 3_600_000;
 
 const nameOf = (node: number): string => `n${node}`;
 
@@ -175,7 +174,7 @@ export class Town {
     const draft = {
       ...{ kind, sender: this.idOf(person), salt: u64be(BigInt(this.#letters.size)) },
       validFrom: parent.timeMs,
-      validUntil: (parent.timeMs + HOUR_MS) as ChainMs,
+      validUntil: (parent.timeMs + CHAIN_HOUR_MS) as ChainMs,
       body: { market: '', ...body } as BodyOf<K>,
     };
     const seal = (bytes: Uint8Array): Uint8Array => sealWith(keyOfPerson(person), bytes);

@@ -1,6 +1,6 @@
 // How green an account is, for the draw of committees (consensus 4.3a): the kWh whose labels it
 // has, as labels or in certificates, held or retired, beside the energy that it has used.
-import { largest, least } from '../../../core/src/amount.js';
+import { largest, least, PPM } from '../../../core/src/amount.js';
 import { keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { LABELS_PER_CERTIFICATE } from '../../../core/src/limits.js';
@@ -11,7 +11,6 @@ import { queueOf } from './queue.js';
 import { HOLDINGS } from './tables.js';
 
 const WH_PER_KWH = 1000n;
-const PPM = 1_000_000n;
 
 /** Labels stand for a kWh each. */
 function greenKwh(world: World, account: AccountId): bigint {

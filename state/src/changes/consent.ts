@@ -1,9 +1,9 @@
 // Signatures inside a change of the validators: of the household whose credit is to count, and of
 // the key that takes the place of an older one (consensus 8.5d).
 import { consentBytes } from '../../../core/src/changes.js';
+import type { SignedBytes } from '../../../core/src/conduct.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { Tx, TxOf } from '../../../core/src/tx.js';
-import type { Countersignature } from '../markets/bilateral/list.js';
 import { ACCOUNTS } from '../schema.js';
 import type { CheckContext } from '../tx/context.js';
 import type { World } from '../world.js';
@@ -14,7 +14,7 @@ interface Known {
 }
 
 /** undefined: it has none, or of an account that does not exist. */
-export function consentIn({ world, chain }: Known, tx: Tx): Countersignature | undefined {
+export function consentIn({ world, chain }: Known, tx: Tx): SignedBytes | undefined {
   if (tx.kind === 'newKey') {
     const { publicKey, consent: signature } = tx.body;
     return { publicKey, signature, message: consentBytes(chain.chainId, 'newKey', tx.sender) };

@@ -5,6 +5,7 @@ import type { ErrorCode } from '../../../core/src/errors.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { sortById } from '../../../core/src/validators.js';
 import { noteSeats } from '../centres/seats.js';
 import type { Chain } from '../chain.js';
@@ -19,7 +20,6 @@ type Validators = readonly ValidatorRecord[];
 
 /** From the block that changes the validators to the first one that the new ones decide. */
 export const NOTICE = 2n;
-const DAY_MS = 86_400_000n;
 /** One of so many may fail, or leave in a day. */
 const MOST_OF = 3;
 
@@ -66,7 +66,7 @@ export function moveOn(world: World, chain: Chain, height: bigint): void {
 }
 
 function todayOf({ world, timeMs }: Pick<CheckContext, 'world' | 'timeMs'>): Today {
-  const day = timeMs / DAY_MS;
+  const day = timeMs / CHAIN_DAY_MS;
   const known = world.get(TODAY, '');
   const validators = newestValidators(world).length;
   return known?.day === day ? known : { day, validators, joined: 0, left: 0 };

@@ -1,7 +1,6 @@
 // The state before block 1, made from genesis.
 import type { ChainMs, Money, PeriodIndex } from '../../../core/src/amount.js';
 import { FULL_CREDIT, firstBeacon } from '../../../core/src/draw.js';
-import { sha256 } from '../../../core/src/hash.js';
 import {
   accountIdOf,
   type AccountId,
@@ -9,7 +8,6 @@ import {
   systemAccountId,
 } from '../../../core/src/ids.js';
 import { paramsRootOf } from '../../../core/src/params.js';
-import { treePath } from '../../../core/src/treeProof.js';
 import type { Role } from '../../../core/src/tx.js';
 import { sortById } from '../../../core/src/validators.js';
 import { BaseState } from '../base.js';
@@ -24,7 +22,7 @@ import {
   NETWORK,
   SUPPLY,
 } from '../schema.js';
-import { type TreeNode, updateTree } from '../tree/tree.js';
+import { type TreeNode, updateOf, updateTree } from '../tree/tree.js';
 import { gridsOf } from '../markets/reputation/network.js';
 import { registerNode } from '../markets/reputation/nodes.js';
 import { FEEDER } from '../markets/reputation/tables.js';
@@ -85,14 +83,7 @@ export function genesisState(genesis: Genesis): StateAt & { writes: readonly Lea
   return { base, tree: treeOf(writes), chain, parent: genesisParent(genesis), writes };
 }
 
-const treeOf = (writes: readonly LeafWrite[]): TreeNode =>
-  updateTree(
-    null,
-    writes.map(({ kind, key, value }) => ({
-      path: treePath(kind, key),
-      value: value && { bytes: value, hash: sha256(value) },
-    })),
-  );
+const treeOf = (writes: readonly LeafWrite[]): TreeNode => updateTree(null, writes.map(updateOf));
 
 function writeSingles(world: World, genesis: Genesis): void {
   const issued =

@@ -1,7 +1,7 @@
 // What a correction changes (settlement 3.5): the contracts of one meter with its new registers and
 // the old ones of everybody else, the grid, the home's own reward. Differences are booked as they
 // are found; each touched line gets a new version. When that happens: correct.ts.
-import { type Money, money, NO_MONEY, type WattHour } from '../../../core/src/amount.js';
+import { money, type Money, NO_MONEY, PPM, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -247,8 +247,6 @@ export function pay(step: MarketStep, { from, to, amount }: Move): void {
   if (amount < 0n) return pay(step, { from: to, to: from, amount: -amount });
   payOrOwe(step.ledger, { type: 'correction', from, to, amount: money(amount) });
 }
-
-const PPM = 1_000_000n;
 
 /** A penalty that was wrong: the counterparty's part by it, the rest by pool:reserve if it can. */
 function giveBack(

@@ -130,7 +130,6 @@ export const ARREARS = table({
   group: (k) => arrearGroup(k.debtor),
   about: 'key: debtor, number. What is owed to whom, oldest first.',
 });
-export type Arrear = ValueOf<typeof ARREARS.value>;
 
 export const ENROLLED = table({
   kind: 23,

@@ -3,8 +3,8 @@
 // a block that is not decided costs nothing to forget.
 import { compareBytes } from '../../../core/src/bytes.js';
 import { assert } from '../../../core/src/assert.js';
-import { type Hash, HASH_BYTES, ZERO_HASH } from '../../../core/src/hash.js';
-import { pathBit, TREE_BITS, treeInners, treeLeaf } from '../../../core/src/treeProof.js';
+import { type Hash, HASH_BYTES, sha256, ZERO_HASH } from '../../../core/src/hash.js';
+import { pathBit, TREE_BITS, treeInners, treeLeaf, treePath } from '../../../core/src/treeProof.js';
 import {
   findPacked,
   innerSize,
@@ -27,6 +27,16 @@ export interface TreeUpdate {
   /** undefined: the key goes. */
   readonly value: { readonly bytes: Uint8Array; readonly hash: Hash } | undefined;
 }
+
+/** A leaf as the tree takes it. */
+export const updateOf = (leaf: {
+  kind: number;
+  key: Uint8Array;
+  value?: Uint8Array;
+}): TreeUpdate => ({
+  path: treePath(leaf.kind, leaf.key),
+  value: leaf.value && { bytes: leaf.value, hash: sha256(leaf.value) },
+});
 
 export function rootOf(node: TreeNode): Hash {
   if (node === null) return ZERO_HASH;

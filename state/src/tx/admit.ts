@@ -1,7 +1,6 @@
 // admit, suspend, readmit: a centre lets accounts in and out (consensus 1.3, 1.5).
 import type { ChainMs } from '../../../core/src/amount.js';
-import type { AccountId } from '../../../core/src/ids.js';
-import { accountIdOf } from '../../../core/src/ids.js';
+import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import { RULES } from '../../../core/src/rules.js';
 import { checkKey } from '../../../core/src/ed25519.js';

@@ -7,6 +7,7 @@ import { present } from '../../../core/src/assert.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { mostWh } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
@@ -24,8 +25,6 @@ import { openPeriod } from './orders.js';
 
 /** Highest value of a register: 10^12 Wh; a meter that reaches it is replaced. */
 export const MAX_REGISTER_WH = 10n ** 12n;
-
-const DAY_MS = 86_400_000n;
 
 /** The market that settles the period which ends at `endMs`, if it ends one. */
 function settledBy(
@@ -119,7 +118,7 @@ function fillGap(context: ApplyContext, gap: GapOf, body: Reading): void {
   const { meterId, meter, market } = gap;
   const { periodMs } = market;
   const count = (body.endMs - meter.endMs) / periodMs;
-  const kept = (BigInt(market.params.correctionDays) * DAY_MS) / periodMs;
+  const kept = (BigInt(market.params.correctionDays) * CHAIN_DAY_MS) / periodMs;
   // A meter that came from a market with other periods, or back after all was forgotten.
   if ((body.endMs - meter.endMs) % periodMs !== 0n || count > kept) return;
   for (let i = 1n; i <= count; i++) {

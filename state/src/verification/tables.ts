@@ -1,6 +1,6 @@
 // Kinds 113 and 114 of the state: settled periods that validators are verifying, and contracts
 // whose parties say that something else was delivered (market-bilateral V4).
-import { bool, list, record, u64, type ValueOf } from '../../../core/src/codec/codec.js';
+import { bool, list, record, u64 } from '../../../core/src/codec/codec.js';
 import { account, chainMs, hash, market, period } from '../../../core/src/fields.js';
 import { MAX_VALIDATORS } from '../../../core/src/limits.js';
 import { keyOf, table } from '../table.js';
@@ -19,7 +19,6 @@ export const VERIFYING = table({
   }),
   about: 'key: market, period. Who verifies what was delivered, what they said, and until when.',
 });
-export type Verifying = ValueOf<typeof VERIFYING.value>;
 
 export const DISPUTES = table({
   kind: 114,

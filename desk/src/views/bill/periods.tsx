@@ -1,4 +1,5 @@
 // The single delivery periods of a day: each opens into its story and arithmetic.
+import { DAY_MS } from '../../../../core/src/time.js';
 import { Section } from '../../kit/section.js';
 import { clock, dayStart, money } from '../../show/numbers.js';
 import { useMy } from '../../source/live.js';
@@ -6,7 +7,6 @@ import { storyOf } from '../trade/story.js';
 import { startOf } from './span.js';
 import { billWords } from './words.js';
 
-const DAY_MS = 86_400_000;
 const EVERY_MS = 30_000;
 
 export function PeriodsOf({ name }: { readonly name: string }) {

@@ -1,8 +1,7 @@
 // Which time a bill is of: a month or a day of the community's clocks, named in the address.
 import { rowsOf, type Span } from '../../../../answers/src/statement/span.js';
+import { DAY_MS } from '../../../../core/src/time.js';
 import { unit } from '../../show/numbers.js';
-
-const DAY_MS = 86_400_000;
 
 /** As 2026-12-22. */
 export const dayOf = (ms: number): string =>

@@ -1,11 +1,12 @@
 // What all homes together used and shared, day by day: differences of their running totals.
 import type { ResultOf } from '../../../../answers/src/client.js';
+import { least } from '../../../../core/src/amount.js';
+import { DAY_MS } from '../../../../core/src/time.js';
 import { dayOfMonth, dayStart } from '../../show/numbers.js';
 
 export const SPANS = ['day', 'week', 'month'] as const;
 export type SpanName = (typeof SPANS)[number];
 
-const DAY_MS = 86_400_000;
 const WEEK = 7;
 
 /** Midnights from the first day to the end of today, chain ms. */
@@ -39,13 +40,11 @@ export interface CommunitySum {
 type Told = ResultOf<'community_totals'>['sums'];
 type Totals = NonNullable<Told[number]>;
 
-/** Who bought more than it used has sold the rest to the grid. */
-const least = (a: bigint, b: bigint): bigint => (a < b ? a : b);
-
 function between(newer: Totals, older: Totals): Omit<CommunitySum, 'days'> {
   const of = (name: 'importWh' | 'soldWh' | 'boughtWh' | 'saved'): bigint =>
     BigInt(newer[name]) - BigInt(older[name]);
   const usedWh = of('importWh');
+  // Who bought more than it used has sold the rest to the grid.
   const sharedWh = least(of('boughtWh'), usedWh);
   const isTold = newer.exportWh !== null && older.exportWh !== null;
   const givenWh = isTold ? BigInt(newer.exportWh) - BigInt(older.exportWh) : undefined;

@@ -1,5 +1,6 @@
 // My energy, my rights: what of it is free, promised or on sale, and what proves where it came
 // from.
+import { DAY_MS } from '../../../../core/src/time.js';
 import type { MyPlan } from '../../../../home/src/my/my.js';
 import { Lead } from '../../kit/lead.js';
 import { Trouble } from '../../kit/trouble.js';
@@ -16,8 +17,6 @@ import { Readings } from './readings.js';
 import { openOrders, promisedIn, type Stake } from './stakes.js';
 import { type Standing, standingOf, sumOf } from './standing.js';
 import { energyWords } from './words.js';
-
-const DAY_MS = 86_400_000;
 
 export function EnergyView() {
   const { account, home } = who.value ?? {};

@@ -2,6 +2,7 @@
 // that was counted.
 import { useMemo } from 'preact/hooks';
 import type UPlot from 'uplot';
+import { DAY_MS, MINUTE_MS } from '../../../../core/src/time.js';
 import { AsTable, type Row } from '../../kit/asTable.js';
 import { type Lines, Plot, STEPPED, toItsEnd } from '../../kit/plot.js';
 import { Section } from '../../kit/section.js';
@@ -11,8 +12,6 @@ import { type Guessed, guessedIn, hoursOf, offBy } from './guessed.js';
 import { energyWords } from './words.js';
 
 const EVERY_MS = 30_000;
-const DAY_MS = 86_400_000;
-const MINUTE_MS = 60_000;
 
 interface ForecastProps {
   readonly nowMs: number;

@@ -1,5 +1,6 @@
 // What a home expected beside what its meter counted: single periods for the drawing, hours for the
 // table, and how far off it was.
+import { HOUR_MS } from '../../../../core/src/time.js';
 import type { MyExpected, MyPeriod } from '../../../../home/src/my/my.js';
 
 /** Wh fed in less Wh taken; null: nobody knows. */
@@ -51,8 +52,6 @@ export function offBy(all: readonly Guessed[]): number | undefined {
   if (both.length === 0) return undefined;
   return both.reduce((sum, one) => sum + Math.abs(one.counted - one.likely), 0) / both.length;
 }
-
-const HOUR_MS = 3_600_000;
 
 /** Sums of the periods of each hour that both are known of, newest first. */
 export function hoursOf(all: readonly Guessed[]): readonly Both[] {

@@ -1,6 +1,7 @@
 // Own orders with what became of them, each in a sentence; of those that found nobody also what
 // would have helped.
 import { useMemo, useState } from 'preact/hooks';
+import { DAY_MS } from '../../../../core/src/time.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { refusalOf } from '../../kit/refusal.js';
@@ -174,8 +175,6 @@ export function Orders({ market, account, nowMs }: OrdersProps) {
     </Section>
   );
 }
-
-const DAY_MS = 86_400_000;
 
 /** What the chain did not take at all stands only in the diary of the home. */
 function Refusals({ market, nowMs }: Omit<OrdersProps, 'account'>) {

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type UPlot from 'uplot';
 import type { ResultOf } from '../../../../answers/src/client.js';
+import { DAY_MS } from '../../../../core/src/time.js';
 import { AsTable, type Row } from '../../kit/asTable.js';
 import { type Lines, Plot, STEPPED, toItsEnd } from '../../kit/plot.js';
 import { Section } from '../../kit/section.js';
@@ -21,7 +22,6 @@ interface PriceWords {
   readonly columns: readonly [string, string, string, string, string];
 }
 
-const DAY_MS = 86_400_000;
 /** Days */
 const SPANS = { day: 1, week: 7, month: 31 } as const;
 type Span = keyof typeof SPANS;

@@ -7,7 +7,7 @@ import { Seal } from '../../kit/seal.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import type { OfMarket } from './props.js';
-import { marketWords, partOf } from './words.js';
+import { marketWords, partOf, type Phase } from './words.js';
 
 export type Order = ResultOf<'account_orders'>['orders'][number];
 
@@ -24,7 +24,6 @@ function ownPart(orders: readonly Order[]): string | undefined {
   return partOf(order.side, energy(wh ?? 0, 2), agreed !== undefined);
 }
 
-type Phase = ResultOf<'market_period'>['phase'];
 /** From then on nobody can trade it any more. */
 const DECIDED: ReadonlySet<Phase> = new Set(['matched', 'delivery', 'readings', 'settled', 'over']);
 

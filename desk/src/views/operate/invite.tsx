@@ -7,6 +7,7 @@ import {
   invitationName,
   invite,
 } from '../../../../answers/src/inviting.js';
+import { DAY_MS } from '../../../../core/src/time.js';
 import { QrCode } from '../../kit/qrCode.js';
 import { Sheet } from '../../kit/sheet.js';
 import { refusalOf } from '../../kit/refusal.js';
@@ -15,7 +16,6 @@ import { call, type Refused } from '../../source/call.js';
 import { saveFile } from '../../source/save.js';
 import { inviteWords } from './inviteWords.js';
 
-const DAY_MS = 86_400_000;
 /** As `busbar invite` has it. */
 const DAYS = 7;
 const MAX_NAME = 64;

@@ -1,13 +1,11 @@
 // Whether all meters were read in the newest settled period, and which were not.
-import type { ResultOf } from '../../../../answers/src/client.js';
 import { Section } from '../../kit/section.js';
 import { shortName, whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
+import type { Market } from '../market/props.js';
 import { operateWords } from './words.js';
 
 const EVERY_MS = 15_000;
-
-type Market = ResultOf<'market_list'>['markets'][number];
 
 export function Meters() {
   const markets = useTold('market_list', {}, 0).value?.value.markets ?? [];

@@ -1,4 +1,5 @@
 // Is my home doing well? One sentence with one figure, what flows now, the day, what comes next.
+import { DAY_MS } from '../../../../core/src/time.js';
 import type { MyHomeAnswer } from '../../../../home/src/my/my.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
@@ -13,8 +14,6 @@ import { Flow } from './flow.js';
 import { Next } from './next.js';
 import { savedIn, savedInMonth } from './saved.js';
 import { todayWords } from './words.js';
-
-const DAY_MS = 86_400_000;
 
 /** What the account has, as it is proved. */
 function Account({ account }: { readonly account: string }) {

@@ -1,7 +1,7 @@
 // A neighbourhood: sealed bids; with one internal price an open offer
 // instead. Whoever declares something else than its meter then counts is flagged, and bids no more
 // after some flags: so a home says what it really expects where that is far from its bid.
-import { largest, type Money, type WattHour } from '../../../../core/src/amount.js';
+import { largest, type Money, PPM, type WattHour } from '../../../../core/src/amount.js';
 import { guessOf } from '../decide.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Habit } from '../habit.js';
@@ -16,8 +16,6 @@ export const auction: Habit = {
     if (news.phase === 'reveal' || news.phase === 'activate') declare(work, bid);
   },
 };
-
-const PPM = 1_000_000n;
 
 function declare(work: PeriodWork, { side, energyWh }: Promised): void {
   if (!work.once('forecast')) return;

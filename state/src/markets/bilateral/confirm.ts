@@ -16,7 +16,7 @@ import { moveLock } from '../../tx/locks.js';
 import { freeOf } from '../../tx/standing.js';
 import { growPosition, saleLines } from '../deals.js';
 import { openContract } from './contracts.js';
-import { endListing, listingOf, partyOf, periodsOf, putListing } from './listing.js';
+import { endListing, listingOf, type Named, partyOf, periodsOf, putListing } from './listing.js';
 import { checkTerms, contractLock, handlingOf, needOf, settlerOf } from './terms.js';
 
 const SIDES = ['sell', 'buy'] as const;
@@ -60,13 +60,8 @@ export const confirmListing: TxRule<'confirmListing'> = (context, { body, sender
   };
 };
 
-interface Making {
-  readonly id: Hash;
-  readonly listing: Listing;
-}
-
 /** The locks of the listing become handling fees and the locks of its contracts. */
-function makeContracts(context: ApplyContext, market: MarketConfig, { id, listing }: Making): void {
+function makeContracts(context: ApplyContext, market: MarketConfig, { id, listing }: Named): void {
   const { world, ledger, chain } = context;
   const fee = (handlingOf(market) * BigInt(listing.count)) as Money;
   for (const account of [listing.seller, listing.buyer])
@@ -87,7 +82,7 @@ function makeContracts(context: ApplyContext, market: MarketConfig, { id, listin
 function makeContract(
   context: ApplyContext,
   market: MarketConfig,
-  { id, listing, period }: Making & { readonly period: PeriodIndex },
+  { id, listing, period }: Named & { readonly period: PeriodIndex },
 ): Hash {
   const { world, ledger, place, chain } = context;
   const { seller, buyer, energyWh, price } = listing;

@@ -2,19 +2,18 @@
 // lapsed, listings as long after their last delivery as corrections reach, rights with their
 // contract.
 import { MAX_LISTING_PERIODS } from '../../../../core/src/limits.js';
+import { CHAIN_DAY_MS } from '../../../../core/src/time.js';
 import type { StepContext } from '../../boundary/step.js';
 import { periodGroup, type PeriodKey, TRADES, EXPIRE_EVERY_MS } from '../../schema.js';
 import { LISTINGS, OFFERS, rightGroup, RIGHTS } from './tables.js';
 import type { World } from '../../world.js';
-
-const DAY_MS = 86_400_000n;
 
 /** Grouped by the start of their first period. */
 export function* oldListings({ world, chain, due }: StepContext): Iterable<() => void> {
   const spans = chain.markets
     .filter(({ mechanism }) => mechanism === 'bilateral')
     .map(({ params, periodMs }) => {
-      const keep = BigInt(params.correctionDays) * DAY_MS;
+      const keep = BigInt(params.correctionDays) * CHAIN_DAY_MS;
       return keep + BigInt(MAX_LISTING_PERIODS) * periodMs;
     });
   const [longest] = [...spans].sort((a, b) => (a > b ? -1 : 1));

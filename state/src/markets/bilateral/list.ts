@@ -1,14 +1,14 @@
 // list: a negotiated contract under review (market-bilateral L2, L5), sent by one party with the
 // other's signature in it. A replacement is for the running period and goes without review.
+import type { SignedBytes } from '../../../../core/src/conduct.js';
 import type { ErrorCode } from '../../../../core/src/errors.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
-import type { ChainMs, PeriodIndex } from '../../../../core/src/amount.js';
-import { NO_MONEY } from '../../../../core/src/amount.js';
-import type { PublicKey } from '../../../../core/src/ids.js';
+import { type ChainMs, NO_MONEY, type PeriodIndex } from '../../../../core/src/amount.js';
 import { MAX_OPEN_OF_ACCOUNT } from '../../../../core/src/limits.js';
 import { listingBytes, type ListingTerms } from '../../../../core/src/listing.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { TxOf } from '../../../../core/src/tx.js';
+import type { VerifySignature } from '../../../../core/src/vote.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { type Chain, marketWith } from '../../chain.js';
 import { ACCOUNTS, PERIODS } from '../../schema.js';
@@ -26,19 +26,11 @@ export function termsOf({ body }: TxOf<'list'>): ListingTerms {
   return signature && terms;
 }
 
-type VerifyBytes = (key: PublicKey, message: Uint8Array, signature: Uint8Array) => boolean;
-
-export interface Countersignature {
-  readonly publicKey: PublicKey;
-  readonly message: Uint8Array;
-  readonly signature: Uint8Array;
-}
-
 /** Of the party that did not send the listing; undefined: there is no such account. */
 export function countersignatureOf(
   { world, chain }: { readonly world: World; readonly chain: Chain },
   tx: TxOf<'list'>,
-): Countersignature | undefined {
+): SignedBytes | undefined {
   const { seller, buyer, signature } = tx.body;
   const other = world.get(ACCOUNTS, equalBytes(tx.sender, seller) ? buyer : seller);
   const message = listingBytes(chain.chainId, termsOf(tx));
@@ -48,7 +40,7 @@ export function countersignatureOf(
 function isCountersigned(
   context: { readonly world: World; readonly chain: Chain },
   tx: TxOf<'list'>,
-  verify: VerifyBytes,
+  verify: VerifySignature,
 ): boolean {
   const other = countersignatureOf(context, tx);
   return other !== undefined && verify(other.publicKey, other.message, other.signature);
@@ -80,7 +72,7 @@ export const list: TxRule<'list'> = (context, tx) => {
   const unfit =
     checkRoom(world, market, { key: body, isNew: true }) ?? checkFunds(context, market, terms);
   if (unfit !== undefined) return unfit;
-  const verify: VerifyBytes = (key, message, signature) =>
+  const verify: VerifySignature = (key, message, signature) =>
     context.verify(key, { ...tx, bytes: message, signedBytes: message, signature });
   if (!isCountersigned(context, tx, verify)) return 'BAD_SIGNATURE';
   return ({ place }) => {

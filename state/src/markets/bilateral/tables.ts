@@ -44,7 +44,6 @@ export const OFFERS = table({
   group: (k) => offerGroup(k.account),
   about: 'key: account, id. A published offer or request; binds nobody.',
 });
-export type Offer = ValueOf<typeof OFFERS.value>;
 
 const ballotField = record('ballot', {
   validator: account,
@@ -133,6 +132,5 @@ export const DUTIES = table({
   }),
   about: 'key: market id. Who verifies in the running period of a bilateral market.',
 });
-export type Duty = ValueOf<typeof DUTIES.value>;
 
 export const BILATERAL_TABLES = [OFFERS, LISTINGS, CONTRACTS, LISTED, RIGHTS, DUTIES] as const;

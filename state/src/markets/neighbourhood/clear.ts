@@ -16,7 +16,7 @@ import { payArrears } from '../../ledger/arrears.js';
 import { ACCOUNTS, type OrderKey, periodGroup, PERIODS } from '../../schema.js';
 import { returnBond, sellerLockOf } from '../../tx/locks.js';
 import { type Bid, forfeit, keepLocks, returnBids, storeDeals } from '../sealed.js';
-import { contractId, type Deal } from './contracts.js';
+import { type AuctionDeal, contractId } from './contracts.js';
 import { sellerPerWh } from './flex.js';
 import { auctionGraph, nodeIn } from '../../../../market/src/neighbourhood/graph.js';
 import { lineGate, sayLineLimits } from './lines.js';
@@ -42,7 +42,7 @@ export function clear(step: MarketStep): StepResult {
 }
 
 interface Cleared {
-  readonly deals: readonly Deal[];
+  readonly deals: readonly AuctionDeal[];
   /** How many bids there were. */
   readonly orders: number;
 }
@@ -70,7 +70,7 @@ function clearRequests(step: MarketStep, isVoid: boolean): Cleared {
 }
 
 /** Bids come in ascending id of their accounts: that decides ties. */
-function auction(step: MarketStep, bids: readonly (Bid & SealedRequest)[]): readonly Deal[] {
+function auction(step: MarketStep, bids: readonly (Bid & SealedRequest)[]): readonly AuctionDeal[] {
   const { world, market } = step;
   const { rule, feedIn, retail, tick, edges } = market.params;
   const graph = present(auctionGraph(edges), 'genesis refuses a graph that is not connected');
@@ -149,7 +149,7 @@ function clearGame(step: MarketStep, isVoid: boolean): Cleared {
 /** Trades and their terms. */
 function storeContracts(
   step: MarketStep,
-  deals: readonly Deal[],
+  deals: readonly AuctionDeal[],
   isActive: (account: AccountId) => boolean,
 ): void {
   const key = periodKey(step);

@@ -1,16 +1,16 @@
 // Contracts of an interval as the state keeps them (market-neighbourhood 1.5): ids, both prices,
 // activations. Their energy and money: trades and positions, as in every market.
-import type { Money, Price, WattHour } from '../../../../core/src/amount.js';
+import type { Money } from '../../../../core/src/amount.js';
 import { encodeWire } from '../../../../core/src/codec/codec.js';
 import { type Hash, sha256 } from '../../../../core/src/hash.js';
 import { contractIdOf } from '../../../../core/src/listing.js';
 import { type MarketConfig, wheelingOf } from '../../../../core/src/markets.js';
-import type { AccountId } from '../../../../core/src/ids.js';
 import type { Side } from '../../../../core/src/tx.js';
 import type { Chain } from '../../chain.js';
 import { periodGroup, type PeriodKey } from '../../schema.js';
 import type { World } from '../../world.js';
 import { sellerLockOf } from '../../tx/locks.js';
+import type { Deal } from '../sealed.js';
 import { TERMS, type Terms, type TermsKey } from './tables.js';
 
 /** The name that its trade has: what is activated is found, shown and sold on by one id. */
@@ -41,13 +41,7 @@ export function lockOf(
   return (one.energyWh * (one.price + wheelingOf(market))) as Money;
 }
 
-export interface Deal {
-  readonly seller: AccountId;
-  readonly buyer: AccountId;
-  readonly energyWh: WattHour;
-  readonly buyPrice: Price;
-  readonly sellPrice: Price;
-  readonly biddingRound: number;
+export interface AuctionDeal extends Deal {
   readonly auctioneer: string;
 }
 
@@ -55,7 +49,7 @@ export interface Deal {
 export const auctionHash = (
   chain: Pick<Chain, 'chainId'>,
   at: PeriodKey & { readonly node: string; readonly biddingRound: number },
-  deals: readonly Deal[],
+  deals: readonly AuctionDeal[],
 ): Hash =>
   sha256(
     encodeWire([

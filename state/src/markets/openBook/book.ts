@@ -1,8 +1,13 @@
 // The open orders of a period (two-round, uniform, continuous): reading the book in order of time,
 // and what a trade or the end of the book does to locks and positions. Which orders trade, the
 // mechanism says. A traded part keeps its lock until settlement (settlement 2).
-import { cost, NO_ENERGY, NO_MONEY } from '../../../../core/src/amount.js';
-import type { Price, WattHour } from '../../../../core/src/amount.js';
+import {
+  cost,
+  NO_ENERGY,
+  NO_MONEY,
+  type Price,
+  type WattHour,
+} from '../../../../core/src/amount.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { present } from '../../../../core/src/assert.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';

@@ -4,6 +4,7 @@ import {
   MAX_AMOUNT,
   type Money,
   NO_MONEY,
+  type PeriodIndex,
   subMoney,
   type WattHour,
 } from '../../../../core/src/amount.js';
@@ -11,7 +12,6 @@ import { present } from '../../../../core/src/assert.js';
 import { compareBytes, keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import type { ErrorCode } from '../../../../core/src/errors.js';
-import type { PeriodIndex } from '../../../../core/src/amount.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { TxOf } from '../../../../core/src/tx.js';
 import { curtailment } from '../../../../market/src/grid/curtail.js';

@@ -1,7 +1,7 @@
 // A disputed contract that the regulator refunds (market-reputation 1.10): it counts as not
 // delivered, and both meters are settled again with the grid (settlement 3.5). The lines get a new
 // version, from which later corrections go on.
-import type { Money, WattHour } from '../../../../core/src/amount.js';
+import { type Money, NO_MONEY, type WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { keep } from '../../settlement/again.js';
@@ -14,8 +14,6 @@ import { note } from '../../totals/totals.js';
 import type { ApplyContext } from '../../tx/context.js';
 import { type ContractEntry, NO_WH, putContract, stateAfter } from './contracts.js';
 import type { Contract } from './tables.js';
-
-const NO_MONEY = 0n as Money;
 
 /** What is settled in a period, at the time of a transaction. */
 function stepOf(context: ApplyContext, { market: id, period }: Contract): MarketStep {
