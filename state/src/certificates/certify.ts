@@ -11,7 +11,7 @@ import type { LabelRange } from '../../../market/src/settle/labels.js';
 import type { Ledger } from '../ledger/ledger.js';
 import type { World } from '../world.js';
 import { queueOf, storedRange, takeOldest } from './queue.js';
-import { CERTIFICATES, CERTIFIED, HOLDINGS, ORIGINS } from './tables.js';
+import { type Certificate, CERTIFICATES, CERTIFIED, HOLDINGS, ORIGINS } from './tables.js';
 
 export interface CertifyAt {
   readonly world: World;
@@ -72,9 +72,9 @@ function certificateLine({ world, ledger }: Omit<CertifyAt, 'timeMs'>, told: Tol
 export function handOver(
   at: Omit<CertifyAt, 'timeMs'>,
   { serial, to }: { readonly serial: bigint; readonly to: AccountId },
+  before: Certificate,
 ): void {
   const { world } = at;
-  const before = present(world.get(CERTIFICATES, serial), 'checked');
   const { owner: from } = before;
   world.set(CERTIFICATES, serial, { ...before, owner: to });
   world.delete(HOLDINGS, { owner: from, serial });
@@ -84,9 +84,8 @@ export function handOver(
 }
 
 /** Ends a certificate for ever: its kWh are claimed by its owner. */
-export function retire(at: Omit<CertifyAt, 'timeMs'>, serial: bigint): void {
+export function retire(at: Omit<CertifyAt, 'timeMs'>, serial: bigint, before: Certificate): void {
   const { world } = at;
-  const before = present(world.get(CERTIFICATES, serial), 'checked');
   const { made, retired } = certifiedOf(world);
   world.set(CERTIFICATES, serial, { ...before, retired: true });
   world.set(HOLDINGS, { owner: before.owner, serial }, { retired: true });

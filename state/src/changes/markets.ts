@@ -148,7 +148,10 @@ export const closeMarket: ChangeRule<'closeMarket'> = {
     return refuseStart(context, market, period) ?? refuseRoom(context, closed);
   },
   carryOut(context, { market: id, period }) {
-    const market = present(marketOf(context.chain, id), 'checked');
+    const market = present(
+      marketOf(context.chain, id),
+      'a market that is closed is one of the chain',
+    );
     putTerms(context, { ...termsFrom(period, market), closed: true });
     callOff(context.world, id);
   },

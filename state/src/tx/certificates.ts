@@ -4,30 +4,33 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { handOver, retire } from '../certificates/certify.js';
-import { CERTIFICATES } from '../certificates/tables.js';
+import { type Certificate, CERTIFICATES } from '../certificates/tables.js';
 import { type CheckContext, accountOf, type TxRule } from './context.js';
 
 /** The owner may dispose of it, and it is not retired. A certificate belongs to no market. */
-function refusal(
+function ownedBy(
   { world }: CheckContext,
   { body, sender }: TxOf<'transferCertificate' | 'retireCertificate'>,
-): ErrorCode | undefined {
+): ErrorCode | Certificate {
   if (body.market !== '') return 'UNKNOWN_MARKET';
   const found = world.get(CERTIFICATES, body.serial);
   if (found === undefined) return 'NOT_FOUND';
   if (!equalBytes(found.owner, sender)) return 'NOT_ALLOWED';
-  return found.retired ? 'CERTIFICATE_RETIRED' : undefined;
+  return found.retired ? 'CERTIFICATE_RETIRED' : found;
 }
 
 export const transferCertificate: TxRule<'transferCertificate'> = (context, tx) => {
-  const refused = refusal(context, tx);
-  if (refused !== undefined) return refused;
+  const found = ownedBy(context, tx);
+  if (typeof found === 'string') return found;
   const to = accountOf(context, tx.body.to);
   // A meter signs readings alone: what it got nobody could move again.
   if (to === undefined || to.role === 'meter' || equalBytes(tx.body.to, tx.sender))
     return 'UNKNOWN_ACCOUNT';
-  return (at) => handOver(at, tx.body);
+  return (at) => handOver(at, tx.body, found);
 };
 
-export const retireCertificate: TxRule<'retireCertificate'> = (context, tx) =>
-  refusal(context, tx) ?? ((at) => retire(at, tx.body.serial));
+export const retireCertificate: TxRule<'retireCertificate'> = (context, tx) => {
+  const found = ownedBy(context, tx);
+  if (typeof found === 'string') return found;
+  return (at) => retire(at, tx.body.serial, found);
+};

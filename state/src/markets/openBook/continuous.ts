@@ -106,9 +106,9 @@ function sayReduced(
 function sellRight(at: BookAt, deal: Deal, place: bigint): void {
   const { seller, buyer, energyWh, price } = deal;
   const { right, id } = seller.order;
-  const names = [at.market.id];
   const named = present(right, 'an order that sells a right');
-  const key = present(contractKeyOf(at.ledger.chain.chainId, names, named), 'checked') as TradeKey;
+  const found = contractKeyOf(at.ledger.chain.chainId, [at.market.id], named);
+  const key = present(found, 'a right in the book names a contract of its market') as TradeKey;
   const { side, price: bid } = buyer.order;
   releaseLock(at.ledger, buyer.account, openLockOf(at.market, { side, price: bid, energyWh }));
   moveRight(at, { key, taker: buyer.account, energyWh, price, id, place });
