@@ -1,14 +1,14 @@
 // Forecasts that take no thought: what any other has to beat.
 import { DAY_MS } from '../core/src/time.js';
 import type { Forecast, Guess } from '../home/src/agent/forecast.js';
-import { type Asked, netOf } from '../home/src/agent/past.js';
+import { type ForecastQuery, netOf } from '../home/src/agent/past.js';
 
 const WEEK = [1, 2, 3, 4, 5, 6, 7];
 
 const sure = (wh: number): Guess => ({ low: wh, likely: wh, high: wh });
 
 /** What was counted in the period that began then; nothing may be missing since. */
-function netAt({ past, periodMs }: Asked, startMs: number): number | undefined {
+function netAt({ past, periodMs }: ForecastQuery, startMs: number): number | undefined {
   const newestMs = past.at(-1)?.startMs ?? startMs;
   const counted = past[past.length - 1 - (newestMs - startMs) / periodMs];
   return counted && netOf(counted);

@@ -22,7 +22,7 @@ import {
 import { method } from './method.js';
 import { pageFrom } from './page.js';
 import { atTip } from './read.js';
-import { showBody, type Shown } from './show.js';
+import { showBody, type ShownValue } from './show.js';
 
 const who = {
   account: accountText('its account'),
@@ -33,7 +33,7 @@ const change = z.object({
   id: hash('of the transaction that proposed it'),
   kind: text('of that transaction'),
   about: text('what it does, in words'),
-  body: named<Shown>('by kind: transactions.md'),
+  body: named<ShownValue>('by kind: transactions.md'),
   proposer: z.object(who),
   proposed: integer('when, chain ms'),
   until: integer('when it lapses if it is not decided by then, chain ms'),

@@ -35,7 +35,7 @@ export const evidence = z.strictObject({
 export type Evidence = z.output<typeof evidence>;
 
 /** What its reader knows without any node: all of it is in the genesis file. */
-export interface Ground {
+export interface KnownChain {
   readonly chain: Chain;
   readonly genesis: TrustedHeader;
   /** Chain ms. */
@@ -50,7 +50,7 @@ const NEVER = 1n << 62n;
  */
 export function lastHeader(
   { hops: given }: Pick<Evidence, 'hops'>,
-  { chain, genesis, now }: Ground,
+  { chain, genesis, now }: KnownChain,
 ): SignedHeader {
   // Their sizes are in the schema; nothing else is taken for granted of them.
   const hops = given as unknown as readonly Hop[];
@@ -82,11 +82,11 @@ export interface Shown {
 }
 
 /** What the evidence shows. Throws the code of the first thing that does not hold. */
-export async function checkEvidence(given: Evidence, ground: Ground): Promise<Shown> {
-  const { chain } = ground;
+export async function checkEvidence(given: Evidence, known: KnownChain): Promise<Shown> {
+  const { chain } = known;
   if (toHex(given.chainId) !== toHex(chain.chainId))
     throw new ProtocolError('WRONG_CHAIN', 'this proof is of another chain than the genesis file');
-  const signed = lastHeader(given, ground);
+  const signed = lastHeader(given, known);
   const { header } = signed;
   const { leaves = [], events = [], question } = given;
   for (const { kind, key, value, proof } of leaves) {

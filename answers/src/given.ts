@@ -44,15 +44,15 @@ function readAnswer<T>({ name }: Asked, read: () => T): T {
   }
 }
 
-export function bytesOf<T extends Uint8Array>(hex: string): T {
+export function givenBytes<T extends Uint8Array>(hex: string): T {
   const bytes = fromHex(hex);
   if (bytes === undefined) throw nonsense();
   return bytes as T;
 }
 
 const setOf = ({ set, beaconListRoot }: Path['hops'][number]['next'] & object): GivenSet => ({
-  set: set.map(({ id, publicKey }) => ({ id: bytesOf(id), publicKey: bytesOf(publicKey) })),
-  beaconListRoot: bytesOf(beaconListRoot),
+  set: set.map(({ id, publicKey }) => ({ id: givenBytes(id), publicKey: givenBytes(publicKey) })),
+  beaconListRoot: givenBytes(beaconListRoot),
 });
 
 const questionOf = ({ height, hash }: Standing) => ({
@@ -77,8 +77,8 @@ export async function askWay(link: Asked, from: Standing, to?: bigint): Promise<
     tip: BigInt(at.height),
     hops: hops.map(({ header, certificate, next, ...set }) => ({
       ...setOf(set),
-      header: bytesOf(header),
-      certificate: bytesOf(certificate),
+      header: givenBytes(header),
+      certificate: givenBytes(certificate),
       next: next && setOf(next),
     })),
   }));
@@ -92,7 +92,7 @@ export async function askStart(
   const { start } = await link.call('light_path', { ...questionOf(from), start: true });
   return readAnswer(link, () => {
     if (start === undefined) throw nonsense();
-    return { header: bytesOf(start.header), next: setOf(start.next) };
+    return { header: givenBytes(start.header), next: setOf(start.next) };
   });
 }
 
@@ -103,8 +103,8 @@ export async function askHeader(
 ): Promise<Pick<GivenHeader, 'header' | 'certificate'>> {
   const found = await link.call('chain_header', { height: String(height), raw: true });
   return readAnswer(link, () => ({
-    header: bytesOf(found.headerBytes ?? ''),
-    certificate: bytesOf(found.certificateBytes ?? ''),
+    header: givenBytes(found.headerBytes ?? ''),
+    certificate: givenBytes(found.certificateBytes ?? ''),
   }));
 }
 
@@ -119,9 +119,9 @@ export async function askLeaves(
   return readAnswer(link, () =>
     leaves.map(({ kind, key, value, proof }) => ({
       kind: Number(kind),
-      key: bytesOf(key),
-      value: value === null ? null : bytesOf(value),
-      proof: bytesOf(proof),
+      key: givenBytes(key),
+      value: value === null ? null : givenBytes(value),
+      proof: givenBytes(proof),
     })),
   );
 }

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
 import type { MarketConfig } from '../../core/src/markets.js';
-import { termsOf } from '../../state/src/markets/metered/limits.js';
+import { limitsAt } from '../../state/src/markets/metered/limits.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';
 import { periodGroup, type PeriodKey, SETTLEMENTS } from '../../state/src/schema.js';
 import type { ReadLeaf, World } from '../../state/src/world.js';
@@ -47,7 +47,7 @@ interface Asked {
 export function meteredView(asked: Asked): Metered {
   const { world, read, market, period, account } = asked;
   const terms =
-    account && !isForgotten(asked) ? termsOf(read, market, { account, period }) : undefined;
+    account && !isForgotten(asked) ? limitsAt(read, market, { account, period }) : undefined;
   return {
     price: market.params.price,
     community: asked.isSettled ? communityOf(world, { market: market.id, period }) : null,

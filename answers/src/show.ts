@@ -25,7 +25,7 @@ export const receipt = z.object({
 
 export { showLine };
 
-export type Shown =
+export type ShownValue =
   | bigint
   | number
   | string
@@ -39,7 +39,7 @@ export const transaction = z.object({
   id: hash('its id'),
   kind: text('its kind, or `system` for a boundary step'),
   sender: accountText('null: a boundary step').nullable(),
-  body: named<Shown>('by kind: transactions.md'),
+  body: named<ShownValue>('by kind: transactions.md'),
 });
 
 export type ReceiptView = z.output<typeof receipt>;
@@ -81,15 +81,15 @@ export function showSystemTx(bytes: Uint8Array): TransactionView {
   return { id: sha256(bytes), kind: 'system', sender: null, body };
 }
 
-const shownValue = (name: string, value: Shown): Shown =>
+const shownValue = (name: string, value: ShownValue): ShownValue =>
   typeof value === 'object' && value !== null && 'mechanism' in value
     ? marketView(value as unknown as MarketConfig)
     : shownField(name, value as never);
 
 /** A body by its field names. */
-export function showBody(of: object): Record<string, Shown> {
-  const body: Record<string, Shown> = {};
-  for (const [name, value] of Object.entries(of) as [string, Shown | undefined][])
+export function showBody(of: object): Record<string, ShownValue> {
+  const body: Record<string, ShownValue> = {};
+  for (const [name, value] of Object.entries(of) as [string, ShownValue | undefined][])
     body[name] = value === undefined ? null : shownValue(name, value);
   return body;
 }

@@ -12,8 +12,8 @@ import { made } from './statements.js';
 const NAME = `O'Neil & "Söhne"\u00a0<b>x</b>`;
 
 test('a page that a browser saved holds', { skip: noBrowser }, async () => {
-  const { built, ground } = await made({ name: NAME });
-  const seal = sealOf(checkStatement(built, ground));
+  const { built, known } = await made({ name: NAME });
+  const seal = sealOf(checkStatement(built, known));
   const browser = await openBrowser();
   try {
     const tab = await browser.newPage();

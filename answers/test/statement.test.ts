@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { before, test } from 'node:test';
 import { build } from 'esbuild';
 import { sha256 } from '../../core/src/hash.js';
-import { checkStatement, type StatementGround } from '../src/statement/check.js';
+import { checkStatement, type KnownGenesis } from '../src/statement/check.js';
 import type { Statement } from '../src/statement/form.js';
 import { embeddedIn } from '../src/statement/markup.js';
 import { written } from '../src/statement/numbers.js';
@@ -17,14 +17,14 @@ import { statementCsv } from '../src/statement/table.js';
 import { DAY, faultsIn, made, TYPED } from './statements.js';
 
 let statement: Statement;
-let ground: StatementGround;
+let known: KnownGenesis;
 
 before(async () => {
-  ({ built: statement, ground } = await made());
+  ({ built: statement, known } = await made());
 });
 
 test('a statement tells what was used, from whom, and for how much; all of it is proved', () => {
-  const { faults, signers } = checkStatement(statement, ground);
+  const { faults, signers } = checkStatement(statement, known);
   assert.deepEqual({ faults, signers }, { faults: [], signers: 1 });
   const { sum, neighbours, rows, settledUntil } = statement;
   // 5.8 kWh at 0.20 from one neighbour, 2 kWh at 0.30 from the grid.
@@ -45,7 +45,7 @@ test('a chain of older rules tells the same, and says that nothing proves it', a
   assert.deepEqual(old.built.sum, statement.sum);
   assert.deepEqual(old.built.rows, statement.rows);
   assert.equal(old.built.settledUntil, statement.settledUntil);
-  assert.match(faultsIn(old.built, old.ground), /^BAD_PROOF a node told/);
+  assert.match(faultsIn(old.built, old.known), /^BAD_PROOF a node told/);
 });
 
 const changed = (text: string, at: number): string =>
@@ -72,7 +72,7 @@ test('one changed digit in any field is found and named', () => {
   assert.ok(all.length > 300, `${all.length} fields`);
   for (const [path, forged] of all) {
     const names = path.split('.');
-    const found = faultsIn(forged, ground);
+    const found = faultsIn(forged, known);
     const field = path === 'form' || path === 'community.chainId' ? '' : (names.at(-1) as string);
     const row = names[0] === 'rows' && field !== 'of' ? statement.rows[Number(names[1])]?.of : '';
     const isNamed = names[0] === 'span' ? /span|time/.test(found) : found.includes(field);
@@ -91,15 +91,15 @@ test('changed proofs, and true ones of another time, prove nothing', () => {
   const flip = lines((all) => {
     all[24] = changed(all[24] as string, (all[24] as string).search(/\d{9}/));
   });
-  assert.match(faultsIn(flip, ground), /^BAD_PROOF/);
+  assert.match(faultsIn(flip, known), /^BAD_PROOF/);
   const late = lines((all) => {
     all[1] = all[2] as string;
   });
-  assert.match(faultsIn(late, ground), /^BAD_PROOF.*T00:00/);
+  assert.match(faultsIn(late, known), /^BAD_PROOF.*T00:00/);
 });
 
 test('the hash of one header is enough, and of another one it is not', () => {
-  const { hash } = checkStatement(statement, ground);
+  const { hash } = checkStatement(statement, known);
   assert.equal(faultsIn(statement, { header: hash }), '');
   const [row] = statement.rows;
   const forged = {

@@ -2,24 +2,24 @@
 // together of them, it is not taken for a statement.
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { checkStatement, type StatementGround } from '../src/statement/check.js';
+import { checkStatement, type KnownGenesis } from '../src/statement/check.js';
 import type { Statement } from '../src/statement/form.js';
 import { sealOf, statementPage } from '../src/statement/page.js';
 import { pageFaults } from '../src/statement/pageFaults.js';
 import { faultsIn, made } from './statements.js';
 
 let statement: Statement;
-let ground: StatementGround;
+let known: KnownGenesis;
 
 before(async () => {
-  ({ built: statement, ground } = await made());
+  ({ built: statement, known } = await made());
 });
 
 /** With other proofs, and with every figure as these seem to have it. */
 function fitted(marks: Statement['proof']['marks']): Statement {
   const proof = { ...statement.proof, marks };
   try {
-    return { ...checkStatement({ ...statement, neighbours: [], proof }, ground).proved, proof };
+    return { ...checkStatement({ ...statement, neighbours: [], proof }, known).proved, proof };
   } catch {
     return { ...statement, neighbours: [], proof };
   }
@@ -27,7 +27,7 @@ function fitted(marks: Statement['proof']['marks']): Statement {
 
 test('the lines of a market count once', () => {
   const { marks } = statement.proof;
-  assert.match(faultsIn(fitted([...marks, ...marks]), ground), /^BAD_PROOF/);
+  assert.match(faultsIn(fitted([...marks, ...marks]), known), /^BAD_PROOF/);
 });
 
 test('a home of which nothing is proved did not use nothing', () => {
@@ -35,25 +35,25 @@ test('a home of which nothing is proved did not use nothing', () => {
   assert.ok(mark);
   const [none, last] = [mark.lines.map(() => ''), mark.lines.map(() => mark.lines.at(-1) ?? '')];
   for (const lines of [none, last])
-    assert.match(faultsIn(fitted([{ ...mark, lines }]), ground), /^BAD_PROOF/);
+    assert.match(faultsIn(fitted([{ ...mark, lines }]), known), /^BAD_PROOF/);
 });
 
 test('a market in which the home was not is named', () => {
   const [market] = statement.markets;
   assert.ok(market);
   const more = { ...statement, markets: [market, { ...market, id: 'other' }] };
-  assert.match(faultsIn(more, ground), /markets/);
+  assert.match(faultsIn(more, known), /markets/);
 });
 
 test('a header that is trusted says of which chain it is, and who signed it', () => {
-  const { hash, signers } = checkStatement(statement, ground);
+  const { hash, signers } = checkStatement(statement, known);
   assert.equal(checkStatement(statement, { header: hash }).signers, signers);
   const community = { ...statement.community, chainId: '00'.repeat(32) };
   assert.match(faultsIn({ ...statement, community }, { header: hash }), /^WRONG_CHAIN/);
 });
 
 test('a page says what its statement says, word by word', () => {
-  const seal = sealOf(checkStatement(statement, ground));
+  const seal = sealOf(checkStatement(statement, known));
   for (const language of ['en', 'de', 'zh'] as const)
     for (const given of [undefined, seal]) {
       const page = statementPage(statement, language, given);

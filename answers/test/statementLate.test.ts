@@ -7,7 +7,7 @@ import { FakeView } from '../../node/test/fakeView.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import { buildStatement } from '../src/statement/build.js';
-import { statementGround } from '../src/statement/ground.js';
+import { knownGenesis } from '../src/statement/known.js';
 import { clientOf, DAY, faultsIn } from './statements.js';
 
 const DEADLINE = 600_000n;
@@ -41,5 +41,5 @@ test('a period that an outage held up is in the statement, which holds', async (
       ['2', '1.000'],
     ],
   );
-  assert.equal(faultsIn(built, statementGround(view.genesis, view.chainNowMs())), '');
+  assert.equal(faultsIn(built, knownGenesis(view.genesis, view.chainNowMs())), '');
 });

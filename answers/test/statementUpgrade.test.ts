@@ -6,9 +6,9 @@ import { printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { PERIOD } from '../../state/test/harness.js';
-import { type Asked, buildStatement } from '../src/statement/build.js';
+import { buildStatement, type Caller } from '../src/statement/build.js';
 import { checkStatement } from '../src/statement/check.js';
-import { statementGround } from '../src/statement/ground.js';
+import { knownGenesis } from '../src/statement/known.js';
 import { asksOf } from './asks.js';
 import { clientOf, faultsIn } from './statements.js';
 
@@ -28,13 +28,13 @@ const wishFor = (day: string) => ({
   span: { from: day, to: day, zone: 'UTC' },
   withNeighbours: false,
 });
-const ground = statementGround(view.genesis, view.chainNowMs());
+const known = knownGenesis(view.genesis, view.chainNowMs());
 
 test('settlement 9.7: a day before is told whole, a day after is proved', async () => {
   const before = await buildStatement(clientOf(view), wishFor('1970-01-01'));
   assert.deepEqual([before.sum.boughtKwh, before.proof.marks], ['3.000', []]);
   const after = await buildStatement(clientOf(view), wishFor('1970-01-02'));
-  const { faults, hash } = checkStatement(after, ground);
+  const { faults, hash } = checkStatement(after, known);
   assert.deepEqual([after.sum.boughtKwh, faults], ['2.000', []]);
   assert.equal(faultsIn(after, { header: hash }), '');
 });
@@ -57,15 +57,15 @@ test('settlement 9.7: half a day that a node proves as a whole one is refused', 
       ...((await honest.call(name as never, params)) as object),
       ...(name === 'account_totals' && { since: null }),
     }),
-  } as unknown as Asked;
+  } as unknown as Caller;
   const half = await buildStatement(lying, wishFor('1970-01-01'));
   assert.ok(half.proof.marks.length > 0);
-  assert.match(faultsIn(half, ground), /BAD_PROOF .*running totals since 1970-01-01/);
+  assert.match(faultsIn(half, known), /BAD_PROOF .*running totals since 1970-01-01/);
   const { upgrades, ...proof } = half.proof;
-  assert.match(faultsIn({ ...half, proof }, ground), /BAD_PROOF proof\.upgrades/);
+  assert.match(faultsIn({ ...half, proof }, known), /BAD_PROOF proof\.upgrades/);
   const never = {
     ...half,
     proof: { ...half.proof, upgrades: { value: '', proof: upgrades?.proof } },
   };
-  assert.match(faultsIn(never, ground), /BAD_PROOF proof\.upgrades/);
+  assert.match(faultsIn(never, known), /BAD_PROOF proof\.upgrades/);
 });

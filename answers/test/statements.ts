@@ -5,9 +5,9 @@ import { printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { toJson } from '../../rpc/src/encode.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
-import { type Asked, buildStatement } from '../src/statement/build.js';
+import { buildStatement, type Caller } from '../src/statement/build.js';
 import { type Checked, checkStatement } from '../src/statement/check.js';
-import { statementGround } from '../src/statement/ground.js';
+import { knownGenesis } from '../src/statement/known.js';
 import { METHODS } from '../src/table.js';
 import { asksOf } from './asks.js';
 
@@ -15,11 +15,11 @@ export const DAY = '1970-01-01';
 export const TYPED = '<script>alert(1)</script>';
 
 /** As a client has it: JSON both ways. */
-export function clientOf(view: FakeView): Asked {
+export function clientOf(view: FakeView): Caller {
   const asks = asksOf(view) as Readonly<Record<string, (params: object) => unknown>>;
   const call = async (name: string, params: unknown): Promise<unknown> =>
     toJson(await asks[name]?.(METHODS[name]?.params.parse(params) as object));
-  return { call } as unknown as Asked;
+  return { call } as unknown as Caller;
 }
 
 /** Four periods in which `sun` sells to `shade`, under the newest rules or others. */
@@ -35,7 +35,7 @@ export async function made(more: object = {}) {
   const account = printAccount(run.id('shade'));
   const span = { from: DAY, to: DAY, zone: 'UTC' };
   const built = await buildStatement(clientOf(view), { account, span, withNeighbours: true });
-  return { built, ground: statementGround(view.genesis, view.chainNowMs()) };
+  return { built, known: knownGenesis(view.genesis, view.chainNowMs()) };
 }
 
 /** What names the change: fields of faults, or the words of a refusal. */

@@ -2,19 +2,22 @@
 // and a plot of each of its quantities.
 import type { CompareReport } from '../../market/src/file/compare.js';
 import { BLUE, GREEN, GREY, ORANGE, page, table } from './demo/page.js';
-import { plot, type Series } from './demo/plot.js';
+import { plot, type PlotSeries } from './demo/plot.js';
 import { type Compared, comparedLines, COMPARISON, comparisonRows } from './printMarket.js';
 
 export function compareReport(report: CompareReport, file: string): string {
   const compared = comparedLines(report).flatMap(({ name, result }) =>
     result === undefined ? [] : [{ name, ...result }],
   );
-  const series = (look: Omit<Series, 'values'>, of: (one: Compared) => string | null): Series => ({
+  const series = (
+    look: Omit<PlotSeries, 'values'>,
+    of: (one: Compared) => string | null,
+  ): PlotSeries => ({
     ...look,
     // For the screen only.
     values: compared.map((one) => (of(one) === null ? undefined : Number(of(one)))),
   });
-  const figure = (title: string, unit: string, shown: readonly Series[]): string =>
+  const figure = (title: string, unit: string, shown: readonly PlotSeries[]): string =>
     plot({ title, unit, label: (i) => compared[i]?.name ?? '', series: shown });
   const bars = (name: string, colour: string) => ({ name, colour, kind: 'bars' }) as const;
   const points = (name: string, colour: string) => ({ name, colour, kind: 'points' }) as const;

@@ -4,9 +4,9 @@ import type { z } from 'zod';
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 import {
   checkEvidence,
-  EVIDENCE_FORM,
   evidence,
-  type Ground,
+  EVIDENCE_FORM,
+  type KnownChain,
   lastHeader,
   type Shown,
 } from '../../answers/src/evidence.js';
@@ -58,8 +58,8 @@ export const writeEvidence = (file: string, given: EvidenceJson): void =>
 type Way = Pick<EvidenceJson, 'form' | 'chainId' | 'hops'>;
 
 /** From genesis to the newest header of a node, or to that of a height. */
-export async function askWay(client: RpcClient, ground: Ground, height?: string): Promise<Way> {
-  const chainId = toHex(ground.chain.chainId);
+export async function askWay(client: RpcClient, known: KnownChain, height?: string): Promise<Way> {
+  const chainId = toHex(known.chain.chainId);
   const asked = { fromHeight: '0', fromHash: chainId, ...(height && { toHeight: height }) };
   const { hops } = await client.call('light_path', asked);
   if (hops.length === 0) throw new ProtocolError('NOT_READY', 'the chain has no block yet');
@@ -71,15 +71,15 @@ const bytesOf = (hex: string): Uint8Array => present(fromHex(hex), 'answers of a
 /** The answer of a method with all that proves it. Throws the code of what does not hold. */
 export async function askProven(
   client: RpcClient,
-  ground: Ground,
+  known: KnownChain,
   { method, params, height }: Question & { readonly height?: string },
 ): Promise<EvidenceJson> {
-  const way = await askWay(client, ground, height);
-  const { header } = lastHeader(readEvidence(way, 'the answer of the node'), ground);
+  const way = await askWay(client, known, height);
+  const { header } = lastHeader(readEvidence(way, 'the answer of the node'), known);
   const asked = present(METHODS[method], 'a known method').params.parse(params);
-  const question = present(leafQuestion(ground.chain, method, asked), 'leaves answer it');
+  const question = present(leafQuestion(known.chain, method, asked), 'leaves answer it');
   const leaves: ResultOf<'light_leaves'>['leaves'][number][] = [];
-  await proven(question, { chain: ground.chain, header }, async (keys, at) => {
+  await proven(question, { chain: known.chain, header }, async (keys, at) => {
     const wanted = keys.map(({ kind, key }) => ({ kind: String(kind), key: toHex(key) }));
     const found = await client.call('light_leaves', { leaves: wanted, height: String(at) });
     leaves.push(...found.leaves);
@@ -107,11 +107,11 @@ export function provedAt({ signed }: Shown, { genesis, file }: OwnGenesis) {
   };
 }
 
-export function printProved(shown: Shown, ground: OwnGenesis): void {
-  const { height, time, signed, validators, genesis } = provedAt(shown, ground);
+export function printProved(shown: Shown, known: OwnGenesis): void {
+  const { height, time, signed, validators, genesis } = provedAt(shown, known);
   const by = `signed by ${signed} of ${validators} validators (${genesis})`;
   printLine(`proved     block ${height} of ${time}, ${by}`);
 }
 
-export const check = (given: EvidenceJson, ground: Ground): Promise<Shown> =>
-  checkEvidence(readEvidence(given, 'the answer of the node'), ground);
+export const check = (given: EvidenceJson, known: KnownChain): Promise<Shown> =>
+  checkEvidence(readEvidence(given, 'the answer of the node'), known);

@@ -59,12 +59,12 @@ export function marketJson(id: string, o: MarketOptions): object {
   ]);
   const given = (o.offset ?? []).map(([name, value]) => [
     known('--offset', name, offsets),
-    whole(`--offset ${name}`, value),
+    integerIn(`--offset ${name}`, value),
   ]);
   return {
     id,
     mechanism,
-    ...(o.periodMs !== undefined && { periodMs: whole('--period-ms', o.periodMs) }),
+    ...(o.periodMs !== undefined && { periodMs: integerIn('--period-ms', o.periodMs) }),
     ...(given.length > 0 && { offsets: Object.fromEntries(given) as object }),
     params,
     ...(modules.length > 0 && { modules: Object.fromEntries(modules) as object }),
@@ -102,7 +102,7 @@ function paramJson(name: string, value: string): unknown {
       return flag(option, value);
     case 'count':
     case 'ms':
-      return whole(option, value);
+      return integerIn(option, value);
     case 'names':
       return value.split(',');
     case 'edges':
@@ -131,7 +131,7 @@ export const consensusJson = (settings: Settings = []): object =>
   Object.fromEntries(
     settings.map(([name, value]) => [
       name,
-      name === 'fallbackProposers' ? flag(`--consensus ${name}`, value) : whole(name, value),
+      name === 'fallbackProposers' ? flag(`--consensus ${name}`, value) : integerIn(name, value),
     ]),
   );
 
@@ -149,7 +149,7 @@ function flag(option: string, value: string): boolean {
 }
 
 /** Throws USAGE. */
-export function whole(option: string, text: string): number {
+export function integerIn(option: string, text: string): number {
   if (/^(0|-?[1-9][0-9]{0,14})$/.test(text)) return Number(text);
   throw new ProtocolError('USAGE', `${option}: expected a whole number`);
 }

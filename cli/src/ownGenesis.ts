@@ -2,9 +2,9 @@
 // network. A node could show a genesis file of its own making, so none is ever asked for it.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Ground } from '../../answers/src/evidence.js';
-import type { StatementGround } from '../../answers/src/statement/check.js';
-import { statementGround } from '../../answers/src/statement/ground.js';
+import type { KnownChain } from '../../answers/src/evidence.js';
+import type { KnownGenesis } from '../../answers/src/statement/check.js';
+import { knownGenesis } from '../../answers/src/statement/known.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { trustedGenesis } from '../../light/src/start.js';
 import { loadOptions } from '../../node/src/config.js';
@@ -13,18 +13,18 @@ import { chainOf } from '../../state/src/genesis/start.js';
 import type { NodeOptions } from './client.js';
 import { readGenesisJson } from './genesisFile.js';
 
-export interface GenesisOptions extends Pick<NodeOptions, 'config' | 'dir'> {
+export interface GenesisPlace extends Pick<NodeOptions, 'config' | 'dir'> {
   readonly genesis?: string;
 }
 
-export interface OwnGenesis extends Ground {
+export interface OwnGenesis extends KnownChain {
   readonly file: string;
   readonly currency: string;
   /** The same for statements. */
-  readonly statement: StatementGround;
+  readonly statement: KnownGenesis;
 }
 
-function fileIn({ genesis, config, dir }: GenesisOptions): string | undefined {
+function fileIn({ genesis, config, dir }: GenesisPlace): string | undefined {
   if (genesis !== undefined) return genesis;
   const named =
     config === undefined ? join(dir ?? '', 'genesis.json') : loadOptions(config).genesis;
@@ -32,10 +32,10 @@ function fileIn({ genesis, config, dir }: GenesisOptions): string | undefined {
 }
 
 /** For programs, which get proofs all the same and can check them elsewhere. */
-export const ownGenesisIfThere = (options: GenesisOptions): OwnGenesis | undefined =>
+export const ownGenesisIfThere = (options: GenesisPlace): OwnGenesis | undefined =>
   fileIn(options) === undefined ? undefined : ownGenesisOf(options);
 
-function fileOf(options: GenesisOptions): string {
+function fileOf(options: GenesisPlace): string {
   const file = fileIn(options);
   if (file !== undefined) return file;
   throw new ProtocolError(
@@ -46,7 +46,7 @@ function fileOf(options: GenesisOptions): string {
 }
 
 /** Throws NOT_FOUND where there is no genesis file, GENESIS. */
-export function ownGenesisOf(options: GenesisOptions): OwnGenesis {
+export function ownGenesisOf(options: GenesisPlace): OwnGenesis {
   const file = fileOf(options);
   const genesis = readGenesis(readGenesisJson(file));
   const { chainId, time, currency, wallStartMs, chainStartMs, rate } = genesis;
@@ -56,6 +56,6 @@ export function ownGenesisOf(options: GenesisOptions): OwnGenesis {
     ...{ file, currency, now },
     chain: chainOf(genesis),
     genesis: trustedGenesis({ chainId, time, validators }),
-    statement: statementGround(genesis, now),
+    statement: knownGenesis(genesis, now),
   };
 }

@@ -101,11 +101,11 @@ export async function importSnapshot(
   ]);
   const trusted = trust === undefined ? undefined : readTrusted(trust);
   const file = own.genesis ?? join(own.dataDir, 'genesis.json');
-  const ground = ownGenesisOf({ genesis: file });
+  const known = ownGenesisOf({ genesis: file });
   let toldAt = performance.now();
   const loaded = await importInto(own.dataDir, snapshot, {
     genesis: readGenesis(readGenesisJson(file)),
-    believe: believer(ground, trusted),
+    believe: believer(known, trusted),
     onPart(part, parts) {
       if (performance.now() - toldAt < TELL_MS) return;
       toldAt = performance.now();

@@ -66,9 +66,9 @@ export interface CheckedFile extends Checked {
 /** With what its page shows. */
 export function checkFile(
   { json, html }: Found,
-  ground: Parameters<typeof checkStatement>[1],
+  known: Parameters<typeof checkStatement>[1],
 ): CheckedFile {
-  const checked = checkStatement(json, ground);
+  const checked = checkStatement(json, known);
   const shown = html === undefined ? [] : pageFaults(html, checked.statement, sealOf(checked));
   return { ...checked, faults: [...checked.faults, ...shown] };
 }

@@ -61,9 +61,9 @@ test('light-clients: a verifier in Python agrees', {
   assert.equal(ran.status, 0, ran.stderr);
   const told = JSON.parse(ran.stdout) as Record<string, string>;
 
-  const ground = ownGenesisOf({ dir: node.dir });
+  const known = ownGenesisOf({ dir: node.dir });
   for (const [place, file] of files.entries()) {
-    const code = await checkEvidence(evidence.parse(file), ground).then(
+    const code = await checkEvidence(evidence.parse(file), known).then(
       () => 'ok',
       (error: unknown) => (error as ProtocolError).code,
     );

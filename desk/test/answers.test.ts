@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { printAccount } from '../../core/src/ids.js';
-import { homeChainOf } from '../../home/src/agent/ground.js';
+import { homeChainOf } from '../../home/src/agent/homeChain.js';
 import { person } from '../../state/test/harness.js';
-import { checkAnswer, type Ground } from '../src/belief/checks.js';
+import { checkAnswer, type Checking } from '../src/belief/checks.js';
 import { Headers } from '../src/belief/headers.js';
 import type { Answer } from '../src/belief/messages.js';
 import { chainSince } from './chain.js';
@@ -14,20 +14,20 @@ async function asking() {
   const { view, node } = chainSince(60_000);
   view.block(1000n);
   const home = homeChainOf(view.genesis);
-  const ground: Ground = { home, headers: new Headers(home, undefined), node };
+  const checking: Checking = { home, headers: new Headers(home, undefined), node };
   const params = { account: printAccount(view.test.id(person('ann'))) };
   const told = (await node.call('account_get', params)) as unknown as Answer;
   const check = (answer: Answer, by = 'v1') =>
-    checkAnswer({ is: 'answer', method: 'account_get', params, told: answer, by }, ground);
-  return { view, ground, told, check };
+    checkAnswer({ is: 'answer', method: 'account_get', params, told: answer, by }, checking);
+  return { view, checking, told, check };
 }
 
 test('an answer of long ago is not shown as what is true now', async () => {
-  const { view, ground, told, check } = await asking();
+  const { view, checking, told, check } = await asking();
   const first = await check(told);
   assert.ok(first.is === 'proved' && first.height === '1');
   for (const time of [10_000n, 20_000n]) view.block(time);
-  await ground.headers.look(ground.node);
+  await checking.headers.look(checking.node);
   const again = await check(told);
   assert.ok(again.is === 'proved');
   assert.deepEqual(again.value.at, { height: '3', status: 'final' });

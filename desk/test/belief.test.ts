@@ -18,7 +18,7 @@ import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import { printAccount } from '../../core/src/ids.js';
 import { contractIdOf } from '../../core/src/listing.js';
-import { homeChainOf } from '../../home/src/agent/ground.js';
+import { homeChainOf } from '../../home/src/agent/homeChain.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { Page } from '../../rpc/src/page.js';
 import { createRpcServer } from '../../rpc/src/server.js';
@@ -175,8 +175,8 @@ test('what an honest node tells is proved', { skip: noBrowser }, async () => {
   ]);
   const proof = evidence.parse(JSON.parse(readFileSync(await file.path(), 'utf8')));
   const { chain, first } = homeChainOf(view.genesis);
-  const ground = { chain, genesis: first, now: BigInt(2 * AGE_MS) };
-  const { answer } = await checkEvidence(proof, ground);
+  const known = { chain, genesis: first, now: BigInt(2 * AGE_MS) };
+  const { answer } = await checkEvidence(proof, known);
   assert.deepEqual(answer, profileOf(leavesAt(view), run.id('sun')));
 });
 

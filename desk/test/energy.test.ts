@@ -6,7 +6,7 @@ import type { MyPeriod, MyPlan } from '../../home/src/my/my.js';
 import { guessedIn, hoursOf, offBy } from '../src/views/energy/guessed.js';
 import { exceptionsIn, qualitiesOf } from '../src/views/energy/quality.js';
 import { type Contract, openOrders, promisedIn, type Stake } from '../src/views/energy/stakes.js';
-import { standingOf, sumOf } from '../src/views/energy/standing.js';
+import { standingOf, sumOfParts } from '../src/views/energy/standing.js';
 
 const PERIOD_MS = 900_000;
 
@@ -73,7 +73,7 @@ test('free is what is neither promised nor on sale, and never less than nothing'
   const { over, needed, untilMs } = standingOf(periods, stakes, PERIOD_MS);
   assert.deepEqual(over, { promised: 500, open: 100, free: 200 });
   assert.deepEqual(needed, { promised: 50, open: 150, free: 200 });
-  assert.equal(sumOf(needed), 400);
+  assert.equal(sumOfParts(needed), 400);
   assert.equal(untilMs, 5 * PERIOD_MS);
   assert.equal(standingOf([periods[0] as MyPeriod], stakes, PERIOD_MS).untilMs, undefined);
 });

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
-import { homeChainOf } from '../../home/src/agent/ground.js';
-import { groundFrom } from '../src/belief/ground.js';
+import { homeChainOf } from '../../home/src/agent/homeChain.js';
+import { homeChainFrom } from '../src/belief/genesis.js';
 import { Headers, keptOf, trustedIn } from '../src/belief/headers.js';
 import { blameFor } from '../src/belief/node.js';
 import { chainSince } from './chain.js';
@@ -53,9 +53,9 @@ test('a clock some seconds behind hinders nothing, however fast the chain runs',
 
 test('the genesis file is that of the link, or of whatever chain is there', async () => {
   const { view, node } = chainSince(0);
-  const found = await groundFrom(node, '');
+  const found = await homeChainFrom(node, '');
   assert.deepEqual(found.chain.chainId, view.chain.chainId);
-  await assert.rejects(groundFrom(node, 'ab'.repeat(32)), { code: 'WRONG_CHAIN' });
+  await assert.rejects(homeChainFrom(node, 'ab'.repeat(32)), { code: 'WRONG_CHAIN' });
 });
 
 test('who is to blame where nothing can be proved', () => {

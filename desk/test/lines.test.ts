@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { printAccount } from '../../core/src/ids.js';
-import { homeChainOf } from '../../home/src/agent/ground.js';
+import { homeChainOf } from '../../home/src/agent/homeChain.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { PERIOD } from '../../state/test/harness.js';
-import { provedEvent } from '../src/belief/event.js';
+import { checkEvent } from '../src/belief/event.js';
 import { Headers } from '../src/belief/headers.js';
 import type { ProvedLine } from '../src/source/told.js';
 import { isThatLine } from '../src/views/trade/proof.js';
@@ -28,7 +28,7 @@ test('what a period brought is proved by lines of that home and that period alon
   run.now();
   const { node } = nodeOf(view, genesis);
   const home = homeChainOf(view.genesis);
-  const ground = { home, headers: new Headers(home, undefined), node };
+  const checking = { home, headers: new Headers(home, undefined), node };
   const about = (name: string, period: string) => ({
     ...{ account: printAccount(run.id(name)), market: 'spot', period, periodMs: Number(PERIOD) },
   });
@@ -38,7 +38,7 @@ test('what a period brought is proved by lines of that home and that period alon
   const { entries } = await node.call('account_period', { account, market, period });
   assert.ok(entries.length > 4);
   for (const line of entries as unknown as readonly Entry[]) {
-    const verdict = await provedEvent(line.place, ground);
+    const verdict = await checkEvent(line.place, checking);
     assert.ok(verdict.is === 'proved');
     const proved = verdict.value as unknown as ProvedLine;
     assert.ok(isThatLine(line, proved, own), line.place);

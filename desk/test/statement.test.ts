@@ -6,7 +6,7 @@ import type { Asked } from '../../answers/src/given.js';
 import type { Statement } from '../../answers/src/statement/form.js';
 import { printAccount } from '../../core/src/ids.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
-import { homeChainOf } from '../../home/src/agent/ground.js';
+import { homeChainOf } from '../../home/src/agent/homeChain.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { person } from '../../state/test/harness.js';

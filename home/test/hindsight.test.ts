@@ -7,7 +7,7 @@ import { changesUntilMs } from '../src/agent/habits.js';
 import { Hindsight } from '../src/agent/hindsight.js';
 import type { HomeOptions } from '../src/agent/home.js';
 import { MemoryKeep } from '../src/agent/keep.js';
-import { type Asked, MeterPast } from '../src/agent/past.js';
+import { type ForecastQuery, MeterPast } from '../src/agent/past.js';
 import { Promises } from '../src/agent/promises.js';
 
 const { chain } = new FakeView(testGenesis(['ann']));
@@ -21,8 +21,8 @@ test('a forecast is made again from what was counted when the bid was due, and o
   const past = new MeterPast(new MemoryKeep());
   for (let i = 0; i <= PERIODS; i++)
     past.add({ endMs: firstMs + i * periodMs, importWh: BigInt(i * i), exportWh: 0n });
-  const asked: Asked[] = [];
-  const forecast = (one: Asked) => {
+  const asked: ForecastQuery[] = [];
+  const forecast = (one: ForecastQuery) => {
     asked.push(one);
     const likely = -(one.past.at(-1)?.importWh ?? 0);
     return { low: likely, likely, high: likely };

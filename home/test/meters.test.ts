@@ -9,7 +9,7 @@ import { MemoryKeep } from '../src/agent/keep.js';
 import { MeterPast } from '../src/agent/past.js';
 import { HomeEvents } from '../src/events.js';
 import { Counter } from '../src/meters/counter.js';
-import type { MeterContext, Registers } from '../src/meters/meter.js';
+import type { MeterContext, MeterShows } from '../src/meters/meter.js';
 import { openMeter } from '../src/meters/open.js';
 import { behindForm, meterForm } from '../src/meters/settings.js';
 import { Flows } from '../src/my/flows.js';
@@ -19,7 +19,7 @@ import { Gauge, type GaugeOptions } from '../src/run/gauge.js';
 const PERIOD_MS = 900_000;
 const none = { atMs: 0, importWh: 0n, exportWh: 0n };
 
-function contextOf(take: (registers: Registers) => void, troubles: string[] = []): MeterContext {
+function contextOf(take: (registers: MeterShows) => void, troubles: string[] = []): MeterContext {
   const now = (): number => 10 * PERIOD_MS;
   const trouble = (why: string): void => void troubles.push(why);
   return { ...{ dir: '.', now, take, trouble, began: none, everyMs: 1000 }, chainAt: (ms) => ms };
@@ -27,7 +27,7 @@ function contextOf(take: (registers: Registers) => void, troubles: string[] = []
 
 /** What a meter showed, and what was made of it; `clock` is that of the chain. */
 function counted() {
-  const ends: Registers[] = [];
+  const ends: MeterShows[] = [];
   const clock = { nowMs: Number.POSITIVE_INFINITY };
   const counter = new Counter({
     periodMs: () => PERIOD_MS,
@@ -77,7 +77,7 @@ test('registers at the end of a period lie between what the meter showed around 
 test('where home.json names the key of a device, only what it signed counts', async () => {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519');
   const signedBy = publicKey.export({ format: 'der', type: 'spki' }).subarray(-32).toString('hex');
-  const taken: Registers[] = [];
+  const taken: MeterShows[] = [];
   const settings = meterForm.parse({ kind: 'post', signedBy });
   const meter = await openMeter(
     settings,
@@ -127,7 +127,7 @@ test('a device that shows JSON is asked; what is wrong with its answer is told',
       import: { url, path: 'em.0.in' },
       ...(exported && { export: exported }),
     });
-  const shown = await new Promise<Registers>((done) => {
+  const shown = await new Promise<MeterShows>((done) => {
     void openMeter(settings(), contextOf(done)).then((meter) => t.after(() => meter.close()));
   });
   assert.equal(shown.importWh, 7250n);

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { present } from '../../core/src/assert.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import type { PeerAddress, Transport, TransportHandlers } from './net/transport.js';
-import type { LinkEvents, OpenLinks } from './parts.js';
+import type { OpenLinks, PeerEvents } from './parts.js';
 
 const keyOf = (name: string): PublicKey =>
   present(fromHex(name, 32), 'a peer is named by its key') as PublicKey;
@@ -23,7 +23,7 @@ export interface AddressedLinks extends OpenLinks {
 }
 
 /** Starts the transport; frames that are not of the agreed form are counted by the caller. */
-export async function openLinks(options: LinkOptions, events: LinkEvents): Promise<AddressedLinks> {
+export async function openLinks(options: LinkOptions, events: PeerEvents): Promise<AddressedLinks> {
   const transport = await options.create({
     onPeer: (event, peer) => {
       if (event === 'connected') events.onConnected(keyOf(peer.key));

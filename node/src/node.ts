@@ -14,10 +14,10 @@ import { registerOwnKey } from './beacon/ownKey.js';
 import type {
   Foundation,
   FoundationOptions,
-  NodeOptions,
   NodeParts,
   OpenLinks,
   RunningParts,
+  StartOptions,
 } from './parts.js';
 import { VotingStart } from './votingStart.js';
 import { BlockCache } from './blocks.js';
@@ -110,7 +110,7 @@ interface PeerParts {
 }
 
 interface LinkedParts {
-  readonly options: NodeOptions;
+  readonly options: StartOptions;
   readonly base: Foundation;
   readonly links: OpenLinks;
   readonly pulse: Pulse;
@@ -205,7 +205,7 @@ function makeInbound(
 /** Frames that may wait until the parts exist. */
 const MAX_EARLY = 256;
 
-export async function startNode(options: NodeOptions): Promise<NodeParts> {
+export async function startNode(options: StartOptions): Promise<NodeParts> {
   installSha256(nativeSha256());
   const base = await layFoundation(options);
   const peerClocks = new PeerClocks();

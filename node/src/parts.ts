@@ -28,7 +28,7 @@ import { Sync } from './sync.js';
 import { Upgrades } from './upgrades/upgrades.js';
 
 /** What the network calls; see net/. */
-export interface LinkEvents {
+export interface PeerEvents {
   onFrame(peer: PublicKey, frame: number, bytes: Uint8Array): boolean;
   onTxs(bytes: Uint8Array): 'accept' | 'ignore' | 'reject';
   onRequest(peer: PublicKey, bytes: Uint8Array): Uint8Array;
@@ -39,7 +39,7 @@ export interface OpenLinks extends Links {
   close(): Promise<void>;
 }
 
-export interface NodeOptions {
+export interface StartOptions {
   readonly genesis: Genesis;
   readonly dataDir: string;
   readonly keyPair: KeyPair;
@@ -61,11 +61,11 @@ export interface NodeOptions {
   /** Another process answers with this node's key; asked before anything is signed. */
   readonly isKeyElsewhere?: () => Promise<boolean>;
   /** Opens the network once the node knows who is admitted. */
-  readonly openLinks: (admitted: readonly PublicKey[], events: LinkEvents) => Promise<OpenLinks>;
+  readonly openLinks: (admitted: readonly PublicKey[], events: PeerEvents) => Promise<OpenLinks>;
 }
 
 export type FoundationOptions = Pick<
-  NodeOptions,
+  StartOptions,
   'genesis' | 'dataDir' | 'keyPair' | 'backend' | 'clock' | 'counters' | 'stop' | 'log'
 >;
 
@@ -85,7 +85,7 @@ export interface Foundation {
 
 /** Everything of a running node. */
 export interface RunningParts extends Foundation {
-  readonly options: NodeOptions;
+  readonly options: StartOptions;
   readonly intake: Intake;
   readonly loop: Loop;
   readonly sync: Sync;

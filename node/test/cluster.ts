@@ -21,7 +21,7 @@ import { type AddressedLinks, openLinks } from '../src/links.js';
 import { MemoryNetwork } from '../src/net/memory.js';
 import type { TransportHandlers } from '../src/net/transport.js';
 import { startNode } from '../src/node.js';
-import type { LinkEvents, NodeOptions, NodeParts, OpenLinks } from '../src/parts.js';
+import type { NodeParts, OpenLinks, PeerEvents, StartOptions } from '../src/parts.js';
 import type { Counters, Log, NodeClock, Timers } from '../src/ports.js';
 
 export const quietLog: Log = { debug() {}, info() {}, warn() {}, error() {} };
@@ -184,7 +184,7 @@ export class Cluster {
   }
 
   /** `links`: in place of those of the memory network. */
-  async start(name: string, links?: NodeOptions['openLinks']): Promise<NodeParts> {
+  async start(name: string, links?: StartOptions['openLinks']): Promise<NodeParts> {
     const who: Person = person(name);
     const backend = sodiumBackend() ?? nodeBackend();
     const node = await startNode({
@@ -214,7 +214,7 @@ export class Cluster {
   async #open(
     name: string,
     admitted: readonly PublicKey[],
-    events: LinkEvents,
+    events: PeerEvents,
   ): Promise<OpenLinks> {
     const peers = [...new Set([...this.names, ...this.nodes.keys()])]
       .filter((other) => other !== name)

@@ -12,7 +12,7 @@ import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { optionsSchema } from '../src/config.js';
 import { openLinks } from '../src/links.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
-import type { LinkEvents } from '../src/parts.js';
+import type { PeerEvents } from '../src/parts.js';
 import { writeKeyFile } from '../src/signer/keyfile.js';
 import { fetchFromPeers } from '../src/snapshot/fetch.js';
 import { SharedSnapshot } from '../src/snapshot/share.js';
@@ -21,7 +21,7 @@ import { readMessage, snapshotAnswer, snapshotRequest } from '../src/wire.js';
 import { quietLog } from './cluster.js';
 
 const listen = '/ip4/127.0.0.1/tcp/0';
-const noOther: LinkEvents['onRequest'] = () => assert.fail();
+const noOther: PeerEvents['onRequest'] = () => assert.fail();
 
 test('the state comes from a peer that genesis does not name', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-fetch-'));

@@ -19,7 +19,7 @@ export interface Waiting {
   readonly heldMs: number;
 }
 
-export interface Judged {
+export interface JudgedBlock {
   /** The state on which the block was made. */
   readonly at: StateAt;
   readonly executed: Executed;
@@ -45,7 +45,7 @@ const MOST_BUSY = 4;
  * How far the proposer was behind this validator, wall ms: what it took last had been here so long
  * by the time the proposal came. On busy machines that is more than a transaction may wait.
  */
-function behindOf({ at, executed, heldMs, ageMs }: Judged): number {
+function behindOf({ at, executed, heldMs, ageMs }: JudgedBlock): number {
   const held = executed.txs.flatMap(({ id }) => heldMs(id) ?? []);
   const newest = held.reduce((least, ms) => Math.min(least, ms), Number.POSITIVE_INFINITY);
   const behind = held.length === 0 ? ageMs : Math.max(ageMs, newest);
@@ -53,7 +53,7 @@ function behindOf({ at, executed, heldMs, ageMs }: Judged): number {
 }
 
 /** `waiting`: from the longest held on. */
-export function leftOutOf(judged: Judged, waiting: Iterable<Waiting>): readonly Tx[] {
+export function leftOutOf(judged: JudgedBlock, waiting: Iterable<Waiting>): readonly Tx[] {
   const { at, executed } = judged;
   const { inclusionMs } = at.chain.consensus;
   const included = new Set(executed.txs.map(({ id }) => keyText(id)));
@@ -72,14 +72,14 @@ export function leftOutOf(judged: Judged, waiting: Iterable<Waiting>): readonly 
 }
 
 /** While boundary steps are left over no transaction has a place (consensus 5a.2c). */
-function hasRoom({ at, executed }: Judged): boolean {
+function hasRoom({ at, executed }: JudgedBlock): boolean {
   const span = { parentMs: at.parent.timeMs, upTo: executed.block.head.time };
   return nextDue(executed.world, at.chain, span) === undefined;
 }
 
 const believed = (): boolean => true;
 
-function succeeds({ at }: Judged, tx: Tx, on: { world: World; timeMs: ChainMs }): boolean {
+function succeeds({ at }: JudgedBlock, tx: Tx, on: { world: World; timeMs: ChainMs }): boolean {
   const chain = chainAfter(on.world, at.chain);
   return checkTx({ ...on, chain, verify: believed, verifyBeacon: believed }, tx) === undefined;
 }
@@ -89,7 +89,7 @@ function succeeds({ at }: Judged, tx: Tx, on: { world: World; timeMs: ChainMs })
  * a proposer may have its hands full, or have got quite other transactions than this validator.
  * Then only those take its room that were here before it was overdue, or came with the block.
  */
-function fits(judged: Judged, { tx, heldMs }: Waiting): boolean {
+function fits(judged: JudgedBlock, { tx, heldMs }: Waiting): boolean {
   const { at, executed } = judged;
   const { head } = executed.block;
   const { inclusionMs } = at.chain.consensus;
@@ -108,7 +108,7 @@ function fits(judged: Judged, { tx, heldMs }: Waiting): boolean {
 }
 
 /** A reveal whose window this block closes, though its time could have been the last of it. */
-function isLastCall(judged: Judged, { tx, heldMs }: Waiting): boolean {
+function isLastCall(judged: JudgedBlock, { tx, heldMs }: Waiting): boolean {
   const { at, executed, nowMs, rate } = judged;
   const { chain, parent } = at;
   const graceMs = BigInt(chain.consensus.proposeTimeoutMs * rate);

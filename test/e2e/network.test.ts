@@ -130,23 +130,20 @@ test(
   checked(async () => {
     const client = net.client('validator-2');
     const { account } = handOf(0).owner;
-    const ground = ownGenesisOf({ dir: net.dir });
-    const evidence = await askProven(client, ground, {
+    const known = ownGenesisOf({ dir: net.dir });
+    const evidence = await askProven(client, known, {
       method: 'account_get',
       params: { account },
     });
     const { entries } = await client.call('account_journal', { account });
     const height = await net.tip();
     const old = entries.filter((entry) => BigInt(entry.height) < height).slice(-3);
-    const way = await askWay(client, ground, String(height));
+    const way = await askWay(client, known, String(height));
     const proofs = old.map(({ place }) =>
       client.call('event_proof', { place, under: String(height) }),
     );
     const events = (await Promise.all(proofs)).map(({ proof }) => proof);
-    const [leaves, lines] = [
-      await check(evidence, ground),
-      await check({ ...way, events }, ground),
-    ];
+    const [leaves, lines] = [await check(evidence, known), await check({ ...way, events }, known)];
     const at = String(leaves.signed.header.height);
     const { at: _, ...told } = await client.call('account_get', { account, height: at });
     assert.deepEqual(toJson(leaves.answer), told);

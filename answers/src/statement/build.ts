@@ -11,7 +11,7 @@ import { isVersion, RULES } from '../../../core/src/rules.js';
 import { amountsBy } from '../../../core/src/totals.js';
 import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
 import type { ResultOf, RpcClient } from '../client.js';
-import { bytesOf, nonsense } from '../given.js';
+import { givenBytes, nonsense } from '../given.js';
 import {
   added,
   compose,
@@ -23,11 +23,11 @@ import {
 } from './compose.js';
 import type { Sum } from './figures.js';
 import type { Community, Neighbour, Statement } from './form.js';
-import { toldBy } from './ground.js';
+import { toldBy } from './known.js';
 import { type Dealt, neighbourRows } from './neighbours.js';
 import { localText, rowsOf, type Span } from './span.js';
 
-export type Asked = Pick<RpcClient, 'call'>;
+export type Caller = Pick<RpcClient, 'call'>;
 
 export interface Wish {
   readonly account: string;
@@ -39,7 +39,7 @@ export interface Wish {
 }
 
 /** Throws NOT_FOUND where nothing was settled, NOT_READY, and what the node refuses. */
-export async function buildStatement(node: Asked, wish: Wish): Promise<Statement> {
+export async function buildStatement(node: Caller, wish: Wish): Promise<Statement> {
   const { account, span } = wish;
   const parameters = await node.call('chain_parameters', {});
   const version = Number(parameters.version);
@@ -61,13 +61,13 @@ interface Figured extends Pick<Statement, 'proof'> {
 }
 
 /** A chain that took up totals later has nothing in them of the time before. */
-async function wholeSince(node: Asked, account: string): Promise<bigint> {
+async function wholeSince(node: Caller, account: string): Promise<bigint> {
   const { since } = await node.call('account_totals', { account, at: ['0'] });
   return BigInt(since ?? 0);
 }
 
 /** By two proved lines for each row. */
-async function proved(node: Asked, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
+async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
   const totals = await totalsAt(node, facts.account, edges);
   const places = totals.flatMap(({ lines }) => lines).filter((place) => place !== '');
   const way = await wayBeyond(node, facts.community, newestOf(places));
@@ -86,7 +86,7 @@ async function proved(node: Asked, facts: Facts, edges: readonly bigint[]): Prom
   return { sums: provedSums(facts, marks), proof: { hops: way.hops, marks: proven, upgrades } };
 }
 
-async function upgradesAt(node: Asked, height: bigint) {
+async function upgradesAt(node: Caller, height: bigint) {
   const { kind, key } = UPGRADES_LEAF;
   const asked = { kind: String(kind), key: toHex(key), height: String(height) };
   const { value, proof } = await node.call('proof_get', asked);
@@ -94,7 +94,7 @@ async function upgradesAt(node: Asked, height: bigint) {
 }
 
 /** Chains of older rules have no totals: the node adds up what it has, and nothing proves it. */
-async function told(node: Asked, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
+async function told(node: Caller, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
   const rows: Sum[] = [];
   let until = 0n;
   for (const [i, to] of edges.slice(1).entries()) {
@@ -124,7 +124,7 @@ interface TotalsOf {
 
 /** By market: a home may have moved from one to another. */
 async function totalsAt(
-  node: Asked,
+  node: Caller,
   account: string,
   edges: readonly bigint[],
 ): Promise<readonly TotalsOf[]> {
@@ -144,7 +144,7 @@ interface TotalsQuestion {
   readonly market?: string;
 }
 
-async function totalsIn(node: Asked, { account, edges, market }: TotalsQuestion) {
+async function totalsIn(node: Caller, { account, edges, market }: TotalsQuestion) {
   const lines: string[] = [];
   let [own, markets] = [market, [] as readonly string[]];
   for (let from = 0; from < edges.length; from += MAX_TOTALS) {
@@ -169,7 +169,7 @@ const pause = (): Promise<void> => new Promise((done) => setTimeout(done, PAUSE_
 
 /** From genesis to a header above a height: only a newer one proves what stands in a block. */
 async function wayBeyond(
-  node: Asked,
+  node: Caller,
   { chainId }: Community,
   height: bigint,
 ): Promise<{ readonly hops: Hops; readonly height: bigint }> {
@@ -191,7 +191,7 @@ async function wayBeyond(
 }
 
 function standing(hex: string): { fromHeight: string; fromHash: string } {
-  const bytes = bytesOf(hex);
+  const bytes = givenBytes(hex);
   const header = decodeHeader(bytes);
   if (header === undefined) throw nonsense();
   return { fromHeight: String(header.height), fromHash: toHex(headerHash(bytes)) };
@@ -199,7 +199,7 @@ function standing(hex: string): { fromHeight: string; fromHash: string } {
 
 /** By place; rows without a settled period have the same one. */
 async function proofsOf(
-  node: Asked,
+  node: Caller,
   places: readonly string[],
   under: bigint,
 ): Promise<ReadonlyMap<string, string>> {
@@ -213,7 +213,7 @@ async function proofsOf(
 
 function lineIn(proof: string | undefined): NamedLine | undefined {
   if (proof === undefined) return undefined;
-  const decoded = decodeEventProof(bytesOf(proof));
+  const decoded = decodeEventProof(givenBytes(proof));
   const line = decoded && readLine(decoded.line);
   if (line === undefined) throw nonsense();
   return line;
@@ -226,7 +226,7 @@ interface Traded {
 }
 
 async function neighboursOf(
-  node: Asked,
+  node: Caller,
   { facts, edges, sum }: Traded,
 ): Promise<readonly Neighbour[]> {
   const sums = new Map<string, Dealt>();

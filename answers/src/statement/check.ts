@@ -36,7 +36,7 @@ import { provedSince } from './begin.js';
 import { neighbourFaults } from './neighbours.js';
 
 /** What the reader has, and no node can change. */
-export interface StatementGround {
+export interface KnownGenesis {
   readonly chainId: Hash;
   readonly genesis: TrustedHeader;
   readonly trustingPeriodMs: number;
@@ -50,7 +50,7 @@ export interface StatementGround {
 }
 
 /** Of whoever has no genesis file: the hash of one header that is on the way in the file. */
-export interface HeaderGround {
+export interface KnownHeader {
   readonly header: Uint8Array;
 }
 
@@ -67,11 +67,11 @@ export interface Checked {
 }
 
 /** Throws FILE_FORMAT, BAD_PROOF, and the codes of light-clients 3.4 where nothing is proved. */
-export function checkStatement(json: unknown, ground: StatementGround | HeaderGround): Checked {
+export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader): Checked {
   const statement = readStatement(json);
   if (statement.proof.marks.length === 0)
     throw new ProtocolError('BAD_PROOF', 'a node told this statement, and nothing in it is proved');
-  const way = 'genesis' in ground ? fromGenesis(statement, ground) : fromHeader(statement, ground);
+  const way = 'genesis' in known ? fromGenesis(statement, known) : fromHeader(statement, known);
   const { header } = way;
   const rows = rowsIn(statement);
   const marks = statement.proof.marks.map(({ market, lines }, place): Marks => {
@@ -86,8 +86,8 @@ export function checkStatement(json: unknown, ground: StatementGround | HeaderGr
     throw new ProtocolError('FILE_FORMAT', `rows: ${statement.rows.length}, not ${rows.length}`);
   checkOrder(marks);
   checkTimes(statement, rows, marks);
-  if (!('genesis' in ground && ground.isWhole)) checkBegin(statement, rows, header);
-  const facts = { ...statement, ...factsOf(statement, { ground, marks }) };
+  if (!('genesis' in known && known.isWhole)) checkBegin(statement, rows, header);
+  const facts = { ...statement, ...factsOf(statement, { known, marks }) };
   const proved = compose(facts, provedSums(facts, marks));
   const faults = [...differences(statement, proved), ...neighbourFaults(proved)];
   return { statement, proved, faults, ...way };
@@ -96,8 +96,8 @@ export function checkStatement(json: unknown, ground: StatementGround | HeaderGr
 type Way = Pick<Checked, 'header' | 'hash' | 'signers'>;
 
 /** Keys of validators that have left are watched by nobody: see light-clients 4.4. */
-function fromGenesis({ proof, community }: Statement, ground: StatementGround): Way {
-  const { chainId, genesis, now, trustingPeriodMs } = ground;
+function fromGenesis({ proof, community }: Statement, known: KnownGenesis): Way {
+  const { chainId, genesis, now, trustingPeriodMs } = known;
   if (!equalBytes(bytesOf(community.chainId, 'community.chainId'), chainId))
     throw new ProtocolError(
       'WRONG_CHAIN',
@@ -119,7 +119,7 @@ const noHeader = (): never => {
   throw new ProtocolError('BAD_PROOF', 'proof.hops: no header');
 };
 
-function fromHeader({ proof, community }: Statement, { header: wanted }: HeaderGround): Way {
+function fromHeader({ proof, community }: Statement, { header: wanted }: KnownHeader): Way {
   const hops = hopsOf(proof.hops);
   const place = hops.findIndex(({ header }) => equalBytes(headerHash(header), wanted));
   const hop = hops[place];
@@ -249,25 +249,25 @@ const noMarket = (id: string): never => {
 };
 
 interface Proven {
-  readonly ground: StatementGround | HeaderGround;
+  readonly known: KnownGenesis | KnownHeader;
   readonly marks: readonly Marks[];
 }
 
 const pick = ({ community, markets }: Statement) => ({ community, markets });
 
 /** What is not in the totals: by the lines, and by the genesis file where there is one. */
-function factsOf(statement: Statement, { ground, marks }: Proven) {
+function factsOf(statement: Statement, { known, marks }: Proven) {
   const lines = marks.flatMap((of) => of.lines).filter((line) => line !== undefined);
   const [account = statement.account, ...others] = new Set(
     lines.map((line) => printAccount(line.account)),
   );
   if (others.length > 0)
     throw new ProtocolError('BAD_PROOF', 'proof.marks: they are of several homes');
-  if (!('genesis' in ground)) return { account, ...pick(statement) };
-  const isKnown = (id: string): boolean => ground.markets.some((market) => market.id === id);
+  if (!('genesis' in known)) return { account, ...pick(statement) };
+  const isKnown = (id: string): boolean => known.markets.some((market) => market.id === id);
   // A market that was opened later is in no genesis file: its name is in the proofs.
   const opened = statement.markets.filter(({ id }) => !isKnown(id));
-  return { account, community: ground.community, markets: [...ground.markets, ...opened] };
+  return { account, community: known.community, markets: [...known.markets, ...opened] };
 }
 
 /** Each text of the statement that is another one than what is proved. */

@@ -88,20 +88,20 @@ async function showProven(
   { account, height }: { readonly account: string; readonly height?: string },
   options: AccountOptions,
 ): Promise<void> {
-  const ground = ownGenesisOf(options);
+  const known = ownGenesisOf(options);
   const question = { method: 'account_get', params: { account }, ...(height && { height }) };
-  const evidence = await askProven(client, ground, question);
-  const shown = await check(evidence, ground);
+  const evidence = await askProven(client, known, question);
+  const shown = await check(evidence, known);
   if (options.out !== undefined) writeEvidence(options.out, evidence);
   const at = String(shown.signed.header.height);
   if (options.json === true) {
     const found = await client.call('account_get', { account, height: at, proof: true });
-    return printJson({ ...found, ...moneyOf(parameters), proved: provedAt(shown, ground) });
+    return printJson({ ...found, ...moneyOf(parameters), proved: provedAt(shown, known) });
   }
   const answer = toJson({ ...shown.answer, at: { height: at, status: 'final' } });
   const money = scaleOf(parameters);
   printAccountView(answer as unknown as ResultOf<'account_get'>, money, parameters.money.currency);
-  printProved(shown, ground);
+  printProved(shown, known);
 }
 
 function printAccountView(a: ResultOf<'account_get'>, scale: Scale, currency: string): void {
@@ -155,15 +155,15 @@ async function writeProofs(
   entries: ResultOf<'account_journal'>['entries'],
   options: AccountOptions & { readonly out?: string },
 ): Promise<void> {
-  const ground = ownGenesisOf(options);
-  const way = await askWay(client, ground);
-  const { height } = lastHeader(readEvidence(way, 'the answer of the node'), ground).header;
+  const known = ownGenesisOf(options);
+  const way = await askWay(client, known);
+  const { height } = lastHeader(readEvidence(way, 'the answer of the node'), known).header;
   const old = entries.filter((entry) => BigInt(entry.height) < height);
   const events: string[] = [];
   for (const { place } of old)
     events.push((await client.call('event_proof', { place, under: String(height) })).proof);
   const evidence: EvidenceJson = { ...way, events };
-  await check(evidence, ground);
+  await check(evidence, known);
   writeEvidence(options.out ?? '', evidence);
   const left = entries.length - old.length;
   if (left > 0) printDiagnostic(`${left} left out: they can be proven after the next block`);

@@ -11,11 +11,11 @@ import { toleranceOf } from '../doctor/community.js';
 import { type GenesisJson, publicKeyHex, readGenesisJson, say, withFile } from '../genesisFile.js';
 import {
   consensusJson,
-  type MarketOptions,
+  integerIn,
   marketJson,
-  type Settings,
+  type MarketOptions,
   setting,
-  whole,
+  type Settings,
   withMarket,
 } from '../genesisMarket.js';
 import { priceDecimalsFor } from '../prices.js';
@@ -124,18 +124,18 @@ function create(file: string, o: NewOptions): void {
     format: NEWEST_VERSION,
     name: o.name,
     demo: o.demo === true,
-    time: whole('--time', o.time),
+    time: integerIn('--time', o.time),
     clock: {
-      wallStartMs: whole('--wall-start', o.wallStart),
-      chainStartMs: whole('--chain-start', o.chainStart),
-      rate: whole('--rate', o.rate),
+      wallStartMs: integerIn('--wall-start', o.wallStart),
+      chainStartMs: integerIn('--chain-start', o.chainStart),
+      rate: integerIn('--rate', o.rate),
     },
     money: {
       currency: o.currency,
       priceDecimals:
         o.priceDecimals === undefined
           ? priceDecimalsFor({ '--feed-in': o.feedIn, '--retail': o.retail })
-          : whole('--price-decimals', o.priceDecimals),
+          : integerIn('--price-decimals', o.priceDecimals),
       ...(o.gridCreditLimit !== undefined && { gridCreditLimit: o.gridCreditLimit }),
     },
     consensus: consensusJson(o.consensus),

@@ -2,7 +2,7 @@
 // commands work on the folder of the home; a running program notices at once.
 import type { Command } from 'commander';
 import { remarkSentences } from '../../../home/src/agent/remarks.js';
-import { readTerms as checkTerms } from '../../../home/src/agent/terms.js';
+import { parseTerms as checkTerms } from '../../../home/src/agent/terms.js';
 import { readDiary } from '../../../home/src/folder/diary.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readJsonIfThere } from '../../../home/src/folder/durable.js';

@@ -17,9 +17,9 @@ import {
 } from '../../../home/src/folder/keys.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { joinChain, settleHome } from '../../../home/src/join/join.js';
-import type { House, Reading } from '../../../home/src/join/request.js';
+import type { FirstReading, House } from '../../../home/src/join/request.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
-import { household } from '../../../home/src/meters/simulated.js';
+import { simulatedHome } from '../../../home/src/meters/simulated.js';
 import { energyIn, pointed } from '../arguments.js';
 import { askLine } from '../askLine.js';
 import { type KeyOptions, passwordOf, withPassword } from '../keystore.js';
@@ -143,7 +143,7 @@ const isAtWork = (dir: string): boolean => existsSync(homePaths(dir).settings);
 function meterOf({ simulated, roof }: JoinOptions, { number }: House): MeterSettings {
   if (simulated !== true) return { kind: 'post' };
   const roofKw = Number(energyIn(pointed(roof), 'roof')) / 1000;
-  if (roofKw <= MOST_ROOF_KW) return household(number, roofKw);
+  if (roofKw <= MOST_ROOF_KW) return simulatedHome(number, roofKw);
   throw new ProtocolError('USAGE', `--roof: expected at most ${MOST_ROOF_KW} kW`);
 }
 
@@ -181,7 +181,7 @@ const chosenPassword = async (options: KeyOptions): Promise<string | undefined> 
 
 interface Told {
   readonly house: House;
-  readonly reading: Reading;
+  readonly reading: FirstReading;
 }
 
 async function houseOf(options: JoinOptions): Promise<Told> {

@@ -81,9 +81,9 @@ async function statement(given: string | undefined, options: StatementOptions): 
 
 /** undefined: no genesis file is there, or no proof. Throws BAD_PROOF where the node told wrong. */
 function sealFor(built: Statement, options: StatementOptions) {
-  const ground = built.proof.marks.length === 0 ? undefined : ownGenesisIfThere(options);
-  if (ground === undefined) return undefined;
-  const checked = checkStatement(built, ground.statement);
+  const known = built.proof.marks.length === 0 ? undefined : ownGenesisIfThere(options);
+  if (known === undefined) return undefined;
+  const checked = checkStatement(built, known.statement);
   const [fault] = checked.faults;
   if (fault === undefined) return sealOf(checked);
   const { field, says, proved } = fault;

@@ -12,11 +12,11 @@ import { toJson } from '../../../rpc/src/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
 import { evidenceIn, printProved, provedAt } from '../evidence.js';
-import { type GenesisOptions, ownGenesisOf } from '../ownGenesis.js';
+import { type GenesisPlace, ownGenesisOf } from '../ownGenesis.js';
 import { printJson, printLine, ReportedFailure } from '../print.js';
 import { checkFile, statementIn } from '../statementFile.js';
 
-interface VerifyOptions extends GenesisOptions {
+interface VerifyOptions extends GenesisPlace {
   readonly header?: string;
   readonly json?: boolean;
 }
@@ -50,9 +50,9 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
   if (statement !== undefined) return verifyStatement(statement, options);
   if (options.header !== undefined)
     throw new ProtocolError('USAGE', '--header is for statements: give the genesis file');
-  const ground = ownGenesisOf(options);
+  const known = ownGenesisOf(options);
   const given = evidenceIn(file);
-  const shown = await checkEvidence(given, ground);
+  const shown = await checkEvidence(given, known);
   const { answer } = shown;
   const events = shown.events.map(({ line, header }) => ({
     height: header.height,
@@ -63,7 +63,7 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
   const { question } = given;
   const found = { question, answer, leaves, events };
   if (options.json === true)
-    return printJson({ ...(toJson(found) as object), proved: provedAt(shown, ground) });
+    return printJson({ ...(toJson(found) as object), proved: provedAt(shown, known) });
   if (question !== undefined) printAnswer(question.method, answer);
   for (const { table, key, value } of leaves)
     printLine(`${table} ${key}: ${value === null ? 'there is none' : textOf(value)}`);
@@ -72,7 +72,7 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
     const at = new Date(Number(time)).toISOString();
     printLine(`${kind} of ${account} in block ${height}, ${at}: ${textOf(fields)}`);
   }
-  printProved(shown, ground);
+  printProved(shown, known);
 }
 
 const MAX_SHOWN = 60;
@@ -87,8 +87,8 @@ function verifyStatement(
   const trusted = header === undefined ? undefined : fromHex(header, HASH_BYTES);
   if (header !== undefined && trusted === undefined)
     throw new ProtocolError('USAGE', '--header: expected the 64 hex digits of its hash');
-  const ground = trusted === undefined ? ownGenesisOf(options) : undefined;
-  const found = checkFile(given, ground?.statement ?? { header: present(trusted, 'one of both') });
+  const known = trusted === undefined ? ownGenesisOf(options) : undefined;
+  const found = checkFile(given, known?.statement ?? { header: present(trusted, 'one of both') });
   const { faults, proved, signers } = found;
   const { height, time } = found.header;
   const at = { height: String(height), time: new Date(Number(time)).toISOString() };
@@ -104,11 +104,11 @@ function verifyStatement(
     }
     printLine(`total      ${sum.total} ${community.currency}, settled until ${settledUntil}`);
     const by =
-      ground === undefined
+      known === undefined
         ? 'the header that you trust'
         : `${signers} ${signers === 1 ? 'validator' : 'validators'}`;
     printLine(`proved     block ${at.height} of ${at.time}, by ${by}`);
-    if (ground === undefined) printLine(`not proved ${FROM_GENESIS}: they are in the genesis file`);
+    if (known === undefined) printLine(`not proved ${FROM_GENESIS}: they are in the genesis file`);
   }
   if (faults.length === 0) return;
   const message = `${faults.length} values of the file are not what is proved`;

@@ -15,7 +15,7 @@ export const WAYS = ['gridOnly', 'static', 'dynamic', 'metered'] as const;
 /** Base units of money, below 0 what the home gets. */
 export type Bills = { readonly [W in (typeof WAYS)[number]]: bigint };
 
-export interface Compared {
+export interface ComparedBills {
   readonly days: number;
   /** Days that some home has no values for. */
   readonly leftOut: number;
@@ -39,7 +39,7 @@ const plus = (a: Bills, b: Bills): Bills => ({
 const PERIOD_MS = 900_000;
 
 /** Throws FILE_FORMAT where no day is whole. */
-export function compareBills(data: Data, tariffs: Tariffs, fill?: Fill): Compared {
+export function compareBills(data: Data, tariffs: Tariffs, fill?: Fill): ComparedBills {
   const wheeling = { wheelingOn: false, wheelingC1: 0n, wheelingC2: 0n, wheelingC3: 0n };
   const price = middlePrice({ ...tariffs, ...wheeling, tick: 1n });
   const sums = new Map<string, Bills>();

@@ -1,7 +1,7 @@
 // Plots as inline SVG, without a library: a frame with axes, and bars, lines and points in it.
 // Coordinates are for the screen only.
 
-export interface Series {
+export interface PlotSeries {
   readonly name: string;
   readonly colour: string;
   readonly kind: 'bars' | 'line' | 'points';
@@ -16,7 +16,7 @@ export interface PlotOptions {
   readonly label: (index: number) => string;
   /** Each index is somebody: their names are written aslant where there are many. */
   readonly isNamed?: boolean;
-  readonly series: readonly Series[];
+  readonly series: readonly PlotSeries[];
 }
 
 const WIDTH = 900;
@@ -54,7 +54,7 @@ interface Scale {
   readonly y: (value: number) => number;
 }
 
-function scaleOf(series: readonly Series[]): Scale {
+function scaleOf(series: readonly PlotSeries[]): Scale {
   const count = Math.max(1, ...series.map(({ values }) => values.length));
   const all = series.flatMap(({ values }) => values.filter((v) => v !== undefined));
   const step = niceStep(Math.max(0, ...all) - Math.min(0, ...all));
@@ -101,7 +101,7 @@ function labels({ count, x }: Scale, label: (i: number) => string, isAslant: boo
   return parts.join('');
 }
 
-function draw(series: Series, scale: Scale, place: { index: number; of: number }): string {
+function draw(series: PlotSeries, scale: Scale, place: { index: number; of: number }): string {
   const { x, y, count } = scale;
   const { values, colour, kind } = series;
   const at = values.flatMap((value, i) => (value === undefined ? [] : [{ value, i }]));

@@ -3,7 +3,7 @@ import { sumOf } from '../../../core/src/amount.js';
 import type { PeriodNews, Trade } from '../../../home/src/agent/news.js';
 
 export const energyOf = (trades: readonly Trade[]): bigint => sumOf(trades.map((t) => t.energyWh));
-export const moneyOf = (trades: readonly Trade[]): bigint =>
+export const turnoverOf = (trades: readonly Trade[]): bigint =>
   sumOf(trades.map((t) => t.energyWh * t.price));
 
 interface Shown {
@@ -20,5 +20,5 @@ export interface Sold {
 export function soldIn({ trades = [], shared }: Shown): Sold {
   const energyWh = shared?.energyWh ?? energyOf(trades);
   if (energyWh === 0n) return { energyWh, price: undefined };
-  return { energyWh, price: shared?.price ?? moneyOf(trades) / energyWh };
+  return { energyWh, price: shared?.price ?? turnoverOf(trades) / energyWh };
 }

@@ -8,7 +8,7 @@ import type { Collected } from './collect.js';
 import type { Duty } from './duty.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
-import { energyOf, moneyOf, soldIn } from './sold.js';
+import { energyOf, soldIn, turnoverOf } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';
 
 export interface PeriodLine {
@@ -222,7 +222,7 @@ function homeLine(
   const conduct = sumOf(lines.map((line) => line.conduct));
   const energyBill =
     input.payment === 'contract'
-      ? moneyOf(bought) - moneyOf(sold)
+      ? turnoverOf(bought) - turnoverOf(sold)
       : -sumOf(lines.map((line) => line.energyMoney));
   const grid = sumOf(lines.map((line) => line.gridCharge - line.gridCredit));
   const isMetered = input.mechanism === 'metered';

@@ -7,7 +7,7 @@ import { keep, kept } from '../source/kept.js';
 import { askedPlace } from '../source/place.js';
 import { BELIEVED, changeSession, session } from '../source/session.js';
 import { who } from '../source/who.js';
-import type { Asked, Kept, News, Place, Said, Task, Verdict } from './messages.js';
+import type { Kept, News, Place, Said, Task, ToChecker, Verdict } from './messages.js';
 
 /** undefined: nothing was believed yet. */
 export const news = signal<News | undefined>(undefined);
@@ -54,7 +54,7 @@ const path = document.querySelector<HTMLMetaElement>('meta[name=belief]')?.conte
 const made = new Worker(path, { type: 'module' });
 
 function start(): Worker {
-  const tell = (message: Asked): void => made.postMessage(message);
+  const tell = (message: ToChecker): void => made.postMessage(message);
   made.addEventListener('message', hear);
   tell({ is: 'begin', place: placeNow(), kept: keptNow() });
   effect(() => tell({ is: 'place', place: placeNow() }));
@@ -76,7 +76,7 @@ let worker: Worker | undefined;
 export function check(task: Task, patienceMs = PATIENCE_MS): Promise<Verdict> {
   worker ??= start();
   const id = count++;
-  worker.postMessage({ id, task } satisfies Asked);
+  worker.postMessage({ id, task } satisfies ToChecker);
   return new Promise((resolve) => {
     waiting.set(id, resolve);
     setTimeout(() => {

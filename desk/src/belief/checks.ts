@@ -2,13 +2,13 @@
 import type { Asked } from '../../../answers/src/given.js';
 import type { LeafQuestion } from '../../../answers/src/proven.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { HomeChain } from '../../../home/src/agent/ground.js';
+import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import type { Believed, Headers } from './headers.js';
 import type { Answer, Task, Verdict } from './messages.js';
 import { blameFor, giverOf } from './node.js';
 import { compare, provenAt, questionOf } from './question.js';
 
-export interface Ground {
+export interface Checking {
   readonly home: HomeChain;
   readonly headers: Headers;
   /** One for each task: it remembers who answered last. */
@@ -41,15 +41,15 @@ const last = new Map<string, Last>();
 /** Questions of many views. */
 const MAX_LAST = 200;
 
-export async function checkAnswer(asked: Question, ground: Ground): Promise<Verdict> {
+export async function checkAnswer(asked: Question, checking: Checking): Promise<Verdict> {
   const { method, params } = asked;
-  const { headers } = ground;
+  const { headers } = checking;
   const name = JSON.stringify([method, params]);
   const told = JSON.stringify(asked.told);
   const known = last.get(name);
   if (known !== undefined && known.told === told && !headers.isPast(known.time))
     return known.verdict;
-  const verdict = checkNew(asked, ground);
+  const verdict = checkNew(asked, checking);
   if (last.size >= MAX_LAST) last.clear();
   last.set(name, { told, verdict, time: headers.newest.time });
   const found = await verdict;
@@ -58,13 +58,13 @@ export async function checkAnswer(asked: Question, ground: Ground): Promise<Verd
   return found;
 }
 
-async function checkNew(asked: Question, ground: Ground): Promise<Verdict> {
+async function checkNew(asked: Question, checking: Checking): Promise<Verdict> {
   const { method, params, told } = asked;
-  const question = questionOf(ground.home.chain, method, params);
+  const question = questionOf(checking.home.chain, method, params);
   if (question === undefined || 'proof' in params) return TOLD;
   return told === undefined
-    ? checkAbsence({ ...asked, question }, ground)
-    : checkTold({ told, method, question, by: asked.by }, ground);
+    ? checkAbsence({ ...asked, question }, checking)
+    : checkTold({ told, method, question, by: asked.by }, checking);
 }
 
 interface Claim {
@@ -74,8 +74,8 @@ interface Claim {
   readonly by: string | undefined;
 }
 
-async function checkTold(claim: Claim, ground: Ground): Promise<Verdict> {
-  const { headers, node } = ground;
+async function checkTold(claim: Claim, checking: Checking): Promise<Verdict> {
+  const { headers, node } = checking;
   const by = String(claim.told.toldBy ?? claim.by ?? node.name);
   const height = heightOf(claim.told);
   if (height === 0n) return TOLD;
@@ -83,8 +83,8 @@ async function checkTold(claim: Claim, ground: Ground): Promise<Verdict> {
   try {
     const then = await headers.at(node, height);
     isPast = headers.isPast(then.header.time);
-    if (isPast) return await provenNow(claim, ground);
-    return await compared(claim, { believed: then, by }, ground);
+    if (isPast) return await provenNow(claim, checking);
+    return await compared(claim, { believed: then, by }, checking);
   } catch (error) {
     return verdictOn(error, giverOf(error, node), isPast ? '' : by);
   }
@@ -98,7 +98,7 @@ interface Then {
 async function compared(
   { method, told, question }: Claim,
   { believed, by }: Then,
-  { home, node }: Ground,
+  { home, node }: Checking,
 ): Promise<Verdict> {
   const known = await provenAt(question, believed, { chain: home.chain, node });
   const { at } = told;
@@ -111,7 +111,7 @@ async function compared(
 /** A balance of last week is proved as well, and is not what was asked for. */
 async function provenNow(
   { method, told, question }: Claim,
-  { home, headers, node }: Ground,
+  { home, headers, node }: Checking,
 ): Promise<Verdict> {
   const believed = await headers.at(node, headers.newest.height);
   const known = await provenAt(question, believed, { chain: home.chain, node });
@@ -133,7 +133,7 @@ function verdictOn(error: unknown, by: string, toldBy: string): Verdict {
  */
 async function checkAbsence(
   { method, params, question }: Question & { readonly question: LeafQuestion },
-  { home, headers, node }: Ground,
+  { home, headers, node }: Checking,
 ): Promise<Verdict> {
   try {
     await headers.look(node);

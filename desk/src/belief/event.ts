@@ -5,7 +5,7 @@ import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type ProvenEvent, verifyEventProof } from '../../../light/src/event.js';
 import { toJson } from '../../../rpc/src/encode.js';
-import type { Ground } from './checks.js';
+import type { Checking } from './checks.js';
 import type { Believed } from './headers.js';
 import type { Answer, Verdict } from './messages.js';
 import { givenBy } from './node.js';
@@ -19,7 +19,7 @@ const known = new Map<string, Promise<Proven>>();
 /** Lines of the bills of some years. */
 const MAX_KNOWN = 1000;
 
-async function prove(place: string, { headers, node }: Ground): Promise<Proven> {
+async function prove(place: string, { headers, node }: Checking): Promise<Proven> {
   const height = BigInt(place.split(':')[0] ?? '');
   if (headers.newest.height <= height) await headers.look(node);
   if (headers.newest.height <= height)
@@ -35,8 +35,8 @@ async function prove(place: string, { headers, node }: Ground): Promise<Proven> 
   throw new ProtocolError('BAD_PROOF', `${node.name} proves ${found} in place of ${place}`);
 }
 
-export function provenLine(place: string, ground: Ground): Promise<Proven> {
-  const asked = known.get(place) ?? givenBy(ground.node, prove(place, ground));
+export function provenLine(place: string, checking: Checking): Promise<Proven> {
+  const asked = known.get(place) ?? givenBy(checking.node, prove(place, checking));
   if (known.size >= MAX_KNOWN) known.clear();
   known.set(place, asked);
   asked.catch(() => known.delete(place));
@@ -44,8 +44,8 @@ export function provenLine(place: string, ground: Ground): Promise<Proven> {
 }
 
 /** What stands at a place of the chain. */
-export async function provedEvent(place: string, ground: Ground): Promise<Verdict> {
-  const { event, under } = await provenLine(place, ground);
+export async function checkEvent(place: string, checking: Checking): Promise<Verdict> {
+  const { event, under } = await provenLine(place, checking);
   const { header, line, txId, txCode } = event;
   const value = toJson({
     ...{ place, ...showLine(line), id: txId, code: txCode },

@@ -5,14 +5,14 @@ import { proven } from '../../../answers/src/proven.js';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { type Json, toJson } from '../../../rpc/src/encode.js';
-import type { Ground } from './checks.js';
+import type { Checking } from './checks.js';
 import type { Task, Verdict } from './messages.js';
 import { questionOf } from './question.js';
 
 /** Of the newest block: a node soon forgets the states of older ones. */
 export async function proofFile(
   { method, params }: Extract<Task, { is: 'file' }>,
-  { home: { chain }, headers, node }: Ground,
+  { home: { chain }, headers, node }: Checking,
 ): Promise<Verdict> {
   const chainId = toHex(chain.chainId);
   const { hops, at } = await node.call('light_path', { fromHeight: '0', fromHash: chainId });

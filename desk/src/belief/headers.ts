@@ -5,7 +5,7 @@ import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import type { Header } from '../../../core/src/header.js';
-import type { HomeChain } from '../../../home/src/agent/ground.js';
+import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import type { BelieveOptions, TrustedHeader } from '../../../light/src/believe.js';
 import { follow, isStale, lasting, type Pace } from '../../../light/src/follow.js';
 import { type Json, toJson } from '../../../rpc/src/encode.js';
@@ -27,17 +27,17 @@ const MAX_ASKED = 50;
 const CLOCK_MS = 10_000;
 
 export class Headers {
-  readonly #ground: HomeChain;
+  readonly #homeChain: HomeChain;
   readonly #believe: BelieveOptions;
   readonly #known = new Map<bigint, Promise<Believed>>();
   /** In ascending height; the first is that of genesis. */
   readonly #trusted: TrustedHeader[];
 
-  constructor(ground: HomeChain, kept: TrustedHeader | undefined) {
-    const { chainId, consensus } = ground.chain;
-    this.#ground = ground;
+  constructor(homeChain: HomeChain, kept: TrustedHeader | undefined) {
+    const { chainId, consensus } = homeChain.chain;
+    this.#homeChain = homeChain;
     this.#believe = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
-    this.#trusted = [ground.first, ...(kept ? [kept] : [])];
+    this.#trusted = [homeChain.first, ...(kept ? [kept] : [])];
   }
 
   get newest(): TrustedHeader {
@@ -46,11 +46,11 @@ export class Headers {
 
   /** UTC ms of the newest. */
   get newestMs(): number {
-    return this.#ground.clock.wallAt(Number(this.newest.time));
+    return this.#homeChain.clock.wallAt(Number(this.newest.time));
   }
 
   get isStale(): boolean {
-    return isStale(this.newest.time, BigInt(Math.floor(this.#ground.clock.now())), this.#pace);
+    return isStale(this.newest.time, BigInt(Math.floor(this.#homeChain.clock.now())), this.#pace);
   }
 
   /** Whether there are so much newer blocks that what was true then says nothing of now. */
@@ -59,7 +59,7 @@ export class Headers {
   }
 
   get #pace(): Pace {
-    const { clock, chain } = this.#ground;
+    const { clock, chain } = this.#homeChain;
     return { maxIdleMs: chain.consensus.maxIdleMs, rate: clock.rate };
   }
 
@@ -84,7 +84,7 @@ export class Headers {
   }
 
   async #follow(node: Asked, height: bigint): Promise<Believed> {
-    let from = this.#trusted.findLast((one) => one.height < height) ?? this.#ground.first;
+    let from = this.#trusted.findLast((one) => one.height < height) ?? this.#homeChain.first;
     for (let asked = 0; asked < MAX_ASKED; asked++) {
       const { hops } = await askWay(node, from, height);
       const way = follow(from, hops, this.#now(), lasting(from, hops, this.#believe));
@@ -114,7 +114,7 @@ export class Headers {
    * life they are more than the ten seconds that light-clients 3.2 allows by themselves.
    */
   #now(): bigint {
-    const { clock } = this.#ground;
+    const { clock } = this.#homeChain;
     return BigInt(Math.floor(clock.now() + CLOCK_MS * (clock.rate - 1)));
   }
 }

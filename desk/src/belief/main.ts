@@ -3,13 +3,13 @@
 import type { Asked as Node } from '../../../answers/src/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { HomeChain } from '../../../home/src/agent/ground.js';
+import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { checkAnswer } from './checks.js';
-import { provedEvent } from './event.js';
+import { checkEvent } from './event.js';
 import { proofFile } from './file.js';
-import { groundFrom } from './ground.js';
+import { homeChainFrom } from './genesis.js';
 import { Headers, keptOf, trustedIn } from './headers.js';
-import type { Asked, Kept, Place, Said, Task, Verdict } from './messages.js';
+import type { Kept, Place, Said, Task, ToChecker, Verdict } from './messages.js';
 import { blameFor, givenBy, giverOf, nodeAt } from './node.js';
 
 interface Begun {
@@ -25,7 +25,7 @@ let begun: Promise<Begun> | undefined;
 const say = (said: Said): void => postMessage(said);
 
 async function begin(node: Node): Promise<Begun> {
-  const home = await groundFrom(node, kept?.chain ?? '');
+  const home = await homeChainFrom(node, kept?.chain ?? '');
   const isFirstUse = kept?.isFirstUse ?? true;
   return { home, headers: new Headers(home, trustedIn(kept?.trusted)), isFirstUse };
 }
@@ -55,9 +55,9 @@ async function verdictOf(task: Task, node: Node): Promise<Verdict> {
   begun.catch(() => {
     begun = undefined;
   });
-  const ground = await begun;
-  const { home, headers } = ground;
-  if (task.is === 'event') return provedEvent(task.place, { home, headers, node });
+  const checking = await begun;
+  const { home, headers } = checking;
+  if (task.is === 'event') return checkEvent(task.place, { home, headers, node });
   if (task.is === 'statement' || task.is === 'verify') {
     // Bills are looked at now and then: what makes them is loaded when one is wanted.
     const { statementTask } = await loaded(import('./statement.js'));
@@ -74,7 +74,7 @@ async function verdictOf(task: Task, node: Node): Promise<Verdict> {
     // One that is behind has not lied.
     if (code !== 'NOT_FOUND') throw error;
   } finally {
-    tell(ground, isClockWrong);
+    tell(checking, isClockWrong);
   }
   return { is: 'told' };
 }
@@ -89,7 +89,7 @@ async function work(task: Task): Promise<Verdict> {
   }
 }
 
-addEventListener('message', ({ data }: MessageEvent<Asked>) => {
+addEventListener('message', ({ data }: MessageEvent<ToChecker>) => {
   if ('task' in data) void work(data.task).then((verdict) => say({ id: data.id, verdict }));
   else {
     place = data.place;

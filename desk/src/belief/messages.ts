@@ -56,7 +56,7 @@ export type Task =
   /** The newest block. */
   | { readonly is: 'look' };
 
-export type Asked =
+export type ToChecker =
   | { readonly is: 'begin'; readonly place: Place; readonly kept: Kept | undefined }
   | { readonly is: 'place'; readonly place: Place }
   | { readonly id: number; readonly task: Task };

@@ -4,7 +4,7 @@ import type { Asked } from '../../../answers/src/given.js';
 import { buildStatement } from '../../../answers/src/statement/build.js';
 import { type Checked, checkStatement } from '../../../answers/src/statement/check.js';
 import type { Statement } from '../../../answers/src/statement/form.js';
-import { statementGround } from '../../../answers/src/statement/ground.js';
+import { knownGenesis } from '../../../answers/src/statement/known.js';
 import { embeddedIn } from '../../../answers/src/statement/markup.js';
 import { sealOf } from '../../../answers/src/statement/page.js';
 import { pageFaults } from '../../../answers/src/statement/pageFaults.js';
@@ -12,11 +12,11 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { RULES } from '../../../core/src/rules.js';
 import { type Json, toJson } from '../../../rpc/src/encode.js';
-import type { HomeChain } from '../../../home/src/agent/ground.js';
-import { genesisFrom } from './ground.js';
+import type { HomeChain } from '../../../home/src/agent/homeChain.js';
+import { genesisFrom } from './genesis.js';
 import type { Answer, StatementTask, Verdict } from './messages.js';
 
-export interface StatementGrounds {
+export interface StatementNeeds {
   readonly node: Asked;
   readonly home: HomeChain;
 }
@@ -24,23 +24,23 @@ export interface StatementGrounds {
 /** Clocks of phones may be behind, ms. */
 const CLOCK_MS = 10_000;
 
-export async function statementTask(task: StatementTask, of: StatementGrounds): Promise<Verdict> {
+export async function statementTask(task: StatementTask, of: StatementNeeds): Promise<Verdict> {
   const genesis = await genesisFrom(of.node, toHex(of.home.chain.chainId));
   const { clock } = of.home;
   const now = BigInt(Math.floor(clock.now() + CLOCK_MS * clock.rate));
-  const ground = statementGround(genesis, now);
+  const known = knownGenesis(genesis, now);
   if (task.is === 'statement') {
     const made = await madeBy(of.node, task);
     if ('is' in made) return made;
     if (made.proof.marks.length === 0) return toldOnly(made, of);
-    const checked = checkStatement(made, ground);
+    const checked = checkStatement(made, known);
     // The node that was asked for it is to blame.
     if (checked.faults.length > 0)
       throw new ProtocolError('BAD_PROOF', `${of.node.name}: ${checked.faults[0]?.field}`);
     return shown(checked);
   }
   const inPage = embeddedIn(task.text);
-  const checked = checkStatement(parsed(inPage ?? task.text), ground);
+  const checked = checkStatement(parsed(inPage ?? task.text), known);
   const inText =
     inPage === undefined ? [] : pageFaults(task.text, checked.statement, sealOf(checked));
   return shown({ ...checked, faults: [...checked.faults, ...inText] });
@@ -49,7 +49,7 @@ export async function statementTask(task: StatementTask, of: StatementGrounds): 
 type Wanted = Extract<StatementTask, { is: 'statement' }>;
 
 /** Older rules keep no totals: the word of the node is all that there is of a sum. */
-function toldOnly(statement: Statement, { node, home: { chain } }: StatementGrounds): Verdict {
+function toldOnly(statement: Statement, { node, home: { chain } }: StatementNeeds): Verdict {
   if (RULES[chain.version].keepsTotals)
     throw new ProtocolError('BAD_PROOF', `${node.name}: a statement without proofs`);
   return { is: 'told', value: toJson({ statement }) as Answer };

@@ -7,7 +7,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HomeEvents } from '../../../home/src/events.js';
-import { groundFrom } from '../belief/ground.js';
+import { homeChainFrom } from '../belief/genesis.js';
 import { Headers, trustedIn } from '../belief/headers.js';
 import { nodeAt } from '../belief/node.js';
 import { answerOf } from './asked.js';
@@ -60,7 +60,7 @@ async function checkAccess(node: Asked, { account, publicKey }: Owner): Promise<
 async function open({ file, name, passphrase, around }: Open): Promise<{ account: string }> {
   const seed = await openForm(readForm(file), passphrase);
   const node = nodeAt(present(around.places[0], 'whoever served the page'));
-  const home = await groundFrom(node, around.chain);
+  const home = await homeChainFrom(node, around.chain);
   const wallet = walletIn(seed, name, home);
   const { account } = wallet;
   await checkAccess(node, { account, publicKey: toHex(publicKeyOf(seed)) });

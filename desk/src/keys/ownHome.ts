@@ -4,7 +4,7 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import type { HomeChain } from '../../../home/src/agent/ground.js';
+import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { MemoryKeep } from '../../../home/src/agent/keep.js';
 import { MeterPast } from '../../../home/src/agent/past.js';
 import { DEFAULT_TERMS } from '../../../home/src/agent/terms.js';

@@ -2,7 +2,7 @@
 // page is open or not (market-metered 1). Elsewhere it bids nothing by itself, so it has none.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { limitsIn, termsFrom, textOf } from '../../../home/src/agent/markets/metered.js';
+import { limitsIn, limitsText, termsFrom } from '../../../home/src/agent/markets/metered.js';
 import { DEFAULT_TERMS, type Terms } from '../../../home/src/agent/terms.js';
 import type { Trading } from '../../../home/src/run/trading.js';
 import { type Json, toJson } from '../../../rpc/src/encode.js';
@@ -21,7 +21,7 @@ export class OwnTerms {
     if (market?.mechanism !== 'metered') return DEFAULT_TERMS;
     const onChain = termsFrom(market, known?.limits);
     const isThere = (wanted: Terms): boolean =>
-      textOf(limitsIn(market, wanted)) === textOf(limitsIn(market, onChain));
+      limitsText(limitsIn(market, wanted)) === limitsText(limitsIn(market, onChain));
     if (this.#wanted !== undefined && isThere(this.#wanted)) this.#wanted = undefined;
     return this.#wanted ?? onChain;
   };

@@ -42,7 +42,7 @@ export const Patterns = () => (
 );
 
 /** Hatched where it is only planned. */
-export const fillOf = (source: Source, isPlanned = false): string =>
+export const paintOf = (source: Source, isPlanned = false): string =>
   `url(#${isPlanned ? 'plan' : 'of'}-${source})`;
 
 export const Swatch = ({ of }: { readonly of: Source }) => <i class={`swatch ${of}`} />;

@@ -2,7 +2,7 @@
 // never replaced by one that was on its way before it.
 
 /** Why no answer came. */
-export interface Trouble {
+export interface NoAnswer {
   readonly code: string;
 }
 
@@ -17,7 +17,7 @@ export interface AskingOptions<T> {
 const PASSES: ReadonlySet<string> = new Set(['AWAY', 'NOT_READY', 'RPC_LIMIT', 'RPC_UNREACHABLE']);
 const AGAIN_MS = 2000;
 
-export class Asking<T, E extends Trouble> {
+export class Asking<T, E extends NoAnswer> {
   /** With how often each wants a new answer, ms; 0: once. */
   readonly #readers = new Map<() => void, number>();
   value: T | undefined;

@@ -22,7 +22,7 @@ import type { QuietReason } from './events.js';
 import { type Guess, middleOf, ownForecast } from './forecast.js';
 import type { HomeOptions } from './home.js';
 import { limitsOf } from './limits.js';
-import { type Asked, netOf } from './past.js';
+import { type ForecastQuery, netOf } from './past.js';
 import { ownStrategy, type Situation, type Wish } from './strategy.js';
 import type { Terms } from './terms.js';
 import type { Wished } from './wishes.js';
@@ -114,7 +114,7 @@ export function guessOf(work: Deciding): Guess | undefined {
   return work.guessed.guess;
 }
 
-function newGuess(work: Deciding, asked: Asked): Guess | undefined {
+function newGuess(work: Deciding, asked: ForecastQuery): Guess | undefined {
   const { home } = work;
   return guarded(work, 'forecast', {
     own: () => home.forecast(asked),

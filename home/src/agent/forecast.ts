@@ -2,7 +2,7 @@
 // gets what the meter counted and gives three figures, so that a strategy can be bold or careful.
 // Guesses may use floating point: no money or energy of the chain is computed from them. How good
 // they are: docs/guide/forecasts.md, measured by bench/forecasts.ts.
-import { type Asked, type Counted, netOf } from './past.js';
+import { type Counted, type ForecastQuery, netOf } from './past.js';
 import { differencesOf, lastingOf, type Sample, weightedMean, weightedQuantile } from './usual.js';
 
 /** Wh fed in less Wh taken: above 0 the home has something over, below 0 it needs some. */
@@ -20,7 +20,7 @@ export interface Guess {
 export const middleOf = ({ middle, likely }: Guess): number => middle ?? likely;
 
 /** undefined: nobody can tell. */
-export type Forecast = (asked: Asked) => Guess | undefined;
+export type Forecast = (asked: ForecastQuery) => Guess | undefined;
 
 /** In its first days a home sees this many periods ahead at most. */
 const FIRST_AHEAD = 4;

@@ -11,7 +11,7 @@ export interface Counted {
 }
 
 /** What a forecast is asked with. */
-export interface Asked {
+export interface ForecastQuery {
   /** Start of the period, chain ms. */
   readonly startMs: number;
   readonly periodMs: number;

@@ -31,7 +31,7 @@ const refuse = (why: string): never => {
 };
 
 /** Throws FILE_FORMAT or AMOUNT_GRAMMAR with the name of the field. */
-export function readTerms(json: unknown, priceDecimals: number): Terms {
+export function parseTerms(json: unknown, priceDecimals: number): Terms {
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     return refuse('expected an object such as {"sellFrom": "0.12", "paused": false}');
   const unknown = Object.keys(json).find((name) => !NAMES.includes(name));

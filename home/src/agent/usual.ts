@@ -1,7 +1,7 @@
 // What a meter usually counts at a time of day, how far each day was off it, and how much of that
 // lasts: the statistics behind a home's forecast (forecast.ts). Floating point, as there.
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
-import { type Asked, netOf } from './past.js';
+import { type ForecastQuery, netOf } from './past.js';
 
 /** Days that are looked at; each counts for a little less than the one after it. */
 const DAYS = 28;
@@ -35,7 +35,7 @@ export interface Differences {
 }
 
 /** undefined: there is no day to compare with. */
-export function differencesOf(asked: Asked, ahead: number): Differences | undefined {
+export function differencesOf(asked: ForecastQuery, ahead: number): Differences | undefined {
   const { periodMs } = asked;
   if (ahead * periodMs > DAYS * DAY_MS) return undefined;
   const periodsIn = (ms: number): number => Math.max(1, Math.round(ms / periodMs));
@@ -72,7 +72,7 @@ function meanBefore(row: Float64Array, place: number, weights: readonly number[]
 }
 
 /** Net Wh, a row for each day, today first: `before` periods, the one that is asked for, others. */
-function rowsOf({ startMs, periodMs, past }: Asked, before: number, slots: number) {
+function rowsOf({ startMs, periodMs, past }: ForecastQuery, before: number, slots: number) {
   const perDay = DAY_MS / periodMs;
   const all = new Float64Array(DAYS * perDay + slots).fill(Number.NaN);
   const firstMs = startMs - (DAYS * perDay + before) * periodMs;

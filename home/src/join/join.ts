@@ -13,7 +13,7 @@ import { writeSettings } from '../folder/settings.js';
 import { type HomeNode, type Link, openLinks } from '../link/link.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { proveAdmission } from './prove.js';
-import { type Asking, askToJoin, type JoinAnswer, type Reading } from './request.js';
+import { type Asking, askToJoin, type FirstReading, type JoinAnswer } from './request.js';
 
 export interface JoinOptions extends Asking {
   readonly dir: string;
@@ -21,7 +21,7 @@ export interface JoinOptions extends Asking {
   readonly name: string;
   readonly meter: MeterSettings;
   /** Registers of the meter now. */
-  readonly read: (clock: JoinAnswer['clock'] | undefined) => Promise<Reading>;
+  readonly read: (clock: JoinAnswer['clock'] | undefined) => Promise<FirstReading>;
   /** The home waits to be admitted. */
   readonly onWaiting: (request: { readonly number: string; readonly digits: string }) => void;
   /** No node answers for the moment. */

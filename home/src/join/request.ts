@@ -18,7 +18,7 @@ export interface House {
   readonly green: boolean;
 }
 
-export interface Reading {
+export interface FirstReading {
   readonly importWh: bigint;
   readonly exportWh: bigint;
   /** UTC ms. */
@@ -45,7 +45,7 @@ export interface Asking {
 export async function askToJoin(
   link: Pick<Link, 'callAny' | 'name'>,
   { invitation, keys, house }: Asking,
-  reading: Reading,
+  reading: FirstReading,
 ): Promise<JoinAnswer> {
   const fields = {
     home: publicKeyOf(keys.owner),

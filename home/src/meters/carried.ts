@@ -3,7 +3,7 @@
 // (meters-and-grid "Readings"); here it is said at once, and costs no period.
 import { printMinimal } from '../../../core/src/decimal.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
-import type { Registers } from './meter.js';
+import type { MeterShows } from './meter.js';
 
 /** What the chain has of a meter and its connection. */
 export interface ChainMeter {
@@ -23,7 +23,7 @@ const SPARE_MS = 900_000n;
 /** Why that cannot be, for people; undefined: it can. */
 export function whyNotCarried(
   { known, connection }: ChainMeter,
-  { atMs, importWh, exportWh }: Registers,
+  { atMs, importWh, exportWh }: MeterShows,
 ): string | undefined {
   const sinceMs = BigInt(Math.ceil(atMs)) - known.endMs;
   const ms = (sinceMs > 0n ? sinceMs : 0n) + SPARE_MS;

@@ -1,15 +1,15 @@
 // From what the meter shows at moments of its own to registers at the ends of periods: those are
 // kept for forecasts and sent to the chain. Also when it was heard of last.
 import { hasFallen, registersAtEnd } from './ends.js';
-import type { Registers } from './meter.js';
+import type { MeterShows } from './meter.js';
 
 export interface CounterOptions {
   /** Of the market that settles the meter, chain ms; undefined: not known yet. */
   readonly periodMs: () => number | undefined;
   /** The newest that was counted before; undefined: nothing was. */
-  readonly last: Registers | undefined;
+  readonly last: MeterShows | undefined;
   /** At the end of a period. */
-  readonly onEnd: (registers: Registers) => void;
+  readonly onEnd: (registers: MeterShows) => void;
   /** Wall ms. */
   readonly now: () => number;
   /** Chain ms. */
@@ -23,7 +23,7 @@ const AHEAD_MS = 60_000;
 
 export class Counter {
   readonly #options: CounterOptions;
-  #last: Registers | undefined;
+  #last: MeterShows | undefined;
   #heardAt: number | undefined;
   /** Since when the meter shows less than before, chain ms. */
   #fallenAt: number | undefined;
@@ -33,7 +33,7 @@ export class Counter {
     this.#last = options.last;
   }
 
-  get last(): Registers | undefined {
+  get last(): MeterShows | undefined {
     return this.#last;
   }
 
@@ -42,7 +42,7 @@ export class Counter {
     return this.#heardAt;
   }
 
-  readonly take = (shown: Registers): void => {
+  readonly take = (shown: MeterShows): void => {
     const { periodMs, onEnd, now } = this.#options;
     this.#heardAt = now();
     const length = periodMs();
@@ -60,7 +60,7 @@ export class Counter {
   };
 
   /** Devices that start show 0 for a while; a new meter goes on to count from there. */
-  #doubt(shown: Registers, periodMs: number): void {
+  #doubt(shown: MeterShows, periodMs: number): void {
     this.#fallenAt ??= shown.atMs;
     if (shown.atMs - this.#fallenAt < periodMs) return;
     this.#fallenAt = undefined;

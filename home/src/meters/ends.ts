@@ -1,9 +1,9 @@
 // Registers at the ends of delivery periods, from what the meter shows at moments of its own:
 // between two of them energy is taken as even. Pure. The chain asks for nothing else
 // (meters-and-grid "Meters").
-import type { Registers } from './meter.js';
+import type { MeterShows } from './meter.js';
 
-type Counts = Pick<Registers, 'importWh' | 'exportWh'>;
+type Counts = Pick<MeterShows, 'importWh' | 'exportWh'>;
 
 /** Whether a register is below what it was: a meter was replaced, or counts wrong. */
 export const hasFallen = (before: Counts, after: Counts): boolean =>
@@ -17,10 +17,10 @@ const PARTS = 1_000_000;
  * none lies there.
  */
 export function registersAtEnd(
-  before: Registers,
-  after: Registers,
+  before: MeterShows,
+  after: MeterShows,
   periodMs: number,
-): Registers | undefined {
+): MeterShows | undefined {
   const atMs = Math.floor(after.atMs / periodMs) * periodMs;
   if (atMs <= before.atMs || hasFallen(before, after)) return undefined;
   const part = BigInt(Math.floor(((atMs - before.atMs) / (after.atMs - before.atMs)) * PARTS));

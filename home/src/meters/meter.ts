@@ -4,7 +4,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 
 /** As the meter shows them. */
-export interface Registers {
+export interface MeterShows {
   /** Chain ms. */
   readonly atMs: number;
   readonly importWh: bigint;
@@ -19,12 +19,12 @@ export interface MeterContext {
   /** Folder of the home: other files are named from there. */
   readonly dir: string;
   /** What a simulated meter began to count from. */
-  readonly began: Registers;
+  readonly began: MeterShows;
   /** Wall ms between two looks at a simulated meter. */
   readonly everyMs: number;
-  readonly take: (registers: Registers) => void;
+  readonly take: (registers: MeterShows) => void;
   /** What the roof made, where a simulated meter knows it. */
-  readonly takeRoof?: (registers: Registers) => void;
+  readonly takeRoof?: (registers: MeterShows) => void;
   /** The register that has to be told; absent: import. */
   readonly needs?: 'import' | 'export';
   /** What is wrong with the meter, for people. */
@@ -35,7 +35,7 @@ export interface Meter {
   /** What it is, for people. */
   readonly about: string;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */
-  readonly post?: (text: string, signature: string | undefined) => Registers;
+  readonly post?: (text: string, signature: string | undefined) => MeterShows;
   close(): void;
 }
 

@@ -5,7 +5,7 @@ import { createPublicKey, verify } from 'node:crypto';
 import { z } from 'zod';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type Meter, type MeterContext, type Registers, registerWh } from './meter.js';
+import { type Meter, type MeterContext, type MeterShows, registerWh } from './meter.js';
 import type { PostSettings } from './settings.js';
 
 /** Templates write numbers as text. */
@@ -77,7 +77,7 @@ export function openPosted({ signedBy }: PostSettings, context: MeterContext): M
   const { needs: needed = 'import' } = context;
   return {
     about: `posted by another program${signedBy === undefined ? '' : ', signed'}`,
-    post(text, signature): Registers {
+    post(text, signature): MeterShows {
       if (signedBy !== undefined && !isSigned(text, signature, signedBy))
         throw new ProtocolError(
           'BAD_SIGNATURE',

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { between, chance } from '../agent/draw.js';
-import type { Meter, MeterContext, Registers } from './meter.js';
+import type { Meter, MeterContext, MeterShows } from './meter.js';
 import type { SimulatedSettings } from './settings.js';
 
 /** What a home takes from the grid and gives to it, step by step, from midnight UTC on. */
@@ -39,7 +39,7 @@ function countedTo(values: readonly number[], steps: number): number {
 }
 
 /** Both registers of a meter that counts on from `began`. */
-export function registersAt({ stepMs, imports, exports }: Cycle, atMs: number, began: Registers) {
+export function registersAt({ stepMs, imports, exports }: Cycle, atMs: number, began: MeterShows) {
   const count = (values: readonly number[]): bigint => {
     const to = countedTo(values, Math.max(atMs, began.atMs) / stepMs);
     return BigInt(Math.floor(to - countedTo(values, began.atMs / stepMs) + 1e-6));
@@ -49,14 +49,14 @@ export function registersAt({ stepMs, imports, exports }: Cycle, atMs: number, b
 }
 
 /** Each household lives in its own way, or none would have anything for the others. */
-export const household = (meterNumber: string, roofKw: number): SimulatedSettings => ({
+export const simulatedHome = (meterNumber: string, roofKw: number): SimulatedSettings => ({
   kind: 'simulated',
   seed: Number(meterNumber.slice(-6)),
   roofKw,
 });
 
 /** What the roof has made since the first of all midnights. */
-export function roofAt({ stepMs, roof }: Cycle, atMs: number): Registers {
+export function roofAt({ stepMs, roof }: Cycle, atMs: number): MeterShows {
   return { atMs, importWh: 0n, exportWh: BigInt(Math.floor(countedTo(roof, atMs / stepMs))) };
 }
 

@@ -21,7 +21,7 @@ import type { Identity } from './certificate.js';
 const PAIR = '/pair';
 
 const pairForm = z.strictObject({ code: z.string().max(64), name: z.string().max(1000) });
-export type Pair = z.output<typeof pairForm>;
+export type PairRequest = z.output<typeof pairForm>;
 
 export interface PhoneDoorOptions {
   readonly identity: Identity;
@@ -29,7 +29,7 @@ export interface PhoneDoorOptions {
   readonly name: string | undefined;
   readonly isKnown: (token: string) => boolean;
   /** Throws PHONE_CODE, RPC_LIMIT. */
-  readonly pair: (pair: Pair) => object;
+  readonly pair: (pair: PairRequest) => object;
   /** Of the home. */
   readonly answer: Answer;
 }

@@ -10,7 +10,7 @@ import { type Answer, portFor } from '../serve/listener.js';
 import { ownAddresses, ownName } from './address.js';
 import { PhoneBook } from './book.js';
 import { fingerprintOf, type Identity, identityFor } from './certificate.js';
-import { type Pair, phoneServer } from './door.js';
+import { type PairRequest, phoneServer } from './door.js';
 import type { PhoneKeeper } from './methods.js';
 import { Pairing } from './pairing.js';
 
@@ -171,7 +171,7 @@ export class Phones {
     return identity;
   }
 
-  #pair({ code, name }: Pair): object {
+  #pair({ code, name }: PairRequest): object {
     this.#pairing.take(code);
     const { phone, token } = this.#book.add(name, this.#now());
     this.#options.events.tell('news', 'phones', `${phone.name} may open the page of this home now`);

@@ -5,7 +5,7 @@ import type { Keep } from '../agent/keep.js';
 import { type Counted, MeterPast } from '../agent/past.js';
 import type { HomeEvents } from '../events.js';
 import { Counter } from '../meters/counter.js';
-import type { Meter, MeterContext, Registers } from '../meters/meter.js';
+import type { Meter, MeterContext, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { BehindSettings } from '../meters/settings.js';
 import type { Flows } from '../my/flows.js';
@@ -63,7 +63,7 @@ export class BehindMeters {
     return this.#meters.get(name)?.post;
   }
 
-  note(name: Behind, shown: Registers): void {
+  note(name: Behind, shown: MeterShows): void {
     this.#options.flows[name].note({ ...shown, endMs: shown.atMs });
     this.#counterOf(name).take(shown);
   }

@@ -8,7 +8,7 @@ import type { HomeChain } from '../chain.js';
 import { type HomeEvents, timeText } from '../events.js';
 import { type ChainMeter, whyNotCarried } from '../meters/carried.js';
 import { Counter } from '../meters/counter.js';
-import type { Meter, Registers } from '../meters/meter.js';
+import type { Meter, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { Flows } from '../my/flows.js';
@@ -107,7 +107,7 @@ export class Gauge {
   }
 
   /** One wrong value would be refused by the chain, and keep back right ones for a period. */
-  readonly #take = (shown: Registers): void => {
+  readonly #take = (shown: MeterShows): void => {
     const known = this.#options.onChain();
     const why = known && whyNotCarried(known, shown);
     if (why !== undefined && this.#wrong === undefined)
@@ -143,7 +143,7 @@ export class Gauge {
   }
 
   /** A simulated meter goes on from what the chain had when it was first read. */
-  #began({ endMs, importWh, exportWh }: ChainRegisters): Registers {
+  #began({ endMs, importWh, exportWh }: ChainRegisters): MeterShows {
     const { keep } = this.#options;
     for (const [name, value] of keep.entries()) {
       if (name !== BEGAN) continue;

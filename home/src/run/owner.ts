@@ -2,7 +2,7 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
 import type { Past } from '../agent/past.js';
-import { readTerms as termsIn, type Terms } from '../agent/terms.js';
+import { parseTerms as termsIn, type Terms } from '../agent/terms.js';
 import type { Wallet } from '../agent/wallet.js';
 import type { HomeChain } from '../chain.js';
 import type { HomeEvents } from '../events.js';

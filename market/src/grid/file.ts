@@ -60,7 +60,7 @@ export function nodeRefusal(network: FileGrid | undefined) {
 }
 
 /** Index of the node of an admitted order. */
-export const nodeOf = ({ grid }: FileGrid, { node }: FileOrder): number =>
+export const nodeIndexOf = ({ grid }: FileGrid, { node }: FileOrder): number =>
   grid.nodes.get(node ?? '') ?? -1;
 
 /** Energies per line, by the id of the line. */
@@ -118,7 +118,7 @@ export function checkTrades<Trade extends Pair>(
   network: FileGrid,
   { orders, trades, remainingWh }: Matched<Trade>,
 ): Checked<Trade> {
-  const nodes = orders.map((order) => nodeOf(network, order));
+  const nodes = orders.map((order) => nodeIndexOf(network, order));
   const gridTrades = trades.map(
     ({ sell, buy, energyWh }): GridTrade => ({
       sellNode: nodes[sell] as number,

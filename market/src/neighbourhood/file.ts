@@ -7,7 +7,7 @@ import { type FileOrder, nodeOf as nodeName } from '../file/clearOrders.js';
 import { clearReport, energyText } from '../file/clearReport.js';
 import { type Fields, refuse, sortedById } from '../file/document.js';
 import { paramIn } from '../file/params.js';
-import { checkTrades, nodeOf as gridNodeOf } from '../grid/file.js';
+import { checkTrades, nodeIndexOf as gridNodeOf } from '../grid/file.js';
 import { securityGate } from '../grid/flow.js';
 import { type AuctionOptions, hasTwoPrices } from './auction.js';
 import { clearNeighbourhood, GRID_NODE, type Message, type NodeRequest } from './clear.js';

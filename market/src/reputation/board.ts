@@ -21,15 +21,15 @@ export interface StandingQuote {
 export type RangeSides = 'both' | 'buyers';
 
 /** Indices of the quotes of one generation type. */
-export interface Book {
+export interface QuoteBook {
   /** By falling bid. */
   readonly buyers: readonly number[];
   /** By rising ask. */
   readonly sellers: readonly number[];
 }
 
-export interface Board extends Book {
-  readonly books: readonly Book[];
+export interface Board extends QuoteBook {
+  readonly books: readonly QuoteBook[];
   /** By quote: its book; -1 where it has no energy left. */
   readonly bookOf: readonly number[];
   /** By quote: lambda, the number of partners it may have in this bidding round. */
@@ -72,7 +72,7 @@ export function boardOf(quotes: readonly StandingQuote[], rangeSides: RangeSides
   return { ...all, books, ...columns };
 }
 
-function booksOf(quotes: readonly StandingQuote[], all: Book): readonly Book[] {
+function booksOf(quotes: readonly StandingQuote[], all: QuoteBook): readonly QuoteBook[] {
   const byType = new Map<string | undefined, { buyers: number[]; sellers: number[] }>();
   const bookFor = (index: number) => {
     const { type } = quotes[index] as StandingQuote;
@@ -88,7 +88,7 @@ function booksOf(quotes: readonly StandingQuote[], all: Book): readonly Book[] {
 /** ask <= bid: a buyer's partners are the cheapest sellers, a seller's the dearest buyers. */
 function countFeasible(
   quotes: readonly StandingQuote[],
-  { buyers, sellers }: Book,
+  { buyers, sellers }: QuoteBook,
   feasible: number[],
 ): void {
   const price = (side: readonly number[], place: number): bigint =>

@@ -16,7 +16,7 @@ import {
   paramFields,
   type Scale,
 } from '../file/params.js';
-import { type FileGrid, fileGridOf, nodeOf, nodeRefusal } from '../grid/file.js';
+import { type FileGrid, fileGridOf, nodeIndexOf, nodeRefusal } from '../grid/file.js';
 import { equilibriumOf, isAlarm } from './cep.js';
 import {
   clearReputation,
@@ -164,7 +164,7 @@ function pureOrders(
   const indexOf = new Map(orders.map(({ account }, i) => [account, i]));
   return orders.map((order) => ({
     ...order,
-    node: network === undefined ? undefined : nodeOf(network, order),
+    node: network === undefined ? undefined : nodeIndexOf(network, order),
     // An empty list names nobody in particular: any partner (settlement 8 "none: any").
     choices: order.partners.map((names) =>
       names.length === 0 ? undefined : { partners: names.map((name) => indexOf.get(name) ?? -1) },

@@ -32,7 +32,7 @@ export function countersOf(facts: PeriodFacts): PeriodCounters | undefined {
   return { good, deals, unsigned, bids: Math.max(deals, standingRounds) };
 }
 
-export interface PenaltyRules {
+export interface GraceRules {
   /** Per period with bids and without a deal, ppm. */
   readonly graceUnmatched: bigint;
   /** Per contract not signed or not confirmed, ppm. */
@@ -40,7 +40,7 @@ export interface PenaltyRules {
 }
 
 /** Deductions of the periods in the window, ppm. */
-export function penaltiesOf(window: readonly PeriodCounters[], rules: PenaltyRules): bigint {
+export function penaltiesOf(window: readonly PeriodCounters[], rules: GraceRules): bigint {
   return window.reduce((sum, { deals, bids, unsigned }) => {
     const unmatched = bids > 0 && deals === 0 ? rules.graceUnmatched : 0n;
     return sum + unmatched + BigInt(unsigned) * rules.graceUnsigned;

@@ -3,7 +3,7 @@
 // gets it: defaults are found in period.ts, shares in sharing.ts.
 import { isqrt } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
-import type { PriceRules } from './rules.js';
+import type { PenaltyPriceRules } from './rules.js';
 import { SIGMOID_END, SIGMOID_SQUARED } from './sigmoid.js';
 
 const MILLION = 1_000_000n;
@@ -14,7 +14,7 @@ const FULL = 100n;
 const MAX_PRODUCT = 99n * TRILLION;
 
 /** Whether the parameters leave a price for every credit; files and new chains are held to it. */
-export const priceRulesHold = ({ k1Ppm, k2Ppm, gPpm }: PriceRules): boolean =>
+export const priceRulesHold = ({ k1Ppm, k2Ppm, gPpm }: PenaltyPriceRules): boolean =>
   k1Ppm >= 0n && k2Ppm >= 0n && gPpm >= 0n && k2Ppm * (k1Ppm + gPpm) <= MAX_PRODUCT;
 
 /** Verification reward credit Cv of formula 6, scale 10^12. */
@@ -28,7 +28,7 @@ export function rewardCredit(n: number, k1Ppm: bigint): bigint {
  * Penalty price over contract price, scale 10^12, below 1: falls in credit and in n. Total: chains
  * of format 1 may have parameters beyond `priceRulesHold`, and must settle all the same.
  */
-export function penaltyRatio(credit: number, n: number, rules: PriceRules): bigint {
+export function penaltyRatio(credit: number, n: number, rules: PenaltyPriceRules): bigint {
   assert(Number.isInteger(credit) && credit >= 0 && credit <= 100, 'credit is 0..100');
   const beta = rewardCredit(n, rules.k1Ppm) + rules.gPpm * MILLION;
   const relief = (rules.k2Ppm * beta) / (FULL * MILLION);

@@ -16,7 +16,7 @@ export interface CreditRules {
 }
 
 /** Penalty price (formulas 6-9), ratios in ppm. */
-export interface PriceRules {
+export interface PenaltyPriceRules {
   readonly k1Ppm: bigint;
   readonly k2Ppm: bigint;
   readonly gPpm: bigint;
@@ -25,7 +25,7 @@ export interface PriceRules {
 /** "pooled" is how the printed tables were made (D1); files only. */
 export type SharingRule = 'per-penalty' | 'pooled';
 
-export interface PenaltyRules extends PriceRules {
+export interface PenaltyRules extends PenaltyPriceRules {
   /** Part of a penalty that goes to the other party. */
   readonly muPpm: bigint;
   /** D8: whoever defaults at C = 100 pays nothing. */

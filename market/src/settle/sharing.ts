@@ -23,7 +23,7 @@ export interface SharingInput {
   readonly penalties: readonly Penalty[];
 }
 
-export interface Shared {
+export interface SharedPenalties {
   /** Per account: its part as the victim and as one of the others. */
   readonly shares: readonly bigint[];
   /** What nobody may share (G7). */
@@ -34,7 +34,7 @@ export interface Shared {
 export function sharePenalties(
   { credits, penalties }: SharingInput,
   { muPpm, sharing }: Pick<PenaltyRules, 'muPpm' | 'sharing'>,
-): Shared {
+): SharedPenalties {
   const pots = createPots(credits);
   const shares = credits.map(() => 0n);
   const give = (account: number, part: bigint): void => {

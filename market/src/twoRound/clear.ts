@@ -101,7 +101,7 @@ export interface Round2Options extends Round1Options {
 }
 
 /** A quote that stood in a step, of an order with a remainder. */
-export interface StandingQuote {
+export interface StepQuote {
   readonly order: number;
   /** 10^-6 currency per kWh. */
   readonly quote: bigint;
@@ -111,7 +111,7 @@ export interface Round2 {
   readonly trades: readonly OpenTrade[];
   readonly remainingWh: readonly WattHour[];
   /** By step, ascending by order; steps in which nothing moved did not happen. */
-  readonly steps: readonly (readonly StandingQuote[])[];
+  readonly steps: readonly (readonly StepQuote[])[];
 }
 
 interface Work extends Round2Input, Round2Options {
@@ -119,7 +119,7 @@ interface Work extends Round2Input, Round2Options {
   /** Standing quotes by index. */
   readonly standing: bigint[];
   readonly trades: OpenTrade[];
-  readonly steps: StandingQuote[][];
+  readonly steps: StepQuote[][];
 }
 
 /** Rules 7 and 8. */

@@ -14,12 +14,7 @@ import type { FileOrder } from '../file/clearOrders.js';
 import { type Fields, refuse } from '../file/document.js';
 import { paramIn, type Scale } from '../file/params.js';
 import { quoteDecimals, quotesPerPrice } from './adjust.js';
-import {
-  clearTwoRound,
-  type References,
-  type StandingQuote,
-  type TwoRoundOptions,
-} from './clear.js';
+import { clearTwoRound, type References, type StepQuote, type TwoRoundOptions } from './clear.js';
 
 /** Clears a document whose mechanism is "two-round". */
 export function clearTwoRoundDocument(document: Fields): ClearReport {
@@ -69,7 +64,7 @@ function referencesText(
 
 /** Names of orders in the order of the file. */
 function stepText(
-  quotes: readonly StandingQuote[],
+  quotes: readonly StepQuote[],
   { orders, params }: FileBook,
 ): Readonly<Record<string, string>> {
   const decimals = quoteDecimals(params.scale.priceDecimals);

@@ -5,7 +5,7 @@ import type { HomeNodeView } from '../../../answers/src/invitationForm.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import type { LinkEvents } from '../parts.js';
+import type { PeerEvents } from '../parts.js';
 import type { Links } from '../ports.js';
 import { homesAnswer, homesRequest, readMessage } from '../wire.js';
 
@@ -20,8 +20,8 @@ export class OtherHomes {
   own: () => HomeNodeView | undefined = () => undefined;
 
   /** The same, and answers to peers that ask this. */
-  beside<T extends Pick<LinkEvents, 'onRequest'>>(events: T): T {
-    const onRequest: LinkEvents['onRequest'] = (peer, bytes) =>
+  beside<T extends Pick<PeerEvents, 'onRequest'>>(events: T): T {
+    const onRequest: PeerEvents['onRequest'] = (peer, bytes) =>
       readMessage(homesRequest, bytes) === undefined
         ? events.onRequest(peer, bytes)
         : encode(homesAnswer, this.#told());

@@ -4,7 +4,7 @@ import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { encode } from '../../../core/src/codec/codec.js';
 import { SNAPSHOT_PIECE_BYTES } from '../../../core/src/limits.js';
-import type { LinkEvents } from '../parts.js';
+import type { PeerEvents } from '../parts.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
 import { readMessage, snapshotAnswer, snapshotRequest } from '../wire.js';
@@ -46,8 +46,8 @@ export class SharedSnapshot {
   }
 
   /** The same, and answers to peers that ask this. */
-  beside<T extends Pick<LinkEvents, 'onRequest'>>(events: T): T {
-    const onRequest: LinkEvents['onRequest'] = (peer, bytes) => {
+  beside<T extends Pick<PeerEvents, 'onRequest'>>(events: T): T {
+    const onRequest: PeerEvents['onRequest'] = (peer, bytes) => {
       const asked = readMessage(snapshotRequest, bytes);
       return asked === undefined ? events.onRequest(peer, bytes) : this.#piece(asked.from);
     };

@@ -6,7 +6,7 @@ import type { SignedVote } from '../../../consensus/src/input.js';
 import type { Message } from '../messages.js';
 import { build, execute, fetchBlock } from './blocks.js';
 import { askForChain, decide } from './chain.js';
-import { blockOf, broadcast, later, type Life, send, tipOf } from './life.js';
+import { broadcast, later, type Life, pooledBlock, send, tipOf } from './life.js';
 import { persistLock, signOpen, signProposal, signVote } from './signing.js';
 
 export function perform(life: Life, e: Effect): void {
@@ -64,7 +64,7 @@ function onDecide(life: Life, e: Decide): void {
   coverage.count('decided');
   if (e.round > 0) coverage.count('decidedLater');
   coverage.count('rounds', e.round + 1);
-  const block = present(blockOf(life, e.blockHash), 'a decided block was executed here');
+  const block = present(pooledBlock(life, e.blockHash), 'a decided block was executed here');
   decide(life, { block, certificate: e.certificate });
 }
 

@@ -139,7 +139,8 @@ export const parentOf = (life: Life): { readonly hash: Hash; readonly timeMs: bi
 export const clockOf = (life: Life): bigint =>
   BigInt(Math.max(0, life.needs.queue.now() + life.needs.conditions.skewMs));
 
-export const blockOf = (life: Life, hash: Hash): ToyBlock | undefined => life.pool.get(toHex(hash));
+export const pooledBlock = (life: Life, hash: Hash): ToyBlock | undefined =>
+  life.pool.get(toHex(hash));
 
 export function later(life: Life, ms: number, run: () => void): void {
   life.needs.queue.after(ms, () => {

@@ -7,7 +7,7 @@ import type { LockRecord, SignedVote, SignMark } from '../../../consensus/src/in
 import type { ProposalWire } from '../messages.js';
 import { mayLeave } from '../signer.js';
 import type { LockSlots } from '../watch.js';
-import { blockOf, broadcast, clockOf, type Life } from './life.js';
+import { broadcast, clockOf, type Life, pooledBlock } from './life.js';
 
 function isAllowed(life: Life, mark: SignMark): boolean {
   const { disk, crashPoint, quirks, coverage } = life.needs;
@@ -37,7 +37,7 @@ export function signProposal(life: Life, e: SignProposal): void {
   const { ring, index, watch, coverage, crashPoint } = life.needs;
   const { height, round, validRound, blockHash } = e;
   if (!isAllowed(life, { height, round, step: 'proposal', blockHash })) return;
-  const block = present(blockOf(life, blockHash), 'a proposer holds its block');
+  const block = present(pooledBlock(life, blockHash), 'a proposer holds its block');
   watch.signedProposal(index, { height, round, validRound, blockHash });
   const wire: ProposalWire = {
     type: 'proposal',
@@ -91,7 +91,10 @@ export function persistLock(life: Life, lock: LockRecord): void {
   crashPoint('beforeLock');
   disk.write('lock', { slots: [lock, ...slots].slice(0, 2) } satisfies LockSlots);
   if (quirks.keepsLockedBlock !== false)
-    disk.write('lockBlock', present(blockOf(life, lock.blockHash), 'executed blocks are at hand'));
+    disk.write(
+      'lockBlock',
+      present(pooledBlock(life, lock.blockHash), 'executed blocks are at hand'),
+    );
   crashPoint('beforeLockSync');
   disk.sync('lock');
   disk.sync('lockBlock');

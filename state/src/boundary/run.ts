@@ -9,9 +9,9 @@ import { encodeSystemTx } from '../../../core/src/tx.js';
 import { type Chain, marketOf } from '../chain.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
+import { correctPeriod } from '../settlement/correct.js';
 import type { World } from '../world.js';
 import { nextDue } from './cursor.js';
-import { correct } from '../settlement/correct.js';
 import { expire } from './expire.js';
 import { CHAIN } from '../markets/registry.js';
 import { AFTER_DELIVERY, beginVerifying, countVerified } from '../verification/deliveries.js';
@@ -113,7 +113,7 @@ function perform(context: StepContext): StepResult {
   const step = { ...context, market };
   if (due.step === 'markReading') return markReading(step);
   const { steps, settle, again } = CHAIN[market.mechanism];
-  if (due.step === 'correct') return correct(step, again);
+  if (due.step === 'correct') return correctPeriod(step, again);
   if (due.step === 'reviewed' && due.biddingRound === AFTER_DELIVERY) return countVerified(step);
   if (due.step !== 'settle')
     return present(steps[due.step], 'a due step is one of its mechanism')(step);

@@ -25,7 +25,7 @@ export function seatAt(
 }
 
 /** Another key takes a place, and answers for what was signed there before. */
-export function handOver(
+export function passSeat(
   world: World,
   { publicKey, id }: Pick<ValidatorRecord, 'publicKey' | 'id'>,
   heir: AccountId,

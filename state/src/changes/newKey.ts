@@ -3,8 +3,8 @@
 import { checkKey } from '../../../core/src/ed25519.js';
 import { accountIdOf } from '../../../core/src/ids.js';
 import { equalBytes } from '../../../core/src/bytes.js';
+import { passSeat } from '../centres/seats.js';
 import { ACCOUNTS, KEYS, type ValidatorRecord } from '../schema.js';
-import { handOver } from '../centres/seats.js';
 import { openAccount } from '../tx/admit.js';
 import { NO_KEY, refuseGivenKey, registerGivenKey } from '../beacon/keys.js';
 import type { ChangeRule } from './rule.js';
@@ -40,7 +40,7 @@ export const newKey: ChangeRule<'newKey'> = {
       ...{ ...old, publicKey, role: 'full', partner: undefined, commitment: undefined },
       ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '' },
     });
-    handOver(world, { id: sender, publicKey: old.publicKey }, id);
+    passSeat(world, { id: sender, publicKey: old.publicKey }, id);
     countToday(context, 'left');
     // Of a key that does not trade the credit goes along: it may be suspended, as it was stolen.
     const heirOf = (one: ValidatorRecord): ValidatorRecord => {

@@ -41,7 +41,7 @@ export interface PotOf {
   readonly pot: Pot;
 }
 
-export interface Entry {
+export interface Posting {
   readonly type: EntryType;
   /** undefined: points enter the chain (issue). */
   readonly from: PotOf | undefined;
@@ -90,7 +90,7 @@ export class Ledger {
   }
 
   /** Books an entry; entries of nothing are passed over. */
-  post(entry: Entry): void {
+  post(entry: Posting): void {
     const { from, to, amount } = entry;
     assert(amount >= 0n, 'journal: negative amount');
     assert(from !== undefined || to !== undefined, 'journal: entry without accounts');
@@ -104,13 +104,13 @@ export class Ledger {
     if (from === undefined || to === undefined) this.changeSupply(entry);
   }
 
-  private moveWithin(entry: Entry, from: PotOf, to: PotOf): void {
+  private moveWithin(entry: Posting, from: PotOf, to: PotOf): void {
     assert(from.pot !== to.pot, 'journal: nothing moves');
     const toLocked = to.pot === 'locked' ? entry.amount : (-entry.amount as Money);
     this.write(entry, from.account, { available: -toLocked, locked: toLocked });
   }
 
-  private change(entry: Entry, at: PotOf, amount: Money): void {
+  private change(entry: Posting, at: PotOf, amount: Money): void {
     const delta =
       at.pot === 'available'
         ? { available: amount, locked: 0n }
@@ -118,7 +118,7 @@ export class Ledger {
     this.write(entry, at.account, delta);
   }
 
-  private write(entry: Entry, account: AccountId, delta: { available: bigint; locked: bigint }) {
+  private write(entry: Posting, account: AccountId, delta: { available: bigint; locked: bigint }) {
     const before = this.balance(account);
     const after: Balance = {
       available: addMoney(before.available as Money, delta.available as Money),
@@ -147,7 +147,7 @@ export class Ledger {
     });
   }
 
-  private changeSupply(entry: Entry): void {
+  private changeSupply(entry: Posting): void {
     const supply = this.world.get(SUPPLY, '');
     assert(supply !== undefined, 'supply is there from genesis');
     const next =
@@ -194,7 +194,7 @@ export class Ledger {
   }
 
   /** Moves up to `amount` from one pot to an account; returns what was not covered. */
-  payUpTo(entry: Entry & { from: PotOf }): Money {
+  payUpTo(entry: Posting & { from: PotOf }): Money {
     const { account, pot } = entry.from;
     const has = pot === 'locked' ? this.balance(account).locked : this.spendable(account);
     const paid = (has < entry.amount ? has : entry.amount) as Money;
@@ -203,7 +203,7 @@ export class Ledger {
   }
 }
 
-function counterparty(entry: Entry, account: AccountId): Uint8Array {
+function counterparty(entry: Posting, account: AccountId): Uint8Array {
   const { from, to } = entry;
   const other = from !== undefined && equalBytes(from.account, account) ? to : from;
   return other === undefined || equalBytes(other.account, account) ? NOBODY : other.account;

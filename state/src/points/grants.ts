@@ -30,7 +30,7 @@ export interface GrantAt {
   readonly chain: Chain;
 }
 
-export interface Due {
+export interface DueGrant {
   readonly account: AccountId;
   readonly cause: GrantCause;
   readonly market: MarketConfig;
@@ -40,7 +40,7 @@ export interface Due {
 }
 
 /** Pays what the pool covers, and tells what was due and what was paid. */
-export function grant(at: GrantAt, due: Due): void {
+export function grant(at: GrantAt, due: DueGrant): void {
   const each = grantAmount(due.market, due.cause);
   pay(at, due, grantsPaid(due.count, each, at.ledger.spendable(at.chain.system.grants)));
 }
@@ -48,7 +48,7 @@ export function grant(at: GrantAt, due: Due): void {
 /** Both sides of clean kWh, one kWh after the other, until the pool ends. */
 export function grantPair(
   at: GrantAt,
-  of: Pick<Due, 'market' | 'period' | 'count'> & {
+  of: Pick<DueGrant, 'market' | 'period' | 'count'> & {
     readonly seller: AccountId;
     readonly buyer: AccountId;
   },
@@ -65,7 +65,11 @@ export function grantPair(
 const capped = (amount: bigint): Money => least(amount, MAX_AMOUNT) as Money;
 
 /** `grants` of those that are due are paid. */
-function pay(at: GrantAt, { account, cause, market, period, count }: Due, grants: bigint): void {
+function pay(
+  at: GrantAt,
+  { account, cause, market, period, count }: DueGrant,
+  grants: bigint,
+): void {
   const { ledger, chain } = at;
   const each = grantAmount(market, cause);
   if (each === 0n || count === 0n) return;

@@ -28,7 +28,7 @@ import { note } from '../totals/totals.js';
 import { rulesOf } from '../versions/versions.js';
 import type { MarketStep } from '../boundary/step.js';
 
-export interface Registers {
+export interface MeteredWh {
   readonly importWh: WattHour;
   readonly exportWh: WattHour;
 }
@@ -110,7 +110,7 @@ function usedBy(
   { world }: MarketStep,
   account: AccountId,
   contracts: readonly Judged[],
-): Registers {
+): MeteredWh {
   let [importWh, exportWh] = [0n, 0n];
   for (const { at, seller, buyer } of contracts) {
     const delivered = world.get(DELIVERIES, at)?.deliveredWh ?? 0n;
@@ -120,7 +120,7 @@ function usedBy(
   return { importWh: importWh as WattHour, exportWh: exportWh as WattHour };
 }
 
-function withGrid({ market }: MarketStep, line: Settlement, used: Registers): Settlement {
+function withGrid({ market }: MarketStep, line: Settlement, used: MeteredWh): Settlement {
   const { feedIn, retail } = market.params;
   return {
     ...line,
@@ -165,14 +165,14 @@ function contractAgain(step: MarketStep, one: Judged, again: ContractAgain): voi
   note(step.ledger, orderKey(step, seller), { soldWh: wh });
   note(step.ledger, orderKey(step, buyer), { boughtWh: wh });
   const { grid, reserve } = chain.system;
-  pay(step, { from: buyer, to: seller, amount: next.energyMoney - old.energyMoney });
-  pay(step, { from: buyer, to: reserve, amount: next.surplus - old.surplus });
+  payDifference(step, { from: buyer, to: seller, amount: next.energyMoney - old.energyMoney });
+  payDifference(step, { from: buyer, to: reserve, amount: next.surplus - old.surplus });
   const wheeling = next.wheeling - old.wheeling;
   const congestion = (next.deliveredWh - old.deliveredWh) * (terms.congestion ?? 0n);
-  pay(step, { from: buyer, to: grid, amount: wheeling + congestion });
+  payDifference(step, { from: buyer, to: grid, amount: wheeling + congestion });
   // Of a negotiated contract each side pays wheeling (settlement 5.7).
   const ofSeller = terms.bothWheel ? wheeling : 0n;
-  pay(step, { from: seller, to: grid, amount: ofSeller });
+  payDifference(step, { from: seller, to: grid, amount: ofSeller });
   const both =
     rulesOf(chain, step.market, step.due.period).bothDefaultedBy === 'meters'
       ? again.failedFirst.seller && again.failedFirst.buyer
@@ -243,8 +243,8 @@ interface Move {
 }
 
 /** A difference between two accounts; what cannot be given is owed (settlement 3.2). */
-export function pay(step: MarketStep, { from, to, amount }: Move): void {
-  if (amount < 0n) return pay(step, { from: to, to: from, amount: -amount });
+export function payDifference(step: MarketStep, { from, to, amount }: Move): void {
+  if (amount < 0n) return payDifference(step, { from: to, to: from, amount: -amount });
   payOrOwe(step.ledger, { type: 'correction', from, to, amount: money(amount) });
 }
 
@@ -260,7 +260,7 @@ function giveBack(
   if (amount === 0n) return;
   const part = from === undefined ? 0n : (amount * step.market.params.muPpm) / PPM;
   if (from !== undefined) {
-    pay(step, { from, to, amount: part });
+    payDifference(step, { from, to, amount: part });
     note(step.ledger, orderKey(step, from), { penaltyShare: -part });
   }
   const kept = step.ledger.payUpTo({
@@ -280,9 +280,9 @@ export function keep(step: MarketStep, account: AccountId, next: Settlement): vo
   const old = present(world.get(SETTLEMENTS, key), 'a settled home');
   const before = ledger.balance(account);
   const { grid, reward } = chain.system;
-  pay(step, { from: grid, to: account, amount: next.gridCredit - old.gridCredit });
-  pay(step, { from: reward, to: account, amount: next.reward - old.reward });
-  pay(step, { from: account, to: grid, amount: next.gridCharge - old.gridCharge });
+  payDifference(step, { from: grid, to: account, amount: next.gridCredit - old.gridCredit });
+  payDifference(step, { from: reward, to: account, amount: next.reward - old.reward });
+  payDifference(step, { from: account, to: grid, amount: next.gridCharge - old.gridCharge });
   const version = BigInt(old.version);
   const at = { market: due.market, period: due.period };
   world.set(OLD_SETTLEMENTS, { ...at, version, account }, old);

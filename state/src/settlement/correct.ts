@@ -7,13 +7,13 @@ import { endDisputes } from '../verification/disputes.js';
 import { payArrears } from '../ledger/arrears.js';
 import { CORRECTIONS, METERS, SETTLEMENTS } from '../schema.js';
 import { meteredOf } from '../tx/reading.js';
-import type { Registers } from './again.js';
+import type { MeteredWh } from './again.js';
 import { type Home, orderKey } from './homes.js';
 import type { SettleRules } from './settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../boundary/step.js';
 import { periodTimes } from '../boundary/timing.js';
 
-export function correct(step: MarketStep, again: SettleRules['again']): StepResult {
+export function correctPeriod(step: MarketStep, again: SettleRules['again']): StepResult {
   const { world, due } = step;
   const key = periodKey(step);
   const waiting = world
@@ -35,7 +35,7 @@ export function correct(step: MarketStep, again: SettleRules['again']): StepResu
 function settleAgain(
   step: MarketStep,
   home: Home,
-  { energy, again }: { readonly energy: Registers; readonly again: SettleRules['again'] },
+  { energy, again }: { readonly energy: MeteredWh; readonly again: SettleRules['again'] },
 ): number {
   const { account } = home;
   const old = step.world.get(SETTLEMENTS, orderKey(step, account));

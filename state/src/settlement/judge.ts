@@ -111,7 +111,7 @@ const deliveryOf = (one: SettledContract): Delivery => ({
   wheeling: one.wheelingBuyer as Money,
 });
 
-export function rulesOf(step: MarketStep): PeriodRules {
+export function periodRules(step: MarketStep): PeriodRules {
   const { market } = step;
   const p = market.params;
   return {

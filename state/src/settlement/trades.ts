@@ -15,7 +15,7 @@ import {
 } from '../schema.js';
 import { deliveredAgain } from './again.js';
 import { charge } from './homes.js';
-import { type Judged, type Judging, judgePeriod, rulesOf } from './judge.js';
+import { type Judged, judgePeriod, type Judging, periodRules } from './judge.js';
 import { type Contracts, settleContracts, type SettleRules, type Unpaid } from './settle.js';
 import { nextItems } from '../boundary/lists.js';
 
@@ -36,7 +36,7 @@ function judgingOf(step: MarketStep, priceOf: PriceOf): Judging {
       },
     }),
   );
-  return { contracts, rules: rulesOf(step) };
+  return { contracts, rules: periodRules(step) };
 }
 
 function unpaid(step: MarketStep, from: bigint): readonly Unpaid[] {

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { AsTable, type Row } from '../../kit/asTable.js';
 import { Drawing } from '../../kit/drawing.js';
-import { fillOf, sourceNames, Swatch } from '../../kit/sources.js';
+import { paintOf, sourceNames, Swatch } from '../../kit/sources.js';
 import { energy, shortDay } from '../../show/numbers.js';
 import type { DaySum } from './sums.js';
 import { communityWords } from './words.js';
@@ -84,8 +84,11 @@ function Bars({ days, step, scale, chosen }: BarsProps) {
         const [part, anchor] = sideOf(i);
         return (
           <g key={startMs} opacity={chosen === undefined || chosen === i ? 1 : 0.5}>
-            <rect {...{ x, width, y: HIGH - shared, height: shared }} fill={fillOf('neighbours')} />
-            <rect {...{ x, width, y: HIGH - shared - grid, height: grid }} fill={fillOf('grid')} />
+            <rect
+              {...{ x, width, y: HIGH - shared, height: shared }}
+              fill={paintOf('neighbours')}
+            />
+            <rect {...{ x, width, y: HIGH - shared - grid, height: grid }} fill={paintOf('grid')} />
             {i % every === 0 && (
               <text x={(i + part) * step} y={HIGH + FOOT - 4} text-anchor={anchor}>
                 {shortDay(startMs)}

@@ -1,8 +1,8 @@
 // Energy to come as one band: what is promised, what stands in a market, what is free.
 import { Drawing } from '../../kit/drawing.js';
-import { fillOf, type Source } from '../../kit/sources.js';
+import { paintOf, type Source } from '../../kit/sources.js';
 import { energy } from '../../show/numbers.js';
-import { type Parts, sumOf } from './standing.js';
+import { type Parts, sumOfParts } from './standing.js';
 
 interface BandProps {
   readonly title: string;
@@ -19,11 +19,11 @@ const GAP = 2;
 const BELOW = 8;
 
 export function Band({ title, of, names, rest }: BandProps) {
-  const whole = sumOf(of);
+  const whole = sumOfParts(of);
   const parts = [
-    { wh: of.promised, fill: fillOf('neighbours') },
-    { wh: of.open, fill: fillOf('neighbours', true) },
-    { wh: of.free, fill: fillOf(rest, true) },
+    { wh: of.promised, fill: paintOf('neighbours') },
+    { wh: of.open, fill: paintOf('neighbours', true) },
+    { wh: of.free, fill: paintOf(rest, true) },
   ].map((part, i) => ({ ...part, name: names[i] as string }));
   const shown = parts.filter(({ wh }) => wh > 0);
   const label = parts.map(({ name, wh }) => `${name} ${energy(wh)}`).join(', ');

@@ -15,7 +15,7 @@ import { Origin } from './origin.js';
 import { Points } from './points.js';
 import { Readings } from './readings.js';
 import { openOrders, promisedIn, type Stake } from './stakes.js';
-import { type Standing, standingOf, sumOf } from './standing.js';
+import { type Standing, standingOf, sumOfParts } from './standing.js';
 import { energyWords } from './words.js';
 
 export function EnergyView() {
@@ -112,7 +112,7 @@ function Free({ of: { over, needed, untilMs } }: { readonly of: Standing }) {
         <p class="quiet">{say.learningText}</p>
       </>
     );
-  const [isOver, isNeeded] = [sumOf(over) > 0, sumOf(needed) > 0];
+  const [isOver, isNeeded] = [sumOfParts(over) > 0, sumOfParts(needed) > 0];
   return (
     <>
       {isOver ? (

@@ -20,7 +20,7 @@ export interface Standing {
   readonly untilMs: number | undefined;
 }
 
-export const sumOf = ({ promised, open, free }: Parts): number => promised + open + free;
+export const sumOfParts = ({ promised, open, free }: Parts): number => promised + open + free;
 
 const whOf = (stakes: readonly Stake[]): number => stakes.reduce((sum, { wh }) => sum + wh, 0);
 

@@ -40,7 +40,7 @@ const words = wordsOf<BookWords>({
 
 const MOST = 6;
 
-export interface Standing {
+export interface BookRow {
   readonly account: string;
   readonly energyWh: string;
   readonly price: string;
@@ -51,7 +51,7 @@ export function Book({ market, period, account }: OfPeriod) {
   const { orders = [] } = useLast(useTold('market_book', asked).value?.value) ?? {};
   const startMs = Number(period.period) * Number(market.periodMs);
   const { title, sellers, buyers } = words();
-  const of = (side: 'sell' | 'buy'): readonly Standing[] =>
+  const of = (side: 'sell' | 'buy'): readonly BookRow[] =>
     orders
       .filter((order) => order.side === side)
       .sort((a, b) => (side === 'sell' ? 1 : -1) * (Number(a.price) - Number(b.price)));
@@ -68,7 +68,7 @@ export function Book({ market, period, account }: OfPeriod) {
 interface SideProps {
   readonly title: string;
   /** Best first. */
-  readonly orders: readonly Standing[];
+  readonly orders: readonly BookRow[];
   readonly account: string | undefined;
 }
 

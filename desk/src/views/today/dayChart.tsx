@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { MyPeriod } from '../../../../home/src/my/my.js';
 import { AsTable, type Row } from '../../kit/asTable.js';
 import { Drawing } from '../../kit/drawing.js';
-import { fillOf, type Source, SOURCES, sourceNames, Swatch } from '../../kit/sources.js';
+import { paintOf, type Source, sourceNames, SOURCES, Swatch } from '../../kit/sources.js';
 import { clock, energy } from '../../show/numbers.js';
 import { storyOf } from '../trade/story.js';
 import { type Shares, sharesOfPeriod } from './shares.js';
@@ -117,7 +117,7 @@ function Columns({ bars, base, scale, chosen, xOf, width }: ColumnsProps) {
       continue;
     }
     const add = (source: Source, y: number, height: number): void => {
-      const fill = fillOf(source, of.state === 'planned');
+      const fill = paintOf(source, of.state === 'planned');
       const shape = `M${xOf(of)} ${y}h${width}v${height}h${-width}z`;
       if (height >= 0.3) shapes.set(fill, (shapes.get(fill) ?? '') + shape);
     };

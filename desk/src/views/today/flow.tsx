@@ -2,7 +2,7 @@
 // wide as it is strong. It moves only when the numbers do.
 import type { MyFlow } from '../../../../home/src/my/my.js';
 import { Drawing } from '../../kit/drawing.js';
-import { fillOf, type Source, SOURCES, sourceNames } from '../../kit/sources.js';
+import { paintOf, type Source, sourceNames, SOURCES } from '../../kit/sources.js';
 import { power } from '../../show/numbers.js';
 import { sharesNow } from './shares.js';
 import { todayWords } from './words.js';
@@ -98,7 +98,7 @@ function stack(ends: readonly End[], scale: number): readonly Placed[] {
   });
 }
 
-const colourOf = (place: Place): string => (place === 'home' ? 'var(--quiet)' : fillOf(place));
+const colourOf = (place: Place): string => (place === 'home' ? 'var(--quiet)' : paintOf(place));
 
 export function Flow({ flow }: { readonly flow: MyFlow }) {
   const { from, to } = endsOf(flow);

@@ -21,8 +21,8 @@ export class StandingLimits {
     const account = work.home.account();
     if (account === undefined) return;
     const body = limitsIn(work.market, work.home.terms());
-    const wanted = textOf(body);
-    if (wanted === textOf(account.limits ?? unsaid(work.market)) || !work.once(NAME)) return;
+    const wanted = limitsText(body);
+    if (wanted === limitsText(account.limits ?? unsaid(work.market)) || !work.once(NAME)) return;
     if (wanted !== this.#told)
       work.tell({ what: 'limits', sellFrom: body.sellFrom, buyUpTo: body.buyUpTo });
     this.#told = wanted;
@@ -34,7 +34,7 @@ export class StandingLimits {
   }
 }
 
-export const textOf = ({ sellFrom, buyUpTo, preferGreen }: StoredLimits): string =>
+export const limitsText = ({ sellFrom, buyUpTo, preferGreen }: StoredLimits): string =>
   `${sellFrom ?? '-'} ${buyUpTo ?? '-'} ${preferGreen}`;
 
 /** Those of a home that never sent any. */

@@ -9,13 +9,13 @@ import {
   type TradeKey,
   TRADES,
 } from '../../schema.js';
-import { type Contract, CONTRACTS } from './tables.js';
+import { type ContractOrigin, CONTRACTS } from './tables.js';
 import { openPeriod } from '../../tx/orders.js';
 import type { World } from '../../world.js';
 import type { BookAt } from '../openBook/book.js';
 
 /** Writes a contract behind those that its period has; gives its index. */
-export function openContract(at: BookAt, trade: Trade, contract: Contract): TradeKey {
+export function openContract(at: BookAt, trade: Trade, contract: ContractOrigin): TradeKey {
   const { world, market, key } = at;
   const period = openPeriod(world, market, key);
   const place = { ...key, index: BigInt(period.trades) };
@@ -28,10 +28,10 @@ export function openContract(at: BookAt, trade: Trade, contract: Contract): Trad
 export interface Served {
   readonly key: TradeKey;
   readonly trade: Trade;
-  readonly kind: Contract['kind'];
+  readonly kind: ContractOrigin['kind'];
 }
 
-const RANKS: { readonly [kind in Contract['kind']]: number } = {
+const RANKS: { readonly [kind in ContractOrigin['kind']]: number } = {
   bilateral: 0,
   trade: 1,
   replacement: 2,

@@ -19,9 +19,9 @@ import type { World } from '../../world.js';
 import { checkRoom } from '../../tx/standing.js';
 import { committeeFor } from './duty.js';
 import { countListed, putListing } from './listing.js';
-import { checkFunds, checkTerms } from './terms.js';
+import { checkBothFunds, checkTerms } from './terms.js';
 
-export function termsOf({ body }: TxOf<'list'>): ListingTerms {
+export function listedTerms({ body }: TxOf<'list'>): ListingTerms {
   const { signature, ...terms } = body;
   return signature && terms;
 }
@@ -33,7 +33,7 @@ export function countersignatureOf(
 ): SignedBytes | undefined {
   const { seller, buyer, signature } = tx.body;
   const other = world.get(ACCOUNTS, equalBytes(tx.sender, seller) ? buyer : seller);
-  const message = listingBytes(chain.chainId, termsOf(tx));
+  const message = listingBytes(chain.chainId, listedTerms(tx));
   return other && { publicKey: other.publicKey, message, signature };
 }
 
@@ -62,7 +62,7 @@ export const list: TxRule<'list'> = (context, tx) => {
   const { world, chain, timeMs } = context;
   const market = marketWith(chain, 'bilateral', body);
   if (typeof market === 'string') return market;
-  const terms = termsOf(tx);
+  const terms = listedTerms(tx);
   const parties = [body.seller, body.buyer];
   if (!parties.some((party) => equalBytes(sender, party))) return 'NOT_ALLOWED';
   const refusal = checkTime(context, market, terms) ?? checkTerms(context, market, terms);
@@ -70,7 +70,7 @@ export const list: TxRule<'list'> = (context, tx) => {
   for (const account of parties)
     if ((world.get(LISTED, account)?.listings ?? 0) >= MAX_OPEN_OF_ACCOUNT) return 'OPEN_LIMIT';
   const unfit =
-    checkRoom(world, market, { key: body, isNew: true }) ?? checkFunds(context, market, terms);
+    checkRoom(world, market, { key: body, isNew: true }) ?? checkBothFunds(context, market, terms);
   if (unfit !== undefined) return unfit;
   const verify: VerifySignature = (key, message, signature) =>
     context.verify(key, { ...tx, bytes: message, signedBytes: message, signature });

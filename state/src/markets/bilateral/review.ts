@@ -9,7 +9,7 @@ import { marketOf } from '../../chain.js';
 import { PERIODS } from '../../schema.js';
 import type { Listing } from './tables.js';
 import { listingsOf, type Named } from './listing.js';
-import { checkFunds, checkTerms, type Looking } from './terms.js';
+import { checkBothFunds, checkTerms, type Looking } from './terms.js';
 
 /** In the order of markets, periods and listing; `timeMs` in chain ms. */
 export function reviewsOf(at: Looking, validator: AccountId): readonly Named[] {
@@ -47,6 +47,6 @@ export function opinionOf(at: Looking, listing: Listing): 0 | 1 {
     marketOf(at.chain, listing.market, listing.period),
     'a listing is of a market',
   );
-  const refusal = checkTerms(at, market, listing) ?? checkFunds(at, market, listing);
+  const refusal = checkTerms(at, market, listing) ?? checkBothFunds(at, market, listing);
   return refusal === undefined ? 1 : 0;
 }

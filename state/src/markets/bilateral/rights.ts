@@ -11,7 +11,7 @@ import { type MarketConfig, wheelingOf } from '../../../../core/src/markets.js';
 import type { Chain } from '../../chain.js';
 import { available, locked } from '../../ledger/ledger.js';
 import { BOOK, type Trade, type TradeKey, TRADES } from '../../schema.js';
-import { type Contract, CONTRACTS, rightGroup, RIGHTS } from './tables.js';
+import { type ContractOrigin, CONTRACTS, rightGroup, RIGHTS } from './tables.js';
 import type { World } from '../../world.js';
 import { note } from '../../totals/totals.js';
 import { moveLock, openLockOf, releaseLock } from '../../tx/locks.js';
@@ -47,16 +47,16 @@ export function onOfferWh(
     .reduce((sum, { energyWh }) => sum + energyWh, rights);
 }
 
-const MATCHED: Contract = { kind: 'trade', after: undefined, listing: undefined, place: 0n };
+const MATCHED: ContractOrigin = { kind: 'trade', after: undefined, listing: undefined, place: 0n };
 
 /** What the buyer has locked for energy of a contract: as its parties agreed, or in the book. */
-function buyerLock(market: MarketConfig, { kind, after }: Contract, part: Part): Money {
+function buyerLock(market: MarketConfig, { kind, after }: ContractOrigin, part: Part): Money {
   if (kind !== 'trade' || after !== undefined) return costOf(market, part);
   return openLockOf(market, { side: 'buy', ...part });
 }
 
 /** What the seller has locked at least. */
-function sellerLock(market: MarketConfig, { kind }: Contract, part: Part): Money {
+function sellerLock(market: MarketConfig, { kind }: ContractOrigin, part: Part): Money {
   if (kind !== 'trade') return costOf(market, part);
   return openLockOf(market, { side: 'sell', energyWh: part.energyWh, price: market.params.retail });
 }

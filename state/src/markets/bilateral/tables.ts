@@ -93,7 +93,7 @@ export const CONTRACTS = table({
   group: periodGroup,
   about: 'key: market, period, index of the trade. What it is beside a trade of its market.',
 });
-export type Contract = ValueOf<typeof CONTRACTS.value>;
+export type ContractOrigin = ValueOf<typeof CONTRACTS.value>;
 
 export const LISTED = table({
   kind: 53,

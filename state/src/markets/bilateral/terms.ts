@@ -86,7 +86,7 @@ export function needOf(at: Looking, market: MarketConfig, terms: ListingTerms, s
 }
 
 /** Enough is free now on both sides; it is locked with the confirmations (V1). Terms are good. */
-export function checkFunds(
+export function checkBothFunds(
   at: Looking,
   market: MarketConfig,
   terms: ListingTerms,

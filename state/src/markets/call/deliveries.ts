@@ -26,14 +26,14 @@ const NOTHING: Delivery = {
   wheeling: NO_MONEY,
 };
 
-export interface Again {
+export interface TradeAgain {
   readonly trade: Trade;
   /** Against what stood there before. */
   readonly differenceWh: bigint;
 }
 
 /** Delivers the trades of a period by the settlement lines as they are; gives what changed. */
-export function deliverByContract({ world, market, due }: MarketStep): readonly Again[] {
+export function deliverByContract({ world, market, due }: MarketStep): readonly TradeAgain[] {
   const group = periodGroup({ market: due.market, period: due.period });
   const lines = world.entries(SETTLEMENTS, group);
   const places = new Map(lines.map(({ key }, i) => [keyText(key.account), i]));
@@ -50,7 +50,7 @@ export function deliverByContract({ world, market, due }: MarketStep): readonly 
     })),
     allocation: market.params.allocation as 'fifo',
   });
-  return trades.flatMap(({ key, value: trade }, i): readonly Again[] => {
+  return trades.flatMap(({ key, value: trade }, i): readonly TradeAgain[] => {
     const { deliveredWh, shortSellerWh, shortBuyerWh } = present(allocations[i], 'one each');
     const before = world.get(DELIVERIES, key)?.deliveredWh ?? NO_ENERGY;
     world.set(DELIVERIES, key, {

@@ -54,7 +54,7 @@ function oldestOpen(world: World, market: MarketConfig, timeMs: ChainMs): bigint
 }
 
 /** What a home has said for a period. */
-export function termsOf(
+export function limitsAt(
   read: ReadLeaf,
   market: MarketConfig,
   { account, period }: { readonly account: LimitsKey['account']; readonly period: PeriodIndex },

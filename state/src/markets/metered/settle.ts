@@ -28,7 +28,7 @@ import { isSuspended } from '../../tx/context.js';
 import { changePeriod } from '../../tx/orders.js';
 import { freeOf } from '../../tx/standing.js';
 import { readerOf } from '../../world.js';
-import { termsOf } from './limits.js';
+import { limitsAt } from './limits.js';
 import { type Share, SHARES } from './tables.js';
 import { nextItems } from '../../boundary/lists.js';
 
@@ -72,7 +72,7 @@ function sharerOf(step: MarketStep, { account, energy }: MeteredAccount): Metere
   const isOut = energy.quality === 'substitute' || isSuspended(owner, timeMs);
   return {
     netWh: energy.exportWh - energy.importWh,
-    terms: isOut ? undefined : termsOf(readerOf(world), market, { account, period: due.period }),
+    terms: isOut ? undefined : limitsAt(readerOf(world), market, { account, period: due.period }),
     green: owner.green,
     available: freeOf(world, account) as Money,
   };

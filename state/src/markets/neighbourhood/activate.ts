@@ -6,9 +6,9 @@ import { marketWith } from '../../chain.js';
 import type { TxRule } from '../../tx/context.js';
 import { refusePhase } from '../../tx/orders.js';
 import type { TermsEntry } from './contracts.js';
-import { TERMS, type Terms } from './tables.js';
+import { type DealTerms, TERMS } from './tables.js';
 
-const isParty = ({ seller, buyer }: Terms, account: AccountId): boolean =>
+const isParty = ({ seller, buyer }: DealTerms, account: AccountId): boolean =>
   equalBytes(seller, account) || equalBytes(buyer, account);
 
 export const activate: TxRule<'activate'> = ({ world, chain, timeMs }, { body, sender }) => {

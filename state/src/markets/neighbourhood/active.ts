@@ -13,7 +13,7 @@ import { changePeriod } from '../../tx/orders.js';
 import { releaseLock } from '../../tx/locks.js';
 import { flag } from './conduct.js';
 import { lockOf, termsOf, type TermsEntry } from './contracts.js';
-import { TERMS, type Terms } from './tables.js';
+import { type DealTerms, TERMS } from './tables.js';
 
 export function active(step: MarketStep): StepResult {
   const { world, ledger } = step;
@@ -51,7 +51,7 @@ function cancel(step: MarketStep, key: PeriodKey, { terms }: TermsEntry): void {
 interface OfSide {
   readonly account: AccountId;
   readonly side: Side;
-  readonly terms: Terms;
+  readonly terms: DealTerms;
 }
 
 /** A contract leaves the position of a party, with its lock. */

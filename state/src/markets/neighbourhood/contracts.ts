@@ -11,7 +11,7 @@ import { periodGroup, type PeriodKey } from '../../schema.js';
 import type { World } from '../../world.js';
 import { sellerLockOf } from '../../tx/locks.js';
 import type { Deal } from '../sealed.js';
-import { TERMS, type Terms, type TermsKey } from './tables.js';
+import { type DealTerms, TERMS, type TermsKey } from './tables.js';
 
 /** The name that its trade has: what is activated is found, shown and sold on by one id. */
 export const contractId = (
@@ -22,7 +22,7 @@ export const contractId = (
 
 export interface TermsEntry {
   readonly key: TermsKey;
-  readonly terms: Terms;
+  readonly terms: DealTerms;
 }
 
 /** All of a period in the order of matching. */

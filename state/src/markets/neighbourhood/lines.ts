@@ -6,7 +6,7 @@ import type { AuctionPair } from '../../../../market/src/neighbourhood/auction.j
 import { securityGate } from '../../../../market/src/grid/flow.js';
 import { present } from '../../../../core/src/assert.js';
 import type { MarketStep } from '../../boundary/step.js';
-import { baseFlows, gridDataOf, networkOf } from '../reputation/network.js';
+import { baseFlows, checkedGrid, gridDataOf } from '../reputation/network.js';
 
 export interface LineGate {
   readonly mayTrade: (pair: AuctionPair) => boolean;
@@ -17,7 +17,7 @@ export interface LineGate {
 /** Nodes of the requests by their index; undefined: the check is off, or there are no lines. */
 export function lineGate(step: MarketStep, nodes: readonly string[]): LineGate | undefined {
   const { world, chain, market, due } = step;
-  const grid = networkOf(chain, market);
+  const grid = checkedGrid(chain, market);
   if (grid === undefined) return undefined;
   const gate = securityGate(grid, baseFlows(gridDataOf(world, market, due.period), grid));
   const skipped = new Set<number>();

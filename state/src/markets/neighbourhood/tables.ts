@@ -94,7 +94,7 @@ export const TERMS = table({
   group: periodGroup,
   about: 'key: market, period, contract id. Prices, auctioneer and activations of a contract.',
 });
-export type Terms = ValueOf<typeof TERMS.value>;
+export type DealTerms = ValueOf<typeof TERMS.value>;
 export type TermsKey = KeyOf<typeof TERMS>;
 
 export const CONDUCT = table({

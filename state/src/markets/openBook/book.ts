@@ -57,7 +57,7 @@ export function putOrder(at: BookAt, one: BookOrder, next: OpenOrder | undefined
   else at.world.set(BOOK, key, { orders });
 }
 
-export interface Deal {
+export interface BookDeal {
   readonly seller: BookOrder;
   readonly buyer: BookOrder;
   readonly energyWh: WattHour;
@@ -66,7 +66,7 @@ export interface Deal {
 }
 
 /** Books trades: the record of each, positions and locks of both sides, lines for both. */
-export function bookTrades(at: BookAt, deals: readonly Deal[]): void {
+export function bookTrades(at: BookAt, deals: readonly BookDeal[]): void {
   const { world, key } = at;
   if (deals.length === 0) return;
   const period = present(world.get(PERIODS, key), 'a period with orders has its record');

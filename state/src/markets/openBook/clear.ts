@@ -9,10 +9,10 @@ import type { PeriodRecord } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
 import {
   type BookAt,
+  type BookDeal,
   bookOf,
   type BookOrder,
   closeOrder,
-  type Deal,
   putOrder,
   tradedOff,
 } from './book.js';
@@ -54,7 +54,7 @@ export const openOf = ({ order }: BookOrder) => ({
 export function dealsOf(
   orders: readonly BookOrder[],
   trades: readonly OpenTrade[],
-): readonly Deal[] {
+): readonly BookDeal[] {
   const at = (index: number): BookOrder => present(orders[index], 'an order of the book');
   return trades.map(({ sell, buy, energyWh, price, biddingRound }) => ({
     seller: at(sell),

@@ -14,11 +14,11 @@ import { rulesOf } from '../../versions/versions.js';
 import { moveRight } from '../bilateral/rights.js';
 import {
   type BookAt,
+  type BookDeal,
   bookOf,
   type BookOrder,
   bookTrades,
   closeOrder,
-  type Deal,
   orderKeyOf,
   putOrder,
   tradedOff,
@@ -67,7 +67,7 @@ export function arrive(at: BookAt, one: BookOrder): void {
     price,
     biddingRound: 1,
   }));
-  const isRight = (deal: Deal): boolean => deal.seller.order.right !== undefined;
+  const isRight = (deal: BookDeal): boolean => deal.seller.order.right !== undefined;
   bookTrades(
     at,
     deals.filter((deal) => !isRight(deal)),
@@ -103,7 +103,7 @@ function sayReduced(
 }
 
 /** The contract moves to the buyer; what its order had locked pays for it (settlement 7.4). */
-function sellRight(at: BookAt, deal: Deal, place: bigint): void {
+function sellRight(at: BookAt, deal: BookDeal, place: bigint): void {
   const { seller, buyer, energyWh, price } = deal;
   const { right, id } = seller.order;
   const named = present(right, 'an order that sells a right');

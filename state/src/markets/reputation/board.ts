@@ -20,7 +20,7 @@ import type { OrderKey } from '../../schema.js';
 import { orderKey } from '../../settlement/homes.js';
 import { returnBond } from '../../tx/locks.js';
 import { forfeit } from '../sealed.js';
-import { flowsSoFar, gridDataOf, networkOf, tradeOf } from './network.js';
+import { checkedGrid, flowsSoFar, gridDataOf, onGrid } from './network.js';
 import { gradesNow } from './nodes.js';
 import { dropQuote, type QuoteEntry, quotesOf, sealsOf, stands } from './quotes.js';
 import {
@@ -142,7 +142,7 @@ function publish(step: MarketStep): void {
     const range = present(now.board.range[i], 'a range per quote');
     world.set(QUOTES, key, { ...quote, range });
   });
-  const grid = networkOf(step.chain, step.market);
+  const grid = checkedGrid(step.chain, step.market);
   const forecast = grid === undefined ? NOTHING : forecastNow(step, grid, now);
   world.set(BIDDINGS, roundKey(step), { ...forecast, void: false });
 }
@@ -153,7 +153,7 @@ function forecastNow(step: MarketStep, grid: Grid, now: BoardNow): Bidding {
   const data = gridDataOf(world, market, due.period);
   const base = flowsSoFar(world, grid, { key: due, data });
   const trades = matchRound(now.quotes, now.board).map(({ sell, buy, energyWh }) => {
-    return tradeOf(grid, { sellNode: nodeAt(now, sell), buyNode: nodeAt(now, buy), energyWh });
+    return onGrid(grid, { sellNode: nodeAt(now, sell), buyNode: nodeAt(now, buy), energyWh });
   });
   const { cUp, cDown } = data;
   const rules: CongestionRules = { flagAtPpm: market.params.flagAtPpm, cUp, cDown };

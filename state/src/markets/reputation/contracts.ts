@@ -29,7 +29,7 @@ export interface ContractEntry {
 }
 
 /** SHA-256 of ["contract", chainId, market, period, number]. */
-export const contractId = (chain: Chain, key: PeriodKey, number: bigint): Hash =>
+export const signedId = (chain: Chain, key: PeriodKey, number: bigint): Hash =>
   sha256(encodeWire(['contract', chain.chainId, key.market, key.period, number]));
 
 /** All of a period in the order of matching. */
@@ -97,13 +97,17 @@ export function stateAfter(contract: Contract, event: ContractEvent): Contract['
   return next.state;
 }
 
-export interface Change {
+export interface ContractsAt {
   readonly world: World;
   readonly ledger: Ledger;
 }
 
 /** Writes a contract, and a line to each party where its state is another than before. */
-export function putContract({ world, ledger }: Change, key: ContractKey, next: Contract): void {
+export function putContract(
+  { world, ledger }: ContractsAt,
+  key: ContractKey,
+  next: Contract,
+): void {
   const before = world.get(CONTRACTS, key);
   world.set(CONTRACTS, key, next);
   if (before?.state === next.state) return;

@@ -23,7 +23,7 @@ import type { ApplyContext, CheckContext, TxRule } from '../../tx/context.js';
 import { POSITIONS } from '../../schema.js';
 import { releaseLock, sellerLockOf } from '../../tx/locks.js';
 import { buyerLock, type ContractEntry, contractsOf, putContract } from './contracts.js';
-import { flowsSoFar, gridDataOf, looksAtLines, networkOf, tradeOf } from './network.js';
+import { checkedGrid, flowsSoFar, gridDataOf, onGrid, looksAtLines } from './network.js';
 import { GRID_DATA, QUOTES } from './tables.js';
 
 /** Energies and prices above this are mistakes: no sum of them leaves the range of amounts. */
@@ -66,7 +66,7 @@ export const curtail: TxRule<'curtail'> = (context, { body }) => {
   const market = marketWith(chain, 'reputation', body);
   if (typeof market === 'string') return market;
   if (!isGrid(context)) return 'NOT_ALLOWED';
-  const grid = networkOf(chain, market);
+  const grid = checkedGrid(chain, market);
   const line = grid?.lines.findIndex(({ id }) => id === body.line) ?? -1;
   if (grid === undefined || line < 0) return 'NOT_FOUND';
   const { opens, deliveryEnd } = periodTimes(market, body.period);
@@ -110,7 +110,7 @@ function pushersOf(
   const flow = flowsSoFar(world, grid, { key, data })[line] ?? 0n;
   const pushes = ({ contract }: ContractEntry): boolean =>
     contract.state === 'ACTIVE' &&
-    usesOf(grid, tradeOf(grid, contract)).some(
+    usesOf(grid, onGrid(grid, contract)).some(
       (use) => use.line === line && flow !== 0n && use.sign > 0n === flow > 0n,
     );
   const byBuyer = new Map<string, Pushing>();

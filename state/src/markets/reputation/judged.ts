@@ -5,12 +5,12 @@ import type { Money, Price, WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { meanPrice } from '../../../../market/src/settle/rules.js';
-import { deliveredAgain, pay } from '../../settlement/again.js';
-import { type Judged, type Judging, rulesOf } from '../../settlement/judge.js';
+import { deliveredAgain, payDifference } from '../../settlement/again.js';
+import { type Judged, type Judging, periodRules } from '../../settlement/judge.js';
 import type { MarketStep } from '../../boundary/step.js';
 import type { Settlement, TradeKey } from '../../schema.js';
 import { note } from '../../totals/totals.js';
-import { contractId, contractsOf, putContract } from './contracts.js';
+import { contractsOf, putContract, signedId } from './contracts.js';
 import { type Contract, CONTRACTS } from './tables.js';
 
 /** It became ACTIVE, and curtailment has left something of it. */
@@ -40,7 +40,7 @@ export function judgingOf(step: MarketStep): Judging {
     .filter(isJudged);
   // P_T as it was signed: what the grid company has published since is for later periods.
   const wheeling = judged[0]?.wheeling ?? (0n as Price);
-  return { contracts: judged.map(judgedOf), rules: { ...rulesOf(step), wheeling } };
+  return { contracts: judged.map(judgedOf), rules: { ...periodRules(step), wheeling } };
 }
 
 export const again = (step: MarketStep, account: AccountId, line: Settlement): number =>
@@ -52,13 +52,13 @@ export const again = (step: MarketStep, account: AccountId, line: Settlement): n
  * period went to those that were there.
  */
 function corrected(step: MarketStep, { index, ...key }: TradeKey, deliveredWh: bigint): void {
-  const at = { ...key, id: contractId(step.chain, key, index) };
+  const at = { ...key, id: signedId(step.chain, key, index) };
   const contract = present(step.world.get(CONTRACTS, at), 'a delivery has its contract');
   const old = contract.deliveredWh;
   if (deliveredWh === old) return;
   const kept = deliveredWh < old ? (contract.subsidy * deliveredWh) / old : contract.subsidy;
   const { grid } = step.chain.system;
-  pay(step, { from: contract.seller, to: grid, amount: contract.subsidy - kept });
+  payDifference(step, { from: contract.seller, to: grid, amount: contract.subsidy - kept });
   note(step.ledger, { ...key, account: contract.seller }, { reward: kept - contract.subsidy });
   // One that the regulator had paid stays SETTLED at 0 Wh: REFUNDED would say that it counts as not
   // delivered whatever the meters say, and a second correction could not bring it back.

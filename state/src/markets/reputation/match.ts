@@ -22,8 +22,8 @@ import { windowOf } from '../../boundary/timing.js';
 import { changePeriod } from '../../tx/orders.js';
 import { sellerLockOf } from '../../tx/locks.js';
 import { biddingOf, type BoardNow, boardNow, nodeAt, voidRound } from './board.js';
-import { contractId, deliveryPeriod, NO_WH, putContract } from './contracts.js';
-import { flowsSoFar, gridDataOf, networkOf, tradeOf, wheelingOf } from './network.js';
+import { deliveryPeriod, NO_WH, putContract, signedId } from './contracts.js';
+import { checkedGrid, flowsSoFar, gridDataOf, onGrid, wheelingOf } from './network.js';
 import { quoteLockOf } from './quotes.js';
 import { type Contract, DELIVERY_PERIODS, type Quote, QUOTES } from './tables.js';
 
@@ -61,7 +61,7 @@ interface Pair extends Match {
 }
 
 function pairsOf(step: MarketStep, now: BoardNow): readonly Pair[] {
-  const grid = networkOf(step.chain, step.market);
+  const grid = checkedGrid(step.chain, step.market);
   const choices = choicesOf(step, now);
   if (grid === undefined)
     return matchRound(now.quotes, now.board, { choices }).map((match) => {
@@ -101,7 +101,7 @@ function coveredPairs(
 }
 
 const tradeIn = (grid: Grid, now: BoardNow, { sell, buy, energyWh }: Match) =>
-  tradeOf(grid, { sellNode: nodeAt(now, sell), buyNode: nodeAt(now, buy), energyWh });
+  onGrid(grid, { sellNode: nodeAt(now, sell), buyNode: nodeAt(now, buy), energyWh });
 
 /** By quote; partners that named nobody of this board are left out. */
 function choicesOf(step: MarketStep, now: BoardNow): readonly (Choice | undefined)[] {
@@ -168,7 +168,7 @@ function propose(step: MarketStep, now: BoardNow, pair: Pair): void {
     sellerIsGood: undefined,
     buyerIsGood: undefined,
   };
-  const id = contractId(chain, at, counts.contracts);
+  const id = signedId(chain, at, counts.contracts);
   putContract(step, { ...at, id }, contract);
   const { subsidy, budget } = gridDataOf(world, market, due.period);
   const contracts = counts.contracts + 1n;

@@ -39,7 +39,7 @@ export const looksAtLines = ({ mechanism, params }: MarketConfig): boolean =>
   mechanism === 'reputation' || params.security;
 
 /** The lines that matches are checked against. */
-export const networkOf = (chain: Chain, market: MarketConfig): Grid | undefined =>
+export const checkedGrid = (chain: Chain, market: MarketConfig): Grid | undefined =>
   market.params.security ? chain.grids.get(market.id) : undefined;
 
 /** A bid of an account that is at none of its nodes cannot be checked against the lines. */
@@ -47,7 +47,7 @@ export function checkNode(
   { chain, sender }: Pick<CheckContext, 'chain' | 'sender'>,
   market: MarketConfig,
 ): ErrorCode | undefined {
-  const grid = networkOf(chain, market);
+  const grid = checkedGrid(chain, market);
   return grid === undefined || grid.nodes.has(sender.node) ? undefined : 'NO_NODE';
 }
 
@@ -91,7 +91,7 @@ export function baseFlows(data: GridData, grid: Grid): Flows {
 const nodeIndex = (grid: Grid, node: string): number =>
   present(grid.nodes.get(node), 'a quote stands on a node of the grid');
 
-export const tradeOf = (
+export const onGrid = (
   grid: Grid,
   pair: Pick<Contract, 'sellNode' | 'buyNode' | 'energyWh'>,
 ): GridTrade => ({
@@ -110,6 +110,6 @@ export function flowsSoFar(
 ): Flows {
   const trades = contractsOf(world, at.key)
     .filter(({ contract }) => STANDS.includes(contract.state))
-    .map(({ contract }) => tradeOf(grid, contract));
+    .map(({ contract }) => onGrid(grid, contract));
   return flowsWith(grid, baseFlows(at.data, grid), trades);
 }

@@ -6,14 +6,14 @@ import { type Contract, DELIVERY_PERIODS } from './tables.js';
 
 export const WAITS = ['sign', 'confirm', 'resolve'] as const;
 
-export interface Waiting {
+export interface Awaited {
   /** null: for nobody. */
   readonly waits: (typeof WAITS)[number] | null;
   /** Chain ms. */
   readonly deadline: bigint | null;
 }
 
-export function waitingOf(read: ReadLeaf, market: MarketConfig, contract: Contract): Waiting {
+export function waitingOf(read: ReadLeaf, market: MarketConfig, contract: Contract): Awaited {
   const receiptMs = read(DELIVERY_PERIODS, contract)?.receiptMs ?? 0n;
   switch (contract.state) {
     case 'PROPOSED': {

@@ -7,7 +7,7 @@ import type { ClockOrigin } from '../../../core/src/time.js';
 import { trustedGenesis } from '../../../light/src/start.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { ResultOf } from '../client.js';
-import type { StatementGround } from './check.js';
+import type { KnownGenesis } from './check.js';
 import type { Community, Tariff } from './form.js';
 
 /** A chain that runs faster than life has days of its own. */
@@ -26,7 +26,7 @@ const tariffOf = ({ id, periodMs, retail, feedIn }: Grid, priceDecimals: number)
   ...{ retail: printMinimal(retail, priceDecimals), feedIn: printMinimal(feedIn, priceDecimals) },
 });
 
-type Told = Pick<StatementGround, 'community' | 'markets'>;
+type Told = Pick<KnownGenesis, 'community' | 'markets'>;
 
 /** By the time of day: none of its prices is the price of a bill. */
 const isVaried = ({ tariffs }: { readonly tariffs?: unknown }): boolean =>
@@ -60,7 +60,7 @@ export function toldBy(parameters: ResultOf<'chain_parameters'>): Told {
 }
 
 /** Of the genesis file that its reader has; `now`: chain ms. */
-export function statementGround(genesis: Genesis, now: bigint): StatementGround {
+export function knownGenesis(genesis: Genesis, now: bigint): KnownGenesis {
   const { name, chainId, currency, priceDecimals, time, validators, consensus } = genesis;
   const community: Community = {
     ...{ name, chainId: toHex(chainId), currency, aheadMs: aheadMs(genesis) },

@@ -1,4 +1,4 @@
-// What a home stands on: its chain as the genesis file tells it, with what holds for everybody, its
+// The chain of a home as the genesis file tells it, with what holds for everybody, its
 // clock, and where belief begins when there is no checkpoint. The accounts of genesis are not kept:
 // a home has little memory.
 import type { TrustedHeader } from '../../../light/src/believe.js';

@@ -3,7 +3,7 @@
 import type { Asked } from '../../../answers/src/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type HomeChain, homeChainOf } from '../../../home/src/agent/ground.js';
+import { type HomeChain, homeChainOf } from '../../../home/src/agent/homeChain.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 
 /** Of a million characters each: thousands of homes. */
@@ -19,7 +19,7 @@ async function genesisText(node: Asked): Promise<string> {
   return text;
 }
 
-export const groundFrom = async (node: Asked, chain: string): Promise<HomeChain> =>
+export const homeChainFrom = async (node: Asked, chain: string): Promise<HomeChain> =>
   homeChainOf(await genesisFrom(node, chain));
 
 /** `chain`: hex; empty: whatever chain the node has. Throws WRONG_CHAIN. */
