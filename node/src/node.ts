@@ -121,7 +121,7 @@ interface LinkedParts {
 }
 
 function makePeerParts(linked: LinkedParts): PeerParts {
-  const { options, base, links, keyUse, otherChains, heralds } = linked;
+  const { options, base, links, pulse, keyUse, otherChains, witness, heralds } = linked;
   const { genesis, timers, log } = options;
   const { rate } = genesis;
   const own = base.signer.publicKey;
@@ -142,7 +142,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
     requestSync: (height, peer) => sync.request(height, peer),
     onHeight: () => reasons.look(),
     onOtherRules: (block) => base.upgrades.met(block),
-    onTwoVotes: (publicKey, votes) => linked.witness.votes(publicKey, votes),
+    onTwoVotes: (publicKey, votes) => witness.votes(publicKey, votes),
   });
   const intake = new Intake({
     ...shared,
@@ -160,22 +160,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
       return isElsewhere;
     },
   });
-  const inbound = makeInbound(linked, { loop, intake, votingStart });
-  const review = new ReviewDuty({
-    ...shared,
-    // Blocks come at least this often; twice that is a tip that lags.
-    freshMs: BigInt(2 * genesis.consensus.maxIdleMs * rate),
-    mayVote: () => !sync.running && base.executor.at.parent.height >= votingStart.signsFrom,
-    submit: (bytes) => intake.submit(bytes),
-  });
-  return { outbound, inbound, intake, loop, sync, reasons, votingStart, review };
-}
-
-function makeInbound(
-  { options, base, links, pulse, keyUse, otherChains, witness, heralds }: LinkedParts,
-  { loop, intake, votingStart }: Pick<PeerParts, 'loop' | 'intake' | 'votingStart'>,
-): Inbound {
-  return new Inbound({
+  const inbound = new Inbound({
     ...base,
     clock: options.clock,
     counters: options.counters,
@@ -200,6 +185,14 @@ function makeInbound(
     witness,
     heralds,
   });
+  const review = new ReviewDuty({
+    ...shared,
+    // Blocks come at least this often; twice that is a tip that lags.
+    freshMs: BigInt(2 * genesis.consensus.maxIdleMs * rate),
+    mayVote: () => !sync.running && base.executor.at.parent.height >= votingStart.signsFrom,
+    submit: (bytes) => intake.submit(bytes),
+  });
+  return { outbound, inbound, intake, loop, sync, reasons, votingStart, review };
 }
 
 /** Frames that may wait until the parts exist. */

@@ -39,7 +39,7 @@ export const realTimers: Timers = {
 };
 
 export async function startService(options: ServiceOptions): Promise<Service> {
-  const { genesis, log, seed } = options;
+  const { genesis, log, seed, listen, gossip, counters } = options;
   const backend = openCrypto((message) => log.warn({}, message));
   const keyPair = backend.keyPair(seed);
   const workers = options.verifyWorkers ?? defaultWorkers();
@@ -51,6 +51,27 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   const met = new MetPeers(options.dataDir, named, log);
   let links: AddressedLinks | undefined;
   const twin = twinOf(options, () => void starting.then(heard, () => undefined));
+  /** How the sockets to peers are opened, once it is known who listens to them. */
+  const sockets: OpenTransport = (handlers) =>
+    createLibp2pTransport({
+      seed,
+      listen,
+      members: [...genesis.centres, ...genesis.validators].map((m) => toHex(m.publicKey)),
+      ...(gossip === 'gossipsub' ? { topic: txTopic(toHex(genesis.chainId)) } : {}),
+      handlers: {
+        ...handlers,
+        onPeer: (event, peer) => {
+          if (event === 'connected') linkLog.stands(peer);
+          if (event === 'connected') met.note(peer);
+          handlers.onPeer(event, peer);
+        },
+      },
+      count: counters.net,
+      note: (event, peer, detail) => {
+        linkLog.note(event, peer, detail);
+        if (event === OWN_KEY_SEEN) twin.visited();
+      },
+    });
   const starting = startNode({
     genesis,
     dataDir: options.dataDir,
@@ -64,13 +85,12 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     pruneAfterDays: options.pruneAfterDays,
     timers: realTimers,
     log,
-    counters: options.counters,
+    counters,
     stop: once(options.onFatal),
     isKeyElsewhere: () => twin.isThere(),
     openLinks: async (admitted, events) => {
       const peers = [...named, ...met.all];
       const asked = shared.beside(others.beside(events));
-      const sockets = transportOf(options, { linkLog, met, onOwnKey: () => twin.visited() });
       const create = besideOf(options, sockets);
       links = await openFor('listen', () => openLinks({ admitted, peers, create }, asked));
       return links;
@@ -106,38 +126,6 @@ export async function startService(options: ServiceOptions): Promise<Service> {
 }
 
 type OpenTransport = LinkOptions['create'];
-
-interface Noted {
-  readonly linkLog: LinkLog;
-  readonly met: MetPeers;
-  /** Somebody came with the key of this node. */
-  readonly onOwnKey: () => void;
-}
-
-/** How the sockets to peers are opened, once it is known who listens to them. */
-function transportOf(options: ServiceOptions, { linkLog, met, onOwnKey }: Noted): OpenTransport {
-  const { seed, genesis, listen, gossip, counters } = options;
-  return (handlers) =>
-    createLibp2pTransport({
-      seed,
-      listen,
-      members: [...genesis.centres, ...genesis.validators].map((m) => toHex(m.publicKey)),
-      ...(gossip === 'gossipsub' ? { topic: txTopic(toHex(genesis.chainId)) } : {}),
-      handlers: {
-        ...handlers,
-        onPeer: (event, peer) => {
-          if (event === 'connected') linkLog.stands(peer);
-          if (event === 'connected') met.note(peer);
-          handlers.onPeer(event, peer);
-        },
-      },
-      count: counters.net,
-      note: (event, peer, detail) => {
-        linkLog.note(event, peer, detail);
-        if (event === OWN_KEY_SEEN) onOwnKey();
-      },
-    });
-}
 
 /** Mates are reached without sockets. */
 function besideOf({ seed, mates }: ServiceOptions, sockets: OpenTransport): OpenTransport {

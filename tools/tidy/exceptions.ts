@@ -23,6 +23,8 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'market/src/shares.ts', 'how many shares get one more, below their number'),
   exception('number', 'state/src/certificates/share.ts', 'a share in ppm, at most 10^6'),
   exception('number', 'market/src/settle/sharing.ts', 'units below a sum of credits, exact'),
+  exception('function length', 'node/src/node.ts', 'makePeerParts: parts that call each other'),
+  exception('function length', 'node/src/service.ts', 'startService: what is opened, in order'),
   exception('circle', 'node/src/outbound.ts', 'takes summaryOf from the loop that drives it'),
   exception('circle', 'node/src/net/libp2p/ownKey.ts', 'knock opens a host, which watches for it'),
 ];
