@@ -1,5 +1,6 @@
 // Transactions that wait for a block: bounded in number, bytes and per sender. Every signature is
 // verified once, here, off the block's path; blocks then find it in `verified`.
+import { randomInt } from 'node:crypto';
 import { equalBytes, keyText } from '../../core/src/bytes.js';
 import type { ErrorCode } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
@@ -27,16 +28,29 @@ const MAX_FAILURES = 8;
 /** Refusals remembered for tx_get. */
 const MAX_REFUSED = 10_000;
 
-/** R of a signature. Who uses one twice has his transactions decoded and verified again. */
-const halfOf = (signature: Uint8Array): string =>
-  keyText(signature.subarray(0, SIGNATURE_BYTES / 2));
+/** Secret, so that nobody can make many signatures fall into one bucket of a Map. */
+const MIXER = randomInt(2 ** 31) | 1;
+
+/**
+ * 30 bits of the signature with which the bytes end: a small integer is the one key of a Map
+ * that needs no memory. Where two have the same, one is decoded and verified again in its block.
+ */
+function markOf(bytes: Uint8Array): number {
+  const from = bytes.length - SIGNATURE_BYTES;
+  let mark = 0;
+  for (let at = from; at < from + 8; at++) mark = Math.imul(mark ^ (bytes[at] ?? 0), MIXER);
+  return mark >>> 2;
+}
+
+/** Rules ask about a signature inside a transaction as about one whose bytes are its message. */
+const isCarried = (tx: Tx): boolean => tx.bytes === tx.signedBytes;
 
 export class Mempool {
   readonly #pending = new Map<string, Pending>();
-  /** By the first half of the signature, so that a block's bytes need not be decoded again. */
-  readonly #bySignature = new Map<string, Pending>();
+  /** By the mark of the signature, so that a block's bytes need not be decoded again. */
+  readonly #bySignature = new Map<number, Pending>();
   /** Verified in a block that is tried: they do not wait, and are forgotten with its height. */
-  readonly #guests = new Map<string, Pending>();
+  readonly #guests = new Map<number, Pending>();
   readonly #bySender = new Map<string, number>();
   readonly #refused = new Map<string, ErrorCode>();
   /** Refused after they had waited, since the last `takeGivenUp`. */
@@ -78,7 +92,7 @@ export class Mempool {
     if (this.#pending.has(id)) return;
     const pending = { tx, key, sinceMs, failures: 0 };
     this.#pending.set(id, pending);
-    this.#bySignature.set(halfOf(tx.signature), pending);
+    this.#bySignature.set(markOf(tx.signature), pending);
     this.#bytes += tx.bytes.length;
     const sender = keyText(tx.sender);
     this.#bySender.set(sender, (this.#bySender.get(sender) ?? 0) + 1);
@@ -87,7 +101,7 @@ export class Mempool {
   /** Remembers that the signature verified under `key`, until `forgetGuests`. */
   addGuest(tx: Tx, key: PublicKey): void {
     if (this.#guests.size < MAX_TXS_PER_BLOCK)
-      this.#guests.set(halfOf(tx.signature), {
+      this.#guests.set(markOf(tx.signature), {
         tx,
         key,
         sinceMs: Number.POSITIVE_INFINITY,
@@ -99,22 +113,27 @@ export class Mempool {
     this.#guests.clear();
   }
 
-  #find(signature: Uint8Array): Pending | undefined {
-    const half = halfOf(signature);
-    return this.#bySignature.get(half) ?? this.#guests.get(half);
+  #find(bytes: Uint8Array): Pending | undefined {
+    const mark = markOf(bytes);
+    return this.#bySignature.get(mark) ?? this.#guests.get(mark);
   }
 
   /** The transaction of exactly these bytes, if it waits or was verified in a block. */
   known(bytes: Uint8Array): Tx | undefined {
-    const found = this.#find(bytes.subarray(bytes.length - SIGNATURE_BYTES));
-    return found !== undefined && equalBytes(found.tx.bytes, bytes) ? found.tx : undefined;
+    const found = this.#find(bytes);
+    if (found === undefined || isCarried(found.tx)) return undefined;
+    return equalBytes(found.tx.bytes, bytes) ? found.tx : undefined;
   }
 
   /** Whether this very signature was verified under this key. */
   isVerified(key: PublicKey, tx: Tx): boolean {
     const known = this.#find(tx.signature);
     if (known === undefined || !equalBytes(known.key, key)) return false;
-    return known.tx === tx || equalBytes(known.tx.bytes, tx.bytes);
+    if (known.tx === tx) return true;
+    return (
+      equalBytes(known.tx.signature, tx.signature) &&
+      equalBytes(known.tx.signedBytes, tx.signedBytes)
+    );
   }
 
   /** Whether it waited here. */
@@ -123,7 +142,7 @@ export class Mempool {
     const pending = this.#pending.get(name);
     if (pending === undefined) return false;
     this.#pending.delete(name);
-    this.#bySignature.delete(halfOf(pending.tx.signature));
+    this.#bySignature.delete(markOf(pending.tx.signature));
     this.#bytes -= pending.tx.bytes.length;
     const sender = keyText(pending.tx.sender);
     const left = (this.#bySender.get(sender) ?? 1) - 1;
@@ -162,7 +181,7 @@ export class Mempool {
 
   /** Drops what can no longer stand in a block. */
   expire(chainNowMs: bigint): void {
-    for (const { tx } of [...this.#pending.values()])
+    for (const { tx } of this.#pending.values())
       if (tx.validUntil < chainNowMs) this.refuse(tx.id, 'EXPIRED');
   }
 

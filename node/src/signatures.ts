@@ -1,6 +1,6 @@
 // Remembers which consensus signatures were verified, so that a certificate made of votes that came
 // before costs nothing. Bounded: forgotten at every height.
-import { toHex } from '../../core/src/bytes.js';
+import { keyText } from '../../core/src/bytes.js';
 import type { PublicKey } from '../../core/src/ids.js';
 
 type Verify<K extends Uint8Array> = (key: K, message: Uint8Array, signature: Uint8Array) => boolean;
@@ -33,4 +33,4 @@ export class SignatureMemory<K extends Uint8Array = PublicKey> {
 }
 
 const nameOf = (key: Uint8Array, message: Uint8Array, signature: Uint8Array): string =>
-  `${toHex(signature)}${toHex(key)}${toHex(message)}`;
+  `${keyText(signature)}${keyText(key)}${keyText(message)}`;

@@ -85,3 +85,16 @@ test('a transaction over a copy of its bytes is the same, and keeps nothing of t
   assert.equal(copy.bytes, bytes);
   assert.equal(copy.signature.buffer, bytes.buffer);
 });
+
+test('a signature that a transaction carries is remembered whole, and is no transaction', () => {
+  const mempool = new Mempool(10);
+  const tx = transferOf(1n, 1);
+  const carried = { ...tx, signedBytes: tx.bytes };
+  mempool.addGuest(carried, bob.key);
+  assert.equal(mempool.isVerified(bob.key, { ...carried }), true);
+  for (let at = 0; at < 64; at++) {
+    const signature = tx.signature.map((byte, i) => (i === at ? byte ^ 1 : byte));
+    assert.equal(mempool.isVerified(bob.key, { ...carried, signature }), false, `byte ${at}`);
+  }
+  assert.equal(mempool.known(tx.bytes), undefined);
+});
