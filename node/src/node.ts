@@ -89,7 +89,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     upgrades: new Upgrades({ ...options, executor, verify }),
     mempool,
     committer: new Committer({ executor, store, mempool, clock, counters, ...stored }),
-    signer: openSigner(dataDir, options.keyPair),
+    signer: openSigner(dataDir, options.keyPair, genesis.chainId),
     machine: createMachine(),
     signatures: new SignatureMemory(verify),
     beacons,

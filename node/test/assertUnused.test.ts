@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
-import type { Hash } from '../../core/src/hash.js';
+import { type Hash, ZERO_HASH } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { nodeBackend } from '../src/crypto/backend.js';
 import { viewOf } from '../src/nodeView.js';
@@ -62,7 +62,12 @@ test('consensus 8.4: on a word a key gives up the rounds that it may have signed
   const keyPair = nodeBackend().keyPair(new Uint8Array(32).fill(1));
   const signStateDevice = new MemoryDevice();
   new SignState(signStateDevice).vouch(7n);
-  const signer = createSigner({ keyPair, signStateDevice, lockDevice: new MemoryDevice() });
+  const signer = createSigner({
+    chainId: ZERO_HASH,
+    keyPair,
+    signStateDevice,
+    lockDevice: new MemoryDevice(),
+  });
   const others = ['v1', 'v2', 'v3'].map((name) => person(name).key);
   const listener = new Listener({ timers, validators: () => others });
   const goesOn = () => resumeOf(signer, new BlockCache(), listener).signed;
@@ -101,7 +106,7 @@ test('consensus 8.4: on a word a node waits until it knows the rounds of others'
 
 test('consensus 8.4: what an operator can assert', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-assert-'));
-  const open = () => openSigner(dir, nodeBackend().keyPair(new Uint8Array(32).fill(1)));
+  const open = () => openSigner(dir, nodeBackend().keyPair(new Uint8Array(32).fill(1)), ZERO_HASH);
   const none = new Uint8Array(0);
   const place = (height: bigint, round = 0) =>
     ({ height, round, step: 'precommit', blockHash: none }) as const;

@@ -12,7 +12,7 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { installSha256 } from '../../core/src/hash.js';
 import { accountIdOf } from '../../core/src/ids.js';
 import { buildTx, decodeTx, type Tx } from '../../core/src/tx.js';
-import { PRECOMMIT, PREVOTE } from '../../core/src/vote.js';
+import { PRECOMMIT, PREVOTE, voteBytes } from '../../core/src/vote.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { SeededBytes } from '../../test/compliance/ed25519Cases.js';
@@ -117,7 +117,8 @@ class Writer {
   }
 
   #vote(place: SignPlace): void {
-    const bytes = u32be(this.votes.length);
+    const step = place.step === 'prevote' ? PREVOTE : PRECOMMIT;
+    const bytes = voteBytes(this.base.executor.at.chain.chainId, { ...place, step });
     this.base.signer.signVote(place, bytes);
     this.votes.push({ place, bytes });
   }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { utf8ToBytes } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { sha256 } from '../../core/src/hash.js';
+import { sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { PRECOMMIT } from '../../core/src/vote.js';
 import { nodeBackend } from '../src/crypto/backend.js';
 import { KeyUse } from '../src/keyUse.js';
@@ -27,6 +27,7 @@ interface Copy {
 /** Of a folder that had signed nothing yet when it was copied. */
 function copyOfFolder(): Copy {
   const signer: Signer = createSigner({
+    chainId: ZERO_HASH,
     keyPair: nodeBackend().keyPair(new Uint8Array(32).fill(1)),
     signStateDevice: new MemoryDevice(),
     lockDevice: new MemoryDevice(),

@@ -1,7 +1,7 @@
 // consensus 8.3: what tells another process with the same key from an earlier life of this one.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { sha256 } from '../../core/src/hash.js';
+import { sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { utf8ToBytes } from '../../core/src/bytes.js';
 import { nodeBackend } from '../src/crypto/backend.js';
 import { MemoryDevice } from '../src/signer/device.js';
@@ -23,7 +23,12 @@ class Folder {
 
   start(): Signer {
     const keyPair = nodeBackend().keyPair(new Uint8Array(32).fill(1));
-    return createSigner({ keyPair, signStateDevice: this.signState, lockDevice: this.lock });
+    return createSigner({
+      chainId: ZERO_HASH,
+      keyPair,
+      signStateDevice: this.signState,
+      lockDevice: this.lock,
+    });
   }
 }
 

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { u32be, utf8ToBytes } from '../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
-import { type Hash, sha256 } from '../../core/src/hash.js';
+import { type Hash, sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { MAX_ENCODED_BLOCK_BYTES } from '../../core/src/limits.js';
 import { nodeBackend } from '../src/crypto/backend.js';
 import { MemoryDevice } from '../src/signer/device.js';
@@ -189,7 +189,7 @@ test('lock record: a full block of the largest limit fits, again and again', () 
 
 function founded() {
   const devices = { signStateDevice: new MemoryDevice(), lockDevice: new MemoryDevice() };
-  const open = () => createSigner({ keyPair, ...devices });
+  const open = () => createSigner({ chainId: ZERO_HASH, keyPair, ...devices });
   const signer = open();
   signer.found(0n);
   return { signer, open, ...devices };
@@ -234,14 +234,14 @@ test('locks of earlier heights are not named by later entries', () => {
 test('in a real directory: mode 0600, survives reopening, refuses a second message', () => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-signer-'));
   try {
-    const signer = openSigner(dir, keyPair);
+    const signer = openSigner(dir, keyPair, ZERO_HASH);
     assert.equal(signer.stateAt(0n), 'missing');
     signer.found(0n);
     const place = { height: 1n, round: 0, step: 'prevote', blockHash: none } as const;
     const signature = signer.signVote(place, utf8ToBytes('one'));
     signer.writeLock(lockAt(1n, 0, 300_000));
     signer.close();
-    const again = openSigner(dir, keyPair);
+    const again = openSigner(dir, keyPair, ZERO_HASH);
     assert.deepEqual(again.signVote(place, utf8ToBytes('one')), signature);
     assert.throws(() => again.signVote(place, utf8ToBytes('two')), refused('DOUBLE_SIGN'));
     assert.deepEqual(plain(again.lock), lockAt(1n, 0, 300_000));
@@ -255,7 +255,7 @@ test('in a real directory: mode 0600, survives reopening, refuses a second messa
 
 test('what a killed process wrote but did not sync is durable once a start has read it', () => {
   const [signStateDevice, lockDevice] = [new MemoryDevice(), new MemoryDevice()];
-  const first = createSigner({ keyPair, signStateDevice, lockDevice });
+  const first = createSigner({ chainId: ZERO_HASH, keyPair, signStateDevice, lockDevice });
   first.found(0n);
   // Killed between write and sync: the operating system still has the bytes.
   const unsynced = (device: MemoryDevice): MemoryDevice => {
@@ -263,6 +263,7 @@ test('what a killed process wrote but did not sync is durable once a start has r
     return device;
   };
   const dying = createSigner({
+    chainId: ZERO_HASH,
     keyPair,
     signStateDevice: unsynced(signStateDevice),
     lockDevice: unsynced(lockDevice),
@@ -270,10 +271,10 @@ test('what a killed process wrote but did not sync is durable once a start has r
   dying.writeLock(lockAt(5n, 1));
   dying.signVote({ height: 5n, round: 1, step: 'precommit', blockHash: none }, none);
   for (const device of [signStateDevice, lockDevice]) Reflect.deleteProperty(device, 'sync');
-  const started = createSigner({ keyPair, signStateDevice, lockDevice });
+  const started = createSigner({ chainId: ZERO_HASH, keyPair, signStateDevice, lockDevice });
   assert.equal(started.last?.height, 5n);
   for (const device of [signStateDevice, lockDevice]) device.lose();
-  const afterPowerCut = createSigner({ keyPair, signStateDevice, lockDevice });
+  const afterPowerCut = createSigner({ chainId: ZERO_HASH, keyPair, signStateDevice, lockDevice });
   assert.equal(afterPowerCut.last?.height, 5n);
   assert.equal(afterPowerCut.lock?.height, 5n);
   assert.equal(afterPowerCut.stateAt(4n), 'good');

@@ -1,6 +1,9 @@
 // What this key has signed last, on disk before any signature leaves (consensus 6.1): equal bytes
 // may be signed again, a higher (height, round, step) may be signed, anything else is refused. A
 // missing or damaged file means that nothing may be signed until it is founded anew (8.4).
+//
+// One entry needs no sync of its own: the precommit of a lock. The lock is on the disk by then and
+// says all that the entry says, so a start makes the entry again where a power cut took it (6.1a).
 import { equalBytes } from '../../../core/src/bytes.js';
 import {
   bin,
@@ -87,13 +90,29 @@ export class SignState {
   /**
    * Returns once the entry is on the disk and may be signed. Throws DOUBLE_SIGN for other bytes at
    * or below the last entry, SIGN_STATE without a good file, STORE_WRITE when the disk fails.
+   * `locked`: the precommit of the newest lock on the disk.
    */
-  guard(entry: SignEntry): void {
+  guard(entry: SignEntry, locked?: SignEntry): void {
     if (this.#state !== 'good' || this.#last === undefined)
       throw new ProtocolError('SIGN_STATE', `the sign-state is ${this.#state}`);
     if (this.recent.some((known) => isSame(entry, known))) return;
     if (comparePlaces(entry, this.#last) <= 0) throw doubleSign(entry, this.#last);
-    this.#write(entry);
+    if (locked && this.#isNext(locked) && isSame(entry, locked))
+      this.#write(entry, 'writeUnsynced');
+    // Within its height the precommit stays: a start sends it again (3.6e).
+    else this.#write(entry, entry.height > this.#last.height ? 'writeOverUnsynced' : 'write');
+  }
+
+  /** At a start: the precommit of the newest lock may have left without its entry. */
+  catchUp(locked: SignEntry | undefined): void {
+    if (locked && this.#isNext(locked)) this.#write(locked);
+  }
+
+  /** Only right after the prevote of its round: so an old lock never mends a file that was lost. */
+  #isNext({ height, round }: Place): boolean {
+    const last = this.#last;
+    if (last === undefined || isVouched(last)) return false;
+    return comparePlaces(last, { height, round, step: 'prevote' }) === 0;
   }
 
   /** The newest entry is no signature but a height that was founded. */
@@ -130,8 +149,8 @@ export class SignState {
     this.#slots.close();
   }
 
-  #write(entry: SignEntry): void {
-    this.#slots.write(encode(entryField, { tag: 'sign-state/1', ...entry }));
+  #write(entry: SignEntry, how: 'write' | 'writeUnsynced' | 'writeOverUnsynced' = 'write'): void {
+    this.#slots[how](encode(entryField, { tag: 'sign-state/1', ...entry }));
     this.#before = this.#last;
     this.#last = entry;
   }

@@ -1,10 +1,11 @@
 // The one place where consensus messages are signed: lock record, sign-state and key together, so
-// that no signature leaves before both files are on the disk (consensus 3.5, 6.1).
+// that no signature leaves before the disk knows of it (consensus 3.5, 6.1).
 // When a node may vote again after a lost sign-state is decided by its caller (8.4).
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { sha256 } from '../../../core/src/hash.js';
+import { type Hash, sha256 } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
+import { PRECOMMIT, voteBytes } from '../../../core/src/vote.js';
 import type { KeyPair } from '../crypto/backend.js';
 import { type Device, openFileDevice } from './device.js';
 import { KeyWatch } from './keyWatch.js';
@@ -56,6 +57,7 @@ export interface Signer {
 
 export interface SignerOptions {
   readonly keyPair: KeyPair;
+  readonly chainId: Hash;
   readonly signStateDevice: Device;
   readonly lockDevice: Device;
 }
@@ -64,9 +66,10 @@ export const SIGN_STATE_FILE = 'sign-state';
 export const LOCK_FILE = 'lock-record';
 
 /** Signer over the two files in `dir`, which are outside the database. */
-export const openSigner = (dir: string, keyPair: KeyPair): Signer =>
+export const openSigner = (dir: string, keyPair: KeyPair, chainId: Hash): Signer =>
   createSigner({
     keyPair,
+    chainId,
     signStateDevice: openFileDevice(join(dir, SIGN_STATE_FILE)),
     lockDevice: openFileDevice(join(dir, LOCK_FILE)),
   });
@@ -91,10 +94,20 @@ export const isAhead = ({ isFounded, last }: SignState, tipHeight: bigint): bool
 export const isBlank = ({ isFounded, last }: SignState): boolean =>
   isFounded && last?.height === 0n;
 
+/** The entry that the newest lock stands for (consensus 6.1a). */
+function precommitOf(lockFile: LockFile, chainId: Hash): SignEntry | undefined {
+  if (lockFile.newest === undefined) return undefined;
+  const { height, round, blockHash } = lockFile.newest;
+  const digest = sha256(voteBytes(chainId, { step: PRECOMMIT, height, round, blockHash }));
+  const lockChecksum = lockFile.checksumAt(height);
+  return { height, round, step: 'precommit', blockHash, digest, lockChecksum };
+}
+
 export function createSigner(options: SignerOptions): Signer {
-  const { keyPair } = options;
+  const { keyPair, chainId } = options;
   const signState = new SignState(options.signStateDevice);
   const lockFile = new LockFile(options.lockDevice);
+  signState.catchUp(precommitOf(lockFile, chainId));
   const watch = new KeyWatch(signState.state === 'good' ? signState.recent : []);
   let doubtful = false;
   let isLost = false;
@@ -130,7 +143,8 @@ export function createSigner(options: SignerOptions): Signer {
       if (doubtful)
         throw new ProtocolError('SIGN_STATE', 'it lacks signatures, or the lock that it names');
       const lockChecksum = lockFile.checksumAt(place.height);
-      signState.guard({ ...place, digest: sha256(bytes), lockChecksum });
+      const locked = place.step === 'precommit' ? precommitOf(lockFile, chainId) : undefined;
+      signState.guard({ ...place, digest: sha256(bytes), lockChecksum }, locked);
       watch.signed(place);
       return keyPair.sign(bytes);
     },

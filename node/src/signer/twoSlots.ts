@@ -74,6 +74,8 @@ export class TwoSlots {
   readonly #places: readonly Place[];
   readonly #slots: (Slot | undefined)[];
   #broken = false;
+  /** The newest record may not be on the disk yet. */
+  #isUnsynced = false;
 
   /** `largeBytes`: of the slots for large records; without it all are of one size, and two. */
   constructor(device: Device, slotBytes: number, largeBytes?: number) {
@@ -92,6 +94,7 @@ export class TwoSlots {
   #sync(): void {
     try {
       this.#device.sync();
+      this.#isUnsynced = false;
     } catch (cause) {
       this.#broken = true;
       throw writeFailed('the files of the signer', cause);
@@ -119,15 +122,33 @@ export class TwoSlots {
    * every later call throws STORE_WRITE too, and the process has to stop (reliability D16).
    */
   write(payload: Uint8Array): Slot {
+    const slot = this.writeUnsynced(payload);
+    this.#sync();
+    return slot;
+  }
+
+  /** For a record that can be made again after a power cut. */
+  writeUnsynced(payload: Uint8Array): Slot {
+    // The slot that is overwritten now must not be the only one on the disk.
+    if (this.#isUnsynced && !this.#broken) this.#sync();
+    return this.#put(payload, this.newest);
+  }
+
+  /** As `write`, where nobody needs an unsynced record any more: this one takes its slot. */
+  writeOverUnsynced(payload: Uint8Array): void {
+    this.#put(payload, this.#isUnsynced ? this.older : this.newest);
+    this.#sync();
+  }
+
+  #put(payload: Uint8Array, kept: Slot | undefined): Slot {
     if (this.#broken) throw new ProtocolError('STORE_WRITE', 'an earlier write failed');
-    const newest = this.newest;
     const size = payload.length + SLOT_HEAD_BYTES;
     const target = this.#places.findIndex(
-      ({ bytes }, i) => size <= bytes && (newest === undefined || newest !== this.#slots[i]),
+      ({ bytes }, i) => size <= bytes && (kept === undefined || kept !== this.#slots[i]),
     );
     const place = this.#places[target];
     assert(place !== undefined, 'a record fits its slot');
-    const sequence = (newest?.sequence ?? 0n) + 1n;
+    const sequence = (this.newest?.sequence ?? 0n) + 1n;
     const prefix = prefixOf(sequence, payload.length);
     const checksum = sha256(concatBytes(prefix, payload));
     try {
@@ -136,7 +157,7 @@ export class TwoSlots {
       this.#broken = true;
       throw writeFailed('the files of the signer', cause);
     }
-    this.#sync();
+    this.#isUnsynced = true;
     const slot = { sequence, payload: payload.slice(), checksum };
     this.#slots[target] = slot;
     return slot;
