@@ -71,6 +71,8 @@ export class Intake {
   #stopped = false;
   /** The run under way. */
   #run: Promise<void> = Promise.resolve();
+  /** Slices on their way to the journal and the peers; the next one does not wait for them. */
+  readonly #passing = new Set<Promise<void>>();
 
   constructor(needs: IntakeNeeds) {
     this.#needs = needs;
@@ -102,10 +104,11 @@ export class Intake {
    * Takes nothing more. Resolves when what is under way is done: it needs the threads that verify,
    * the links and the store, which close after it.
    */
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.#stopped = true;
     for (const offer of this.#waiting.splice(0)) turnAway(offer, 'NOT_READY');
-    return this.#run;
+    await this.#run;
+    await Promise.all(this.#passing);
   }
 
   #offer(offer: Offer): void {
@@ -118,12 +121,10 @@ export class Intake {
   }
 
   async #drain(): Promise<void> {
-    await new Promise((resolve) => setImmediate(resolve));
     try {
       while (this.#waiting.length > 0) {
-        const slice = this.#waiting.slice(0, SLICE);
-        this.#waiting = this.#waiting.slice(SLICE);
-        await this.#takeSlice(slice);
+        await new Promise((resolve) => setImmediate(resolve));
+        await this.#takeSlice(this.#waiting.splice(0, SLICE));
       }
     } finally {
       this.#busy = false;
@@ -138,12 +139,14 @@ export class Intake {
       if (candidate !== undefined) candidates.push(candidate);
     }
     if (candidates.length === 0) return;
+    const { parent } = this.#needs.executor.at;
     const verified = await this.#verified(candidates);
+    const hasTipMoved = parent !== this.#needs.executor.at.parent;
     const good: Candidate[] = [];
     for (const candidate of verified) {
       const { tx, answer } = candidate;
       // In a block that became final meanwhile: here it would wait until its window ends.
-      if (isInChain(world, tx.id)) answer?.({ id: tx.id, status: 'accepted' });
+      if (hasTipMoved && isInChain(world, tx.id)) answer?.({ id: tx.id, status: 'accepted' });
       else if (this.#isProven(candidate, world)) good.push(candidate);
     }
     const nowMs = this.#needs.clock.monotonicMs();
@@ -152,16 +155,19 @@ export class Intake {
       this.#needs.counters.accepted(answer === undefined ? 'peer' : 'client');
     }
     if (good.length > 0) this.#needs.onAdded();
-    await this.#passOn(good.filter((candidate) => candidate.answer !== undefined));
+    const own = good.filter((candidate) => candidate.answer !== undefined);
+    if (own.length === 0) return;
+    const passing = this.#passOn(own).finally(() => this.#passing.delete(passing));
+    this.#passing.add(passing);
   }
 
   /** Those whose signature is good. */
   async #verified(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
     const { mempool, verifier, clock, counters } = this.#needs;
     const fresh = candidates.filter(({ tx, key }) => !mempool.isVerified(key, tx));
-    const signed = fresh.flatMap((candidate) =>
-      this.#signaturesOf(candidate).map((signature) => ({ candidate, signature })),
-    );
+    const signed: { candidate: Candidate; signature: VerifyItem }[] = [];
+    for (const candidate of fresh)
+      for (const signature of this.#signaturesOf(candidate)) signed.push({ candidate, signature });
     const startedMs = clock.monotonicMs();
     const verdicts = await verifier.verifyBatch(signed.map(({ signature }) => signature));
     if (fresh.length > 0) counters.took('verify', clock.monotonicMs() - startedMs);
@@ -218,7 +224,7 @@ export class Intake {
     }
     const refusal =
       (offer.answer && withdrawn(world, tx)) ??
-      admissionRefusal({ ...this.#times(), world }, tx) ??
+      admissionRefusal({ world, ...this.#times() }, tx) ??
       mempool.refusal(tx);
     if (refusal !== undefined) return this.#refuse(offer, refusal, tx);
     const key = world.get(ACCOUNTS, tx.sender)?.publicKey;
@@ -235,24 +241,31 @@ export class Intake {
     return undefined;
   }
 
-  /** Journal, gossip, answer. */
+  /** Peers need not wait for the disk; "accepted" waits for both. */
   async #passOn(own: readonly Candidate[]): Promise<void> {
-    if (own.length === 0) return;
-    const { store, links } = this.#needs;
+    const done = await Promise.all([this.#journal(own), this.#spread(own)]);
+    const status = done.every(Boolean) ? 'accepted' : 'unknown';
+    for (const { answer, tx } of own) answer?.({ id: tx.id, status });
+  }
+
+  async #journal(own: readonly Candidate[]): Promise<boolean> {
     try {
-      await store.journalTxs(own.map(({ tx }) => ({ id: tx.id, bytes: tx.bytes })));
+      await this.#needs.store.journalTxs(own.map(({ tx }) => tx));
+      return true;
     } catch (cause) {
       if (!(cause instanceof ProtocolError)) throw cause;
-      for (const { answer, tx } of own) answer?.({ id: tx.id, status: 'unknown' });
-      return;
+      return false;
     }
+  }
+
+  /** Whether somebody else has them, where there is anybody. */
+  async #spread(own: readonly Candidate[]): Promise<boolean> {
     let reached = 0;
     for (const batch of batchesOf(own)) {
       const txs = batch.map(({ bytes }) => bytes);
-      reached = Math.max(reached, await links.publish(encode(txsMessage, { txs })));
+      reached = Math.max(reached, await this.#needs.links.publish(encode(txsMessage, { txs })));
     }
-    const status = reached > 0 || this.#needs.isAlone() ? 'accepted' : 'unknown';
-    for (const { answer, tx } of own) answer?.({ id: tx.id, status });
+    return reached > 0 || this.#needs.isAlone();
   }
 }
 

@@ -16,11 +16,20 @@ interface Needs {
   readonly onVerify?: () => unknown;
   readonly verify?: (item: VerifyItem) => boolean;
   readonly onAdded?: () => void;
+  readonly journalTxs?: () => Promise<void>;
+  readonly publish?: () => Promise<number>;
 }
 
 const intakeOf = (
   chain: TestChain,
-  { mempool, onVerify, verify = () => true, onAdded }: Needs,
+  {
+    mempool,
+    onVerify,
+    verify = () => true,
+    onAdded,
+    journalTxs = async () => undefined,
+    publish = async () => 0,
+  }: Needs,
 ): Intake =>
   new Intake({
     executor: {
@@ -36,13 +45,13 @@ const intakeOf = (
         return items.map(verify);
       },
     },
-    store: { journalTxs: () => Promise.resolve() },
+    store: { journalTxs },
     clock: { chainNowMs: () => 1000n, monotonicMs: () => 0 },
     counters: uncounted,
     driftMs: 0n,
     onAdded: () => onAdded?.(),
     isAlone: () => true,
-    links: { publish: () => Promise.resolve(0) },
+    links: { publish },
   } as unknown as IntakeNeeds);
 
 test('what a block made final while its signature was verified does not wait', async () => {
@@ -165,4 +174,28 @@ test('a stop waits for what is being verified, and the rest is told to ask later
       ['NOT_READY', 72],
     ],
   );
+});
+
+test('a slow disk holds back the answer and a stop, not peers or the next slice', async () => {
+  const chain = new TestChain(testGenesis(['ann', 'bob']));
+  const writes: (() => void)[] = [];
+  const happened: string[] = [];
+  const intake = intakeOf(chain, {
+    mempool: new Mempool(10),
+    journalTxs: () => new Promise((done) => writes.push(done)),
+    publish: async () => happened.push('spread'),
+  });
+  const turns = () => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
+  for (const amount of [1n, 2n] as Money[]) {
+    const body = { market: '', to: chain.id(person('bob')), amount, memo: new Uint8Array(0) };
+    const { bytes } = chain.tx(person('ann'), 'transfer', body);
+    void intake.submit(bytes).then(({ status }) => happened.push(status));
+    await turns();
+  }
+  const stopped = intake.stop().then(() => happened.push('stopped'));
+  await turns();
+  assert.deepEqual(happened, ['spread', 'spread']);
+  for (const done of writes) done();
+  await stopped;
+  assert.deepEqual(happened.slice(2), ['accepted', 'accepted', 'stopped']);
 });
