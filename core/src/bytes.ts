@@ -15,7 +15,7 @@ const MAX_CALL_CHARACTERS = 4096;
  */
 export function keyText(bytes: Uint8Array): string {
   if (bytes.length === 20) return text20(bytes as unknown as Twenty);
-  if (bytes.length === 32) return text32(bytes as unknown as ThirtyTwo);
+  if (bytes.length === 32) return hashText(bytes, 0);
   if (bytes.length <= MAX_CALL_CHARACTERS)
     return String.fromCharCode.apply(null, bytes as unknown as number[]);
   let text = '';
@@ -34,7 +34,6 @@ export function keyBytes(text: string): Uint8Array {
 type Four = [number, number, number, number];
 type Eight = [...Four, ...Four];
 type Twenty = [...Eight, ...Eight, ...Four];
-type ThirtyTwo = [...Eight, ...Eight, ...Eight, ...Eight];
 
 // biome-ignore format: eight to a row
 const text20 = (b: Twenty): string =>
@@ -44,13 +43,16 @@ const text20 = (b: Twenty): string =>
     b[16], b[17], b[18], b[19],
   );
 
+const textOfCodes = String.fromCharCode as (...codes: (number | undefined)[]) => string;
+
+/** `keyText` of the 32 bytes from `i` on. */
 // biome-ignore format: eight to a row
-const text32 = (b: ThirtyTwo): string =>
-  String.fromCharCode(
-    b[0], b[1], b[2], b[3], b[4], b[5], b[6], b[7],
-    b[8], b[9], b[10], b[11], b[12], b[13], b[14], b[15],
-    b[16], b[17], b[18], b[19], b[20], b[21], b[22], b[23],
-    b[24], b[25], b[26], b[27], b[28], b[29], b[30], b[31],
+export const hashText = (b: Uint8Array, i: number): string =>
+  textOfCodes(
+    b[i], b[i + 1], b[i + 2], b[i + 3], b[i + 4], b[i + 5], b[i + 6], b[i + 7],
+    b[i + 8], b[i + 9], b[i + 10], b[i + 11], b[i + 12], b[i + 13], b[i + 14], b[i + 15],
+    b[i + 16], b[i + 17], b[i + 18], b[i + 19], b[i + 20], b[i + 21], b[i + 22], b[i + 23],
+    b[i + 24], b[i + 25], b[i + 26], b[i + 27], b[i + 28], b[i + 29], b[i + 30], b[i + 31],
   );
 
 const HEX_DIGITS = utf8ToBytes('0123456789abcdef');

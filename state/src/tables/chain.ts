@@ -1,6 +1,6 @@
 // Leaves of the chain itself: its validators, markets and headers, what boundary steps were taken,
 // and which transactions it has had.
-import { keyText } from '../../../core/src/bytes.js';
+import { hashText } from '../../../core/src/bytes.js';
 import { bin, bool, list, record, u32, u64, type ValueOf } from '../../../core/src/codec/codec.js';
 import { label } from '../../../core/src/codec/text.js';
 import { account, chainMs, hash, market, period, publicKey } from '../../../core/src/fields.js';
@@ -68,6 +68,5 @@ export const REPLAY = table({
 });
 
 function* idTexts(ids: Uint8Array): Iterable<string> {
-  for (let at = 0; at < ids.length; at += HASH_BYTES)
-    yield keyText(ids.subarray(at, at + HASH_BYTES));
+  for (let at = 0; at < ids.length; at += HASH_BYTES) yield hashText(ids, at);
 }

@@ -1,11 +1,12 @@
 // A subtree in one run of bytes. As objects, each with its hash, a leaf and the nodes above it take
-// some 1,400 bytes of memory; packed they take 75 more than the value. What is packed never
+// some 900 bytes of memory; packed they take 75 more than the value. What is packed never
 // changes: a node is opened when an update goes there, and what lies beside it stays packed.
 //
 // Layout, from the top down, the left side before the right one:
 //   leaf        0, length of the value (4 bytes), path, value
 //   both sides  1, length of the left side (4 bytes), hash, left, right
 //   one side    2 (left) or 3 (right), that side
+import { keyBytes, keyText } from '../../../core/src/bytes.js';
 import { type Hash, HASH_BYTES, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { pathBit, treeInner, treeLeaf } from '../../../core/src/treeProof.js';
 
@@ -24,11 +25,17 @@ export interface PackedNode {
   readonly size: number;
 }
 
+/**
+ * A hash as `keyText` gives it: 48 bytes of memory where an array takes 230. Each block leaves
+ * hundreds of nodes behind, which live as long as its height can be proved.
+ */
+export type HashText = string;
+
 export interface TreeLeaf {
   readonly kind: 'leaf';
   readonly path: Hash;
   readonly value: Uint8Array;
-  readonly hash: Hash;
+  readonly hash: HashText;
   readonly size: number;
 }
 
@@ -36,7 +43,7 @@ export interface TreeInner {
   readonly kind: 'inner';
   readonly left: TreeNode;
   readonly right: TreeNode;
-  readonly hash: Hash;
+  readonly hash: HashText;
   readonly size: number;
   /** Nothing below has changed since `packQuiet` came by. */
   readonly isQuiet: boolean;
@@ -91,7 +98,7 @@ const valueIn = ({ bytes, at, size }: PackedNode): Uint8Array =>
 /** The node itself as an object; what is below it stays packed. */
 export function openNode(node: PackedNode): TreeLeaf | TreeInner {
   const { size } = node;
-  const hash = packedHash(node);
+  const hash = keyText(packedHash(node));
   if (node.bytes[node.at] === LEAF)
     return { kind: 'leaf', path: pathIn(node), value: valueIn(node), hash, size };
   const [left, right] = sidesOf(node);
@@ -132,7 +139,7 @@ function write(node: Exclude<TreeNode, null>, to: Uint8Array, at: number): void 
   }
   const { left, right, hash } = node;
   if (left !== null && right !== null) {
-    writeHead(to, at, { tag: BOTH, length: left.size, hash });
+    writeHead(to, at, { tag: BOTH, length: left.size, hash: keyBytes(hash) as Hash });
     write(left, to, at + HEAD_BYTES);
     write(right, to, at + HEAD_BYTES + left.size);
     return;

@@ -4,7 +4,7 @@
 import { assert } from '../../../core/src/assert.js';
 import { type Hash, ZERO_HASH } from '../../../core/src/hash.js';
 import { pathBit, treeInner } from '../../../core/src/treeProof.js';
-import { opened, type TreeUpdate, updateTree } from './tree.js';
+import { opened, rootOf, type TreeUpdate, updateTree } from './tree.js';
 
 /** More parts than any state needs, and few enough to list. */
 export const MAX_PART_BITS = 16;
@@ -33,7 +33,7 @@ export function partRoot(leaves: readonly TreeUpdate[], bits: number): PartRoot 
     if (node?.kind !== 'inner') break;
     node = opened(pathBit(first.path, depth) === 0 ? node.left : node.right);
   }
-  return node === null ? EMPTY_PART : { hash: node.hash, isLeaf: node.kind === 'leaf' };
+  return node === null ? EMPTY_PART : { hash: rootOf(node), isLeaf: node.kind === 'leaf' };
 }
 
 /** The state root that all parts lead to, in their order. */

@@ -1,12 +1,13 @@
 // The authenticated state tree: a compact sparse Merkle tree (light-clients 2), persistent: an
 // update gives a new root node and leaves the old one intact, so that old heights stay provable and
 // a block that is not decided costs nothing to forget.
-import { compareBytes } from '../../../core/src/bytes.js';
+import { compareBytes, hashText, keyBytes, keyText } from '../../../core/src/bytes.js';
 import { assert } from '../../../core/src/assert.js';
 import { type Hash, HASH_BYTES, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { pathBit, TREE_BITS, treeInners, treeLeaf, treePath } from '../../../core/src/treeProof.js';
 import {
   findPacked,
+  type HashText,
   innerSize,
   leafSize,
   openNode,
@@ -40,7 +41,7 @@ export const updateOf = (leaf: {
 
 export function rootOf(node: TreeNode): Hash {
   if (node === null) return ZERO_HASH;
-  return node.kind === 'packed' ? packedHash(node) : node.hash;
+  return node.kind === 'packed' ? packedHash(node) : (keyBytes(node.hash) as Hash);
 }
 
 /** A node as an object, with what is below it as it was. */
@@ -52,7 +53,7 @@ interface Fresh {
   readonly kind: 'inner';
   readonly left: TreeNode;
   readonly right: TreeNode;
-  hash: Hash;
+  hash: HashText;
   readonly size: number;
   readonly isQuiet: false;
 }
@@ -146,10 +147,12 @@ function withLeaf(
   const leaves: TreeLeaf[] = [];
   let rest = old;
   for (let i = from; i < to; i++) {
-    const { path, value } = items[i] as TreeUpdate;
+    let { path, value } = items[i] as TreeUpdate;
     if (rest !== null) {
       const order = compareBytes(rest.path, path);
       if (order < 0) leaves.push(rest);
+      // All versions of a leaf share one.
+      if (order === 0) path = rest.path;
       if (order <= 0) rest = null;
     }
     if (value !== undefined) leaves.push(makeLeaf(path, value));
@@ -159,7 +162,7 @@ function withLeaf(
 }
 
 function makeLeaf(path: Hash, value: { bytes: Uint8Array; hash: Hash }): TreeLeaf {
-  const hash = treeLeaf(path, value.hash);
+  const hash = keyText(treeLeaf(path, value.hash));
   return { kind: 'leaf', path, value: value.bytes, hash, size: leafSize(value.bytes) };
 }
 
@@ -192,10 +195,15 @@ function join(fresh: Fresh[][], left: TreeNode, right: TreeNode, depth: number):
     if (only === null || only.kind === 'leaf') return only;
   }
   const size = innerSize(left, right);
-  const node: Fresh = { kind: 'inner', left, right, hash: ZERO_HASH, size, isQuiet: false };
+  const node: Fresh = { kind: 'inner', left, right, hash: '', size, isQuiet: false };
   while (fresh.length <= depth) fresh.push([]);
   (fresh[depth] as Fresh[]).push(node);
   return node;
+}
+
+function putHash(node: TreeNode, to: Uint8Array, at: number): void {
+  if (node === null || node.kind === 'packed') to.set(rootOf(node), at);
+  else for (let i = 0; i < HASH_BYTES; i++) to[at + i] = node.hash.charCodeAt(i);
 }
 
 /** Hashes the new inner nodes from the deepest level up, a level in one go. */
@@ -204,12 +212,12 @@ function hashLevels(fresh: readonly Fresh[][]): void {
     const level = fresh[depth] as Fresh[];
     const pairs = new Uint8Array(level.length * 2 * HASH_BYTES);
     level.forEach(({ left, right }, i) => {
-      pairs.set(rootOf(left), i * 2 * HASH_BYTES);
-      pairs.set(rootOf(right), (i * 2 + 1) * HASH_BYTES);
+      putHash(left, pairs, i * 2 * HASH_BYTES);
+      putHash(right, pairs, (i * 2 + 1) * HASH_BYTES);
     });
     const hashes = treeInners(pairs);
     level.forEach((node, i) => {
-      node.hash = hashes.slice(i * HASH_BYTES, (i + 1) * HASH_BYTES) as Hash;
+      node.hash = hashText(hashes, i * HASH_BYTES);
     });
   }
 }
