@@ -7,6 +7,7 @@ import { publicKeyOf } from '../../../../core/src/ed25519.js';
 import { Gate } from './gate.js';
 import { createHost } from './host.js';
 import { P2P_CODE, peerKeyOf } from './keys.js';
+import { saveStackTraces } from './noiseLengths.js';
 
 /** What the transport notes when somebody proves the own key. */
 export const OWN_KEY_SEEN = 'own key seen';
@@ -27,11 +28,13 @@ export function watchedNoise(
     const [secureInbound, secureOutbound] = [inner.secureInbound, inner.secureOutbound];
     inner.secureInbound = async (connection, options) => {
       const secured = await secureInbound.call(inner, connection, options);
+      saveStackTraces(secured.connection);
       if (peerKeyOf(secured.remotePeer) === self) onOwnKey();
       return secured;
     };
     inner.secureOutbound = async (connection, options) => {
       const secured = await secureOutbound.call(inner, connection, options);
+      saveStackTraces(secured.connection);
       if (peerKeyOf(secured.remotePeer) !== self) return secured;
       onOwnKey();
       await new Promise((resolve) => setTimeout(resolve, LAST_WORD_MS));
