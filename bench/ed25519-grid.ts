@@ -6,7 +6,12 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { fromHex, toHex } from '../core/src/bytes.js';
 import { checkKey } from '../core/src/ed25519.js';
-import { nobleBackend, nodeBackend, sodiumBackend } from '../node/src/crypto/backend.js';
+import {
+  nobleBackend,
+  nodeBackend,
+  sodiumBackend,
+  tablesBackend,
+} from '../node/src/crypto/backend.js';
 import { type SignatureCase, gridCases } from '../test/compliance/ed25519Cases.js';
 
 const { values } = parseArgs({
@@ -16,7 +21,9 @@ const { values } = parseArgs({
     vectors: { type: 'string' },
   },
 });
-const backends = [nobleBackend(), nodeBackend(), sodiumBackend()].filter((b) => b !== undefined);
+const backends = [nobleBackend(), nodeBackend(), sodiumBackend(), tablesBackend()].filter(
+  (b) => b !== undefined,
+);
 
 function* fromFile(path: string): Generator<SignatureCase> {
   const text = readFileSync(path, 'utf8');

@@ -18,9 +18,18 @@ const TERMS = /^(licen[sc]e|copying|notice)/i;
 /** One text with the terms of every package that one of the files belongs to. */
 export function licencesOf(files: readonly string[]): string {
   const folders = new Set(files.flatMap((file) => INSIDE_PACKAGE.exec(file)?.[0] ?? []));
+  return termsText(
+    [...folders].map((folder) => ({
+      folder,
+      about: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Package,
+    })),
+  );
+}
+
+/** One text with the terms of these packages, be they of npm or of Rust. */
+export function termsText(found: readonly { folder: string; about: Package }[]): string {
   const packagesOf = new Map<string, Set<string>>();
-  for (const folder of folders) {
-    const about = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Package;
+  for (const { folder, about } of found) {
     const text = termsOf(folder, about);
     const packages = packagesOf.get(text) ?? new Set();
     packagesOf.set(text, packages.add(`${about.name} ${about.version}`));

@@ -14,7 +14,7 @@ const { longSignatures: bls, fields } = bls12_381;
 const { Fr } = fields;
 
 /** The ciphersuite of the basic scheme: its tag is in every hash, so it is fixed for good. */
-const SUITE = 'BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_NUL_';
+export const BEACON_SUITE = 'BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_NUL_';
 
 const KEYGEN_SALT = sha256(utf8ToBytes('BLS-SIG-KEYGEN-SALT-'));
 /** Bytes of which a scalar is made, so that all are equally likely; also what is told to HKDF. */
@@ -37,7 +37,7 @@ export function beaconKeyOf(seed: Uint8Array): BeaconKey {
   const secret = secretOf(seed);
   return {
     publicKey: bls.getPublicKey(secret).toBytes(),
-    sign: (message) => bls.Signature.toBytes(bls.sign(bls.hash(message, SUITE), secret)),
+    sign: (message) => backend.sign(secret, message),
   };
 }
 
@@ -47,11 +47,28 @@ export type VerifyBeacon = (
   signature: Uint8Array,
 ) => boolean;
 
-/** About 20 ms. Never throws; other lengths, points of other groups and infinity are refused. */
+export interface BlsBackend {
+  sign(secret: Uint8Array, message: Uint8Array): Uint8Array;
+  readonly verify: VerifyBeacon;
+}
+
+/** 20 ms and more for each. */
+let backend: BlsBackend = {
+  sign: (secret, message) =>
+    bls.Signature.toBytes(bls.sign(bls.hash(message, BEACON_SUITE), secret)),
+  verify: (key, message, signature) => bls.verify(signature, bls.hash(message, BEACON_SUITE), key),
+};
+
+/** Replaces the implementation by a faster one with equal results, if any. For shells, at start. */
+export function installBls(implementation: BlsBackend | undefined): void {
+  backend = implementation ?? backend;
+}
+
+/** Never throws; other lengths, points of other groups and infinity are refused. */
 export const verifyBeacon: VerifyBeacon = (beaconKey, message, signature) =>
   beaconKey.length === BEACON_KEY_BYTES &&
   signature.length === BEACON_SIGNATURE_BYTES &&
-  bls.verify(signature, bls.hash(message, SUITE), beaconKey);
+  backend.verify(beaconKey, message, signature);
 
 /** What the herald of a height signs: [tag, chainId, height, b(height - 1)]. */
 export const heraldBytes = (chainId: Hash, height: bigint, beacon: Hash): Uint8Array =>

@@ -19,6 +19,8 @@ export interface Sha256Backend {
   readonly into: (bytes: Uint8Array, out: Uint8Array, at: number) => void;
   /** The hashes of each 64 bytes of the input, one after the other. */
   readonly pairs: Sha256;
+  /** What `listRoot` of merkle.ts gives, in one call. */
+  readonly listRoot?: (items: readonly Uint8Array[]) => Uint8Array;
 }
 
 /** A backend that hashes its pairs one by one. */
@@ -56,6 +58,10 @@ export function sha256Pairs(bytes: Uint8Array): Uint8Array {
   assert(bytes.length % PAIR_BYTES === 0, 'pairs of hashes have 64 bytes');
   return backend.pairs(bytes);
 }
+
+/** The root of a list, where the backend makes it by itself. */
+export const backendListRoot = (items: readonly Uint8Array[]): Hash | undefined =>
+  backend.listRoot?.(items) as Hash | undefined;
 
 /** Room for the joined parts of most hashes, so that they need no memory of their own. */
 const scratch = new Uint8Array(1024);

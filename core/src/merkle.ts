@@ -2,7 +2,14 @@
 // without keeping old leaves (conventions "Lists", light-clients 1.4). 00 leaf, 01 inner.
 import { assert, present } from './assert.js';
 import { equalBytes } from './bytes.js';
-import { EMPTY_HASH, type Hash, HASH_BYTES, sha256Of, sha256Tagged } from './hash.js';
+import {
+  backendListRoot,
+  EMPTY_HASH,
+  type Hash,
+  HASH_BYTES,
+  sha256Of,
+  sha256Tagged,
+} from './hash.js';
 
 const LEAF_TAG = 0;
 const INNER_TAG = 1;
@@ -28,6 +35,8 @@ function rootOfLeaves(leaves: readonly Hash[], from: number, to: number): Hash {
 /** Root of a list of items. No item: SHA-256 of nothing. */
 export function listRoot(items: readonly Uint8Array[]): Hash {
   if (items.length === 0) return EMPTY_HASH;
+  const made = backendListRoot(items);
+  if (made !== undefined) return made;
   // The hashes of one level, one after the other; each level is made in the place of the one below.
   // A last one without a neighbour goes up as it is: the same tree as by halves (RFC 6962 2.1).
   const level = new Uint8Array(items.length * HASH_BYTES);

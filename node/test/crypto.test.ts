@@ -13,6 +13,7 @@ import {
   nodeBackend,
   openCrypto,
   sodiumBackend,
+  tablesBackend,
 } from '../src/crypto/backend.js';
 import { nativeSha256 } from '../src/crypto/sha256.js';
 import { createVerifier, defaultWorkers } from '../src/crypto/verifier.js';
@@ -21,6 +22,7 @@ const backends = (): readonly CryptoBackend[] => [
   nobleBackend(),
   nodeBackend(),
   present(sodiumBackend(), 'sodium-native loads on the machine of the tests'),
+  ...[tablesBackend()].filter((backend) => backend !== undefined),
 ];
 
 test('twelve cases: the same row in every backend', () => {
@@ -60,14 +62,14 @@ test('signing: equal bytes in every backend', () => {
 
 test('hashing: the native bytes are those of noble, at every length around the limits too', () => {
   openCrypto(() => assert.fail('sodium loads here'));
-  const lengths = fc.oneof(fc.constantFrom(0, 63, 64, 65, 128, 256, 257), fc.nat(5000));
+  const lengths = fc.oneof(fc.constantFrom(0, 63, 64, 65, 128, 256, 257, 2048, 2049), fc.nat(5000));
   const filled = lengths.chain((n) => fc.uint8Array({ minLength: n, maxLength: n }));
   fc.assert(
     fc.property(filled, (bytes) => {
       const want = toHex(nobleSha256(bytes));
       assert.equal(toHex(sha256(bytes)), want);
       for (const sodium of [true, false])
-        assert.equal(toHex(nativeSha256({ sodium }).one(bytes)), want);
+        assert.equal(toHex(nativeSha256({ sodium, native: false }).one(bytes)), want);
     }),
   );
 });

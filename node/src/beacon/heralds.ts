@@ -1,5 +1,5 @@
 // Values of heralds (consensus 4.5b): the own one is sent when its height opens, those of others
-// are kept for the block after. A check takes 20 ms, so it waits until the height is decided and
+// are kept for the block after. A check may take 20 ms, so it waits until the height is decided and
 // nobody waits for this node. What a value does to the draws is for core and state.
 import { type BeaconKey, heraldBytes } from '../../../core/src/beaconKey.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';

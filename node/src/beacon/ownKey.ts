@@ -4,6 +4,7 @@ import {
   type BeaconKey,
   beaconKeyOf,
   claimOf,
+  installBls,
   isOwnBeaconKey,
 } from '../../../core/src/beaconKey.js';
 import { equalBytes } from '../../../core/src/bytes.js';
@@ -11,6 +12,7 @@ import { RULES } from '../../../core/src/rules.js';
 import { NEXT_KEYS } from '../../../state/src/beacon/tables.js';
 import { newestValidators } from '../../../state/src/changes/set.js';
 import type { OwnTxs } from '../conduct/ownTx.js';
+import { nativeBls } from '../crypto/bls.js';
 import type { Executor } from '../executor.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type { Signer } from '../signer/signer.js';
@@ -26,10 +28,11 @@ export interface OwnKeyNeeds {
 let isPractised = false;
 
 /**
- * The beacon key of this node. The first check of such a signature in a process takes ten times as
+ * The beacon key of this node. In JavaScript the first check of such a signature takes ten times as
  * long as others: it is made here, before the node is up, since the eighth block would wait for it.
  */
 export function openBeaconKey(seed: Uint8Array, publicKey: PublicKey): BeaconKey {
+  installBls(nativeBls());
   const key = beaconKeyOf(seed);
   isPractised ||= isOwnBeaconKey(publicKey, claimOf(publicKey, key));
   return key;

@@ -1,4 +1,4 @@
-// Native speed for signatures: libsodium, else node:crypto. Each backend stands behind
+// Native speed for signatures: our module, else libsodium, else node:crypto. Each stands behind
 // core's `precheck`, so that all give the verdict of conventions "Signatures" (the grid in
 // test/compliance holds them to it). Which keys are admitted is decided by core's `checkKey`.
 import {
@@ -8,12 +8,13 @@ import {
   sign as cryptoSign,
   verify as cryptoVerify,
 } from 'node:crypto';
-import { createRequire } from 'node:module';
 import { assert } from '../../../core/src/assert.js';
 import * as pure from '../../../core/src/ed25519.js';
 import { installSha256 } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
+import { loadBinary, nativeModule } from './native.js';
 import { nativeSha256 } from './sha256.js';
+import { packItems, type VerifyItem } from './verifyJob.js';
 
 /** A private key that signs bytes as they are; the caller puts the domain tag into them. */
 export interface KeyPair {
@@ -22,23 +23,42 @@ export interface KeyPair {
 }
 
 export interface CryptoBackend {
-  readonly name: 'sodium' | 'node:crypto' | 'noble';
+  readonly name: 'tables' | 'sodium' | 'node:crypto' | 'noble';
   /** The strict predicate; never throws on bad input. */
   verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean;
+  /** Where many in one call are faster than one by one. */
+  verifyMany?(items: readonly VerifyItem[]): boolean[];
   /** Key pair of a 32-byte seed. */
   keyPair(seed: Uint8Array): KeyPair;
 }
 
-type Sodium = typeof import('sodium-native');
+/** The verdict of each item, in their order. */
+export const verdictsOf = (backend: CryptoBackend, items: readonly VerifyItem[]): boolean[] =>
+  backend.verifyMany?.(items) ??
+  items.map(({ publicKey, message, signature }) => backend.verify(publicKey, message, signature));
+
+/** Verifies with tables of the keys that sign often; undefined without the native module. */
+export function tablesBackend(): CryptoBackend | undefined {
+  const native = nativeModule();
+  if (native === undefined) return undefined;
+  const verifyMany = (items: readonly VerifyItem[]): boolean[] => {
+    const verdicts = Buffer.allocUnsafe(items.length);
+    native.verify(packItems(items), verdicts);
+    return items.map((_, i) => verdicts[i] === 1);
+  };
+  return {
+    name: 'tables',
+    verifyMany,
+    verify: (publicKey, message, signature) =>
+      verifyMany([{ publicKey, message, signature }])[0] === true,
+    keyPair: (sodiumBackend() ?? nodeBackend()).keyPair,
+  };
+}
 
 /** libsodium, or undefined where no prebuilt binary loads. */
 export function sodiumBackend(): CryptoBackend | undefined {
-  let sodium: Sodium;
-  try {
-    sodium = createRequire(import.meta.url)('sodium-native') as Sodium;
-  } catch {
-    return undefined;
-  }
+  const sodium = loadBinary<typeof import('sodium-native')>('sodium-native');
+  if (sodium === undefined) return undefined;
   return {
     name: 'sodium',
     verify: (publicKey, message, signature) =>
@@ -104,12 +124,14 @@ export const nobleBackend = (): CryptoBackend => ({
   }),
 });
 
-/** The fastest backend that loads; `notice` hears when that is not libsodium. */
+export const fastestBackend = (): CryptoBackend =>
+  tablesBackend() ?? sodiumBackend() ?? nodeBackend();
+
+/** The fastest backend, and native hashes; `notice` hears when only Node's own is there. */
 export function openCrypto(notice: (message: string) => void): CryptoBackend {
-  const sodium = sodiumBackend();
-  if (sodium === undefined)
+  const backend = fastestBackend();
+  if (backend.name === 'node:crypto')
     notice('sodium-native does not load here: node:crypto verifies, at half the speed');
-  const backend = sodium ?? nodeBackend();
   installSha256(nativeSha256());
   return backend;
 }

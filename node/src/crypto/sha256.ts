@@ -1,10 +1,10 @@
-// SHA-256 at native speed: libsodium for short bytes (0.6 us for the leaf of a list, where the call
-// into OpenSSL alone takes 1.3), OpenSSL for long ones (67 us for 100 kB; libsodium needs 470 us),
-// hashtree for the inner nodes of a level of the state tree in one call. Same bytes as core's own;
-// which bytes are hashed is decided elsewhere.
+// SHA-256 at native speed: our module, else libsodium, for short bytes (0.6 us for the leaf
+// of a list, where the call into OpenSSL alone takes 1.3), OpenSSL for long ones (67 us for 100 kB;
+// libsodium needs 470 us), hashtree for the inner nodes of a level of the state tree in one call.
+// Same bytes as core's own; which bytes are hashed is decided elsewhere.
 import { createHash, hash as oneShotHash } from 'node:crypto';
-import { createRequire } from 'node:module';
 import { backendOf, HASH_BYTES, type Sha256, type Sha256Backend } from '../../../core/src/hash.js';
+import { loadBinary, type NativeModule, nativeModule } from './native.js';
 
 type HashTree = typeof import('@chainsafe/hashtree');
 type Sodium = typeof import('sodium-native');
@@ -16,59 +16,70 @@ const openssl: Sha256 =
     ? (bytes) => new Uint8Array(oneShotHash('sha256', bytes, 'buffer'))
     : (bytes) => new Uint8Array(createHash('sha256').update(bytes).digest());
 
-/** Up to here libsodium is the faster one. */
-const SHORT_BYTES = 256;
+/** Up to here each is faster than OpenSSL. */
+const SODIUM_BYTES = 256;
+const MODULE_BYTES = 2048;
 /** A small array lies in V8's own heap, and native code that is given one moves it out of there. */
 const IN_HEAP_BYTES = 64;
 
-/** Puts the hash of at most SHORT_BYTES into the array that it gives back, the same each time. */
-function shortBySodium(sodium: Sodium): Sha256 {
-  // Both outside of V8's heap from the beginning, for all calls.
-  const input = new Uint8Array(new ArrayBuffer(IN_HEAP_BYTES));
-  const output = new Uint8Array(new ArrayBuffer(HASH_BYTES));
-  return (bytes) => {
-    let outside = bytes;
-    if (bytes.length <= IN_HEAP_BYTES) {
-      input.set(bytes);
-      outside = input.subarray(0, bytes.length);
-    }
-    sodium.crypto_hash_sha256(output, outside);
+// Outside of V8's heap from the beginning, for all calls.
+const inputs = Array.from(
+  { length: IN_HEAP_BYTES + 1 },
+  (_, n) => new Uint8Array(new ArrayBuffer(n)),
+);
+const output = new Uint8Array(new ArrayBuffer(HASH_BYTES));
+
+/** `hash` takes up to `mostBytes`, and OpenSSL what is longer. */
+function withShort(hash: NativeModule['sha256'], mostBytes: number): Sha256Backend {
+  const short: Sha256 = (bytes) => {
+    const input = bytes.length > IN_HEAP_BYTES ? undefined : inputs[bytes.length];
+    input?.set(bytes);
+    hash(input ?? bytes, output);
     return output;
   };
-}
-
-function withSodium(sodium: Sodium): Omit<Sha256Backend, 'pairs'> {
-  const short = shortBySodium(sodium);
   return {
-    one: (bytes) => (bytes.length > SHORT_BYTES ? openssl(bytes) : new Uint8Array(short(bytes))),
-    into(bytes, out, at) {
-      out.set(bytes.length > SHORT_BYTES ? openssl(bytes) : short(bytes), at);
-    },
+    ...backendOf((bytes) =>
+      bytes.length > mostBytes ? openssl(bytes) : new Uint8Array(short(bytes)),
+    ),
+    into: (bytes, out, at) => out.set(bytes.length > mostBytes ? openssl(bytes) : short(bytes), at),
   };
 }
 
-function load<T>(name: string): T | undefined {
-  try {
-    return createRequire(import.meta.url)(name) as T;
-  } catch {
-    return undefined;
-  }
-}
+const withModule = (native: NativeModule): Sha256Backend => ({
+  ...withShort(native.sha256, MODULE_BYTES),
+  listRoot(items) {
+    const packed = Buffer.allocUnsafe(items.reduce((sum, item) => sum + 4 + item.length, 0));
+    let at = 0;
+    for (const item of items) {
+      packed.set(item, packed.writeUInt32BE(item.length, at));
+      at += 4 + item.length;
+    }
+    native.listRoot(packed, output);
+    return new Uint8Array(output);
+  },
+});
 
 /** False leaves a library out: for machines where its binary does not load, and for tests. */
 export interface Sha256Libraries {
+  readonly native?: boolean;
   readonly hashtree?: boolean;
   readonly sodium?: boolean;
 }
 
+function fastestSingle(use: Sha256Libraries): Sha256Backend {
+  const native = use.native === false ? undefined : nativeModule();
+  if (native !== undefined) return withModule(native);
+  const sodium = use.sodium === false ? undefined : loadBinary<Sodium>('sodium-native');
+  if (sodium === undefined) return backendOf(openssl);
+  return withShort((bytes, hash) => sodium.crypto_hash_sha256(hash, bytes), SODIUM_BYTES);
+}
+
 export function nativeSha256(use: Sha256Libraries = {}): Sha256Backend {
-  const sodium = use.sodium === false ? undefined : load<Sodium>('sodium-native');
-  const single = sodium === undefined ? backendOf(openssl) : withSodium(sodium);
-  const tree = use.hashtree === false ? undefined : load<HashTree>('@chainsafe/hashtree');
-  if (tree === undefined) return { ...backendOf(single.one), into: single.into };
+  const single = fastestSingle(use);
+  const tree = use.hashtree === false ? undefined : loadBinary<HashTree>('@chainsafe/hashtree');
+  if (tree === undefined) return single;
   return {
-    one: single.one,
-    into: single.into,
+    ...single,
     pairs(bytes) {
       const out = new Uint8Array(bytes.length / 2);
       if (bytes.length > 0) tree.hashInto(bytes, out);

@@ -4,8 +4,8 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { CryptoBackend } from './backend.js';
-import { type VerifyItem, packItems, verifyPacked } from './verifyJob.js';
+import { type CryptoBackend, verdictsOf } from './backend.js';
+import { type VerifyItem, packItems } from './verifyJob.js';
 
 export type { VerifyItem } from './verifyJob.js';
 
@@ -36,7 +36,7 @@ export const defaultWorkers = (cores: number = availableParallelism()): number =
 interface Job {
   readonly id: number;
   readonly items: readonly VerifyItem[];
-  readonly done: (verdicts: Uint8Array) => void;
+  readonly done: (verdicts: boolean[]) => void;
 }
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -45,10 +45,9 @@ const inlineVerifier = (backend: CryptoBackend): Verifier => ({
   workers: 0,
   async verifyBatch(items) {
     const out: boolean[] = [];
-    for (let i = 0; i < items.length; i++) {
-      if (i > 0 && i % INLINE_SLICE === 0) await nextTurn();
-      const { publicKey, message, signature } = items[i] as VerifyItem;
-      out.push(backend.verify(publicKey, message, signature));
+    for (let i = 0; i < items.length; i += INLINE_SLICE) {
+      if (i > 0) await nextTurn();
+      out.push(...verdictsOf(backend, items.slice(i, i + INLINE_SLICE)));
     }
     return out;
   },
@@ -60,11 +59,9 @@ const inlineVerifier = (backend: CryptoBackend): Verifier => ({
 class Thread {
   readonly jobs = new Map<number, Job>();
   readonly worker: Worker;
-  constructor(backendName: string, onDeath: (thread: Thread) => void) {
-    this.worker = new Worker(new URL('./verifyWorker.js', import.meta.url), {
-      workerData: backendName,
-    });
-    this.worker.on('message', ({ id, verdicts }: { id: number; verdicts: Uint8Array }) => {
+  constructor(onDeath: (thread: Thread) => void) {
+    this.worker = new Worker(new URL('./verifyWorker.js', import.meta.url));
+    this.worker.on('message', ({ id, verdicts }: { id: number; verdicts: boolean[] }) => {
       const job = this.jobs.get(id);
       this.jobs.delete(id);
       job?.done(verdicts);
@@ -90,17 +87,17 @@ class PoolVerifier implements Verifier {
     this.#backend = backend;
     this.workers = workers;
     for (let i = 0; i < workers; i++)
-      this.#threads.add(new Thread(backend.name, (thread) => this.#onDeath(thread)));
+      this.#threads.add(new Thread((thread) => this.#onDeath(thread)));
   }
 
   async verifyBatch(items: readonly VerifyItem[]): Promise<boolean[]> {
-    const slices: Promise<Uint8Array>[] = [];
+    const slices: Promise<boolean[]>[] = [];
     for (let i = 0; i < items.length; i += THREAD_SLICE)
       slices.push(this.#run(items.slice(i, i + THREAD_SLICE)));
-    return (await Promise.all(slices)).flatMap((verdicts) => [...verdicts].map((v) => v === 1));
+    return (await Promise.all(slices)).flat();
   }
 
-  #run(items: readonly VerifyItem[]): Promise<Uint8Array> {
+  #run(items: readonly VerifyItem[]): Promise<boolean[]> {
     if (this.#closed) throw new ProtocolError('NOT_READY', 'the verifier is closed');
     return new Promise((done) => this.#place({ id: this.#nextId++, items, done }));
   }
@@ -110,7 +107,7 @@ class PoolVerifier implements Verifier {
     let idlest: Thread | undefined;
     for (const thread of this.#threads)
       if (idlest === undefined || thread.jobs.size < idlest.jobs.size) idlest = thread;
-    if (idlest === undefined) job.done(verifyPacked(this.#backend, packItems(job.items)));
+    if (idlest === undefined) job.done(verdictsOf(this.#backend, job.items));
     else idlest.take(job);
   }
 

@@ -1,0 +1,89 @@
+//! What a node calls for every transaction: signatures and hashes, many in one call. No rule of the
+//! chain is decided here, and a node without this module gets the same results
+//! (docs/decisions/0036). node/src/crypto/native.ts is the other side.
+//!
+//! Results go into arrays of the caller, since making one here costs more than a hash. The caller
+//! never gives the same memory as input and as output.
+mod beacon;
+mod list;
+mod tables;
+mod verify;
+
+use napi::{Error, Result};
+use napi_derive::napi;
+use sha2::{Digest, Sha256};
+
+/// Under a name of its own, or napi's macro takes it for an object of a class.
+type Out<'a> = &'a mut [u8];
+
+fn misfit() -> Error {
+    Error::from_reason("the lengths of the arguments do not fit each other")
+}
+
+/// Takes a length (u32, big-endian) and so many bytes off the front.
+fn take_counted<'a>(rest: &mut &'a [u8]) -> Option<&'a [u8]> {
+    let length = u32::from_be_bytes(*take(rest)?);
+    rest.split_off(..length as usize)
+}
+
+fn take<'a, const N: usize>(rest: &mut &'a [u8]) -> Option<&'a [u8; N]> {
+    rest.split_off(..N)?.try_into().ok()
+}
+
+fn unpack<'a, T>(mut rest: &'a [u8], one: impl Fn(&mut &'a [u8]) -> Option<T>) -> Result<Vec<T>> {
+    let mut items = Vec::new();
+    while !rest.is_empty() {
+        items.push(one(&mut rest).ok_or_else(misfit)?);
+    }
+    Ok(items)
+}
+
+fn put(out: Out, result: &[u8]) -> Result<()> {
+    let room = out.get_mut(..result.len()).ok_or_else(misfit)?;
+    room.copy_from_slice(result);
+    Ok(())
+}
+
+/// Items are key 32 | R 32 | S 32 | length | message. A verdict is 1 or 0.
+#[napi]
+pub fn verify(packed: &[u8], verdicts: Out) -> Result<()> {
+    let items = unpack(packed, |rest| {
+        Some(verify::Signed {
+            key: take(rest)?,
+            r: take(rest)?,
+            s: take(rest)?,
+            message: take_counted(rest)?,
+        })
+    })?;
+    put(verdicts, &verify::verdicts(&items))
+}
+
+/// How many keys have a table.
+#[napi]
+pub fn tables() -> u32 {
+    tables::count() as u32
+}
+
+#[napi]
+pub fn sha256(bytes: &[u8], hash: Out) -> Result<()> {
+    put(hash, &Sha256::digest(bytes))
+}
+
+/// Items are length | bytes.
+#[napi]
+pub fn list_root(packed: &[u8], root: Out) -> Result<()> {
+    put(root, &list::root(&unpack(packed, take_counted)?))
+}
+
+#[napi]
+pub fn sign_beacon(secret: &[u8], message: &[u8], suite: &[u8], signature: Out) -> Result<()> {
+    put(
+        signature,
+        &beacon::sign(secret, message, suite).ok_or_else(misfit)?,
+    )
+}
+
+#[napi]
+pub fn verify_beacon(key: &[u8], message: &[u8], signature: &[u8], suite: &[u8]) -> bool {
+    beacon::verify(key, message, signature, suite)
+}

@@ -1,0 +1,30 @@
+// Our own native module (native/, decision 0036), where one was built for this machine.
+import { createRequire } from 'node:module';
+
+/** Input and output must not be the same memory. */
+export interface NativeModule {
+  /** Of items as `packItems` lays them out. */
+  verify(packed: Uint8Array, verdicts: Uint8Array): void;
+  /** How many keys have a table. */
+  tables(): number;
+  sha256(bytes: Uint8Array, hash: Uint8Array): void;
+  /** Each item has its length before it: u32, big-endian. */
+  listRoot(packed: Uint8Array, root: Uint8Array): void;
+  signBeacon(secret: Uint8Array, message: Uint8Array, suite: Uint8Array, out: Uint8Array): void;
+  verifyBeacon(key: Uint8Array, message: Uint8Array, value: Uint8Array, suite: Uint8Array): boolean;
+}
+
+/** A library with native code; undefined where it has no binary that loads here. */
+export function loadBinary<T>(name: string): T | undefined {
+  try {
+    return createRequire(import.meta.url)(name) as T;
+  } catch {
+    return undefined;
+  }
+}
+
+/** `imports` of package.json says where it lies, for the compiled files and the bundle alike. */
+export const nativeModule = (): NativeModule | undefined =>
+  process.env.BUSBAR_NATIVE === 'off'
+    ? undefined
+    : loadBinary(`#native/${process.platform}-${process.arch}.node`);

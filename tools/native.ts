@@ -1,0 +1,76 @@
+// Builds native/ into dist/native where Rust is installed: for this machine, and for each kind of
+// Linux whose standard library Rust has here. Without it the program works, and is slower.
+//   node dist/tools/native.js [--all]
+// `--all`, for a package that others install: ends with 1 unless both kinds of Linux are built.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { termsText } from './licences.js';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const OUT = join(ROOT, 'dist', 'native');
+const CACHE = join(ROOT, '.cache', 'native');
+const CRATE = ['--locked', '--manifest-path', join(ROOT, 'native', 'Cargo.toml')];
+const HERE = `${process.platform}-${process.arch}`;
+/** Rust's names of the machines that a package is for. */
+const PACKED = {
+  'linux-x64': 'x86_64-unknown-linux-gnu',
+  'linux-arm64': 'aarch64-unknown-linux-gnu',
+};
+
+const rustc = (...args: string[]): string =>
+  spawnSync('rustc', args, { encoding: 'utf8' }).stdout?.trim() ?? '';
+
+function build(machine: string, target: string): boolean {
+  const binary = join(OUT, `${machine}.node`);
+  if (!existsSync(join(CACHE, target)))
+    console.error(`Building the native module for ${machine}: a minute, once.`);
+  const args = ['build', '--release', '--quiet', '--target', target, '--target-dir', CACHE];
+  // As Debian names its compilers for other machines.
+  if (machine !== HERE)
+    args.push('--config', `target.${target}.linker="${target.replace('-unknown', '')}-gcc"`);
+  if (spawnSync('cargo', [...args, ...CRATE], { stdio: 'inherit' }).status !== 0) {
+    rmSync(binary, { force: true });
+    console.error(`No native module for ${machine}: nodes work without it, and are slower.`);
+    return false;
+  }
+  const library = `libbusbar_native.${machine.startsWith('darwin') ? 'dylib' : 'so'}`;
+  mkdirSync(OUT, { recursive: true });
+  // Not in place: a node that has the old one loaded would crash.
+  copyFileSync(join(CACHE, target, 'release', library), `${binary}.${process.pid}`);
+  renameSync(`${binary}.${process.pid}`, binary);
+  return true;
+}
+
+interface Crate {
+  readonly name: string;
+  readonly version: string;
+  readonly license: string;
+  readonly source: string | null;
+  readonly manifest_path: string;
+}
+
+function writeLicences(target: string): void {
+  const args = ['metadata', '--quiet', '--format-version=1', '--filter-platform', target, ...CRATE];
+  const text = execFileSync('cargo', args, { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  const crates = (JSON.parse(text) as { packages: readonly Crate[] }).packages
+    .filter(({ source }) => source !== null)
+    .map((about) => ({ about, folder: dirname(about.manifest_path) }));
+  writeFileSync(join(OUT, 'LICENCES.txt'), termsText(crates));
+}
+
+const host = /^host: (.+)$/m.exec(rustc('-vV'))?.[1];
+const built: string[] = [];
+if (host !== undefined) {
+  for (const [machine, target] of Object.entries({ ...PACKED, [HERE]: host })) {
+    const hasLibrary = existsSync(rustc('--print', 'target-libdir', '--target', target));
+    if (hasLibrary && build(machine, target)) built.push(machine);
+  }
+  if (built.length > 0) writeLicences(host);
+}
+const missing = Object.keys(PACKED).filter((machine) => !built.includes(machine));
+if (process.argv.includes('--all') && missing.length > 0) {
+  console.error(`Not built: ${missing.join(', ')}. docs/guide/install.md says what that needs.`);
+  process.exitCode = 1;
+}
