@@ -8,4 +8,6 @@ if [ -n "${BUSBAR_PASSWORD_FILE:-}" ]; then
   BUSBAR_PASSWORD=$(head -n 1 "$BUSBAR_PASSWORD_FILE")
   export BUSBAR_PASSWORD
 fi
+# Else each thread keeps for itself the memory that it once needed.
+export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
 exec busbar start --config "$dir/node.toml"

@@ -49,7 +49,7 @@ test('the genesis of a local network is accepted and has what is promised', asyn
   genesisState(genesis);
   assert.equal(genesis.demo, true);
   const { minBlockMs, maxIdleMs, proposeTimeoutMs, voteTimeoutMs, driftMs } = genesis.consensus;
-  assert.deepEqual([minBlockMs, maxIdleMs, proposeTimeoutMs], [100, 2000, 400]);
+  assert.deepEqual([minBlockMs, maxIdleMs, proposeTimeoutMs], [50, 2000, 400]);
   assert.deepEqual([voteTimeoutMs, driftMs, genesis.consensus.inclusionMs], [200, 300, 3000]);
   const [market] = genesis.markets;
   assert.deepEqual(market?.offsets, [300_000n, 600_000n, 780_000n]);

@@ -1,4 +1,5 @@
 // `busbar start`: runs one node from its option file until a signal.
+import { setFlagsFromString } from 'node:v8';
 import type { Command } from 'commander';
 import { programVersion } from '../installation.js';
 import { type KeyOptions, passwordGiven, withPassword } from '../keystore.js';
@@ -32,6 +33,8 @@ export function register(program: Command): void {
         import('../../../node/src/config.js'),
         import('../../../node/src/process.js'),
       ]);
+      // On a large machine V8 lets garbage grow to three times what is alive.
+      setFlagsFromString('--heap-growing-percent=100');
       const version = programVersion();
       // Nobody is asked: a node also starts where no person is.
       const password = passwordGiven(options);

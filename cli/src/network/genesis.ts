@@ -17,7 +17,7 @@ import { priceDecimalsFor } from '../prices.js';
 
 /** Quick blocks, since the clock is quick too; all wall ms. */
 export const DEMO_CONSENSUS = {
-  minBlockMs: 100,
+  minBlockMs: 50,
   maxIdleMs: 2000,
   proposeTimeoutMs: 400,
   voteTimeoutMs: 200,

@@ -95,7 +95,9 @@ export class Supervisor {
     putAside(program.logFile);
     const log = openSync(program.logFile, 'a', 0o600);
     const args = [...MANY_ON_ONE_MACHINE, ...program.args];
-    const child = spawn(process.execPath, args, { stdio: ['ignore', log, log] });
+    // As deploy/start.sh has it.
+    const env = { MALLOC_ARENA_MAX: '2', ...process.env };
+    const child = spawn(process.execPath, args, { env, stdio: ['ignore', log, log] });
     closeSync(log);
     one.child = child;
     one.startedMs = performance.now();
