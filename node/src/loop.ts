@@ -15,7 +15,7 @@ import type { PublicKey } from '../../core/src/ids.js';
 import type { Tx } from '../../core/src/tx.js';
 import type { Certificate, VerifySignature } from '../../core/src/vote.js';
 import type { Alarm, Decide, Effect, Equivocation, Schedule } from '../../consensus/src/effect.js';
-import type { HeaderSummary, Input, SignedVote, StartHeight } from '../../consensus/src/input.js';
+import type { Input, SignedVote, StartHeight } from '../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../consensus/src/port.js';
 import { stampOf } from '../../state/src/boundary/stamp.js';
 import type { Heralds } from './beacon/heralds.js';
@@ -26,7 +26,7 @@ import type { Executor } from './executor.js';
 import { BlockFetch } from './fetch.js';
 import { type HeightContext, nextHeight, placeOf, timingOf } from './height.js';
 import type { Mempool } from './mempool.js';
-import type { Outbound } from './outbound.js';
+import { type Outbound, summaryOf } from './outbound.js';
 import { Pace } from './pace.js';
 import type { Counters, Log, NodeClock, Stop, Timers } from './ports.js';
 import { OtherRules } from './upgrades/otherRules.js';
@@ -434,15 +434,6 @@ export class Loop {
     return commitRefusal(certificate, claim);
   }
 }
-
-export const summaryOf = (block: Block): HeaderSummary => ({
-  hash: block.hash,
-  height: block.head.height,
-  round: block.head.round,
-  timeMs: block.head.time,
-  proposer: block.head.proposer,
-  parentHash: block.head.parentHash,
-});
 
 function* firstOf(txs: Iterable<Tx>, count: number): Iterable<Tx> {
   let left = count;

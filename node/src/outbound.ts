@@ -15,13 +15,17 @@ import {
   voteBytes,
 } from '../../core/src/vote.js';
 import type { Resend, SignOpen, SignProposal, SignVote } from '../../consensus/src/effect.js';
-import type { CertificateKind, Input, LockRecord } from '../../consensus/src/input.js';
+import type {
+  CertificateKind,
+  HeaderSummary,
+  Input,
+  LockRecord,
+} from '../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../consensus/src/port.js';
 import { networkOf } from '../../state/src/draw.js';
 import type { BlockCache } from './blocks.js';
 import type { Executor } from './executor.js';
 import { placeOf } from './height.js';
-import { summaryOf } from './loop.js';
 import type { Counters, Links, Log, NodeClock } from './ports.js';
 import type { SignatureMemory } from './signatures.js';
 import type { Signer } from './signer/signer.js';
@@ -259,3 +263,12 @@ export class Outbound {
 
 /** How the machine names a peer. */
 export const peerRef = (key: PublicKey): string => toHex(key);
+
+export const summaryOf = (block: Block): HeaderSummary => ({
+  hash: block.hash,
+  height: block.head.height,
+  round: block.head.round,
+  timeMs: block.head.time,
+  proposer: block.head.proposer,
+  parentHash: block.head.parentHash,
+});

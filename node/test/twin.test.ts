@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import { peerIdOf } from '../src/net/libp2p/keys.js';
-import { knock, OWN_KEY_SEEN } from '../src/net/libp2p/ownKey.js';
+import { knock } from '../src/net/libp2p/knock.js';
+import { OWN_KEY_SEEN } from '../src/net/libp2p/ownKey.js';
 import type { Transport, TransportHandlers } from '../src/net/transport.js';
 import { Twin } from '../src/twin.js';
 

@@ -4,6 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
+import { nodePaths } from '../../cli/src/network/files.js';
+import { fastestBackend } from '../../node/src/crypto/backend.js';
 import { DevNetwork, reporting } from './devNetwork.js';
 import { Installed } from './installed.js';
 
@@ -67,6 +69,9 @@ test(
   checked(async () => {
     await net.up();
     await net.reach(3n);
+    // The native module is in the package, where one was built.
+    const log = readFileSync(nodePaths(net.dir, 'centre').log, 'utf8');
+    assert.ok(log.includes(`"signatures":"${fastestBackend().name}"`));
     const address = (await installed.busbar('page', '--dir', net.dir)).trim();
     assert.match(await (await fetch(address)).text(), /<script type="module"/);
   }),

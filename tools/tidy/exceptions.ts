@@ -14,6 +14,7 @@ const exception = (rule: string, file: string, reason: string): Exception => ({
 });
 
 export const EXCEPTIONS: readonly Exception[] = [
+  exception('bare error', 'node/src/net/libp2p/noiseLengths.ts', 'the kind that Noise catches'),
   exception('number', 'core/src/ed25519.ts', 'bytes of the group order, once at start'),
   exception('number', 'light/src/event.ts', 'places in a list, bounded by its count'),
   exception('number', 'core/src/tariffs.ts', 'times of a calendar'),
@@ -25,6 +26,4 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'market/src/settle/sharing.ts', 'units below a sum of credits, exact'),
   exception('function length', 'node/src/node.ts', 'makePeerParts: parts that call each other'),
   exception('function length', 'node/src/service.ts', 'startService: what is opened, in order'),
-  exception('circle', 'node/src/outbound.ts', 'takes summaryOf from the loop that drives it'),
-  exception('circle', 'node/src/net/libp2p/ownKey.ts', 'knock opens a host, which watches for it'),
 ];
