@@ -2,9 +2,11 @@
 // then the signature, in batches that let the event loop turn. Those of clients are journaled and
 // gossiped; those of peers are not passed on by hand (gossip does that).
 import { present } from '../../core/src/assert.js';
+import { keyText } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { contradictionIn } from '../../core/src/conduct.js';
-import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
+import type { ErrorCode } from '../../core/src/errors.js';
+import type { Hash } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { MAX_GOSSIP_BATCH, MAX_GOSSIP_BYTES } from '../../core/src/limits.js';
 import { Slab } from '../../core/src/slab.js';
@@ -19,6 +21,7 @@ import type { World } from '../../state/src/world.js';
 import { KeyProofs } from './beacon/proofs.js';
 import type { Verifier, VerifyItem } from './crypto/verifier.js';
 import type { Executor } from './executor.js';
+import { Journal } from './journal.js';
 import type { Mempool } from './mempool.js';
 import type { Counters, Links, NodeClock } from './ports.js';
 import type { SignatureMemory } from './signatures.js';
@@ -53,6 +56,8 @@ interface Candidate extends Offer {
   readonly key: PublicKey;
 }
 
+type Passed = 'accepted' | 'unknown';
+
 /** Offers taken in one turn of the event loop. */
 const SLICE = 128;
 /** Pending transactions given to a peer that connects. */
@@ -71,11 +76,13 @@ export class Intake {
   #stopped = false;
   /** The run under way. */
   #run: Promise<void> = Promise.resolve();
-  /** Slices on their way to the journal and the peers; the next one does not wait for them. */
-  readonly #passing = new Set<Promise<void>>();
+  readonly #journal: Journal;
+  /** Those on their way to the journal and the peers, by id; the next slice does not wait. */
+  readonly #passing = new Map<string, Promise<Passed>>();
 
   constructor(needs: IntakeNeeds) {
     this.#needs = needs;
+    this.#journal = new Journal(needs.store, ({ id }) => needs.mempool.has(id as Hash));
     this.#keyProofs = new KeyProofs(() => needs.executor.at.parent.height);
   }
 
@@ -108,12 +115,13 @@ export class Intake {
     this.#stopped = true;
     for (const offer of this.#waiting.splice(0)) turnAway(offer, 'NOT_READY');
     await this.#run;
-    await Promise.all(this.#passing);
+    await Promise.all(this.#passing.values());
   }
 
   #offer(offer: Offer): void {
     if (this.#stopped) return turnAway(offer, 'NOT_READY');
-    if (this.#waiting.length >= MAX_WAITING) return turnAway(offer, 'MEMPOOL_FULL');
+    if (this.#waiting.length + this.#passing.size >= MAX_WAITING)
+      return turnAway(offer, 'MEMPOOL_FULL');
     this.#waiting.push(offer);
     if (this.#busy) return;
     this.#busy = true;
@@ -157,8 +165,8 @@ export class Intake {
     if (good.length > 0) this.#needs.onAdded();
     const own = good.filter((candidate) => candidate.answer !== undefined);
     if (own.length === 0) return;
-    const passing = this.#passOn(own).finally(() => this.#passing.delete(passing));
-    this.#passing.add(passing);
+    const passing = this.#passOn(own);
+    for (const { tx } of own) this.#passing.set(keyText(tx.id), passing);
   }
 
   /** Those whose signature is good. */
@@ -219,7 +227,9 @@ export class Intake {
     const tx = known === undefined ? decodeTx(chain.chainId, bytes) : overBytes(known, bytes);
     if (tx === undefined) return this.#refuse(offer, 'BAD_ENCODING', undefined);
     if (mempool.has(tx.id)) {
-      offer.answer?.({ id: tx.id, status: 'accepted' });
+      // Sent again: it is told what the first was, and no sooner.
+      const passing = this.#passing.get(keyText(tx.id)) ?? Promise.resolve<Passed>('accepted');
+      void passing.then((status) => offer.answer?.({ id: tx.id, status }));
       return undefined;
     }
     const refusal =
@@ -242,20 +252,17 @@ export class Intake {
   }
 
   /** Peers need not wait for the disk; "accepted" waits for both. */
-  async #passOn(own: readonly Candidate[]): Promise<void> {
-    const done = await Promise.all([this.#journal(own), this.#spread(own)]);
+  async #passOn(own: readonly Candidate[]): Promise<Passed> {
+    const done = await Promise.all([
+      this.#journal.keep(own.map(({ tx }) => tx)),
+      this.#spread(own),
+    ]);
     const status = done.every(Boolean) ? 'accepted' : 'unknown';
-    for (const { answer, tx } of own) answer?.({ id: tx.id, status });
-  }
-
-  async #journal(own: readonly Candidate[]): Promise<boolean> {
-    try {
-      await this.#needs.store.journalTxs(own.map(({ tx }) => tx));
-      return true;
-    } catch (cause) {
-      if (!(cause instanceof ProtocolError)) throw cause;
-      return false;
+    for (const { answer, tx } of own) {
+      this.#passing.delete(keyText(tx.id));
+      answer?.({ id: tx.id, status });
     }
+    return status;
   }
 
   /** Whether somebody else has them, where there is anybody. */

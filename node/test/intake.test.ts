@@ -186,16 +186,22 @@ test('a slow disk holds back the answer and a stop, not peers or the next slice'
     publish: async () => happened.push('spread'),
   });
   const turns = () => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
-  for (const amount of [1n, 2n] as Money[]) {
+  const txs = ([1n, 2n, 3n] as Money[]).map((amount) => {
     const body = { market: '', to: chain.id(person('bob')), amount, memo: new Uint8Array(0) };
-    const { bytes } = chain.tx(person('ann'), 'transfer', body);
+    return chain.tx(person('ann'), 'transfer', body);
+  });
+  for (const { bytes } of [...txs, ...txs.slice(0, 1)]) {
     void intake.submit(bytes).then(({ status }) => happened.push(status));
     await turns();
   }
   const stopped = intake.stop().then(() => happened.push('stopped'));
   await turns();
-  assert.deepEqual(happened, ['spread', 'spread']);
-  for (const done of writes) done();
+  assert.deepEqual(happened.splice(0), ['spread', 'spread', 'spread']);
+  assert.equal(writes.length, 1, 'a block would wait for one write');
+  writes[0]?.();
+  await turns();
+  assert.deepEqual(happened.splice(0), ['accepted', 'accepted'], 'the first, and its second copy');
+  writes[1]?.();
   await stopped;
-  assert.deepEqual(happened.slice(2), ['accepted', 'accepted', 'stopped']);
+  assert.deepEqual([happened, writes.length], [['accepted', 'accepted', 'stopped'], 2]);
 });
