@@ -10,6 +10,7 @@ import { test } from 'node:test';
 import { PROGRAM } from '../../cli/src/installation.js';
 
 interface Summary {
+  readonly validators: readonly { readonly right: number }[];
   readonly energy: { readonly traded: string; readonly bound: string };
   readonly checks: readonly {
     readonly name: string;
@@ -29,7 +30,8 @@ interface Part {
 
 const USUAL: Part = { from: 45, periods: 3 };
 const PARTS: Readonly<Record<string, Part>> = {
-  uniform: USUAL,
+  // Until what validators said of its first deliveries is counted.
+  uniform: { ...USUAL, periods: 12 },
   continuous: USUAL,
   'two-round': { ...USUAL, rate: 180 },
   // Its listings are approved by the validators' own nodes.
@@ -60,9 +62,10 @@ async function demo(market: string, part: Part): Promise<Summary> {
 
 for (const [market, part] of Object.entries(PARTS))
   test(`${market}: ${part.periods} periods of a community on four processes`, async () => {
-    const { checks, energy, periods } = await demo(market, part);
+    const { checks, energy, periods, validators } = await demo(market, part);
     const failed = checks.filter(({ ok }) => !ok);
     assert.deepEqual(failed, []);
     assert.equal(periods.length, part.periods);
     assert.ok(Number(energy.traded) > 0, `${energy.traded} of ${energy.bound} kWh`);
+    if (market === 'uniform') assert.ok(validators.some(({ right }) => right > 0));
   });

@@ -21,6 +21,13 @@ export interface Duty {
   readonly blocks: number;
   readonly credit: number;
   readonly isOnDuty: boolean;
+  /** Its record of verifying deliveries and listings (market-bilateral V5); silence is wrong. */
+  readonly right: number;
+  readonly wrong: number;
+  /** Right answers in a row: they lower what a default costs its home. */
+  readonly inARow: number;
+  /** Its part of all weight in the lot at the end, 0 to 1. */
+  readonly weight: number;
 }
 
 export interface DutiesOptions {
@@ -40,9 +47,13 @@ const MOST_BLOCKS = 100;
 
 /** In the order of the homes; validators with a credit of their own are left out. */
 export async function dutiesOf(options: DutiesOptions): Promise<readonly Duty[]> {
-  const { genesis, names } = options;
+  const { client, genesis, names } = options;
   const { chainId, accounts, validators } = genesis;
   const lots = await lotsOf(options);
+  const at = { height: String(options.height) };
+  const { validators: records } = await client.call('chain_validators', at);
+  const { eligible } = await client.call('chain_committee', at);
+  const allWeight = eligible.reduce((sum, { weight }) => sum + Number(weight), 0);
   const duties: Duty[] = [];
   for (const [i, { publicKey }] of accounts.entries()) {
     const own = validators.find(
@@ -51,27 +62,33 @@ export async function dutiesOf(options: DutiesOptions): Promise<readonly Duty[]>
     if (own === undefined) continue;
     const id = printAccount(accountIdOf(chainId, own.publicKey));
     const past = await pastOf(options, printAccount(accountIdOf(chainId, publicKey)));
+    const { correct = 0, wrong = 0 } = records.find((one) => one.id === id) ?? {};
+    const weight = eligible.find((one) => one.id === id)?.weight;
     duties.push({
       ...{ validator: own.name, home: names[i] ?? '' },
       ...past,
       drawn: lots.filter((drawn) => drawn.has(id)).length,
       blocks: lots.length,
+      right: Number(correct),
+      wrong: Number(wrong),
+      weight: weight === undefined ? 0 : Number(weight) / allWeight,
     });
   }
   return duties;
 }
 
-type Past = Omit<Duty, 'validator' | 'home' | 'drawn' | 'blocks'>;
+type Past = Pick<Duty, 'credits' | 'defaults' | 'credit' | 'inARow' | 'lostMs' | 'isOnDuty'>;
 
 async function pastOf(options: DutiesOptions, account: string): Promise<Past> {
   const { client, market, periods, periodMs, genesis } = options;
   const after = new Map<string, number>();
-  let [defaults, credit] = [0, 0];
+  let [defaults, credit, inARow] = [0, 0, 0];
   let cursor: string | undefined;
   do {
     const more = cursor === undefined ? {} : { cursor };
     const page = await client.call('credit_history', { account, ...more });
     credit = Number(page.credit.C);
+    inARow = Number(page.credit.n);
     for (const one of page.periods) {
       if (one.market !== market || !periods.includes(BigInt(one.period))) continue;
       after.set(one.period, Number(one.credit));
@@ -87,7 +104,7 @@ async function pastOf(options: DutiesOptions, account: string): Promise<Past> {
   const least = genesis.consensus.validatorMinCredit;
   const lost = periods.find((_, i) => (credits[i] ?? least) < least);
   return {
-    ...{ credits, defaults, credit },
+    ...{ credits, defaults, credit, inARow },
     lostMs: lost === undefined ? undefined : Number(lost) * periodMs,
     isOnDuty: credit >= least,
   };

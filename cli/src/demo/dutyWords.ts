@@ -2,17 +2,39 @@
 import type { Duty } from './duty.js';
 import { timeOfDay } from './show.js';
 
-export const drawnWords = ({ drawn, blocks }: Duty): string => `${drawn} of ${blocks} blocks`;
-
-export function dutyWords({ isOnDuty, lostMs }: Duty): string {
+function dutyWords({ isOnDuty, lostMs }: Duty): string {
   if (lostMs === undefined) return 'all the time';
   const lost = `lost at ${timeOfDay(lostMs)}`;
   return isOnDuty ? `${lost}, has it again` : lost;
 }
 
+const figure = (title: string, of: (duty: Duty) => string | number) => ({
+  title,
+  of: (duty: Duty) => String(of(duty)),
+  right: true,
+});
+
+/** Nobody verifies in a market that does not pay by delivery. */
+export const dutyColumns = (duties: readonly Duty[]) => [
+  { title: 'validator', of: (duty: Duty) => duty.validator },
+  { title: 'home', of: (duty: Duty) => duty.home },
+  figure('drawn by lot', ({ drawn, blocks }) => `${drawn} of ${blocks} blocks`),
+  figure('defaults', ({ defaults }) => defaults),
+  figure('credit', ({ credit }) => credit),
+  ...(duties.some(({ right, wrong }) => right + wrong > 0)
+    ? [
+        figure('verified', ({ right, inARow }) => `${right} (${inARow} in a row)`),
+        figure('erred', ({ wrong }) => wrong),
+      ]
+    : []),
+  figure('weight in the lot', ({ weight }) => `${(weight * 100).toFixed(1)} %`),
+  { title: 'duty', of: dutyWords },
+];
+
 export const dutyDocument = ({ validator, home, ...duty }: Duty): object => ({
   ...{ validator, home, drawn: duty.drawn, blocks: duty.blocks, defaults: duty.defaults },
   ...{ credit: duty.credit, credits: duty.credits.map((credit) => credit ?? null) },
+  ...{ right: duty.right, wrong: duty.wrong, inARow: duty.inARow, weight: duty.weight },
   onDuty: duty.isOnDuty,
   dutyLost: duty.lostMs === undefined ? null : new Date(duty.lostMs).toISOString(),
 });

@@ -1,6 +1,6 @@
 // The summary of a run as one JSON document, and as tables for people.
 import { printLine, printTable } from '../print.js';
-import { drawnWords, dutyDocument, dutyWords } from './dutyWords.js';
+import { dutyColumns, dutyDocument } from './dutyWords.js';
 import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
@@ -144,14 +144,11 @@ const homeDocument = (words: Words, h: HomeLine): object => ({
 export function printSummary(summary: Summary, report: string): void {
   printHomes(summary);
   printFacts(summary);
-  printTable('Validators, each on the credit of a home', summary.duties, [
-    { title: 'validator', of: ({ validator }) => validator },
-    { title: 'home', of: ({ home }) => home },
-    { title: 'drawn by lot', of: drawnWords },
-    { title: 'defaults', of: ({ defaults }) => String(defaults), right: true },
-    { title: 'credit', of: ({ credit }) => String(credit), right: true },
-    { title: 'duty', of: dutyWords },
-  ]);
+  printTable(
+    'Validators, each on the credit of a home',
+    summary.duties,
+    dutyColumns(summary.duties),
+  );
   printTable('Checks', summary.checks, [
     { title: '', of: (check) => (check.ok ? 'ok' : 'FAILED') },
     { title: 'what', of: (check) => check.name },

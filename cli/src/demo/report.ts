@@ -1,6 +1,6 @@
 // The report of a run: one HTML file that needs nothing from anywhere, with plots as inline SVG.
 import type { Duty } from './duty.js';
-import { drawnWords, dutyWords } from './dutyWords.js';
+import { dutyColumns } from './dutyWords.js';
 import { BILLS_UNKNOWN, lostWords, totalsOf } from './printSummary.js';
 import { BLUE, GREEN, GREY, ORANGE, page, table } from './page.js';
 import { escapeHtml, plot } from './plot.js';
@@ -251,11 +251,8 @@ const lowestOf = ({ credits, credit }: Duty): number =>
 
 const dutiesTable = ({ duties }: Summary): string =>
   table(
-    ['validator', 'home', 'drawn by lot', 'defaults', 'credit', 'duty'],
-    duties.map((duty) => [
-      ...[duty.validator, duty.home, drawnWords(duty)],
-      ...[String(duty.defaults), String(duty.credit), dutyWords(duty)],
-    ]),
+    dutyColumns(duties).map(({ title }) => title),
+    duties.map((duty) => dutyColumns(duties).map(({ of }) => of(duty))),
   );
 
 function checksTable({ checks, roots, periods, priceDecimals }: Summary): string {

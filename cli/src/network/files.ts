@@ -198,16 +198,3 @@ export interface EndpointFile {
   readonly token: string;
   readonly dataDir: string;
 }
-
-/** What is left of a former run in endpoints.json; nothing where it is not readable. */
-export function readEndpoints(dir: string): readonly EndpointFile[] {
-  let json: unknown;
-  try {
-    json = readJson(networkPaths(dir).endpoints);
-  } catch {
-    return [];
-  }
-  return Array.isArray(json)
-    ? (json as EndpointFile[]).filter((e) => Number.isInteger(e?.pid))
-    : [];
-}
