@@ -1,6 +1,7 @@
-// Busbar beside CometBFT on this machine, in turn, with the same client and the same load: four
-// voting validators each, 1,000 accounts. Needs Go and Linux; a round takes some seven minutes.
-//   node dist/bench/peers.js [--rounds 2] [--seconds 8] [--warmup 40] [--six] [--geth]
+// Busbar beside CometBFT on this machine, in turn, with the same client at the same rates: four
+// voting validators each, 1,000 accounts; signed transfers here, sealed orders there.
+// Needs Go and Linux; a round takes some seven minutes.
+//   node dist/bench/peers.js [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--geth]
 // `--six`: also with centre and standby in processes of their own. `--geth`: also geth with the
 // auction in Solidity. docs/performance.md says what each figure means.
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -26,7 +27,7 @@ const { values } = parseArgs({
   options: {
     rounds: { type: 'string', default: '2' },
     seconds: { type: 'string', default: '8' },
-    warmup: { type: 'string', default: '40' },
+    warmup: { type: 'string', default: '50' },
     six: { type: 'boolean', default: false },
     geth: { type: 'boolean', default: false },
   },
@@ -74,7 +75,11 @@ async function climb(network: LoadedNetwork): Promise<Omit<Run, 'auction'>> {
   await offerFor(network, BUSY_RATE, Number(values.warmup));
   const usual = await tried(USUAL_RATE, 2 * seconds);
   const all = [usual];
-  for (let rate = BUSY_RATE; all.slice(-2).some(isHeld); rate += RATE_STEP)
+  for (
+    let rate = USUAL_RATE + RATE_STEP;
+    all.length < 2 || all.slice(-2).some(isHeld);
+    rate += RATE_STEP
+  )
     all.push(await tried(rate, seconds));
   const most = all.reduce((a, b) => (b.perSecond > a.perSecond ? b : a));
   return { usual, held: all.filter(isHeld).at(-1), most };
