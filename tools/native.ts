@@ -31,7 +31,6 @@ function build(machine: string, target: string): boolean {
   if (machine !== HERE)
     args.push('--config', `target.${target}.linker="${target.replace('-unknown', '')}-gcc"`);
   if (spawnSync('cargo', [...args, ...CRATE], { stdio: 'inherit' }).status !== 0) {
-    rmSync(binary, { force: true });
     console.error(`No native module for ${machine}: nodes work without it, and are slower.`);
     return false;
   }
@@ -69,6 +68,9 @@ if (host !== undefined) {
   }
   if (built.length > 0) writeLicences(host);
 }
+// What an earlier build left may be of other sources.
+for (const machine of [...Object.keys(PACKED), HERE])
+  if (!built.includes(machine)) rmSync(join(OUT, `${machine}.node`), { force: true });
 const missing = Object.keys(PACKED).filter((machine) => !built.includes(machine));
 if (process.argv.includes('--all') && missing.length > 0) {
   console.error(`Not built: ${missing.join(', ')}. docs/guide/install.md says what that needs.`);
