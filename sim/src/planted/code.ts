@@ -232,7 +232,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     room: 'storage',
     breaks: 'reliability D11: a torn write costs only what nothing relied on',
     file: TWO_SLOTS,
-    edits: [['newest !== this.#slots[i]', 'newest === this.#slots[i]']],
+    edits: [['kept !== this.#slots[i]', 'kept === this.#slots[i]']],
     checks: ['node/test/signer'],
   },
   {
@@ -240,8 +240,16 @@ const IN_STORAGE: readonly CodeBug[] = [
     room: 'storage',
     breaks: 'consensus 6.1: the sign-state is on the disk before a signature leaves',
     file: TWO_SLOTS,
-    edits: [['this.#sync();\n        const slot', 'const slot']],
+    edits: [['this.#device.sync();', '']],
     checks: ['node/test/signer', 'node/test/powerCut'],
+  },
+  {
+    name: 'precommit-of-lock-forgotten',
+    room: 'storage',
+    breaks: 'consensus 6.1a: a start takes the precommit of a lock as signed',
+    file: 'node/src/signer/signer.js',
+    edits: [['signState.catchUp(precommitOf(lockFile, chainId));', '']],
+    checks: ['node/test/lockedPrecommit'],
   },
   {
     name: 'other-bytes-signed',
