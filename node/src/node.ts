@@ -52,7 +52,7 @@ import { openSigner } from './signer/signer.js';
 import { Standing } from './standing.js';
 import { linksOf, openStoredState } from './start.js';
 import { openStore } from './store/open.js';
-import { Pruning } from './store/prune.js';
+import { Ageing } from './store/ageing.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync.js';
 import { withWayOut } from './trouble.js';
@@ -295,8 +295,8 @@ function endingOf(
   peerParts: PeerParts,
 ): Ending {
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
-  const pruning = new Pruning({ ...base, ...options, chainId: options.genesis.chainId });
-  pruning.start();
+  const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId });
+  ageing.start();
   const { loop, reasons, votingStart, review, sync, outbound } = peerParts;
   const listeners = [base.committer.onFinal((final) => keyUse.final(final))];
   listeners.push(base.committer.onFinal((final) => base.upgrades.final(final)));
@@ -314,7 +314,6 @@ function endingOf(
     hangUp: async () => {
       storeWatch.stop();
       firstBlocks.stop();
-      pruning.stop();
       standing.stop();
       pulse.stop();
       base.upgrades.stop();
@@ -327,6 +326,7 @@ function endingOf(
       await links.close();
     },
     release: async () => {
+      await ageing.stop();
       await options.verifier.close();
       base.signer.close();
       await base.store.close();

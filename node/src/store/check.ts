@@ -2,6 +2,7 @@
 // among those that damage could have taken without an error of LevelDB, and the newest blocks are
 // readable and linked; the caller recomputes the state root, since it builds the tree anyway. While
 // the node runs `descend` goes through all blocks (watch.ts). Each record has its checksum besides.
+import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
@@ -37,8 +38,9 @@ async function checkContiguity(store: BlockStore, options: StoreCheckOptions): P
   const tip = store.tip();
   if (tip === undefined) return;
   const isFull = options.depth === Number.POSITIVE_INFINITY;
-  const [settled, first] = [isFull ? undefined : store.wholeTo(), store.firstBlock() ?? 0n];
-  const from = settled !== undefined && settled > first ? settled : first;
+  const settled = isFull ? 0n : (store.wholeTo() ?? 0n);
+  // Blocks in the archive were whole when they went there, and `descend` looks into them.
+  const from = largest(largest(settled, store.firstBlock() ?? 0n), store.archive.end);
   let next = from;
   for await (const height of store.heights(from)) {
     if (height !== next) throw damaged(next, `missing; the next stored block is ${height}`);

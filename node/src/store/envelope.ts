@@ -5,6 +5,7 @@ import { concatBytes, equalBytes, readU64be, toHex } from '../../../core/src/byt
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES, sha256Into } from '../../../core/src/hash.js';
 import { Slab } from '../../../core/src/slab.js';
+import type { Kv } from './kv.js';
 
 const VERSION = 1;
 const HEAD_BYTES = 9;
@@ -59,4 +60,10 @@ export function unseal(key: Uint8Array, value: Uint8Array): Opened {
       key: toHex(key.subarray(0, 40)),
     });
   return { height: readU64be(value, 1), payload: value.subarray(HEAD_BYTES, end) };
+}
+
+/** The record of a key, if there is one. Throws STORE_DAMAGED. */
+export function readSealed(kv: Kv, key: Uint8Array): Opened | undefined {
+  const value = kv.get(key);
+  return value && unseal(key, value);
 }

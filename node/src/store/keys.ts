@@ -19,6 +19,11 @@ export const SPACE = {
   /** Of blocks whose rest is gone (prune.ts). */
   header: 0x0b,
   pruned: 0x0c,
+  /** Old blocks, by the first height of each bundle (archive.ts). */
+  bundle: 0x0d,
+  shortLocation: 0x0e,
+  archived: 0x0f,
+  archiveWanted: 0x10,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 

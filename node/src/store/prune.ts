@@ -7,7 +7,6 @@ import { decodeHeader } from '../../../core/src/header.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { txIdOf } from '../../../core/src/tx.js';
 import { headerBytesAt } from '../headers.js';
-import type { Log, Timers } from '../ports.js';
 import type { BlockStore, PrunedBlock } from './store.js';
 
 export const DAY_MS = 86_400_000n;
@@ -27,7 +26,7 @@ const MOST_BYTES = 1024 * 1024;
 const damaged = (height: bigint): ProtocolError =>
   new ProtocolError('STORE_DAMAGED', `block ${height}: unreadable`, { height: `${height}` });
 
-function timeOf(store: BlockStore, height: bigint): bigint {
+export function timeOf(store: BlockStore, height: bigint): bigint {
   const bytes = headerBytesAt(store, height);
   const head = bytes && decodeHeader(bytes);
   if (head === undefined) throw damaged(height);
@@ -61,54 +60,4 @@ export async function pruneSome(store: BlockStore, options: PruneOptions): Promi
   const blocks = due(store, options);
   await store.prune(blocks);
   return blocks.length;
-}
-
-/** So often a running node looks for blocks that have become old, wall ms. */
-const LOOK_MS = 1000;
-/** After so many blocks their space is given back to the disk. */
-const COMPACT_EVERY = 10_000;
-
-export interface PruningNeeds {
-  readonly store: BlockStore;
-  readonly timers: Timers;
-  readonly log: Pick<Log, 'error'>;
-  readonly chainId: Hash;
-  /** undefined: all blocks stay. */
-  readonly pruneAfterDays?: number | undefined;
-}
-
-/** While a node runs: a little at a time. */
-export class Pruning {
-  readonly #needs: PruningNeeds;
-  #cancel: (() => void) | undefined;
-  #sinceCompact = 0;
-  #isStopped = false;
-
-  constructor(needs: PruningNeeds) {
-    this.#needs = needs;
-  }
-
-  start(): void {
-    const { pruneAfterDays: days, timers } = this.#needs;
-    if (days === undefined || this.#isStopped) return;
-    this.#cancel = timers.after(LOOK_MS, () => {
-      void this.#step(BigInt(days) * DAY_MS).then(
-        () => this.start(),
-        (error: Error) => this.#needs.log.error({ error: error.message }, 'pruning has ended'),
-      );
-    });
-  }
-
-  async #step(keepMs: bigint): Promise<void> {
-    const { store, chainId } = this.#needs;
-    this.#sinceCompact += await pruneSome(store, { chainId, keepMs });
-    if (this.#sinceCompact < COMPACT_EVERY) return;
-    this.#sinceCompact = 0;
-    await store.compact();
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    this.#cancel?.();
-  }
 }

@@ -4,32 +4,16 @@
 // stops and recovers from disk (D16).
 import { assert } from '../../../core/src/assert.js';
 import { concatBytes, keyText, u32be } from '../../../core/src/bytes.js';
-import {
-  bin,
-  decode,
-  encode,
-  oneOf,
-  record,
-  u64,
-  type ValueOf,
-} from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { writeFailed } from '../trouble.js';
-import { type Opened, seal, unseal } from './envelope.js';
+import { Archive, type TxLocation } from './archive.js';
+import { type BlockParts, PART_NAMES } from './bundle.js';
+import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
-import type { Kv, KvWrite } from './kv.js';
+import type { Kv, KvWrite, WriteInTurn } from './kv.js';
 import { Settling } from './settling.js';
-
-const tipField = record('tip', {
-  tag: oneOf('tip/1'),
-  height: u64,
-  hash: bin<Hash>({ length: 32 }),
-  stateRoot: bin<Hash>({ length: 32 }),
-  /** Height of the first block here: 0 or 1, or that of an imported snapshot. */
-  base: u64,
-});
-export type Tip = Omit<ValueOf<typeof tipField>, 'tag'>;
+import { readTip, type Tip, tipWrite } from './tip.js';
 
 export interface BlockBatch {
   readonly height: bigint;
@@ -52,11 +36,6 @@ export interface PrunedBlock {
   readonly height: bigint;
   readonly header: Uint8Array;
   readonly txIds: readonly Uint8Array[];
-}
-
-export interface TxLocation {
-  readonly height: bigint;
-  readonly index: number;
 }
 
 export interface StoredItem {
@@ -93,11 +72,14 @@ export interface JournalEntry {
 export type OnFatal = (error: ProtocolError) => void;
 
 export class BlockStore {
+  readonly archive: Archive;
   readonly #kv: Kv;
   readonly #onFatal: OnFatal;
   #tip: Tip | undefined;
   /** Of older blocks that are here the header, certificate and receipts are left. */
   #bodiesFrom: bigint;
+  /** Both ends when the space below them was last given back, or when the store was opened. */
+  #compacted: { readonly pruned: bigint; readonly archived: bigint };
   #broken = false;
   #writes: Promise<void> = Promise.resolve();
   /** Ids in the journal, so that a block deletes only what is there. */
@@ -109,20 +91,11 @@ export class BlockStore {
   constructor(kv: Kv, onFatal: OnFatal) {
     this.#kv = kv;
     this.#onFatal = onFatal;
-    this.#tip = this.#readTip();
+    this.#tip = readTip(kv);
     if (this.#tip === undefined) this.#settling = new Settling(kv);
     this.#bodiesFrom = this.#get(SPACE.pruned)?.height ?? 0n;
-  }
-
-  #readTip(): Tip | undefined {
-    const opened = this.#get(SPACE.tip);
-    if (opened === undefined) return undefined;
-    try {
-      const { tag: _, ...tip } = decode(tipField, opened.payload, { maxBytes: 128 });
-      return tip;
-    } catch {
-      throw new ProtocolError('STORE_DAMAGED', 'the record of the newest block is unreadable');
-    }
+    this.archive = new Archive(kv, (...batch) => this.#write(...batch));
+    this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
   }
 
   /** The last block committed; undefined in an empty store. */
@@ -145,7 +118,7 @@ export class BlockStore {
     const settled = this.#tip && this.#settling?.before(this.#tip.height);
     const writes = [
       ...this.#blockWrites(batch),
-      ...tipWrites(tip),
+      tipWrite(tip, this.archive.end > 0n),
       ...(settled === undefined ? [] : [wholeMark(settled)]),
       ...dropped.map(journalDrop),
     ];
@@ -201,10 +174,12 @@ export class BlockStore {
     if (last === undefined) return;
     assert(blocks[0]?.height === this.firstBlock(), 'blocks are pruned in order');
     assert(last < (this.#tip?.height ?? 0n), 'the newest block stays');
+    const archived: (readonly KvWrite[] | undefined)[] = [];
+    for (const { height } of blocks) archived.push(await this.archive.pruning(height));
     // Before: a reader must not take for damage what has just gone.
     this.#bodiesFrom = last + 1n;
-    const writes = blocks.flatMap(({ height, header, txIds }) => [
-      seal(heightKey(SPACE.header, height), height, header),
+    const writes = blocks.flatMap(({ height, header, txIds }, i) => [
+      ...(archived[i] ?? [seal(heightKey(SPACE.header, height), height, header)]),
       { key: heightKey(SPACE.block, height) },
       { key: heightKey(SPACE.committeeCertificate, height) },
       ...txIds.map((id) => ({ key: keyIn(SPACE.locationOfTx, id) })),
@@ -213,38 +188,41 @@ export class BlockStore {
     await this.#write([...writes, mark], { sync: false });
   }
 
-  /** Gives the space of pruned blocks back to the disk; `all`: that of everything else, too. */
+  /** Gives the space of pruned and archived blocks back to the disk; `all`: of everything. */
   async compact(all = false): Promise<void> {
-    const { from } = rangeOf(SPACE.block);
-    const blocks = { from, to: heightKey(SPACE.block, this.#bodiesFrom) };
-    await this.#kv.compact(all ? { from: Uint8Array.of(0), to: Uint8Array.of(0xff) } : blocks);
+    if (all) return this.#kv.compact({ from: Uint8Array.of(0), to: Uint8Array.of(0xff) });
+    const [before, pruned, archived] = [this.#compacted, this.#bodiesFrom, this.archive.end];
+    this.#compacted = { pruned, archived };
+    const between = (space: Space, from: bigint, to: bigint) =>
+      this.#kv.compact({ from: heightKey(space, from), to: heightKey(space, to) });
+    if (pruned > archived) await between(SPACE.block, 0n, pruned);
+    if (pruned > before.pruned) await between(SPACE.bundle, before.pruned, pruned);
+    if (archived > before.archived)
+      for (const name of PART_NAMES) await between(SPACE[name], 0n, archived);
   }
 
   /** Of a block that was pruned. */
   prunedHeader(height: bigint): Uint8Array | undefined {
-    const found = this.#get(SPACE.header, height)?.payload;
-    const isPruned = height >= (this.#tip?.base ?? height + 1n) && height < this.#bodiesFrom;
-    if (found === undefined && isPruned) throw missingPart(SPACE.header, height);
-    return found;
+    return height < this.#bodiesFrom ? this.#part('header', height) : undefined;
   }
   block(height: bigint): Uint8Array | undefined {
-    return this.#part(SPACE.block, height);
+    return height < this.#bodiesFrom ? undefined : this.#part('block', height);
   }
   certificate(height: bigint): Uint8Array | undefined {
-    return this.#part(SPACE.certificate, height);
+    return this.#part('certificate', height);
   }
   receipts(height: bigint): Uint8Array | undefined {
-    return this.#part(SPACE.receipts, height);
+    return this.#part('receipts', height);
   }
   committeeCertificate(height: bigint): Uint8Array | undefined {
-    return this.#get(SPACE.committeeCertificate, height)?.payload;
+    return height < this.#bodiesFrom ? undefined : this.#find('committeeCertificate', height);
   }
   heightOf(hash: Uint8Array): bigint | undefined {
     return this.#get(SPACE.heightOfHash, hash)?.height;
   }
   locationOf(txId: Uint8Array): TxLocation | undefined {
     const opened = this.#get(SPACE.locationOfTx, txId);
-    if (opened === undefined) return undefined;
+    if (opened === undefined) return this.archive.locationOf(txId);
     const view = new DataView(opened.payload.buffer, opened.payload.byteOffset, 4);
     return { height: opened.height, index: view.getUint32(0) };
   }
@@ -267,7 +245,7 @@ export class BlockStore {
   async stateNow(): Promise<StateNow> {
     // Between two writes: a database reads on as it was at the first page.
     const begun = this.#writes.then(async () => {
-      const tip = this.#readTip();
+      const tip = readTip(this.#kv);
       if (tip === undefined) throw new ProtocolError('NOT_READY', 'there is no block yet');
       const pages = this.states();
       return { tip, pages: after(await pages.next(), pages) };
@@ -280,8 +258,8 @@ export class BlockStore {
   }
 
   /**
-   * Heights of the stored blocks, ascending. LevelDB reads the blocks to get at their keys: ask for
-   * no more than has to be looked at.
+   * Heights of the blocks outside the archive, ascending. LevelDB reads the blocks to get at their
+   * keys: ask for no more than has to be looked at.
    */
   async *heights(from = 0n): AsyncGenerator<bigint> {
     const { to } = rangeOf(SPACE.block);
@@ -373,26 +351,28 @@ export class BlockStore {
   }
 
   /** Of a block that has to be here it is damage, not an answer, where a part is missing. */
-  #part(space: Space, height: bigint): Uint8Array | undefined {
-    const found = this.#get(space, height)?.payload;
-    const first = space === SPACE.block ? this.firstBlock() : this.#tip?.base;
-    const isStored = this.#tip && height >= (first ?? 0n) && height <= this.#tip.height;
-    if (found === undefined && isStored === true) throw missingPart(space, height);
+  #part(name: keyof typeof PARTS, height: bigint): Uint8Array | undefined {
+    const found = this.#find(name, height);
+    const isStored = this.#tip && height >= this.#tip.base && height <= this.#tip.height;
+    if (found === undefined && isStored === true) throw missingPart(name, height);
     return found;
+  }
+
+  #find(name: keyof BlockParts, height: bigint): Uint8Array | undefined {
+    return this.#get(SPACE[name], height)?.payload ?? this.archive.part(height, name);
   }
 
   #get(space: Space, rest?: Uint8Array | bigint): Opened | undefined {
     const key = typeof rest === 'bigint' ? heightKey(space, rest) : keyIn(space, rest);
-    const value = this.#kv.get(key);
-    return value === undefined ? undefined : unseal(key, value);
+    return readSealed(this.#kv, key);
   }
 
   /** One after another, in the order of the calls. */
-  #write(writes: readonly KvWrite[], { sync }: { sync: boolean }): Promise<void> {
+  #write(...[writes, { sync }]: Parameters<WriteInTurn>): Promise<void> {
     const done = this.#writes.then(async () => {
       if (this.#broken) throw new ProtocolError('STORE_WRITE', 'an earlier write failed');
       try {
-        await this.#kv.write(writes, sync);
+        await this.#kv.write(typeof writes === 'function' ? writes() : writes, sync);
       } catch (cause) {
         this.#broken = true;
         const error = cause instanceof ProtocolError ? cause : writeFailed('store', cause);
@@ -410,21 +390,17 @@ async function* after<T>(first: IteratorResult<T>, rest: AsyncGenerator<T>): Asy
   yield* rest;
 }
 
-const PARTS = new Map<Space, string>([
-  [SPACE.block, 'the block'],
-  [SPACE.header, 'its header'],
-  [SPACE.certificate, 'its certificate'],
-  [SPACE.receipts, 'its receipts'],
-]);
+const PARTS = {
+  block: 'the block',
+  header: 'its header',
+  certificate: 'its certificate',
+  receipts: 'its receipts',
+} as const;
 
-const missingPart = (space: Space, height: bigint): ProtocolError =>
-  new ProtocolError('STORE_DAMAGED', `block ${height}: ${PARTS.get(space) ?? ''} is missing`, {
+const missingPart = (name: keyof typeof PARTS, height: bigint): ProtocolError =>
+  new ProtocolError('STORE_DAMAGED', `block ${height}: ${PARTS[name]} is missing`, {
     height: String(height),
   });
-
-function tipWrites(tip: Tip): readonly KvWrite[] {
-  return [seal(keyIn(SPACE.tip), tip.height, encode(tipField, { tag: 'tip/1', ...tip }))];
-}
 
 const wholeMark = (height: bigint): KvWrite => seal(keyIn(SPACE.whole), height, new Uint8Array(0));
 

@@ -1,0 +1,153 @@
+// Old blocks in half the space (decision 0038): bundles in place of the records of each height, and
+// short records of where transactions lie. One batch writes the new form and deletes the old one,
+// and the store looks for the old one first. When blocks are old: archiving.ts.
+import { present } from '../../../core/src/assert.js';
+import { decodeBlock } from '../../../core/src/block.js';
+import { equalBytes, keyText, readU64be, u64be } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type BlockParts, Bundle, BUNDLE_BLOCKS, packBundle, PART_NAMES } from './bundle.js';
+import { readSealed, seal } from './envelope.js';
+import { heightKey, keyIn, SPACE } from './keys.js';
+import type { Kv, KvWrite, WriteInTurn } from './kv.js';
+import { readTip, tipWrite } from './tip.js';
+
+/** Of an id. One that begins like an earlier one keeps its long record. */
+const SHORT_BYTES = 5;
+/** Bundles that stay unpacked: the daily walk, a peer that catches up, some clients. */
+const OPEN_BUNDLES = 4;
+const NOTHING = new Uint8Array(0);
+
+const shortKey = (id: Uint8Array): Uint8Array =>
+  keyIn(SPACE.shortLocation, id.subarray(0, SHORT_BYTES));
+
+export interface TxLocation {
+  readonly height: bigint;
+  readonly index: number;
+}
+
+interface Found {
+  readonly first: bigint;
+  readonly bundle: Bundle;
+}
+
+const endOf = ({ first, bundle }: Found): bigint => first + BigInt(bundle.length);
+
+export class Archive {
+  readonly #kv: Kv;
+  readonly #write: WriteInTurn;
+  #end: bigint;
+  /** The one used last comes first. */
+  #open: readonly Found[] = [];
+
+  constructor(kv: Kv, write: WriteInTurn) {
+    this.#kv = kv;
+    this.#write = write;
+    this.#end = readSealed(kv, keyIn(SPACE.archived))?.height ?? 0n;
+  }
+
+  /** First height that is not in it; 0 while it is empty. */
+  get end(): bigint {
+    return this.#end;
+  }
+
+  /** The tip at the first time that this was called on the store. */
+  async wantedSince(tip: bigint): Promise<bigint> {
+    const key = keyIn(SPACE.archiveWanted);
+    const since = readSealed(this.#kv, key)?.height;
+    if (since === undefined) await this.#write([seal(key, tip, NOTHING)], { sync: false });
+    return since ?? tip;
+  }
+
+  /** A pruned block stays in its bundle until the last one there is pruned. */
+  part(height: bigint, name: keyof BlockParts): Uint8Array | undefined {
+    const found = this.#find(height);
+    const part = found?.bundle.part(Number(height - found.first), name);
+    return part ?? (name === 'header' ? headerOf(this.part(height, 'block')) : undefined);
+  }
+
+  /**
+   * A short record is a bare height, and the block is its checksum: it has a transaction whose id
+   * begins so (reliability D14). Throws STORE_DAMAGED.
+   */
+  locationOf(id: Uint8Array): TxLocation | undefined {
+    const key = shortKey(id);
+    const value = this.#end === 0n ? undefined : this.#kv.get(key);
+    if (value === undefined) return undefined;
+    const height = readU64be(value);
+    const found = this.#find(height);
+    const ids = found?.bundle.txIds(Number(height - found.first)) ?? [];
+    const index = ids.findIndex((one) => equalBytes(one, id));
+    if (index >= 0) return { height, index };
+    if (ids.some((one) => equalBytes(shortKey(one), key))) return undefined;
+    throw new ProtocolError('STORE_DAMAGED', `block ${height}: a transaction is missing in it`, {
+      height: `${height}`,
+    });
+  }
+
+  /** The next blocks, from `first` on. Not while blocks are being pruned. */
+  async add(first: bigint, blocks: readonly BlockParts[]): Promise<void> {
+    const { packed, bundle } = await packBundle(blocks);
+    const writes: KvWrite[] = [seal(heightKey(SPACE.bundle, first), first, packed)];
+    const taken = new Set<string>();
+    blocks.forEach((block, place) => {
+      const height = first + BigInt(place);
+      for (const name of PART_NAMES)
+        if (block[name] !== undefined) writes.push({ key: heightKey(SPACE[name], height) });
+      const value = u64be(height);
+      for (const id of bundle.txIds(place)) {
+        const key = shortKey(id);
+        if (taken.has(keyText(key)) || this.#kv.get(key) !== undefined) continue;
+        taken.add(keyText(key));
+        writes.push({ key, value }, { key: keyIn(SPACE.locationOfTx, id) });
+      }
+    });
+    // Before: a reader must find here what has just gone, and the next block must keep the tag.
+    this.#end = endOf({ first, bundle });
+    writes.push(seal(keyIn(SPACE.archived), this.#end, NOTHING));
+    // In its turn: a block may be on its way to the disk.
+    const tip = () => tipWrite(present(readTip(this.#kv), 'a store with blocks has a tip'), true);
+    await this.#write(() => [...writes, tip()], { sync: true });
+  }
+
+  /** What to write when the block of a height is pruned; undefined where it is not here. */
+  async pruning(height: bigint): Promise<readonly KvWrite[] | undefined> {
+    const found = this.#find(height);
+    if (found === undefined) return undefined;
+    const { first, bundle } = found;
+    const shorts = bundle
+      .txIds(Number(height - first))
+      .map((id) => ({ key: shortKey(id) }))
+      .filter(({ key }) => equalBytes(this.#kv.get(key) ?? NOTHING, u64be(height)));
+    if (height + 1n < endOf(found)) return shorts;
+    const { packed } = await packBundle(bundle.parts().map(pruned));
+    return [...shorts, seal(heightKey(SPACE.bundle, first), first, packed)];
+  }
+
+  #find(height: bigint): Found | undefined {
+    if (height >= this.#end) return undefined;
+    const has = (one: Found): boolean => one.first <= height && height < endOf(one);
+    const found = this.#open.find(has) ?? this.#readUpTo(height);
+    if (found === undefined || !has(found)) return undefined;
+    this.#open = [found, ...this.#open.filter((one) => one !== found)].slice(0, OPEN_BUNDLES);
+    return found;
+  }
+
+  /** Key by key: readers do not wait, and LevelDB has no other way that does not. */
+  #readUpTo(height: bigint): Found | undefined {
+    for (let first = height; first >= 0n && height - first < BUNDLE_BLOCKS; first--) {
+      const opened = readSealed(this.#kv, heightKey(SPACE.bundle, first));
+      if (opened !== undefined) return { first, bundle: new Bundle(opened.payload) };
+    }
+    return undefined;
+  }
+}
+
+const headerOf = (block: Uint8Array | undefined): Uint8Array | undefined =>
+  block && decodeBlock(block)?.header;
+
+const pruned = (parts: BlockParts): BlockParts => ({
+  ...parts,
+  header: parts.header ?? present(headerOf(parts.block), 'a stored block decodes'),
+  block: undefined,
+  committeeCertificate: undefined,
+});

@@ -1,0 +1,50 @@
+// Which blocks go into the archive, and when (decision 0038): those older than a week. The first
+// ones wait another week, in which an operator can still go back to a program that knows none.
+import { present } from '../../../core/src/assert.js';
+import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
+import { type BlockParts, BUNDLE_BLOCKS, PART_NAMES } from './bundle.js';
+import { DAY_MS, timeOf } from './prune.js';
+import type { BlockStore } from './store.js';
+
+/** Who reads one old block waits until so much is unpacked. A larger block is a bundle alone. */
+const BUNDLE_BYTES = 1536 * 1024;
+
+export interface ArchiveOptions {
+  /** Blocks stay as they are so long, chain ms. */
+  readonly keepMs?: bigint;
+  /** So many stay, whatever their age. */
+  readonly least?: bigint;
+}
+
+const partsAt = (store: BlockStore, height: bigint): BlockParts => ({
+  block: store.block(height),
+  header: store.prunedHeader(height),
+  certificate: present(store.certificate(height), 'a stored block has its certificate'),
+  committeeCertificate: store.committeeCertificate(height),
+  receipts: present(store.receipts(height), 'a stored block has its receipts'),
+});
+
+/** Makes one bundle, and gives how many blocks it has; 0: too few are old enough. */
+export async function archiveSome(
+  store: BlockStore,
+  { keepMs = 7n * DAY_MS, least = PRUNE_LEAST_BLOCKS }: ArchiveOptions = {},
+): Promise<number> {
+  const { archive } = store;
+  const { height: tip = 0n, base = 0n } = store.tip() ?? {};
+  const first = archive.end > base ? archive.end : base;
+  const last = first + BigInt(BUNDLE_BLOCKS - 1);
+  const isOld = (height: bigint): boolean =>
+    height <= tip && timeOf(store, height) + keepMs <= timeOf(store, tip);
+  if (last > tip - least || !isOld(last)) return 0;
+  if (archive.end === 0n && !isOld(await archive.wantedSince(tip))) return 0;
+  const blocks: BlockParts[] = [];
+  let bytes = 0;
+  for (let height = first; height <= last; height++) {
+    const parts = partsAt(store, height);
+    for (const name of PART_NAMES) bytes += parts[name]?.length ?? 0;
+    if (height > first && bytes > BUNDLE_BYTES) break;
+    blocks.push(parts);
+  }
+  await archive.add(first, blocks);
+  return blocks.length;
+}
