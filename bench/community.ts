@@ -14,6 +14,7 @@ import { sealedBidHash } from '../core/src/seal.js';
 import { type BodyOf, buildTx, decodeTx, type Tx, type TxKind } from '../core/src/tx.js';
 import { encodeCertificate, packCertificate, PRECOMMIT, PREVOTE } from '../core/src/vote.js';
 import { type CommitNeeds, Committer } from '../node/src/commit.js';
+import { nodeBackend, sodiumBackend } from '../node/src/crypto/backend.js';
 import { Executor } from '../node/src/executor.js';
 import { Mempool } from '../node/src/mempool.js';
 import { openLevel } from '../node/src/store/level.js';
@@ -22,11 +23,12 @@ import { BlockStore } from '../node/src/store/store.js';
 import { cursorOf } from '../state/src/boundary/cursor.js';
 import { type Genesis, readGenesis } from '../state/src/genesis/genesis.js';
 import { genesisState } from '../state/src/genesis/start.js';
+import type { HeldState } from '../state/src/image.js';
 import { HOUR, PERIOD, person, testGenesis } from '../state/test/harness.js';
 
 export const PERIODS_OF_DAY = 96;
 /** In 2027: times and periods take as many bytes as on a real chain. */
-const FIRST_PERIOD = 2_000_000n;
+export const FIRST_PERIOD = 2_000_000n;
 const [BLOCK_MS, IDLE_MS] = [1000n, 15_000n];
 /** What a proposer begins with (pace.ts). */
 const BLOCK_TXS = 1000;
@@ -42,6 +44,15 @@ export const fatal = (error: Error): never => {
 export function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
+}
+
+/** CPU time of checking one signature, us: the speed of a machine changes by the minute. */
+export function signatureUs(): number {
+  const backend = sodiumBackend() ?? nodeBackend();
+  const [pair, message] = [backend.keyPair(new Uint8Array(32)), new Uint8Array(200)];
+  const [signature, before] = [pair.sign(message), cpuMs()];
+  for (let i = 0; i < 1000; i++) backend.verify(pair.publicKey, message, signature);
+  return Math.round(cpuMs() - before);
 }
 
 /** Homes are added after the file is read: to make and check real keys takes 3 ms a home. */
@@ -70,6 +81,8 @@ export interface CommunityOptions {
   readonly homes: number;
   /** As in a genesis file. */
   readonly consensus?: object;
+  /** In place of the state of the genesis file; the store has its leaves. */
+  readonly state?: HeldState;
   /** False leaves out the empty block that a quiet chain makes every 15 s. */
   readonly idle: boolean;
   /** With the CPU time that it took to build and store. */
@@ -106,7 +119,7 @@ export class Community {
     const genesis = genesisOf(options.homes, options.consensus);
     const { writes: genesisWrites, ...at } = genesisState(genesis);
     this.#options = options;
-    this.executor = new Executor(at, { verify: () => true });
+    this.executor = new Executor({ ...at, ...options.state }, { verify: () => true });
     this.#committer = new Committer({
       ...{ store, genesisWrites, executor: this.executor, mempool: new Mempool(1) },
       clock: { monotonicMs: () => 0 } as CommitNeeds['clock'],

@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import { toHex } from '../core/src/bytes.js';
 import { installSha256 } from '../core/src/hash.js';
 import { nativeSha256 } from '../node/src/crypto/sha256.js';
-import { Community, openUnsynced, PERIODS_OF_DAY, type Step } from './community.js';
+import { Community, openUnsynced, PERIODS_OF_DAY, signatureUs, type Step } from './community.js';
 
 const { values } = parseArgs({
   options: {
@@ -47,6 +47,7 @@ async function measure(homes: number, dir: string): Promise<object> {
     usOfHome: Math.round((1000 * sum([...steps.values()].flat())) / homes),
     memoryMB: Math.round(process.resourceUsage().maxRSS / 1024),
     diskMBOfHomeAndYear: Math.round((bytesOfHome * PERIODS_OF_DAY * 365) / 1e6),
+    signatureUs: signatureUs(),
     tip: toHex(community.executor.at.parent.hash).slice(0, 16),
   };
 }

@@ -34,6 +34,7 @@ import { degradedOf } from './degraded.js';
 import { Ending } from './ending.js';
 import { Executor } from './executor.js';
 import { setAt } from './height.js';
+import { ImageKeeper } from './image/keeper.js';
 import { Inbound } from './inbound.js';
 import { Intake } from './intake.js';
 import { KeyUse } from './keyUse.js';
@@ -63,7 +64,7 @@ import { FRAMES, readGossip } from './wire.js';
 export async function layFoundation(options: FoundationOptions): Promise<Foundation> {
   const { genesis, dataDir, clock, counters, backend } = options;
   const store = await openStore(dataDir, options.stop);
-  const stored = await openStoredState(genesis, store, options.log).catch(async (error) => {
+  const stored = await openStoredState(genesis, store, options).catch(async (error) => {
     await store.close();
     throw withWayOut(error, dataDir);
   });
@@ -297,6 +298,9 @@ function endingOf(
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
   const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId });
   ageing.start();
+  const onDamage = (error: Error): void => storeWatch.found(error, 'the stored state is damaged');
+  const images = new ImageKeeper({ ...base, ...options, onDamage });
+  images.start();
   const { loop, reasons, votingStart, review, sync, outbound } = peerParts;
   const listeners = [base.committer.onFinal((final) => keyUse.final(final))];
   listeners.push(base.committer.onFinal((final) => base.upgrades.final(final)));
@@ -308,6 +312,7 @@ function endingOf(
     }),
   );
   listeners.push(base.committer.onFinal(conductOf(parts, peerParts)));
+  listeners.push(base.committer.onFinal(() => images.final()));
   if (options.review !== false) listeners.push(base.committer.onFinal(() => review.look()));
   return new Ending({
     ...options,
@@ -326,7 +331,7 @@ function endingOf(
       await links.close();
     },
     release: async () => {
-      await ageing.stop();
+      await Promise.all([ageing.stop(), images.stop()]);
       await options.verifier.close();
       base.signer.close();
       await base.store.close();

@@ -1,5 +1,5 @@
-// What a node stands on when it starts: the store checked, the state rebuilt from its leaves, and
-// the root compared with the header of the tip (reliability D17).
+// What a node stands on when it starts: the store checked, the state rebuilt from its image or its
+// leaves, and the root compared with the header of the tip (reliability D17).
 import { decodeBlock } from '../../core/src/block.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
@@ -11,6 +11,7 @@ import { rootOf } from '../../state/src/tree/tree.js';
 import { parentOf, type StateAt } from '../../state/src/transition.js';
 import { chainIn } from '../../state/src/versions/versions.js';
 import { type LeafWrite, World } from '../../state/src/world.js';
+import { loadImage } from './image/image.js';
 import type { Log } from './ports.js';
 import { checkStore, type LinksOf } from './store/check.js';
 import type { BlockStore } from './store/store.js';
@@ -33,7 +34,7 @@ export const linksOf: LinksOf = (bytes) => {
 export async function openStoredState(
   genesis: Genesis,
   store: BlockStore,
-  log: Pick<Log, 'info'>,
+  { log, dataDir }: { readonly log: Pick<Log, 'info'>; readonly dataDir?: string },
 ): Promise<StoredState> {
   const { writes, ...fresh } = genesisState(genesis);
   const stored = store.tip();
@@ -56,7 +57,9 @@ export async function openStoredState(
       'WRONG_CHAIN',
       'the data directory belongs to a chain with another genesis file',
     );
-  const restored = await restoredFrom(store);
+  const imaged =
+    dataDir === undefined ? undefined : await loadImage({ store, dataDir }, block.head, log);
+  const restored = imaged ?? (await restoredFrom(store));
   if (restored === undefined || !equalBytes(rootOf(restored.tree), block.head.stateRoot))
     throw new ProtocolError('STORE_DAMAGED', 'the stored state does not match the newest block');
   const chain = chainIn(new World(restored.base), fresh.chain);

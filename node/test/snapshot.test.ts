@@ -37,7 +37,7 @@ const codeIs =
   };
 
 const stateOf = async ({ store }: Kept) => {
-  const { at } = await openStoredState(GENESIS, store, { info: () => undefined });
+  const { at } = await openStoredState(GENESIS, store, { log: { info: () => undefined } });
   return { parent: at.parent, root: rootOf(at.tree) };
 };
 

@@ -27,6 +27,14 @@ interface Group {
   readonly writtenAt: number;
 }
 
+/** Of a table that is never quiet: some of its keys, and no name of a group. */
+export interface GroupKeys {
+  readonly table: AnyTable;
+  readonly group: string;
+  readonly keys: () => KeyList;
+}
+const KEYS_AT_ONCE = 4096;
+
 interface TableData {
   readonly table: AnyTable;
   readonly entries: Map<string, AnyEntry>;
@@ -225,8 +233,30 @@ export class BaseState {
 
   /** A group that nobody writes; `beginOn` comes before it is read. */
   addQuiet(table: AnyTable, name: string, texts: Iterable<string>): void {
+    this.addKeys(table, name, packKeys(texts, this.data(table).last));
+  }
+
+  /** The same with keys that are packed. */
+  addKeys(table: AnyTable, name: string, keys: KeyList): void {
     const data = this.data(table);
-    data.last = packKeys(texts, data.last);
-    data.quiet.set(name, data.last);
+    data.last = keys;
+    data.quiet.set(name, keys);
+  }
+
+  /** The keys of all leaves as they are now. What takes time is done when `keys` is called. */
+  allKeys(): readonly GroupKeys[] {
+    const all: GroupKeys[] = [];
+    for (const { table, entries, groups, quiet } of this.tables.values()) {
+      const add = (group: string, texts: readonly string[]) =>
+        all.push({ table, group, keys: () => packKeys(texts) });
+      for (const [group, keys] of quiet) all.push({ table, group, keys: () => keys });
+      if (canBeQuiet(table)) for (const [group, { texts }] of groups) add(group, [...texts]);
+      else {
+        const texts = [...entries.keys()];
+        for (let at = 0; at < texts.length; at += KEYS_AT_ONCE)
+          add('', texts.slice(at, at + KEYS_AT_ONCE));
+      }
+    }
+    return all;
   }
 }

@@ -52,3 +52,9 @@ export function* keysIn({ head, tail, middles }: KeyList): Generator<string> {
     at = end;
   }
 }
+
+export function countOf({ middles }: KeyList): number {
+  let count = 0;
+  for (let at = 0; at < middles.length; at += 1 + middles.charCodeAt(at)) count += 1;
+  return count;
+}

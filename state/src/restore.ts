@@ -13,7 +13,7 @@ import { EMPTY_TREE, type TreeNode, type TreeUpdate, updateTree } from './tree/t
 import type { AnyTable } from './table.js';
 import type { LeafWrite } from './world.js';
 
-const TABLE_BY_KIND = new Map<number, AnyTable>(
+export const TABLE_BY_KIND = new Map<number, AnyTable>(
   TABLES.map((table) => [table.kind, table as unknown as AnyTable]),
 );
 

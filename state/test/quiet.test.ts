@@ -10,6 +10,7 @@ import { sha256 } from '../../core/src/hash.js';
 import type { AccountId } from '../../core/src/ids.js';
 import { pathBit, treePath } from '../../core/src/treeProof.js';
 import { BaseState } from '../src/base.js';
+import { imageOf, stateOfImage } from '../src/image.js';
 import { restoreState, type StoredLeaf } from '../src/restore.js';
 import { REGISTERS, type Registers } from '../src/schema.js';
 import { EMPTY_TREE, rootOf, updateTree } from '../src/tree/tree.js';
@@ -130,5 +131,33 @@ test('an old group is read, corrected and removed like a new one', () => {
     assert.equal(world().oldGroups(REGISTERS, 8n * 900_000n).length, 7);
     assert.equal(world().entries(REGISTERS).length, 596);
   }
+  assert.deepEqual(rootOf(again.tree), rootOf(state.tree));
+});
+
+test('an image of many pieces gives the state of the moment at which it was begun', () => {
+  const state = new Written();
+  for (let period = 0; period < PERIODS; period++)
+    state.block((world) => {
+      for (let m = period % 7 === 0 ? 1 : 0; m < METERS; m++)
+        world.set(REGISTERS, keyOf(m, period), registers(m));
+    });
+  const pieces = imageOf(state)[Symbol.iterator]();
+  const change = (world: World): void => {
+    for (const period of [3, PERIODS - 1]) world.delete(REGISTERS, keyOf(2, period));
+  };
+  const leavesOf = ({ world }: Written) =>
+    world.entries(REGISTERS).map(({ keyBytes, value }) => `${keyBytes} ${value.importWh}`);
+  const before = leavesOf(state);
+  state.block(change);
+  // One piece overwrites the other, as in a reader of files.
+  const room = new Uint8Array(2 ** 18);
+  const read = stateOfImage(() => {
+    const piece: Uint8Array = pieces.next().value;
+    room.fill(0).set(piece);
+    return room.subarray(0, piece.length);
+  });
+  const again = Object.assign(new Written(), read);
+  assert.deepEqual(leavesOf(again), before);
+  again.block(change);
   assert.deepEqual(rootOf(again.tree), rootOf(state.tree));
 });

@@ -36,7 +36,7 @@ const bundleField = record('bundle', {
     }),
     BUNDLE_BLOCKS,
   ),
-  /** For each transaction, and each time that its id stood there: the bytes since the cut before. */
+  /** For each transaction, and each time its id stood there: the bytes since the cut before. */
   receipts: list(
     record('cut receipts', { rest: bytes, cuts: list(list(u32, MOST), MOST) }),
     BUNDLE_BLOCKS,

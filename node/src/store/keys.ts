@@ -24,6 +24,8 @@ export const SPACE = {
   shortLocation: 0x0e,
   archived: 0x0f,
   archiveWanted: 0x10,
+  /** Keys of the leaves that a block wrote (changes.ts). */
+  changes: 0x11,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 

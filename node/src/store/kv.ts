@@ -7,7 +7,7 @@ export interface KvWrite {
   readonly value?: Uint8Array | undefined;
 }
 
-/** Writes a batch after those that were given before; a function is asked when its turn has come. */
+/** Writes a batch after those given before; a function is asked when its turn has come. */
 export type WriteInTurn = (
   writes: readonly KvWrite[] | (() => readonly KvWrite[]),
   options: { readonly sync: boolean },

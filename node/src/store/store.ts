@@ -9,6 +9,7 @@ import type { Hash } from '../../../core/src/hash.js';
 import { writeFailed } from '../trouble.js';
 import { Archive, type TxLocation } from './archive.js';
 import { type BlockParts, PART_NAMES } from './bundle.js';
+import { Changes } from './changes.js';
 import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
 import type { Kv, KvWrite, WriteInTurn } from './kv.js';
@@ -73,6 +74,7 @@ export type OnFatal = (error: ProtocolError) => void;
 
 export class BlockStore {
   readonly archive: Archive;
+  readonly changes: Changes;
   readonly #kv: Kv;
   readonly #onFatal: OnFatal;
   #tip: Tip | undefined;
@@ -95,6 +97,7 @@ export class BlockStore {
     if (this.#tip === undefined) this.#settling = new Settling(kv);
     this.#bodiesFrom = this.#get(SPACE.pruned)?.height ?? 0n;
     this.archive = new Archive(kv, (...batch) => this.#write(...batch));
+    this.changes = new Changes(kv, (...batch) => this.#write(...batch));
     this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
   }
 
@@ -118,6 +121,7 @@ export class BlockStore {
     const settled = this.#tip && this.#settling?.before(this.#tip.height);
     const writes = [
       ...this.#blockWrites(batch),
+      ...this.changes.notesOf(height, batch.stateWrites),
       tipWrite(tip, this.archive.end > 0n),
       ...(settled === undefined ? [] : [wholeMark(settled)]),
       ...dropped.map(journalDrop),

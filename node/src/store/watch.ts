@@ -50,15 +50,20 @@ export class StoreWatch {
   }
 
   #look(): void {
-    const { store, linksOf, log, dataDir } = this.#needs;
+    const { store, linksOf } = this.#needs;
     this.#blocks ??= descend(store, linksOf);
     try {
       if (this.#blocks.next().done) this.#blocks = undefined;
     } catch (cause) {
-      const error = withWayOut(cause, dataDir);
-      if (!(error instanceof ProtocolError)) throw error;
-      this.damage = error;
-      log.error({ code: error.code, error: error.message }, 'an old block is damaged');
+      this.found(cause, 'an old block is damaged');
     }
+  }
+
+  /** Also for what others find. */
+  found(cause: unknown, message: string): void {
+    const error = withWayOut(cause, this.#needs.dataDir);
+    if (!(error instanceof ProtocolError)) throw error;
+    this.damage = error;
+    this.#needs.log.error({ code: error.code, error: error.message }, message);
   }
 }

@@ -170,9 +170,7 @@ export function packTree(node: TreeNode): TreeNode {
   if (node === null || node.kind !== 'inner') return node;
   if (node.size <= PAGE_BYTES) {
     if (node.size < LEAST_BYTES) return node;
-    const bytes = new Uint8Array(node.size);
-    write(node, bytes, 0);
-    return packedAt(bytes, 0, node.size);
+    return packedAt(bytesOfTree(node), 0, node.size);
   }
   const [left, right] = [packTree(node.left), packTree(node.right)];
   if (left === node.left && right === node.right) return node;
@@ -190,4 +188,23 @@ export function packQuiet(node: TreeNode): TreeNode {
   const [left, right] = [packQuiet(node.left), packQuiet(node.right)];
   if (isQuiet && left === node.left && right === node.right) return node;
   return { kind: 'inner', left, right, hash, size, isQuiet: true };
+}
+
+/** A whole subtree in the layout above. Images keep it on the disk: see FORM of their file. */
+export function bytesOfTree(node: Exclude<TreeNode, null>): Uint8Array {
+  const bytes = new Uint8Array(node.size);
+  write(node, bytes, 0);
+  return bytes;
+}
+
+/** Each page is a copy, so that it can go when it is replaced. */
+export const treeOfBytes = (bytes: Uint8Array): TreeNode => paged(packedAt(bytes, 0, bytes.length));
+
+function paged(node: PackedNode | null): TreeNode {
+  if (node === null) return null;
+  const { bytes, at, size } = node;
+  if (bytes[at] === LEAF) return openNode(node);
+  if (size <= PAGE_BYTES) return packedAt(bytes.slice(at, at + size), 0, size);
+  const [[left, right], hash] = [sidesOf(node), keyText(packedHash(node))];
+  return { kind: 'inner', left: paged(left), right: paged(right), hash, size, isQuiet: true };
 }
