@@ -6,7 +6,7 @@ import { present } from '../../core/src/assert.js';
 import { decodeReceipts, type Receipt } from '../../core/src/block.js';
 import { concatBytes, u32be, u64be, utf8ToBytes } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { type AccountId, accountIn } from '../../core/src/ids.js';
+import { readLine } from '../../core/src/line.js';
 import { isLineOf, showLine } from '../../answers/src/show.js';
 import type { TotalLineAt } from '../../answers/src/view.js';
 import type { TotalsKey } from '../../state/src/totals/tables.js';
@@ -45,8 +45,8 @@ export class TotalLines {
     return receipts.flatMap(({ lines }, receipt) =>
       lines.flatMap((bytes, line) => {
         if (!isLineOf(bytes, 'total', ANYBODY)) return [];
-        const { account, fields } = showLine(bytes);
-        const of = { account: accountIn(account) as AccountId, market: String(fields.market) };
+        const { account, fields } = present(readLine(bytes), 'a line of our own');
+        const of = { account, market: String(fields.market) };
         const key = concatBytes(prefixOf(of), u64be(fields.period as bigint));
         return [{ key, value: concatBytes(u64be(height), u32be(receipt), u32be(line)) }];
       }),
