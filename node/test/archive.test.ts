@@ -92,6 +92,18 @@ test('consensus 8.2e: pruned before, after, and up to the middle of a bundle', a
   await checkAll(open(kv));
 });
 
+test('consensus 8.2e: headers are there while pruning is on its way to the disk', async () => {
+  const kv = both.whole.kv.copy();
+  const [store, write] = [open(kv), kv.write.bind(kv)];
+  let meanwhile: unknown;
+  kv.write = (writes) => {
+    meanwhile = told(store).parts;
+    return write(writes);
+  };
+  await pruneTo(store, 20n);
+  assert.deepEqual(meanwhile, told(store).parts);
+});
+
 test('cut off after any write, it has everything and goes on', async () => {
   const kv = both.whole.kv.copy();
   const [write, cuts] = [kv.write.bind(kv), [] as MemoryKv[]];

@@ -142,7 +142,7 @@ export class Archive {
   }
 }
 
-const headerOf = (block: Uint8Array | undefined): Uint8Array | undefined =>
+export const headerOf = (block: Uint8Array | undefined): Uint8Array | undefined =>
   block && decodeBlock(block)?.header;
 
 const pruned = (parts: BlockParts): BlockParts => ({

@@ -7,7 +7,7 @@ import { concatBytes, keyText, u32be } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { writeFailed } from '../trouble.js';
-import { Archive, type TxLocation } from './archive.js';
+import { Archive, headerOf, type TxLocation } from './archive.js';
 import { type BlockParts, PART_NAMES } from './bundle.js';
 import { Changes } from './changes.js';
 import { type Opened, readSealed, seal, unseal } from './envelope.js';
@@ -207,7 +207,9 @@ export class BlockStore {
 
   /** Of a block that was pruned. */
   prunedHeader(height: bigint): Uint8Array | undefined {
-    return height < this.#bodiesFrom ? this.#part('header', height) : undefined;
+    if (height >= this.#bodiesFrom) return undefined;
+    // The block first: the write that puts the header in its place may be under way.
+    return headerOf(this.#get(SPACE.block, height)?.payload) ?? this.#part('header', height);
   }
   block(height: bigint): Uint8Array | undefined {
     return height < this.#bodiesFrom ? undefined : this.#part('block', height);
