@@ -109,7 +109,7 @@ test('cut off after any write, it has everything and goes on', async () => {
   const [write, cuts] = [kv.write.bind(kv), [] as MemoryKv[]];
   kv.write = (writes) => write(writes).then(() => void cuts.push(kv.copy()));
   await archived(kv);
-  assert.deepEqual(cuts.map(tagIn), ['tip/1', 'tip/2', 'tip/2']);
+  assert.deepEqual(cuts.map(tagIn), ['tip/2', 'tip/2']);
   for (const cut of cuts) {
     assert.deepEqual(told(open(cut)), told(both.whole.store));
     assert.equal((await archived(cut)).size(), kv.size());
@@ -119,7 +119,6 @@ test('cut off after any write, it has everything and goes on', async () => {
 test('a block on its way to the disk stays the tip, and older programs stay out', async () => {
   const kv = both.whole.kv.copy();
   const [store, write] = [open(kv), kv.write.bind(kv)];
-  await store.archive.wantedSince(TIP);
   kv.write = async (writes) => {
     while (store.archive.end === 0n) await new Promise((resolve) => setImmediate(resolve));
     await write(writes);
@@ -175,4 +174,18 @@ test('a running node leaves a week to go back, and the newest 1,000 blocks', asy
     ends.push(store.archive.end);
   }
   assert.deepEqual(ends, [0n, 0n, 0n, 129n, 129n]);
+});
+
+test('the week to go back outlasts a restart, begins anew after an older program', async () => {
+  const long = new Both();
+  const { store, kv } = long.whole;
+  for (let height = 1n; height <= 130n; height++) await long.block(height);
+  await long.block(8n * DAY_MS);
+  assert.equal(await archiveSome(store, { least: 1n }), 0);
+  await long.block(16n * DAY_MS);
+  assert.equal(await archiveSome(open(kv.copy()), { least: 1n }), 128);
+  const write = kv.write.bind(kv);
+  kv.write = (writes) => write(writes.filter(({ key }) => key[0] !== SPACE.archiveWanted));
+  await long.block(17n * DAY_MS);
+  assert.equal(await archiveSome(open(kv.copy()), { least: 1n }), 0);
 });

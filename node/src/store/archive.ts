@@ -36,6 +36,7 @@ export class Archive {
   readonly #kv: Kv;
   readonly #write: WriteInTurn;
   #end: bigint;
+  #wantedSince: bigint | undefined;
   /** The one used last comes first. */
   #open: readonly Found[] = [];
 
@@ -43,6 +44,9 @@ export class Archive {
     this.#kv = kv;
     this.#write = write;
     this.#end = readSealed(kv, keyIn(SPACE.archived))?.height ?? 0n;
+    const wanted = readSealed(kv, keyIn(SPACE.archiveWanted));
+    if (wanted !== undefined && wanted.height === readTip(kv)?.height)
+      this.#wantedSince = readU64be(wanted.payload);
   }
 
   /** First height that is not in it; 0 while it is empty. */
@@ -50,12 +54,15 @@ export class Archive {
     return this.#end;
   }
 
-  /** The tip at the first time that this was called on the store. */
-  async wantedSince(tip: bigint): Promise<bigint> {
-    const key = keyIn(SPACE.archiveWanted);
-    const since = readSealed(this.#kv, key)?.height;
-    if (since === undefined) await this.#write([seal(key, tip, NOTHING)], { sync: false });
-    return since ?? tip;
+  /** The tip at the first time that this was called since an older program stored a block. */
+  wantedSince(tip: bigint): bigint {
+    return (this.#wantedSince ??= tip);
+  }
+
+  /** For the batch of a block, while the first bundle waits: an older program writes none. */
+  notesOf(height: bigint): readonly KvWrite[] {
+    if (this.#wantedSince === undefined || this.#end > 0n) return [];
+    return [seal(keyIn(SPACE.archiveWanted), height, u64be(this.#wantedSince))];
   }
 
   /** A pruned block stays in its bundle until the last one there is pruned. */

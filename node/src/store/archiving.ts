@@ -36,7 +36,7 @@ export async function archiveSome(
   const isOld = (height: bigint): boolean =>
     height <= tip && timeOf(store, height) + keepMs <= timeOf(store, tip);
   if (last > tip - least || !isOld(last)) return 0;
-  if (archive.end === 0n && !isOld(await archive.wantedSince(tip))) return 0;
+  if (archive.end === 0n && !isOld(archive.wantedSince(tip))) return 0;
   const blocks: BlockParts[] = [];
   let bytes = 0;
   for (let height = first; height <= last; height++) {

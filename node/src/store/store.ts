@@ -122,6 +122,7 @@ export class BlockStore {
     const writes = [
       ...this.#blockWrites(batch),
       ...this.changes.notesOf(height, batch.stateWrites),
+      ...this.archive.notesOf(height),
       tipWrite(tip, this.archive.end > 0n),
       ...(settled === undefined ? [] : [wholeMark(settled)]),
       ...dropped.map(journalDrop),
