@@ -137,6 +137,7 @@ test('stopped or killed while it writes one, a node starts from an image', async
   assert.deepEqual(readFileSync(path), old);
   writeFileSync(`${path}.part`, old.subarray(0, 100));
   assert.deepEqual((await start()).told, []);
+  assert.ok(!existsSync(`${path}.part`), 'it would hold the space that the next one needs');
   // The new one has its name, and the notes for the old one are still there.
   const elsewhere = new BlockStore(kv.copy(), () => undefined);
   await saveImage({ store: elsewhere, dataDir: dirname(dirname(path)) }, both.chain.at);

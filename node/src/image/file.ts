@@ -20,6 +20,9 @@ const SYNC_EVERY = 16;
 
 export const imageIn = (dataDir: string): string => join(dataDir, STORE_DIR, 'state-image');
 
+/** Where a file is until it is whole. */
+export const partOf = (path: string): string => `${path}.part`;
+
 const checksumOf = (before: Uint8Array, piece: Uint8Array): Uint8Array =>
   createHash('sha256').update(before).update(piece).digest();
 
@@ -43,7 +46,7 @@ export async function writePieces(
   pieces: Iterable<Uint8Array>,
   signal?: AbortSignal,
 ): Promise<void> {
-  const part = `${path}.part`;
+  const part = partOf(path);
   const file = await open(part, 'w', 0o600);
   try {
     let writes = 0;

@@ -10,7 +10,7 @@ import type { StateAt } from '../../../state/src/transition.js';
 import { rootOf } from '../../../state/src/tree/tree.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
-import { imageIn, PieceReader, writePieces } from './file.js';
+import { imageIn, partOf, PieceReader, writePieces } from './file.js';
 
 /** With more changed leaves than one for so many bytes of the image, reading all is as quick. */
 const BYTES_FOR_CHANGE = 1000;
@@ -49,6 +49,8 @@ export async function loadImage(
   tip: Header,
   log: Pick<Log, 'info'>,
 ): Promise<HeldState | undefined> {
+  // What a kill has left would hold the space that the next image needs.
+  await rm(partOf(imageIn(place.dataDir)), { force: true }).catch(() => undefined);
   if (!existsSync(imageIn(place.dataDir))) return undefined;
   const found = await read(place, tip).catch((error: Error) => error.message);
   if (typeof found !== 'string') return found;
