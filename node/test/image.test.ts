@@ -111,6 +111,30 @@ for (const fault of ['rotten', 'missing', 'another'])
     await assert.rejects(start(), DAMAGED);
   });
 
+for (const isWhole of [true, false])
+  test(`leaves are compared in short reads between blocks, whole: ${isWhole}`, async (t) => {
+    const { both, kv, path } = await imaged(t, 100n, 1n);
+    if (!isWhole) await kv.write([{ key: leafKey(KEYS.kind, person('ann').key) }]);
+    const pages = kv.pages.bind(kv);
+    let [period, reads] = [102n, 0];
+    kv.pages = async function* (range) {
+      yield* pages(range);
+      if (range.from[0] !== SPACE.state) return;
+      reads += 1;
+      for (let i = 0; i < 5; i++) await both.period(period++);
+    };
+    const told: string[] = [];
+    const keeper = new ImageKeeper({
+      ...{ store: both.whole.store, dataDir: dirname(dirname(path)), executor: both.chain },
+      ...{ clock: { monotonicMs: () => 0 }, log: { warn: () => told.push('no image') } },
+      onDamage: () => told.push('damage'),
+    });
+    keeper.start();
+    await keeper.work;
+    assert.deepEqual(told, isWhole ? [] : ['damage']);
+    assert.ok(reads > 2, `${reads} reads`);
+  });
+
 test('a new one after enough writes and a pause; a failure is only told', async (t) => {
   const { kv, path, start } = await imaged(t);
   const { keeper, changes, clock, told } = await start();

@@ -2,23 +2,16 @@
 // has left out is done here, beside the blocks: every stored leaf is compared with the state
 // (reliability D17).
 import { statfsSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { assert } from '../../../core/src/assert.js';
-import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { treePath } from '../../../core/src/treeProof.js';
-import { countOf } from '../../../state/src/keyList.js';
 import type { StateAt } from '../../../state/src/transition.js';
-import { findLeaf } from '../../../state/src/tree/tree.js';
 import type { Log, NodeClock } from '../ports.js';
+import { compareLeaves } from './compare.js';
 import { dropImage, type ImagePlace, saveImage } from './image.js';
 
 /** A smaller tree, of some 100,000 leaves, is made of them in a few seconds. */
 const LEAST_BYTES = 16 * 2 ** 20;
 /** However quickly blocks write, images do not come more often, wall ms. */
 const PAUSE_MS = 1_800_000;
-/** Between two pages of leaves, wall ms. */
-const COMPARE_PAUSE_MS = 5;
 
 /** Writes of leaves after which an image of a size is old: four hours of homes that trade. */
 export const writesFor = (bytes: number): number => Math.max(64_000, bytes / 6000);
@@ -45,8 +38,9 @@ export class ImageKeeper {
 
   /** Before the first block is stored. */
   start(): void {
-    const isFromImage = this.#needs.store.changes.count !== undefined;
-    if (isFromImage) this.#run(this.#compare());
+    const { store, executor } = this.#needs;
+    const isFromImage = store.changes.count !== undefined;
+    if (isFromImage) this.#run(compareLeaves(store, executor.at, this.#stopping.signal));
     else this.final();
   }
 
@@ -94,24 +88,5 @@ export class ImageKeeper {
     if (bavail * bsize < 3 * bytes)
       throw new ProtocolError('STORE_WRITE', 'the disk is nearly full');
     await saveImage(this.#needs, this.#needs.executor.at, this.#stopping.signal);
-  }
-
-  async #compare(): Promise<void> {
-    const { base, tree, parent } = this.#needs.executor.at;
-    const groups = base.allKeys();
-    const { tip, pages } = await this.#needs.store.stateNow();
-    assert(tip.height === parent.height, 'no block is stored before the comparison begins');
-    const differs = () =>
-      new ProtocolError('STORE_DAMAGED', `the stored state does not match block ${tip.height}`);
-    let leaves = 0;
-    for await (const page of pages) {
-      for (const { key, value } of page) {
-        const leaf = findLeaf(tree, treePath(key[0] as number, key.subarray(1)));
-        if (leaf === undefined || !equalBytes(leaf.value, value)) throw differs();
-      }
-      leaves += page.length;
-      await sleep(COMPARE_PAUSE_MS, undefined, { signal: this.#stopping.signal });
-    }
-    if (leaves !== groups.reduce((sum, { keys }) => sum + countOf(keys()), 0)) throw differs();
   }
 }

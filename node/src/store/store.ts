@@ -12,7 +12,7 @@ import { type BlockParts, PART_NAMES } from './bundle.js';
 import { Changes } from './changes.js';
 import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
-import type { Kv, KvWrite, WriteInTurn } from './kv.js';
+import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
 import { Settling } from './settling.js';
 import { readTip, type Tip, tipWrite } from './tip.js';
 
@@ -58,6 +58,9 @@ export interface ScanPage {
   /** Where to go on; absent at the end. */
   readonly cursor?: Uint8Array;
 }
+
+/** In place of all leaves: so many from a key on. */
+type SomeLeaves = Pick<KvRange, 'from' | 'limit'>;
 
 export interface StateNow {
   readonly tip: Tip;
@@ -241,20 +244,22 @@ export class BlockStore {
   }
 
   /** All state leaves in key order, page by page; every checksum checked. */
-  async *states(): AsyncGenerator<readonly StoredItem[]> {
-    for await (const page of this.#kv.pages(rangeOf(SPACE.state))) yield page.map(itemOf);
+  async *states(some?: SomeLeaves): AsyncGenerator<readonly StoredItem[]> {
+    const all = rangeOf(SPACE.state);
+    const range = some ? { ...all, ...some, from: keyIn(SPACE.state, some.from) } : all;
+    for await (const page of this.#kv.pages(range)) yield page.map(itemOf);
   }
 
   /**
    * The newest block, and all leaves of the state after it, whatever is written meanwhile. Throws
    * NOT_READY in an empty store.
    */
-  async stateNow(): Promise<StateNow> {
+  async stateNow(some?: SomeLeaves): Promise<StateNow> {
     // Between two writes: a database reads on as it was at the first page.
     const begun = this.#writes.then(async () => {
       const tip = readTip(this.#kv);
       if (tip === undefined) throw new ProtocolError('NOT_READY', 'there is no block yet');
-      const pages = this.states();
+      const pages = this.states(some);
       return { tip, pages: after(await pages.next(), pages) };
     });
     this.#writes = begun.then(
