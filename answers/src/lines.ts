@@ -5,7 +5,7 @@ import { present } from '../../core/src/assert.js';
 import { RPC_PAGE } from '../../core/src/limits.js';
 import { type At, cursor, integer, text } from './forms.js';
 import type { NodeView } from './view.js';
-import { atTip, headerOf } from './read.js';
+import { atTip, headerOf, keptFor } from './read.js';
 
 /** Blocks that one call reads: empty ones take 20 ms, as do the receipts of the next line. */
 const MAX_BLOCKS = 2000n;
@@ -51,17 +51,31 @@ export interface LinesPage<T> {
   readonly at: At;
 }
 
+/** Times of the blocks that searches came by: an archived one takes milliseconds to read. */
+const keptTimes = keptFor(() => new Map<bigint, bigint>());
+const KEPT_TIMES = 8192;
+
+function isBefore(view: NodeView, height: bigint, to: bigint): boolean {
+  const times = keptTimes(view);
+  const known = times.get(height);
+  if (known !== undefined) return known < to;
+  // What a node no longer keeps is old.
+  if (view.headerBytes(height) === undefined) return true;
+  const { time } = headerOf(view, height).head;
+  if (times.size === KEPT_TIMES) times.clear();
+  times.set(height, time);
+  return time < to;
+}
+
 /** The newest block of a time before `to`, 0 for none: block times rise, so some headers tell. */
 export function newestBefore(view: NodeView, to: bigint | undefined): bigint {
-  let [low, high] = [0n, view.tip().height];
-  while (to !== undefined && low < high) {
-    const middle = (low + high + 1n) / 2n;
-    // What a node no longer keeps is old.
-    const isKept = view.headerBytes(middle) !== undefined;
-    if (isKept && headerOf(view, middle).head.time >= to) high = middle - 1n;
-    else low = middle;
-  }
-  return high;
+  const tip = view.tip().height;
+  if (to === undefined) return tip;
+  let found = 0n;
+  // By powers of two, so that searches come by the same blocks wherever the tip is.
+  for (let step = 1n << BigInt(tip.toString(2).length); step > 0n; step >>= 1n)
+    if (found + step <= tip && isBefore(view, found + step, to)) found += step;
+  return found;
 }
 
 export function scanLines<T extends LineAt>(
