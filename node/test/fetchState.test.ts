@@ -70,7 +70,7 @@ test('a node that cannot make its state says so, and does not try again at once'
     throw new Error('the disk is full');
   };
   const shared = new SharedSnapshot(dir, quietLog);
-  shared.store = { stateNow } as unknown as BlockStore;
+  shared.store = { stateNow, beforeLeafWrite: new Set() } as unknown as BlockStore;
   try {
     assert.equal(existsSync(left), false);
     const { onRequest } = shared.beside({ onRequest: noOther });

@@ -15,7 +15,7 @@ import { NETWORK, type Network } from '../../../state/src/schema.js';
 import { foldParts, partRoot } from '../../../state/src/tree/parts.js';
 import type { Table } from '../../../state/src/table.js';
 import { syncDirectory } from '../directory.js';
-import type { BlockStore, StoredItem } from '../store/store.js';
+import type { BlockStore } from '../store/store.js';
 import {
   encodeHead,
   encodePart,
@@ -24,6 +24,7 @@ import {
   type SnapshotLeaf,
 } from './form.js';
 import { HEAP_BITS, SortedLeaves } from './sorted.js';
+import { readSteadily, type StoredPair } from './steady.js';
 
 export interface Saved {
   readonly height: bigint;
@@ -68,14 +69,13 @@ async function writeWhole<T>(file: string, fill: (out: FileHandle) => Promise<T>
 }
 
 async function write(store: BlockStore, sorted: SortedLeaves, out: FileHandle): Promise<Saved> {
-  const { tip, pages } = await store.stateNow();
   const found: Found = {};
-  for await (const page of pages) {
+  const tip = await readSteadily(store, async (page) => {
     const leaves = page.map(leafOf);
     found.network ??= leafIn(leaves, NETWORK);
     found.before ??= leafIn(leaves, BEFORE);
     await sorted.add(leaves);
-  }
+  });
   await sorted.flush();
   const parts = await writeParts(sorted, out);
   if (!equalBytes(foldParts(parts), tip.stateRoot) || found.network === undefined)
@@ -88,7 +88,7 @@ async function write(store: BlockStore, sorted: SortedLeaves, out: FileHandle): 
   return { height: tip.height, hash: tip.hash, bytes };
 }
 
-const leafOf = ({ key, value }: StoredItem): SnapshotLeaf => ({
+const leafOf = ({ key, value }: StoredPair): SnapshotLeaf => ({
   ...{ kind: key[0] as number, key: key.subarray(1), value },
 });
 

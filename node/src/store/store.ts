@@ -78,6 +78,8 @@ export type OnFatal = (error: ProtocolError) => void;
 export class BlockStore {
   readonly archive: Archive;
   readonly changes: Changes;
+  /** Told the key of each leaf that a block is about to write. */
+  readonly beforeLeafWrite = new Set<(key: Uint8Array) => void>();
   readonly #kv: Kv;
   readonly #onFatal: OnFatal;
   #tip: Tip | undefined;
@@ -119,6 +121,7 @@ export class BlockStore {
       this.#tip === undefined || height === this.#tip.height + 1n,
       'blocks are stored in order',
     );
+    for (const tell of this.beforeLeafWrite) for (const { key } of batch.stateWrites) tell(key);
     const tip: Tip = { height, hash, stateRoot, base: this.#tip?.base ?? height };
     const dropped = batch.txIds.filter((id) => this.#journaled.has(keyText(id)));
     const settled = this.#tip && this.#settling?.before(this.#tip.height);
@@ -251,10 +254,10 @@ export class BlockStore {
   }
 
   /**
-   * The newest block, and all leaves of the state after it, whatever is written meanwhile. Throws
+   * The newest block, and some leaves of the state after it, whatever is written meanwhile. Throws
    * NOT_READY in an empty store.
    */
-  async stateNow(some?: SomeLeaves): Promise<StateNow> {
+  async stateNow(some: SomeLeaves): Promise<StateNow> {
     // Between two writes: a database reads on as it was at the first page.
     const begun = this.#writes.then(async () => {
       const tip = readTip(this.#kv);
