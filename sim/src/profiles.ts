@@ -368,6 +368,8 @@ export const PROFILES: readonly Profile[] = [
     leastValidators: 4,
     storm: (c) => {
       for (const { conditions } of c.nodes) conditions.refusesPercent = c.prng.pick([20, 50]);
+      // Of the dozen of a quiet run the proposer may take every one.
+      for (let i = 1; i <= 60; i++) c.queue.after(25 * i, () => c.submit());
       if (c.prng.chance(0.4)) badLinks(c);
     },
   },
