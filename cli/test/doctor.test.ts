@@ -1,6 +1,6 @@
 // `busbar doctor` before a start: a sound folder is called sound, and each planted fault is named.
 import assert from 'node:assert/strict';
-import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -70,6 +70,18 @@ test('a sound folder can start, and is left as it was', async () => {
   const said = await ask('--dir', dir);
   assert.deepEqual([said.ok, faults(said)], [true, []]);
   assert.deepEqual(readdirSync(dir, { recursive: true }), before);
+});
+
+test('a genesis file that is found from the current folder only is named', async (t) => {
+  const [here, other] = [process.cwd(), mkdtempSync(join(dir, 'other-'))];
+  renameSync(join(dir, 'genesis.json'), join(other, 'genesis.json'));
+  process.chdir(other);
+  t.after(() => {
+    process.chdir(here);
+    write('genesis.json', JSON.stringify(chain()));
+  });
+  const { findings } = await ask('--dir', dir);
+  assert.ok(findings.some(({ what }) => what.includes('in the current folder only')));
 });
 
 test('a fast clock is told of, and frightens nobody', () => {

@@ -1,7 +1,7 @@
 // All that `busbar doctor` looks at, in order: files, chain, machine. Nothing is changed, and a
 // running node keeps its key, its store and its ports.
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
@@ -102,8 +102,16 @@ export async function examine({ config, genesis: file = '', tell }: Wish): Promi
   if (isRefused(genesis)) return unread(options.name, genesis);
   const running = await askRunning(config);
   const own = running === undefined ? await portFindings(options) : runningFindings(running);
-  const before = [...folderFindings({ config, options, genesis }), ...own];
+  const before = [...folderFindings({ config, options, genesis }), ...strayGenesis(config), ...own];
   return chainAndMachine({ genesis, tell, options, running, before });
+}
+
+/** A path that is not beside the options is looked for where the command runs. */
+function strayGenesis(config: string): readonly Finding[] {
+  const { genesis } = loadOptions(resolve(config));
+  if (genesis === undefined || isAbsolute(genesis)) return [];
+  const what = `${genesis} is in the current folder only: from another the node does not start`;
+  return [warning('genesis', what, `copy it beside ${config}`)];
 }
 
 interface Subject {
