@@ -6,6 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
 import { type NodeOptions, withNode } from '../client.js';
 import { firstLineOf, type KeyOptions, withPassword } from '../keystore.js';
+import { checkReplaceable } from '../overwrite.js';
 import { printJson, printLine } from '../print.js';
 import { exportSnapshot } from '../snapshotFile.js';
 
@@ -37,6 +38,7 @@ export function register(program: Command): void {
 }
 
 async function backup(file: string, options: BackupOptions): Promise<void> {
+  checkReplaceable(file, 'backup');
   const config =
     options.config ?? (options.dir === undefined ? '' : join(options.dir, 'node.toml'));
   if (!existsSync(config))

@@ -20,6 +20,8 @@ file says so, a household with green energy raises it (green). Who cannot be dra
 others. A round that fails draws again, twice as many. To check a draw by
 yourself: examples/programs/committee.py
 
+Right and wrong count what it said of deliveries and listings, not of blocks.
+
 Example:
   $ busbar committee 1204 --config node.toml`;
 

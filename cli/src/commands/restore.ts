@@ -62,4 +62,5 @@ async function restore(file: string, { dir, trust, json }: RestoreOptions): Prom
       ? 'blocks     none: the node gets them from the others'
       : `blocks     begins with ${state.height}`,
   );
+  printLine('next       make sure that the old node stays off, then start this one');
 }

@@ -1,10 +1,11 @@
 // `busbar snapshot export|import`: the newest state of a chain in a file, for a node that begins
 // anew and would take days to get all blocks.
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { NodeOptions as NodeFile } from '../../../node/src/config.js';
 import { type NodeOptions, withNode } from '../client.js';
 import { type KeyOptions, withPassword } from '../keystore.js';
+import { checkReplaceable } from '../overwrite.js';
 import { printJson, printLine } from '../print.js';
 import {
   exportSnapshot,
@@ -51,6 +52,9 @@ const TRUST =
   'the block of the snapshot, as a node that you trust has it; needed only where none of the ' +
   'validators of the genesis file are left';
 
+const dirOption = (): Option =>
+  new Option('--dir <dir>', 'directory of the node, with its node.toml').env('BUSBAR_DIR');
+
 export function register(program: Command): void {
   const snapshot = program
     .command('snapshot')
@@ -63,7 +67,7 @@ export function register(program: Command): void {
     .action(save);
   withPassword(snapshot.command('fetch'))
     .description('begin a node without blocks with the newest state of another')
-    .option('--dir <dir>', 'directory of the node, with its node.toml')
+    .addOption(dirOption())
     .option('--config <file>', 'options file of the node (TOML)')
     .option('--trust <height:hash>', TRUST)
     .option('--json', 'one JSON document on stdout')
@@ -73,7 +77,7 @@ export function register(program: Command): void {
     .command('import')
     .description('begin a node without blocks with a snapshot')
     .argument('<file>', 'what `snapshot export` has written')
-    .option('--dir <dir>', 'directory of the node, with its node.toml')
+    .addOption(dirOption())
     .option('--config <file>', 'options file of the node (TOML)')
     .option('--trust <height:hash>', TRUST)
     .option('--json', 'one JSON document on stdout')
@@ -82,6 +86,7 @@ export function register(program: Command): void {
 }
 
 async function save(file: string, options: ExportOptions): Promise<void> {
+  checkReplaceable(file, 'snapshot');
   const saved = await exportSnapshot(file, options);
   if (options.json === true) return printJson({ file, ...saved });
   printLine(`block      ${saved.height}:${saved.hash}`);
