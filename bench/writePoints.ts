@@ -51,7 +51,7 @@ try {
   traffic.begin();
   const say = (line: string): void => console.log(line);
   const course: Course = {
-    ...{ orders: new Orders(net.dir), only: values.only, tried: new Set(), say },
+    ...{ orders: new Orders(net.dir), only: values.only, tried: new Set(), owed: new Set(), say },
     counts: { killed: 0, failed: 0, missed: 0 },
   };
   const chosen = nodeSituations(victim).filter(({ name }) => name.includes(values.situation));

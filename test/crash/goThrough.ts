@@ -28,6 +28,8 @@ export interface Course {
   readonly only: string;
   /** Of earlier situations: they need not be gone through again. */
   readonly tried: Set<string>;
+  /** Came by chance and not again: a later situation may make up for them. */
+  readonly owed?: Set<string>;
   readonly counts: Counts;
   readonly say: (line: string) => void;
 }
@@ -60,18 +62,23 @@ async function momentsOf(situation: Situation, course: Course): Promise<readonly
 }
 
 export async function goThrough(situation: Situation, course: Course): Promise<void> {
-  const { orders, only, tried, counts, say } = course;
+  const { orders, only, tried, owed, counts, say } = course;
   const all = await momentsOf(situation, course);
-  const moments = all.filter((moment) => moment.includes(only) && !tried.has(moment));
+  const isOpen = (moment: string): boolean => !tried.has(moment) || owed?.has(moment) === true;
+  const moments = all.filter((moment) => moment.includes(only) && isOpen(moment));
   say(`\n${situation.name}: ${all.length} moments, ${moments.length} to go through`);
   for (const moment of moments) {
     tried.add(moment);
+    if (owed?.delete(moment)) counts.missed -= 1;
     const started = performance.now();
     const took = (): string => `${((performance.now() - started) / 1000).toFixed(1)} s`;
     try {
       const isKilled = await killAt(orders, situation, moment);
       if (isKilled) counts.killed += 1;
-      else counts.missed += 1;
+      else {
+        counts.missed += 1;
+        owed?.add(moment);
+      }
       say(`  killed ${moment}: ${isKilled ? 'nothing lost' : 'NEVER CAME AGAIN'}, ${took()}`);
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
