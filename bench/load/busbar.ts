@@ -51,8 +51,9 @@ export async function startBusbar(options: BusbarLoadOptions): Promise<LoadedNet
   const child = spawn(process.execPath, [...args, '--json'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  process.once('exit', () => child.kill());
-  const ended = once(child, 'exit');
+  const kill = (): boolean => child.kill();
+  process.once('exit', kill);
+  const ended = once(child, 'exit').finally(() => process.off('exit', kill));
   const nodes = await new Promise<readonly DevNode[]>((resolve, reject) => {
     let text = '';
     child.stdout.setEncoding('utf8').on('data', (part: string) => {

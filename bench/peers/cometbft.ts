@@ -115,6 +115,7 @@ export async function startCometBft(dir: string, accounts: number): Promise<Load
     },
     async stop() {
       socket.terminate();
+      process.off('exit', kill);
       kill();
       await ended;
     },
