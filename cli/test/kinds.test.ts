@@ -23,7 +23,7 @@ const ofNodes = textIn(
 
 for (const kind of TX_KINDS)
   test(`${kind} is sent by a command, or by nodes`, () => {
-    if (ofNodes.includes(`.send('${kind}'`)) return;
+    if (ofNodes.includes(`.send('${kind}'`) || text.includes(`sends('${kind}'`)) return;
     const sends = new RegExp(`kind: '${kind}'|of \\[.*'${kind}'.*\\] as const|, '${kind}'\\],`);
     assert.match(text, sends);
   });
