@@ -6,6 +6,8 @@
 // with 1 where a check failed, or where nobody came to a place.
 import { rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { publicKeyIn } from '../cli/src/network/files.js';
+import { compareBytes } from '../core/src/bytes.js';
 import { ProtocolError } from '../core/src/errors.js';
 import { PROGRAM } from '../cli/src/installation.js';
 import { type Course, goThrough, told } from '../test/crash/goThrough.js';
@@ -27,7 +29,7 @@ const { values } = parseArgs({
     keep: { type: 'boolean', default: false },
   },
 });
-const VICTIM = 'validator-1';
+const STRANGERS = ['validator-1', 'validator-2'] as const;
 
 async function network(): Promise<Processes> {
   // Makes the files; its processes are replaced by some that can be stopped one by one.
@@ -35,11 +37,15 @@ async function network(): Promise<Processes> {
   await made.up();
   await made.down();
   const net = await Processes.begin(made.dir);
-  makeStrangers(net.dir, [VICTIM, 'validator-2']);
+  makeStrangers(net.dir, STRANGERS);
   return net;
 }
 
 const net = await network();
+// The lower key dials first, and only who dials notes where the other one listens.
+const [one, other] = STRANGERS;
+const VICTIM =
+  compareBytes(publicKeyIn(net.dir, one), publicKeyIn(net.dir, other)) < 0 ? one : other;
 try {
   const others = net.names.filter((name) => name !== VICTIM);
   const victim = new Victim(net, VICTIM);
