@@ -1,16 +1,12 @@
 // `npm test`: everything that a change must pass, cheapest first, stopping at the first red stage.
-// Its last line is 'N passed, N failed'. A stage that ran no test is a failure: node --test ends
-// with 0 where its files hold none.
+// Its last line is 'N passed, N failed'. A stage that ran no test is a failure.
 //   node dist/tools/test.js [stage ...]     stages: tidy docs unit sim e2e
 // One more, by name only: `engine`, the unit tests for a second version of Node.js.
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-
-interface Count {
-  readonly passed: number;
-  readonly failed: number;
-}
+import { type Count, endAllFiles, runTestFiles } from './testFiles.js';
 
 interface Stage {
   readonly name: string;
@@ -19,33 +15,19 @@ interface Stage {
 
 const dist = (...parts: string[]): string => join('dist', ...parts);
 
-interface Ended {
-  readonly status: number;
-  readonly output: string;
-}
+/** Over twice as long as the longest test takes on two slow cores. */
+const SILENCE_MS = 10 * 60_000;
 
-/** Runs Node, shows what it prints, and keeps it. */
-function node(args: readonly string[]): Promise<Ended> {
-  return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-    let output = '';
-    child.stdout.setEncoding('utf8');
-    child.stdout.on('data', (text: string) => {
-      output += text;
-      process.stdout.write(text);
-    });
-    child.on('close', (status) => resolve({ status: status ?? 1, output }));
+/** Whether the tool ends with 0, and in time. */
+async function succeeds(args: readonly string[]): Promise<boolean> {
+  const child = spawn(process.execPath, args, {
+    stdio: ['ignore', 'inherit', 'inherit'],
+    timeout: SILENCE_MS,
+    killSignal: 'SIGKILL',
   });
-}
-
-/** Numbers of the spec reporter's closing lines. */
-function countOf({ status, output }: Ended): Count {
-  const number = (word: string): number =>
-    Number(new RegExp(`^\\S* ?${word} (\\d+)$`, 'm').exec(output)?.[1] ?? '0');
-  const passed = number('pass');
-  const failed = number('fail') + number('cancelled');
-  if (failed === 0 && (status !== 0 || passed === 0)) return { passed, failed: 1 };
-  return { passed, failed };
+  const [status, signal] = await once(child, 'exit');
+  if (status !== 0) console.log(`== failed (${signal ?? status}): node ${args.join(' ')}`);
+  return status === 0;
 }
 
 const testFiles = (dir: string): readonly string[] =>
@@ -65,19 +47,15 @@ const unitFiles = (): readonly string[] =>
 /** Many cases of pure rules: a quarter of the time, and the same on every engine. */
 const MANY_CASES = /naive|-properties|model\.test|settlements|sim\.test|conformance\.test/;
 
-async function nodeTests(files: readonly string[], concurrency: number): Promise<Count> {
-  // Without files node --test would run whatever it finds.
-  if (files.length === 0) return { passed: 0, failed: 1 };
-  const args = ['--test', '--test-reporter=spec', `--test-concurrency=${concurrency}`];
-  return countOf(await node([...args, ...files]));
-}
+const nodeTests = (files: readonly string[]): Promise<Count> =>
+  runTestFiles(files, { atOnce: 2, silenceMs: SILENCE_MS, print: console.log });
 
 /** Tools that check one thing each, at the same time: a pass or a failure of each. */
 const tools =
   (...commands: readonly (readonly string[])[]) =>
   async (): Promise<Count> => {
-    const ended = await Promise.all(commands.map(node));
-    const passed = ended.filter(({ status }) => status === 0).length;
+    const ended = await Promise.all(commands.map(succeeds));
+    const passed = ended.filter(Boolean).length;
     return { passed, failed: ended.length - passed };
   };
 
@@ -88,25 +66,18 @@ const seeds = (from: number, count: number): readonly string[] => [
 const STAGES: readonly Stage[] = [
   { name: 'tidy', run: tools([dist('tools', 'tidy.js')]) },
   { name: 'docs', run: tools([dist('tools', 'docs.js'), '--check']) },
-  {
-    name: 'unit',
-    run: () => nodeTests(unitFiles(), 2),
-  },
+  { name: 'unit', run: () => nodeTests(unitFiles()) },
   {
     name: 'sim',
     run: tools(seeds(1, 50), seeds(51, 50), [dist('sim', 'src', 'search', 'main.js')]),
   },
   // Most of their time they wait for blocks, periods and processes.
-  { name: 'e2e', run: () => nodeTests(testFiles(dist('test', 'e2e')), 2) },
+  { name: 'e2e', run: () => nodeTests(testFiles(dist('test', 'e2e'))) },
 ];
 
 const ENGINE: Stage = {
   name: 'engine',
-  run: () =>
-    nodeTests(
-      unitFiles().filter((file) => !MANY_CASES.test(file)),
-      2,
-    ),
+  run: () => nodeTests(unitFiles().filter((file) => !MANY_CASES.test(file))),
 };
 
 async function main(names: readonly string[]): Promise<void> {
@@ -125,4 +96,9 @@ async function main(names: readonly string[]): Promise<void> {
   process.exitCode = failed === 0 && passed > 0 ? 0 : 1;
 }
 
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+  process.once(signal, () => {
+    endAllFiles();
+    process.kill(process.pid, signal);
+  });
 await main(process.argv.slice(2));
