@@ -10,7 +10,7 @@ import {
   nobleBackend,
   nodeBackend,
   sodiumBackend,
-  tablesBackend,
+  moduleBackend,
 } from '../node/src/crypto/backend.js';
 import { type SignatureCase, gridCases } from '../test/compliance/ed25519Cases.js';
 
@@ -21,7 +21,7 @@ const { values } = parseArgs({
     vectors: { type: 'string' },
   },
 });
-const backends = [nobleBackend(), nodeBackend(), sodiumBackend(), tablesBackend()].filter(
+const backends = [nobleBackend(), nodeBackend(), sodiumBackend(), moduleBackend()].filter(
   (b) => b !== undefined,
 );
 

@@ -1,13 +1,13 @@
 // What a signature costs with the native module beside libsodium, where homes sign in turn.
-//   node dist/bench/signatures.js [--homes 2000] [--turns 120]
-// In a turn each home signs once. Tables are made on the way, and their time is counted.
+//   node dist/bench/signatures.js [--homes 2000] [--turns 5]
+// In a turn each home signs once. In the first the keys are new, and the time to remember them counts.
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { assert, present } from '../core/src/assert.js';
 import {
   type CryptoBackend,
+  moduleBackend,
   sodiumBackend,
-  tablesBackend,
   verdictsOf,
 } from '../node/src/crypto/backend.js';
 import { nativeModule } from '../node/src/crypto/native.js';
@@ -15,13 +15,12 @@ import { nativeModule } from '../node/src/crypto/native.js';
 const { values } = parseArgs({
   options: {
     homes: { type: 'string', default: '2000' },
-    turns: { type: 'string', default: '120' },
+    turns: { type: 'string', default: '5' },
   },
 });
 const BATCH = 20;
-const TURNS_OF_LINE = 10;
 const sodium = present(sodiumBackend(), 'libsodium loads');
-const tables = present(tablesBackend(), 'the native module is built: that needs Rust');
+const native = present(moduleBackend(), 'the native module is built: that needs Rust');
 const items = Array.from({ length: Number(values.homes) }, () => {
   const [{ publicKey, sign }, message] = [sodium.keyPair(randomBytes(32)), randomBytes(200)];
   return { publicKey, message, signature: sign(message) };
@@ -35,14 +34,10 @@ function cpuUsEach(backend: CryptoBackend): number {
   return (user + system) / items.length;
 }
 
-for (let turn = TURNS_OF_LINE; turn <= Number(values.turns); turn += TURNS_OF_LINE) {
-  let [ours, theirs] = [0, 0];
-  for (let i = 0; i < TURNS_OF_LINE; i++) {
-    ours += cpuUsEach(tables) / TURNS_OF_LINE;
-    theirs += cpuUsEach(sodium) / TURNS_OF_LINE;
-  }
+for (let turn = 1; turn <= Number(values.turns); turn++) {
+  const [ours, theirs] = [cpuUsEach(native), cpuUsEach(sodium)];
   console.log(
-    `turn ${turn}, ${nativeModule()?.tables()} tables: ${ours.toFixed(1)} us, ` +
+    `turn ${turn}, ${nativeModule()?.knownKeys()} keys known: ${ours.toFixed(1)} us, ` +
       `libsodium ${theirs.toFixed(1)} us: ${(theirs / ours).toFixed(2)} times as fast`,
   );
 }

@@ -27,6 +27,9 @@ function build(machine: string, target: string): boolean {
   if (!existsSync(join(CACHE, target)))
     console.error(`Building the native module for ${machine}: a minute, once.`);
   const args = ['build', '--release', '--quiet', '--target', target, '--target-dir', CACHE];
+  // The library then takes AVX-512 on a processor that has it, and AVX2 or neither on others.
+  if (target.startsWith('x86_64'))
+    args.push('--config', `target.${target}.rustflags=['--cfg=curve25519_dalek_backend="avx512"']`);
   // As Debian names its compilers for other machines.
   if (machine !== HERE)
     args.push('--config', `target.${target}.linker="${target.replace('-unknown', '')}-gcc"`);

@@ -5,8 +5,8 @@
 //! Results go into arrays of the caller, since making one here costs more than a hash. The caller
 //! never gives the same memory as input and as output.
 mod beacon;
+mod keys;
 mod list;
-mod tables;
 mod verify;
 
 use napi::{Error, Result};
@@ -58,10 +58,10 @@ pub fn verify(packed: &[u8], verdicts: Out) -> Result<()> {
     put(verdicts, &verify::verdicts(&items))
 }
 
-/// How many keys have a table.
+/// How many keys are remembered.
 #[napi]
-pub fn tables() -> u32 {
-    tables::count() as u32
+pub fn known_keys() -> u32 {
+    keys::count() as u32
 }
 
 #[napi]

@@ -13,7 +13,7 @@ import {
   nodeBackend,
   openCrypto,
   sodiumBackend,
-  tablesBackend,
+  moduleBackend,
 } from '../src/crypto/backend.js';
 import { nativeSha256 } from '../src/crypto/sha256.js';
 import { createVerifier, defaultWorkers } from '../src/crypto/verifier.js';
@@ -22,7 +22,7 @@ const backends = (): readonly CryptoBackend[] => [
   nobleBackend(),
   nodeBackend(),
   present(sodiumBackend(), 'sodium-native loads on the machine of the tests'),
-  ...[tablesBackend()].filter((backend) => backend !== undefined),
+  ...[moduleBackend()].filter((backend) => backend !== undefined),
 ];
 
 test('twelve cases: the same row in every backend', () => {

@@ -1,4 +1,4 @@
-// The native module against libsodium and the pure code: with and without the table of a key.
+// The native module against libsodium and the pure code: with new keys and with known ones.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
@@ -10,19 +10,25 @@ import { toHex, u32be } from '../../core/src/bytes.js';
 import { sha256 } from '../../core/src/hash.js';
 import { listRoot } from '../../core/src/merkle.js';
 import { gridCases, twelveCases } from '../../test/compliance/ed25519Cases.js';
-import { fastestBackend, sodiumBackend, verdictsOf } from '../src/crypto/backend.js';
+import { fastestBackend, moduleBackend, sodiumBackend, verdictsOf } from '../src/crypto/backend.js';
 import { nativeBls } from '../src/crypto/bls.js';
 import { nativeModule } from '../src/crypto/native.js';
 import { nativeSha256 } from '../src/crypto/sha256.js';
-import type { VerifyItem } from '../src/crypto/verifyJob.js';
+import { packItems, type VerifyItem } from '../src/crypto/verifyJob.js';
 
 /** Where CI has Rust, a module that does not build or load is a failure. */
 const isExpected = process.env.CI === 'true' && spawnSync('cargo', ['-V']).status === 0;
 const withModule = { skip: !isExpected && nativeModule() === undefined && 'no native module' };
 const native = () => present(nativeModule(), 'the module loads');
 const sodium = present(sodiumBackend(), 'libsodium');
-const verify = (items: readonly VerifyItem[]): boolean[] => verdictsOf(fastestBackend(), items);
 const times = (count: number, item: VerifyItem): VerifyItem[] => new Array(count).fill(item);
+
+/** By the module alone: no second library makes up for it. */
+function verify(items: readonly VerifyItem[]): boolean[] {
+  const verdicts = Buffer.alloc(items.length);
+  native().verify(packItems(items), verdicts);
+  return [...verdicts].map((verdict) => verdict === 1);
+}
 
 function signedBy(home: number): VerifyItem {
   const { publicKey, sign } = sodium.keyPair(sha256(u32be(home)));
@@ -33,20 +39,19 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
   return bytes.map((byte, i) => (i === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
 }
 
-test('the verdicts of libsodium on the grid, with tables and without', withModule, () => {
+test('the verdicts of libsodium on the grid, with new and known keys', withModule, () => {
   const cases = [...twelveCases(), ...gridCases(900, 'tables')];
   const want = verdictsOf(sodium, cases);
   assert.deepEqual(verify(cases), want);
   const good = cases.filter((_, i) => want[i]);
   assert.ok(good.some(({ name }) => name === 'torsion in A'));
-  for (const item of good) assert.ok(verify(times(100, item)).every(Boolean));
-  assert.equal(native().tables(), new Set(good.map(({ publicKey }) => toHex(publicKey))).size);
+  assert.equal(native().knownKeys(), new Set(good.map(({ publicKey }) => toHex(publicKey))).size);
   assert.deepEqual(verify(cases), want);
 });
 
-test('with a table, no flipped bit passes or harms its neighbours', withModule, () => {
+test('with a known key, no flipped bit passes or harms its neighbours', withModule, () => {
   const item = signedBy(0);
-  verify(times(100, item));
+  verify([item]);
   for (const part of ['signature', 'message', 'publicKey'] as const)
     for (let bit = 0; bit < item[part].length * 8; bit++) {
       const spoilt = { ...item, [part]: flipped(item[part], bit) };
@@ -54,14 +59,20 @@ test('with a table, no flipped bit passes or harms its neighbours', withModule, 
     }
 });
 
-test('tables come one by one, and not for forgeries or keys that sign once', withModule, () => {
-  const before = native().tables();
-  const homes = Array.from({ length: 200 }, (_, i) => signedBy(i + 1));
-  verify(homes);
-  verify(times(200, { ...signedBy(1), message: u32be(0) }));
-  assert.equal(native().tables(), before);
-  for (let period = 0; period < 4; period++) verify(homes);
-  assert.equal(native().tables(), before + 5);
+test('a key is remembered once, and not for a forgery', withModule, () => {
+  const before = native().knownKeys();
+  verify([{ ...signedBy(1), message: u32be(0) }]);
+  assert.equal(native().knownKeys(), before);
+  const homes = Array.from({ length: 2000 }, (_, i) => signedBy(i + 1));
+  for (let turn = 0; turn < 2; turn++)
+    assert.ok(verify([...times(2, signedBy(1)), ...homes]).every(Boolean));
+  assert.equal(native().knownKeys(), before + homes.length);
+});
+
+test('a module that refuses good signatures does not part a node from others', withModule, () => {
+  const mistaken = moduleBackend({ ...native(), verify: (_, verdicts) => void verdicts.fill(0) });
+  const items = [signedBy(1), { ...signedBy(1), message: u32be(0) }];
+  assert.deepEqual(verdictsOf(present(mistaken, 'a backend'), items), [true, false]);
 });
 
 test('roots of lists are those of the pure code', withModule, () => {

@@ -23,7 +23,7 @@ export interface KeyPair {
 }
 
 export interface CryptoBackend {
-  readonly name: 'tables' | 'sodium' | 'node:crypto' | 'noble';
+  readonly name: 'module' | 'sodium' | 'node:crypto' | 'noble';
   /** The strict predicate; never throws on bad input. */
   verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean;
   /** Where many in one call are faster than one by one. */
@@ -37,21 +37,28 @@ export const verdictsOf = (backend: CryptoBackend, items: readonly VerifyItem[])
   backend.verifyMany?.(items) ??
   items.map(({ publicKey, message, signature }) => backend.verify(publicKey, message, signature));
 
-/** Verifies with tables of the keys that sign often; undefined without the native module. */
-export function tablesBackend(): CryptoBackend | undefined {
-  const native = nativeModule();
+/**
+ * undefined without the native module. What the module refuses, another library judges again: its
+ * arithmetic differs by processor, and a mistake in it would show as a good signature that this
+ * node alone does not take.
+ */
+export function moduleBackend(native = nativeModule()): CryptoBackend | undefined {
   if (native === undefined) return undefined;
+  const other = sodiumBackend() ?? nodeBackend();
   const verifyMany = (items: readonly VerifyItem[]): boolean[] => {
     const verdicts = Buffer.allocUnsafe(items.length);
     native.verify(packItems(items), verdicts);
-    return items.map((_, i) => verdicts[i] === 1);
+    return items.map(
+      ({ publicKey, message, signature }, i) =>
+        verdicts[i] === 1 || other.verify(publicKey, message, signature),
+    );
   };
   return {
-    name: 'tables',
+    name: 'module',
     verifyMany,
     verify: (publicKey, message, signature) =>
       verifyMany([{ publicKey, message, signature }])[0] === true,
-    keyPair: (sodiumBackend() ?? nodeBackend()).keyPair,
+    keyPair: other.keyPair,
   };
 }
 
@@ -125,7 +132,7 @@ export const nobleBackend = (): CryptoBackend => ({
 });
 
 export const fastestBackend = (): CryptoBackend =>
-  tablesBackend() ?? sodiumBackend() ?? nodeBackend();
+  moduleBackend() ?? sodiumBackend() ?? nodeBackend();
 
 /** The fastest backend, and native hashes; `notice` hears when only Node's own is there. */
 export function openCrypto(notice: (message: string) => void): CryptoBackend {

@@ -5,8 +5,8 @@ import { createRequire } from 'node:module';
 export interface NativeModule {
   /** Of items as `packItems` lays them out. */
   verify(packed: Uint8Array, verdicts: Uint8Array): void;
-  /** How many keys have a table. */
-  tables(): number;
+  /** How many keys are remembered, and so verified faster. */
+  knownKeys(): number;
   sha256(bytes: Uint8Array, hash: Uint8Array): void;
   /** Each item has its length before it: u32, big-endian. */
   listRoot(packed: Uint8Array, root: Uint8Array): void;
