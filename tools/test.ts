@@ -45,7 +45,10 @@ const unitFiles = (): readonly string[] =>
   );
 
 /** Many cases of pure rules: a quarter of the time, and the same on every engine. */
-const MANY_CASES = /naive|-properties|model\.test|settlements|sim\.test|conformance\.test/;
+const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test/;
+
+/** What runs in a browser, or is no part of the program. */
+const NOT_ON_NODE = /^dist.(desk|sim|tools)./;
 
 const nodeTests = (files: readonly string[]): Promise<Count> =>
   runTestFiles(files, { atOnce: 2, silenceMs: SILENCE_MS, print: console.log });
@@ -77,7 +80,8 @@ const STAGES: readonly Stage[] = [
 
 const ENGINE: Stage = {
   name: 'engine',
-  run: () => nodeTests(unitFiles().filter((file) => !MANY_CASES.test(file))),
+  run: () =>
+    nodeTests(unitFiles().filter((file) => !MANY_CASES.test(file) && !NOT_ON_NODE.test(file))),
 };
 
 async function main(names: readonly string[]): Promise<void> {
