@@ -81,6 +81,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   terms: 'public',
   closeMarket: 'public',
   verify: 'public',
+  describeMeter: 'meter',
+  replaceMeter: 'meter',
 };
 
 /**

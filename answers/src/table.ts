@@ -17,6 +17,7 @@ import { invitationMethods } from './invitation.js';
 import { journalMethods } from './journal.js';
 import { lightMethods } from './light.js';
 import { marketMethods } from './market.js';
+import { meterMethods } from './meters.js';
 import { type AnyMethod, method } from './method.js';
 import { neighbourMethods } from './neighbours.js';
 import { nodeMethods } from './node.js';
@@ -62,6 +63,7 @@ const called = {
   ...quoteMethods,
   ...settlementMethods,
   ...readingMethods,
+  ...meterMethods,
   ...offerMethods,
   ...signatureMethods,
   ...certificateMethods,

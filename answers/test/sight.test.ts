@@ -143,6 +143,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     tx_get: txs,
     account_get: both(accounts, { proof: true }),
     account_list: [{}],
+    meter_list: [{}],
     account_journal: accounts,
     account_bill: accounts.map((one) => ({ ...one, from: '0', to: '9000000' })),
     account_neighbours: accounts.map((one) => ({ ...one, from: '0', to: '999999999999999' })),

@@ -9,6 +9,7 @@ import { joinBytes, joinDigits, type JoinStatement } from '../../core/src/joinin
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 import { moneyIn } from './arguments.js';
 import { confirmed } from './keystore.js';
+import { type FactOptions, type Facts, factsIn } from './meterBinding.js';
 import { printDiagnostic, printFound, printJson, printLine } from './print.js';
 import {
   accountAt,
@@ -23,7 +24,7 @@ type Waiting = ResultOf<'home_invitations'>['invitations'][number];
 type Asked = NonNullable<Waiting['request']>;
 
 /** What the operator typed stands before the invitation, and that before the household. */
-export interface AdmitHomeOptions extends SubmitOptions {
+export interface AdmitHomeOptions extends SubmitOptions, FactOptions {
   readonly maxImportW: bigint | undefined;
   readonly maxExportW: bigint | undefined;
   readonly green: boolean | undefined;
@@ -104,6 +105,8 @@ export async function admitHome(
   const { request, plan, name } = found;
   checkNumber(found);
   const facts = factsOf(actor, found, options);
+  // The household has made the key of its meter.
+  const described = factsIn(actor, options, 'home');
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
   await checkFree(actor, home, request);
   const digits = digitsOf(actor.chainId, request);
@@ -124,6 +127,7 @@ export async function admitHome(
     say(`${money} ${actor.parameters.money.currency} issued`);
   if (await bind(actor, home, { number, market: facts.market, options }))
     say(`meter bound in market ${facts.market}`);
+  if (described !== undefined) await describe(actor, home, described);
   const account = printAccount(home);
   if (options.json === true) printJson({ account, number: String(number), name, digits });
   else printLine(`account ${account}`);
@@ -214,6 +218,13 @@ async function bind(actor: Actor, home: AccountId, { number, market, options }: 
   };
   await submitTx(actor, { kind: 'bindMeter', body }, { ...options, wait: true });
   return true;
+}
+
+/** Nothing where that was done before. */
+async function describe(actor: Actor, participant: AccountId, facts: Facts): Promise<void> {
+  if ((await accountAt(actor.client, participant))?.meter?.keyHolder !== 'unknown') return;
+  const body = { market: '', participant, ...facts };
+  await submitTx(actor, { kind: 'describeMeter', body }, { wait: true });
 }
 
 const SALT_BYTES = 8;

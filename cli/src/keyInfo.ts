@@ -70,3 +70,16 @@ export function publicKeyIn(path: string): PublicKey {
 /** An account by its id, or by its key file. Throws NOT_FOUND, KEY_FILE. */
 export const accountNamed = (text: string, chainId: Hash): AccountId =>
   existsSync(text) ? accountIdOf(chainId, publicKeyIn(text)) : parseAccount(text);
+
+export interface GivenKey {
+  readonly publicKey?: string;
+  readonly keyOf?: string;
+}
+
+/** The key of somebody else, by --public-key or --key-of. Throws USAGE, KEY_FILE. */
+export function givenKey({ publicKey, keyOf: file }: GivenKey): PublicKey {
+  if (file !== undefined && publicKey === undefined) return publicKeyIn(file);
+  const bytes = fromHex(publicKey ?? '', PUBLIC_KEY_BYTES);
+  if (bytes !== undefined && file === undefined) return bytes as PublicKey;
+  throw new ProtocolError('USAGE', 'give the key with --public-key HEX or --key-of FILE');
+}

@@ -220,6 +220,10 @@ export const MAX_PERIODS_AHEAD = 2976;
 export const MAX_TERMS_AHEAD_MS = 315_576_000_000n;
 /** Periods of one listing. */
 export const MAX_LISTING_PERIODS = 96;
+/** Coarsest step of a register, Wh: no shortfall up to the step of its meter costs a home. */
+export const MAX_RESOLUTION_WH = 1000n;
+/** Least value at which a register may roll over, Wh. */
+export const MIN_WRAP_WH = 1_000_000n;
 /** Labels of one certificate, and so the most ranges that it can list as its origin. */
 export const LABELS_PER_CERTIFICATE = 1000;
 /** Ranges of labels in one leaf of a queue: a producer may keep thousands for years. */

@@ -45,11 +45,12 @@ export interface Rules {
 const OF_VERSION_3 = ['metered', 'limits', 'unbindMeter'] as const;
 /** What version 4 brought (consensus 1.2a). */
 const OF_VERSION_4 = ['nickname'] as const;
-/** What version 5 brought (consensus 3.8, 4.5, 6.2, 8.5). */
+/** What version 5 brought (consensus 3.8, 4.5, 6.2, 8.5; meters-and-grid "Meters"). */
 const OF_VERSION_5 = [
   ...['approve', 'upgrade', 'join', 'leave', 'newKey'],
   ...['reclaim', 'beaconKey', 'evidence', 'reinstate'],
   ...['terms', 'closeMarket', 'verify'],
+  ...['describeMeter', 'replaceMeter'],
 ] as const;
 
 const VERSION_2: Rules = {

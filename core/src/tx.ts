@@ -49,6 +49,7 @@ import {
   MAX_TX_ITEMS,
 } from './limits.js';
 import { listingFields } from './listing.js';
+import { METER_BODIES } from './meters.js';
 import { SIGNATURE_BYTES } from './ed25519.js';
 import { Slab } from './slab.js';
 
@@ -324,7 +325,12 @@ const TRADE_BODIES = records({
 });
 
 /** Every transaction kind with the form of its body. */
-export const BODIES = { ...TRADE_BODIES, ...CHANGE_BODIES, ...CONDUCT_BODIES } as const;
+export const BODIES = {
+  ...TRADE_BODIES,
+  ...CHANGE_BODIES,
+  ...CONDUCT_BODIES,
+  ...METER_BODIES,
+} as const;
 
 export type TxKind = keyof typeof BODIES;
 export type BodyOf<K extends TxKind> = ValueOf<(typeof BODIES)[K]>;

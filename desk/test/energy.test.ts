@@ -81,6 +81,7 @@ test('free is what is neither promised nor on sale, and never less than nothing'
 test('each period says how it was counted, and a gap is one', () => {
   const reading = (i: number, spread = false) => ({
     ...{ endMs: String(i * PERIOD_MS), importWh: '0', exportWh: '0', sequence: '1', spread },
+    keyHolder: 'unknown' as const,
   });
   const settled = (i: number, quality: string) => ({
     ...{ market: 'spot', period: String(i - 1), endMs: String(i * PERIOD_MS), quality },

@@ -69,6 +69,23 @@ test('a reading that is wrong or refused does not keep back those after it', () 
   assert.equal(next(3 * PERIOD_MS), 4);
 });
 
+test('readings go on over a rollover, and with a new meter once the chain knows of it', () => {
+  const past = new MeterPast(new MemoryKeep());
+  for (const [i, importWh] of [20n, 40n].entries())
+    past.add({ endMs: (i + 2) * PERIOD_MS, importWh, exportWh: 0n });
+  const wallet = { read: () => ({ id: '', bytes: '' }) };
+  const next = (known: object) => {
+    const options = { past, wallet, market, maxTxWindowMs: 3_600_000, refusedMs: 0 };
+    const old = { endMs: BigInt(PERIOD_MS), importWh: 999_990n, exportWh: 0n };
+    const found = nextReading(options, { ...old, ...known }, 5 * PERIOD_MS);
+    return typeof found === 'object' ? found.endMs / PERIOD_MS : found;
+  };
+  assert.equal(next({}), 'fallen');
+  assert.equal(next({ wrapWh: 1_000_000n }), 2);
+  assert.equal(next({ wrapWh: 2_000_000n }), 'fallen');
+  assert.equal(next({ endMs: BigInt(2.5 * PERIOD_MS), importWh: 0n }), 3);
+});
+
 test('terms that do not read end nothing, and who slept looks at once', async () => {
   const clock = { rate: 1, nowMs: 30 * DAY_MS, now: () => clock.nowMs, wallAt: (ms: number) => ms };
   const said: string[] = [];

@@ -19,6 +19,7 @@ import {
   METERS,
   NICKNAMES,
 } from '../../../state/src/schema.js';
+import { METER_FACTS, type MeterFacts, NO_FACTS } from '../../../state/src/meters/tables.js';
 import { isSuspended, marketOfMeter } from '../../../state/src/tx/context.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import { type Leaves, notHere } from '../read.js';
@@ -27,6 +28,8 @@ import type { Profile } from './schemas.js';
 export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profile {
   const balance = read(BALANCES, id) ?? notHere('the account');
   const account = read(ACCOUNTS, id);
+  // Named with the meter: who asks for proofs gets both with one question.
+  if (account?.partner && account.role !== 'meter') factsOf({ read, chain }, account.partner);
   const own = meterOf(read, id);
   const market = own && marketNow(chain, own.meter, timeMs);
   return {
@@ -37,9 +40,7 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
     nickname: nicknameOf({ read, chain }, id),
     ...balance,
     ...standingOf(read, id, market === undefined ? undefined : marketOf(chain, market)),
-    meter: own
-      ? { ...own.meter, id: printAccount(own.id), participant: printAccount(own.meter.participant) }
-      : null,
+    meter: own ? meterView({ read, chain }, own) : null,
     market: market ?? null,
   };
 }
@@ -47,6 +48,23 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
 /** Chains of earlier versions have none: their nodes know no such leaf. */
 const nicknameOf = ({ read, chain }: Pick<Leaves, 'read' | 'chain'>, id: AccountId): string =>
   RULES[chain.version].lacks.includes('nickname') ? '' : (read(NICKNAMES, id)?.name ?? '');
+
+/** Likewise. */
+export const factsOf = (
+  { read, chain }: Pick<Leaves, 'read' | 'chain'>,
+  id: AccountId,
+): MeterFacts =>
+  RULES[chain.version].lacks.includes('describeMeter')
+    ? NO_FACTS
+    : (read(METER_FACTS, id) ?? NO_FACTS);
+
+export function meterView(
+  leaves: Pick<Leaves, 'read' | 'chain'>,
+  { id, meter }: { readonly id: AccountId; readonly meter: Meter },
+): NonNullable<Profile['meter']> {
+  const { heldSinceMs: _, ...facts } = factsOf(leaves, id);
+  return { ...meter, ...facts, id: printAccount(id), participant: printAccount(meter.participant) };
+}
 
 /** The meter of an account: its own record, or that of its participant's meter. */
 export function meterOf(read: ReadLeaf, id: AccountId) {

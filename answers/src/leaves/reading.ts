@@ -15,6 +15,7 @@ import {
 } from '../../../state/src/schema.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import { type Leaves, notHere } from '../read.js';
+import { factsOf } from './account.js';
 import type { ReadingQuestion, ReadPeriod, ReadRegisters } from './schemas.js';
 
 function findMeter(read: ReadLeaf, name: string): { id: AccountId; meter: Meter } {
@@ -31,11 +32,13 @@ function findMeter(read: ReadLeaf, name: string): { id: AccountId; meter: Meter 
 export function readingsOf(leaves: Leaves, { meter: name, ...range }: ReadingQuestion) {
   const { read } = leaves;
   const { id, meter } = findMeter(read, name);
+  const { keyHolder: holder, heldSinceMs } = factsOf(leaves, id);
   const readings: ReadRegisters[] = [];
   const periods: ReadPeriod[] = [];
   for (const endMs of endsOf(leaves, meter, range)) {
     const found = read(REGISTERS, { meter: id, endMs: endMs as ChainMs });
-    if (found !== undefined) readings.push({ endMs, ...found });
+    const keyHolder = endMs >= heldSinceMs ? holder : 'unknown';
+    if (found !== undefined) readings.push({ endMs, ...found, keyHolder });
     const settled = settledAt(leaves, meter, endMs);
     if (settled !== undefined) periods.push(settled);
   }

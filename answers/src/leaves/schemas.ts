@@ -1,6 +1,7 @@
 // The answers that single leaves give, field by field. The files beside this one take only its
 // types, so that browsers load no schema library; the methods one folder up take the schemas.
 import { z } from 'zod';
+import { KEY_HOLDERS } from '../../../core/src/meters.js';
 import { WAITS } from '../../../state/src/markets/reputation/waits.js';
 import {
   accountText,
@@ -18,6 +19,8 @@ import {
 } from '../forms.js';
 import { own } from '../hide.js';
 
+export const keyHolder = z.enum(KEY_HOLDERS);
+
 export const meter = z.object({
   id: accountText('its account'),
   number: own(text('the number on it')),
@@ -26,9 +29,15 @@ export const meter = z.object({
   fromPeriod: integer('first period in `market`; of a meter that is not bound any more: chain ms'),
   previousMarket: text('where it is enrolled before; empty: nowhere'),
   sequence: integer('number of the newest accepted reading'),
-  endMs: integer('end of the newest accepted period, chain ms'),
-  importWh: own(integer('register there')),
-  exportWh: own(integer('register there')),
+  endMs: integer('end of the newest accepted period, or `replacedMs` if that is later; chain ms'),
+  importWh: own(integer('what it showed then')),
+  exportWh: own(integer('what it showed then')),
+  keyHolder: keyHolder.describe('who signs its readings: a gateway of the operator, or the home'),
+  resolutionWh: integer('step in which it counts; 0: not known'),
+  wrapWh: own(integer('at which its registers begin again with 0; 0: never')),
+  replacedMs: own(integer('when it took the place of another one, chain ms; 0: it did not')),
+  carriedImportWh: own(signed('added to what it shows: of earlier meters and rollovers')),
+  carriedExportWh: own(signed('added to what it shows: of earlier meters and rollovers')),
 });
 
 export const credit = z
@@ -208,10 +217,11 @@ export type SettlementLine = z.output<typeof settlementLine>;
 
 export const registers = z.object({
   endMs: integer('end of the period, chain ms'),
-  importWh: integer('register there'),
-  exportWh: integer('register there'),
+  importWh: integer('register there, counted on over rollovers and exchanges'),
+  exportWh: integer('register there, counted on over rollovers and exchanges'),
   sequence: integer('number of the reading'),
   spread: flag('estimated: a gap was spread over its periods'),
+  keyHolder: keyHolder.describe('who held the key of the meter then; home: signed at home'),
 });
 
 export type ReadRegisters = z.output<typeof registers>;

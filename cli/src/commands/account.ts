@@ -118,6 +118,9 @@ function printAccountView(a: ResultOf<'account_get'>, scale: Scale, currency: st
     const energy = (text: string): string => printMinimal(BigInt(text), ENERGY_DECIMALS);
     const { number, importWh, exportWh } = a.meter;
     printLine(`meter      ${number}  in ${energy(importWh)} kWh, out ${energy(exportWh)} kWh`);
+    const { keyHolder = 'unknown', resolutionWh } = a.meter;
+    if (keyHolder !== 'unknown')
+      printLine(`readings   signed by the ${keyHolder}, in steps of ${resolutionWh} Wh`);
   }
   if (a.market !== null) printLine(`market     ${a.market || 'none'}`);
   printLine(`at         block ${a.at.height} (${a.at.status})`);

@@ -1,22 +1,18 @@
 // `busbar admit`, `suspend`, `readmit`: the centre lets accounts in and out (consensus 1.3, 1.5),
 // and binds meters to homes.
 import type { Command } from 'commander';
-import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import type { ChainMs } from '../../../core/src/amount.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
-import {
-  type AccountId,
-  accountIdOf,
-  printAccount,
-  type PublicKey,
-} from '../../../core/src/ids.js';
+import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { admitHome, listRequests } from '../admitHome.js';
 import { energyIn, moneyPointed, pointed, wholeOf } from '../arguments.js';
 import { openClient } from '../client.js';
 import { gridNodes } from '../feeder.js';
-import { accountNamed, publicKeyIn } from '../keyInfo.js';
+import { givenKey } from '../keyInfo.js';
+import { bindMeter, type FactOptions, withFacts } from '../meterBinding.js';
 import { wholeOption } from '../network/local.js';
 import { printDiagnostic } from '../print.js';
 import { sends, type Typed } from '../sends.js';
@@ -28,7 +24,7 @@ import {
   withSubmit,
 } from '../submit.js';
 
-interface AdmitOptions extends SubmitOptions {
+interface AdmitOptions extends SubmitOptions, FactOptions {
   readonly publicKey?: string;
   readonly keyOf?: string;
   readonly role: string;
@@ -58,12 +54,10 @@ Examples:
   $ busbar admit --request 1 --key centre.json --dir ./net
   $ busbar admit --key-of home.json --max-import 17 --max-export 10 --key centre.json --dir ./net
   $ busbar admit --role meter --key-of meter.json --participant bb1... --number 000000000001 \\
-      --market spot --key centre.json --dir ./net --wait
-  $ busbar admit --role meter --participant bb1... --number 000000000002 --import 0.5 \\
-      --key centre.json --dir ./net   # in place of one that has ended (busbar meter end)`;
+      --market spot --key centre.json --dir ./net --wait`;
 
 export function register(program: Command): void {
-  withSubmit(program.command('admit'))
+  withFacts(withSubmit(program.command('admit')))
     .description('admit an account, or bind a meter to one (centre only)')
     .option('--public-key <hex>', 'public key of the account or meter')
     .option('--key-of <file>', 'its key file, instead of --public-key; only the public key is read')
@@ -109,13 +103,6 @@ export function register(program: Command): void {
 
 const whom = (_: Typed, { account }: BodyOf<'readmit'>) => ({ account: printAccount(account) });
 
-function keyOf({ publicKey, keyOf: file }: AdmitOptions): PublicKey {
-  if (file !== undefined && publicKey === undefined) return publicKeyIn(file);
-  const bytes = fromHex(publicKey ?? '', 32);
-  if (bytes !== undefined && file === undefined) return bytes as PublicKey;
-  throw new ProtocolError('USAGE', 'give the key with --public-key HEX or --key-of FILE');
-}
-
 /** A validator is refused with what to do instead (submit.ts). */
 function roleOf(text: string): 'prosumer' | 'full' | 'validator' {
   if (text === 'prosumer' || text === 'full' || text === 'validator') return text;
@@ -132,9 +119,9 @@ function commitmentOf(text: string | undefined) {
 async function admit(options: AdmitOptions, command: Command): Promise<void> {
   if (options.requests === true) return listRequests(openClient(options), options.json === true);
   if (options.request !== undefined) return admitWaiting(options.request, options, command);
-  if (options.role === 'meter') return bindMeter(options);
+  if (options.role === 'meter') return admitMeter(options);
   const actor = await openCentre(options);
-  const publicKey = keyOf(options);
+  const publicKey = givenKey(options);
   const body = {
     market: '',
     publicKey,
@@ -192,37 +179,8 @@ async function warn(actor: Actor, body: BodyOf<'admit'>): Promise<void> {
   );
 }
 
-async function bindMeter(options: AdmitOptions): Promise<void> {
-  const { participant, number } = options;
+function admitMeter({ participant, number, ...options }: AdmitOptions): Promise<void> {
   if (participant === undefined || number === undefined)
     throw new ProtocolError('USAGE', 'a meter needs --participant and --number');
-  if (!/^[0-9]{12}$/.test(number)) throw new ProtocolError('USAGE', '--number: expected 12 digits');
-  const actor = await openCentre(options);
-  const home = accountNamed(participant, actor.chainId);
-  const isNamed = options.publicKey !== undefined || options.keyOf !== undefined;
-  const before = isNamed ? undefined : await meterBefore(actor, home);
-  const meterKey = before?.publicKey ?? keyOf(options);
-  const body = {
-    market: options.market || (before?.market ?? ''),
-    participant: home,
-    number,
-    meterKey,
-    importWh: energyIn(options.import, 'import') as WattHour,
-    exportWh: energyIn(options.export, 'export') as WattHour,
-  };
-  const about = {
-    account: printAccount(accountIdOf(actor.chainId, meterKey)),
-    participant: printAccount(home),
-    number,
-  };
-  await submitAndPrint(actor, { kind: 'bindMeter', body, about }, options);
-}
-
-/** Key and market of the meter that a home had, for the one that takes its place. */
-async function meterBefore({ client }: Actor, home: AccountId) {
-  const { meter } = await client.call('account_get', { account: printAccount(home) });
-  if (meter === null) return undefined;
-  const { publicKey } = await client.call('account_get', { account: meter.id });
-  const key = publicKey === null ? undefined : fromHex(publicKey, 32);
-  return key && { publicKey: key as PublicKey, market: meter.previousMarket };
+  return bindMeter(participant, { ...options, number });
 }

@@ -5,11 +5,12 @@ import { sends } from '../sends.js';
 import { openCentre, withSubmit } from '../submit.js';
 
 const HELP = `
+Registers are those that busbar meter show lists: they count on over rollovers and exchanges.
 The old settlement stays available: busbar rpc market_settlement with "version".
 
 Example:
   $ busbar correct bb1... --market spot --end 1782021600000 --import 12.3 --export 0.4 \\
-      --reason "meter exchanged" --key centre.json --dir ./net`;
+      --reason "misread" --key centre.json --dir ./net`;
 
 export function register(program: Command): void {
   withSubmit(program.command('correct'))

@@ -1,13 +1,12 @@
-// `busbar meter read|enrol|end|show`: a reading signed by the meter's key, a change of the market
-// that settles it, the end of its binding, and what a meter has sent.
+// `busbar meter read|enrol|show`: a reading signed by the meter's key, a change of the market that
+// settles it, and what a meter has sent. What the centre does: meterCentre.ts.
 import type { Command } from 'commander';
-import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import type { ChainMs } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { energyIn, pointed, wholeOf } from '../arguments.js';
+import { energyIn, wholeOf } from '../arguments.js';
 import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
-import { accountNamed } from '../keyInfo.js';
 import { printJson, printLine, printFound, printTable } from '../print.js';
 import { sends, type Typed } from '../sends.js';
 import {
@@ -18,6 +17,7 @@ import {
   type SubmitOptions,
   withSubmit,
 } from '../submit.js';
+import { registerOfCentre } from './meterCentre.js';
 
 interface ReadOptions extends SubmitOptions {
   readonly import: string;
@@ -26,23 +26,11 @@ interface ReadOptions extends SubmitOptions {
   readonly sequence?: string;
 }
 
-interface EndOptions extends SubmitOptions {
-  readonly import?: string;
-  readonly export?: string;
-}
-
 interface ShowOptions extends NodeOptions {
   readonly from?: string;
   readonly to?: string;
   readonly json?: boolean;
 }
-
-const END_HELP = `
-The home is billed up to these registers. Its meter number is free at once; the home itself can have
-another meter as soon as its last period is settled (busbar admit --role meter).
-
-Example:
-  $ busbar meter end bb1... --import 40321.5 --export 0 --key centre.json --dir ./net --wait`;
 
 export function register(program: Command): void {
   const meter = program
@@ -71,13 +59,7 @@ export function register(program: Command): void {
       '\nExample:\n  $ busbar meter enrol --market street --key home.json --dir ./net --wait',
     )
     .action(sends('enrol', { read: { node: gridNodeOf } }));
-  withSubmit(meter.command('end'))
-    .description('take the meter from a home that moved out or got another one (centre only)')
-    .argument('<account>', 'account of the home (bb1...), or its key file')
-    .option('--import <kWh>', 'import register that it showed last; default: the newest reading')
-    .option('--export <kWh>', 'export register that it showed last; default: the newest reading')
-    .addHelpText('after', END_HELP)
-    .action(end);
+  registerOfCentre(meter);
   withNode(meter.command('show'))
     .description('show readings of a meter')
     .argument('<meter>', 'meter number, account of the meter, or account of its participant')
@@ -127,29 +109,6 @@ async function gridNodeOf({ gridNode }: Typed, { client, account }: Actor): Prom
   return gridNode ?? connection?.node ?? '';
 }
 
-async function end(text: string, options: EndOptions): Promise<void> {
-  const actor = await openActor(options);
-  const participant = accountNamed(text, actor.chainId);
-  const account = printAccount(participant);
-  const { meter } = await actor.client.call('account_get', { account });
-  if (meter === null) throw new ProtocolError('UNKNOWN_METER', `${account} has no meter`);
-  const body = {
-    market: '',
-    participant,
-    importWh: lastOf(options.import, meter.importWh, 'import'),
-    exportWh: lastOf(options.export, meter.exportWh, 'export'),
-  };
-  const about = { account, number: meter.number ?? '' };
-  await submitAndPrint(actor, { kind: 'unbindMeter', body, about }, options);
-}
-
-/** Many meters show whole kWh, and their readings are finer: a part of one is no step back. */
-function lastOf(typed: string | undefined, known: string | undefined, name: string): WattHour {
-  const newest = BigInt(known ?? 0) as WattHour;
-  const shown = typed === undefined ? newest : energyIn(pointed(typed), name);
-  return shown < newest && newest - shown < 1000n ? newest : shown;
-}
-
 /** The newest end of a period of the market. */
 async function lastEnd(actor: Actor, market: string): Promise<bigint> {
   const found = actor.parameters.markets.find(({ id }) => id === market);
@@ -159,9 +118,12 @@ async function lastEnd(actor: Actor, market: string): Promise<bigint> {
   return ((await chainNow(actor)) / periodMs) * periodMs;
 }
 
+const SIGNED = { unknown: '', operator: 'the operator', home: 'the home' } as const;
+
 async function show(meter: string, options: ShowOptions): Promise<void> {
   const { from, to } = options;
-  const found = await openClient(options).call('meter_readings', {
+  const client = openClient(options);
+  const found = await client.call('meter_readings', {
     meter,
     ...(from !== undefined && { from }),
     ...(to !== undefined && { to }),
@@ -169,11 +131,19 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
   if (options.json === true) return printJson(found);
   const energy = (text: string): string => printMinimal(BigInt(text), ENERGY_DECIMALS);
   printLine(`meter ${found.meter} of ${found.participant}`);
+  const { meter: own } = await client.call('account_get', { account: found.participant });
+  const carried = [own?.carriedImportWh ?? '0', own?.carriedExportWh ?? '0'].map(energy);
+  if (carried.some((kWh) => kWh !== '0'))
+    printLine(
+      `registers count on from earlier meters and rollovers: ${carried[0]} kWh in and ` +
+        `${carried[1]} kWh out more than it shows now`,
+    );
   printFound('Registers', found.readings, [
     { title: 'end', of: (r) => new Date(Number(r.endMs)).toISOString() },
     { title: 'in kWh', of: (r) => energy(r.importWh), right: true },
     { title: 'out kWh', of: (r) => energy(r.exportWh), right: true },
     { title: 'sequence', of: (r) => r.sequence, right: true },
+    { title: 'from', of: (r) => (r.spread ? 'a gap, spread' : (SIGNED[r.keyHolder] ?? '')) },
   ]);
   printTable('Settled periods', found.periods, [
     { title: 'market', of: (p) => p.market },

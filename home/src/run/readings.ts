@@ -2,18 +2,20 @@
 // not have yet, one after the other, since the chain takes them in order alone. After a break the
 // periods before are settled again with them, as far back as corrections go (meters-and-grid
 // "Readings").
+import { advanceOf } from '../../../core/src/meters.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Parcel } from '../agent/outbox.js';
-import type { Past } from '../agent/past.js';
+import type { Past, Registers } from '../agent/past.js';
 import type { Wallet } from '../agent/wallet.js';
-import { hasFallen } from '../meters/ends.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 
-/** The newest reading that the chain has. */
+/** The newest reading that the chain has, or what a new meter showed first. */
 export interface ChainRegisters {
   readonly endMs: bigint;
   readonly importWh: bigint;
   readonly exportWh: bigint;
+  /** Where its registers begin again; absent or 0: nowhere. */
+  readonly wrapWh?: bigint;
 }
 
 export interface ReadingsOptions {
@@ -30,7 +32,14 @@ export interface Reading extends Parcel {
   readonly endMs: number;
 }
 
-/** 'fallen': the meter shows less than the chain has: it was replaced, or counts anew. */
+const canFollow = ({ wrapWh = 0n, ...known }: ChainRegisters, end: Registers): boolean =>
+  advanceOf(known.importWh, end.importWh, wrapWh) !== undefined &&
+  advanceOf(known.exportWh, end.exportWh, wrapWh) !== undefined;
+
+/**
+ * 'fallen': the meter shows less than the chain has: it was replaced, or counts anew. Once the
+ * centre has said so, the chain has its first registers, and what waited is sent.
+ */
 export function nextReading(
   { past, wallet, market, maxTxWindowMs, refusedMs }: ReadingsOptions,
   known: ChainRegisters,
@@ -42,7 +51,7 @@ export function nextReading(
     .since(Math.max(Number(known.endMs), oldestMs, refusedMs))
     .filter(({ endMs }) => endMs % Number(periodMs) === 0 && endMs < nowMs);
   // What a meter showed wrong for once is left out.
-  const next = ends.find((end) => !hasFallen(known, end));
+  const next = ends.find((end) => canFollow(known, end));
   if (next === undefined) return ends.length === 0 ? undefined : 'fallen';
   // The same bytes for a while, so that they can be sent again.
   const fromMs = Math.max(next.endMs, Math.floor(nowMs / maxTxWindowMs) * maxTxWindowMs);

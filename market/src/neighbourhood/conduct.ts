@@ -43,18 +43,20 @@ export interface MismatchRules {
   readonly mismatchAtPpm: bigint;
   /** Least divisor. */
   readonly mismatchMinWh: bigint;
+  /** Step of the meter: what it cannot show is no mismatch. */
+  readonly resolutionWh?: bigint;
 }
 
 /** |actual - declared| / max(|declared|, mismatchMin) above mismatchAt; net energies, signed. */
 export function isMismatch(
   actualWh: bigint,
   declaredWh: bigint,
-  { mismatchAtPpm, mismatchMinWh }: MismatchRules,
+  { mismatchAtPpm, mismatchMinWh, resolutionWh = 0n }: MismatchRules,
 ): boolean {
   const size = declaredWh < 0n ? -declaredWh : declaredWh;
   const base = size > mismatchMinWh ? size : mismatchMinWh;
   const apart = actualWh > declaredWh ? actualWh - declaredWh : declaredWh - actualWh;
-  return apart * PPM > base * mismatchAtPpm;
+  return apart > resolutionWh && apart * PPM > base * mismatchAtPpm;
 }
 
 /** Bit k of `bits`: interval `newest` - k is flagged. */

@@ -15,13 +15,16 @@ const NONE: Defaults = { seller: false, buyer: false };
 
 /** Sums over what is measured together: one contract, or all of a home's side. */
 interface Sums {
+  /** Its place. */
+  readonly home: number;
   contractWh: bigint;
   shortWh: bigint;
 }
 
-function hasFailed({ shortWh, contractWh }: Sums, tolerance: Tolerance): boolean {
-  const { tolAbsWh, tolRelPpm, tolerancePer } = tolerance;
-  // A home that did nothing of what it had agreed has always defaulted, however little that was.
+function hasFailed({ home, shortWh, contractWh }: Sums, tolerance: Tolerance): boolean {
+  const { tolAbsWh, tolRelPpm, tolerancePer, resolutionsWh } = tolerance;
+  if (shortWh <= (resolutionsWh?.[home] ?? 0n)) return false;
+  // A home that did nothing of what it had agreed has defaulted, if its meter can show that.
   if (tolerancePer === 'home' && shortWh > 0n && shortWh === contractWh) return true;
   return shortWh > tolAbsWh && shortWh * PPM > contractWh * tolRelPpm;
 }
@@ -39,8 +42,8 @@ export function defaultsOf(
   contracts.forEach(({ seller, buyer, energyWh, kind }, i) => {
     if (kind === 'replacement') return;
     const { shortSellerWh, shortBuyerWh } = present(allocations[i], 'an allocation each');
-    add(sold, groupOf(seller, i), { contractWh: energyWh, shortWh: shortSellerWh });
-    add(bought, groupOf(buyer, i), { contractWh: energyWh, shortWh: shortBuyerWh });
+    add(sold, groupOf(seller, i), { home: seller, contractWh: energyWh, shortWh: shortSellerWh });
+    add(bought, groupOf(buyer, i), { home: buyer, contractWh: energyWh, shortWh: shortBuyerWh });
   });
   const failed = (sums: ReadonlyMap<number, Sums>): ReadonlySet<number> =>
     new Set([...sums].flatMap(([group, of]) => (hasFailed(of, tolerance) ? [group] : [])));

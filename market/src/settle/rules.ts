@@ -39,6 +39,8 @@ export interface Tolerance {
   readonly tolRelPpm: bigint;
   /** What both are measured against: one contract, or all of a home's side (core/rules). */
   readonly tolerancePer: 'contract' | 'home';
+  /** Steps of the meters, by the places of their homes: what none can show is no default. */
+  readonly resolutionsWh?: readonly bigint[] | undefined;
 }
 
 /** 0 where a fee is off. */

@@ -45,7 +45,7 @@ import { isVersion, RULES, type Version, VERSIONS } from '../../../core/src/rule
 import { checkBeside, checkMarket } from '../../../core/src/checkMarket.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
-import { MAX_REGISTER_WH } from '../tx/reading.js';
+import { MAX_REGISTER_WH } from '../meters/registers.js';
 import { feederLineField } from '../markets/reputation/tables.js';
 import { connectionFits } from '../tx/locks.js';
 import { checkLinesWork } from './edges.js';

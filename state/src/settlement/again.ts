@@ -21,6 +21,7 @@ import {
   SETTLEMENTS,
   type TradeKey,
 } from '../schema.js';
+import { resolutionOf } from '../meters/registers.js';
 import { lineOf, orderKey } from './homes.js';
 import type { Judged, Judging } from './judge.js';
 import { declaredOf, dueReward } from './rewards.js';
@@ -59,14 +60,16 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   const settled = world.entries(SETTLEMENTS, group);
   const lines = new Map(settled.map((e) => [keyText(e.key.account), { ...e.value }]));
   lines.set(keyText(account), { ...line });
-  const { allocations, defaults } = allocateAgain(lines, judging);
+  const resolutionsWh = settled.map(({ key }) => resolutionOf(world, key.account));
+  const byMeters = { contracts, rules: { ...judging.rules, resolutionsWh } };
+  const { allocations, defaults } = allocateAgain(lines, byMeters);
   const firstLines = new Map(
     settled.map(({ key, value }) => [
       keyText(key.account),
       world.get(OLD_SETTLEMENTS, { ...key, version: 1n }) ?? value,
     ]),
   );
-  const atFirst = allocateAgain(firstLines, judging).defaults;
+  const atFirst = allocateAgain(firstLines, byMeters).defaults;
   const own = contracts.filter((one) => isParty(one, account));
   const touched = new Map<string, AccountId>([[keyText(account), account]]);
   contracts.forEach((one, i) => {

@@ -23,6 +23,7 @@ import {
   SETTLEMENTS,
   type TradeKey,
 } from '../schema.js';
+import { resolutionOf } from '../meters/registers.js';
 import { creditOf, creditRulesOf, keepCredit, toleranceOf } from './credits.js';
 import { type Energy, energyOf, homesOf, orderKey } from './homes.js';
 import { declaredOf, dueReward } from './rewards.js';
@@ -76,7 +77,7 @@ export function judgePeriod(step: MarketStep, { contracts, rules }: Judging): nu
       seller: placeOf(seller),
       buyer: placeOf(buyer),
     })),
-    rules,
+    rules: { ...rules, resolutionsWh: parties.map(({ account }) => resolutionOf(world, account)) },
   });
   contracts.forEach(({ at, seller, buyer, terms }, i) => {
     const delivery = deliveryOf(present(settled.contracts[i], 'a contract each'));

@@ -83,7 +83,7 @@ export const METERS = table({
     fromPeriod: period,
     previousMarket: str(32),
     sequence: u64,
-    /** End of the newest accepted period, and the registers there. */
+    /** End of the newest accepted period, or when it replaced another, and what it showed then. */
     endMs: chainMs,
     importWh: energyWh,
     exportWh: energyWh,
@@ -111,7 +111,8 @@ export const REGISTERS = table({
     spread: bool,
   }),
   group: (k) => k.endMs.toString(),
-  about: 'key: meter, end of period. Cumulative registers as the meter signed them.',
+  about:
+    'key: meter, end of period. Cumulative registers, counted on over rollovers and exchanges.',
 });
 export type Registers = ValueOf<typeof REGISTERS.value>;
 

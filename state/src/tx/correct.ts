@@ -2,13 +2,14 @@
 // (settlement 3.5, 8). The settled periods on both sides wait in a queue; the step `correct`
 // settles them again. A reading that came late puts its periods into the same queue (reading.ts).
 import { assert } from '../../../core/src/assert.js';
-import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import type { ChainMs, PeriodIndex, WattHour } from '../../../core/src/amount.js';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { RULES } from '../../../core/src/rules.js';
 import type { TxOf } from '../../../core/src/tx.js';
-import { mostWh } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
+import { carrying, countedOf, type Counts, factsOf, mostCounted } from '../meters/registers.js';
+import { METER_FACTS, type MeterFacts } from '../meters/tables.js';
 import {
   ACCOUNTS,
   CLOSED,
@@ -45,6 +46,7 @@ function checkNeighbours(
   if (body.endMs < periodMs) return 'READING_PERIOD';
   const meter = world.get(ACCOUNTS, body.meter);
   if (meter === undefined) return 'UNKNOWN_METER';
+  const facts = factsOf(world, body.meter);
   const at = (endMs: bigint) =>
     world.get(REGISTERS, { meter: body.meter, endMs: endMs as ChainMs });
   const [before, after] = [at(body.endMs - periodMs), at(body.endMs + periodMs)];
@@ -55,12 +57,21 @@ function checkNeighbours(
     if (from === undefined || to === undefined) continue;
     if (to.importWh < from.importWh || to.exportWh < from.exportWh) return 'READING_FALLING';
     const tooMuch =
-      to.importWh - from.importWh > mostWh(meter.pMaxImportW, periodMs) ||
-      to.exportWh - from.exportWh > mostWh(meter.pMaxExportW, periodMs);
+      to.importWh - from.importWh > mostCounted(meter.pMaxImportW, periodMs, facts) ||
+      to.exportWh - from.exportWh > mostCounted(meter.pMaxExportW, periodMs, facts);
     if (tooMuch) return 'READING_IMPLAUSIBLE';
   }
   return undefined;
 }
+
+/** What the meter shows where the chain counts that, in the turn of its registers that runs now. */
+const shownOf = (facts: MeterFacts, counted: Counts): Counts => ({
+  importWh: (counted.importWh - facts.carriedImportWh) as WattHour,
+  exportWh: (counted.exportWh - facts.carriedExportWh) as WattHour,
+});
+
+const isBelow = (one: Counts, other: Counts): boolean =>
+  one.importWh < other.importWh || one.exportWh < other.exportWh;
 
 export const correct: TxRule<'correct'> = (context, tx) => {
   const { body } = tx;
@@ -78,10 +89,21 @@ export const correct: TxRule<'correct'> = (context, tx) => {
   if (old.importWh === body.importWh && old.exportWh === body.exportWh) return 'READING_REPLAYED';
   const refusal = checkNeighbours(context, tx, market.periodMs);
   if (refusal !== undefined) return refusal;
+  const facts = factsOf(world, body.meter);
+  const isNewest = meter.endMs === body.endMs;
+  // No reading has come since the meters were exchanged: no registers stand after these.
+  const isJustReplaced = facts.replacedMs > 0n && facts.replacedMs === meter.endMs;
+  const shown = shownOf(facts, body);
+  const falls = isNewest
+    ? !isJustReplaced && (shown.importWh < 0n || shown.exportWh < 0n)
+    : isJustReplaced && isBelow(countedOf(facts, meter), body);
+  if (falls) return 'READING_FALLING';
   return () => {
     const registers = { importWh: body.importWh, exportWh: body.exportWh };
     world.set(REGISTERS, key, { ...old, ...registers, spread: false });
-    if (meter.endMs === body.endMs) world.set(METERS, body.meter, { ...meter, ...registers });
+    if (isNewest && isJustReplaced)
+      world.set(METER_FACTS, body.meter, carrying(facts, meter, registers));
+    else if (isNewest) world.set(METERS, body.meter, { ...meter, ...shown });
     const ended = body.endMs / market.periodMs - 1n;
     for (const period of [ended, ended + 1n]) {
       const settled = { market: body.market, period: period as PeriodIndex, meter: body.meter };

@@ -10,6 +10,8 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { openedMs } from '../../../core/src/marketTerms.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
+import { MAX_REGISTER_WH } from '../meters/registers.js';
+import { METER_FACTS } from '../meters/tables.js';
 import {
   type Account,
   ACCOUNTS,
@@ -33,7 +35,6 @@ import {
   type TxRule,
 } from './context.js';
 import { openAccount } from './admit.js';
-import { MAX_REGISTER_WH } from './reading.js';
 
 export interface Binding {
   readonly participant: AccountId;
@@ -68,6 +69,8 @@ export function bind(world: World, chain: Chain, b: Binding): void {
   if (isNew) openAccount(world, id, meterAccount);
   // Substitutes are of what it counts from now on.
   else if (world.get(RECENT, id) !== undefined) world.delete(RECENT, id);
+  // What was said of the meter before it does not hold for this one.
+  if (world.get(METER_FACTS, id) !== undefined) world.delete(METER_FACTS, id);
   world.set(ACCOUNTS, b.participant, { ...owner, partner: id });
   world.set(METER_NUMBERS, b.number, { account: id });
   const registers = { importWh: b.importWh, exportWh: b.exportWh } as Pick<
@@ -106,6 +109,8 @@ const MOST_AHEAD_MS = 86_400_000n;
 const takesHomes = (chain: Chain, id: string, timeMs: bigint): boolean =>
   marketOf(chain, id) !== undefined && !isClosing(chain, id) && openedMs(chain.terms, id) <= timeMs;
 
+export const isMeterNumber = (text: string): boolean => /^[0-9]{12}$/.test(text);
+
 export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
   const { chain, world, timeMs } = context;
   if (!isCentre(context)) return 'NOT_ALLOWED';
@@ -114,7 +119,7 @@ export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
   if (participant.role !== 'prosumer') return 'NOT_ALLOWED';
   const before = meterOf(world, participant);
   if (before !== undefined && !isOver(context, before)) return 'METER_BOUND';
-  if (!/^[0-9]{12}$/.test(body.number)) return 'BAD_ENCODING';
+  if (!isMeterNumber(body.number)) return 'BAD_ENCODING';
   if (world.get(METER_NUMBERS, body.number) !== undefined) return 'METER_BOUND';
   if (body.importWh > MAX_REGISTER_WH || body.exportWh > MAX_REGISTER_WH) return 'AMOUNT_RANGE';
   if (!checkKey(body.meterKey)) return 'BAD_KEY';

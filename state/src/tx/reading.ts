@@ -4,14 +4,14 @@
 // 3.5).
 import type { ChainMs, PeriodIndex, WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import type { ErrorCode } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { TxOf } from '../../../core/src/tx.js';
-import { mostWh } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
-import { type Account, CLOSED, type Meter, METERS, PERIODS, REGISTERS } from '../schema.js';
+import { checkRegisters, countedOf, factsOf, rolledOver } from '../meters/registers.js';
+import { METER_FACTS, type MeterFacts } from '../meters/tables.js';
+import { CLOSED, type Meter, METERS, PERIODS, REGISTERS, type Registers } from '../schema.js';
 import {
   type ApplyContext,
   type CheckContext,
@@ -22,9 +22,6 @@ import {
 } from './context.js';
 import { enqueueCorrection } from './correct.js';
 import { openPeriod } from './orders.js';
-
-/** Highest value of a register: 10^12 Wh; a meter that reaches it is replaced. */
-export const MAX_REGISTER_WH = 10n ** 12n;
 
 /** The market that settles the period which ends at `endMs`, if it ends one. */
 function settledBy(
@@ -44,39 +41,33 @@ function settledBy(
 /** Cumulative registers at the end of a period. */
 type Reading = Pick<TxOf<'reading'>['body'], 'endMs' | 'importWh' | 'exportWh' | 'sequence'>;
 
-/** Why a meter cannot show that, by what it showed last and what its connection carries. */
-export function checkRegisters(
-  connection: Pick<Account, 'pMaxImportW' | 'pMaxExportW'>,
-  meter: Meter,
-  body: Omit<Reading, 'sequence'>,
-): ErrorCode | undefined {
-  if (body.importWh > MAX_REGISTER_WH || body.exportWh > MAX_REGISTER_WH) return 'AMOUNT_RANGE';
-  if (body.importWh < meter.importWh || body.exportWh < meter.exportWh) return 'READING_FALLING';
-  const gapMs = body.endMs - meter.endMs;
-  const { pMaxImportW, pMaxExportW } = connection;
-  const tooMuch =
-    body.importWh - meter.importWh > mostWh(pMaxImportW, gapMs) ||
-    body.exportWh - meter.exportWh > mostWh(pMaxExportW, gapMs);
-  return tooMuch ? 'READING_IMPLAUSIBLE' : undefined;
-}
-
 export const reading: TxRule<'reading'> = (context, { body, sender }) => {
   const { world, chain, timeMs } = context;
   const meter = world.get(METERS, sender);
   if (meter === undefined) return 'UNKNOWN_METER';
   if (isUnbound(meter)) return 'METER_ENDED';
+  const facts = factsOf(world, sender);
+  // What the centre has said of the meter before stands.
+  if (facts.replacedMs > 0n && body.endMs <= facts.replacedMs) return 'READING_ORDER';
   const old = world.get(REGISTERS, { meter: sender, endMs: body.endMs });
-  if (old !== undefined && !old.spread) {
-    const same = old.importWh === body.importWh && old.exportWh === body.exportWh;
-    return same ? 'READING_REPLAYED' : 'READING_CONTRADICTS';
-  }
+  if (old !== undefined && !old.spread)
+    return isShownBy(old, body, facts) ? 'READING_REPLAYED' : 'READING_CONTRADICTS';
   if (body.endMs > timeMs) return 'READING_PERIOD';
   // The start of its first period in a market is an end of none, and wanted all the same.
   const starts = body.endMs === enrolledFromMs(chain, meter);
   if (!starts && settledBy(context, meter, body.endMs) === undefined) return 'READING_PERIOD';
   if (body.endMs <= meter.endMs || body.sequence <= meter.sequence) return 'READING_ORDER';
-  return checkRegisters(context.sender, meter, body) ?? ((at) => takeReading(at, sender, body));
+  const refusal = checkRegisters({ connection: context.sender, meter, facts }, body);
+  return refusal ?? ((at) => takeReading(at, sender, body));
 };
+
+/** Whether a reading says what was counted: the meter may have rolled over since. */
+function isShownBy(counted: Registers, shown: Reading, facts: MeterFacts): boolean {
+  const now = countedOf(facts, shown);
+  return [now.importWh - counted.importWh, now.exportWh - counted.exportWh].every(
+    (apart) => apart === 0n || apart === facts.wrapWh,
+  );
+}
 
 /** Nothing stands against it. */
 export function takeReading(context: ApplyContext, meterId: AccountId, body: Reading): void {
@@ -84,7 +75,12 @@ export function takeReading(context: ApplyContext, meterId: AccountId, body: Rea
   const meter = present(world.get(METERS, meterId), 'a bound meter');
   const settled = settledBy(context, meter, body.endMs);
   const { endMs, importWh, exportWh, sequence } = body;
-  world.set(REGISTERS, { meter: meterId, endMs }, { importWh, exportWh, sequence, spread: false });
+  const facts = factsOf(world, meterId);
+  const after = rolledOver(facts, meter, body);
+  if (after !== facts) world.set(METER_FACTS, meterId, after);
+  const { importWh: drawn, exportWh: fed } = countedOf(after, body);
+  const registers = { importWh: drawn, exportWh: fed, sequence, spread: false };
+  world.set(REGISTERS, { meter: meterId, endMs }, registers);
   world.set(METERS, meterId, { ...meter, endMs, importWh, exportWh, sequence });
   ledger.line({
     kind: 'reading',
@@ -93,7 +89,8 @@ export function takeReading(context: ApplyContext, meterId: AccountId, body: Rea
   });
   if (settled === undefined) return;
   const { market, period } = settled;
-  fillGap(context, { meterId, meter, market }, body);
+  const counted = { endMs, importWh: drawn, exportWh: fed, sequence };
+  fillGap(context, { meterId, meter, facts, market }, counted);
   const key = { market: market.id, period };
   if (world.get(CLOSED, key) !== undefined) return;
   const record = openPeriod(world, market, key);
@@ -106,38 +103,40 @@ interface GapOf {
   readonly meterId: AccountId;
   /** Before this reading. */
   readonly meter: Meter;
+  readonly facts: MeterFacts;
   readonly market: MarketConfig;
 }
 
 /**
  * The energy of a gap is spread over its periods pro rata to time, and those that were settled with
- * a substitute wait to be settled again (meters-and-grid "Readings").
+ * a substitute wait to be settled again (meters-and-grid "Readings"). `to`: as the chain counts it.
+ * Where meters were exchanged, a gap begins or ends inside a period.
  */
-function fillGap(context: ApplyContext, gap: GapOf, body: Reading): void {
-  const { world } = context;
-  const { meterId, meter, market } = gap;
+export function fillGap(context: ApplyContext, gap: GapOf, to: Reading): void {
+  const { meterId, meter, facts, market } = gap;
   const { periodMs } = market;
-  const count = (body.endMs - meter.endMs) / periodMs;
-  const kept = (BigInt(market.params.correctionDays) * CHAIN_DAY_MS) / periodMs;
+  const gapMs = to.endMs - meter.endMs;
+  const isOfMarket = meter.endMs % periodMs === 0n || meter.endMs === facts.replacedMs;
   // A meter that came from a market with other periods, or back after all was forgotten.
-  if ((body.endMs - meter.endMs) % periodMs !== 0n || count > kept) return;
-  for (let i = 1n; i <= count; i++) {
-    const endMs = (meter.endMs + i * periodMs) as ChainMs;
-    const spread = (from: bigint, to: bigint): WattHour =>
-      (from + ((to - from) * i) / count) as WattHour;
-    if (i < count)
-      world.set(
+  if (!isOfMarket || gapMs > BigInt(market.params.correctionDays) * CHAIN_DAY_MS) return;
+  const from = countedOf(facts, meter);
+  for (let period = meter.endMs / periodMs; period < to.endMs / periodMs; period++) {
+    const endMs = ((period + 1n) * periodMs) as ChainMs;
+    const spread = (first: bigint, last: bigint): WattHour =>
+      (first + ((last - first) * (endMs - meter.endMs)) / gapMs) as WattHour;
+    if (endMs < to.endMs)
+      context.world.set(
         REGISTERS,
         { meter: meterId, endMs },
         {
-          importWh: spread(meter.importWh, body.importWh),
-          exportWh: spread(meter.exportWh, body.exportWh),
-          sequence: body.sequence,
+          importWh: spread(from.importWh, to.importWh),
+          exportWh: spread(from.exportWh, to.exportWh),
+          sequence: to.sequence,
           spread: true,
         },
       );
-    const key = { market: market.id, period: (endMs / periodMs - 1n) as PeriodIndex };
-    enqueueCorrection(context, { ...key, meter: meterId }, 'late reading');
+    const key = { market: market.id, period: period as PeriodIndex, meter: meterId };
+    enqueueCorrection(context, key, 'late reading');
   }
 }
 

@@ -32,6 +32,8 @@ import { cancel, revealBid, sealBid } from './bids.js';
 import { isSuspended, type TxRule, type VerifyTx } from './context.js';
 import { retireCertificate, transferCertificate } from './certificates.js';
 import { correct } from './correct.js';
+import { describeMeter } from './describeMeter.js';
+import { replaceMeter } from './replaceMeter.js';
 import { bindMeter, enrol } from './meters.js';
 import { nickname } from './nickname.js';
 import { offerPoints, releasePoints, takePoints } from './pointOffers.js';
@@ -100,6 +102,8 @@ const RULES: Rules = {
   terms: proposing('terms'),
   closeMarket: proposing('closeMarket'),
   verify,
+  describeMeter,
+  replaceMeter,
 };
 
 const ruleOf = (kind: TxKind): TxRule<TxKind> => RULES[kind] as unknown as TxRule<TxKind>;

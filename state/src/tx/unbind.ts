@@ -1,21 +1,16 @@
-// unbindMeter: a household has moved out, or its meter was replaced (meters-and-grid "Meters"). The
-// centre says what the meter showed last. The home keeps it to the end of the last period for which
-// its market has taken orders, as when it moves to another market (settlement 1.5): nothing that
-// is locked or agreed on is left behind.
+// unbindMeter: a household has moved out, and its meter counts no more (meters-and-grid "Meters").
+// The centre says what the meter showed last. The home keeps it to the end of the last period for
+// which its market has taken orders, as when it moves to another market (settlement 1.5): nothing
+// that is locked or agreed on is left behind.
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { marketOf } from '../chain.js';
+import { checkRegisters, factsOf } from '../meters/registers.js';
 import { METER_NUMBERS, METERS } from '../schema.js';
-import {
-  accountOf,
-  type CheckContext,
-  isCentre,
-  isUnbound,
-  meterOf,
-  type TxRule,
-} from './context.js';
+import type { CheckContext, TxRule } from './context.js';
+import { boundMeterOf } from './describeMeter.js';
 import { countEnrolled, isBound, isMoving, movesAt } from './meters.js';
-import { checkRegisters, takeReading } from './reading.js';
+import { takeReading } from './reading.js';
 
 /** End of the period that runs: the last registers are those of that moment. */
 function runningEnd({ chain, timeMs }: CheckContext, market: string): ChainMs {
@@ -25,15 +20,13 @@ function runningEnd({ chain, timeMs }: CheckContext, market: string): ChainMs {
 
 export const unbindMeter: TxRule<'unbindMeter'> = (context, { body }) => {
   const { chain, world } = context;
-  if (!isCentre(context)) return 'NOT_ALLOWED';
-  const participant = accountOf(context, body.participant);
-  if (participant === undefined) return 'UNKNOWN_ACCOUNT';
-  const meter = meterOf(world, participant);
-  if (meter === undefined) return 'UNKNOWN_METER';
-  if (isUnbound(meter)) return 'METER_ENDED';
+  const found = boundMeterOf(context, body.participant);
+  if (typeof found === 'string') return found;
+  const { participant: connection, meter } = found;
   if (isMoving(context, meter)) return 'OPEN_CONTRACTS';
   const runsMs = runningEnd(context, meter.market);
-  const refusal = checkRegisters(participant, meter, { ...body, endMs: runsMs });
+  const facts = factsOf(world, meter.id);
+  const refusal = checkRegisters({ connection, meter, facts }, { ...body, endMs: runsMs });
   if (refusal !== undefined) return refusal;
   const lastMs = movesAt(context, meter);
   if (isBound(context, meter, lastMs)) return 'OPEN_CONTRACTS';

@@ -6,6 +6,7 @@ import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { conductOf, type OwnConduct } from '../../../../market/src/settle/conduct.js';
 import { creditStep } from '../../../../market/src/settle/credit.js';
+import { resolutionOf } from '../../meters/registers.js';
 import { periodGroup, POSITIONS, type Trade, TRADES } from '../../schema.js';
 import { creditOf, creditRulesOf, keepCredit, toleranceOf } from '../../settlement/credits.js';
 import { orderKey } from '../../settlement/homes.js';
@@ -40,7 +41,8 @@ function ownConduct(step: MarketStep, account: AccountId, { energy, traded }: Me
   const position = step.world.get(POSITIONS, orderKey(step, account));
   const meteredWh = position?.side === 'sell' ? energy.exportWh : energy.importWh;
   const energiesWh = traded.get(keyText(account)) ?? [];
-  return conductOf({ meteredWh, energiesWh }, toleranceOf(step));
+  const resolutionsWh = [resolutionOf(step.world, account)];
+  return conductOf({ meteredWh, energiesWh }, { resolutionsWh, ...toleranceOf(step) });
 }
 
 /** What the account was short of, Wh; a correction asks again, and moves no credit (3.5). */

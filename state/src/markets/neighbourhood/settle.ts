@@ -5,6 +5,7 @@ import type { AccountId } from '../../../../core/src/ids.js';
 import { isMismatch } from '../../../../market/src/neighbourhood/conduct.js';
 import { twoPrices } from '../../../../market/src/settle/rules.js';
 import type { MarketStep } from '../../boundary/step.js';
+import { resolutionOf } from '../../meters/registers.js';
 import { POSITIONS, SETTLEMENTS } from '../../schema.js';
 import { orderKey } from '../../settlement/homes.js';
 import { tradesAt } from '../../settlement/trades.js';
@@ -28,7 +29,8 @@ function record(step: MarketStep, account: AccountId): void {
   if (declaredWh === undefined) return;
   const { mismatchAtPpm, mismatchMinWh } = market.params;
   const actualWh = line.importWh - line.exportWh;
-  if (isMismatch(actualWh, declaredWh, { mismatchAtPpm, mismatchMinWh }))
+  const resolutionWh = resolutionOf(world, account);
+  if (isMismatch(actualWh, declaredWh, { mismatchAtPpm, mismatchMinWh, resolutionWh }))
     flag(world, key, due.period);
 }
 

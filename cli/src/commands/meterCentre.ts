@@ -1,0 +1,202 @@
+// `busbar meter bind|describe|replace|end`: what the centre does with the meter of a home, from its
+// first day to its last.
+import type { Command } from 'commander';
+import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
+import { energyIn, pointed, wholeOf } from '../arguments.js';
+import { ENERGY_DECIMALS } from '../client.js';
+import { accountNamed } from '../keyInfo.js';
+import {
+  bindMeter,
+  type BindOptions,
+  type FactOptions,
+  isDescribed,
+  makeIn,
+  type MakeOptions,
+  meterNumberIn,
+  USUAL_MAKE,
+  withFacts,
+  withMake,
+} from '../meterBinding.js';
+import { needKind } from '../rulesOfChain.js';
+import {
+  type Actor,
+  finalTime,
+  openCentre,
+  submitAndPrint,
+  type SubmitOptions,
+  withSubmit,
+} from '../submit.js';
+
+interface EndOptions extends SubmitOptions {
+  readonly import?: string;
+  readonly export?: string;
+}
+
+interface ReplaceOptions extends SubmitOptions, MakeOptions {
+  readonly number: string;
+  readonly at?: string;
+  readonly oldImport: string;
+  readonly oldExport: string;
+  readonly import: string;
+  readonly export: string;
+}
+
+const HOME = 'account of the home (bb1...), or its key file';
+
+const BIND_HELP = `
+Without --key-holder, --resolution and --rolls-over the chain knows none of them: see busbar meter
+describe. Homes that were invited get their meter with busbar admit --request.
+
+Example:
+  $ busbar meter bind bb1... --number 000000000001 --key-of meter.json --key-holder operator \\
+      --market spot --import 10234.5 --export 0 --key centre.json --dir ./net --wait`;
+
+const REPLACE_HELP = `
+The home goes on trading, and whatever reads the meter goes on with the new one. For a meter that
+was reset, or where you mistyped what the new one showed, give the same number again.
+
+Example:
+  $ busbar meter replace bb1... --at 2026-12-22T10:40+01:00 --old-import 40321.5 --old-export 0 \\
+      --number 000000000077 --import 0.2 --export 0 --key centre.json --dir ./net --wait`;
+
+const END_HELP = `
+The home is billed up to these registers. Its meter number is free at once; the home itself can have
+another meter as soon as its last period is settled (busbar meter bind).
+
+Example:
+  $ busbar meter end bb1... --import 40321.5 --export 0 --key centre.json --dir ./net --wait`;
+
+export function registerOfCentre(meter: Command): void {
+  withFacts(withSubmit(meter.command('bind')))
+    .description('bind a meter to a home, and say who holds its key (centre only)')
+    .argument('<account>', HOME)
+    .requiredOption('--number <digits>', 'meter number, 12 digits')
+    .option('--public-key <hex>', 'public key of the meter; default: that of the one before')
+    .option('--key-of <file>', 'its key file, instead of --public-key; only the public key is read')
+    .option('--market <id>', 'market in which to enrol the meter', '')
+    .option('--import <kWh>', 'current import register of the meter', '0')
+    .option('--export <kWh>', 'current export register of the meter', '0')
+    .addHelpText('after', BIND_HELP)
+    .action((whose: string, options: BindOptions) => bindMeter(whose, options));
+  withFacts(withSubmit(meter.command('describe')), 'as it is')
+    .description('say who holds the key of a meter that is bound, and how it counts (centre only)')
+    .argument('<account>', HOME)
+    .addHelpText(
+      'after',
+      '\nExample:\n  $ busbar meter describe bb1... --key-holder home --dir ./net --wait',
+    )
+    .action(describe);
+  withMake(withSubmit(meter.command('replace')), 'as the old one')
+    .description('another meter has taken the place of that of a home (centre only)')
+    .argument('<account>', HOME)
+    .option('--at <time>', 'when, as 2026-12-22T10:40+01:00 or in chain ms; default: now')
+    .requiredOption('--old-import <kWh>', 'import register that the old one showed last')
+    .requiredOption('--old-export <kWh>', 'export register that the old one showed last')
+    .requiredOption('--number <digits>', 'number of the new one, 12 digits')
+    .requiredOption('--import <kWh>', 'import register that the new one showed first')
+    .requiredOption('--export <kWh>', 'export register that the new one showed first')
+    .addHelpText('after', REPLACE_HELP)
+    .action(replace);
+  withSubmit(meter.command('end'))
+    .description('take the meter from a home that moved out (centre only)')
+    .argument('<account>', HOME)
+    .option('--import <kWh>', 'import register that it showed last; default: the newest reading')
+    .option('--export <kWh>', 'export register that it showed last; default: the newest reading')
+    .addHelpText('after', END_HELP)
+    .action(end);
+}
+
+/** Throws NOT_FOUND, UNKNOWN_METER. */
+async function meterOf({ client, chainId }: Actor, text: string) {
+  const participant = accountNamed(text, chainId);
+  const account = printAccount(participant);
+  const { meter } = await client.call('account_get', { account });
+  if (meter === null) throw new ProtocolError('UNKNOWN_METER', `${account} has no meter`);
+  const [resolutionWh, wrapWh] = [meter.resolutionWh, meter.wrapWh].map((wh) => BigInt(wh ?? 0));
+  const make = resolutionWh === 0n ? USUAL_MAKE : ({ resolutionWh, wrapWh } as typeof USUAL_MAKE);
+  return { participant, meter, make, about: { account, number: meter.number ?? '' } };
+}
+
+async function describe(text: string, options: SubmitOptions & FactOptions): Promise<void> {
+  const actor = await openCentre(options);
+  needKind(actor, 'describeMeter');
+  const { participant, meter, make, about } = await meterOf(actor, text);
+  if (!isDescribed(options))
+    throw new ProtocolError('USAGE', 'give --key-holder, --resolution or --rolls-over');
+  const keyHolder = options.keyHolder ?? meter.keyHolder;
+  const body = { market: '', participant, keyHolder, ...makeIn(options, make) };
+  await submitAndPrint(actor, { kind: 'describeMeter', body, about }, options);
+}
+
+async function replace(text: string, options: ReplaceOptions): Promise<void> {
+  const actor = await openCentre(options);
+  needKind(actor, 'replaceMeter');
+  const { participant, meter, make, about } = await meterOf(actor, text);
+  const body = {
+    ...{ market: '', participant, number: meterNumberIn(options.number) },
+    atMs: options.at === undefined ? await finalTime(actor.client) : momentIn(actor, options.at),
+    finalImportWh: lastOf(options.oldImport, meter.importWh, 'old-import'),
+    finalExportWh: lastOf(options.oldExport, meter.exportWh, 'old-export'),
+    firstImportWh: energyIn(pointed(options.import), 'import'),
+    firstExportWh: energyIn(pointed(options.export), 'export'),
+    ...makeIn(options, make),
+  };
+  const told = { ...about, number: body.number, replaces: about.number };
+  try {
+    await submitAndPrint(actor, { kind: 'replaceMeter', body, about: told }, options);
+  } catch (error) {
+    if (!(error instanceof ProtocolError) || !error.code.startsWith('READING_')) throw error;
+    const [drawn, fed] = [meter.importWh, meter.exportWh].map((wh) =>
+      printMinimal(BigInt(wh ?? 0), ENERGY_DECIMALS),
+    );
+    const read = new Date(Number(BigInt(meter.endMs) + aheadMs(actor))).toISOString();
+    throw new ProtocolError(
+      error.code,
+      `not replaced: the old meter showed ${drawn} kWh in and ${fed} kWh out at ${read}. --at ` +
+        'has to lie between then and now, and --old-import and --old-export have to follow from it',
+    );
+  }
+}
+
+/** What wall clocks are ahead of the clock of the chain; one that runs faster has its own days. */
+function aheadMs({ parameters: { clock } }: Actor): bigint {
+  return Number(clock.rate) === 1 ? BigInt(clock.wallStartMs) - BigInt(clock.chainStartMs) : 0n;
+}
+
+/** With its offset: when clocks go back, a local time is there twice. */
+const MOMENT = /^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d(:\d\d(\.\d{3})?)?(Z|[+-]\d\d:\d\d)$/;
+
+function momentIn(actor: Actor, text: string): ChainMs {
+  if (/^\d+$/.test(text)) return wholeOf(text, 'at') as ChainMs;
+  const day = MOMENT.exec(text)?.[1];
+  const isDay = day !== undefined && new Date(day).toJSON()?.startsWith(day) === true;
+  const wallMs = isDay ? Date.parse(text.replace(' ', 'T')) : Number.NaN;
+  if (Number.isFinite(wallMs) && BigInt(wallMs) >= aheadMs(actor))
+    return (BigInt(wallMs) - aheadMs(actor)) as ChainMs;
+  throw new ProtocolError(
+    'USAGE',
+    '--at: expected a time with its offset from UTC, as 2026-12-22T10:40+01:00',
+  );
+}
+
+async function end(text: string, options: EndOptions): Promise<void> {
+  const actor = await openCentre(options);
+  const { participant, meter, about } = await meterOf(actor, text);
+  const body = {
+    market: '',
+    participant,
+    importWh: lastOf(options.import, meter.importWh, 'import'),
+    exportWh: lastOf(options.export, meter.exportWh, 'export'),
+  };
+  await submitAndPrint(actor, { kind: 'unbindMeter', body, about }, options);
+}
+
+/** Many meters show whole kWh, and their readings are finer: a part of one is no step back. */
+function lastOf(typed: string | undefined, known: string | undefined, name: string): WattHour {
+  const newest = BigInt(known ?? 0) as WattHour;
+  const shown = typed === undefined ? newest : energyIn(pointed(typed), name);
+  return shown < newest && newest - shown < 1000n ? newest : shown;
+}

@@ -1,0 +1,52 @@
+// What a centre says of a meter besides its binding (meters-and-grid "Who vouches", "Another
+// meter"), and when a register that shows less than before has rolled over. The chain and whoever
+// sends readings judge that by the same function.
+import { oneOf, records, str, type ValueOf } from './codec/codec.js';
+import { account, chainMs, energyWh, market } from './fields.js';
+
+export const KEY_HOLDERS = ['unknown', 'operator', 'home'] as const;
+export const keyHolder = oneOf(...KEY_HOLDERS);
+export type KeyHolder = ValueOf<typeof keyHolder>;
+
+/** What differs between makes of meters. */
+const make = {
+  /** Step in which its registers count; 0: not known. */
+  resolutionWh: energyWh,
+  /** At which its registers begin again with 0; 0: they never do. */
+  wrapWh: energyWh,
+};
+
+export const METER_BODIES = records({
+  describeMeter: {
+    market,
+    participant: account,
+    /** Who signs its readings: a gateway of the operator, or the home. */
+    keyHolder,
+    ...make,
+  },
+  replaceMeter: {
+    market,
+    participant: account,
+    /** When the meters were exchanged, chain ms. */
+    atMs: chainMs,
+    /** What the old one showed last. */
+    finalImportWh: energyWh,
+    finalExportWh: energyWh,
+    /** Of the new one. */
+    number: str(12),
+    /** What the new one showed first. */
+    firstImportWh: energyWh,
+    firstExportWh: energyWh,
+    ...make,
+  },
+});
+
+/** A rollover crosses at most this part of the range; who falls further was exchanged or reset. */
+const ROLLOVER_PARTS = 10n;
+
+/** What a register has counted from one value to a later one; undefined: it has fallen. */
+export function advanceOf(before: bigint, after: bigint, wrapWh: bigint): bigint | undefined {
+  if (after >= before) return after - before;
+  const overTheEnd = wrapWh - before + after;
+  return before < wrapWh && overTheEnd * ROLLOVER_PARTS <= wrapWh ? overTheEnd : undefined;
+}

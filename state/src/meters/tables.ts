@@ -1,0 +1,38 @@
+// What the chain knows of a meter besides its binding, since version 5 of the rules. A meter
+// without such a leaf is one of which nothing was said, and that never began again.
+import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import { i64, record, type ValueOf } from '../../../core/src/codec/codec.js';
+import { account, chainMs, energyWh } from '../../../core/src/fields.js';
+import { keyHolder } from '../../../core/src/meters.js';
+import { keyIs, table } from '../table.js';
+
+export const METER_FACTS = table({
+  kind: 32,
+  key: keyIs(account),
+  value: record('facts of a meter', {
+    keyHolder,
+    /** Of earlier readings it is not known who held the key, chain ms. */
+    heldSinceMs: chainMs,
+    /** Step in which its registers count; 0: not known. */
+    resolutionWh: energyWh,
+    /** At which its registers begin again with 0; 0: they never do. */
+    wrapWh: energyWh,
+    /** When it took the place of another one, chain ms; 0: it did not. */
+    replacedMs: chainMs,
+    /** Added to what it shows: what earlier meters and rollovers have counted. */
+    carriedImportWh: i64,
+    carriedExportWh: i64,
+  }),
+  about: 'key: account of the meter. Who holds its key, its make, what was counted before it.',
+});
+export type MeterFacts = ValueOf<typeof METER_FACTS.value>;
+
+export const NO_FACTS: MeterFacts = {
+  keyHolder: 'unknown',
+  heldSinceMs: 0n as ChainMs,
+  resolutionWh: 0n as WattHour,
+  wrapWh: 0n as WattHour,
+  replacedMs: 0n as ChainMs,
+  carriedImportWh: 0n,
+  carriedExportWh: 0n,
+};
