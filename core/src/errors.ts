@@ -340,6 +340,7 @@ export const CODES = {
     'The run finished, but a check of its result failed; the message names it.',
     'operator',
   ),
+  METER_FAULT: code('The meter gives no value; the message says what to look at.', 'operator'),
   ALERT_FAILED: code('An alert did not go out; the message says why.', 'operator'),
   NOT_READY: code('The node is starting, syncing or stopping.', 'operator'),
   OWN_FAULT: code('A bug in the program stopped the node; the log shows where.', 'nobody'),

@@ -148,8 +148,13 @@ export const PACKAGES: readonly PackageRule[] = [
   },
   {
     name: /^(nodemailer|mqtt)$/,
-    by: /^home\/src\/alerts\//,
-    instead: 'import it in home/src/alerts only',
+    by: /^home\/src\/(alerts\/|meters\/mqtt\.ts$)/,
+    instead: 'import it in home/src/alerts and home/src/meters/mqtt.ts only',
+  },
+  {
+    name: /^(serialport|modbus-serial)$/,
+    by: /^home\/(src\/meters|test)\//,
+    instead: 'import it in home/src/meters only',
   },
   {
     name: /^(sodium-native|level|pino|prom-client)$/,

@@ -31,13 +31,35 @@ export interface MeterContext {
   readonly trouble: (why: string) => void;
 }
 
+/** What came over the wire of a meter since it was opened. */
+export interface WireCounts {
+  /** Frames of this meter that were whole. */
+  good: number;
+  /** Frames with a wrong checksum or form, and those that broke off. */
+  damaged: number;
+  /** Bytes that belong to no whole frame. */
+  strayBytes: number;
+  /** Our own questions, which some converters hand back. */
+  echoes: number;
+  /** Whole frames of another meter, or to another question. */
+  foreign: number;
+  unanswered: number;
+  /** Times that whole frames told values which do not fit together. */
+  doubted: number;
+}
+
 export interface Meter {
   /** What it is, for people. */
   readonly about: string;
+  /** Of meters on a wire. */
+  readonly counts?: Readonly<WireCounts>;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */
   readonly post?: (text: string, signature: string | undefined) => MeterShows;
   close(): void;
 }
+
+/** `why`: what is wrong and what to look at, for people. */
+export const meterFault = (why: string): ProtocolError => new ProtocolError('METER_FAULT', why);
 
 const MAX_DIGITS = 12;
 const AMOUNT = new RegExp(`^([0-9]{1,${MAX_DIGITS}})(?:[.,]([0-9]{1,18}))?$`);
@@ -53,6 +75,10 @@ export function registerWh(value: unknown, unit: 'kWh' | 'Wh', what: string): bi
   const [, whole = '0', part = ''] = found;
   return BigInt(unit === 'Wh' ? whole : `${whole}${part.slice(0, 3).padEnd(3, '0')}`);
 }
+
+/** A count of steps of 10^exponent Wh, in whole Wh. */
+export const scaledWh = (count: bigint, exponent: number): bigint =>
+  exponent < 0 ? count / 10n ** BigInt(-exponent) : count * 10n ** BigInt(exponent);
 
 /** Numbers of JSON may stand in exponents; a meter counts no more than a millionth. */
 const plainText = (value: number): string =>

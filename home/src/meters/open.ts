@@ -1,4 +1,4 @@
-// The meter that home.json names.
+// The meter that home.json names. Only its kind is loaded: a home has little memory.
 import type { Meter, MeterContext } from './meter.js';
 import type { BehindSettings, MeterSettings } from './settings.js';
 
@@ -13,5 +13,17 @@ export async function openMeter(
       return (await import('./polled.js')).openPolled(settings, context);
     case 'simulated':
       return (await import('./simulated.js')).openSimulated(settings, context);
+    case 'dlt645':
+      return (await import('./dlt645.js')).openDlt645(settings, context);
+    case 'p1':
+      return (await import('./p1.js')).openP1(settings, context);
+    case 'sml':
+      return (await import('./sml.js')).openSml(settings, context);
+    case 'iec62056':
+      return (await import('./iec62056.js')).openIec62056(settings, context);
+    case 'modbus':
+      return (await import('./modbus.js')).openModbus(settings, context);
+    case 'mqtt':
+      return (await import('./mqtt.js')).openMqtt(settings, context);
   }
 }

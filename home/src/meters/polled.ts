@@ -1,11 +1,10 @@
 // A meter that is asked: devices and programs that show their registers as JSON over HTTP
 // (vzlogger, Home Assistant, Tasmota, evcc, many inverters). home.json says where in it the
 // numbers stand.
-import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
-import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Meter, type MeterContext, registerWh } from './meter.js';
+import { secretIn } from './secret.js';
 import type { PollSettings, ShownRegister } from './settings.js';
 
 const ANSWER_MS = 10_000;
@@ -70,13 +69,11 @@ export function valueAt(json: unknown, path: string): unknown {
 const read = (json: unknown, { path, unit, url }: ShownRegister): bigint =>
   registerWh(valueAt(json, path), unit, `${shownUrl(url)}, at "${path}"`);
 
-const tokenIn = (path: string): string => readFileSync(path, 'utf8').split(/\r?\n/)[0] ?? '';
-
 export function openPolled(settings: PollSettings, context: MeterContext): Meter {
   const { import: forward, export: reverse, everySeconds, tokenFile } = settings;
   let isAsking = false;
   const ask = async (): Promise<void> => {
-    const token = tokenFile === undefined ? undefined : tokenIn(resolve(context.dir, tokenFile));
+    const token = tokenFile === undefined ? undefined : secretIn(context.dir, tokenFile);
     const answers = new Map<string, unknown>();
     let atMs: number | undefined;
     for (const { url } of [forward, reverse].filter((one) => one !== undefined)) {

@@ -73,7 +73,13 @@ function timeOf({ time }: Posted, { now, chainAt }: MeterContext): number {
   return Math.min(chainAt(wallMs), now());
 }
 
-export function openPosted({ signedBy }: PostSettings, context: MeterContext): Meter {
+/** Whether a post says when it was read. Throws FILE_FORMAT. */
+export const hasTime = (text: string): boolean => parsed(text).time !== undefined;
+
+export function openPosted(
+  { signedBy }: Pick<PostSettings, 'signedBy'>,
+  context: MeterContext,
+): Required<Omit<Meter, 'counts'>> {
   const { needs: needed = 'import' } = context;
   return {
     about: `posted by another program${signedBy === undefined ? '' : ', signed'}`,
@@ -81,7 +87,8 @@ export function openPosted({ signedBy }: PostSettings, context: MeterContext): M
       if (signedBy !== undefined && !isSigned(text, signature, signedBy))
         throw new ProtocolError(
           'BAD_SIGNATURE',
-          'the header x-signature does not hold for this body and the key of home.json',
+          'the signature (header x-signature, or first line of an MQTT message) does not hold ' +
+            'for this body and the key of home.json',
         );
       const posted = parsed(text);
       const registers = {

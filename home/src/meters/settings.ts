@@ -10,15 +10,14 @@ const shown = z.strictObject({
 });
 export type ShownRegister = z.output<typeof shown>;
 
+/** Public key (hex) of the device; with it, what comes without its signature is refused. */
+const signedBy = z
+  .string()
+  .regex(/^[0-9a-f]{64}$/)
+  .optional();
+
 /** Other programs post both registers to the home. */
-const post = z.strictObject({
-  kind: z.literal('post'),
-  /** Public key (hex) of the device; with it, posts without its signature are refused. */
-  signedBy: z
-    .string()
-    .regex(/^[0-9a-f]{64}$/)
-    .optional(),
-});
+const post = z.strictObject({ kind: z.literal('post'), signedBy });
 
 /** The home asks a device or a program for them. */
 const poll = z.strictObject({
@@ -30,6 +29,115 @@ const poll = z.strictObject({
   /** File whose first line is sent as a bearer token. */
   tokenFile: z.string().max(1000).optional(),
 });
+
+const topic = z
+  .string()
+  .max(500)
+  .regex(/^[^#+\0]+$/, 'expected one topic, without # and +');
+
+/** One register on a topic of its own: a bare number, or JSON with the number at `path`. */
+const published = shown.omit({ url: true }).extend({ topic });
+export type PublishedRegister = z.output<typeof published>;
+
+/** The home listens at an MQTT server. */
+const mqtt = z
+  .strictObject({
+    kind: z.literal('mqtt'),
+    server: z
+      .url({ protocol: /^mqtts?$/, hostname: /./, error: 'expected mqtt://HOST or mqtts://HOST' })
+      .max(300)
+      .regex(/^[^@?]*$/, 'name and password belong into "user" and "passwordFile"'),
+    user: z.string().max(200).optional(),
+    /** File whose first line is the password. */
+    passwordFile: z.string().max(1000).optional(),
+    /** Where both registers come in the form of a post. */
+    topic: topic.optional(),
+    signedBy,
+    import: published.optional(),
+    export: published.optional(),
+  })
+  .refine((one) => (one.topic === undefined) !== ((one.import ?? one.export) === undefined), {
+    error: 'give either "topic", or "import" and "export" with a topic each',
+  })
+  .refine((one) => one.signedBy === undefined || one.topic !== undefined, {
+    error: 'only what comes on "topic" can be signed',
+  });
+
+/** A serial device, or a converter that hands its bytes on over TCP. */
+export const portForm = z
+  .string()
+  .max(200)
+  .refine(
+    (text) =>
+      /^(\/[^\0]+|COM[0-9]+)$/.test(text) ||
+      (/^tcp:\/\/[^@/?#]+:[0-9]+$/.test(text) && URL.canParse(text)),
+    'expected a serial device (/dev/ttyUSB0, COM3) or tcp://HOST:PORT',
+  );
+
+/** What all meters on a wire have, with what is usual for their kind. */
+const wired = (usual: { baud: number; bits: string; waitMs: number }) => ({
+  port: portForm,
+  baud: z.int().min(300).max(921_600).default(usual.baud),
+  /** Data bits, parity and stop bits. */
+  bits: z
+    .string()
+    .regex(/^[78][NEO][12]$/, 'expected data bits, parity and stop bits, as 8N1 or 7E1')
+    .default(usual.bits),
+  /** How long the meter may be silent before that is a fault. */
+  waitMs: z.int().min(20).max(900_000).default(usual.waitMs),
+  /** Ratio of the current transformers, where the meter does not count it in. */
+  factor: z.int().min(1).max(100_000).default(1),
+  /** What the meter counts as import is export: those of roofs are often built in that way. */
+  swapped: z.boolean().default(false),
+});
+const everySeconds = (usual: number) => z.number().min(0.05).max(900).default(usual);
+
+const dlt645 = z.strictObject({
+  kind: z.literal('dlt645'),
+  ...wired({ baud: 2400, bits: '8E1', waitMs: 1500 }),
+  /** Without it any meter answers: there must be one alone on the wire. */
+  address: z
+    .string()
+    .regex(/^[0-9]{1,12}$/, 'expected the number on the meter, up to 12 digits')
+    .optional(),
+  /** false: for meters that stay silent when asked for a register that they lack. */
+  hasExport: z.boolean().default(true),
+  everySeconds: everySeconds(20),
+});
+
+const iec62056 = z.strictObject({
+  kind: z.literal('iec62056'),
+  ...wired({ baud: 300, bits: '7E1', waitMs: 3000 }),
+  address: z
+    .string()
+    .regex(/^[0-9A-Za-z ]{1,32}$/, 'expected up to 32 letters and digits')
+    .optional(),
+  everySeconds: everySeconds(120),
+});
+
+const modbus = z.strictObject({
+  kind: z.literal('modbus'),
+  ...wired({ baud: 9600, bits: '8N1', waitMs: 1500 }),
+  address: z.int().min(0).max(255).default(1),
+  /** File that says where the registers stand (formats/modbusMap.ts). */
+  map: z.string().min(1).max(1000),
+  /** Behind tcp:// is a converter that hands on the frames of the serial wire as they are. */
+  rtuOverTcp: z.boolean().default(false),
+  everySeconds: everySeconds(20),
+});
+
+/** The slowest send every ten seconds, and it takes three whole telegrams for a value. */
+const PUSHED_MS = 60_000;
+const p1 = z.strictObject({
+  kind: z.literal('p1'),
+  ...wired({ baud: 115_200, bits: '8N1', waitMs: PUSHED_MS }),
+});
+const sml = z.strictObject({
+  kind: z.literal('sml'),
+  ...wired({ baud: 9600, bits: '8N1', waitMs: PUSHED_MS }),
+});
+
+const DEVICES = [dlt645, p1, sml, iec62056, modbus, mqtt] as const;
 
 /** No meter: a household as the files of the folder describe it, for trying things out. */
 const simulated = z.strictObject({
@@ -49,10 +157,11 @@ const simulated = z.strictObject({
 export const behindForm = z.discriminatedUnion('kind', [
   post,
   poll.extend({ import: shown.optional(), export: shown }),
+  ...DEVICES,
 ]);
 export type BehindSettings = z.output<typeof behindForm>;
 
-export const meterForm = z.discriminatedUnion('kind', [post, poll, simulated]);
+export const meterForm = z.discriminatedUnion('kind', [post, poll, simulated, ...DEVICES]);
 export type MeterSettings = z.output<typeof meterForm>;
 /** Of the meter of a home, or of one behind it. */
 export type PollSettings = Omit<z.output<typeof poll>, 'import'> & {
@@ -60,3 +169,9 @@ export type PollSettings = Omit<z.output<typeof poll>, 'import'> & {
 };
 export type PostSettings = z.output<typeof post>;
 export type SimulatedSettings = z.output<typeof simulated>;
+export type MqttSettings = z.output<typeof mqtt>;
+export type Dlt645Settings = z.output<typeof dlt645>;
+export type Iec62056Settings = z.output<typeof iec62056>;
+export type ModbusSettings = z.output<typeof modbus>;
+/** Of every meter on a wire. */
+export type WiredSettings = Omit<z.output<typeof p1>, 'kind'>;
