@@ -1,5 +1,6 @@
-// The meter of the home as the program has it: what it shows becomes registers at the ends of
-// periods, and somebody is told when it is silent.
+// A meter as the program of a home or a gateway has it: what it shows becomes registers at the
+// ends of periods, which are on the disk before anybody sends them, and somebody is told when it is
+// silent.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Keep } from '../agent/keep.js';
@@ -20,13 +21,15 @@ export interface GaugeOptions {
   readonly settings: MeterSettings;
   /** Of roof and battery. */
   readonly behind?: BehindOptions['settings'];
-  readonly home: HomeChain;
+  readonly home: Pick<HomeChain, 'clock'>;
   readonly keep: Keep;
   readonly past: MeterPast;
   readonly market: () => MarketConfig | undefined;
   /** undefined: not known yet, or no meter is bound. */
   readonly onChain: () => ChainMeter | undefined;
   readonly events: HomeEvents;
+  /** Each value that counts, and each end of a period once it is on the disk. */
+  readonly onCounted?: (what: 'shown' | 'kept', registers: MeterShows) => void;
 }
 
 /** Some devices tell every quarter of an hour. */
@@ -35,6 +38,8 @@ const LOOKS_PER_PERIOD = 20;
 const MOST_MS = 1000;
 const LEAST_MS = 50;
 const BEGAN = 'simulated';
+const PERIOD = 'periodMs';
+const UNHEARD = 'it was not heard of yet';
 
 export class Gauge {
   readonly counter: Counter;
@@ -44,17 +49,16 @@ export class Gauge {
   #meter: Meter | undefined;
   #isClosed = false;
   #wrong: string | undefined;
-  #trouble = 'it was not heard of yet';
+  #trouble = UNHEARD;
+  #keptPeriodMs: number | undefined;
   readonly #openedAt = Date.now();
 
   constructor(options: GaugeOptions) {
-    const { past, market, home } = options;
+    const { past, home, keep, events, behind = {}, onCounted } = options;
     this.#options = options;
-    const periodMs = (): number | undefined => {
-      const found = market();
-      return found && Number(found.periodMs);
-    };
-    const { keep, events, behind = {} } = options;
+    const kept = new Map(keep.entries()).get(PERIOD);
+    this.#keptPeriodMs = kept === undefined ? undefined : Number(kept);
+    const periodMs = (): number | undefined => this.#periodMs;
     this.behind = new BehindMeters({
       ...{ settings: behind, keep, events, periodMs, flows: this.flows },
       now: () => home.clock.now(),
@@ -63,7 +67,11 @@ export class Gauge {
     this.counter = new Counter({
       periodMs,
       last: last && { ...last, atMs: last.endMs },
-      onEnd: ({ atMs: endMs, importWh, exportWh }) => past.add({ endMs, importWh, exportWh }),
+      onEnd: (end) => {
+        past.add({ endMs: end.atMs, importWh: end.importWh, exportWh: end.exportWh });
+        this.#keepPeriod();
+        onCounted?.('kept', end);
+      },
       now: Date.now,
       chainNow: () => home.clock.now(),
       onClockBack: () => past.forgetAfter(home.clock.now()),
@@ -74,9 +82,26 @@ export class Gauge {
     return this.#meter?.about ?? 'not opened yet';
   }
 
+  get counts(): Meter['counts'] {
+    return this.#meter?.counts;
+  }
+
+  /** After a start without a node nobody says which market it is: periods end as they did. */
+  get #periodMs(): number | undefined {
+    const market = this.#options.market();
+    return market === undefined ? this.#keptPeriodMs : Number(market.periodMs);
+  }
+
+  #keepPeriod(): void {
+    const periodMs = this.#periodMs;
+    if (periodMs === this.#keptPeriodMs) return;
+    this.#options.keep.put(PERIOD, String(periodMs));
+    this.#keptPeriodMs = periodMs;
+  }
+
   /** `known`: what the chain has of the meter. Throws what is wrong with the settings. */
   async open(known: ChainRegisters): Promise<void> {
-    const { dir, settings, home, market } = this.#options;
+    const { dir, settings, home, market, events } = this.#options;
     const { clock } = home;
     const periodMs = Number(market()?.periodMs ?? 900_000) / clock.rate;
     const context = {
@@ -90,6 +115,9 @@ export class Gauge {
       ...{ ...context, take: this.#take },
       takeRoof: (shown) => this.behind.note('roof', shown),
       trouble: (why) => {
+        // Who has just set a meter up wants to know now, and not when it counts as silent.
+        if (this.#trouble === UNHEARD && this.counter.heardAt === undefined)
+          events.tell('warning', 'meter', why);
         this.#trouble = why;
       },
     });
@@ -115,6 +143,7 @@ export class Gauge {
     this.#wrong = why;
     if (why === undefined) {
       this.flows.home.note({ ...shown, endMs: shown.atMs });
+      this.#options.onCounted?.('shown', shown);
       return this.counter.take(shown);
     }
     this.#trouble = why;
