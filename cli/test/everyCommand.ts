@@ -97,6 +97,7 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   from: { 'home alerts mail': 'ann@a.example' },
   to: { 'home alerts mail': 'ann@a.example' },
+  kind: { 'meter simulate': 'dlt645' },
   way: { 'home alerts off': 'mail' },
 };
 function sound(name: string, command: string): string {

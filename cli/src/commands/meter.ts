@@ -18,6 +18,9 @@ import {
   withSubmit,
 } from '../submit.js';
 import { registerOfCentre } from './meterCentre.js';
+import { registerGateway } from './meterGateway.js';
+import { registerSimulate } from './meterSimulate.js';
+import { registerTry } from './meterTry.js';
 
 interface ReadOptions extends SubmitOptions {
   readonly import: string;
@@ -36,6 +39,8 @@ export function register(program: Command): void {
   const meter = program
     .command('meter')
     .description('send and show meter readings, enrol a meter, and end its binding');
+  for (const registerBelow of [registerTry, registerSimulate, registerGateway])
+    registerBelow(meter);
   withSubmit(meter.command('read'))
     .description('send the registers at the end of a period, signed with the meter key')
     .requiredOption('--import <kWh>', 'cumulative import register')

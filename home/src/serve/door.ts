@@ -91,16 +91,16 @@ const isListening = (path: string): Promise<boolean> =>
     socket.once('error', () => done(false));
   });
 
-/** Whoever has it is the one program of this home. Throws STORE_LOCKED, STORE_WRITE. */
-async function hold(server: Server, dir: string, paths: HomePaths): Promise<void> {
-  if (await isListening(paths.socket)) throw inUse(dir);
+/** Whoever has the socket is the one program of its folder. Throws `taken`, STORE_WRITE. */
+export async function hold(server: Server, socket: string, taken: ProtocolError): Promise<void> {
+  if (await isListening(socket)) throw taken;
   // Left by a program that was killed.
-  rmSync(paths.socket, { force: true });
-  const path = socketPath(paths.socket);
+  rmSync(socket, { force: true });
+  const path = socketPath(socket);
   const failed = await listening(server, { path });
-  if (failed === 'EADDRINUSE') throw inUse(dir);
+  if (failed === 'EADDRINUSE') throw taken;
   if (failed !== undefined)
-    throw new ProtocolError('STORE_WRITE', `${paths.socket}: cannot be made (${failed})`);
+    throw new ProtocolError('STORE_WRITE', `${socket}: cannot be made (${failed})`);
   chmodSync(path, 0o600);
 }
 
@@ -129,7 +129,7 @@ export interface OpenDoor {
 
 export async function openDoor({ dir, paths, port, answer }: DoorOptions): Promise<OpenDoor> {
   const own = serverOf(doorOf(answer, undefined));
-  await hold(own, dir, paths);
+  await hold(own, paths.socket, inUse(dir));
   const local = serverOf(doorOf(answer, tokenIn(paths.token)));
   const found = await portFor(local, LOCAL, port);
   return {

@@ -1,0 +1,103 @@
+// `busbar meter simulate`: a meter that sends real frames, for trying a home or a gateway without
+// one, and on a bad wire if that is wanted.
+import { Argument, type Command } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { WiredSettings } from '../../../home/src/meters/settings.js';
+import { mostWh } from '../../../state/src/boundary/timing.js';
+import { countIn, energyIn, flowIn } from '../arguments.js';
+import { BadWire, type Damage, FAULT_NAMES } from '../meters/faults.js';
+import { settingsOfFlags, type WireFlags, wireFields, withWire } from '../meters/flags.js';
+import type { SimulatedKind } from '../meters/simulator.js';
+import { untilSignal } from '../network/signals.js';
+import { printLine } from '../print.js';
+
+interface SimulateOptions extends WireFlags {
+  readonly address: string;
+  readonly import: string;
+  readonly export: string;
+  readonly power: string;
+  readonly damage: string;
+  readonly faults?: string;
+  readonly seed: string;
+}
+
+const KINDS: readonly SimulatedKind[] = ['dlt645', 'p1', 'sml', 'iec62056'];
+/** As DSMR 5 and most meters with SML. */
+const TELEGRAM_MS = 1000;
+/** What the eight digits of DL/T 645 hold. */
+const MOST_REGISTER_WH = 999_999_990n;
+
+const HELP = `
+Faults: ${FAULT_NAMES.join(', ')}.
+In DL/T 645 "address" is the answer of another meter, and "value" a wrong value with a right
+checksum; elsewhere both change a byte.
+
+Examples:
+  $ busbar meter simulate dlt645 --port tcp://127.0.0.1:8899 --address 161,162 --damage 20
+  $ busbar meter simulate p1 --port /dev/ttyUSB1 --power -3.2`;
+
+export function registerSimulate(meter: Command): void {
+  withWire(meter.command('simulate'))
+    .description('be a meter that sends real frames by TCP or a serial device, until Ctrl-C')
+    .addArgument(new Argument('<kind>', 'what it speaks').choices(KINDS))
+    .option('--address <numbers>', 'its number; with dlt645 several, between commas', '1')
+    .option('--import <kWh>', 'import register at the start', '0')
+    .option('--export <kWh>', 'export register at the start', '0')
+    .option('--power <kW>', 'what the home draws; below 0: what it feeds in', '1')
+    .option('--damage <percent>', 'part of the frames that get a fault', '0')
+    .option('--faults <names>', 'which ones, between commas; default: all')
+    .option('--seed <n>', 'the same seed gives the same faults', '1')
+    .addHelpText('after', HELP)
+    .action(simulate);
+}
+
+const usage = (why: string): ProtocolError => new ProtocolError('USAGE', why);
+
+function damageOf({ damage, faults: typed, seed }: SimulateOptions): Damage {
+  const percent = countIn(damage, 'damage');
+  if (percent > 100) throw usage('--damage: expected 0 to 100');
+  const names = typed?.split(',') ?? FAULT_NAMES;
+  const faults = FAULT_NAMES.filter((name) => names.includes(name));
+  if (faults.length < new Set(names).size)
+    throw usage(`--faults: expected some of ${FAULT_NAMES.join(', ')}`);
+  return { percent, faults, seed: countIn(seed, 'seed') };
+}
+
+function addressesOf(kind: SimulatedKind, text: string): readonly [string, ...string[]] {
+  if (!/^[0-9]{1,12}(,[0-9]{1,12})*$/.test(text))
+    throw usage('--address: expected numbers of up to 12 digits');
+  const [first = '', ...others] = text.split(',').map((one) => one.padStart(12, '0'));
+  if (kind !== 'dlt645' && others.length > 0) throw usage('--address: only dlt645 has several');
+  return [first, ...others];
+}
+
+function countingBy(options: SimulateOptions) {
+  const importWh = energyIn(options.import, 'import');
+  const exportWh = energyIn(options.export, 'export');
+  if (importWh > MOST_REGISTER_WH || exportWh > MOST_REGISTER_WH)
+    throw usage('--import and --export: a register has at most 999999.99 kWh');
+  const watts = flowIn(options.power, 'power');
+  const beganMs = Date.now();
+  return () => {
+    const wh = mostWh(watts, BigInt(Date.now() - beganMs));
+    return wh < 0n ? { importWh, exportWh: exportWh - wh } : { importWh: importWh + wh, exportWh };
+  };
+}
+
+async function simulate(kind: SimulatedKind, options: SimulateOptions): Promise<void> {
+  const { port, baud, bits } = settingsOfFlags({ kind, ...wireFields(options) }) as WiredSettings;
+  const addresses = addressesOf(kind, options.address);
+  const wire = new BadWire(damageOf(options));
+  const shows = countingBy(options);
+  const { startSimulator } = await import('../meters/simulator.js');
+  const simulator = await startSimulator({
+    ...{ kind, port, baud, bits, addresses, shows, wire },
+    everyMs: TELEGRAM_MS,
+  });
+  const stopped = untilSignal();
+  printLine(`${kind}, number ${addresses.join(' and ')}, is at ${simulator.port}`);
+  await stopped;
+  await simulator.close();
+  const sent = [...wire.counts].map(([name, count]) => `${count} ${name}`);
+  printLine(`frames: ${sent.join(', ') || 'none'}`);
+}

@@ -1,0 +1,152 @@
+// `busbar meter try`: what a meter says, before anything is bound. It is read as a home reads it,
+// so what works here works there.
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import type { Command } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { parseJson } from '../../../core/src/jsonText.js';
+import { type Meter, type MeterShows, meterFault } from '../../../home/src/meters/meter.js';
+import { openMeter } from '../../../home/src/meters/open.js';
+import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
+import { countIn } from '../arguments.js';
+import {
+  numberIn,
+  settingsOfFlags,
+  type WireFlags,
+  wireFields,
+  withoutMissing,
+  withWire,
+} from '../meters/flags.js';
+import { countsText, issueText, kWhText } from '../meters/words.js';
+import { printDiagnostic, printJson, printLine } from '../print.js';
+import { readText } from '../read.js';
+
+interface TryOptions extends WireFlags {
+  readonly address?: string;
+  readonly map?: string;
+  readonly server?: string;
+  readonly topic?: string;
+  readonly roof?: boolean;
+  readonly seconds: string;
+  readonly json?: boolean;
+}
+
+/** A meter as it was written down, and as it is understood. */
+interface Named {
+  readonly written: object;
+  readonly settings: MeterSettings;
+  /** Other files are named from there. */
+  readonly dir: string;
+}
+
+const KINDS = ['dlt645', 'p1', 'sml', 'iec62056', 'modbus', 'mqtt'];
+const MAX_FILE_BYTES = 1 << 20;
+const MOST_SECONDS = 3600;
+/** From then on a person wonders. */
+const SLOW_MS = 3000;
+
+const HELP = `
+A file holds what "meter" of home.json holds, or is a home.json. Stop a home that reads the same
+serial device first.
+
+Examples:
+  $ busbar meter try dlt645 --port /dev/ttyUSB0
+  $ busbar meter try p1 --port tcp://192.168.1.20:8088
+  $ busbar meter try modbus --port /dev/ttyUSB0 --address 1 --map sdm630.json
+  $ busbar meter try home/home.json`;
+
+export function registerTry(meter: Command): void {
+  withWire(meter.command('try'))
+    .description('show what a meter says, and its settings for home.json')
+    .argument('<meter>', `its kind (${KINDS.join(', ')}), or a JSON file with its settings`)
+    .option('--address <address>', 'its number on the wire, where there are several')
+    .option('--map <file>', 'modbus: file that says where the registers stand')
+    .option('--server <url>', 'mqtt: mqtt://HOST or mqtts://HOST')
+    .option('--topic <topic>', 'mqtt: where both registers come as JSON')
+    .option('--roof', 'it is the meter of a roof or battery, which has to tell export')
+    .option('--seconds <n>', 'how long to wait for a value', '330')
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', HELP)
+    .action(tryMeter);
+}
+
+function flagFields(kind: string, options: TryOptions): object {
+  const { address, map, server, topic } = options;
+  return withoutMissing({
+    ...wireFields(options),
+    address: kind === 'modbus' ? numberIn(address) : address,
+    // The home has another folder than this command.
+    ...{ map: map && resolve(map), server, topic },
+  });
+}
+
+function byFlags(kind: string, options: TryOptions): Named {
+  const written = { kind, ...flagFields(kind, options) };
+  return { written, settings: settingsOfFlags(written), dir: '.' };
+}
+
+function byFile(file: string, options: TryOptions): Named {
+  if (!existsSync(file))
+    throw new ProtocolError('USAGE', `expected one of ${KINDS.join(', ')}, or a file that exists`);
+  const [flag] = Object.keys(flagFields('', options));
+  if (flag !== undefined) throw new ProtocolError('USAGE', `--${flag}: write it into ${file}`);
+  const json = parseJson(readText(file, MAX_FILE_BYTES), file) as { meter?: object } | null;
+  const written = json?.meter ?? json ?? {};
+  const parsed = meterForm.safeParse(written);
+  if (!parsed.success)
+    throw new ProtocolError('FILE_FORMAT', `${file}: ${issueText(parsed.error)}`, { file });
+  if (parsed.data.kind === 'post')
+    throw new ProtocolError('USAGE', 'a meter that posts needs a running home: busbar home status');
+  return { written, settings: parsed.data, dir: dirname(file) };
+}
+
+/** Throws METER_FAULT with the first trouble. */
+async function firstValue({ settings, dir }: Named, seconds: number, needs: 'import' | 'export') {
+  let meter: Meter | undefined;
+  const timers: NodeJS.Timeout[] = [];
+  try {
+    const shown = await new Promise<MeterShows>((take, fail) => {
+      const trouble = (why: string): void => fail(meterFault(why));
+      const late = `no value in ${seconds} s: look at the settings, or wait longer with --seconds`;
+      timers.push(
+        setTimeout(() => trouble(`${meter?.about}: ${late}`), seconds * 1000),
+        setTimeout(() => printDiagnostic(`Waiting for ${meter?.about} ...`), SLOW_MS),
+      );
+      const began = { atMs: Date.now(), importWh: 0n, exportWh: 0n };
+      const clock = { now: Date.now, chainAt: (wallMs: number) => wallMs, everyMs: SLOW_MS };
+      openMeter(settings, { dir, began, needs, take, trouble, ...clock }).then((opened) => {
+        meter = opened;
+      }, fail);
+    });
+    return { shown, about: meter?.about ?? settings.kind, counts: meter?.counts };
+  } finally {
+    for (const timer of timers) clearTimeout(timer);
+    // A value may come before the opening has returned.
+    setImmediate(() => meter?.close());
+  }
+}
+
+async function tryMeter(what: string, options: TryOptions): Promise<void> {
+  const named = KINDS.includes(what) ? byFlags(what, options) : byFile(what, options);
+  const seconds = countIn(options.seconds, 'seconds');
+  if (seconds < 1 || seconds > MOST_SECONDS)
+    throw new ProtocolError('USAGE', `--seconds: expected 1 to ${MOST_SECONDS}`);
+  const { shown, about, counts } = await firstValue(
+    named,
+    seconds,
+    options.roof ? 'export' : 'import',
+  );
+  const { importWh, exportWh } = shown;
+  // Addresses of devices may hold passwords, and this output gets pasted into questions.
+  const meter = named.settings.kind === 'poll' ? undefined : named.written;
+  if (options.json === true)
+    return printJson({ about, importWh: `${importWh}`, exportWh: `${exportWh}`, counts, meter });
+  printLine(`meter   ${about}`);
+  printLine(`import  ${kWhText(importWh)} kWh`);
+  printLine(`export  ${kWhText(exportWh)} kWh`);
+  if (counts !== undefined) printLine(`frames  ${countsText(counts)}`);
+  printLine();
+  printLine('If its display shows the same, put this into home.json and start the home again:');
+  const text = meter === undefined ? `what ${what} says` : JSON.stringify(meter);
+  printLine(`  "${options.roof ? 'roof' : 'meter'}": ${text}`);
+}

@@ -1,0 +1,44 @@
+// The settings of a meter from the flags of a command: each flag is the field of home.json that has
+// its name, and the same form checks both.
+import type { Command } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
+import { issueText } from './words.js';
+
+export interface WireFlags {
+  readonly port?: string;
+  readonly baud?: string;
+  readonly bits?: string;
+}
+
+export const withWire = (command: Command): Command =>
+  command
+    .option('--port <port>', 'serial device (/dev/ttyUSB0, COM3) or tcp://HOST:PORT')
+    .option('--baud <n>', 'speed of the serial device; default: what is usual for the kind')
+    .option('--bits <bits>', 'data bits, parity and stop bits, as 8N1; default: likewise');
+
+/** Other text stays as it is, for the form to refuse. */
+export const numberIn = (text: string | undefined): number | string | undefined =>
+  text !== undefined && /^[0-9]{1,9}$/.test(text) ? Number(text) : text;
+
+export const wireFields = ({ port, baud, bits }: WireFlags) => ({
+  port,
+  baud: numberIn(baud),
+  bits,
+});
+
+export const withoutMissing = (fields: object): object =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+
+/** Throws USAGE. */
+export function settingsOfFlags(fields: object): MeterSettings {
+  const parsed = meterForm.safeParse(withoutMissing(fields));
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  const [name = ''] = issue?.path ?? [];
+  if (issue?.code === 'unrecognized_keys')
+    throw new ProtocolError('USAGE', `--${issue.keys[0]} is not for this kind of meter`);
+  if (name !== '' && !(name in withoutMissing(fields)))
+    throw new ProtocolError('USAGE', `this kind of meter needs --${String(name)}`);
+  throw new ProtocolError('USAGE', `${name === '' ? '' : '--'}${issueText(parsed.error)}`);
+}
