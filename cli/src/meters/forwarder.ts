@@ -14,7 +14,7 @@ import { HomeEvents, timeText, type Weight } from '../../../home/src/events.js';
 import type { ChainMeter } from '../../../home/src/meters/carried.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { Gauge } from '../../../home/src/run/gauge.js';
-import { nextReading, type Reading } from '../../../home/src/run/readings.js';
+import { type ChainRegisters, nextReading, type Reading } from '../../../home/src/run/readings.js';
 import type { Parameters } from '../client.js';
 import { configOf } from '../marketConfig.js';
 import { countsText, registersText } from './words.js';
@@ -32,6 +32,7 @@ export interface ForwarderOptions {
 
 /** What a node said last. */
 interface Binding extends ChainMeter {
+  readonly known: ChainRegisters;
   readonly market: MarketConfig;
   readonly maxTxWindowMs: number;
 }
@@ -149,6 +150,7 @@ export class Forwarder {
         endMs: BigInt(meter.endMs),
         importWh: BigInt(meter.importWh),
         exportWh: BigInt(meter.exportWh),
+        wrapWh: BigInt(meter.wrapWh ?? 0),
       },
       connection: {
         pMaxImportW: BigInt(connection.pMaxImportW),
