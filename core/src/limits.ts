@@ -188,6 +188,10 @@ export const MY_WISH_AHEAD_MS = 604_800_000;
 export const MY_MAX_CHANGES = 32;
 /** Events of one such answer. */
 export const MY_MAX_NEWS = 200;
+/** A battery or charger that has told nothing for so long is left out of the plan, chain ms. */
+export const DEVICE_SILENT_MS = 1_200_000;
+/** What it tells at a time. */
+export const DEVICE_MAX_REPORT_BYTES = 4 * KIB;
 /** Most that `maxOrders` of a market may be. */
 export const MAX_ORDERS_PER_MARKET = 100_000;
 /** Live orders of one account in a period of a market of continuous. */

@@ -111,7 +111,9 @@ export class Agent {
   /** What time alone makes due. */
   turn(nowMs: number): void {
     if (!this.#hasBegun) this.#beginAgain(nowMs);
-    for (const market of this.#markets) this.#trade(market, nowMs);
+    const [home, promises, markets] = [this.#home, this.#promises, this.#markets];
+    home.devices?.turn({ home, promises, markets, market: this.#own }, nowMs);
+    for (const market of markets) this.#trade(market, nowMs);
     for (const [name, { startMs, market, period }] of this.#works)
       if (startMs + KEPT_PERIODS * Number(market.periodMs) < nowMs) {
         this.#works.delete(name);

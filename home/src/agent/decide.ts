@@ -107,15 +107,22 @@ const letsChoose = ({ mechanism }: MarketConfig): boolean =>
 export function guessOf(work: Deciding): Guess | undefined {
   const { home, market, startMs } = work;
   const periodMs = Number(market.periodMs);
-  const past = home.past.of(periodMs);
-  const newestMs = past.at(-1)?.startMs;
-  if (work.guessed === undefined || work.guessed.newestMs !== newestMs)
-    work.guessed = { newestMs, guess: newGuess(work, { startMs, periodMs, past }) };
-  return work.guessed.guess;
+  const newestMs = home.past.of(periodMs).at(-1)?.startMs;
+  const isNew = work.guessed === undefined || work.guessed.newestMs !== newestMs;
+  // A device may tell of the newest period after the meter: then there is a guess after all.
+  if (isNew || (home.devices !== undefined && work.guessed?.guess === undefined))
+    work.guessed = { newestMs, guess: houseGuessOf(work) };
+  const guess = work.guessed?.guess;
+  return guess && (home.devices?.atMeter(guess, startMs, periodMs) ?? guess);
 }
 
-function newGuess(work: Deciding, asked: ForecastQuery): Guess | undefined {
-  const { home } = work;
+/** Of the house alone, without battery and car. */
+export function houseGuessOf(work: Deciding): Guess | undefined {
+  const { home, market, startMs } = work;
+  const periodMs = Number(market.periodMs);
+  const counted = home.past.of(periodMs);
+  const past = home.devices?.house(counted, periodMs) ?? counted;
+  const asked: ForecastQuery = { startMs, periodMs, past };
   return guarded(work, 'forecast', {
     own: () => home.forecast(asked),
     builtIn: () => ownForecast(asked),

@@ -1,12 +1,14 @@
 // What the agent of a home is handed: it has no disk, clock or network of its own. `busbar home`
 // runs one on a real household, `busbar demo` many in one process.
+import type { MarketConfig } from '../../../core/src/markets.js';
 import type { ChainFacts, OwnAccount } from './chain.js';
 import type { AgentEvent } from './events.js';
-import type { Forecast } from './forecast.js';
+import type { Forecast, Guess } from './forecast.js';
 import type { Keep } from './keep.js';
 import type { Meeting } from './meeting.js';
 import type { Parcel } from './outbox.js';
-import type { Past } from './past.js';
+import type { Counted, Past } from './past.js';
+import type { Promises } from './promises.js';
 import type { Strategy } from './strategy.js';
 import type { Terms } from './terms.js';
 import type { Wallet } from './wallet.js';
@@ -38,4 +40,25 @@ export interface HomeOptions {
   readonly isByHand?: boolean;
   /** From 0 up to 1, by delivery; absent: drawn from its key. */
   readonly luck?: (startMs: number) => number;
+  /** Absent: it has neither battery nor car that it plans. */
+  readonly devices?: Devices | undefined;
+}
+
+/** Battery and car as the agent has them (devices/steward.ts). */
+export interface Devices {
+  /** Before the agent bids: plans again where something has changed. */
+  turn(sight: Sight, nowMs: number): void;
+  /** What the meter would have counted without them: no forecast is to learn their plan. */
+  house(past: readonly Counted[], periodMs: number): readonly Counted[];
+  /** What the meter will count of a guess of the house. */
+  atMeter(guess: Guess, startMs: number, periodMs: number): Guess;
+}
+
+/** What the agent shows them. */
+export interface Sight {
+  readonly home: HomeOptions;
+  readonly promises: Promises;
+  /** That settles the meter, and all in which the home trades. */
+  readonly market: MarketConfig;
+  readonly markets: readonly MarketConfig[];
 }

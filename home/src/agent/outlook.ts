@@ -7,8 +7,9 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Bid } from './bid.js';
-import { type Deciding, guessOf } from './decide.js';
+import { type Deciding, houseGuessOf } from './decide.js';
 import type { QuietReason } from './events.js';
+import { NEAR_PERIODS, standsFor } from './farAhead.js';
 import type { Guess } from './forecast.js';
 import { changesUntilMs, habitOf } from './habits.js';
 import { Hindsight } from './hindsight.js';
@@ -44,12 +45,11 @@ export interface OutlookOptions {
 }
 
 interface Made {
+  /** Of the house alone. */
   readonly guess: Guess | undefined;
   readonly atMs: number;
 }
 
-/** Periods that are planned. */
-const PLANNED = 8;
 /** So far ahead it is said until when something lasts. */
 const LASTS_MS = 24 * HOUR_MS;
 
@@ -85,9 +85,9 @@ export class Outlook {
         this.#made.delete(startMs);
     const coming = (Math.floor(nowMs / this.#periodMs) + 1) * this.#periodMs;
     for (let startMs = coming; startMs < toMs; startMs += this.#periodMs) {
-      const stands = this.#standsFor(startMs, nowMs);
+      const stands = standsFor(startMs, nowMs, this.#periodMs);
       if (this.#made.has(stands)) continue;
-      const guess = guessOf(this.#deciding(this.#own, stands, undefined));
+      const guess = houseGuessOf(this.#deciding(this.#own, stands, undefined));
       this.#made.set(stands, { guess, atMs: nowMs });
       await pause();
     }
@@ -95,7 +95,8 @@ export class Outlook {
 
   /** Wh that will be over; below 0: needed. undefined: nobody can tell. */
   expected(startMs: number, nowMs: number): number | undefined {
-    return this.#made.get(this.#standsFor(startMs, nowMs))?.guess?.likely;
+    return this.#atMeter(this.#made.get(standsFor(startMs, nowMs, this.#periodMs)), startMs)
+      ?.likely;
   }
 
   /** What is sold and bought by contract for a delivery, Wh. */
@@ -110,10 +111,10 @@ export class Outlook {
   async plans(nowMs: number): Promise<readonly Plan[]> {
     const coming = BigInt(Math.floor(nowMs / this.#periodMs)) + 1n;
     await this.prepare(Number(coming) * this.#periodMs + LASTS_MS, nowMs);
-    const own = Array.from({ length: PLANNED }, (_, i) =>
+    const own = Array.from({ length: NEAR_PERIODS }, (_, i) =>
       this.planFor(this.#own, coming + BigInt(i), nowMs),
     );
-    const last = coming + BigInt(PLANNED) - 1n;
+    const last = coming + BigInt(NEAR_PERIODS) - 1n;
     const others = this.#options.markets.flatMap((market) =>
       this.#busyIn(market, nowMs)
         .filter((period) => market !== this.#own || period > last)
@@ -139,7 +140,8 @@ export class Outlook {
     if (quiet !== undefined) return { ...at, state: 'none', bid: undefined, why: quiet };
     if (nowMs >= untilMs) return undefined;
     const made = this.#made.get(startMs);
-    if (habitOf(market) === undefined) return { ...at, ...this.#shared(made?.guess) };
+    if (habitOf(market) === undefined)
+      return { ...at, ...this.#shared(this.#atMeter(made, startMs)) };
     const decision = decideInTime(this.#deciding(market, startMs, made), wished);
     return 'bid' in decision
       ? { ...at, state: 'planned', bid: decision.bid, why: undefined }
@@ -188,12 +190,10 @@ export class Outlook {
     return { state: 'planned', bid: { side, energyWh, price }, why: undefined };
   }
 
-  /** Far ahead one forecast stands for an hour: that of the period in its middle. */
-  #standsFor(startMs: number, nowMs: number): number {
-    if (startMs <= nowMs + (PLANNED + 1) * this.#periodMs || this.#periodMs >= HOUR_MS)
-      return startMs;
-    const middle = Math.floor(HOUR_MS / this.#periodMs / 2) * this.#periodMs;
-    return Math.floor(startMs / HOUR_MS) * HOUR_MS + middle;
+  /** With what battery and car will do. */
+  #atMeter(made: Made | undefined, startMs: number): Guess | undefined {
+    const guess = made?.guess;
+    return guess && (this.#options.home.devices?.atMeter(guess, startMs, this.#periodMs) ?? guess);
   }
 
   /** Work of which nothing is written down, and of which nobody is told. */

@@ -45,7 +45,7 @@ export class PeriodWork {
   readonly startMs: number;
   /** Chain ms. */
   nowMs = 0;
-  /** What the home expects of the period, since its meter counted one that began then. */
+  /** What the home expects of its house then, since its meter counted one that began then. */
   guessed: { readonly newestMs: number | undefined; readonly guess: Guess | undefined } | undefined;
   /** Whether the home bids is settled. */
   isDecided = false;

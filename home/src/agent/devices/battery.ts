@@ -1,0 +1,164 @@
+// When a battery charges and when it gives, so that bill and wear together are least. Every
+// watt-hour that it could hold more after a period is an offer with a price; where it would run
+// empty the cheapest offers so far are taken, where it would run over the dearest are dropped.
+// Costs only ever rise with the amount, so this finds the best of all plans (decision 0042).
+import { largest, least } from '../../../../core/src/amount.js';
+import { ascending, energyOf, type Range, type Slot, stretchesOf, within } from './slot.js';
+
+export interface Battery {
+  /** What it gives from full to empty. */
+  readonly capacityWh: bigint;
+  /** In either direction. */
+  readonly mostW: bigint;
+  /** Of what goes in, so much never comes out again. All of it is counted on the way in. */
+  readonly lossPercent: bigint;
+  /** Base units for each kWh that it gives. */
+  readonly wear: bigint;
+  /** It is never emptied below. */
+  readonly reserveWh: bigint;
+}
+
+const PERCENT = 100n;
+const keptOf = ({ lossPercent }: Battery): bigint => PERCENT - lossPercent;
+
+/** By how much it is fuller after it took so much; below 0 it gave. */
+export const storedOf = (battery: Battery, wh: bigint): bigint =>
+  wh > 0n ? (wh * keptOf(battery)) / PERCENT : wh;
+
+/** What it has to take for that. */
+const takenFor = (battery: Battery, storedWh: bigint): bigint =>
+  storedWh > 0n ? (storedWh * PERCENT + keptOf(battery) - 1n) / keptOf(battery) : storedWh;
+
+/** What it can take in a time, and below 0 give, when it holds so much. */
+export function abilityOf(battery: Battery, storedWh: bigint, ms: number): Range {
+  const { capacityWh, reserveWh, mostW } = battery;
+  const mostWh = energyOf(mostW, ms);
+  return {
+    leastWh: -within(storedWh - reserveWh, { leastWh: 0n, mostWh }),
+    mostWh: within(takenFor(battery, capacityWh - storedWh), { leastWh: 0n, mostWh }),
+  };
+}
+
+/** Whether a kWh that would bring `sell` is better stored, to save one that costs `buy`. */
+export const storingPays = (battery: Battery, { sell, buy }: Pick<Slot, 'sell' | 'buy'>): boolean =>
+  sell * PERCENT < (buy - battery.wear) * keptOf(battery);
+
+/**
+ * Base units that a kWh is worth which is still stored when the plan ends: more than the sun's cost
+ * to store, less than it saves. So the end is no reason to empty it, nor to fill it from the grid.
+ */
+export function worthAtEnd(battery: Battery, slots: readonly Slot[]): bigint {
+  const lowest = (of: (slot: Slot) => bigint): bigint => slots.map(of).reduce(least);
+  const saves = lowest(({ buy }) => buy) - battery.wear;
+  const costs = (lowest(({ sell }) => sell) * PERCENT) / keptOf(battery);
+  return largest(0n, least(saves, (saves + costs) / 2n));
+}
+
+/** So many Wh more in the battery after a slot, at one cost. */
+interface Offer {
+  readonly slot: number;
+  readonly cost: bigint;
+  leftWh: bigint;
+}
+
+/** Above any price (those of a chain end at 10^12), also with losses and over all slots. */
+const STRAIN = 1n << 80n;
+
+/**
+ * Costs are prices times the percent that are kept, which makes losses whole numbers. Their last
+ * digits tell equal prices apart: it charges and gives as early as it can, since what is near is
+ * surer, and does nothing where it would gain nothing.
+ */
+class Costs {
+  readonly #battery: Battery;
+  readonly #digits: bigint;
+
+  constructor(battery: Battery, slots: number) {
+    this.#battery = battery;
+    this.#digits = BigInt(2 * slots + 2);
+  }
+
+  ofCharging(price: bigint, slot: number): bigint {
+    return price * PERCENT * this.#digits + BigInt(slot + 1);
+  }
+
+  ofNotGiving(price: bigint, slot: number): bigint {
+    return this.ofStored(price - this.#battery.wear) - BigInt(slot + 1);
+  }
+
+  ofStored(worth: bigint): bigint {
+    return worth * keptOf(this.#battery) * this.#digits;
+  }
+}
+
+/** What it takes in each slot, Wh; below 0 it gives. */
+export function planBattery(
+  battery: Battery,
+  storedWh: bigint,
+  slots: readonly Slot[],
+): readonly bigint[] {
+  const costs = new Costs(battery, slots.length);
+  // It begins with giving all that it can; each offer that is taken is a step back from that.
+  const changes = slots.map(({ lengthMs }) => -energyOf(battery.mostW, lengthMs));
+  let offers: Offer[] = [];
+  let lowestWh = storedWh;
+  let floorWh = least(battery.reserveWh, storedWh);
+  const take = (offer: Offer, wh: bigint): void => {
+    offer.leftWh -= wh;
+    changes[offer.slot] = (changes[offer.slot] as bigint) + wh;
+    lowestWh += wh;
+  };
+  for (const [i, slot] of slots.entries()) {
+    const own = offersIn(slot, i, { battery, costs });
+    lowestWh += changes[i] as bigint;
+    // Below its reserve it fills up as fast as breaks nothing.
+    const harmless = own.reduce(
+      (sum, one) => (one.cost < STRAIN / 2n ? sum + one.leftWh : sum),
+      0n,
+    );
+    floorWh = least(battery.reserveWh, floorWh + largest(0n, harmless + (changes[i] as bigint)));
+    offers = [...offers, ...own].sort((a, b) => ascending(a.cost, b.cost));
+    for (const offer of offers) take(offer, within(floorWh - lowestWh, upTo(offer.leftWh)));
+    let roomWh = largest(battery.capacityWh, storedWh) - lowestWh;
+    for (const offer of offers) {
+      offer.leftWh = least(offer.leftWh, roomWh);
+      roomWh -= offer.leftWh;
+    }
+    offers = offers.filter(({ leftWh }) => leftWh > 0n);
+  }
+  const worth = costs.ofStored(worthAtEnd(battery, slots));
+  for (const offer of offers) if (offer.cost < worth) take(offer, offer.leftWh);
+  return slots.map((slot, i) => takenIn(slot, battery, changes[i] as bigint));
+}
+
+const upTo = (mostWh: bigint): Range => ({ leastWh: 0n, mostWh });
+
+function offersIn(
+  slot: Slot,
+  index: number,
+  { battery, costs }: { readonly battery: Battery; readonly costs: Costs },
+): readonly Offer[] {
+  const { houseWh, lengthMs } = slot;
+  const mostWh = energyOf(battery.mostW, lengthMs);
+  return [
+    ...stretchesOf(slot, houseWh - mostWh, houseWh),
+    ...stretchesOf(slot, houseWh, houseWh + mostWh),
+  ].map(({ fromWh, toWh, price, strain }) => {
+    const cost =
+      fromWh < houseWh ? costs.ofNotGiving(price, index) : costs.ofCharging(price, index);
+    return {
+      slot: index,
+      cost: cost + BigInt(strain) * STRAIN,
+      leftWh: storedOf(battery, toWh - houseWh) - storedOf(battery, fromWh - houseWh),
+    };
+  });
+}
+
+/** Where it stores all that is over, it takes all: no watt-hour is left by rounding. */
+function takenIn(slot: Slot, battery: Battery, changeWh: bigint): bigint {
+  if (changeWh <= 0n) return changeWh;
+  const { houseWh, lengthMs } = slot;
+  const ends = stretchesOf(slot, houseWh, houseWh + energyOf(battery.mostW, lengthMs));
+  const end = ends.find(({ toWh }) => storedOf(battery, toWh - houseWh) === changeWh);
+  return end === undefined ? takenFor(battery, changeWh) : end.toWh - houseWh;
+}

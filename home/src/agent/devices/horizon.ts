@@ -1,0 +1,99 @@
+// The time that a plan looks at, as slots: what the house will need without its devices, what
+// energy will probably cost, and what the home has traded.
+import { largest, least } from '../../../../core/src/amount.js';
+import { marketAt } from '../../../../core/src/marketTerms.js';
+import { pricedAt } from '../../../../core/src/markets.js';
+import { houseGuessOf } from '../decide.js';
+import { standsFor } from '../farAhead.js';
+import { habitOf } from '../habits.js';
+import type { Sight } from '../home.js';
+import { BID } from '../promises.js';
+import type { Gain } from './gains.js';
+import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
+
+/** What the meter has to show in the periods from one on, by their start; absent: no bid yet. */
+export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<number, Range> {
+  const all = new Map<number, Range>();
+  for (const { startMs } of promises.all) {
+    if (startMs < fromMs || all.has(startMs)) continue;
+    const bid = promises.find(market.id, BigInt(startMs) / market.periodMs, BID);
+    const saidWh = bid?.wantedWh ?? bid?.energyWh ?? 0n;
+    // There a home is flagged whose meter is far from its bid, whether it traded or not.
+    if (market.mechanism === 'neighbourhood' && saidWh > 0n) {
+      const wh = bid?.side === 'buy' ? saidWh : -saidWh;
+      all.set(startMs, { leastWh: wh, mostWh: wh });
+      continue;
+    }
+    const wh = -promises.soldWh(startMs);
+    all.set(startMs, { leastWh: wh > 0n ? wh : undefined, mostWh: wh < 0n ? wh : undefined });
+  }
+  return all;
+}
+
+/** Periods after the one that runs for which the home may be bidding now. */
+export const periodsBidFor = ({ markets }: Sight): number =>
+  Math.max(...markets.map((market) => 1 + Number(habitOf(market)?.ahead?.({ market }) ?? 0n)));
+
+export interface Span {
+  /** In the period that runs, chain ms. */
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly gainAt: (startMs: number) => Gain;
+}
+
+export class Horizon {
+  /** Forecasts take milliseconds each: they stand until the meter has counted another period. */
+  readonly #needs = new Map<number, bigint>();
+  #newestMs: number | undefined;
+
+  slots(sight: Sight, { fromMs, toMs, gainAt }: Span): readonly Slot[] {
+    const { home, market } = sight;
+    const periodMs = Number(market.periodMs);
+    const firstMs = fromMs - (fromMs % periodMs);
+    const newestMs = home.past.of(periodMs).at(-1)?.startMs;
+    if (newestMs !== this.#newestMs) this.#needs.clear();
+    this.#newestMs = newestMs;
+    for (const startMs of this.#needs.keys()) if (startMs < firstMs) this.#needs.delete(startMs);
+    const promised = promisedFrom(sight, firstMs);
+    const [account, { paused }] = [home.account(), home.terms()];
+    return Array.from({ length: Math.ceil((toMs - firstMs) / periodMs) }, (_, i): Slot => {
+      const startMs = firstMs + i * periodMs;
+      const lengthMs = Math.min(periodMs, startMs + periodMs - fromMs);
+      const partOf = (wh: bigint | undefined) => wh && scaledUp(wh, lengthMs, periodMs);
+      const { leastWh, mostWh } = promised.get(startMs) ?? {};
+      // Once bids are made, whatever else flows does so to or from the grid.
+      const isClosed = habitOf(market) !== undefined && (i === 0 || promised.has(startMs));
+      const gain = isClosed || paused ? NO_GAIN : gainAt(startMs);
+      return {
+        ...{ startMs: Math.max(startMs, fromMs), lengthMs, ...pricesAt(sight, startMs, gain) },
+        houseWh: partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n,
+        promised: { leastWh: partOf(leastWh), mostWh: partOf(mostWh) },
+        connection: {
+          leastWh: account && -energyOf(account.pMaxExportW, lengthMs),
+          mostWh: account && energyOf(account.pMaxImportW, lengthMs),
+        },
+      };
+    });
+  }
+
+  /** Where nobody can tell, nothing: the battery then follows the meter. */
+  #needIn({ home, promises, market }: Sight, startMs: number): bigint {
+    const known = this.#needs.get(startMs);
+    if (known !== undefined) return known;
+    // The bid of a period tells the owner of a file that fails.
+    const unheard = { once: () => false, tell: () => undefined, guessed: undefined };
+    const guess = houseGuessOf({ home, promises, market, startMs, ...unheard });
+    const wh = -BigInt(Math.round(guess?.likely ?? 0));
+    this.#needs.set(startMs, wh);
+    return wh;
+  }
+}
+
+const NO_GAIN: Gain = { sell: 0n, buy: 0n };
+
+function pricesAt({ home, market }: Sight, startMs: number, gain: Gain) {
+  const at = BigInt(startMs);
+  const { params } = marketAt(home.chain.terms ?? [], market, at) ?? pricedAt(market, at);
+  const buy = largest(params.feedIn, params.retail - gain.buy);
+  return { buy, sell: least(buy, params.feedIn + gain.sell) };
+}

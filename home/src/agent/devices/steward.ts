@@ -1,0 +1,205 @@
+// Looks after a home's battery and car: hears what they did, plans again from there, and says what
+// each is to do now. The agent asks it what they add to a forecast. As the agent it has no disk,
+// clock or network: `busbar home` (home/src/devices) and `busbar demo` run the same one.
+import { largest } from '../../../../core/src/amount.js';
+import { DAY_MS } from '../../../../core/src/time.js';
+import type { AgentEvent } from '../events.js';
+import type { Guess } from '../forecast.js';
+import type { Devices, Sight } from '../home.js';
+import type { Keep } from '../keep.js';
+import { type Counted, netOf } from '../past.js';
+import { type Battery, storedOf } from './battery.js';
+import { Gains } from './gains.js';
+import { type DeviceName, Heard, type Report } from './heard.js';
+import { Horizon, periodsBidFor, promisedFrom } from './horizon.js';
+import { type DevicePlan, following, type Planning, planDevices } from './plan.js';
+import { within } from './slot.js';
+import { type Car, type MinuteAt, stayOf } from './stay.js';
+import { type Target, Targets, targetOf } from './targets.js';
+
+export interface Equipment {
+  readonly battery?: Battery | undefined;
+  readonly car?: Car | undefined;
+}
+
+export interface StewardOptions extends Equipment {
+  readonly keep: Keep;
+  readonly minuteAt: MinuteAt;
+}
+
+export interface Device {
+  readonly name: DeviceName;
+  readonly mostW: bigint;
+  readonly heard: Heard;
+  readonly targets: Targets;
+}
+
+/** Devices may report every second: a plan follows them so often in a period. */
+const PLANS_PER_PERIOD = 5;
+/** Targets are kept until their periods are judged. */
+const KEPT_PERIODS = 3;
+/** Within such a part of its capacity from an end, a battery may refuse. */
+const NEARLY = 20n;
+
+export class Steward implements Devices {
+  readonly devices: readonly Device[];
+  readonly #options: StewardOptions;
+  readonly #gains: Gains;
+  readonly #horizon = new Horizon();
+  #plan: (DevicePlan & Pick<Planning, 'stay'>) | undefined;
+  /** All that the plan was made from, in short. */
+  #madeOf = '';
+  #periodMs: number | undefined;
+  #nowMs = 0;
+
+  constructor(options: StewardOptions) {
+    const { keep } = options;
+    this.#options = options;
+    this.#gains = new Gains(keep);
+    this.devices = (['battery', 'car'] as const).flatMap((name) => {
+      const own = options[name];
+      if (own === undefined) return [];
+      const heard = new Heard({ ...own, name, keep });
+      return [{ name, mostW: own.mostW, heard, targets: new Targets() }];
+    });
+  }
+
+  /** From now on; undefined: no device is heard. */
+  get plan(): (DevicePlan & Pick<Planning, 'stay'>) | undefined {
+    return this.#plan;
+  }
+
+  /** undefined: there is none, and the device does as it does by itself. */
+  target(name: DeviceName, nowMs: number): Target | undefined {
+    const [step, device] = [this.#plan?.steps[0], this.#device(name)];
+    const target = step && device && targetOf(step, name, device.mostW);
+    return target && nowMs < target.toMs ? target : undefined;
+  }
+
+  hear(name: DeviceName, report: Report): void {
+    this.#device(name)?.heard.take(report, this.#periodMs);
+  }
+
+  /** What the agent tells: it learns from it what the market pays. */
+  note(event: AgentEvent): void {
+    this.#gains.note(event);
+  }
+
+  house(past: readonly Counted[], periodMs: number): readonly Counted[] {
+    return past.flatMap((counted) => {
+      const movedWh = this.#movedIn(counted.startMs, periodMs);
+      if (movedWh === undefined) return [];
+      if (movedWh === 0n) return [counted];
+      const overWh = netOf(counted) + Number(movedWh);
+      const { startMs } = counted;
+      return [{ startMs, importWh: Math.max(0, -overWh), exportWh: Math.max(0, overWh) }];
+    });
+  }
+
+  atMeter(guess: Guess, startMs: number, periodMs: number): Guess {
+    const step = this.#plan?.steps.find(({ slot }) => slot.startMs === startMs);
+    const { battery } = this.#options;
+    const isPast = startMs + periodMs <= this.#nowMs;
+    const fixedWh = (isPast ? this.#movedIn(startMs, periodMs) : step?.car?.wh) ?? 0n;
+    const withDevices = (overWh: number): number => {
+      const restWh = fixedWh - BigInt(Math.round(overWh));
+      const at = { restWh, ms: periodMs };
+      return -Number(
+        restWh + (battery && step?.battery ? following(battery, step.battery, at) : 0n),
+      );
+    };
+    const { low, likely, middle = likely, high } = guess;
+    return {
+      ...{ low: withDevices(low), likely: withDevices(likely) },
+      ...{ middle: withDevices(middle), high: withDevices(high) },
+    };
+  }
+
+  turn(sight: Sight, nowMs: number): void {
+    const periodMs = Number(sight.market.periodMs);
+    const startMs = Math.floor(nowMs / periodMs) * periodMs;
+    [this.#periodMs, this.#nowMs] = [periodMs, nowMs];
+    const standings = this.devices.map(({ heard }) => heard.standing(nowMs));
+    const newest = sight.home.past.of(periodMs).at(-1);
+    const partMs = Math.ceil(periodMs / PLANS_PER_PERIOD);
+    const madeOf = [
+      ...[startMs, newest?.startMs],
+      ...standings.map((one) => one && `${Math.floor(one.atMs / partMs)} ${one.isPlugged}`),
+      ...[...promisedFrom(sight, startMs)].map(([at, one]) => [at, one.leastWh, one.mostWh]),
+    ].join();
+    if (madeOf === this.#madeOf) return;
+    if (newest !== undefined) this.#judge(newest, periodMs);
+    // It begins where the devices were heard; a rest of seconds would be all rounding.
+    const heardMs = Math.max(startMs, ...standings.map((one) => one?.atMs ?? startMs));
+    const fromMs = Math.min(heardMs, startMs + periodMs - partMs);
+    const isHeard = standings.some((one) => one !== undefined);
+    this.#plan = isHeard ? this.#planFrom(sight, fromMs) : undefined;
+    this.#madeOf = madeOf;
+    for (const { name, targets } of this.devices) {
+      const target = this.target(name, nowMs);
+      if (target !== undefined) targets.give(target, startMs - KEPT_PERIODS * periodMs);
+    }
+  }
+
+  #planFrom(sight: Sight, fromMs: number): DevicePlan & Pick<Planning, 'stay'> {
+    const { battery, car, minuteAt } = this.#options;
+    const periodMs = Number(sight.market.periodMs);
+    const startMs = fromMs - (fromMs % periodMs);
+    const [stored, plugged] = [this.#at('battery', fromMs), this.#at('car', fromMs)];
+    const bidUntilMs = startMs + (1 + periodsBidFor(sight)) * periodMs;
+    const stay = car && plugged && stayOf(car, plugged, { nowMs: fromMs, bidUntilMs, minuteAt });
+    const slots = this.#horizon.slots(sight, {
+      fromMs,
+      toMs: Math.max(startMs + DAY_MS, stay?.toMs ?? 0),
+      gainAt: this.#gains.expected(sight.home.past.of(periodMs), fromMs),
+    });
+    const storedWh = stored?.storedWh;
+    const held = battery && storedWh !== undefined ? { ...battery, storedWh } : undefined;
+    return { ...planDevices({ slots, battery: held, stay }), stay };
+  }
+
+  /** How a device stands at a moment, if it did as it was told since it was heard. */
+  #at(name: DeviceName, atMs: number): Report | undefined {
+    const device = this.#device(name);
+    const told = device?.heard.standing(this.#nowMs);
+    if (device === undefined || told === undefined) return undefined;
+    const { battery } = this.#options;
+    const wh = device.targets.askedWh(told.atMs, atMs);
+    if (name === 'car' || battery === undefined)
+      return { ...told, needsWh: largest(0n, (told.needsWh ?? 0n) - wh) };
+    const storedWh = (told.storedWh ?? 0n) + storedOf(battery, wh);
+    return { ...told, storedWh: within(storedWh, { leastWh: 0n, mostWh: battery.capacityWh }) };
+  }
+
+  #judge(counted: Counted, periodMs: number): void {
+    const { startMs } = counted;
+    const { capacityWh = 0n, reserveWh = 0n } = this.#options.battery ?? {};
+    for (const { heard, targets } of this.devices) {
+      const told = heard.standing(this.#nowMs);
+      const movedWh = heard.movedIn(startMs, periodMs, this.#nowMs);
+      if (told === undefined || movedWh === undefined) continue;
+      const { storedWh, isPlugged, needsWh } = told;
+      const nearWh = capacityWh / NEARLY;
+      targets.judge({
+        ...{ startMs, periodMs, movedWh, meterWh: -BigInt(netOf(counted)) },
+        cannotTake:
+          storedWh === undefined ? !isPlugged || needsWh === 0n : storedWh >= capacityWh - nearWh,
+        cannotGive: storedWh !== undefined && storedWh <= reserveWh + nearWh,
+      });
+    }
+  }
+
+  #movedIn(startMs: number, periodMs: number): bigint | undefined {
+    let sum = 0n;
+    for (const { heard } of this.devices) {
+      const wh = heard.movedIn(startMs, periodMs, this.#nowMs);
+      if (wh === undefined) return undefined;
+      sum += wh;
+    }
+    return sum;
+  }
+
+  #device(name: DeviceName): Device | undefined {
+    return this.devices.find((one) => one.name === name);
+  }
+}

@@ -1,0 +1,116 @@
+// What a home makes of the reports of battery and car, and what their plan does to its trades.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
+import { Gains } from '../src/agent/devices/gains.js';
+import { Heard } from '../src/agent/devices/heard.js';
+import { utcMinuteAt } from '../src/agent/devices/stay.js';
+import { Steward } from '../src/agent/devices/steward.js';
+import { type Outcome, Targets } from '../src/agent/devices/targets.js';
+import { MemoryKeep } from '../src/agent/keep.js';
+import { PERIOD_MS, Village } from './village.js';
+
+const counters = (minute: number, takenWh: bigint, more = {}) => ({
+  ...{ atMs: minute * MINUTE_MS, takenWh, givenWh: 0n, ...more },
+});
+
+test('what a device moved is known by periods, whenever it reports', () => {
+  const heard = new Heard({ name: 'battery', keep: new MemoryKeep(), mostW: 6000n });
+  const moved = (period: number, minute: number) =>
+    heard.movedIn(period * PERIOD_MS, PERIOD_MS, minute * MINUTE_MS);
+  // 100 Wh a minute.
+  for (const minute of [40, 50, 62, 72])
+    heard.take(counters(minute, BigInt(5000 + 100 * minute)), PERIOD_MS);
+  assert.equal(moved(0, 76), 0n, 'before it was heard');
+  assert.equal(moved(3, 76), 1500n);
+  assert.equal(moved(4, 76), 1500n, 'the meter has told of that end, the device not yet');
+  assert.equal(moved(6, 110), 0n, 'while it is silent');
+  for (const minute of [130, 140, 150])
+    heard.take(counters(minute, BigInt(100 * minute)), PERIOD_MS);
+  assert.deepEqual([moved(6, 151), moved(9, 151)], [undefined, 1500n]);
+});
+
+test('a car needs less as it charges, over a restart and a counter that jumps', () => {
+  const options = { name: 'car', keep: new MemoryKeep(), mostW: 11_000n, needsWh: 9000n } as const;
+  let heard = new Heard(options);
+  const needs = (minute: number, takenWh: bigint, more = {}) => {
+    heard.take(counters(minute, takenWh, { isPlugged: true, ...more }), PERIOD_MS);
+    return heard.last?.needsWh;
+  };
+  needs(1, 700_000n, { isPlugged: false });
+  assert.equal(needs(5, 700_500n), 8500n);
+  heard = new Heard(options);
+  assert.equal(needs(10, 701_500n), 7500n);
+  assert.deepEqual(
+    [needs(11, 0n), needs(12, 701_800n), needs(13, 701_900n)],
+    [7500n, 7500n, 7400n],
+  );
+  assert.deepEqual([needs(14, 701_900n, { needsWh: 300n }), needs(20, 702_900n)], [300n, 0n]);
+  needs(21, 702_900n, { isPlugged: false });
+  assert.equal(needs(30, 200n), 8800n, 'plugged in anew, and its counter began anew');
+});
+
+test('a device does not follow when it misses two targets that it could have met', () => {
+  const after = (hold: bigint | undefined, ...all: readonly Partial<Outcome>[]) => {
+    const targets = new Targets();
+    for (const [i, outcome] of all.entries()) {
+      const [startMs, toMs] = [i * PERIOD_MS, (i + 1) * PERIOD_MS];
+      targets.give(
+        { fromMs: startMs, toMs, powerW: 4000n, meterLeastW: hold, meterMostW: hold },
+        0,
+      );
+      const usual = { movedWh: 0n, meterWh: 0n, cannotTake: false, cannotGive: false };
+      targets.judge({ ...usual, startMs, periodMs: PERIOD_MS, ...outcome });
+    }
+    return targets.astray;
+  };
+  assert.deepEqual(after(undefined, {}, {}), { askedWh: 1000n, movedWh: 0n });
+  assert.equal(after(undefined, {}, { movedWh: 900n }, {}), undefined);
+  assert.equal(after(undefined, { cannotTake: true }, { cannotTake: true }), undefined);
+  assert.equal(after(0n, {}, {}), undefined, 'clouds came, and it held the meter');
+  assert.ok(after(0n, { meterWh: -1000n }, { meterWh: -1000n }));
+});
+
+test('the market is expected to pay what it paid at that hour, unsold energy counted in', () => {
+  const keep = new MemoryKeep();
+  const noon = 12 * HOUR_MS;
+  new Gains(keep).note({
+    ...{ what: 'traded', side: 'sell', energyWh: 2000n, price: 180n, gain: 200_000n, restWh: 0n },
+    ...{ atMs: noon, startMs: noon, market: 'spot' },
+  });
+  const past = [noon, noon + PERIOD_MS].map((startMs) => ({
+    startMs,
+    importWh: 0,
+    exportWh: 2000,
+  }));
+  const gainAt = new Gains(keep).expected(past, 30 * HOUR_MS);
+  assert.deepEqual(gainAt(36.5 * HOUR_MS), { sell: 40n, buy: 0n });
+  assert.deepEqual(gainAt(37 * HOUR_MS), { sell: 0n, buy: 0n });
+});
+
+test('a home offers what its battery leaves, and the battery yields to what was sold', async () => {
+  const battery = { capacityWh: 50_000n, mostW: 1200n, lossPercent: 10n, wear: 40n, reserveWh: 0n };
+  const steward = new Steward({ battery, keep: new MemoryKeep(), minuteAt: utcMinuteAt });
+  let overWh = 1000;
+  const forecast = () => ({ low: overWh, likely: overWh, high: overWh });
+  const market = { id: 'spot', mechanism: 'uniform', params: { feedIn: '0.08', retail: '0.30' } };
+  const village = new Village(
+    [market],
+    [
+      { name: 'ann', netWh: 700, change: { devices: steward, forecast } },
+      { name: 'bob', netWh: -900 },
+    ],
+  );
+  for (let minute = 1; minute <= 16; minute++) {
+    // Clouds come after the bid for the second period is made.
+    if (minute === 14) overWh = 800;
+    steward.hear('battery', counters(minute, BigInt(20 * minute), { storedWh: 1000n }));
+    await village.step(minute * MINUTE_MS);
+  }
+  const traded = village.told.find(({ home, what }) => home === 'ann' && what === 'traded');
+  assert.ok(traded?.what === 'traded' && traded.startMs === PERIOD_MS);
+  assert.equal(traded.energyWh, 700n);
+  const { powerW, meterMostW } = steward.target('battery', 16 * MINUTE_MS) ?? {};
+  assert.ok(powerW !== undefined && powerW > 380n && powerW < 420n, `${powerW}`);
+  assert.ok(meterMostW !== undefined && meterMostW <= -2800n, `${meterMostW}`);
+});
