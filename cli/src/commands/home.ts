@@ -19,6 +19,7 @@ import { printDiagnostic, printJson, printLine } from '../print.js';
 import { registerAlerts } from './homeAlerts.js';
 import { registerMoney } from './homeMoney.js';
 import { registerPhone } from './homePhone.js';
+import { registerPlan } from './homePlan.js';
 
 interface TermsOptions extends HomeOptions {
   readonly sellFrom?: string;
@@ -49,6 +50,7 @@ export function register(program: Command): void {
   registerJoin(home);
   registerRun(home, withHome);
   registerBill(home, withHome);
+  registerPlan(home, withHome);
   withHome(home.command('terms'))
     .description('show or change the terms on which the home trades')
     .option('--sell-from <price>', 'never sell below this price per kWh; any: no limit')

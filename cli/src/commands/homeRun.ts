@@ -107,10 +107,12 @@ async function page(options: PageOptions): Promise<void> {
   throw new ProtocolError('NOT_READY', 'the system gave the home no port: start it again');
 }
 
-/** Throws NOT_READY where it does not run. */
-async function statusIn(dir: string): Promise<HomeStatus> {
-  const found = (await askHome(dir, '/status')) as
-    | HomeStatus
+const statusIn = (dir: string): Promise<HomeStatus> => answerOf(dir, '/status');
+
+/** Throws what the home refuses, and NOT_READY where it does not run. */
+export async function answerOf<T extends object>(dir: string, path: string): Promise<T> {
+  const found = (await askHome(dir, path)) as
+    | T
     | { readonly error: { readonly code: ErrorCode; readonly message: string } }
     | undefined;
   if (found === undefined)
@@ -145,6 +147,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ['money', money === null ? 'not known yet' : moneyText(money)],
     ['meter', meterText(found.meter)],
     ...(postTo === undefined ? [] : [['post to', postTo] as const]),
+    ...(found.devices ?? []).map(({ device, text }) => [device, text] as const),
     ['checked', `${checkedText(found)}${by}`],
   ];
 }

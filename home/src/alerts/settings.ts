@@ -12,7 +12,7 @@ const MAX_NAME = 200;
 const MAX_SECRET_BYTES = 4096;
 
 /** An address such as mqtts://host:port, and nothing after it. */
-function server(...schemes: readonly string[]) {
+export function serverForm(...schemes: readonly string[]) {
   const isServer = (text: string): boolean => {
     if (!URL.canParse(text)) return false;
     const { protocol, host, pathname, href } = new URL(text);
@@ -30,11 +30,11 @@ const mailbox = z.email().max(MAX_NAME);
 
 export const alertsForm = z.strictObject({
   mail: z
-    .strictObject({ server: server('smtp', 'smtps'), user, from: mailbox, to: mailbox })
+    .strictObject({ server: serverForm('smtp', 'smtps'), user, from: mailbox, to: mailbox })
     .optional(),
   mqtt: z
     .strictObject({
-      server: server('mqtt', 'mqtts'),
+      server: serverForm('mqtt', 'mqtts'),
       user,
       /** Home Assistant looks for devices below this topic. */
       discovery: z
@@ -58,15 +58,17 @@ export const secretFile = (dir: string, way: WayName): string =>
 export const writeSecret = (dir: string, way: WayName, secret: string): void =>
   writeDurably(secretFile(dir, way), `${secret}\n`);
 
+export const readSecret = (dir: string, way: WayName): string =>
+  secretAt(secretFile(dir, way), `set it with busbar home alerts ${way}`);
+
 /** The first line of the file. Throws KEY_FILE where there is none or others can read it. */
-export function readSecret(dir: string, way: WayName): string {
-  const path = secretFile(dir, way);
+export function secretAt(path: string, howToSet: string): string {
   const refuse = (why: string) => new ProtocolError('KEY_FILE', `${path}: ${why}`, { path });
   let fd: number;
   try {
     fd = openSync(path, 'r');
   } catch (cause) {
-    throw refuse(`${(cause as Error).message}; set it with busbar home alerts ${way}`);
+    throw refuse(`${(cause as Error).message}; ${howToSet}`);
   }
   try {
     const { mode, size } = fstatSync(fd);

@@ -28,17 +28,33 @@ export function sendWebhook(message: Message, route: WebhookRoute): Promise<void
   const text = lineOf(message);
   const isJson = route.settings.as === 'json';
   const body = isJson ? JSON.stringify({ text, home, account, about, isOn, standing }) : text;
-  const url = new URL(webAddress(route.address));
+  const type = isJson ? 'application/json' : 'text/plain; charset=utf-8';
+  return postTo(route.address, { type, body });
+}
+
+export interface Post {
+  readonly type: string;
+  readonly body: string;
+  /** Ends it before its time. */
+  readonly stop?: AbortSignal;
+}
+
+/** Rejects where the answer is no success. */
+export function postTo(address: string, { type, body, stop }: Post): Promise<void> {
+  const url = new URL(webAddress(address));
   const start = url.protocol === 'https:' ? tlsRequest : plainRequest;
   return new Promise((resolve, reject) => {
     const sent = start(url, {
       method: 'POST',
       headers: {
-        'content-type': isJson ? 'application/json' : 'text/plain; charset=utf-8',
+        'content-type': type,
         'content-length': Buffer.byteLength(body),
       },
       signal: AbortSignal.timeout(SEND_MS),
     });
+    const end = (): void => void sent.destroy();
+    stop?.addEventListener('abort', end);
+    sent.once('close', () => stop?.removeEventListener('abort', end));
     sent.once('error', reject);
     sent.once('response', (answer) => {
       const { statusCode = 0 } = answer;

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { alertsForm } from '../alerts/settings.js';
+import { devicesForm } from '../devices/settings.js';
 import { behindForm, meterForm } from '../meters/settings.js';
 import { readJsonIfThere, writeJsonDurably } from './durable.js';
 import { homePaths } from './paths.js';
@@ -40,6 +41,8 @@ const form = z.strictObject({
   /** Behind the meter, for the owner's eyes: nothing of them goes to the chain. */
   roof: behindForm.optional(),
   battery: behindForm.optional(),
+  /** A battery and a car that the home plans. */
+  devices: devicesForm.optional(),
   alerts: alertsForm.optional(),
   /** Where the community has its money: shown when the home tops up. */
   payee: z.strictObject({ name: z.string().min(1).max(70), iban: z.string().max(34) }).optional(),

@@ -18,6 +18,7 @@ import type { Belief } from '../belief/belief.js';
 import { openBelief } from '../belief/open.js';
 import { ProvenState } from '../belief/state.js';
 import { type HomeChain, readChain } from '../chain.js';
+import type { RunningDevices } from '../devices/running.js';
 import { HomeEvents } from '../events.js';
 import { Diary, type DiaryLine } from '../folder/diary.js';
 import { makeFolder } from '../folder/durable.js';
@@ -60,6 +61,7 @@ interface Loaded extends ProgramOptions {
   readonly backend: CryptoBackend;
   readonly links: Links;
   readonly events: HomeEvents;
+  readonly devices: RunningDevices | undefined;
 }
 
 const monotonic = (): number => performance.now();
@@ -95,9 +97,19 @@ async function load(options: ProgramOptions, settings: HomeSettings): Promise<Lo
   );
   const own = await ownFunctions(paths);
   const keep = new Notebook(paths.kept);
-  const links = await openLinks({ seed: keys.owner, nodes: settings.nodes });
   const events = new HomeEvents();
-  return { ...options, paths, settings, home, keep, own, wallet, backend, links, events };
+  const devices =
+    settings.devices &&
+    (await (
+      await import('../devices/running.js')
+    ).RunningDevices.open({
+      ...{ dir, home, keep, events, account: wallet.account, settings: settings.devices },
+    }));
+  const links = await openLinks({ seed: keys.owner, nodes: settings.nodes }).catch((error) => {
+    devices?.close();
+    throw error;
+  });
+  return { ...options, paths, settings, home, keep, own, wallet, backend, links, events, devices };
 }
 
 export class Program {
@@ -149,6 +161,9 @@ export class Program {
         return meter?.market && connection ? { known: meter, connection } : undefined;
       },
     });
+    // The page shows a battery by its meter: one that reports needs no other.
+    if (loaded.devices !== undefined && settings.battery === undefined)
+      loaded.devices.onBattery = (shown) => this.#gauge.behind.note('battery', shown);
     this.#phones = phonesOf(loaded, reception);
     const asking = { account: wallet.id, state, nodes: this.#nodes, phones: this.#phones.keeper };
     const owner = {
@@ -159,6 +174,7 @@ export class Program {
       rpc: answering(asking, owner),
       post: (behind) =>
         behind === undefined ? this.#gauge.post : this.#gauge.behind.postOf(behind),
+      devices: loaded.devices,
       status: () => this.status,
       restart: () => {
         belief.restart();
@@ -196,6 +212,7 @@ export class Program {
       isPaused: readTerms(dir).paused,
       trading: this.#trading,
       meter: this.#gauge,
+      devices: this.#loaded.devices,
       nodes: this.#nodes.standing,
     });
   }
@@ -217,6 +234,7 @@ export class Program {
   async close(): Promise<void> {
     clearTimeout(this.#timer);
     this.#watch.close();
+    this.#loaded.devices?.close();
     await this.#alerts.close();
     await this.#phones.close();
     this.#gauge.close();
@@ -233,7 +251,7 @@ export class Program {
   }
 
   #tradingOn(state: ProvenState, past: MeterPast): Trading {
-    const { home, keep, events, wallet, own, dir } = this.#loaded;
+    const { home, keep, events, wallet, own, dir, devices } = this.#loaded;
     const periodMs = Math.min(...home.chain.markets.map((one) => Number(one.periodMs)));
     const outbound = new Outbound({
       nodes: this.#nodes,
@@ -258,11 +276,13 @@ export class Program {
         wallet,
         forecast: own.forecast,
         strategy: own.strategy,
+        devices: devices?.steward,
         terms: () => termsIn(readTerms(dir), priceDecimals),
         tell: (event) => {
           const market = home.chain.markets.find(({ id }) => id === event.market);
           if (event.what === 'forfeited' && event.wasSent && market) paceOf(market)?.lost();
           this.#tell(event);
+          devices?.steward.note(event);
         },
         isLate: () => paceOf(present(this.#trading.market, 'it trades'))?.isLate ?? false,
       },
@@ -284,6 +304,7 @@ export class Program {
   /** Turns go on while the chain is looked at: that may take as long as a node is silent. */
   readonly #turn = (): void => {
     this.#trading.turn().catch(this.#fail);
+    this.#loaded.devices?.turn();
     if (this.#trading.known !== undefined) this.#watch.turn();
     const { settings } = this.#loaded;
     // A real meter counts on while no node answers.

@@ -1,6 +1,9 @@
 // What is asked at the door of the running home, by its path: / JSON-RPC, /meter what a meter
-// shows, /meter/roof and /meter/battery those behind it, /status and /trust for the commands.
+// shows, /meter/roof and /meter/battery those behind it, /devices/battery and /devices/car what
+// these report, /status, /plan and /trust for the commands.
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { RunningDevices } from '../devices/running.js';
+import { withoutDevice } from '../devices/settings.js';
 import { type Answer, type Answered, type Asked, refusal } from '../serve/listener.js';
 import type { Behind } from './behind.js';
 import type { Meter } from '../meters/meter.js';
@@ -10,6 +13,7 @@ export interface RunningHome {
   readonly rpc: (text: string) => Promise<string | undefined>;
   /** undefined: the meter is not one that is told. */
   readonly post: (behind?: Behind) => Meter['post'];
+  readonly devices: Pick<RunningDevices, 'hear' | 'plan'> | undefined;
   readonly status: () => HomeStatus;
   /** Begins again with the checkpoint in the settings. */
   readonly restart: () => void;
@@ -29,6 +33,11 @@ function postMeter({ post }: RunningHome, { text, signature }: Asked, behind?: B
     );
   const { importWh, exportWh } = take(text, signature);
   return json({ importWh: String(importWh), exportWh: String(exportWh) });
+}
+
+function devicesOf({ devices }: RunningHome, wanted: string): NonNullable<RunningHome['devices']> {
+  if (devices === undefined) throw withoutDevice(wanted);
+  return devices;
 }
 
 export class Reception {
@@ -61,6 +70,12 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
       return postMeter(home, asked, 'roof');
     case '/meter/battery':
       return postMeter(home, asked, 'battery');
+    case '/devices/battery':
+      return json({ target: devicesOf(home, 'battery').hear('battery', asked.text) });
+    case '/devices/car':
+      return json({ target: devicesOf(home, 'car').hear('car', asked.text) });
+    case '/plan':
+      return json(devicesOf(home, 'battery or car').plan);
     case '/status':
       return json(home.status());
     case '/trust':

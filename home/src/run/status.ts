@@ -3,6 +3,8 @@ import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { HomeChain } from '../chain.js';
+import type { RunningDevices } from '../devices/running.js';
+import type { DeviceStatus } from '../devices/shown.js';
 import { type HomeEvents, timeText } from '../events.js';
 import type { Counter } from '../meters/counter.js';
 import type { NodeStanding } from '../nodes.js';
@@ -21,6 +23,7 @@ export interface StatusOptions {
     readonly wrong: string | undefined;
     readonly post: unknown;
   };
+  readonly devices?: Pick<RunningDevices, 'attention' | 'status'> | undefined;
   readonly nodes: readonly NodeStanding[];
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
@@ -57,6 +60,8 @@ export interface HomeStatus {
     /** Where other programs post what it shows. */
     readonly postTo?: string;
   };
+  /** Battery and car, where it plans any. */
+  readonly devices?: readonly DeviceStatus[];
   /** The state that money and market were proven in. */
   readonly proved: { readonly height: string; readonly time: string } | null;
   readonly nodes: readonly { readonly name: string; readonly state: string }[];
@@ -78,15 +83,20 @@ function stateOf({ isAsked, blamed, trouble }: NodeStanding): string {
 }
 
 export function statusOf(options: StatusOptions): HomeStatus {
-  const { name, account, home, isPaused, trading, nodes, events, url, meter } = options;
+  const { name, account, home, isPaused, trading, nodes, events, url, meter, devices } = options;
   const { known, market } = trading;
   return {
     ...{ name, account, chain: home.name, isPaused },
-    attention: [...events.standing.values(), ...(meter.wrong === undefined ? [] : [meter.wrong])],
+    attention: [
+      ...events.standing.values(),
+      ...(meter.wrong === undefined ? [] : [meter.wrong]),
+      ...(devices?.attention ?? []),
+    ],
     money: known === undefined ? null : moneyOf(home, known),
     market: market === undefined ? null : { id: market.id, mechanism: market.mechanism },
     today: todayOf(options),
     meter: meterOf(options),
+    ...(devices && { devices: devices.status }),
     proved: known === undefined ? null : provedAt(home, known),
     nodes: nodes.map((node) => ({ name: node.name, state: stateOf(node) })),
     url: url ?? null,

@@ -40,7 +40,7 @@ export interface TradingOptions {
   /** What the agent is handed besides. */
   readonly agent: Pick<
     HomeOptions,
-    'wallet' | 'forecast' | 'strategy' | 'terms' | 'tell' | 'isLate' | 'isByHand'
+    'wallet' | 'forecast' | 'strategy' | 'terms' | 'tell' | 'isLate' | 'isByHand' | 'devices'
   >;
   /** Monotonic ms. */
   readonly now: () => number;

@@ -1,0 +1,63 @@
+// `busbar home plan`: what battery and car of the running home are to do, and why.
+import type { Command } from 'commander';
+import { sumOf } from '../../../core/src/amount.js';
+import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
+import type { ShownPlan } from '../../../home/src/devices/running.js';
+import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
+import { type Column, printJson, printLine, printTable } from '../print.js';
+import { answerOf, type HomeOptions } from './homeRun.js';
+
+const HELP = `
+Periods with the same reason are one line; --json has each period, with the forecast and the prices
+that it was planned with. Battery and car stand under "devices" in home.json.
+
+Example:
+  $ busbar home plan`;
+
+export function registerPlan(home: Command, withHome: (command: Command) => Command): void {
+  withHome(home.command('plan'))
+    .description('show when battery and car will charge, and why')
+    .addHelpText('after', HELP)
+    .action(plan);
+}
+
+/** Periods in a row in which a device does the same. */
+interface Run {
+  readonly first: PlannedPeriod;
+  readonly why: string;
+  readonly energies: bigint[];
+}
+
+function runsOf(periods: readonly PlannedPeriod[], device: 'battery' | 'car'): readonly Run[] {
+  const runs: Run[] = [];
+  for (const period of periods) {
+    const doing = period[device];
+    if (doing === null) continue;
+    if (runs.at(-1)?.why !== doing.why) runs.push({ first: period, why: doing.why, energies: [] });
+    const grammar = { field: 'energy', decimals: 3, signed: true };
+    runs.at(-1)?.energies.push(parseDecimal(doing.energy, grammar));
+  }
+  return runs;
+}
+
+const FROM: Column<Run> = { title: 'from', of: ({ first }) => first.at };
+const FULL: Column<Run> = {
+  ...{ title: 'full', right: true },
+  of: ({ first }) => `${first.battery?.percent} %`,
+};
+const ENERGY: Column<Run> = {
+  ...{ title: 'kWh', right: true },
+  of: ({ energies }) => (sumOf(energies) === 0n ? '' : printFixed(sumOf(energies), 3)),
+};
+const WHY: Column<Run> = { title: '', of: ({ why }) => why };
+
+async function plan({ dir, json }: HomeOptions): Promise<void> {
+  const found = await answerOf<ShownPlan>(dir, '/plan');
+  if (json === true) return printJson(found);
+  const { attention, periods } = found;
+  for (const text of attention) printLine(`!  ${text}`);
+  if (periods.length === 0)
+    printLine('No plan yet: it takes a report of a device and a node. See busbar home status');
+  printTable('Battery', runsOf(periods, 'battery'), [FROM, FULL, ENERGY, WHY]);
+  printTable('Car', runsOf(periods, 'car'), [FROM, ENERGY, WHY]);
+}

@@ -1,0 +1,63 @@
+// `devices` of home.json: a battery and a car that the home plans, and by which ways their targets
+// go out. Secrets stand in files of their own.
+import { z } from 'zod';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
+import { minuteOf } from '../../../core/src/tariffs.js';
+import { serverForm } from '../alerts/settings.js';
+
+const MOST_KWH = 10_000;
+const kWh = z.number().min(0.1).max(MOST_KWH);
+const kW = z.number().min(0.1).max(MAX_CONNECTION_KW);
+const file = z.string().min(1).max(1000);
+const timeOfDay = z
+  .string()
+  .refine((text) => (minuteOf(text) ?? 1440) < 1440, 'expected a time of day, as "06:30"');
+
+const battery = z.strictObject({
+  /** What it gives from full to empty. */
+  capacityKwh: kWh,
+  mostKw: kW,
+  /** Of charging and giving together. */
+  lossPercent: z.int().min(0).max(50).default(10),
+  /** What each kWh that it gives costs of its life, in the currency. */
+  wearPerKwh: z.string({ error: 'expected a price in quotes, as "0.04"' }).max(40).default('0'),
+  reservePercent: z.int().min(0).max(99).default(10),
+});
+
+const car = z.strictObject({
+  pluggedFrom: timeOfDay,
+  readyBy: timeOfDay,
+  needsKwh: kWh,
+  mostKw: kW,
+});
+
+const mqtt = z.strictObject({
+  server: serverForm('mqtt', 'mqtts'),
+  user: z.string().min(1).max(200).optional(),
+  passwordFile: file.optional(),
+  /** Below it stand battery/target, battery/report, car/target and car/report. */
+  topic: z
+    .string()
+    .regex(/^[^+#\s\0]{1,200}$/, 'expected a topic, without + and #')
+    .optional(),
+});
+
+export const devicesForm = z
+  .strictObject({
+    battery: battery.optional(),
+    car: car.optional(),
+    mqtt: mqtt.optional(),
+    /** File whose first line is the address that targets are posted to. */
+    webhookFile: file.optional(),
+  })
+  .refine((one) => (one.battery ?? one.car) !== undefined, 'expected "battery", "car" or both');
+
+export type DeviceSettings = z.output<typeof devicesForm>;
+
+/** For whoever asks about one that is not there. */
+export const withoutDevice = (name: string): ProtocolError =>
+  new ProtocolError(
+    'NOT_FOUND',
+    `this home has no ${name}: describe it under "devices" in home.json, and start the home again`,
+  );

@@ -1,0 +1,130 @@
+// Battery, car and their plan for people and programs: decimals as people write them, times of the
+// wall clock, reasons in words.
+import { magnitude } from '../../../core/src/amount.js';
+import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import type { DeviceName } from '../agent/devices/heard.js';
+import { meterWhOf, type Step } from '../agent/devices/plan.js';
+import type { MinuteAt } from '../agent/devices/stay.js';
+import type { Device, Equipment, Steward } from '../agent/devices/steward.js';
+import { batteryWords, CAR_WORDS } from '../agent/devices/words.js';
+import type { HomeChain } from '../agent/homeChain.js';
+import { timeText } from '../events.js';
+
+export interface Showing extends Equipment {
+  readonly steward: Steward;
+  readonly home: HomeChain;
+  readonly minuteAt: MinuteAt;
+}
+
+/** Energies are kWh, and below 0 they leave the battery, or the home. */
+export interface PlannedPeriod {
+  /** UTC, and by the household's clock. */
+  readonly start: string;
+  readonly at: string;
+  /** What the house needs without its devices, and what the meter will count with them. */
+  readonly house: string;
+  readonly meter: string;
+  /** What a kWh is expected to cost, and to bring. */
+  readonly buy: string;
+  readonly sell: string;
+  /** `percent`: how full it is at the start. */
+  readonly battery: (Doing & { readonly percent: number }) | null;
+  readonly car: Doing | null;
+}
+
+interface Doing {
+  readonly energy: string;
+  /** One word for programs, and what it means. */
+  readonly reason: string;
+  readonly why: string;
+}
+
+export interface DeviceStatus {
+  readonly device: DeviceName;
+  /** How it stands and what it does. */
+  readonly text: string;
+  /** UTC; null: never. */
+  readonly heardAt: string | null;
+  readonly isSilent: boolean;
+  readonly isFollowing: boolean;
+}
+
+const kWh = (wh: bigint): string => printMinimal(wh, 3);
+
+const clockOf =
+  ({ minuteAt }: Showing) =>
+  (ms: number): string =>
+    [Math.floor(minuteAt(ms) / 60), minuteAt(ms) % 60]
+      .map((part) => String(part).padStart(2, '0'))
+      .join(':');
+
+const percentOf = ({ battery }: Showing, storedWh: bigint): number =>
+  Math.round((100 * Number(storedWh)) / Number(battery?.capacityWh));
+
+export function periodOf(showing: Showing, step: Step): PlannedPeriod {
+  const { slot, battery, car } = step;
+  const { clock, chain } = showing.home;
+  return {
+    start: timeText(clock.wallAt(slot.startMs)),
+    at: clockOf(showing)(slot.startMs),
+    house: kWh(slot.houseWh),
+    meter: kWh(meterWhOf(step)),
+    buy: printFixed(slot.buy, chain.priceDecimals),
+    sell: printFixed(slot.sell, chain.priceDecimals),
+    battery:
+      battery === undefined
+        ? null
+        : {
+            ...{ energy: kWh(battery.wh), percent: percentOf(showing, battery.storedWh) },
+            ...{ reason: battery.why, why: batteryWords(battery, clockOf(showing)) },
+          },
+    car:
+      car === undefined ? null : { energy: kWh(car.wh), reason: car.why, why: CAR_WORDS[car.why] },
+  };
+}
+
+/** What a device does now; undefined: it is not in the plan. */
+export function doingOf(showing: Showing, name: DeviceName): Doing | undefined {
+  const step = showing.steward.plan?.steps[0];
+  return (step && periodOf(showing, step)[name]) ?? undefined;
+}
+
+export function statusOf(showing: Showing, { name, heard, targets }: Device): DeviceStatus {
+  const { clock } = showing.home;
+  const { last } = heard;
+  const told = heard.standing(clock.now());
+  const plug = told?.isPlugged ? `plugged in, needs ${kWh(told.needsWh ?? 0n)} kWh` : 'unplugged';
+  const state = told?.storedWh === undefined ? plug : `${percentOf(showing, told.storedWh)} % full`;
+  const doing = told?.isPlugged === false ? undefined : doingOf(showing, name);
+  const silence = last === undefined ? 'nothing heard yet' : 'silent';
+  return {
+    device: name,
+    text: told === undefined ? silence : [state, ...(doing ? [doing.why] : [])].join('; '),
+    heardAt: last === undefined ? null : timeText(clock.wallAt(last.atMs)),
+    isSilent: told === undefined,
+    isFollowing: told !== undefined && targets.astray === undefined,
+  };
+}
+
+const deedOf = (wh: bigint, [take, give]: readonly [string, string]): string =>
+  `${wh < 0n ? give : take} ${kWh(magnitude(wh))} kWh`;
+
+/** undefined: it follows. */
+export function whyAstray({ name, targets: { astray } }: Device): string | undefined {
+  if (astray === undefined) return undefined;
+  return (
+    `the ${name} does not follow its targets: in the last period it was to ` +
+    `${deedOf(astray.askedWh, ['take', 'give'])} and ${deedOf(astray.movedWh, ['took', 'gave'])}` +
+    '. Look at what switches it: trades that count on it may fail'
+  );
+}
+
+/** undefined: it will be ready. */
+export function whyShort(showing: Showing): string | undefined {
+  const { shortWh = 0n, stay } = showing.steward.plan ?? {};
+  if (shortWh === 0n || stay === undefined) return undefined;
+  return (
+    `the car will lack ${kWh(shortWh)} kWh at ${clockOf(showing)(stay.toMs)}: ` +
+    'the time is too short for its charger or for the connection of the house'
+  );
+}
