@@ -1,7 +1,7 @@
 // Some chain hours of a market with the homes of a demo: a chain in this process, on a clock of its
 // own, so that what comes of them depends on no machine.
 import { served } from '../answers/src/serve.js';
-import { sumOf } from '../core/src/amount.js';
+import { largest, type PeriodIndex, sumOf } from '../core/src/amount.js';
 import { present } from '../core/src/assert.js';
 import { toHex } from '../core/src/bytes.js';
 import type { MarketConfig } from '../core/src/markets.js';
@@ -17,6 +17,7 @@ import { MemoryKeep } from '../home/src/agent/keep.js';
 import { fetchPeriod, type Trade } from '../home/src/agent/news.js';
 import { Outbox } from '../home/src/agent/outbox.js';
 import { type Wallet, walletOf } from '../home/src/agent/wallet.js';
+import { billedIn } from '../home/src/run/bill.js';
 import { allocate } from '../market/src/settle/allocate.js';
 import { nodeBackend } from '../node/src/crypto/backend.js';
 import { FakeView } from '../node/test/fakeView.js';
@@ -33,6 +34,8 @@ export interface Hours {
   readonly error: number;
   /** Absent: homes know their profiles. */
   readonly forecast: Forecast | undefined;
+  /** Of the market, as a genesis file has them, where they are not those of a demo. */
+  readonly params?: object;
 }
 
 /** Energies are Wh. */
@@ -45,12 +48,15 @@ export interface Came {
   /** What all homes paid the grid and the market, less what they got; base units. */
   readonly bill: bigint;
   readonly suspended: number;
+  readonly homes: Homes;
+  /** Each period of a home: what it got, below 0 paid, and what its meter lacked of its trades. */
+  readonly settledOf: (home: string) => readonly { money: bigint; missedWh: bigint }[];
   /** By what the homes told, and what became of their transactions. */
   readonly events: Readonly<Record<string, unknown>>;
 }
 
 /** The chain of a demo, with one validator. */
-function chainOf(market: string, profiles: Profiles) {
+function chainOf({ market, profiles, params }: Hours) {
   const homes = newHomes(profiles.homes.map(({ name }) => name));
   const peer = (name: string) => ({ name, publicKey: person(name).key, address: '' });
   const json = makeGenesis({
@@ -68,7 +74,10 @@ function chainOf(market: string, profiles: Profiles) {
       meterPublicKey: home.meter.publicKey,
     })),
   });
-  return { homes, view: new FakeView({ ...json, peers: [] }) };
+  const markets = (json as { markets: readonly { params: object }[] }).markets.map((one) => ({
+    ...{ ...one, params: { ...one.params, ...params } },
+  }));
+  return { homes, view: new FakeView({ ...json, markets, peers: [] }) };
 }
 
 /** The committee of a bilateral market is one validator here. */
@@ -103,7 +112,7 @@ const standingIn = (view: FakeView, { id }: Wallet): Standing | undefined => {
 
 export async function tradeHours(hours: Hours): Promise<Came> {
   const { market, profiles, seed, error, forecast } = hours;
-  const { homes: keys, view } = chainOf(market, profiles);
+  const { homes: keys, view } = chainOf(hours);
   const client = clientOf(view);
   const { genesis } = view;
   const config = present(genesis.markets[0], 'a market');
@@ -157,8 +166,25 @@ export async function tradeHours(hours: Hours): Promise<Came> {
     boundWh: sumOf(trades.map((_, i) => balanceOf(profiles, i).boundWh)),
     bill: sumOf(homes.periods.map((period) => billOf(view, config, period))),
     suspended: wallets.filter((one) => standingIn(view, one)?.barred !== undefined).length,
+    homes,
+    settledOf: (home) => settledOf(view, homes, home),
     events: { refused, lostKinds, ...events },
   };
+}
+
+function settledOf(view: FakeView, homes: Homes, name: string): ReturnType<Came['settledOf']> {
+  const market = present(view.genesis.markets[0], 'a market');
+  const { id: account } = present(
+    homes.all.find(({ profile }) => profile.name === name),
+    name,
+  ).wallet;
+  const world = view.world();
+  return homes.periods.map((period) => {
+    const key = { market: market.id, period: period as PeriodIndex, account };
+    const billed = billedIn({ read: (table, at) => world.get(table, at) }, market, key);
+    const { money, soldWh, boughtWh, importWh = 0n, exportWh = 0n } = present(billed, 'a bill');
+    return { money, missedWh: largest(0n, soldWh - exportWh) + largest(0n, boughtWh - importWh) };
+  });
 }
 
 /** Of all homes together: what they pay each other is none of it. */

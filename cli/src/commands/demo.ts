@@ -9,6 +9,7 @@ import { profilesOfDay, profilesSince } from '../data/day.js';
 import { readData } from '../data/folder.js';
 import { addDataOptions, type DataOptions } from '../data/options.js';
 import { understoodLines, understoodOf } from '../data/understood.js';
+import { equip } from '../demo/equip.js';
 import { generateProfiles } from '../demo/generate.js';
 import { printLinks } from '../demo/lookFurther.js';
 import { shortestPhaseMs } from '../demo/measure.js';
@@ -51,6 +52,7 @@ takes a minute or two. On a terminal the homes and their page then go on until C
 Examples:
   $ busbar demo
   $ busbar demo --from 13 --periods 12
+  $ busbar demo --batteries 4 --cars 2
   $ busbar demo --market two-round --from 45 --periods 3
   $ busbar demo --market reputation --from 12 --periods 1
   $ busbar demo --market bilateral --from 45 --periods 3
@@ -71,6 +73,8 @@ interface Options extends DataOptions {
   readonly forecastError: number;
   readonly ownForecasts?: boolean;
   readonly unreliable: number;
+  readonly batteries: number;
+  readonly cars: number;
   readonly retail: string;
   readonly feedIn: string;
   readonly restart: boolean;
@@ -143,9 +147,11 @@ export function register(program: Command): void {
     .option(
       '--unreliable <n>',
       'homes that promise more than they keep; it costs their validators the duty',
-      wholeOption('--unreliable', { min: 0, max: 1000 }),
+      countOf('--unreliable'),
       0,
     )
+    .option('--batteries <n>', 'homes with a battery of 10 kWh', countOf('--batteries'), 0)
+    .option('--cars <n>', 'homes with a car that needs 10 kWh a day', countOf('--cars'), 0)
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08')
     .option('--no-restart', 'do not restart processes that stop')
@@ -155,6 +161,8 @@ export function register(program: Command): void {
     .addHelpText('after', EXAMPLES)
     .action(demo);
 }
+
+const countOf = (option: string) => wholeOption(option, { min: 0, max: 1000 });
 
 function errorOption(text: string): number {
   const value = Number(text);
@@ -301,7 +309,7 @@ function profilesOf(options: Options, say: Note): Profiles {
   if (idle !== undefined && options.data === undefined)
     throw new ProtocolError('USAGE', `--${idle}: only with --data; invented homes have none`);
   const periodMs = periodMsOf(options.market);
-  const day = dayOf(options, periodMs, say);
+  const day = equip(dayOf(options, periodMs, say), options);
   const { from, periods = day.periods - (from - 1) } = options;
   if (from + periods - 1 > day.periods)
     throw new ProtocolError('USAGE', `--from, --periods: the day has only ${day.periods} periods`);

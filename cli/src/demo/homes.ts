@@ -16,10 +16,18 @@ import { type Counted, MeterPast, type Past } from '../../../home/src/agent/past
 import { ownStrategy } from '../../../home/src/agent/strategy.js';
 import { DEFAULT_TERMS, type Terms } from '../../../home/src/agent/terms.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
+import { equipmentOf } from '../../../home/src/devices/equipment.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { DemoDevices } from './devices.js';
 import { boasting, foresight, type Taste } from './foresight.js';
-import { type HomeProfile, type Profiles, registerAt, registersOf } from './profiles.js';
+import {
+  type HomeProfile,
+  type Metered,
+  type Profiles,
+  registerAt,
+  registersOf,
+} from './profiles.js';
 
 export interface HomesOptions {
   readonly genesis: Genesis;
@@ -50,9 +58,9 @@ export interface Home {
   readonly agent: Agent;
   readonly past: Past;
   terms: Terms;
-  /** Register at the end of each period. */
-  readonly imports: readonly bigint[];
-  readonly exports: readonly bigint[];
+  readonly devices: DemoDevices | undefined;
+  /** What its meter shows after so many periods. */
+  readonly registersAt: (ended: number) => Metered;
 }
 
 type Shared = Pick<HomeOptions, 'meeting' | 'isGreen'>;
@@ -79,6 +87,23 @@ export class Homes {
 
   get all(): readonly Home[] {
     return this.#homes;
+  }
+
+  /** The profiles as the meters counted them: with batteries, and with cars in the load. */
+  get metered(): Profiles {
+    const { profiles } = this.#options;
+    const homes = this.#homes.map(({ profile, devices }): HomeProfile => {
+      if (devices === undefined) return profile;
+      devices.countersAt(profiles.periods);
+      const periods = devices.periods.slice(0, profiles.periods);
+      return {
+        ...profile,
+        loadWh: periods.map(({ carWh }, i) => carWh + (profile.loadWh[i] ?? 0n)),
+        importWh: periods.map(({ importWh }) => importWh),
+        exportWh: periods.map(({ exportWh }) => exportWh),
+      };
+    });
+    return { ...profiles, homes };
   }
 
   /** Delivery periods of the run. */
@@ -125,7 +150,10 @@ export class Homes {
     // The first reading is that of the registers at the start of the first delivery.
     const ended = this.comingPeriod(nowMs) - 1n;
     for (const next of [ended - 1n, ended]) this.#countAt(next, nowMs);
-    for (const { agent } of this.#homes) agent.turn(nowMs);
+    for (const { agent, devices } of this.#homes) {
+      agent.turn(nowMs);
+      if (this.indexOf(ended) !== undefined) devices?.follow(Number(ended - this.#first));
+    }
   }
 
   see(news: PeriodNews, nowMs: number): void {
@@ -136,11 +164,14 @@ export class Homes {
   #countAt(next: bigint, nowMs: number): void {
     const ended = Number(next - this.#first);
     const { periods, repeats } = this.#options.profiles;
-    if (ended < 0 || (ended > periods && repeats !== true) || this.#read.has(next)) return;
+    if ((ended > periods && repeats !== true) || this.#read.has(next)) return;
     this.#read.add(next);
     const endMs = Number(next) * this.#periodMs;
-    for (const { agent, imports, exports } of this.#homes) {
-      const [importWh, exportWh] = [registerAt(imports, ended), registerAt(exports, ended)];
+    for (const { agent, devices, registersAt } of this.#homes) {
+      // Bids for the first periods are made before any meter is read.
+      devices?.report(ended);
+      if (ended < 0) continue;
+      const { importWh, exportWh } = registersAt(ended);
       agent.count({ endMs, importWh, exportWh }, nowMs);
     }
   }
@@ -150,25 +181,33 @@ export class Homes {
   }
 
   #open(profile: HomeProfile, index: number, shared: Shared): Home {
-    const { profiles, wallets, keepOf, termsOf } = this.#options;
+    const { genesis, profiles, wallets, keepOf, termsOf } = this.#options;
     const keep = keepOf(profile.name);
     const history = historyOf(profile, profiles.startMs, this.#periodMs);
     const past = withHistory(new MeterPast(keep), history);
     const wallet = present(wallets[index], 'a wallet per home');
     const terms = termsOf?.(profile.name) ?? DEFAULT_TERMS;
-    const own = { profile, wallet, past, terms };
+    const equipment = profile.devices && equipmentOf(profile.devices, genesis.priceDecimals);
+    const devices =
+      equipment &&
+      new DemoDevices({ equipment, profile, profiles, keep, periodMs: this.#periodMs });
+    const own = { profile, wallet, past, terms, devices };
+    const [imports, exports] = [registersOf(profile.importWh), registersOf(profile.exportWh)];
     const agent = this.#agentOf(own, { ...shared, keep, terms: () => home.terms }, index);
     const home: Home = {
       ...own,
       agent,
-      imports: registersOf(profile.importWh),
-      exports: registersOf(profile.exportWh),
+      registersAt: (ended) =>
+        devices?.countersAt(ended) ?? {
+          importWh: registerAt(imports, ended),
+          exportWh: registerAt(exports, ended),
+        },
     };
     return home;
   }
 
   #agentOf(
-    { profile, wallet, past }: Pick<Home, 'profile' | 'wallet' | 'past'>,
+    { profile, wallet, past, devices }: Pick<Home, 'profile' | 'wallet' | 'past' | 'devices'>,
     shared: Shared & Pick<HomeOptions, 'keep' | 'terms'>,
     index: number,
   ): Agent {
@@ -187,7 +226,11 @@ export class Homes {
       strategy: ownStrategy,
       account: () => ({ ...account, ...this.#options.standingOf?.(wallet.account) }),
       send: this.#options.send,
-      tell: (event) => this.#take(event, profile.name),
+      devices: devices?.steward,
+      tell: (event) => {
+        devices?.steward.note(event);
+        this.#take(event, profile.name);
+      },
       ...(isLate && { isLate }),
       luck: (startMs) =>
         chance(taste.seed, profile.name, 'price', (startMs - profiles.startMs) / this.#periodMs),

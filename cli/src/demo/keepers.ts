@@ -10,11 +10,12 @@ import { AskedBills } from '../../../home/src/my/askedBills.js';
 import type { Flow } from '../../../home/src/my/flows.js';
 import { Keeper, type KeeperOptions } from '../../../home/src/my/keeper.js';
 import { MemoryNews } from '../../../home/src/my/news.js';
+import type { Aside } from '../../../home/src/my/periods.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import type { Home } from './homes.js';
 import type { NodePool } from './pool.js';
-import { flowedBy, type Profiles, registerAt } from './profiles.js';
+import { flowedBy, type Metered, type Profiles } from './profiles.js';
 
 export interface KeepersOptions {
   readonly genesis: Genesis;
@@ -81,9 +82,7 @@ export class Keepers {
       shown: () => this.#shown(home),
       flows: { now: () => this.#flow(home) },
       aside: () =>
-        profile.hasPv
-          ? (startMs) => ({ roofWh: this.#flowed(profile.pvWh, startMs, clock.now()) })
-          : undefined,
+        profile.hasPv || profile.devices?.battery ? (ms) => this.#aside(home, ms) : undefined,
       billed: bills.between,
       terms: {
         read: () => home.terms,
@@ -98,48 +97,75 @@ export class Keepers {
     };
   }
 
+  /** Periods of the run that are over at a moment. */
+  #endedAt(ms: number): number {
+    const { profiles, market } = this.#options;
+    return Math.floor((ms - profiles.startMs) / Number(market.periodMs));
+  }
+
   /** Place of the period of a moment in the profiles. */
   #indexAt(ms: number): number {
-    const { profiles, market } = this.#options;
-    const index = Math.floor((ms - profiles.startMs) / Number(market.periodMs));
+    const { profiles } = this.#options;
+    const index = this.#endedAt(ms);
     // Of the time before it there is no profile.
     return profiles.repeats === true && index > 0 ? index % profiles.periods : index;
   }
 
-  /** In a period, until now where it runs; undefined: there is no profile of it. */
-  #flowed(wh: readonly bigint[], startMs: number, nowMs: number): bigint | undefined {
-    const all = wh[this.#indexAt(startMs)];
-    const periodMs = Number(this.#options.market.periodMs);
-    return all && flowedBy(all, { startMs, periodMs, nowMs });
+  /** What flows in the whole period of a moment; undefined: nothing is known of it. */
+  #periodAt(
+    { profile, devices }: Home,
+    ms: number,
+  ): (Metered & { batteryWh?: bigint }) | undefined {
+    if (devices !== undefined) return devices.periods[this.#endedAt(ms)];
+    const at = this.#indexAt(ms);
+    const [importWh, exportWh = 0n] = [profile.importWh[at], profile.exportWh[at]];
+    return importWh === undefined ? undefined : { importWh, exportWh };
   }
 
-  #shown({ imports, exports, profile }: Home) {
-    const { profiles, market, clock } = this.#options;
-    const periodMs = Number(market.periodMs);
-    const nowMs = clock.now();
-    const ended = Math.floor((nowMs - profiles.startMs) / periodMs);
-    if (ended < 0) return undefined;
-    const since = (wh: readonly bigint[]): bigint =>
-      this.#flowed(wh, profiles.startMs + ended * periodMs, nowMs) ?? 0n;
+  /** Of the energy of a period, until now where it runs. */
+  #flowed(wh: bigint | undefined, startMs: number, nowMs: number): bigint | undefined {
+    const periodMs = Number(this.#options.market.periodMs);
+    return wh && flowedBy(wh, { startMs, periodMs, nowMs });
+  }
+
+  #aside(home: Home, startMs: number): Aside {
+    const { hasPv, pvWh, devices } = home.profile;
+    const nowMs = this.#options.clock.now();
+    const takenWh = devices?.battery && this.#periodAt(home, startMs)?.batteryWh;
     return {
-      endMs: nowMs,
-      importWh: registerAt(imports, ended) + since(profile.importWh),
-      exportWh: registerAt(exports, ended) + since(profile.exportWh),
+      roofWh: hasPv ? this.#flowed(pvWh[this.#indexAt(startMs)], startMs, nowMs) : undefined,
+      batteryWh: this.#flowed(takenWh && -takenWh, startMs, nowMs),
     };
   }
 
-  #flow({ profile }: Home): Flow | undefined {
+  #shown(home: Home) {
+    const { profiles, market, clock } = this.#options;
+    const nowMs = clock.now();
+    const ended = this.#endedAt(nowMs);
+    // Devices have not begun a period before they have their targets for it.
+    if (ended < 0 || ended > (home.devices?.periods.length ?? ended)) return undefined;
+    const startMs = profiles.startMs + ended * Number(market.periodMs);
+    const [before, running] = [home.registersAt(ended), this.#periodAt(home, nowMs)];
+    return {
+      endMs: nowMs,
+      importWh: before.importWh + (this.#flowed(running?.importWh, startMs, nowMs) ?? 0n),
+      exportWh: before.exportWh + (this.#flowed(running?.exportWh, startMs, nowMs) ?? 0n),
+    };
+  }
+
+  #flow(home: Home): Flow | undefined {
     const { market, clock } = this.#options;
+    const { hasPv, pvWh, devices } = home.profile;
     const atMs = clock.now();
-    const at = this.#indexAt(atMs);
-    const wattsOf = (wh: readonly bigint[]): number =>
-      (Number(wh[at] ?? 0n) * HOUR_MS) / Number(market.periodMs);
-    if (profile.importWh[at] === undefined) return undefined;
+    const running = this.#periodAt(home, atMs);
+    const wattsOf = (wh = 0n): number => (Number(wh) * HOUR_MS) / Number(market.periodMs);
+    if (running === undefined) return undefined;
     return {
       atMs,
-      importW: wattsOf(profile.importWh),
-      exportW: wattsOf(profile.exportWh),
-      roofW: profile.hasPv ? wattsOf(profile.pvWh) : undefined,
+      importW: wattsOf(running.importWh),
+      exportW: wattsOf(running.exportWh),
+      roofW: hasPv ? wattsOf(pvWh[this.#indexAt(atMs)]) : undefined,
+      ...(devices?.battery && { batteryW: wattsOf(-(running.batteryWh ?? 0n)) }),
     };
   }
 }

@@ -16,6 +16,8 @@ export interface PlotOptions {
   readonly label: (index: number) => string;
   /** Each index is somebody: their names are written aslant where there are many. */
   readonly isNamed?: boolean;
+  /** No two series have a bar at one index: each bar has the whole width. */
+  readonly sharesPlace?: boolean;
   readonly series: readonly PlotSeries[];
 }
 
@@ -130,11 +132,11 @@ function draw(series: PlotSeries, scale: Scale, place: { index: number; of: numb
 }
 
 /** A figure with its legend. */
-export function plot({ title, unit, label, isNamed, series }: PlotOptions): string {
+export function plot({ title, unit, label, isNamed, sharesPlace, series }: PlotOptions): string {
   const scale = scaleOf(series);
   const isAslant = isNamed === true && scale.count > MAX_LABELS;
   const height = HEIGHT + (isAslant ? NAMES_HEIGHT : 0);
-  const bars = series.filter(({ kind }) => kind === 'bars');
+  const bars = series.filter(({ kind }) => kind === 'bars' && sharesPlace !== true);
   const drawn = series.map((one) =>
     draw(one, scale, { index: Math.max(0, bars.indexOf(one)), of: Math.max(1, bars.length) }),
   );

@@ -1,5 +1,6 @@
 // The summary of a run as one JSON document, and as tables for people.
 import { printLine, printTable } from '../print.js';
+import { deviceColumns, deviceDocument } from './deviceLines.js';
 import { dutyColumns, dutyDocument } from './dutyWords.js';
 import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
 import type { ByCoefficients } from './sharing.js';
@@ -120,10 +121,14 @@ export function summaryDocument(summary: Summary, report: string): object {
       ...homeDocument(words, h),
       saving: savingOf(h.gridOnly, h.bill),
     })),
+    ...devicesDocument(summary),
     validators: summary.duties.map(dutyDocument),
     report,
   };
 }
+
+const devicesDocument = ({ devices, priceDecimals }: Summary): object =>
+  devices.length === 0 ? {} : { devices: devices.map((one) => deviceDocument(one, priceDecimals)) };
 
 const homeDocument = (words: Words, h: HomeLine): object => ({
   name: h.name,
@@ -143,6 +148,7 @@ const homeDocument = (words: Words, h: HomeLine): object => ({
 
 export function printSummary(summary: Summary, report: string): void {
   printHomes(summary);
+  printTable('Batteries and cars', summary.devices, deviceColumns(summary.priceDecimals));
   printFacts(summary);
   printTable(
     'Validators, each on the credit of a home',

@@ -3,11 +3,18 @@
 // parts of a Wh are carried on by differences of the rounded cumulative sum, half up
 // (meters-and-grid "Meters").
 import { sumOf } from '../../../core/src/amount.js';
+import type { Described } from '../../../home/src/devices/equipment.js';
 
 /** What the registers of a meter count in each period, Wh. */
 export interface Flows {
   readonly importWh: readonly bigint[];
   readonly exportWh: readonly bigint[];
+}
+
+/** What they show, or counted in one period. */
+export interface Metered {
+  readonly importWh: bigint;
+  readonly exportWh: bigint;
 }
 
 export interface HomeProfile extends Flows {
@@ -18,6 +25,8 @@ export interface HomeProfile extends Flows {
   readonly pvWh: readonly bigint[];
   /** Periods before the first one, oldest first: what its forecasts are made from. */
   readonly before?: Flows | undefined;
+  /** Battery and car; the energies above are those without them. */
+  readonly devices?: Described | undefined;
 }
 
 export interface Profiles {

@@ -1,4 +1,5 @@
 // The report of a run: one HTML file that needs nothing from anywhere, with plots as inline SVG.
+import { deviceParts } from './deviceReport.js';
 import type { Duty } from './duty.js';
 import { dutyColumns } from './dutyWords.js';
 import { BILLS_UNKNOWN, lostWords, totalsOf } from './printSummary.js';
@@ -20,6 +21,7 @@ export function reportOf(summary: Summary): string {
     billsPlot(summary),
     sufficiencyPlot(summary),
     homesTable(summary),
+    ...deviceParts(summary),
     ...(summary.duties.length > 0
       ? ['<h2>Validators</h2>', creditPlot(summary), dutiesTable(summary)]
       : []),

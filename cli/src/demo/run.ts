@@ -8,6 +8,7 @@ import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';
 import { collect } from './collect.js';
 import { Community, type CommunityOptions } from './community.js';
+import { deviceLinesOf } from './deviceLines.js';
 import { dutiesOf } from './duty.js';
 import { dayAfterDay } from './live.js';
 import { balanceOf } from './profiles.js';
@@ -143,8 +144,9 @@ async function finish(run: Run): Promise<Summary> {
     names: profiles.homes.map(({ name }) => name),
   });
   const { retail, feedIn } = market.params;
+  const devices = deviceLinesOf(homes.all, { to: profiles.periods });
   return summarise({
-    ...{ profiles, duties },
+    ...{ profiles: homes.metered, duties, devices },
     periods,
     periodMs: Number(market.periodMs),
     accounts,
@@ -163,7 +165,8 @@ async function finish(run: Run): Promise<Summary> {
     priceDecimals: genesis.priceDecimals,
     wallSeconds,
     forecastError: options.forecastError,
-    isGuessed: options.forecast !== undefined || (options.unreliable ?? 0) > 0,
+    isGuessed:
+      options.forecast !== undefined || (options.unreliable ?? 0) > 0 || devices.length > 0,
     bidsOf: (period) => homes.biddersIn(period),
   });
 }

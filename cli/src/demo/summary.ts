@@ -5,6 +5,7 @@ import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
 import type { Collected } from './collect.js';
+import type { DeviceLine } from './deviceLines.js';
 import type { Duty } from './duty.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
@@ -71,6 +72,8 @@ export interface Summary {
   readonly homes: readonly HomeLine[];
   /** Of validators on the credit of a home. */
   readonly duties: readonly Duty[];
+  /** Of homes with a battery or a car. */
+  readonly devices: readonly DeviceLine[];
   /** What coefficients would have let neighbours use, Wh. */
   readonly sharedWh: ByCoefficients;
   readonly alone: number;
@@ -97,6 +100,7 @@ export interface SummaryInput {
   readonly accounts: readonly string[];
   readonly collected: Collected;
   readonly duties: readonly Duty[];
+  readonly devices?: readonly DeviceLine[];
   readonly record: RunRecord;
   readonly counts: OutboxCounts;
   readonly retail: bigint;
@@ -148,6 +152,7 @@ export function summarise(input: SummaryInput): Summary {
     periods,
     homes,
     duties: input.duties,
+    devices: input.devices ?? [],
     sharedWh,
     alone: own.alone,
     community: own.community,

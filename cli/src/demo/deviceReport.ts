@@ -1,0 +1,95 @@
+// The part of a report that shows when batteries and cars charged, and why: a colour a reason.
+import type { BatteryReason, CarReason } from '../../../home/src/agent/devices/plan.js';
+import { BATTERY_WORDS, CAR_WORDS } from '../../../home/src/agent/devices/words.js';
+import { type DeviceLine, deviceColumns } from './deviceLines.js';
+import type { DevicePeriod } from './devices.js';
+import { BLUE, GREEN, GREY, ORANGE, table } from './page.js';
+import { type PlotSeries, plot } from './plot.js';
+import { timeOfDay } from './show.js';
+import type { Summary } from './summary.js';
+
+const [PURPLE, RED, BROWN] = ['#8456b5', '#c8452f', '#8a6a4a'];
+const BATTERY_COLOURS: Partial<Record<BatteryReason, string>> = {
+  ...{ surplus: ORANGE, cheap: BLUE, reserve: BROWN },
+  ...{ house: GREEN, dear: RED, promise: PURPLE },
+};
+const CAR_COLOURS: Partial<Record<CarReason, string>> = {
+  ...{ surplus: ORANGE, cheap: BLUE, bought: PURPLE, due: GREEN },
+};
+/** What it moved although its plan was to rest, or it had none. */
+const UNPLANNED = 'meets sun or need that the plan did not expect';
+/** Homes with pictures; the table has all. */
+const MOST_SHOWN = 4;
+
+const kilo = (wh: bigint): number => Number(wh) / 1000;
+
+export function deviceParts({ devices, periods, priceDecimals }: Summary): readonly string[] {
+  if (devices.length === 0) return [];
+  const label = (i: number): string => timeOfDay(periods[i]?.startMs ?? 0);
+  const columns = deviceColumns(priceDecimals);
+  const shown = (has: (line: DeviceLine) => unknown) =>
+    devices.filter((line) => has(line) !== undefined).slice(0, MOST_SHOWN);
+  return [
+    '<h2>Batteries and cars</h2>',
+    ...shown(({ battery }) => battery).flatMap((line) => batteryPlots(line, label)),
+    ...shown(({ carWh }) => carWh).map((line) => carPlot(line, label)),
+    table(
+      columns.map(({ title }) => title),
+      devices.map((line) => columns.map(({ of }) => of(line))),
+    ),
+  ];
+}
+
+interface Reasons<R extends string> {
+  readonly colours: Partial<Record<R, string>>;
+  readonly words: Readonly<Record<R, string>>;
+  readonly of: (period: DevicePeriod) => readonly [wh: bigint, why: R | undefined];
+}
+
+function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readonly PlotSeries[] {
+  const bars = line.periods.map((period) => {
+    const [wh, why] = reasons.of(period);
+    const colour = why && reasons.colours[why];
+    return { wh, colour: colour ?? GREY, name: why && colour ? reasons.words[why] : UNPLANNED };
+  });
+  const kinds = new Map(bars.filter(({ wh }) => wh !== 0n).map((bar) => [bar.name, bar.colour]));
+  return [...kinds].map(([name, colour]) => ({
+    ...{ name, colour, kind: 'bars' },
+    values: bars.map((bar) => (bar.name === name && bar.wh !== 0n ? kilo(bar.wh) : undefined)),
+  }));
+}
+
+/** What house and roof alone had over. */
+const overOf = ({ periods }: DeviceLine): PlotSeries => ({
+  ...{ name: 'what the house had over, or needed (below 0)', colour: '#333', kind: 'line' },
+  values: periods.map((one) => kilo(one.exportWh - one.importWh + one.batteryWh + one.carWh)),
+});
+
+function batteryPlots(line: DeviceLine, label: (i: number) => string): readonly string[] {
+  const bars = barsOf(line, {
+    ...{ colours: BATTERY_COLOURS, words: BATTERY_WORDS },
+    of: ({ batteryWh, batteryWhy }) => [batteryWh, batteryWhy],
+  });
+  const values = line.periods.map(({ storedWh }) => kilo(storedWh));
+  return [
+    plot({
+      title: `Battery of ${line.home}: when it charged and gave (below 0), and why`,
+      ...{ unit: 'kWh per period', label, sharesPlace: true, series: [...bars, overOf(line)] },
+    }),
+    plot({
+      ...{ title: `What the battery of ${line.home} held`, unit: 'kWh', label },
+      series: [{ name: 'at the end of the period', colour: BLUE, kind: 'line', values }],
+    }),
+  ];
+}
+
+function carPlot(line: DeviceLine, label: (i: number) => string): string {
+  const bars = barsOf(line, {
+    ...{ colours: CAR_COLOURS, words: CAR_WORDS },
+    of: ({ carWh, carWhy }) => [carWh, carWhy],
+  });
+  return plot({
+    title: `Car of ${line.home}: when it charged, and why`,
+    ...{ unit: 'kWh per period', label, sharesPlace: true, series: [...bars, overOf(line)] },
+  });
+}
