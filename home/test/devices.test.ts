@@ -88,12 +88,23 @@ test('the market is expected to pay what it paid at that hour, unsold energy cou
   assert.deepEqual(gainAt(37 * HOUR_MS), { sell: 0n, buy: 0n });
 });
 
+const battery = { capacityWh: 50_000n, mostW: 1200n, lossPercent: 10n, wear: 40n, reserveWh: 0n };
+const market = { id: 'spot', mechanism: 'uniform', params: { feedIn: '0.08', retail: '0.30' } };
+
+test('nothing is offered that a silent battery may take by itself', async () => {
+  const devices = new Steward({ battery, keep: new MemoryKeep(), minuteAt: utcMinuteAt });
+  const village = new Village([market], [{ name: 'ann', netWh: 700, change: { devices } }]);
+  await village.step(1000);
+  assert.deepEqual(
+    village.told.map((event) => event.what === 'quiet' && event.why),
+    ['nothing'],
+  );
+});
+
 test('a home offers what its battery leaves, and the battery yields to what was sold', async () => {
-  const battery = { capacityWh: 50_000n, mostW: 1200n, lossPercent: 10n, wear: 40n, reserveWh: 0n };
   const steward = new Steward({ battery, keep: new MemoryKeep(), minuteAt: utcMinuteAt });
   let overWh = 1000;
   const forecast = () => ({ low: overWh, likely: overWh, high: overWh });
-  const market = { id: 'spot', mechanism: 'uniform', params: { feedIn: '0.08', retail: '0.30' } };
   const village = new Village(
     [market],
     [

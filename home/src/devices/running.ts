@@ -215,6 +215,7 @@ export class RunningDevices {
       return undefined;
     const since = timeText(clock.wallAt(heard.last?.atMs ?? this.#beganMs));
     const what = `the ${name} has told nothing since ${since}, and gets no targets`;
-    return `${what}: look at what reports it`;
+    const quiet = name === 'battery' ? '; the home makes no bids meanwhile' : '';
+    return `${what}${quiet}. Look at what reports it`;
   }
 }

@@ -100,6 +100,9 @@ export class Steward implements Devices {
     const step = this.#plan?.steps.find(({ slot }) => slot.startMs === startMs);
     const { battery } = this.#options;
     const isPast = startMs + periodMs <= this.#nowMs;
+    // A battery without targets holds the meter at 0 while it can, and nobody knows for how long.
+    const isUnheard = this.#device('battery')?.heard.standing(this.#nowMs) === undefined;
+    if (battery !== undefined && isUnheard && !isPast) return { low: 0, likely: 0, high: 0 };
     const fixedWh = (isPast ? this.#movedIn(startMs, periodMs) : step?.car?.wh) ?? 0n;
     const withDevices = (overWh: number): number => {
       const restWh = fixedWh - BigInt(Math.round(overWh));
