@@ -148,8 +148,8 @@ export const PACKAGES: readonly PackageRule[] = [
   },
   {
     name: /^(nodemailer|mqtt)$/,
-    by: /^home\/src\/(alerts\/|meters\/mqtt\.ts$)/,
-    instead: 'import it in home/src/alerts and home/src/meters/mqtt.ts only',
+    by: /^home\/src\/alerts\//,
+    instead: 'import it in home/src/alerts only',
   },
   {
     name: /^(serialport|modbus-serial)$/,

@@ -1,15 +1,14 @@
 // A meter whose registers another program publishes at an MQTT server: both in one message, in the
 // form of a post (posted.ts), or each on its topic, as Home Assistant, vzlogger, evcc and Tasmota
 // do it.
-import { connect } from 'mqtt';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { stayConnected } from '../alerts/connected.js';
 import { type Meter, type MeterContext, registerWh } from './meter.js';
 import { valueAt } from './polled.js';
 import { hasTime, openPosted } from './posted.js';
 import { secretIn } from './secret.js';
 import type { MqttSettings, PublishedRegister } from './settings.js';
 
-const RECONNECT_MS = 5000;
 const MOST_MESSAGE_BYTES = 65_536;
 /** Registers that were read together come one after the other: the first waits for the second. */
 const TOGETHER_MS = 300;
@@ -89,35 +88,27 @@ export function openMqtt(settings: MqttSettings, context: MeterContext): Meter {
   const { server, user, passwordFile, topic: both } = settings;
   const listener =
     both === undefined ? ofTopics(settings, context) : ofPosts(both, settings, context);
-  const client = connect(server, {
-    ...{ protocolVersion: 4, reconnectPeriod: RECONNECT_MS, reconnectOnConnackError: true },
-    resubscribe: false,
-    ...(user !== undefined && { username: user }),
-    ...(passwordFile !== undefined && { password: secretIn(context.dir, passwordFile) }),
-  });
-  const trouble = (look: string) => (error: Error & { code?: unknown }) =>
-    context.trouble(`${server}: ${error.message || String(error.code)}: ${look}`);
-  client.on('error', trouble('look at address, user and password'));
-  client.on('close', listener.forget);
-  client.on('connect', () => {
-    client.subscribeAsync([...listener.topics]).catch(trouble('let this user read the topic'));
-  });
-  client.on('message', (topic, bytes, { retain }) => {
-    if (bytes.length > MOST_MESSAGE_BYTES)
-      return context.trouble(
-        `${topic}: a message of a meter has at most ${MOST_MESSAGE_BYTES} bytes`,
-      );
-    try {
-      listener.hear(topic, bytes.toString('utf8'), retain);
-    } catch (error) {
-      context.trouble(`${topic}: ${(error as Error).message}`);
-    }
+  const client = stayConnected({
+    ...{ server, user, topics: listener.topics },
+    password: passwordFile && secretIn(context.dir, passwordFile),
+    ...{ onTrouble: context.trouble, onBreak: listener.forget },
+    hear(topic, bytes, isKept) {
+      if (bytes.length > MOST_MESSAGE_BYTES)
+        return context.trouble(
+          `${topic}: a message of a meter has at most ${MOST_MESSAGE_BYTES} bytes`,
+        );
+      try {
+        listener.hear(topic, bytes.toString('utf8'), isKept);
+      } catch (error) {
+        context.trouble(`${topic}: ${(error as Error).message}`);
+      }
+    },
   });
   return {
     about: `MQTT at ${server}, ${listener.topics.join(' and ')}`,
     close() {
       listener.forget();
-      client.end(true);
+      client.close();
     },
   };
 }

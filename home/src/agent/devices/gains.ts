@@ -1,5 +1,6 @@
 // What the market has lately been worth to a home: by how much a kWh that it fed in or drew at an
 // hour of the day did better than with the grid alone, whether a neighbour took it or not.
+import { ProtocolError } from '../../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../../core/src/time.js';
 import type { Side } from '../../../../core/src/tx.js';
 import type { AgentEvent } from '../events.js';
@@ -42,10 +43,15 @@ export class Gains {
     // A period may have several trades; one that is settled again tells of all its sharing.
     const before = event.what === 'traded' ? (this.#all.get(name)?.money ?? 0n) : 0n;
     this.#all.set(name, { startMs, side, money: before + gain });
-    this.#keep.put(name, String(before + gain));
     const old = [...this.#all].filter(([, one]) => one.startMs < startMs - KEPT_MS);
     for (const [oldName] of old) this.#all.delete(oldName);
-    this.#keep.drop(old.map(([oldName]) => oldName));
+    try {
+      this.#keep.put(name, String(before + gain));
+      this.#keep.drop(old.map(([oldName]) => oldName));
+    } catch (error) {
+      // A disk that is full costs a plan some knowledge, and must not hold up a trade.
+      if (!(error instanceof ProtocolError)) throw error;
+    }
   }
 
   /** By the start of a period. `past`: what the meter counted. */
