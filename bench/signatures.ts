@@ -1,6 +1,6 @@
 // What a signature costs with the native module beside libsodium, where homes sign in turn.
 //   node dist/bench/signatures.js [--homes 2000] [--turns 5]
-// In a turn each home signs once. In the first the keys are new, and the time to remember them counts.
+// In a turn each home signs once. In the first the keys are new, and are remembered.
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { assert, present } from '../core/src/assert.js';
