@@ -1,7 +1,7 @@
 // account_get: who an account is and what it has.
 import { z } from 'zod';
 import { ACCOUNT_ID_BYTES, type AccountId, printAccount } from '../../core/src/ids.js';
-import { ACCOUNTS, BALANCES } from '../../state/src/schema.js';
+import { ACCOUNTS, BALANCES, NICKNAMES } from '../../state/src/schema.js';
 import { isSuspended } from '../../state/src/tx/context.js';
 import {
   account,
@@ -35,6 +35,7 @@ const listed = z.object({
   role: text('what it may do'),
   status: z.enum(['active', 'suspended']),
   organisation: text('name, or the organisation it belongs to'),
+  nickname: profile.nickname,
   available: signed('money that it may use'),
 });
 
@@ -76,6 +77,7 @@ export const accountMethods = {
         role: value.role,
         status: isSuspended(value, timeMs) ? ('suspended' as const) : ('active' as const),
         organisation: value.organisation,
+        nickname: world.get(NICKNAMES, key)?.name ?? '',
         available: world.get(BALANCES, key)?.available ?? 0n,
       }));
       return { accounts, ...next, at: atTip(view) };

@@ -12,6 +12,7 @@ const COMMANDS = {
   approve: () => import('./commands/approve.js'),
   auction: () => import('./commands/auction.js'),
   backup: () => import('./commands/backup.js'),
+  books: () => import('./commands/books.js'),
   certificate: () => import('./commands/certificate.js'),
   changes: () => import('./commands/changes.js'),
   choose: () => import('./commands/choose.js'),

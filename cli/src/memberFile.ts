@@ -28,6 +28,9 @@ export const isName = (text: string): boolean => text.length > 0 && text.length 
 const MAX_FILE_BYTES = 1024 * 1024;
 
 const words = (text: string): readonly string[] => text.split(/\s*,\s*/);
+export const METER_COLUMNS = words(
+  'meter number, number, meter, zählernummer, zähler, compteur, meternummer, 电表号',
+);
 const COLUMNS: Readonly<Record<keyof Member, readonly string[]>> = {
   name: words(
     'name, household, home, member, haushalt, mitglied, teilnehmer, nom, membre, foyer, ' +
@@ -41,7 +44,7 @@ const COLUMNS: Readonly<Record<keyof Member, readonly string[]>> = {
   ),
   green: words('green, solar, pv, grün, solaire, groen, 光伏'),
   gridNode: words('grid node, gridnode, node, knoten, noeud, knooppunt, 节点'),
-  number: words('meter number, number, meter, zählernummer, zähler, compteur, meternummer, 电表号'),
+  number: METER_COLUMNS,
   market: words('market, markt, marché, 市场'),
   money: words('money, balance, guthaben, startguthaben, solde, saldo, 余额'),
 };
@@ -103,6 +106,8 @@ function best(file: string, text: string): CsvText {
 /** Of the units of a file of loads. */
 const PER_WATT = 1_000_000n;
 const SUMS = new Set(words('total, totals, sum, summe, gesamt, somme, totaal, 合计, 总计'));
+/** The first word of the last row of a table for people. */
+export const isSum = (cell: string): boolean => SUMS.has(cell.toLowerCase());
 const YES = new Set(words('yes, y, true, 1, x, ja, oui, 是'));
 
 class MemberReader {
@@ -131,9 +136,8 @@ class MemberReader {
     return (cells[this.#columns.indexOf(name)] ?? '').normalize('NFKC').trim();
   }
 
-  /** The last row of a table for people. */
   isSum(row: Row): boolean {
-    return SUMS.has(this.#cell(row, 'name').toLowerCase());
+    return isSum(this.#cell(row, 'name'));
   }
 
   read(row: Row): Member {

@@ -81,6 +81,7 @@ const FILES: Readonly<Record<string, string>> = {
   'keys show': node.file('ann.json'),
   'market clear': join('examples', 'guide', 'reputation.json'),
   'points topups': statement,
+  'meter compare': join('examples', 'books', 'company.csv'),
   'market compare': join('examples', 'guide', 'reputation.json'),
   'upgrade sign': approvals,
   'validator key': node.file('bob.json'),
@@ -98,6 +99,7 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   from: { 'home alerts mail': 'ann@a.example' },
   to: { 'home alerts mail': 'ann@a.example' },
   kind: { 'meter simulate': 'dlt645' },
+  template: { 'books invoices': join('examples', 'books', 'invoice.toml') },
   way: { 'home alerts off': 'mail' },
 };
 function sound(name: string, command: string): string {

@@ -82,6 +82,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],
+  ...['books export', 'books grid', 'books invoices', 'meter compare', 'meter feeder'],
   ...['home plan', 'home status'],
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],

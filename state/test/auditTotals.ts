@@ -5,8 +5,16 @@ import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import type { AccountId } from '../../core/src/ids.js';
-import { between, gridOnlyOf, netOf, TOTAL_NAMES, type Totals } from '../../core/src/totals.js';
+import {
+  between,
+  gridOnlyOf,
+  netOf,
+  TOTAL_NAMES,
+  type TotalField,
+  type Totals,
+} from '../../core/src/totals.js';
 import { billedIn } from '../../home/src/run/bill.js';
+import { type AuctionRule, hasTwoPrices } from '../../market/src/neighbourhood/auction.js';
 import { marketOf } from '../src/chain.js';
 import type { EntryType } from '../src/ledger/ledger.js';
 import { DELIVERY_PERIODS } from '../src/markets/reputation/tables.js';
@@ -55,7 +63,22 @@ export class TotalsAudit {
       if (kind === 'entry' && this.isUntold(fields)) this.untold.add(name);
       if (kind === 'total') this.follow(account as AccountId, fields);
     }
-    if (this.isQuiet()) this.compare();
+    if (!this.isQuiet()) return;
+    this.compare();
+    this.reconcile();
+  }
+
+  /** What the books rest on: neighbours got what neighbours gave (settlement 6.2). */
+  private reconcile(): void {
+    const all = [...this.lines.values()].flatMap((markets) => [...markets.values()]);
+    const apart = (sold: TotalField, bought: TotalField): bigint =>
+      all
+        .map((line) => between(line as unknown as Totals))
+        .reduce((sum, one) => sum + one[sold] - one[bought], 0n);
+    assert.equal(apart('soldWh', 'boughtWh'), 0n, 'energy between neighbours');
+    if (this.chain.at.chain.markets.some(({ params }) => hasTwoPrices(params.rule as AuctionRule)))
+      return;
+    assert.equal(apart('soldMoney', 'boughtMoney'), 0n, 'money between neighbours');
   }
 
   /** Numbered without a gap, and nothing falls. */

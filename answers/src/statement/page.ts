@@ -52,15 +52,21 @@ export function statementPage(statement: Statement, language: Language, seal?: S
     ...[whom(view), amount(view, time), picture(view), origin(view), neighbours(view)],
     ...[rows(view), who(view, seal)],
   ];
-  return [
+  return pageOf({ language, title }, [...parts, embedded(statement)]);
+}
+
+/** A page to print, of parts that are markup. */
+export const pageOf = (
+  { language, title }: { readonly language: Language; readonly title: string },
+  parts: readonly string[],
+): string =>
+  [
     `<!DOCTYPE html><html lang="${language}"><head>${CHARSET}`,
     `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
     '<meta name="viewport" content="width=device-width">',
     `<title>${escaped(title)}</title><style>${STYLE}</style></head><body>`,
-    ...parts,
-    `${embedded(statement)}</body></html>`,
+    `${parts.join('\n')}</body></html>`,
   ].join('\n');
-}
 
 const shortId = (account: string): string => `${account.slice(0, 10)}\u2026${account.slice(-4)}`;
 

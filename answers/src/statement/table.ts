@@ -6,7 +6,7 @@ import { MARKS } from './numbers.js';
 import type { Language } from './words.js';
 
 /** Tells spreadsheets that the text is UTF-8. */
-const BYTE_ORDER_MARK = '\uFEFF';
+export const BYTE_ORDER_MARK = '\uFEFF';
 
 const TITLES: Readonly<Record<Language, readonly string[]>> = {
   en: [
@@ -46,17 +46,20 @@ export function settledRows(rows: Told['rows']): Told['rows'] {
   );
 }
 
+/** In the order of `FIGURE_NAMES`. */
+export const figureTitles = (language: Language, currency: string): readonly string[] =>
+  TITLES[language]
+    .slice(1)
+    .map((title, i) => (isMoney(FIGURE_NAMES[i] as FigureName) ? `${title} (${currency})` : title));
+
 export function statementCsv({ rows, community }: Told, language: Language): string {
   const { decimal } = MARKS[language];
   const between = decimal === ',' ? ';' : ',';
-  const [time = '', ...titles] = TITLES[language];
-  const head = titles.map((title, i) =>
-    isMoney(FIGURE_NAMES[i] as FigureName) ? `${title} (${community.currency})` : title,
-  );
+  const head = [TITLES[language][0] ?? '', ...figureTitles(language, community.currency)];
   const lines = settledRows(rows).map((row) => [
     row.of.replace('T', ' '),
     ...FIGURE_NAMES.map((name) => row[name].replace('.', decimal)),
   ]);
-  const text = [[time, ...head].map(cell), ...lines].map((cells) => cells.join(between));
+  const text = [head.map(cell), ...lines].map((cells) => cells.join(between));
   return `${BYTE_ORDER_MARK}${text.join('\r\n')}\r\n`;
 }

@@ -7,6 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { energyIn, wholeOf } from '../arguments.js';
 import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
+import { SIGNERS } from '../meters/words.js';
 import { printJson, printLine, printFound, printTable } from '../print.js';
 import { sends, type Typed } from '../sends.js';
 import {
@@ -18,6 +19,8 @@ import {
   withSubmit,
 } from '../submit.js';
 import { registerOfCentre } from './meterCentre.js';
+import { registerChecks } from './meterChecks.js';
+import { registerFeeder } from './meterFeeder.js';
 import { registerGateway } from './meterGateway.js';
 import { registerSimulate } from './meterSimulate.js';
 import { registerTry } from './meterTry.js';
@@ -65,6 +68,8 @@ export function register(program: Command): void {
     )
     .action(sends('enrol', { read: { node: gridNodeOf } }));
   registerOfCentre(meter);
+  registerChecks(meter);
+  registerFeeder(meter);
   withNode(meter.command('show'))
     .description('show readings of a meter')
     .argument('<meter>', 'meter number, account of the meter, or account of its participant')
@@ -123,8 +128,6 @@ async function lastEnd(actor: Actor, market: string): Promise<bigint> {
   return ((await chainNow(actor)) / periodMs) * periodMs;
 }
 
-const SIGNED = { unknown: '', operator: 'the operator', home: 'the home' } as const;
-
 async function show(meter: string, options: ShowOptions): Promise<void> {
   const { from, to } = options;
   const client = openClient(options);
@@ -148,7 +151,7 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
     { title: 'in kWh', of: (r) => energy(r.importWh), right: true },
     { title: 'out kWh', of: (r) => energy(r.exportWh), right: true },
     { title: 'sequence', of: (r) => r.sequence, right: true },
-    { title: 'from', of: (r) => (r.spread ? 'a gap, spread' : (SIGNED[r.keyHolder] ?? '')) },
+    { title: 'from', of: (r) => (r.spread ? 'a gap, spread' : (SIGNERS[r.keyHolder] ?? '')) },
   ]);
   printTable('Settled periods', found.periods, [
     { title: 'market', of: (p) => p.market },

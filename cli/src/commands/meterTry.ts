@@ -1,14 +1,13 @@
 // `busbar meter try`: what a meter says, before anything is bound. It is read as a home reads it,
 // so what works here works there.
 import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { parseJson } from '../../../core/src/jsonText.js';
 import { type Meter, type MeterShows, meterFault } from '../../../home/src/meters/meter.js';
 import { openMeter } from '../../../home/src/meters/open.js';
-import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
 import { countIn } from '../arguments.js';
+import { readMeterFile, type WrittenMeter } from '../meters/file.js';
 import {
   numberIn,
   settingsOfFlags,
@@ -17,9 +16,8 @@ import {
   withoutMissing,
   withWire,
 } from '../meters/flags.js';
-import { countsText, issueText, kWhText } from '../meters/words.js';
+import { countsText, kWhText } from '../meters/words.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
-import { readText } from '../read.js';
 
 interface TryOptions extends WireFlags {
   readonly address?: string;
@@ -31,16 +29,7 @@ interface TryOptions extends WireFlags {
   readonly json?: boolean;
 }
 
-/** A meter as it was written down, and as it is understood. */
-interface Named {
-  readonly written: object;
-  readonly settings: MeterSettings;
-  /** Other files are named from there. */
-  readonly dir: string;
-}
-
 const KINDS = ['dlt645', 'p1', 'sml', 'iec62056', 'modbus', 'mqtt'];
-const MAX_FILE_BYTES = 1 << 20;
 const MOST_SECONDS = 3600;
 /** From then on a person wonders. */
 const SLOW_MS = 3000;
@@ -80,28 +69,25 @@ function flagFields(kind: string, options: TryOptions): object {
   });
 }
 
-function byFlags(kind: string, options: TryOptions): Named {
+function byFlags(kind: string, options: TryOptions): WrittenMeter {
   const written = { kind, ...flagFields(kind, options) };
   return { written, settings: settingsOfFlags(written), dir: '.' };
 }
 
-function byFile(file: string, options: TryOptions): Named {
+function byFile(file: string, options: TryOptions): WrittenMeter {
   if (!existsSync(file))
     throw new ProtocolError('USAGE', `expected one of ${KINDS.join(', ')}, or a file that exists`);
   const [flag] = Object.keys(flagFields('', options));
   if (flag !== undefined) throw new ProtocolError('USAGE', `--${flag}: write it into ${file}`);
-  const json = parseJson(readText(file, MAX_FILE_BYTES), file) as { meter?: object } | null;
-  const written = json?.meter ?? json ?? {};
-  const parsed = meterForm.safeParse(written);
-  if (!parsed.success)
-    throw new ProtocolError('FILE_FORMAT', `${file}: ${issueText(parsed.error)}`, { file });
-  if (parsed.data.kind === 'post')
-    throw new ProtocolError('USAGE', 'a meter that posts needs a running home: busbar home status');
-  return { written, settings: parsed.data, dir: dirname(file) };
+  return readMeterFile(file);
 }
 
 /** Throws METER_FAULT with the first trouble. */
-async function firstValue({ settings, dir }: Named, seconds: number, needs: 'import' | 'export') {
+async function firstValue(
+  { settings, dir }: WrittenMeter,
+  seconds: number,
+  needs: 'import' | 'export',
+) {
   let meter: Meter | undefined;
   const timers: NodeJS.Timeout[] = [];
   try {

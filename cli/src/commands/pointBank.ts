@@ -12,6 +12,8 @@ import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { byReference, printReference, referenceOf } from '../../../home/src/money/reference.js';
+import { type Account, accountsOf, pagesOf } from '../allPages.js';
+import { asText } from '../csvOut.js';
 import { wholeOption } from '../network/local.js';
 import { printFound, printJson, printLine } from '../print.js';
 import { type ColumnNames, type Payment, payersIn, readStatement } from '../statement.js';
@@ -78,23 +80,6 @@ export function registerBank(points: Command): void {
     .option('--dry-run', 'only show what would be redeemed')
     .addHelpText('after', PAYOUTS_HELP)
     .action(payouts);
-}
-
-type Account = ResultOf<'account_list'>['accounts'][number];
-
-/** All pages of an answer. */
-async function pagesOf<T extends { readonly cursor?: string | undefined }>(
-  ask: (more: { cursor?: string }) => Promise<T>,
-): Promise<readonly T[]> {
-  const pages = [await ask({})];
-  for (let cursor = pages[0]?.cursor; cursor !== undefined; cursor = pages.at(-1)?.cursor)
-    pages.push(await ask({ cursor }));
-  return pages;
-}
-
-async function accountsOf(client: RpcClient): Promise<readonly Account[]> {
-  const pages = await pagesOf((more) => client.call('account_list', more));
-  return pages.flatMap(({ accounts }) => accounts);
 }
 
 /** One change of points, as the chain would keep it. */
@@ -328,11 +313,8 @@ interface Listed {
   readonly account: string;
 }
 
-/** A name that begins like a formula is none to a spreadsheet. */
-const csvOf = ({ name, iban, amount, reference, account }: Listed): string => {
-  const text = /^[=+@-]/.test(name) ? `'${name}` : name;
-  return `"${text.replaceAll('"', '""')}",${iban},${amount},${reference},${account}\n`;
-};
+const csvOf = ({ name, iban, amount, reference, account }: Listed): string =>
+  `"${asText(name).replaceAll('"', '""')}",${iban},${amount},${reference},${account}\n`;
 
 /** Transfers to a centre that ask for it, oldest first. */
 async function payoutsAsked(

@@ -7,23 +7,24 @@ import type { Statement } from '../../../answers/src/statement/form.js';
 import { sealOf } from '../../../answers/src/statement/page.js';
 import { spanWritten } from '../../../answers/src/statement/dates.js';
 import { written } from '../../../answers/src/statement/numbers.js';
-import { localText, monthOf, type Span } from '../../../answers/src/statement/span.js';
-import { type Language, LANGUAGES } from '../../../answers/src/statement/words.js';
+import { localText } from '../../../answers/src/statement/span.js';
+import { LANGUAGES } from '../../../answers/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { openAccount, type PageOptions, withAccount } from '../accountPage.js';
-import { homeOf, type Parameters } from '../client.js';
+import { homeOf } from '../client.js';
 import { ownGenesisIfThere } from '../ownGenesis.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
+import {
+  type LanguageOption,
+  languageOf,
+  spanOf,
+  type SpanOptions,
+  withSpan,
+} from '../spanOptions.js';
 import { formOf, writeStatement } from '../statementFile.js';
 
-interface StatementOptions extends PageOptions {
-  readonly month?: string;
-  readonly day?: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly zone?: string;
-  readonly language?: string;
+interface StatementOptions extends PageOptions, SpanOptions, LanguageOption {
   readonly neighbours: boolean;
   readonly genesis?: string;
   readonly out?: readonly string[];
@@ -39,16 +40,8 @@ Examples:
   $ busbar statement --dir home --from 2026-12-01 --to 2026-12-15 --language de --out bill.csv`;
 
 export function register(program: Command): void {
-  withAccount(program.command('statement'))
+  withSpan(withAccount(program.command('statement')))
     .description('what a household used, sold and paid in a time, to print and to verify')
-    .option('--month <month>', 'as 2026-12; default: this month')
-    .option('--day <day>', 'as 2026-12-22')
-    .option('--from <day>', 'first day')
-    .option('--to <day>', 'last day; default: today')
-    .option(
-      '--zone <zone>',
-      'time zone of its days, as Europe/Berlin; default: that of this machine',
-    )
     .option('--language <language>', `${LANGUAGES.join(', ')}; default: that of this machine`)
     .option('--no-neighbours', 'leave out with whom it traded, which takes longest')
     .option('--genesis <file>', 'genesis file that proves it; default: the one beside node or home')
@@ -88,32 +81,6 @@ function sealFor(built: Statement, options: StatementOptions) {
   if (fault === undefined) return sealOf(checked);
   const { field, says, proved } = fault;
   throw new ProtocolError('BAD_PROOF', `the node tells ${field} ${says}, and proves ${proved}`);
-}
-
-function languageOf({ language }: StatementOptions): Language {
-  const { LC_ALL, LANG } = process.env;
-  const wanted = language ?? (LC_ALL || LANG || '').slice(0, 2);
-  const found = LANGUAGES.find((one) => one === wanted);
-  if (found !== undefined || language === undefined) return found ?? 'en';
-  throw new ProtocolError('USAGE', `--language: expected one of ${LANGUAGES.join(', ')}`);
-}
-
-function spanOf(options: StatementOptions, { clock }: Parameters): Span {
-  const { month, day, from, to } = options;
-  const kinds = [month, day, from ?? to].filter((one) => one !== undefined);
-  if (kinds.length > 1)
-    throw new ProtocolError('USAGE', 'give one of --month, --day, or --from with --to');
-  // A chain that runs faster than life has days of its own.
-  const rate = Number(clock.rate);
-  const chainMs = Number(clock.chainStartMs) + rate * (Date.now() - Number(clock.wallStartMs));
-  const own = rate === 1 ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC';
-  const zone = options.zone ?? own;
-  const today = localText(zone, rate === 1 ? Date.now() : chainMs).slice(0, 10);
-  if (day !== undefined) return { from: day, to: day, zone };
-  if (to !== undefined && from === undefined)
-    throw new ProtocolError('USAGE', '--to: give the first day, too, with --from');
-  if (from !== undefined) return { from, to: to ?? today, zone };
-  return { ...monthOf(month ?? today.slice(0, 7)), zone };
 }
 
 function printStatement({ span, sum, community }: Statement): void {

@@ -5,6 +5,9 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import type { MeterShows, WireCounts } from '../../../home/src/meters/meter.js';
 import { ENERGY_DECIMALS } from '../client.js';
 
+/** By who holds the key of a meter. */
+export const SIGNERS = { unknown: '', operator: 'the operator', home: 'the home' } as const;
+
 export const kWhText = (wh: bigint): string => printMinimal(wh, ENERGY_DECIMALS);
 
 export const registersText = ({ importWh, exportWh }: Omit<MeterShows, 'atMs'>): string =>

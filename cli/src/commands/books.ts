@@ -1,0 +1,167 @@
+// `busbar books export|grid|invoices`: what all homes of a community used, got and paid in some
+// days, for its operator, its regulator and its members.
+import { existsSync } from 'node:fs';
+import { extname } from 'node:path';
+import type { Command } from 'commander';
+import { rounded } from '../../../answers/src/statement/numbers.js';
+import { LANGUAGES } from '../../../answers/src/statement/words.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { energyIn, moneyIn, moneyPointed } from '../arguments.js';
+import { booksCsv, booksJson, type BooksJson } from '../books/export.js';
+import { BILL_ITEMS, type BillItem, type Compared, compareBill } from '../books/gridBill.js';
+import { writeInvoices } from '../books/invoices.js';
+import {
+  type BooksOptions,
+  openBooks,
+  titleOf,
+  toleranceIn,
+  withBooks,
+  withTolerance,
+} from '../books/open.js';
+import { type Counterpart, COUNTERPARTS, reconcile } from '../books/reconcile.js';
+import { ENERGY_DECIMALS, scaleOf } from '../client.js';
+import { printJson, printLine, printTable, ReportedFailure } from '../print.js';
+import { languageOf, type LanguageOption } from '../spanOptions.js';
+import { writeText } from '../write.js';
+
+interface ExportOptions extends BooksOptions, LanguageOption {
+  readonly out?: readonly string[];
+}
+
+interface GridOptions extends BooksOptions, Readonly<Partial<Record<BillItem, string>>> {
+  readonly tolerance: string;
+}
+
+const example = (line: string): string => `\nExample:\n  $ busbar books ${line} --dir ./net`;
+
+export function register(program: Command): void {
+  const books = program
+    .command('books')
+    .description('what all homes used, got and paid: export, bill of the grid, invoices');
+  withBooks(books.command('export'))
+    .description('all homes and their counterparts, added up to zero')
+    .option('--out <files...>', 'write new .csv or .json files')
+    .option('--language <language>', `of .csv: ${LANGUAGES.join(', ')}; default: of this machine`)
+    .addHelpText('after', example('export --month 2026-12 --out december.csv'))
+    .action(exportBooks);
+  withTolerance(withBooks(books.command('grid')))
+    .description("compare what was booked for the grid with the grid company's bill")
+    .option('--import <kWh>', 'energy that the bill has from the grid')
+    .option('--export <kWh>', 'energy that it has to the grid')
+    .option('--charged <amount>', 'what it charges for energy')
+    .option('--credited <amount>', 'what it credits for energy')
+    .option('--fees <amount>', 'what it charges for carrying energy between neighbours')
+    .addHelpText('after', example('grid --month 2026-12 --import 4120 --charged 1236.00'))
+    .action(compareWithGrid);
+  withBooks(books.command('invoices'))
+    .description('an invoice for each member, with the fees and taxes of a template')
+    .requiredOption('--template <file>', 'TOML; begin with examples/books/invoice.toml')
+    .requiredOption('--out <folder>', 'new folder for the invoices')
+    .option('--first <n>', 'count of the first invoice', '1')
+    .option('--date <day>', 'date of the invoices; default: today')
+    .addHelpText('after', example('invoices --month 2026-12 --template invoice.toml --out dec'))
+    .action(writeInvoices);
+}
+
+const isCsv = (file: string): boolean => extname(file).toLowerCase() === '.csv';
+
+async function exportBooks(options: ExportOptions): Promise<void> {
+  const { out = [] } = options;
+  const language = languageOf(options);
+  for (const file of out) {
+    const refuse = (why: string) => new ProtocolError('USAGE', `${file.slice(0, 80)}: ${why}`);
+    if (!/\.(csv|json)$/i.test(file)) throw refuse('expected .csv or .json at its end');
+    // Keys are in .json files, too.
+    if (existsSync(file)) throw refuse('is there already: name a new file');
+  }
+  const { books, parameters } = await openBooks(options);
+  const reconciled = reconcile(books, parameters);
+  const json = booksJson(books, reconciled);
+  for (const file of out)
+    writeText(file, isCsv(file) ? booksCsv(json, language) : `${JSON.stringify(json, null, 1)}\n`);
+  if (options.json === true) printJson(json);
+  else printBooks(`Books of ${titleOf(books)}, in ${books.community.currency}`, json);
+  if (reconciled.residue === 0n && reconciled.residueWh === 0n) return;
+  const next = books.isClosed
+    ? 'ask another node; if it says the same, see "A residue" in docs/operate/books.md'
+    : 'a period is being settled: try again in a moment';
+  const left = `${json.residue} ${books.community.currency} and ${json.residueKwh} kWh`;
+  throw new ReportedFailure('CHECK_FAILED', `neighbours got ${left} more than they gave: ${next}`);
+}
+
+const CENTS = 2;
+
+function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJson): void {
+  type Row = Partial<BooksJson['sum']> & { readonly name: string; readonly total: string };
+  const rows: readonly Row[] = [
+    ...homes.map((home) => ({ ...home, name: `${home.meter} ${home.name}` })),
+    { ...sum, name: 'all homes' },
+    ...Object.entries(counterparts).map(([name, total]) => ({
+      name: COUNTERPARTS[name as Counterpart],
+      total,
+    })),
+    { name: 'residue', total: residue },
+  ];
+  const column = (name: keyof BooksJson['sum'], heading: string, decimals: number) => ({
+    title: heading,
+    of: (row: Row) => (row[name] === undefined ? '' : rounded(row[name], decimals)),
+    right: true,
+  });
+  printTable(title, rows, [
+    { title: '', of: (row) => row.name },
+    ...[column('importKwh', 'used kWh', 1), column('boughtKwh', 'of neighbours', 1)],
+    ...[column('exportKwh', 'fed in kWh', 1), column('soldKwh', 'to neighbours', 1)],
+    column('total', 'gets', CENTS),
+  ]);
+}
+
+async function compareWithGrid(options: GridOptions): Promise<void> {
+  const ppm = toleranceIn(options.tolerance);
+  const { books, parameters } = await openBooks(options);
+  const scale = scaleOf(parameters);
+  const bill: Partial<Record<BillItem, bigint>> = {};
+  for (const item of Object.keys(BILL_ITEMS) as BillItem[]) {
+    if (options[item] === undefined) continue;
+    const [field, text] = [`--${item}`, moneyPointed(options[item], `--${item}`)];
+    bill[item] = BILL_ITEMS[item].isEnergy ? energyIn(text, field) : moneyIn(text, scale, field);
+  }
+  const cent = 10n ** BigInt(scale.money - CENTS);
+  const compared = compareBill(reconcile(books, parameters).homes, bill, { ppm, cent });
+  const rows = compared.map((one) => textsOf(one, scale.money));
+  const { currency } = books.community;
+  if (options.json === true)
+    printJson({ span: books.span, closed: books.isClosed, currency, rows });
+  else {
+    const unitOf = (item: BillItem): string => (BILL_ITEMS[item].isEnergy ? 'kWh' : currency);
+    printTable(`The grid in ${titleOf(books)}`, rows, [
+      { title: '', of: ({ item }) => `${BILL_ITEMS[item].title}, ${unitOf(item)}` },
+      ...(['booked', 'billed', 'difference'] as const).map((name) => ({
+        title: name,
+        of: ({ [name]: text }: (typeof rows)[0]) => (text === null ? '' : rounded(text, CENTS)),
+        right: true,
+      })),
+      { title: '', of: ({ differs }) => (differs ? 'differs' : '') },
+    ]);
+    if (Object.keys(bill).length === 0)
+      printLine('To compare, give what the bill says: --import, --export, --charged, --credited');
+  }
+  const wrong = compared.filter(({ differs }) => differs).map(({ item }) => BILL_ITEMS[item]);
+  if (wrong.length === 0) return;
+  const next = wrong.some(({ isEnergy }) => isEnergy)
+    ? 'busbar meter compare finds the meters'
+    : 'compare the energy too (--import, --export); if it agrees, the prices do not';
+  const what = wrong.map(({ title }) => title).join(', ');
+  throw new ReportedFailure('CHECK_FAILED', `the bill differs in ${what}: ${next}`);
+}
+
+function textsOf({ item, chain, bill, differs }: Compared, moneyDecimals: number) {
+  const decimals = BILL_ITEMS[item].isEnergy ? ENERGY_DECIMALS : moneyDecimals;
+  return {
+    item,
+    booked: printFixed(chain, decimals),
+    billed: bill === undefined ? null : printFixed(bill, decimals),
+    difference: bill === undefined ? null : printFixed(bill - chain, decimals),
+    differs,
+  };
+}

@@ -1,0 +1,131 @@
+// `busbar meter list|compare`: which meters are silent, and which have counted something else than
+// the grid company says.
+import type { Command } from 'commander';
+import { largest } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import type { Member } from '../books/collect.js';
+import { BILLED_WH, isBeyond } from '../books/gridBill.js';
+import {
+  type BooksOptions,
+  openBooks,
+  titleOf,
+  toleranceIn,
+  withBooks,
+  withTolerance,
+} from '../books/open.js';
+import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
+import { type CompanyCount, readCompanyFile } from '../meterChecks/companyFile.js';
+import { metersOf, missedBy, type NamedMeter } from '../meterChecks/meters.js';
+import { SIGNERS } from '../meters/words.js';
+import { type JsonOption, printFound, printJson, printLine, ReportedFailure } from '../print.js';
+
+interface ListOptions extends NodeOptions, JsonOption {
+  readonly silent?: boolean;
+}
+
+interface CompareOptions extends BooksOptions {
+  readonly tolerance: string;
+}
+
+const COMPARE_HELP = `
+FILE is CSV with a row for each meter: its number, and the kWh that it counted from and to the grid
+in those days (not its registers). Columns are found by their names, such as meter, import, export.
+
+Example:
+  $ busbar meter compare december.csv --month 2026-12 --dir ./net`;
+
+export function registerChecks(meter: Command): void {
+  withNode(meter.command('list'))
+    .description('all meters, the silent ones first')
+    .option('--silent', 'only those without which a period was settled')
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', '\nExample:\n  $ busbar meter list --silent --dir ./net')
+    .action(list);
+  withTolerance(withBooks(meter.command('compare')))
+    .description("compare what meters told the chain with the grid company's figures")
+    .argument('<file>', 'what the grid company has counted, CSV')
+    .addHelpText('after', COMPARE_HELP)
+    .action(compare);
+}
+
+const kWh = (wh: bigint): string => printFixed(wh, ENERGY_DECIMALS);
+
+async function list(options: ListOptions): Promise<void> {
+  const client = openClient(options);
+  const parameters = await client.call('chain_parameters', {});
+  const nowMs = BigInt((await client.call('node_status', {})).time ?? 0);
+  const all = (await metersOf(client))
+    .map((meter) => ({ ...meter, missed: String(missedBy(meter, parameters, nowMs)) }))
+    .sort((a, b) => Number(b.missed) - Number(a.missed));
+  const silent = all.filter(({ missed }) => missed !== '0');
+  const meters = options.silent === true ? silent : all;
+  if (options.json === true) return printJson({ meters });
+  printFound(options.silent === true ? 'Silent meters' : 'Meters', meters, [
+    { title: 'home', of: ({ home }) => home },
+    { title: 'number', of: ({ number = '' }) => number },
+    { title: 'market', of: ({ market }) => market },
+    { title: 'signed by', of: ({ keyHolder }) => SIGNERS[keyHolder] },
+    { title: 'read until', of: ({ endMs }) => new Date(Number(endMs)).toISOString() },
+    { title: 'periods missed', of: ({ missed }) => (missed === '0' ? '' : missed), right: true },
+  ]);
+  if (silent.length > 0)
+    printLine(
+      `${silent.length} of ${all.length} are silent, and billed by substitutes until heard`,
+    );
+}
+
+interface Pair {
+  readonly member: Member;
+  readonly meter: NamedMeter | undefined;
+  readonly theirs: CompanyCount | undefined;
+}
+
+function compared({ member, meter, theirs }: Pair, ppm: bigint) {
+  const least = largest(BILLED_WH, BigInt(meter?.resolutionWh ?? 0));
+  const side = (name: keyof CompanyCount) => {
+    const [ours, company] = [member.sum[name], theirs?.[name]];
+    const differs = company !== undefined && isBeyond(ours, company, { ppm, least });
+    return { chain: kWh(ours), company: company === undefined ? null : kWh(company), differs };
+  };
+  const [importKwh, exportKwh] = [side('importWh'), side('exportWh')];
+  const isTold = importKwh.company !== null || exportKwh.company !== null;
+  const differs = importKwh.differs || exportKwh.differs;
+  return {
+    ...{ account: member.account, home: member.name || member.account, number: member.number },
+    ...{ keyHolder: meter?.keyHolder ?? 'unknown', importKwh, exportKwh },
+    result: !isTold ? 'not in the file' : differs ? 'differs' : 'agrees',
+  };
+}
+
+async function compare(file: string, options: CompareOptions): Promise<void> {
+  const ppm = toleranceIn(options.tolerance);
+  const counts = readCompanyFile(file);
+  const { client, books } = await openBooks(options);
+  const meters = new Map((await metersOf(client)).map((one) => [one.participant, one]));
+  const rows = books.members.map((member) =>
+    compared({ member, meter: meters.get(member.account), theirs: counts.get(member.number) }, ppm),
+  );
+  const ours = new Set(rows.map(({ number }) => number));
+  const unknown = [...counts.keys()].filter((number) => !ours.has(number));
+  const wrong = rows.filter(({ result }) => result !== 'agrees');
+  if (options.json === true)
+    printJson({ span: books.span, closed: books.isClosed, meters: rows, unknown });
+  else {
+    printLine(`${rows.length - wrong.length} of ${rows.length} meters agree in ${titleOf(books)}`);
+    printFound('Others, kWh', wrong, [
+      { title: 'home', of: ({ home }) => home },
+      { title: 'number', of: ({ number }) => number },
+      { title: 'signed by', of: ({ keyHolder }) => SIGNERS[keyHolder] },
+      { title: 'import', of: ({ importKwh }) => importKwh.chain, right: true },
+      { title: 'by the company', of: ({ importKwh }) => importKwh.company ?? '', right: true },
+      { title: 'export', of: ({ exportKwh }) => exportKwh.chain, right: true },
+      { title: 'by the company', of: ({ exportKwh }) => exportKwh.company ?? '', right: true },
+      { title: '', of: ({ result }) => result },
+    ]);
+    if (unknown.length > 0) printLine(`in the file, and of no home: ${unknown.join(', ')}`);
+  }
+  if (wrong.length === 0) return;
+  const next = 'busbar meter show has their readings, and busbar correct replaces them';
+  const what = `${wrong.length} of ${rows.length} meters differ or are not in the file`;
+  throw new ReportedFailure('CHECK_FAILED', `${what}: ${next}`);
+}

@@ -1,0 +1,130 @@
+// `busbar meter feeder`: reads the feeder's own meter, and after each period says whether the
+// meters of the homes add up to it.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Command } from 'commander';
+import type { RpcClient } from '../../../answers/src/client.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { Counter } from '../../../home/src/meters/counter.js';
+import type { MeterShows } from '../../../home/src/meters/meter.js';
+import { openMeter } from '../../../home/src/meters/open.js';
+import { wholeNumber } from '../arguments.js';
+import { toleranceIn } from '../books/open.js';
+import { type NodeOptions, openClient, type Parameters, withNode } from '../client.js';
+import { type Ends, FeederCheck, findingText } from '../meterChecks/feeder.js';
+import { metersOf, type NamedMeter, timesOf } from '../meterChecks/meters.js';
+import { readMeterFile } from '../meters/file.js';
+import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
+
+interface FeederOptions extends NodeOptions, JsonOption {
+  readonly gridNode?: readonly string[];
+  readonly tolerance: string;
+  readonly resolution: string;
+  readonly periods?: string;
+}
+
+const HELP = `
+FILE has the settings of the meter, as "busbar meter try" prints them. The command goes on until
+Ctrl-C and prints a line for each period. It changes nothing: "busbar correct" replaces readings.
+
+Example:
+  $ busbar meter feeder feeder.json --dir ./net`;
+
+export function registerFeeder(meter: Command): void {
+  withNode(meter.command('feeder'))
+    .description("read the feeder's own meter, and name meters of homes that do not fit it")
+    .argument('<file>', "settings of the feeder's meter, JSON")
+    .option('--grid-node <ids...>', 'only the homes at these grid nodes are behind it')
+    .option('--tolerance <percent>', 'of all that flows, what the lines may lose', '5')
+    .option('--resolution <Wh>', "step in which the feeder's meter counts", '10')
+    .option('--periods <n>', 'end after so many periods; with status 1 if one did not fit')
+    .option('--json', 'a line of JSON for each period')
+    .addHelpText('after', HELP)
+    .action(watchFeeder);
+}
+
+/** Wall ms. */
+const LOOK_MS = 250;
+const LOOKS_UNTIL_DEADLINE = 20;
+
+/** The meters behind the feeder, and the times of their markets. */
+async function behindFeeder(client: RpcClient, parameters: Parameters, nodes?: readonly string[]) {
+  const meters = (await metersOf(client)).filter(({ node }) => nodes?.includes(node) !== false);
+  const times = meters.flatMap(({ market }) => timesOf(parameters, market) ?? []);
+  if (times.length === 0)
+    throw new ProtocolError('NOT_FOUND', 'no meter of a market is there: see busbar meter list');
+  const periodMs = times.reduce((most, one) => Math.max(most, Number(one.periodMs)), 0);
+  const deadlineMs = times.reduce(
+    (least, one) => Math.min(least, Number(one.deadlineMs)),
+    periodMs,
+  );
+  return { meters, periodMs, deadlineMs };
+}
+
+async function watchFeeder(file: string, options: FeederOptions): Promise<void> {
+  const stepWh = wholeNumber('--resolution', options.resolution);
+  const check = new FeederCheck(toleranceIn(options.tolerance), stepWh);
+  const most = options.periods === undefined ? -1n : wholeNumber('--periods', options.periods);
+  const { settings, dir } = readMeterFile(file);
+  const client = openClient(options);
+  const parameters = await client.call('chain_parameters', {});
+  const { wallStartMs, chainStartMs } = parameters.clock;
+  const rate = Number(parameters.clock.rate);
+  const chainAt = (wallMs: number) => Number(chainStartMs) + rate * (wallMs - Number(wallStartMs));
+  const now = (): number => chainAt(Date.now());
+  const { periodMs, deadlineMs } = await behindFeeder(client, parameters, options.gridNode);
+
+  /** As soon as all are read; who is not by half the deadline is named while there is time. */
+  const readUntil = async (endMs: number): Promise<readonly NamedMeter[]> => {
+    for (;;) {
+      const { meters } = await behindFeeder(client, parameters, options.gridNode);
+      const isRead = meters.every((one) => Number(one.endMs) >= endMs);
+      if (isRead || now() > endMs + deadlineMs / 2) return meters;
+      await sleep(deadlineMs / rate / LOOKS_UNTIL_DEADLINE);
+    }
+  };
+
+  const waiting: Ends[] = [];
+  let last: MeterShows | undefined;
+  const onEnd = (end: MeterShows): void => {
+    if (last !== undefined && end.atMs - last.atMs === periodMs) waiting.push([last, end]);
+    last = end;
+  };
+  const counter = new Counter({
+    ...{ periodMs: () => periodMs, last: undefined, onEnd, now: Date.now, chainNow: now },
+    onClockBack: () => undefined,
+  });
+  let told = '';
+  const trouble = (why: string): void => {
+    if (why !== told) printDiagnostic(why);
+    told = why;
+  };
+  const meter = await openMeter(settings, {
+    ...{ now, chainAt, dir, everyMs: LOOK_MS, take: counter.take, trouble },
+    began: { atMs: now(), importWh: 0n, exportWh: 0n },
+  });
+  printDiagnostic(
+    `the feeder's meter is ${meter.about}; the first line comes after a whole period`,
+  );
+  let misfits = 0;
+  try {
+    for (let judged = 0n; judged !== most; await sleep(LOOK_MS)) {
+      const ends = waiting.shift();
+      if (ends === undefined) continue;
+      try {
+        const finding = await check.judge(client, await readUntil(ends[1].atMs), ends);
+        if (options.json === true) printJson({ ...finding, fits: finding.fits ?? null });
+        else printLine(findingText(finding));
+        if (finding.fits !== true) misfits += 1;
+        judged += 1n;
+      } catch (error) {
+        // The node may be back for the next period.
+        if (!(error instanceof ProtocolError)) throw error;
+        printDiagnostic(`a period is not checked: ${error.message}`);
+      }
+    }
+  } finally {
+    meter.close();
+  }
+  if (misfits > 0)
+    throw new ProtocolError('CHECK_FAILED', `the meters did not fit in ${misfits} of the periods`);
+}

@@ -1,0 +1,25 @@
+// Tables for spreadsheets: what people typed stays text there, and numbers have the decimal mark of
+// their reader.
+import Papa from 'papaparse';
+import { MARKS } from '../../answers/src/statement/numbers.js';
+import { BYTE_ORDER_MARK } from '../../answers/src/statement/table.js';
+import type { Language } from '../../answers/src/statement/words.js';
+
+/** A name that begins like a formula is none to a spreadsheet. */
+export const asText = (text: string): string => (/^\s*[=+@-]/.test(text) ? `'${text}` : text);
+
+/** Text, or a number with a decimal point. */
+export type Cell = string | { readonly decimal: string };
+
+export function csvText(rows: readonly (readonly Cell[])[], language: Language): string {
+  const mark = MARKS[language].decimal;
+  const texts = rows.map((cells) =>
+    cells.map((cell) =>
+      typeof cell === 'string' ? asText(cell) : cell.decimal.replace('.', mark),
+    ),
+  );
+  // Whichever mark the spreadsheet takes, no part of a name becomes a cell of its own.
+  const quotes = (text: unknown): boolean => /[;\t]/.test(String(text));
+  const table = Papa.unparse(texts, { delimiter: mark === ',' ? ';' : ',', quotes });
+  return `${BYTE_ORDER_MARK}${table}\r\n`;
+}

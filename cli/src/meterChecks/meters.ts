@@ -1,0 +1,38 @@
+// The meters of a chain as its operator looks at them: with the names of their homes, and how many
+// periods were settled without them.
+import type { ResultOf } from '../../../answers/src/client.js';
+import type { Caller } from '../../../answers/src/statement/build.js';
+import { largest } from '../../../core/src/amount.js';
+import { accountsOf, nameOfHome, pagesOf } from '../allPages.js';
+import type { Parameters } from '../client.js';
+
+export type NamedMeter = ResultOf<'meter_list'>['meters'][number] & {
+  /** Of its home, or its account where it has none. */
+  readonly home: string;
+};
+
+/** Those that are bound, by their numbers. */
+export async function metersOf(node: Caller): Promise<readonly NamedMeter[]> {
+  const pages = await pagesOf((more) => node.call('meter_list', more));
+  const names = new Map((await accountsOf(node)).map((one) => [one.account, nameOfHome(one)]));
+  return pages
+    .flatMap(({ meters }) => meters)
+    .filter(({ bound }) => bound)
+    .map((meter) => ({ ...meter, home: names.get(meter.participant) || meter.participant }))
+    .sort((a, b) => Number(a.number) - Number(b.number));
+}
+
+export function timesOf({ markets }: Pick<Parameters, 'markets'>, id: string) {
+  const market = markets.find((one) => one.id === id);
+  if (market === undefined) return undefined;
+  const deadlineMs = BigInt(String(market.params.readingDeadlineMs ?? 0));
+  return { periodMs: BigInt(market.periodMs), deadlineMs };
+}
+
+/** Periods after its newest reading whose deadline has passed. */
+export function missedBy(meter: NamedMeter, parameters: Parameters, nowMs: bigint): bigint {
+  const times = timesOf(parameters, meter.market);
+  if (times === undefined) return 0n;
+  const { periodMs, deadlineMs } = times;
+  return largest((nowMs - deadlineMs) / periodMs - BigInt(meter.endMs) / periodMs, 0n);
+}

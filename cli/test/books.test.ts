@@ -1,0 +1,146 @@
+// `busbar books`: the export against the balances of the chain, the grid's bill, and invoices
+// against sums by hand.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import Papa from 'papaparse';
+import { digitsOf } from '../../answers/src/statement/numbers.js';
+import { clientOf } from '../../answers/test/statements.js';
+import { amountsBy } from '../../core/src/totals.js';
+import { PERIOD } from '../../state/test/harness.js';
+import { collectBooks } from '../src/books/collect.js';
+import type { BooksJson } from '../src/books/export.js';
+import { invoiceOf } from '../src/books/invoice.js';
+import { reconcile } from '../src/books/reconcile.js';
+import { readTemplate } from '../src/books/template.js';
+import * as books from '../src/commands/books.js';
+import { community, DAY, NAMES, trade } from './community.js';
+
+const TEMPLATE = join('examples', 'books', 'invoice.toml');
+const DAYS_LATER_MS = 49n * 3_600_000n;
+const FINED = {
+  modules: { penalty: true, credit: true, reward: true, wheelingOn: true },
+  params: { wheeling: { c1: '0.01' } },
+};
+
+test('settlement 6.2: the books are what the balances of all accounts moved by', async (t) => {
+  const { node, run } = await community(t, [books], FINED);
+  const { system } = run.chain.at.chain;
+  const ids = { grid: system.grid, rewards: system.reward, reserve: system.reserve };
+  const balances = () => Object.values(ids).map((id) => run.chain.balance(id).available);
+  const [before, homes] = [balances(), run.homes.map((home) => run.available(home))];
+  trade(run);
+  const [csv, json] = [node.file('books.csv'), node.file('books.json')];
+  const line = ['books', 'export', ...DAY, '--language', 'de', '--out', csv, json];
+  const told = (await node.json(...line)) as unknown as BooksJson;
+  assert.deepEqual(JSON.parse(readFileSync(json, 'utf8')), told);
+  assert.deepEqual([digitsOf(told.residue), told.closed], [0n, false]);
+  for (const [i, home] of run.homes.entries()) {
+    const own = told.homes.find(({ name }) => name === NAMES[i]);
+    assert.equal(digitsOf(own?.total ?? ''), run.available(home) - (homes[i] ?? 0n), home);
+  }
+  const { grid, fees, rewards, reserve } = told.counterparts;
+  assert.deepEqual(
+    [digitsOf(grid) + digitsOf(fees), digitsOf(rewards), digitsOf(reserve)],
+    balances().map((now, i) => now - (before[i] ?? 0n)),
+  );
+  assert.ok([fees, rewards].every((one) => digitsOf(one) !== 0n));
+
+  const rows = Papa.parse<string[]>(readFileSync(csv, 'utf8').trim(), { delimiter: ';' }).data;
+  const total = rows[0]?.findIndex((title) => title.startsWith('Summe')) ?? -1;
+  const column = rows.slice(1).map((row) => digitsOf((row[total] ?? '').replace(',', '.')));
+  assert.equal(
+    column.slice(NAMES.length).reduce((a, b) => a + b),
+    0n,
+  );
+  const names = rows.slice(1, 1 + NAMES.length).map(([name]) => name);
+  assert.deepEqual(names.sort(), ["'=Sun", ...NAMES.slice(1)].sort());
+  assert.equal(await node.refused(...line), 'USAGE', 'no file is overwritten');
+  assert.equal(await node.refused('books', 'export', '--day', '1970-01-05'), 'NOT_FOUND');
+});
+
+test('a home that is left out leaves a residue', async (t) => {
+  const { node, run } = await community(t, [books]);
+  trade(run);
+  const client = clientOf(node.view);
+  const parameters = await client.call('chain_parameters', {});
+  const span = { from: '1970-01-01', to: '1970-01-01', zone: 'UTC' };
+  const all = await collectBooks(client, { parameters, span });
+  const members = all.members.filter(({ name }) => name !== NAMES[0]);
+  const { residue, residueWh } = reconcile({ ...all, members }, parameters);
+  assert.deepEqual([residue, residueWh], [-120_000n * 200n, -120_000n]);
+});
+
+test('the bill of the grid company agrees within its rounding, or is named', async (t) => {
+  const { node, run } = await community(t, [books]);
+  trade(run);
+  const grid = (...more: string[]) =>
+    node.run(['books', 'grid', ...DAY, '--dir', node.dir, ...more]);
+  // 201 kWh used and 170 fed in, of which 120 went from neighbour to neighbour.
+  const bill = ['--import', '81', '--export', '50,4', '--charged', '24,30', '--credited', '4'];
+  assert.equal((await grid(...bill, '--tolerance', '0')).code, undefined);
+  const dearer = await grid('--import', '81', '--charged', '25.11');
+  assert.deepEqual(
+    [dearer.code, /charged for energy:/.test(dearer.message)],
+    ['CHECK_FAILED', true],
+  );
+  assert.match(dearer.out, /24\.30 +25\.11 +0\.81 +differs/);
+  assert.equal((await grid('--charged', '1,234')).code, 'AMOUNT_GRAMMAR');
+});
+
+test('an invoice adds up as printed, with taxes inside and on top', () => {
+  const figures = { boughtWh: 120_000n, importWh: 180_000n, boughtMoney: 24_005_000n };
+  const more = { gridCharge: 18_000_000n, reward: 1_004_999n };
+  const sum = { ...amountsBy(() => 0n), periods: 1n, ...figures, ...more };
+  const { lines, taxes, total, settled, due } = invoiceOf(sum, readTemplate(TEMPLATE), 6);
+  assert.deepEqual(
+    lines.map(({ amount }) => amount),
+    [2401n, 1800n, -100n, 246n, 350n],
+  );
+  // 42.01 x 19 / 119 and 5.96 x 19 / 100.
+  assert.deepEqual(
+    taxes.map(({ base, amount }) => [base, amount]),
+    [
+      [4201n, 671n],
+      [596n, 113n],
+    ],
+  );
+  assert.deepEqual([total, settled, due], [4810n, 4101n, 709n]);
+});
+
+test('invoices are written once, of days that are over, and names stay text', async (t) => {
+  const { node, run } = await community(t, [books]);
+  trade(run);
+  const [out, template] = [node.file('invoices'), node.file('invoice.toml')];
+  const sound = readFileSync(TEMPLATE, 'utf8');
+  const line = ['books', 'invoices', ...DAY, '--template', template, '--out', out];
+  const wrong: readonly (readonly [string, string, RegExp])[] = [
+    ['settled = "penalties"', 'settled = "fees"', /settled = "fees", not 2/],
+    ['"3.50"', '"3.50 EUR"', /line number 9 price: 3.50 EUR/],
+    ['{from}-{n}', '{from}', /number: needs \{n\}/],
+    ['"Invoice"', 'Invoice', /line \d+/],
+  ];
+  for (const [right, typed, says] of wrong) {
+    writeFileSync(template, sound.replace(right, typed));
+    const { code, message } = await node.run([...line, '--dir', node.dir]);
+    assert.deepEqual([code, says.test(message)], ['FILE_FORMAT', true], message);
+  }
+  const saved = `\uFEFF${sound}"000000000002" = "Roof\\n<i>Lane</i> 3"\n`;
+  writeFileSync(template, saved.replaceAll('\n', '\r\n'));
+  assert.equal(await node.refused(...line), 'NOT_READY');
+  node.view.block(DAYS_LATER_MS);
+  assert.equal(await node.refused(...line), 'NOT_READY', 'no later period is settled');
+  run.deliver(DAYS_LATER_MS / PERIOD + 1n, {});
+  const { invoices } = (await node.json(...line, '--first', '7')) as {
+    readonly invoices: readonly Readonly<Record<'name' | 'number' | 'file' | 'due', string>>[];
+  };
+  assert.deepEqual(readdirSync(out).sort(), [...invoices.map(({ file }) => file), 'invoices.csv']);
+  assert.equal(invoices[0]?.number, '1970-01-01-0007');
+  const pageOf = (name?: string): string =>
+    readFileSync(join(out, invoices.find((one) => one.name === name)?.file ?? ''), 'utf8');
+  assert.match(pageOf(NAMES[1]), /Shade; &lt;b&gt;"x"/);
+  assert.match(pageOf(NAMES[1]), /Still to pay<\/bdi>.*<td>7\.09</);
+  assert.match(pageOf('Roof'), /&lt;i&gt;Lane/);
+  assert.equal(await node.refused(...line), 'USAGE');
+});
