@@ -57,6 +57,8 @@ test("the grid company's file is read as it is saved, and differences are named"
     [code, others.map(({ home, result }) => `${home} ${result}`), told.unknown],
     ['CHECK_FAILED', [`${NAMES[0]} differs`, `${NAMES[3]} not in the file`], ['000000000009']],
   );
+  const partly = await compare(...head, '0;1;', ...right.slice(1));
+  assert.match(partly.out, /"not in the file"/, 'an empty cell does not agree with 170 kWh');
   const refused: readonly (readonly [readonly string[], RegExp])[] = [
     [['meter,import', '1,1', '1,2'], /:3: meter 000000000001 is there twice/],
     [['meter,import', '1,180,4'], /:2: more cells than columns/],
@@ -88,7 +90,7 @@ test('a reversed meter is named before its period is settled, a silent one too',
   run.now(...(last ? [last] : []));
   assert.match(
     await judge(ends),
-    /WRONG: the feeder drew 1.450 kWh more than the homes: meter 000000000001 of Shade[^,]* round$/,
+    /WRONG: the feeder drew 1.450 kWh more than the homes; that fits if meter 000000000001 of Shade[^,]* round$/,
   );
   assert.match(await judge([at(2n, 0n), at(3n, 1950n)]), /the meters fit/);
 });

@@ -88,12 +88,15 @@ function compared({ member, meter, theirs }: Pair, ppm: bigint) {
     return { chain: kWh(ours), company: company === undefined ? null : kWh(company), differs };
   };
   const [importKwh, exportKwh] = [side('importWh'), side('exportWh')];
-  const isTold = importKwh.company !== null || exportKwh.company !== null;
+  // A home without a roof needs no figure for what it fed in.
+  const isTold = (['importWh', 'exportWh'] as const).every(
+    (name) => theirs !== undefined && (theirs[name] !== undefined || member.sum[name] <= least),
+  );
   const differs = importKwh.differs || exportKwh.differs;
   return {
     ...{ account: member.account, home: member.name || member.account, number: member.number },
     ...{ keyHolder: meter?.keyHolder ?? 'unknown', importKwh, exportKwh },
-    result: !isTold ? 'not in the file' : differs ? 'differs' : 'agrees',
+    result: differs ? 'differs' : isTold ? 'agrees' : 'not in the file',
   };
 }
 

@@ -128,5 +128,5 @@ export function findingText({ endMs, fits, silent, suspects, ...rest }: Finding)
   if (suspects.length === 0)
     return `${time} WRONG: ${apart}, and no single meter explains it: is every home in the list?`;
   const causes = suspects.map((one) => `${meterText(one.meter)} ${MISTAKE_WORDS[one.mistake]}`);
-  return `${time} WRONG: ${apart}: ${listOf(causes, ', or ')}`;
+  return `${time} WRONG: ${apart}; that fits if ${listOf(causes, ', or ')}`;
 }
