@@ -77,10 +77,10 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
   const reporting = setInterval(() => say('cellar/battery/report', stuck), 100);
   t.after(() => clearInterval(reporting));
 
-  const isSun = ({ reason, powerW }: SentTarget) =>
-    reason === 'surplus' && Math.abs(powerW - 2000) < 100;
+  const isSun = ({ reason, powerW, meterLeastW, meterMostW }: SentTarget) =>
+    reason === 'surplus' && Math.abs(powerW - 2000) < 100 && meterLeastW === 0 && meterMostW === 0;
   const target = await until('a target', () => targets.find(isSun), PATIENCE_MS);
-  assert.deepEqual([target.meterLeastW, target.meterMostW], [0, 0]);
+  assert.match(target.until, /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
   await until('a post', () => web.got.find(({ body }) => isSun(JSON.parse(body))), PATIENCE_MS);
   const printed = (command: string, words: RegExp) =>
     until(command, async () => words.exec((await run(command)).out)?.[0], PATIENCE_MS);
@@ -97,11 +97,10 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
   const planned = async () => {
     await charging();
     const plan = JSON.parse((await run('plan', '--json')).out) as ShownPlan;
-    return plan.periods[0]?.car ? plan : undefined;
+    return plan.periods[1]?.car?.energy === '0.75' ? plan : undefined;
   };
-  const { attention, periods } = await until('a plan of the car', planned, PATIENCE_MS);
+  const { attention } = await until('a plan of the car', planned, PATIENCE_MS);
   assert.match(attention.join(), /the car will lack [\d.]+ kWh at 07:00/);
-  assert.equal(periods[1]?.car?.energy, '0.75');
 
   clearInterval(reporting);
   await logged(/the battery has told nothing since .*, and gets no targets/);
