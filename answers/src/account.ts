@@ -1,7 +1,13 @@
-// account_get: who an account is and what it has.
+// account_get: who an account is and what it has; account_find: for which one a key signs.
 import { z } from 'zod';
-import { ACCOUNT_ID_BYTES, type AccountId, printAccount } from '../../core/src/ids.js';
-import { ACCOUNTS, BALANCES, NICKNAMES } from '../../state/src/schema.js';
+import {
+  ACCOUNT_ID_BYTES,
+  type AccountId,
+  printAccount,
+  PUBLIC_KEY_BYTES,
+  type PublicKey,
+} from '../../core/src/ids.js';
+import { ACCOUNTS, BALANCES, KEYS, NICKNAMES } from '../../state/src/schema.js';
 import { isSuspended } from '../../state/src/tx/context.js';
 import {
   account,
@@ -60,6 +66,18 @@ export const accountMethods = {
     hidden:
       'Of other homes, a token without `operate` gets no meter number and registers, and the ' +
       'token of a home no organisation, connection, available, locked, arrears.',
+  }),
+  account_find: method({
+    scope: 'read',
+    household: true,
+    summary: 'The account that a key signs for. Its id is made of that key, unless one was lost.',
+    params: z.strictObject({ publicKey: bytes('the key', PUBLIC_KEY_BYTES) }),
+    result: stated({ account: accountText('null: the key signs for none').nullable() }),
+    run(view, { publicKey }) {
+      const id = view.world().get(KEYS, publicKey as PublicKey)?.account;
+      return { account: id === undefined ? null : printAccount(id), at: atTip(view) };
+    },
+    forHomes: 'same',
   }),
   account_list: method({
     scope: 'operate',

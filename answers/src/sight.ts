@@ -83,6 +83,9 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   verify: 'public',
   describeMeter: 'meter',
   replaceMeter: 'meter',
+  // What a centre does to the key of a home, all may see.
+  replaceKey: 'public',
+  keepKey: 'public',
 };
 
 /**
@@ -92,6 +95,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
 const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   // Names that homes chose for their neighbours.
   ...[30, 31],
+  // Keys that are announced.
+  33,
   // The chain, its rules and its markets; keys, credit.
   ...[3, 4, 5, 6, 7, 8, 15, 20, 22, 23, 26, 85, 97, 98, 99, 100, 101, 102],
   // What markets publish: trades, open books, references, boards, prices, standings, feeder.

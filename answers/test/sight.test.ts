@@ -142,6 +142,9 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     tx_submit: [{ bytes: '00' }],
     tx_get: txs,
     account_get: both(accounts, { proof: true }),
+    account_find: world
+      .entries(ACCOUNTS)
+      .map(({ value }) => ({ publicKey: toHex(value.publicKey) })),
     account_list: [{}],
     meter_list: [{}],
     account_journal: accounts,

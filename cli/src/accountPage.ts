@@ -3,9 +3,8 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash } from '../../core/src/hash.js';
-import { accountIdOf, parseAccount, printAccount } from '../../core/src/ids.js';
+import { parseAccount, printAccount } from '../../core/src/ids.js';
 import type { RpcClient } from '../../answers/src/client.js';
-import { homePaths } from '../../home/src/folder/paths.js';
 import {
   homeOf,
   type NodeOptions,
@@ -15,9 +14,9 @@ import {
   scaleOf,
   withNode,
 } from './client.js';
-import { publicKeyIn } from './keyInfo.js';
+import { accountOfHome, publicKeyIn } from './keyInfo.js';
 import { printLine } from './print.js';
-import { bytesOf } from './submit.js';
+import { accountOfPublicKey, bytesOf } from './submit.js';
 
 export interface PageOptions extends NodeOptions {
   readonly key?: string;
@@ -52,19 +51,23 @@ export async function openAccount(
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
   if (given !== undefined) parseAccount(given);
-  const account = given ?? accountOfKey(parameters.chainId, options);
+  const account = given ?? (await accountOfKey({ client, parameters }, options));
   const { cursor } = options;
   const page = { account, ...(cursor !== undefined && { cursor }) };
   return { client, parameters, scale: scaleOf(parameters), page };
 }
 
 /** The account of a key file, or of the home that is asked; no secret is touched. */
-export function accountOfKey(chainId: string, options: PageOptions): string {
+export async function accountOfKey(
+  chain: Pick<AccountAt, 'client' | 'parameters'>,
+  options: PageOptions,
+): Promise<string> {
+  if (options.key !== undefined)
+    return printAccount(await accountOfPublicKey(chain, publicKeyIn(options.key)));
   const home = homeOf(options);
-  const key = options.key ?? (home && homePaths(home).ownerKey);
-  if (key === undefined)
+  if (home === undefined)
     throw new ProtocolError('USAGE', 'which account? Give its id, or --key FILE');
-  return printAccount(accountIdOf(asHash(bytesOf(chainId)), publicKeyIn(key)));
+  return printAccount(accountOfHome(home, asHash(bytesOf(chain.parameters.chainId))));
 }
 
 export function printMore({ cursor }: { readonly cursor?: string | undefined }): void {

@@ -4,13 +4,21 @@
 import type { ChainMs, WattHour } from '../../core/src/amount.js';
 import { verifyStrict } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { type AccountId, accountIdOf, printAccount, type PublicKey } from '../../core/src/ids.js';
+import {
+  type AccountId,
+  accountIdOf,
+  parseAccount,
+  printAccount,
+  type PublicKey,
+} from '../../core/src/ids.js';
 import { joinBytes, joinDigits, type JoinStatement } from '../../core/src/joining.js';
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 import { moneyIn } from './arguments.js';
 import { confirmed } from './keystore.js';
-import { type FactOptions, type Facts, factsIn } from './meterBinding.js';
+import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';
 import { printDiagnostic, printFound, printJson, printLine } from './print.js';
+import { replacedText, replaceKey } from './replaceKey.js';
+import { hasKind } from './rulesOfChain.js';
 import {
   accountAt,
   bytesOf,
@@ -109,14 +117,8 @@ export async function admitHome(
   const described = factsIn(actor, options, 'home');
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
   await checkFree(actor, home, request);
-  const digits = digitsOf(actor.chainId, request);
   const say = options.json === true ? printDiagnostic : printLine;
-  say(`${name}, meter ${request.number}, digits ${digits}`);
-  if ((await confirmed(`Does the household read ${digits}? Type yes: `)) === false)
-    throw new ProtocolError(
-      'USAGE',
-      'not admitted: other digits mean that somebody else has asked',
-    );
+  const digits = await compareDigits(actor, found, say);
   if ((await accountAt(actor.client, home)) === undefined) {
     const body = { ...facts.admission, publicKey: bytesOf(request.home) as PublicKey };
     await submitTx(actor, { kind: 'admit', body }, { ...options, wait: true });
@@ -133,8 +135,62 @@ export async function admitHome(
   else printLine(`account ${account}`);
 }
 
+/** Gives them; throws USAGE where the operator says that the household reads others. */
+async function compareDigits(
+  { chainId }: Actor,
+  { name, request }: Waiting & { request: Asked },
+  say: (text: string) => void,
+): Promise<string> {
+  const digits = digitsOf(chainId, request);
+  say(`${name}, meter ${request.number}, digits ${digits}`);
+  if ((await confirmed(`Does the household read ${digits}? Type yes: `)) !== false) return digits;
+  throw new ProtocolError('USAGE', 'not admitted: other digits mean that somebody else has asked');
+}
+
+/** The keys of a request take the place of those that a household has lost (joining 4.4). */
+export async function admitAgain(
+  actor: Actor,
+  number: number,
+  options: SubmitOptions & FactOptions & { readonly account: string },
+): Promise<void> {
+  const found = await requestOf(actor, number);
+  const { request, name } = found;
+  const home = parseAccount(options.account);
+  const { meter } = await actor.client.call('account_get', { account: options.account });
+  if (meter?.number !== request.number || meter.participant !== options.account)
+    throw new ProtocolError(
+      'USAGE',
+      `the household typed meter ${request.number}, which is not that of the home ` +
+        `${options.account}: busbar meter show ${request.number} says whose it is`,
+    );
+  const facts = { keyHolder: 'home' as const, ...makeIn(options, makeOf(meter)) };
+  const say = options.json === true ? printDiagnostic : printLine;
+  const digits = await compareDigits(actor, found, say);
+  const isOfGateway = meter.keyHolder === 'operator';
+  const keyOf = (hex: string): PublicKey => bytesOf(hex) as PublicKey;
+  // The meter first: with its own key the home goes on, and looks for that of its meter.
+  const told = await replaceKey(
+    actor,
+    { account: home, publicKey: keyOf(request.home) },
+    async () => {
+      if (isOfGateway) return;
+      await replaceKey(actor, { account: parseAccount(meter.id), publicKey: keyOf(request.meter) });
+      await describe(actor, home, facts);
+    },
+  );
+  say(replacedText(told));
+  if (isOfGateway && told.state === 'replaced')
+    say('your gateway keeps the key of the meter: the household runs busbar home join once more');
+  if (options.json === true)
+    printJson({ account: options.account, number: String(number), name, digits, ...told });
+}
+
 /** The meter may still be that of who lived there before, or of a key that is lost. */
-async function checkFree({ client }: Actor, home: AccountId, { number, ...shown }: Asked) {
+async function checkFree(
+  { client, parameters }: Actor,
+  home: AccountId,
+  { number, ...shown }: Asked,
+) {
   const holder = await client.call('meter_readings', { meter: number }).catch((error: unknown) => {
     if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
     throw error;
@@ -144,7 +200,10 @@ async function checkFree({ client }: Actor, home: AccountId, { number, ...shown 
     'METER_BOUND',
     `meter ${number} is that of ${holder.participant}. If nobody uses that account any more, ` +
       `take the meter from it, and run this again: busbar meter end ${holder.participant} ` +
-      `--import ${kWh(shown.importWh)} --export ${kWh(shown.exportWh)} --wait`,
+      `--import ${kWh(shown.importWh)} --export ${kWh(shown.exportWh)} --wait` +
+      (hasKind(parameters, 'replaceKey')
+        ? `. If the same household has lost its keys: add --account ${holder.participant}`
+        : ''),
   );
 }
 

@@ -12,6 +12,8 @@ import {
   PUBLIC_KEY_BYTES,
   type PublicKey,
 } from '../../core/src/ids.js';
+import { readAccounts } from '../../home/src/folder/keys.js';
+import { homePaths } from '../../home/src/folder/paths.js';
 import type { BeaconJson } from './beaconClaim.js';
 import { readText } from './read.js';
 
@@ -70,6 +72,10 @@ export function publicKeyIn(path: string): PublicKey {
 /** An account by its id, or by its key file. Throws NOT_FOUND, KEY_FILE. */
 export const accountNamed = (text: string, chainId: Hash): AccountId =>
   existsSync(text) ? accountIdOf(chainId, publicKeyIn(text)) : parseAccount(text);
+
+/** Of the home in a folder; no secret is touched. Throws KEY_FILE, FILE_FORMAT. */
+export const accountOfHome = (dir: string, chainId: Hash): AccountId =>
+  readAccounts(dir).owner ?? accountIdOf(chainId, publicKeyIn(homePaths(dir).ownerKey));
 
 export interface GivenKey {
   readonly publicKey?: string;

@@ -35,7 +35,13 @@ export type Facts = Pick<BodyOf<'describeMeter'>, 'keyHolder' | 'resolutionWh' |
 type Make = Omit<Facts, 'keyHolder'>;
 
 /** As a meter of DL/T 645 counts; it does no harm to one that counts finer, or further. */
-export const USUAL_MAKE = { resolutionWh: 10n, wrapWh: 1_000_000_000n } as Make;
+const USUAL_MAKE = { resolutionWh: 10n, wrapWh: 1_000_000_000n } as Make;
+
+/** As an answer tells it; the usual one where nothing was said. */
+export function makeOf(meter: { readonly resolutionWh: string; readonly wrapWh?: string }): Make {
+  const [resolutionWh, wrapWh] = [meter.resolutionWh, meter.wrapWh].map((wh) => BigInt(wh ?? 0));
+  return resolutionWh === 0n ? USUAL_MAKE : ({ resolutionWh, wrapWh } as Make);
+}
 
 export const withMake = (command: Command, unless: string): Command =>
   command

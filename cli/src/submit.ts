@@ -8,7 +8,13 @@ import { type Field, MISFIT } from '../../core/src/codec/codec.js';
 import { textWire } from '../../core/src/codec/text.js';
 import { CODES, type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash } from '../../core/src/hash.js';
-import { type AccountId, accountIdOf, printAccount } from '../../core/src/ids.js';
+import {
+  type AccountId,
+  accountIdOf,
+  parseAccount,
+  printAccount,
+  type PublicKey,
+} from '../../core/src/ids.js';
 import { BODIES, type BodyOf, buildTx, type Tx, type TxKind } from '../../core/src/tx.js';
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 import type { KeyPair } from '../../node/src/crypto/backend.js';
@@ -25,6 +31,7 @@ import { type KeyOptions, openSigner, withKey } from './keystore.js';
 import { centreKeyIn } from './ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { printJson, printLine } from './print.js';
+import { hasKind } from './rulesOfChain.js';
 
 export interface SubmitOptions extends NodeOptions, KeyOptions {
   readonly wait?: boolean;
@@ -52,12 +59,24 @@ export const bytesOf = (hex: string): Uint8Array => {
   return bytes;
 };
 
+/** A key that has replaced a lost one signs for the account of that. */
+export async function accountOfPublicKey(
+  { client, parameters }: Pick<Actor, 'client' | 'parameters'>,
+  key: PublicKey,
+): Promise<AccountId> {
+  const found = hasKind(parameters, 'replaceKey')
+    ? (await client.call('account_find', { publicKey: toHex(key) })).account
+    : null;
+  if (found !== null) return parseAccount(found);
+  return accountIdOf(asHash(bytesOf(parameters.chainId)), key);
+}
+
 export async function openActor(options: SubmitOptions): Promise<Actor> {
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
   const signer = await openSigner(options, parameters.demo);
   const chainId = asHash(bytesOf(parameters.chainId));
-  const account = accountIdOf(chainId, signer.publicKey);
+  const account = await accountOfPublicKey({ client, parameters }, signer.publicKey);
   return { client, parameters, scale: scaleOf(parameters), chainId, signer, account };
 }
 

@@ -87,6 +87,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'approve',
+  'account replace-key',
 ]);
 
 /** As printed: a hash may begin alike, and is longer. */

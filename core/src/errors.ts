@@ -195,6 +195,15 @@ export const CODES = {
     'The public key is invalid: not canonical, of small order, or with torsion.',
     'sender',
   ),
+  KEY_WAITS: code(
+    'The new key is announced, and the old one can still object: send it again when that is over.',
+    'centre',
+  ),
+  KEY_KEPT: code('The old key has objected to this new one, so it is not lost.', 'centre'),
+  KEY_FIXED: code(
+    'Only keys of homes and meters are replaced, and none that validates: a node has its own key.',
+    'sender',
+  ),
   OPEN_CONTRACTS: code(
     'The meter still has open orders, trades or resale offers, or has just changed its market.',
     'sender',

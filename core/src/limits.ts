@@ -228,6 +228,10 @@ export const MAX_LISTING_PERIODS = 96;
 export const MAX_RESOLUTION_WH = 1000n;
 /** Least value at which a register may roll over, Wh. */
 export const MIN_WRAP_WH = 1_000_000n;
+/** How long the key of a home has to object to another one in its place, chain ms: three days. */
+export const KEY_NOTICE_MS = 259_200_000n;
+/** How long after that the other one can be put in, chain ms: a week. */
+export const KEY_WINDOW_MS = 604_800_000n;
 /** Labels of one certificate, and so the most ranges that it can list as its origin. */
 export const LABELS_PER_CERTIFICATE = 1000;
 /** Ranges of labels in one leaf of a queue: a producer may keep thousands for years. */

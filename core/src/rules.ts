@@ -50,7 +50,7 @@ const OF_VERSION_5 = [
   ...['approve', 'upgrade', 'join', 'leave', 'newKey'],
   ...['reclaim', 'beaconKey', 'evidence', 'reinstate'],
   ...['terms', 'closeMarket', 'verify'],
-  ...['describeMeter', 'replaceMeter'],
+  ...['describeMeter', 'replaceMeter', 'replaceKey', 'keepKey'],
 ] as const;
 
 const VERSION_2: Rules = {

@@ -322,6 +322,13 @@ const TRADE_BODIES = records({
     /** Of all deliveries, and of its sender (market-bilateral V4). */
     result: hash,
   },
+  replaceKey: {
+    market,
+    /** Of a home or a meter. */
+    account,
+    publicKey,
+  },
+  keepKey: { market },
 });
 
 /** Every transaction kind with the form of its body. */

@@ -10,6 +10,7 @@ import type { Executor } from './executor.js';
 import { Forgotten } from './forgotten.js';
 import { HeaderHistory } from './history.js';
 import type { Mempool } from './mempool.js';
+import { dropOldSignatures } from './replacedKeys.js';
 import { PastSets } from './pastSets.js';
 import type { Counters, NodeClock } from './ports.js';
 import type { BlockStore } from './store/store.js';
@@ -106,6 +107,7 @@ export class Committer {
     executor.advance(block.hash, certificateBytes);
     this.tipCertificate = certificateBytes;
     for (const tx of executed.txs) mempool.remove(tx.id);
+    dropOldSignatures(mempool, executor.world(), executed.txs);
     mempool.forgetGuests();
     const facts = { txs: executed.txs.length, round: certificate.round, bytes: block.bytes.length };
     counters.finalBlock(facts);

@@ -31,6 +31,7 @@ export const TABLES = [
   chain.HISTORY,
   chain.NETWORK,
   accounts.KEYS,
+  accounts.KEY_CHANGES,
   chain.MARKETS,
   accounts.METERS,
   accounts.METER_NUMBERS,

@@ -15,12 +15,14 @@ import {
   BALANCES,
   type Credits,
   CREDITS,
+  KEY_CHANGES,
   type Meter,
   METERS,
   NICKNAMES,
 } from '../../../state/src/schema.js';
 import { METER_FACTS, type MeterFacts, NO_FACTS } from '../../../state/src/meters/tables.js';
 import { isSuspended, marketOfMeter } from '../../../state/src/tx/context.js';
+import { keyChangeOf, lapsesAt } from '../../../state/src/tx/keyChange.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import { type Leaves, notHere } from '../read.js';
 import type { Profile } from './schemas.js';
@@ -38,6 +40,7 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
       ? ownProfile(account, read(CREDITS, id) ?? NO_CREDITS, timeMs)
       : systemProfile(systemName(chain, id))),
     nickname: nicknameOf({ read, chain }, id),
+    keyChange: account?.role === 'prosumer' ? announcedKey({ read, chain, timeMs }, id) : null,
     ...balance,
     ...standingOf(read, id, market === undefined ? undefined : marketOf(chain, market)),
     meter: own ? meterView({ read, chain }, own) : null,
@@ -57,6 +60,12 @@ export const factsOf = (
   RULES[chain.version].lacks.includes('describeMeter')
     ? NO_FACTS
     : (read(METER_FACTS, id) ?? NO_FACTS);
+
+function announcedKey({ read, chain, timeMs }: Leaves, id: AccountId): Profile['keyChange'] {
+  if (RULES[chain.version].lacks.includes('replaceKey')) return null;
+  const change = keyChangeOf(read(KEY_CHANGES, id), timeMs);
+  return change === undefined ? null : { untilMs: lapsesAt(change), ...change };
+}
 
 export function meterView(
   leaves: Pick<Leaves, 'read' | 'chain'>,

@@ -60,9 +60,19 @@ const connection = z
   })
   .describe('null: an account of the chain itself');
 
+const keyChange = z
+  .object({
+    publicKey: bytes('the new key'),
+    fromMs: integer('from when on the centre can put it in, chain ms'),
+    untilMs: integer('when the announcement lapses, chain ms'),
+    objected: flag('the old key has objected'),
+  })
+  .describe('a key that a centre has announced in place of a lost one; null: none');
+
 export const profile = {
   account: accountText('its id'),
   publicKey: bytes('null: an account of the chain itself').nullable(),
+  keyChange: keyChange.nullable(),
   roles: list(text('names')).describe('what it may do; one each'),
   status: z.enum(['active', 'suspended', 'system']),
   nickname: text('name that it chose for its neighbours; empty: none'),

@@ -1,4 +1,4 @@
-// `busbar account show|journal`: an account with its money in currency, and how it came about.
+// `busbar account`: an account with its money in currency, how that came about, its name, its key.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
@@ -12,7 +12,7 @@ import {
   withAccount,
   withPages,
 } from '../accountPage.js';
-import { ENERGY_DECIMALS, moneyOf, type Scale, scaleOf } from '../client.js';
+import { ENERGY_DECIMALS, moneyOf, type Parameters, scaleOf } from '../client.js';
 import {
   askProven,
   askWay,
@@ -26,7 +26,11 @@ import {
 import { ownGenesisIfThere, ownGenesisOf } from '../ownGenesis.js';
 import { printDiagnostic, printFound, printJson, printLine } from '../print.js';
 import { sends } from '../sends.js';
-import { withSubmit } from '../submit.js';
+import { openCentre, type SubmitOptions, withSubmit } from '../submit.js';
+import { timeOf } from '../chainTime.js';
+import { accountNamed, type GivenKey, givenKey } from '../keyInfo.js';
+import { replacedText, replaceKey } from '../replaceKey.js';
+import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/encode.js';
 
 interface AccountOptions extends PageOptions {
@@ -37,6 +41,14 @@ interface AccountOptions extends PageOptions {
   readonly genesis?: string;
   readonly out?: string;
 }
+
+const REPLACE_HELP = `
+Account, money and history stay. A meter has its new key at once. That of a home is announced first:
+the old key can object for three days, then run this again. For a household with busbar home, see
+busbar admit --request 1 --account bb1...
+
+Example:
+  $ busbar account replace-key bb1... --key-of new.json --key centre.json --dir ./net`;
 
 export function register(program: Command): void {
   const account = program.command('account').description('an account and its journal');
@@ -64,20 +76,40 @@ export function register(program: Command): void {
       '\nExample:\n  $ busbar account name "Mill Lane" --key home.json --dir ./net',
     )
     .action(sends('nickname'));
+  withSubmit(account.command('replace-key'))
+    .description('give a home or a meter that has lost its key another one (centre only)')
+    .argument('<account>', 'account of the home or the meter (bb1...)')
+    .option('--public-key <hex>', 'the new key')
+    .option('--key-of <file>', 'its key file, instead of --public-key; only the public key is read')
+    .addHelpText('after', REPLACE_HELP)
+    .action(replace);
+  withSubmit(account.command('keep-key'))
+    .description('object to a key that the centre has announced in place of yours')
+    .addHelpText('after', '\nExample:\n  $ busbar account keep-key --key home.json --dir ./net')
+    .action(sends('keepKey'));
+}
+
+async function replace(text: string, options: SubmitOptions & GivenKey): Promise<void> {
+  const publicKey = givenKey(options);
+  const actor = await openCentre(options);
+  const account = accountNamed(text, actor.chainId);
+  const told = await replaceKey(actor, { account, publicKey });
+  if (options.json === true) printJson({ account: printAccount(account), ...told });
+  else printLine(replacedText(told));
 }
 
 async function show(given: string | undefined, options: AccountOptions): Promise<void> {
   const { proof, height, json, out, genesis } = options;
   if (proof !== true && (out ?? genesis) !== undefined)
     throw new ProtocolError('USAGE', '--out and --genesis are about proofs: give --proof, too');
-  const { client, parameters, scale, page } = await openAccount(given, options);
+  const { client, parameters, page } = await openAccount(given, options);
   const at = { account: page.account, ...(height !== undefined && { height }) };
   const isChecked =
     proof === true && (out !== undefined || ownGenesisIfThere(options) !== undefined);
   if (isChecked) return showProven({ client, parameters }, at, options);
   const found = await client.call('account_get', { ...at, ...(proof === true && { proof }) });
   if (json === true) return printJson({ ...found, ...moneyOf(parameters) });
-  printAccountView(found, scale, parameters.money.currency);
+  printAccountView(found, parameters);
   if (proof === true)
     printLine('proof      not checked: give the genesis file of the chain with --genesis FILE');
 }
@@ -99,12 +131,12 @@ async function showProven(
     return printJson({ ...found, ...moneyOf(parameters), proved: provedAt(shown, known) });
   }
   const answer = toJson({ ...shown.answer, at: { height: at, status: 'final' } });
-  const money = scaleOf(parameters);
-  printAccountView(answer as unknown as ResultOf<'account_get'>, money, parameters.money.currency);
+  printAccountView(answer as unknown as ResultOf<'account_get'>, parameters);
   printProved(shown, known);
 }
 
-function printAccountView(a: ResultOf<'account_get'>, scale: Scale, currency: string): void {
+function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): void {
+  const [scale, { currency }] = [scaleOf(parameters), parameters.money];
   // Of other homes a household is not told everything.
   const money = (text: string | undefined): string =>
     text === undefined ? 'not shown' : `${printMinimal(BigInt(text), scale.money)} ${currency}`;
@@ -113,6 +145,12 @@ function printAccountView(a: ResultOf<'account_get'>, scale: Scale, currency: st
   printLine(`locked     ${money(a.locked)}`);
   if (a.arrears !== '0') printLine(`arrears    ${money(a.arrears)}`);
   if (a.nickname !== '') printLine(`name       ${a.nickname}`);
+  if (a.keyChange) {
+    const { objected, fromMs } = a.keyChange;
+    const from = timeOf({ parameters }, fromMs);
+    const open = `can be put in from ${from} on; to object: busbar account keep-key`;
+    printLine(`new key    ${objected ? 'was announced, and the old one has objected' : open}`);
+  }
   if (a.credit !== null) printLine(`credit     ${a.credit.C}`);
   if (a.meter?.number !== undefined) {
     const energy = (text: string): string => printMinimal(BigInt(text), ENERGY_DECIMALS);

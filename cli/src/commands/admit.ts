@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import { admitHome, listRequests } from '../admitHome.js';
+import { admitAgain, admitHome, listRequests } from '../admitHome.js';
 import { energyIn, moneyPointed, pointed, wholeOf } from '../arguments.js';
 import { openClient } from '../client.js';
 import { gridNodes } from '../feeder.js';
@@ -43,6 +43,7 @@ interface AdmitOptions extends SubmitOptions, FactOptions {
   readonly request?: number;
   readonly requests?: boolean;
   readonly money?: string;
+  readonly account?: string;
 }
 
 const HELP = `
@@ -52,6 +53,7 @@ meter and the money that they begin with; give only what is to differ from the i
 Examples:
   $ busbar admit --requests --dir ./net
   $ busbar admit --request 1 --key centre.json --dir ./net
+  $ busbar admit --request 2 --account bb1... --key centre.json --dir ./net   # lost keys
   $ busbar admit --key-of home.json --max-import 17 --max-export 10 --key centre.json --dir ./net
   $ busbar admit --role meter --key-of meter.json --participant bb1... --number 000000000001 \\
       --market spot --key centre.json --dir ./net --wait`;
@@ -81,6 +83,7 @@ export function register(program: Command): void {
       wholeOption('--request', { min: 1, max: 999_999_999 }),
     )
     .option('--money <amount>', 'with --request: what the account begins with')
+    .option('--account <account>', 'with --request: the account whose keys the household has lost')
     .addHelpText('after', HELP)
     .action(admit);
   withSubmit(program.command('suspend'))
@@ -119,6 +122,8 @@ function commitmentOf(text: string | undefined) {
 async function admit(options: AdmitOptions, command: Command): Promise<void> {
   if (options.requests === true) return listRequests(openClient(options), options.json === true);
   if (options.request !== undefined) return admitWaiting(options.request, options, command);
+  if (options.account !== undefined)
+    throw new ProtocolError('USAGE', '--account: give the request of the household with --request');
   if (options.role === 'meter') return admitMeter(options);
   const actor = await openCentre(options);
   const publicKey = givenKey(options);
@@ -151,7 +156,10 @@ async function admitWaiting(
     const text = typed(name, options[name]);
     return text === undefined ? undefined : energyIn(pointed(text), name);
   };
-  return admitHome(await openCentre(options), number, {
+  const actor = await openCentre(options);
+  const { account } = options;
+  if (account !== undefined) return admitAgain(actor, number, { ...options, account });
+  return admitHome(actor, number, {
     ...options,
     maxImportW: energy('maxImport'),
     maxExportW: energy('maxExport'),

@@ -70,8 +70,8 @@ async function list(given: string | undefined, options: ListOptions): Promise<vo
   const client = openClient(options);
   const whose = async (): Promise<string> => {
     if (given !== undefined) return given;
-    const { chainId } = await client.call('chain_parameters', {});
-    return accountOfKey(chainId, options);
+    const parameters = await client.call('chain_parameters', {});
+    return accountOfKey({ client, parameters }, options);
   };
   if (options.all === true && (given ?? options.key) !== undefined)
     throw new ProtocolError('USAGE', 'give either an account or --all');

@@ -15,9 +15,8 @@ import {
   setUpAlerts,
 } from '../../../home/src/alerts/setUp.js';
 import { webAddress } from '../../../home/src/alerts/webhook.js';
-import { homePaths } from '../../../home/src/folder/paths.js';
 import { type HomeSettings, readSettings } from '../../../home/src/folder/settings.js';
-import { accountNamed } from '../keyInfo.js';
+import { accountOfHome } from '../keyInfo.js';
 import { askSecret, firstLineOf } from '../keystore.js';
 import { printJson, printLine, ReportedFailure } from '../print.js';
 
@@ -162,7 +161,7 @@ async function sendTest({ dir, json }: AlertOptions): Promise<void> {
       'CONFIG',
       'no way is set up: see busbar home alerts mail, mqtt and webhook',
     );
-  const account = accountNamed(homePaths(dir).ownerKey, fromHex(chainId) as Hash);
+  const account = accountOfHome(dir, fromHex(chainId) as Hash);
   const message = {
     home: name,
     account: printAccount(account),

@@ -23,7 +23,7 @@ import { ibanIn, transferCode } from '../../../home/src/money/transfer.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyIn, moneyPointed } from '../arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../client.js';
-import { publicKeyIn } from '../keyInfo.js';
+import { accountOfHome } from '../keyInfo.js';
 import { type KeyOptions, passwordOf, withPassword } from '../keystore.js';
 import { marketOf, periodNow } from '../marketNow.js';
 import { printJson, printLine } from '../print.js';
@@ -104,7 +104,7 @@ function topup(text: string, options: TopupOptions): void {
   const { currency, chainId } = genesis;
   const scale = scaleIn(genesis);
   const amount = printMinimal(amountOf(text, scale, CENTS), scale.money);
-  const account = accountIdOf(chainId, publicKeyIn(homePaths(dir).ownerKey));
+  const account = accountOfHome(dir, chainId);
   const reference = referenceOf(account);
   if (json === true)
     return printJson({ account: printAccount(account), amount, currency, reference, payee });
@@ -147,7 +147,7 @@ async function payout(text: string, options: MoneyOptions): Promise<void> {
   const { owner } = readKeys(dir, isChosen ? await passwordOf(options) : undefined);
   const links = await openLinks({ seed: owner, nodes: settings.nodes });
   try {
-    const actor = await actorOf(await answering(links.all), genesis, owner);
+    const actor = await actorOf(await answering(links.all), genesis, { owner, dir });
     await checkBids(actor, amount);
     const body = { market: '', to: accountIdOf(genesis.chainId, centre.publicKey), amount };
     const tx = { kind: 'transfer', body: { ...body, memo: PAYOUT_MEMO } } as const;
@@ -179,7 +179,11 @@ async function answering(all: readonly Link[]): Promise<Link> {
 }
 
 /** Amounts and the chain are as the genesis file has them, whatever the node says. */
-async function actorOf(client: Link, genesis: Genesis, owner: Uint8Array): Promise<Actor> {
+async function actorOf(
+  client: Link,
+  genesis: Genesis,
+  { owner, dir }: { readonly owner: Uint8Array; readonly dir: string },
+): Promise<Actor> {
   const { chainId } = genesis;
   const publicKey = publicKeyOf(owner);
   return {
@@ -189,7 +193,7 @@ async function actorOf(client: Link, genesis: Genesis, owner: Uint8Array): Promi
     scale: scaleIn(genesis),
     chainId,
     signer: { publicKey, sign: (message) => sign(owner, message) },
-    account: accountIdOf(chainId, publicKey),
+    account: accountOfHome(dir, chainId),
   };
 }
 

@@ -1,11 +1,12 @@
 // `busbar meter bind|describe|replace|end`: what the centre does with the meter of a home, from its
 // first day to its last.
 import type { Command } from 'commander';
-import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import type { WattHour } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { energyIn, pointed, wholeOf } from '../arguments.js';
+import { energyIn, pointed } from '../arguments.js';
+import { momentIn, timeOf } from '../chainTime.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import { accountNamed } from '../keyInfo.js';
 import {
@@ -14,9 +15,9 @@ import {
   type FactOptions,
   isDescribed,
   makeIn,
+  makeOf,
   type MakeOptions,
   meterNumberIn,
-  USUAL_MAKE,
   withFacts,
   withMake,
 } from '../meterBinding.js';
@@ -115,8 +116,7 @@ async function meterOf({ client, chainId }: Actor, text: string) {
   const account = printAccount(participant);
   const { meter } = await client.call('account_get', { account });
   if (meter === null) throw new ProtocolError('UNKNOWN_METER', `${account} has no meter`);
-  const [resolutionWh, wrapWh] = [meter.resolutionWh, meter.wrapWh].map((wh) => BigInt(wh ?? 0));
-  const make = resolutionWh === 0n ? USUAL_MAKE : ({ resolutionWh, wrapWh } as typeof USUAL_MAKE);
+  const make = makeOf(meter);
   return { participant, meter, make, about: { account, number: meter.number ?? '' } };
 }
 
@@ -137,7 +137,8 @@ async function replace(text: string, options: ReplaceOptions): Promise<void> {
   const { participant, meter, make, about } = await meterOf(actor, text);
   const body = {
     ...{ market: '', participant, number: meterNumberIn(options.number) },
-    atMs: options.at === undefined ? await finalTime(actor.client) : momentIn(actor, options.at),
+    atMs:
+      options.at === undefined ? await finalTime(actor.client) : momentIn(actor, options.at, 'at'),
     finalImportWh: lastOf(options.oldImport, meter.importWh, 'old-import'),
     finalExportWh: lastOf(options.oldExport, meter.exportWh, 'old-export'),
     firstImportWh: energyIn(pointed(options.import), 'import'),
@@ -152,34 +153,13 @@ async function replace(text: string, options: ReplaceOptions): Promise<void> {
     const [drawn, fed] = [meter.importWh, meter.exportWh].map((wh) =>
       printMinimal(BigInt(wh ?? 0), ENERGY_DECIMALS),
     );
-    const read = new Date(Number(BigInt(meter.endMs) + aheadMs(actor))).toISOString();
+    const read = timeOf(actor, meter.endMs);
     throw new ProtocolError(
       error.code,
       `not replaced: the old meter showed ${drawn} kWh in and ${fed} kWh out at ${read}. --at ` +
         'has to lie between then and now, and --old-import and --old-export have to follow from it',
     );
   }
-}
-
-/** What wall clocks are ahead of the clock of the chain; one that runs faster has its own days. */
-function aheadMs({ parameters: { clock } }: Actor): bigint {
-  return Number(clock.rate) === 1 ? BigInt(clock.wallStartMs) - BigInt(clock.chainStartMs) : 0n;
-}
-
-/** With its offset: when clocks go back, a local time is there twice. */
-const MOMENT = /^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d(:\d\d(\.\d{3})?)?(Z|[+-]\d\d:\d\d)$/;
-
-function momentIn(actor: Actor, text: string): ChainMs {
-  if (/^\d+$/.test(text)) return wholeOf(text, 'at') as ChainMs;
-  const day = MOMENT.exec(text)?.[1];
-  const isDay = day !== undefined && new Date(day).toJSON()?.startsWith(day) === true;
-  const wallMs = isDay ? Date.parse(text.replace(' ', 'T')) : Number.NaN;
-  if (Number.isFinite(wallMs) && BigInt(wallMs) >= aheadMs(actor))
-    return (BigInt(wallMs) - aheadMs(actor)) as ChainMs;
-  throw new ProtocolError(
-    'USAGE',
-    '--at: expected a time with its offset from UTC, as 2026-12-22T10:40+01:00',
-  );
 }
 
 async function end(text: string, options: EndOptions): Promise<void> {

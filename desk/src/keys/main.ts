@@ -6,6 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { accountIn } from '../../../core/src/ids.js';
 import { HomeEvents } from '../../../home/src/events.js';
 import { homeChainFrom } from '../belief/genesis.js';
 import { Headers, trustedIn } from '../belief/headers.js';
@@ -61,9 +62,12 @@ async function open({ file, name, passphrase, around }: Open): Promise<{ account
   const seed = await openForm(readForm(file), passphrase);
   const node = nodeAt(present(around.places[0], 'whoever served the page'));
   const home = await homeChainFrom(node, around.chain);
-  const wallet = walletIn(seed, name, home);
+  const publicKey = toHex(publicKeyOf(seed));
+  // It may have replaced a lost one.
+  const found = await node.call('account_find', { publicKey });
+  const wallet = walletIn({ seed, account: accountIn(found.account ?? '') }, name, home);
   const { account } = wallet;
-  await checkAccess(node, { account, publicKey: toHex(publicKeyOf(seed)) });
+  await checkAccess(node, { account, publicKey });
   // The same key may be at home in another chain.
   const keep = await BrowserKeep.open(`${toHex(home.chain.chainId)}/${account}`, seed);
   const events = new HomeEvents();

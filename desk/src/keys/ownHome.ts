@@ -3,7 +3,7 @@
 // page is open. It has no meter of its own, so it foresees nothing and bids nothing by itself.
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
-import type { PublicKey } from '../../../core/src/ids.js';
+import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { MemoryKeep } from '../../../home/src/agent/keep.js';
 import { MeterPast } from '../../../home/src/agent/past.js';
@@ -23,8 +23,14 @@ import { OwnTerms } from './ownTerms.js';
 
 const monotonic = (): number => performance.now();
 
-export const walletIn = (seed: Uint8Array, name: string, { chain }: HomeChain): Wallet => {
-  const secret = { seed, publicKey: publicKeyOf(seed) as PublicKey };
+interface OwnKey {
+  readonly seed: Uint8Array;
+  /** undefined: its id is made of the key. */
+  readonly account: AccountId | undefined;
+}
+
+export const walletIn = ({ seed, account }: OwnKey, name: string, { chain }: HomeChain): Wallet => {
+  const secret = { seed, account, publicKey: publicKeyOf(seed) as PublicKey };
   const keyPair = () => ({
     publicKey: secret.publicKey,
     sign: (message: Uint8Array) => sign(seed, message),

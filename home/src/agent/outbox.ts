@@ -4,6 +4,7 @@
 import type { Signed } from './wallet.js';
 
 export type Kind =
+  | 'keepKey'
   | 'seal'
   | 'reveal'
   | 'order'

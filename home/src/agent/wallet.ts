@@ -52,6 +52,8 @@ export interface Secret {
   /** 32 bytes. */
   readonly seed: Uint8Array;
   readonly publicKey: PublicKey;
+  /** Of a key that has replaced a lost one; absent: the id is made of the key. */
+  readonly account?: AccountId | undefined;
 }
 
 /** Who signs, and for whom its meter does. */
@@ -95,9 +97,9 @@ export interface WalletOptions {
 const SECOND_MS = 1000;
 
 export function walletOf(home: WalletKeys, { chainId, backend }: WalletOptions): Wallet {
-  const signerOf = ({ publicKey, seed }: Secret): Signer => ({
+  const signerOf = ({ publicKey, seed, account }: Secret): Signer => ({
     chainId,
-    sender: accountIdOf(chainId, publicKey),
+    sender: account ?? accountIdOf(chainId, publicKey),
     keys: backend.keyPair(seed),
     seed,
   });

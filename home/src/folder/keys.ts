@@ -6,8 +6,15 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { type AccountId, accountIn, printAccount } from '../../../core/src/ids.js';
 import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
-import { makeFolder, readIfThere, writeDurably } from './durable.js';
+import {
+  makeFolder,
+  readIfThere,
+  readJsonIfThere,
+  writeDurably,
+  writeJsonDurably,
+} from './durable.js';
 import { homePaths } from './paths.js';
 
 /** Ed25519 seeds. */
@@ -62,4 +69,27 @@ export function readKeys(dir: string, given?: string): HomeKeys {
     owner: readKeyFile(paths.ownerKey, { password }).secret,
     meter: readKeyFile(paths.meterKey, { password }).secret,
   };
+}
+
+/** Of keys that have replaced lost ones; absent: the id is made of the key. */
+export type HomeAccounts = { readonly [K in keyof HomeKeys]?: AccountId | undefined };
+
+/** Throws STORE_WRITE. */
+export function writeAccounts(dir: string, { owner, meter }: HomeAccounts): void {
+  if (owner === undefined && meter === undefined) return;
+  const printed = { owner: owner && printAccount(owner), meter: meter && printAccount(meter) };
+  writeJsonDurably(homePaths(dir).accounts, printed);
+}
+
+/** Throws FILE_FORMAT. */
+export function readAccounts(dir: string): HomeAccounts {
+  const path = homePaths(dir).accounts;
+  const json = (readJsonIfThere(path) ?? {}) as Readonly<Record<string, unknown>>;
+  const idOf = (field: keyof HomeKeys): AccountId | undefined => {
+    const id = accountIn(String(json[field]));
+    if (id !== undefined || json[field] === undefined) return id;
+    const why = 'expected an account id: make the folder anew with busbar home recover';
+    throw new ProtocolError('FILE_FORMAT', `${path}: ${field}: ${why}`, { path, field });
+  };
+  return { owner: idOf('owner'), meter: idOf('meter') };
 }

@@ -2,7 +2,7 @@
 //   home.json     chain, nodes, checkpoint, meter (settings.ts); no secrets
 //   genesis.json  of the chain, checked by its hash
 //   terms.json    on which terms the home trades
-//   keys/         owner.json, meter.json: encrypted; their password (keys.ts)
+//   keys/         owner.json, meter.json: encrypted; their password and accounts (keys.ts)
 //   state/        what the program keeps: believed header, openings, history of the meter
 //   home.log[.1]  what it did, for people
 //   page.html     leads a browser to the page of the running home
@@ -17,6 +17,8 @@ export const homePaths = (dir: string) => ({
   meterKey: join(dir, 'keys', 'meter.json'),
   /** Of both; not there where the owner types it. */
   password: join(dir, 'keys', 'password'),
+  /** For which accounts they sign; not there where their ids are made of them. */
+  accounts: join(dir, 'keys', 'accounts.json'),
   /** Functions of its owner (own.ts); not there: the built-in ones. */
   strategy: join(dir, 'strategy.mjs'),
   forecast: join(dir, 'forecast.mjs'),

@@ -2,12 +2,13 @@
 // it, and then goes on with its own. Whatever ends it in between, the same command goes on: the
 // keys are in the folder, and the node knows them.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { toHex } from '../../../core/src/bytes.js';
+import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
-import { accountIdOf, printAccount } from '../../../core/src/ids.js';
+import { type AccountId, accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { type Invitation, joinDigits } from '../../../core/src/joining.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { writeDurably } from '../folder/durable.js';
+import { writeAccounts } from '../folder/keys.js';
 import { homePaths } from '../folder/paths.js';
 import { writeSettings } from '../folder/settings.js';
 import { type HomeNode, type Link, openLinks } from '../link/link.js';
@@ -53,11 +54,10 @@ export async function settleHome(options: SettleOptions): Promise<string> {
   const { chain, keys } = options;
   const { all, close } = await openLinks({ seed: keys.owner, nodes: nodesOf(chain) });
   try {
-    await settle(options, all);
+    return printAccount(await settle(options, all));
   } finally {
     await close();
   }
-  return printAccount(accountIdOf(chain.chainId, publicKeyOf(keys.owner)));
 }
 
 const nodesOf = ({ nodes }: Pick<Invitation, 'nodes'>): readonly HomeNode[] =>
@@ -124,7 +124,7 @@ async function askOnce(
 }
 
 /** The files of the folder, home.json last: with it the home has joined. */
-async function settle(options: SettleOptions, links: readonly Link[]): Promise<void> {
+async function settle(options: SettleOptions, links: readonly Link[]): Promise<AccountId> {
   const { dir, name, chain, keys, meter } = options;
   const { chainId, checkpoint: found } = chain;
   const link = links[0] as Link;
@@ -135,8 +135,13 @@ async function settle(options: SettleOptions, links: readonly Link[]): Promise<v
   if (toHex(genesis.chainId) !== toHex(chainId))
     throw new ProtocolError('GENESIS', `${link.name} gave the genesis file of another chain`);
   writeDurably(homePaths(dir).genesis, text);
-  const account = accountIdOf(chainId, publicKeyOf(keys.owner));
-  await proveAdmission({ dir, chainId: toHex(chainId), checkpoint, links, account });
+  const own = { owner: publicKeyOf(keys.owner), meter: publicKeyOf(keys.meter) };
+  const ids = await proveAdmission({ dir, chainId: toHex(chainId), checkpoint, links, ...own });
+  const inherited = (whose: keyof typeof own): AccountId | undefined => {
+    const id = ids[whose];
+    return id === undefined || equalBytes(id, accountIdOf(chainId, own[whose])) ? undefined : id;
+  };
+  writeAccounts(dir, { owner: inherited('owner'), meter: inherited('meter') });
   const { nodes: told } = await link.call('home_nodes', {});
   writeSettings(dir, {
     format: 1,
@@ -146,6 +151,7 @@ async function settle(options: SettleOptions, links: readonly Link[]): Promise<v
     ...(checkpoint && { checkpoint }),
     meter,
   });
+  return ids.owner;
 }
 
 /** The addresses of the invitation have served already, and no node can talk them away. */

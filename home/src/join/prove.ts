@@ -2,9 +2,9 @@
 // believes it once the validators have signed a state in which it has an account, and that its
 // meter.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { type AccountId, type PublicKey } from '../../../core/src/ids.js';
 import { nodeBackend } from '../../../node/src/crypto/backend.js';
-import { ACCOUNTS } from '../../../state/src/schema.js';
+import { ACCOUNTS, KEYS } from '../../../state/src/schema.js';
 import { openBelief } from '../belief/open.js';
 import { ProvenState } from '../belief/state.js';
 import { readChain } from '../chain.js';
@@ -21,12 +21,20 @@ export interface Claim {
   readonly chainId: string;
   readonly checkpoint: Checkpoint | undefined;
   readonly links: readonly Link[];
-  readonly account: AccountId;
+  readonly owner: PublicKey;
+  readonly meter: PublicKey;
+}
+
+/** For which the keys sign. */
+export interface Admitted {
+  readonly owner: AccountId;
+  /** undefined: somebody else reads the meter of the home, with another key. */
+  readonly meter: AccountId | undefined;
 }
 
 /** Throws NOT_ADMITTED, and what is wrong with what the nodes tell. */
-export async function proveAdmission(claim: Claim): Promise<void> {
-  const { dir, chainId, checkpoint, links, account } = claim;
+export async function proveAdmission(claim: Claim): Promise<Admitted> {
+  const { dir, chainId, checkpoint, links } = claim;
   const paths = homePaths(dir);
   makeFolder(paths.state);
   const home = readChain(paths.genesis, chainId);
@@ -39,8 +47,10 @@ export async function proveAdmission(claim: Claim): Promise<void> {
     checkpoint: () => checkpoint,
   });
   const state = new ProvenState({ belief, nodes, home });
-  const { value } = await state.ask(({ read }) => read(ACCOUNTS, account));
-  if (value?.partner !== undefined) return;
-  const name = printAccount(account);
-  throw new ProtocolError('NOT_ADMITTED', `the chain has no account ${name} with a meter`);
+  const { value } = await state.ask(({ read }) => {
+    const [owner, meter] = [claim.owner, claim.meter].map((key) => read(KEYS, key)?.account);
+    return owner && read(ACCOUNTS, owner)?.partner && { owner, meter };
+  });
+  if (value !== undefined) return value;
+  throw new ProtocolError('NOT_ADMITTED', 'the chain has no account of this key with a meter');
 }

@@ -22,7 +22,7 @@ import type { RunningDevices } from '../devices/running.js';
 import { HomeEvents } from '../events.js';
 import { Diary, type DiaryLine } from '../folder/diary.js';
 import { makeFolder } from '../folder/durable.js';
-import { readKeys } from '../folder/keys.js';
+import { type HomeKeys, readAccounts, readKeys } from '../folder/keys.js';
 import { NewsFile } from '../folder/newsFile.js';
 import { Notebook } from '../folder/notebook.js';
 import { type HomePaths, homePaths } from '../folder/paths.js';
@@ -90,9 +90,14 @@ async function load(options: ProgramOptions, settings: HomeSettings): Promise<Lo
   const home = readChain(paths.genesis, settings.chainId);
   const keys = readKeys(dir, password);
   const backend = nodeBackend();
-  const secretOf = (seed: Uint8Array): Secret => ({ seed, publicKey: publicKeyOf(seed) });
+  const accounts = readAccounts(dir);
+  const secretOf = (whose: keyof HomeKeys): Secret => ({
+    seed: keys[whose],
+    publicKey: publicKeyOf(keys[whose]),
+    account: accounts[whose],
+  });
   const wallet = walletOf(
-    { name: settings.name, owner: secretOf(keys.owner), meter: secretOf(keys.meter) },
+    { name: settings.name, owner: secretOf('owner'), meter: secretOf('meter') },
     { chainId: home.chain.chainId, backend },
   );
   const own = await ownFunctions(paths);

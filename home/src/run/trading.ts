@@ -25,6 +25,7 @@ import { Bill, sharedIn } from './bill.js';
 import { lookAt, ownAccount, type Seen } from './look.js';
 import { detailed } from './details.js';
 import { GreenHomes } from './green.js';
+import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
 import { nextReading } from './readings.js';
 
@@ -241,11 +242,21 @@ export class Trading {
     events.condition('suspended', isSuspended, 'the community has suspended this account');
     if (market !== undefined && market !== this.#market) this.#begin(market);
     for (const id of arrived) outbound.end(id);
+    if (profile.keyChange?.objected === false) this.#object(profile.keyChange);
     for (const { period, billed } of bills) {
       const isNews = this.#bill.take(period, billed);
       if (isNews && market?.mechanism === 'metered')
         this.#options.agent.tell(sharedIn(market, billed, home.clock.now()));
     }
+  }
+
+  #object(change: { readonly fromMs: bigint }): void {
+    const { home, outbound, events, agent } = this.#options;
+    const { maxTxWindowMs } = home.chain.consensus;
+    const nowMs = home.clock.now();
+    const parcel = objectionTo(change, { wallet: agent.wallet, maxTxWindowMs, nowMs });
+    if (!outbound.isOwn(parcel.id)) events.tell('warning', 'program', OBJECTION);
+    outbound.add(parcel);
   }
 
   /** New terms are new markets: the agent begins again with them, and keeps its promises. */

@@ -3,7 +3,7 @@ import type { ErrorCode } from '../../../core/src/errors.js';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import { RULES } from '../../../core/src/rules.js';
 import type { Role, BodyOf } from '../../../core/src/tx.js';
-import type { AccountId } from '../../../core/src/ids.js';
+import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
 import { ACCOUNTS, type ValidatorRecord } from '../schema.js';
 import { networkOf } from '../draw.js';
 import { type CheckContext, isSuspended } from '../tx/context.js';
@@ -40,6 +40,12 @@ function hasName({ world }: CheckContext, name: string, sender: AccountId): bool
   return [...centres, ...newestValidators(world)].some((one) => one.name === name);
 }
 
+/** Its key was replaced; the id of a validator is made of the key that it votes with. */
+function hasLaterKey({ world, chain }: CheckContext, id: AccountId): boolean {
+  const key = world.get(ACCOUNTS, id)?.publicKey;
+  return key !== undefined && !equalBytes(accountIdOf(chain.chainId, key), id);
+}
+
 function checkAccounts(
   { world, timeMs }: CheckContext,
   ids: readonly AccountId[],
@@ -68,6 +74,7 @@ export const join: ChangeRule<'join'> = {
     const set = newestValidators(context.world);
     const creditOf = creditedBy(body, sender);
     if (validatorIn(set, sender) !== undefined) return 'ALREADY_VALIDATOR';
+    if (hasLaterKey(context, sender)) return 'KEY_FIXED';
     if (set.some((one) => sharesAccount(one, [sender, creditOf]))) return 'CREDIT_TAKEN';
     if (hasName(context, body.name, sender)) return 'NAME_TAKEN';
     if (set.length >= context.chain.consensus.maxValidators) return 'SET_FULL';

@@ -4,8 +4,8 @@ import { checkKey } from '../../../core/src/ed25519.js';
 import { accountIdOf } from '../../../core/src/ids.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { passSeat } from '../centres/seats.js';
-import { ACCOUNTS, KEYS, type ValidatorRecord } from '../schema.js';
-import { openAccount } from '../tx/admit.js';
+import { ACCOUNTS, type ValidatorRecord } from '../schema.js';
+import { isKeyUsed, openAccount } from '../tx/admit.js';
 import { NO_KEY, refuseGivenKey, registerGivenKey } from '../beacon/keys.js';
 import type { ChangeRule } from './rule.js';
 import { isConsentGood } from './consent.js';
@@ -27,7 +27,7 @@ export const newKey: ChangeRule<'newKey'> = {
   check(context, { publicKey }, sender) {
     const { world } = context;
     if (validatorIn(newestValidators(world), sender) === undefined) return 'NO_VALIDATOR';
-    if (world.get(KEYS, publicKey) !== undefined) return 'ALREADY_ADMITTED';
+    if (isKeyUsed(context, publicKey)) return 'ALREADY_ADMITTED';
     return refuseToday(context, 'left');
   },
   carryOut(context, body, sender) {

@@ -71,6 +71,19 @@ export const KEYS = table({
   about: 'key: public key. The account it signs for.',
 });
 
+export const KEY_CHANGES = table({
+  kind: 33,
+  key: keyIs(account),
+  value: record('announced key', {
+    publicKey,
+    /** From when on it can be put in, chain ms. */
+    fromMs: chainMs,
+    objected: bool,
+  }),
+  about: 'key: account id of a home. The key that a centre has announced in place of a lost one.',
+});
+export type KeyChange = ValueOf<typeof KEY_CHANGES.value>;
+
 export const METERS = table({
   kind: 10,
   key: keyIs(account),

@@ -1,6 +1,6 @@
 // admit, suspend, readmit: a centre lets accounts in and out (consensus 1.3, 1.5).
 import type { ChainMs } from '../../../core/src/amount.js';
-import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
+import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import { RULES } from '../../../core/src/rules.js';
 import { checkKey } from '../../../core/src/ed25519.js';
@@ -9,7 +9,7 @@ import { type Account, ACCOUNTS, BALANCES, CREDITS, KEYS } from '../schema.js';
 import { grant, grantingMarket } from '../points/grants.js';
 import { registerNode } from '../markets/reputation/nodes.js';
 import type { World } from '../world.js';
-import { accountOf, isCentre, type TxRule } from './context.js';
+import { accountOf, type CheckContext, isCentre, type TxRule } from './context.js';
 import { connectionFits } from './locks.js';
 
 /** Opens an account with nothing on it. */
@@ -19,12 +19,17 @@ export function openAccount(world: World, id: AccountId, account: Account): void
   world.set(BALANCES, id, { available: 0n, locked: 0n, arrears: 0n });
 }
 
+/** It signs for an account, or was the first key of one: the id of that is made of it. */
+export const isKeyUsed = ({ world, chain }: CheckContext, key: PublicKey): boolean =>
+  world.get(KEYS, key) !== undefined ||
+  world.get(ACCOUNTS, accountIdOf(chain.chainId, key)) !== undefined;
+
 export const admit: TxRule<'admit'> = (context, { body }) => {
   const { world, chain, timeMs } = context;
   if (!isCentre(context)) return 'NOT_ALLOWED';
   if (!checkKey(body.publicKey)) return 'BAD_KEY';
   if (!isTextOf(RULES[chain.version].letters, body.organisation)) return 'BAD_TEXT';
-  if (world.get(KEYS, body.publicKey) !== undefined) return 'ALREADY_ADMITTED';
+  if (isKeyUsed(context, body.publicKey)) return 'ALREADY_ADMITTED';
   const markets = [...chain.markets, ...chain.terms.map((one) => one.market)];
   for (const watts of [body.pMaxImportW, body.pMaxExportW])
     if (!connectionFits(markets, watts)) return 'AMOUNT_RANGE';

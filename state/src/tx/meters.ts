@@ -16,6 +16,7 @@ import {
   type Account,
   ACCOUNTS,
   ENROLLED,
+  KEYS,
   type Meter,
   METER_NUMBERS,
   METERS,
@@ -34,7 +35,7 @@ import {
   meterOf,
   type TxRule,
 } from './context.js';
-import { openAccount } from './admit.js';
+import { isKeyUsed, openAccount } from './admit.js';
 
 export interface Binding {
   readonly participant: AccountId;
@@ -49,7 +50,7 @@ export interface Binding {
 
 /** Its registers now are the start of its first period. The account of the meter may be there. */
 export function bind(world: World, chain: Chain, b: Binding): void {
-  const id = accountIdOf(chain.chainId, b.meterKey);
+  const id = world.get(KEYS, b.meterKey)?.account ?? accountIdOf(chain.chainId, b.meterKey);
   const owner = present(world.get(ACCOUNTS, b.participant), 'participant is admitted');
   const market = marketOf(chain, b.market);
   // What an earlier meter of the home has counted stays with it.
@@ -123,9 +124,9 @@ export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
   if (world.get(METER_NUMBERS, body.number) !== undefined) return 'METER_BOUND';
   if (body.importWh > MAX_REGISTER_WH || body.exportWh > MAX_REGISTER_WH) return 'AMOUNT_RANGE';
   if (!checkKey(body.meterKey)) return 'BAD_KEY';
-  const meter = accountIdOf(chain.chainId, body.meterKey);
-  const isOwn = before !== undefined && equalBytes(before.id, meter);
-  if (!isOwn && accountOf(context, meter) !== undefined) return 'ALREADY_ADMITTED';
+  const meter = world.get(KEYS, body.meterKey)?.account;
+  const isOwn = before !== undefined && meter !== undefined && equalBytes(before.id, meter);
+  if (!isOwn && isKeyUsed(context, body.meterKey)) return 'ALREADY_ADMITTED';
   // What it shows now is the start of its first period, which has to be a next one.
   if (body.market !== '' && !takesHomes(chain, body.market, timeMs)) return 'UNKNOWN_MARKET';
   return () => {

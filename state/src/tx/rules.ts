@@ -33,6 +33,7 @@ import { isSuspended, type TxRule, type VerifyTx } from './context.js';
 import { retireCertificate, transferCertificate } from './certificates.js';
 import { correct } from './correct.js';
 import { describeMeter } from './describeMeter.js';
+import { keepKey, replaceKey } from './replaceKey.js';
 import { replaceMeter } from './replaceMeter.js';
 import { bindMeter, enrol } from './meters.js';
 import { nickname } from './nickname.js';
@@ -104,6 +105,8 @@ const RULES: Rules = {
   verify,
   describeMeter,
   replaceMeter,
+  replaceKey,
+  keepKey,
 };
 
 const ruleOf = (kind: TxKind): TxRule<TxKind> => RULES[kind] as unknown as TxRule<TxKind>;
@@ -135,6 +138,8 @@ const GOES_ON: ReadonlySet<TxKind> = new Set([
   'releasePoints',
   'approve',
   'verify',
+  // Else a centre would suspend first, and replace the key then.
+  'keepKey',
 ]);
 
 /**
