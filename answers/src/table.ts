@@ -12,6 +12,7 @@ import { contractMethods } from './contract.js';
 import { disputeMethods } from './disputes.js';
 import { eventProofMethods } from './eventProof.js';
 import { eventMethods } from './events.js';
+import { gapMethods } from './gaps.js';
 import { genesisMethods } from './genesis.js';
 import { invitationMethods } from './invitation.js';
 import { journalMethods } from './journal.js';
@@ -64,6 +65,7 @@ const called = {
   ...settlementMethods,
   ...readingMethods,
   ...meterMethods,
+  ...gapMethods,
   ...offerMethods,
   ...signatureMethods,
   ...certificateMethods,

@@ -147,6 +147,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
       .map(({ value }) => ({ publicKey: toHex(value.publicKey) })),
     account_list: [{}],
     meter_list: [{}],
+    meter_gaps: accounts,
     account_journal: accounts,
     account_bill: accounts.map((one) => ({ ...one, from: '0', to: '9000000' })),
     account_neighbours: accounts.map((one) => ({ ...one, from: '0', to: '999999999999999' })),

@@ -1,6 +1,6 @@
 // What a day came to for a household, from what its home keeps in its folder: the proven
 // settlements of its periods, and what its meter showed. It needs no node and no running program.
-import { largest } from '../../core/src/amount.js';
+import { largest, sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { ChainClock } from './agent/clock.js';
 import { MeterPast, type Registers } from './agent/past.js';
@@ -23,6 +23,10 @@ export interface DayBill {
   readonly money: bigint;
   /** What it would have been without neighbours. */
   readonly gridOnly: bigint;
+  /** Periods for which a substitute counts, and what they come to until their reading. */
+  readonly substituted: { readonly periods: number; readonly money: bigint };
+  /** Periods that were settled again, and what came back with that. */
+  readonly corrected: { readonly periods: number; readonly money: bigint };
 }
 
 /** Throws USAGE for what is no day, NOT_FOUND where no home is, FILE_FORMAT, STORE_DAMAGED. */
@@ -39,8 +43,13 @@ export function dayBill(dir: string, given: string | undefined): DayBill {
     soldWh: largest(0n, counted.exportWh - soldWh),
     boughtWh: largest(0n, counted.importWh - boughtWh),
   };
-  return { day, home, soldWh, boughtWh, grid, money, gridOnly };
+  const periods = bill.between(fromMs, toMs);
+  const substituted = tally(periods.flatMap((one) => (one.isGuess === true ? one.money : [])));
+  const corrected = tally(periods.flatMap(({ cameBack }) => cameBack ?? []));
+  return { day, home, soldWh, boughtWh, grid, money, gridOnly, substituted, corrected };
 }
+
+const tally = (amounts: readonly bigint[]) => ({ periods: amounts.length, money: sumOf(amounts) });
 
 /** Up to the last period that is settled: the meter is ahead of the bill. */
 function countedIn(shown: readonly Registers[], bill: Pick<Bill, 'sum'>) {

@@ -28,7 +28,7 @@ export function registerBill(home: Command, withHome: (command: Command) => Comm
 }
 
 function bill({ dir, day: given, json }: BillOptions): void {
-  const { day, home, soldWh, boughtWh, grid, money, gridOnly } = dayBill(dir, given);
+  const { day, home, soldWh, boughtWh, grid, money, gridOnly, ...quality } = dayBill(dir, given);
   const { currency, chain } = home;
   const unit = 10n ** BigInt(chain.priceDecimals + ENERGY_DECIMALS - 2);
   const inMoney = (value: bigint): string => printFixed(divHalfAway(value, unit), 2);
@@ -38,9 +38,12 @@ function bill({ dir, day: given, json }: BillOptions): void {
     bought: energy(of.boughtWh),
   });
   const neighbours = traded({ soldWh, boughtWh });
+  const { substituted, corrected } = quality;
   const found = {
     ...{ day, currency, neighbours, grid: grid === undefined ? null : traded(grid) },
     ...{ money: inMoney(money), gridOnly: inMoney(gridOnly), saved: inMoney(money - gridOnly) },
+    substituted: { periods: substituted.periods, money: inMoney(substituted.money) },
+    corrected: { periods: corrected.periods, cameBack: inMoney(corrected.money) },
   };
   if (json === true) return printJson(found);
   if (money === 0n && gridOnly === 0n) return printLine(`${day}: nothing is settled`);
@@ -52,4 +55,16 @@ function bill({ dir, day: given, json }: BillOptions): void {
   if (found.grid !== null) printLine(`grid        ${kWh(found.grid)}`);
   printLine(`together    ${sum(found.money)}`);
   printLine(`grid alone  ${sum(found.gridOnly)}`);
+  if (substituted.periods > 0)
+    printLine(
+      `estimated   ${substituted.periods} periods without a reading, for which ` +
+        `${sum(found.substituted.money)} until it comes`,
+    );
+  if (corrected.periods > 0)
+    printLine(
+      `corrected   ${corrected.periods} periods, by which ${sum(found.corrected.cameBack)} more ` +
+        'than at first',
+    );
+  if (substituted.periods + corrected.periods > 0)
+    printLine(`When and why: busbar meter gaps --dir ${dir}`);
 }

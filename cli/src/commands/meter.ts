@@ -24,6 +24,7 @@ import { registerFeeder } from './meterFeeder.js';
 import { registerGateway } from './meterGateway.js';
 import { registerSimulate } from './meterSimulate.js';
 import { registerTry } from './meterTry.js';
+import { registerGaps } from './meterGaps.js';
 
 interface ReadOptions extends SubmitOptions {
   readonly import: string;
@@ -70,6 +71,7 @@ export function register(program: Command): void {
   registerOfCentre(meter);
   registerChecks(meter);
   registerFeeder(meter);
+  registerGaps(meter);
   withNode(meter.command('show'))
     .description('show readings of a meter')
     .argument('<meter>', 'meter number, account of the meter, or account of its participant')

@@ -3,16 +3,19 @@
 import type { Command } from 'commander';
 import { buildStatement } from '../../../answers/src/statement/build.js';
 import { checkStatement } from '../../../answers/src/statement/check.js';
+import { edgesOf } from '../../../answers/src/statement/compose.js';
 import type { Statement } from '../../../answers/src/statement/form.js';
 import { sealOf } from '../../../answers/src/statement/page.js';
 import { spanWritten } from '../../../answers/src/statement/dates.js';
 import { written } from '../../../answers/src/statement/numbers.js';
-import { localText } from '../../../answers/src/statement/span.js';
+import { localText, rowsOf } from '../../../answers/src/statement/span.js';
 import { LANGUAGES } from '../../../answers/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
-import { openAccount, type PageOptions, withAccount } from '../accountPage.js';
+import { type AccountAt, openAccount, type PageOptions, withAccount } from '../accountPage.js';
 import { homeOf } from '../client.js';
+import { timeOf } from '../chainTime.js';
+import { gapsOf, qualityText } from '../gaps.js';
 import { ownGenesisIfThere } from '../ownGenesis.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import {
@@ -54,7 +57,8 @@ async function statement(given: string | undefined, options: StatementOptions): 
   const { out = [], json } = options;
   for (const file of out) formOf(file);
   const language = languageOf(options);
-  const { client, parameters, page } = await openAccount(given, options);
+  const account = await openAccount(given, options);
+  const { client, parameters, page } = account;
   const span = spanOf(options, parameters);
   const home = given === undefined && options.key === undefined ? homeOf(options) : undefined;
   const name = home && readSettings(home).name;
@@ -64,6 +68,7 @@ async function statement(given: string | undefined, options: StatementOptions): 
   for (const file of out) writeStatement(file, { statement: built, language, seal });
   if (json === true) return printJson(built);
   printStatement(built);
+  await printQuality(account, built);
   if (built.proof.marks.length === 0)
     return printDiagnostic('told by the node, not proved: the chain kept no running totals then');
   if (seal === undefined)
@@ -95,4 +100,19 @@ function printStatement({ span, sum, community }: Statement): void {
   );
   printLine(`used         ${kwh(sum.importKwh)}, of it ${kwh(sum.boughtKwh)} from neighbours`);
   printLine(`fed in       ${kwh(sum.exportKwh)}, of it ${kwh(sum.soldKwh)} to neighbours`);
+}
+
+/** Running totals do not say it: it is the word of the node, for the periods that it still has. */
+async function printQuality(account: AccountAt, { span, community }: Statement): Promise<void> {
+  const edges = edgesOf(rowsOf(span), community).map((ms) => String(ms < 0n ? 0n : ms));
+  const [from = '0', to = '0'] = [edges[0], edges.at(-1)];
+  const found = await gapsOf(account, { from, to }).catch((error: unknown) => {
+    // The node of an earlier release has no such answer.
+    if (error instanceof ProtocolError) return undefined;
+    throw error;
+  });
+  if (found === undefined || BigInt(found.since) >= BigInt(to)) return;
+  const since = BigInt(found.since) > BigInt(from) ? ` since ${timeOf(account, found.since)}` : '';
+  const more = found.gaps.length > 0 ? '; see busbar meter gaps' : '';
+  printLine(`readings     ${qualityText(found)}${since}, as the node tells${more}`);
 }

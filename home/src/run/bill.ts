@@ -6,7 +6,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
+import { netOf } from '../../../core/src/totals.js';
+import { ACCOUNTS, OLD_SETTLEMENTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
+import { billOf } from '../../../state/src/totals/totals.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
 import type { AgentEvent } from '../agent/events.js';
 import type { Keep } from '../agent/keep.js';
@@ -23,6 +25,8 @@ export interface Billed {
   readonly exportWh?: bigint;
   /** A substitute counted: a reading that comes late corrects it. */
   readonly isGuess?: boolean;
+  /** Of a period that was corrected: by how much `money` is better than at first. */
+  readonly cameBack?: bigint;
 }
 
 const NAME = 'bill/';
@@ -40,25 +44,24 @@ export function billedIn(
   const line = read(SETTLEMENTS, key);
   const position = read(POSITIONS, key);
   if (line === undefined) return undefined;
-  const { feedIn, retail, payment } = market.params;
-  const amount = position?.amount ?? 0n;
-  const paid = position?.side === 'sell' ? amount : -amount;
-  const trades = payment === 'contract' ? paid : line.energyMoney;
-  const grid = line.gridCredit - line.gridCharge;
+  const { feedIn, retail } = market.params;
+  const moneyOf = (of: typeof line): bigint => netOf(billOf(market, of, position));
+  const isCorrected = line.quality === 'corrected';
+  const first = isCorrected ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const owner = read(ACCOUNTS, account);
   // The position says that a bid was not opened, not what its bond was.
   const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
   const bond = isForfeited ? bondOf(owner, market, position.side) : 0n;
-  const conduct = line.penaltyShare - line.penalty - line.fees - bond;
   return {
     startMs: Number(period * market.periodMs),
-    money: trades + grid + line.reward + conduct,
+    money: moneyOf(line) - bond,
     gridOnly: line.exportWh * feedIn - line.importWh * retail,
     soldWh: line.side === 'sell' ? line.tradedWh : 0n,
     boughtWh: line.side === 'buy' ? line.tradedWh : 0n,
     importWh: line.importWh,
     exportWh: line.exportWh,
     isGuess: line.quality === 'substitute',
+    ...(isCorrected && { cameBack: moneyOf(line) - moneyOf(first ?? line) }),
   };
 }
 
@@ -78,19 +81,19 @@ export function sharedIn(
 }
 
 /** Numbers in this order; a later release may add some. */
-const write = ({ money, gridOnly, soldWh, boughtWh, importWh, exportWh, isGuess }: Billed) =>
+const write = ({ importWh, exportWh, isGuess, cameBack, ...of }: Billed) =>
   [
-    ...[money, gridOnly, soldWh, boughtWh],
+    ...[of.money, of.gridOnly, of.soldWh, of.boughtWh],
     ...(importWh === undefined ? [] : [importWh, exportWh ?? 0n, isGuess === true ? 1n : 0n]),
+    ...(cameBack === undefined ? [] : [cameBack]),
   ].join(' ');
 
 function read(startMs: number, text: string): Billed {
-  const [money = 0n, gridOnly = 0n, soldWh = 0n, boughtWh = 0n, importWh, exportWh, guess] = text
-    .split(' ')
-    .map(BigInt);
+  const [money = 0n, gridOnly = 0n, soldWh = 0n, boughtWh = 0n, ...later] = text.split(' ').map(BigInt);
+  const [importWh, exportWh, guess, cameBack] = later;
   const sums = { startMs, money, gridOnly, soldWh, boughtWh };
   if (importWh === undefined || exportWh === undefined) return sums;
-  return { ...sums, importWh, exportWh, isGuess: guess === 1n };
+  return { ...sums, importWh, exportWh, isGuess: guess === 1n, ...(cameBack !== undefined && { cameBack }) };
 }
 
 export class Bill {

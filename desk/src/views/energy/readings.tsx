@@ -3,9 +3,8 @@
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { clock, money, shortDay } from '../../show/numbers.js';
-import { useMy, useTold } from '../../source/live.js';
+import { useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
-import { who } from '../../source/who.js';
 import type { Market } from '../market/props.js';
 import type { OfAccount } from './contracts.js';
 import { exceptionsIn, qualitiesOf, type Span } from './quality.js';
@@ -28,7 +27,7 @@ export function Readings({ market, account, nowMs }: ReadingsProps) {
   if (all.length === 0) return null;
   const counted = all.filter(({ quality }) => quality === 'counted').length;
   const others = [...exceptionsIn(all, periodMs)].reverse();
-  const { meter, allCounted, someCounted } = energyWords();
+  const { meter, allCounted, someCounted, signedAtHome } = energyWords();
   return (
     <Section title={meter} aside={<Seal seal={told.seal} />}>
       <p>
@@ -36,22 +35,23 @@ export function Readings({ market, account, nowMs }: ReadingsProps) {
           ? allCounted(String(all.length))
           : someCounted(String(counted), String(all.length))}
       </p>
+      {told.value.readings.at(-1)?.keyHolder === 'home' && <p class="small quiet">{signedAtHome}</p>}
       <ul class="rows level field">
         {others.slice(0, FEW).map((of) => (
-          <Exception key={of.endMs} {...{ of, periodMs }} market={market.id} />
+          <Exception key={of.endMs} {...{ of, periodMs, account }} market={market.id} />
         ))}
       </ul>
     </Section>
   );
 }
 
-interface ExceptionProps {
-  readonly of: Span;
+interface ExceptionProps extends CostProps {
   readonly periodMs: number;
   readonly market: string;
 }
 
-function Exception({ of: { startMs, endMs, quality }, periodMs, market }: ExceptionProps) {
+function Exception({ of, account, periodMs, market }: ExceptionProps) {
+  const { startMs, endMs, quality } = of;
   const period = String(startMs / periodMs);
   const { quality: reasons, to } = energyWords();
   return (
@@ -63,22 +63,34 @@ function Exception({ of: { startMs, endMs, quality }, periodMs, market }: Except
       </span>
       <span class="what">
         <a href={hrefOf('trade', [market, period])}>{quality !== 'counted' && reasons[quality]}</a>
-        {quality === 'substitute' && who.value?.home && <Cost {...{ startMs, endMs }} />}
+        {quality !== 'missing' && <Cost {...{ account, of }} />}
       </span>
     </li>
   );
 }
 
 interface CostProps {
-  readonly startMs: number;
-  readonly endMs: number;
+  readonly account: string;
+  readonly of: Span;
 }
 
-/** By the bills that the home has of these periods. */
-function Cost({ startMs, endMs }: CostProps) {
-  const span = { from: String(startMs), to: String(endMs) };
-  const { periods = [] } = useMy('my_periods', span, EVERY_MS).value ?? {};
-  const paid = periods.reduce((sum, { money: of }) => sum - BigInt(of ?? 0), 0n);
-  if (paid <= 0n) return null;
-  return <span class="small quiet why">{energyWords().cost(money(paid))}</span>;
+/** What the periods come to while a substitute counts, and what their correction has changed. */
+function Cost({ account, of: { startMs, endMs, quality } }: CostProps) {
+  const span = { account, from: String(startMs), to: String(endMs) };
+  const { gaps = [] } = useTold('meter_gaps', span, EVERY_MS).value?.value ?? {};
+  const sum = (of: (gap: (typeof gaps)[number]) => string): bigint =>
+    gaps.reduce((all, gap) => all + BigInt(of(gap)), 0n);
+  const now = sum((gap) => gap.now.money);
+  const back = now - sum((gap) => gap.first.money);
+  const fines = sum((gap) => gap.now.fine) + sum((gap) => gap.now.penalty);
+  const credit = sum((gap) => gap.creditLost);
+  const { cost, withFines, cameBack, paidLater, creditLost } = energyWords();
+  const said = [
+    quality === 'substitute' && now < 0n && cost(money(-now)),
+    back > 0n && cameBack(money(back)),
+    back < 0n && paidLater(money(-back)),
+    fines > 0n && withFines(money(fines)),
+    credit > 0n && creditLost(String(credit)),
+  ].filter((text) => text !== false);
+  return said.length === 0 ? null : <span class="small quiet why">{said.join(' \u00b7 ')}</span>;
 }

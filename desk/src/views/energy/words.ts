@@ -42,6 +42,11 @@ interface EnergyWords {
   readonly quality: Readonly<Record<Exclude<Quality, 'counted'>, string>>;
   readonly to: (time: string) => string;
   readonly cost: (amount: string) => string;
+  readonly withFines: (amount: string) => string;
+  readonly cameBack: (amount: string) => string;
+  readonly paidLater: (amount: string) => string;
+  readonly creditLost: (points: string) => string;
+  readonly signedAtHome: string;
   readonly origin: string;
   readonly made: (kWh: string) => string;
   readonly still: (kWh: string) => string;
@@ -109,6 +114,11 @@ export const energyWords = wordsOf<EnergyWords>({
     },
     to: (time) => `to ${time}`,
     cost: (amount) => `Costs ${amount} until then`,
+    withFines: (amount) => `Fines and penalties: ${amount}`,
+    cameBack: (amount) => `${amount} came back`,
+    paidLater: (amount) => `${amount} was billed later`,
+    creditLost: (points) => `Your credit fell by ${points}`,
+    signedAtHome: 'Your home signs these readings itself.',
     origin: 'Green energy',
     made: (kWh) => `Your home has fed in ${kWh} of green energy, each kWh with a label.`,
     still: (kWh) => `${kWh} of it are still yours; the rest went to who bought them.`,
@@ -169,6 +179,11 @@ export const energyWords = wordsOf<EnergyWords>({
     },
     to: (time) => `至 ${time}`,
     cost: (amount) => `在此之前计 ${amount}`,
+    withFines: (amount) => `罚款和违约金：${amount}`,
+    cameBack: (amount) => `已退回 ${amount}`,
+    paidLater: (amount) => `已补收 ${amount}`,
+    creditLost: (points) => `您的信用下降了 ${points}`,
+    signedAtHome: '这些读数由您的家自行签名。',
     origin: '绿色电力',
     made: (kWh) => `您家已送出 ${kWh} 绿色电力，每 kWh 都有标签。`,
     still: (kWh) => `其中 ${kWh} 仍归您，其余已归买家。`,
@@ -233,6 +248,11 @@ export const energyWords = wordsOf<EnergyWords>({
     },
     to: (time) => `bis ${time}`,
     cost: (amount) => `Kostet bis dahin ${amount}`,
+    withFines: (amount) => `Bußen und Strafen: ${amount}`,
+    cameBack: (amount) => `${amount} kamen zurück`,
+    paidLater: (amount) => `${amount} wurden nachberechnet`,
+    creditLost: (points) => `Ihr Ansehen fiel um ${points}`,
+    signedAtHome: 'Diese Stände unterschreibt Ihr Haus selbst.',
     origin: 'Grüner Strom',
     made: (kWh) => `Ihr Haus hat ${kWh} grünen Strom geliefert, jede kWh mit einem Nachweis.`,
     still: (kWh) => `${kWh} davon gehören noch Ihnen, der Rest ging an die Käufer.`,

@@ -270,9 +270,9 @@ function Settlement({ line, steps, params }: SettlementProps) {
       <Row label={say.gridOnly} how={only}>
         {money(gridOnly, ALL)}
       </Row>
-      {fieldOf(line, 'quality') === 'substitute' && (
+      {fieldOf(line, 'quality') !== 'metered' && (
         <tr>
-          <td colSpan={3}>{say.substitute}</td>
+          <td colSpan={3}>{fieldOf(line, 'quality') === 'corrected' ? say.corrected : say.substitute}</td>
         </tr>
       )}
     </>

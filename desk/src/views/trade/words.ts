@@ -31,6 +31,7 @@ interface TradeWords {
   readonly sum: string;
   readonly gridOnly: string;
   readonly substitute: string;
+  readonly corrected: string;
 }
 
 export const tradeWords = wordsOf<TradeWords>({
@@ -83,6 +84,7 @@ export const tradeWords = wordsOf<TradeWords>({
     sum: 'Together',
     gridOnly: 'With the grid alone',
     substitute: 'The meter was silent: an estimate counts until its reading comes.',
+    corrected: 'The meter was read late, or put right: these are the corrected figures.',
   },
   zh: {
     title: (day, from, to) => `${day} ${from}–${to}`,
@@ -133,6 +135,7 @@ export const tradeWords = wordsOf<TradeWords>({
     sum: '合计',
     gridOnly: '只用电网',
     substitute: '电表没有信号：读数到来之前按估计计算。',
+    corrected: '读数迟到或经过更正：这里是更正后的数字。',
   },
   de: {
     title: (day, from, to) => `${day}, ${from} bis ${to}`,
@@ -185,5 +188,6 @@ export const tradeWords = wordsOf<TradeWords>({
     sum: 'Zusammen',
     gridOnly: 'Nur mit dem Netz',
     substitute: 'Der Zähler schwieg: Bis sein Stand kommt, zählt eine Schätzung.',
+    corrected: 'Der Stand kam spät oder wurde berichtigt: Dies sind die berichtigten Zahlen.',
   },
 });

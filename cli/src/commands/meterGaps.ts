@@ -1,0 +1,42 @@
+// `busbar meter gaps`: where the meter of a home was not read, and what that cost.
+import type { Command } from 'commander';
+import { openAccount, type PageOptions, withAccount } from '../accountPage.js';
+import { momentIn, timeOf } from '../chainTime.js';
+import { moneyOf } from '../client.js';
+import { gapLines, gapsOf, qualityText } from '../gaps.js';
+import { printJson, printLine } from '../print.js';
+
+interface GapsOptions extends PageOptions {
+  readonly from?: string;
+  readonly to?: string;
+}
+
+const HELP = `
+It goes back as far as periods can be corrected: 30 days, unless the market says otherwise.
+
+Examples:
+  $ busbar meter gaps --dir home
+  $ busbar meter gaps bb1... --from 2026-12-22T00:00+01:00 --dir ./net`;
+
+export function registerGaps(meter: Command): void {
+  withAccount(meter.command('gaps'))
+    .description('when a meter was not read, what that cost, and what came back')
+    .option('--from <time>', 'from this time on, as 2026-12-22T00:00+01:00 or in chain ms')
+    .option('--to <time>', 'before this time')
+    .addHelpText('after', HELP)
+    .action(gaps);
+}
+
+async function gaps(given: string | undefined, options: GapsOptions): Promise<void> {
+  const at = await openAccount(given, options);
+  const { from, to } = options;
+  const found = await gapsOf(at, {
+    ...(from !== undefined && { from: String(momentIn(at, from, 'from')) }),
+    ...(to !== undefined && { to: String(momentIn(at, to, 'to')) }),
+  });
+  if (options.json === true)
+    return printJson({ account: at.page.account, ...found, ...moneyOf(at.parameters) });
+  const since = found.since === '0' ? '' : `; known from ${timeOf(at, found.since)} on`;
+  printLine(`${qualityText(found)}${since}`);
+  for (const gap of found.gaps) for (const line of gapLines(at, gap)) printLine(line);
+}

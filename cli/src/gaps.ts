@@ -1,0 +1,67 @@
+// The gaps of a meter for its owner: when, why, what they cost, and what came back.
+import type { ResultOf } from '../../answers/src/client.js';
+import { printMinimal } from '../../core/src/decimal.js';
+import type { AccountAt } from './accountPage.js';
+import { timeOf } from './chainTime.js';
+import { ENERGY_DECIMALS } from './client.js';
+
+export type Gaps = Pick<ResultOf<'meter_gaps'>, 'since' | 'measured' | 'gaps'>;
+type Gap = Gaps['gaps'][number];
+
+/** Of all pages; chain ms. */
+export async function gapsOf(
+  { client, page: { account } }: AccountAt,
+  span: { readonly from?: string; readonly to?: string },
+): Promise<Gaps> {
+  let page = await client.call('meter_gaps', { account, ...span });
+  const { since } = page;
+  const gaps = [...page.gaps];
+  let measured = Number(page.measured);
+  while (page.cursor !== undefined) {
+    page = await client.call('meter_gaps', { account, ...span, cursor: page.cursor });
+    gaps.push(...page.gaps);
+    measured += Number(page.measured);
+  }
+  return { since, measured: String(measured), gaps };
+}
+
+/** How many periods have which quality. */
+export function qualityText({ measured, gaps }: Gaps): string {
+  const count = (waits: boolean): number =>
+    gaps.reduce((sum, gap) => sum + (gap.waits === waits ? Number(gap.periods) : 0), 0);
+  return `${measured} periods measured, ${count(true)} substituted, ${count(false)} corrected`;
+}
+
+const WHY = {
+  silent: 'the meter was silent, and an estimate counted',
+  spread: 'readings were missing, and their sum was spread',
+  corrected: 'the operator corrected the registers',
+} as const;
+
+export function gapLines({ parameters, scale }: AccountAt, gap: Gap): readonly string[] {
+  const { first, now } = gap;
+  const money = (amount: bigint): string =>
+    `${printMinimal(amount < 0n ? -amount : amount, scale.money)} ${parameters.money.currency}`;
+  const kWh = (wh: string): string => `${printMinimal(BigInt(wh), ENERGY_DECIMALS)} kWh`;
+  const bill = (of: Gap['now']): string => {
+    const costs = (['fine', 'penalty'] as const).filter((name) => of[name] !== '0');
+    const among = costs.map((name) => `a ${name} of ${money(BigInt(of[name]))}`).join(' and ');
+    return (
+      `${kWh(of.importWh)} in, ${kWh(of.exportWh)} out: you ${BigInt(of.money) > 0n ? 'get' : 'pay'} ` +
+      `${money(BigInt(of.money))}${among && `, with ${among}`}`
+    );
+  };
+  const back = BigInt(now.money) - BigInt(first.money);
+  const [from, to] = [gap.startMs, gap.endMs].map((ms) => timeOf({ parameters }, ms));
+  const isSettledAgain = !gap.waits && gap.why !== 'spread';
+  const again = [
+    `  now        ${bill(now)}`,
+    `  ${back < 0n ? 'paid later' : 'came back '} ${money(back)}`,
+  ];
+  return [
+    `${from} to ${to}: ${WHY[gap.why]}`,
+    ...(isSettledAgain ? [`  at first   ${bill(first)}`, ...again] : [`  billed     ${bill(now)}`]),
+    ...(gap.waits ? ['  it is settled again when the next reading comes'] : []),
+    ...(gap.creditLost === '0' ? [] : [`  credit     fell by ${gap.creditLost}; that stays`]),
+  ];
+}
