@@ -4,11 +4,9 @@ import type { ChainMs } from '../../core/src/amount.js';
 import { decodeBlock } from '../../core/src/block.js';
 import { toHex } from '../../core/src/bytes.js';
 import { firstBeacon } from '../../core/src/draw.js';
-import { sign } from '../../core/src/ed25519.js';
 import { inclusionPath } from '../../core/src/merkle.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
 import {
-  type Certificate,
   encodeCertificate,
   packCertificate,
   PRECOMMIT,
@@ -20,7 +18,7 @@ import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { rootOf } from '../../state/src/tree/tree.js';
 import type { Built } from '../../state/src/transition.js';
 import { checkTx } from '../../state/src/tx/rules.js';
-import { person, TestChain } from '../../state/test/harness.js';
+import { person, type Signing, TestChain } from '../../state/test/harness.js';
 import { committeeView } from '../src/committee.js';
 import { Forgotten } from '../src/forgotten.js';
 import { MemoryKv } from './memoryStore.js';
@@ -35,9 +33,17 @@ import type {
 } from '../../answers/src/view.js';
 
 interface Stored {
-  readonly built: Built;
-  readonly certificate: Certificate;
-  readonly state: StateOfHeight;
+  readonly built: Pick<Built, 'block' | 'txs' | 'receipts'>;
+  readonly certificateBytes: Uint8Array;
+  /** undefined: forgotten. */
+  readonly state?: StateOfHeight;
+}
+
+/** For long chains. */
+interface Thrift {
+  readonly signing?: Signing;
+  /** Of so many heights; default: of all. */
+  readonly statesKept?: number;
 }
 
 export class FakeView implements NodeView {
@@ -61,8 +67,11 @@ export class FakeView implements NodeView {
   /** Blocks below this are gone, as on a pruned node. */
   prunedBelow = 0n;
 
-  constructor(genesis: object) {
-    this.test = new TestChain(genesis);
+  private readonly statesKept: number;
+
+  constructor(genesis: object, { signing, statesKept = Number.POSITIVE_INFINITY }: Thrift = {}) {
+    this.statesKept = statesKept;
+    this.test = new TestChain(genesis, signing);
     this.genesis = readGenesis(genesis);
   }
 
@@ -87,15 +96,23 @@ export class FakeView implements NodeView {
       blockHash: hash,
     };
     const message = voteBytes(this.chain.chainId, subject);
-    const signature = sign(person('v1').seed, message);
+    const signature = this.test.signBytes(person('v1'), message);
     const certificate = packCertificate(subject, 1, [{ index: 0, signature }]);
     const certificateBytes = encodeCertificate(certificate);
     const state = { tree: built.tree, headerBytes: header, certificateBytes };
-    this.stored.push({ built, certificate, state });
+    this.stored.push({ built, certificateBytes, state });
+    this.forgetState(this.stored.length - 1 - this.statesKept);
     const { block, receipts } = built;
     for (const listener of [...this.listeners])
       listener({ block, txs: built.txs, receipts, certificate });
     return built;
+  }
+
+  private forgetState(place: number): void {
+    const old = this.stored[place];
+    if (old === undefined) return;
+    const built = { block: old.built.block, receipts: old.built.receipts, txs: [] };
+    this.stored[place] = { built, certificateBytes: old.certificateBytes };
   }
 
   private at(height: bigint): Stored | undefined {
@@ -147,10 +164,10 @@ export class FakeView implements NodeView {
     return this.at(height)?.built.block.bytes;
   }
   headerBytes(height: bigint) {
-    return this.at(height)?.state.headerBytes;
+    return this.at(height)?.built.block.header;
   }
   certificateBytes(height: bigint) {
-    return this.at(height)?.state.certificateBytes;
+    return this.at(height)?.certificateBytes;
   }
   committeeCertificateBytes() {
     return undefined;
