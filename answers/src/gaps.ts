@@ -1,6 +1,6 @@
 // meter_gaps: which periods of a home were not settled by readings of their own, why, what was
-// billed for them at first, and what they come to now (meters-and-grid "Missing"). By the lines that
-// the state still has: those of `correctionDays`.
+// billed for them at first, and what they come to now (meters-and-grid "Missing"). By the lines
+// that the state still has: those of `correctionDays`.
 import { z } from 'zod';
 import { largest, least, type PeriodIndex } from '../../core/src/amount.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
@@ -10,7 +10,12 @@ import { netOf } from '../../core/src/totals.js';
 import { goneBy } from '../../state/src/boundary/expire.js';
 import { firstPeriodFrom } from '../../state/src/boundary/timing.js';
 import { marketOf } from '../../state/src/chain.js';
-import { OLD_SETTLEMENTS, POSITIONS, type Settlement, SETTLEMENTS } from '../../state/src/schema.js';
+import {
+  OLD_SETTLEMENTS,
+  POSITIONS,
+  type Settlement,
+  SETTLEMENTS,
+} from '../../state/src/schema.js';
 import { billOf } from '../../state/src/totals/totals.js';
 import { account, count, cursor, flag, integer, list, marketId, paged, signed } from './forms.js';
 import { refused } from './hide.js';
@@ -67,7 +72,9 @@ export const gapMethods = {
       const leaves = leavesAt(view);
       const { read, chain, timeMs, at } = leaves;
       const { meter } = meterOf(read, id) ?? notHere('the meter');
-      const markets = [meter.previousMarket, meter.market].flatMap((of) => marketOf(chain, of) ?? []);
+      const markets = [meter.previousMarket, meter.market].flatMap(
+        (of) => marketOf(chain, of) ?? [],
+      );
       const since = markets.reduce((ms, market) => largest(ms, keptFrom(market, timeMs)), 0n);
       const fromMs = largest(next === undefined ? from : numberIn(next), since);
       const endMs = least(to ?? timeMs, timeMs);
@@ -107,7 +114,10 @@ function gapsIn(leaves: Leaves, market: MarketConfig, asked: Asked) {
   let measured = 0;
   const end = firstPeriodFrom(market, asked.toMs);
   for (let period: bigint = firstPeriodFrom(market, asked.fromMs); period < end; period++) {
-    const one = gapAt(leaves, marketOf(leaves.chain, market.id, period) ?? market, { period, asked });
+    const one = gapAt(leaves, marketOf(leaves.chain, market.id, period) ?? market, {
+      period,
+      asked,
+    });
     if (one === 'measured') measured += 1;
     if (typeof one !== 'object') continue;
     const last = gaps.at(-1);

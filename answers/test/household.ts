@@ -9,7 +9,13 @@ import { sha256 } from '../../core/src/hash.js';
 import type { Side, Tx } from '../../core/src/tx.js';
 import { type KeyPair, nodeBackend } from '../../node/src/crypto/backend.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { PERIOD, type Person, person, type Signing, testGenesis } from '../../state/test/harness.js';
+import {
+  PERIOD,
+  type Person,
+  person,
+  type Signing,
+  testGenesis,
+} from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 
 export interface Life {
@@ -72,7 +78,14 @@ function genesisOf({ fromMs: time }: Life): object {
 export class Household {
   readonly view: FakeView;
   /** What happened, by name. */
-  readonly met = { gaps: 0, silentPeriods: 0, spikes: 0, corrections: 0, exchanges: 0, rollovers: 0 };
+  readonly met = {
+    gaps: 0,
+    silentPeriods: 0,
+    spikes: 0,
+    corrections: 0,
+    exchanges: 0,
+    rollovers: 0,
+  };
   /** Since the beginning, at the end of each period; the first is the beginning. */
   readonly used: Counts[] = [{ imp: 0n, exp: 0n }];
   readonly #life: Life;
@@ -117,7 +130,9 @@ export class Household {
   #shown(count: number): Counts {
     const used = this.used[count] ?? assert.fail(`period ${count} has not ended`);
     const all =
-      count < this.#exchange ? plus(FIRST, used) : plus(OF_NEW_METER, minus(used, this.#atExchange));
+      count < this.#exchange
+        ? plus(FIRST, used)
+        : plus(OF_NEW_METER, minus(used, this.#atExchange));
     return { imp: all.imp % MAKE.wrapWh, exp: all.exp };
   }
 
@@ -136,7 +151,8 @@ export class Household {
   live(): void {
     const { periods } = this.#life;
     for (let count = 1; count <= periods; count++) this.#period(count);
-    for (let more = 1n; more <= 3n; more++) this.view.block(this.#endOf(periods) + BLOCK_AT * 2n + more);
+    for (let more = 1n; more <= 3n; more++)
+      this.view.block(this.#endOf(periods) + BLOCK_AT * 2n + more);
   }
 
   #period(count: number): void {

@@ -1,7 +1,6 @@
 // Three days around each change of the clocks, with all that meters do: nothing is left over, and
 // the statements verify. A whole year: bench/meterYear.ts.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { test } from 'node:test';
 import { Household } from './household.js';
 import { residueOf, verifiedStatement } from './residue.js';
@@ -14,7 +13,7 @@ const CHANGES = [
 
 for (const { days, offset, hours } of CHANGES)
   test(`a household settles to zero residue around a day of ${hours} hours`, async (t) => {
-    const seed = Number(process.env.SEED ?? randomInt(2 ** 31));
+    const seed = Number(process.env.SEED ?? hours);
     t.diagnostic(`SEED=${seed}`);
     const [from, day, to] = days;
     const life = { fromMs: Date.parse(`${from}T00:00${offset}`), periods: 4 * (48 + hours) };

@@ -1,5 +1,5 @@
-// What is left over when the life of a household (household.ts) is settled: between what it used and
-// what its statements say, between those and its account, and in the books of the chain.
+// What is left over when the life of a household (household.ts) is settled: between what it used
+// and what its statements say, between those and its account, and in the books of the chain.
 import { sumOf } from '../../core/src/amount.js';
 import { parseDecimal } from '../../core/src/decimal.js';
 import { printAccount } from '../../core/src/ids.js';

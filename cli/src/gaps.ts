@@ -46,8 +46,9 @@ export function gapLines({ parameters, scale }: AccountAt, gap: Gap): readonly s
   const bill = (of: Gap['now']): string => {
     const costs = (['fine', 'penalty'] as const).filter((name) => of[name] !== '0');
     const among = costs.map((name) => `a ${name} of ${money(BigInt(of[name]))}`).join(' and ');
+    const verb = BigInt(of.money) > 0n ? 'get' : 'pay';
     return (
-      `${kWh(of.importWh)} in, ${kWh(of.exportWh)} out: you ${BigInt(of.money) > 0n ? 'get' : 'pay'} ` +
+      `${kWh(of.importWh)} in, ${kWh(of.exportWh)} out: you ${verb} ` +
       `${money(BigInt(of.money))}${among && `, with ${among}`}`
     );
   };

@@ -58,8 +58,17 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   assert.deepEqual(found, {
     ...{ day: '2024-10-04', currency: 'CNY', neighbours: { sold: '0.6', bought: '0' } },
     ...{ grid: { sold: '1.4', bought: '1' }, money: '100.00', gridOnly: '-40.00', saved: '140.00' },
+    substituted: { periods: 0, money: '0.00' },
+    corrected: { periods: 0, cameBack: '0.00' },
   });
   assert.match((await run(...at, '2024-10-04')).out, /together +you get 100\.00 CNY\n/);
+  const counted = { ...line, importWh: 700n, exportWh: 300n };
+  bill.take(0n, { ...counted, startMs: day + 48 * HOUR, money: -2_000_000n, isGuess: true });
+  bill.take(0n, { ...counted, startMs: day + 49 * HOUR, cameBack: 1_500_000n });
+  const { out } = await run(...at, '2024-10-06');
+  assert.match(out, /grid +sold 0 kWh, bought 1.4 kWh\n/);
+  assert.match(out, /estimated +1 periods .* you pay 2.00 CNY until it comes\n/);
+  assert.match(out, /corrected +1 periods, by which you get 1.50 CNY more/);
   assert.match((await run(...at, '2024-10-01')).out, /nothing is settled/);
   for (const wrong of ['2024-02-30', 'today', '2024-1-1'])
     assert.equal((await run(...at, wrong)).code, 'USAGE');

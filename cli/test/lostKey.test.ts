@@ -40,7 +40,7 @@ async function servedToHomes(t: TestContext) {
     ...{ name: 'v1', dataDir: node.dir, genesis: view.genesis, publicKey: person('v1').key, world },
     ...{ listen: LISTEN, address: undefined, peerAddress: undefined, others: () => [] },
   });
-  view.homes = port;
+  Object.assign(view, { homes: port, genesisText: () => JSON.stringify(genesis) });
   const homes = await openHomes({
     ...{ port, seed: person('v1').seed, listen: LISTEN, answers: served(view), world },
     ...{ log: quietLog, counters: uncounted },

@@ -14,7 +14,7 @@ import { Desk } from './desk.js';
 const modules = { credit: true, penalty: true, reward: true };
 const params = { feedIn: '0.08', retail: '0.30', freeAtFullCredit: false };
 
-test('a gap costs a substitute, a fine and a penalty, and the reading brings them back', async (t) => {
+test('a gap costs a substitute, a fine and a penalty; the reading brings them back', async (t) => {
   const genesis = testGenesis(['ann', 'bob'], {
     markets: [{ id: 'spot', mechanism: 'uniform', params, modules }],
   });
@@ -58,6 +58,9 @@ test('a gap costs a substitute, a fine and a penalty, and the reading brings the
   const own = billedIn({ read: readerOf(view.world()) }, market, { period: 1n, account });
   assert.equal(own?.cameBack, back, 'the home finds the same in its proofs');
   const day = ['statement', idOf('ann'), '--day', '1970-01-01', '--zone', 'UTC'];
-  assert.match(await desk.shows(...day), /readings +1 periods measured, 0 substituted, 2 corrected/);
+  assert.match(
+    await desk.shows(...day),
+    /readings +1 periods measured, 0 substituted, 2 corrected/,
+  );
   assert.equal(await desk.refused('ann', 'meter', 'gaps', '--from', 'yesterday'), 'USAGE');
 });

@@ -8,7 +8,7 @@ import { type HomeChain, readChain } from './chain.js';
 import { keptIn } from './folder/notebook.js';
 import { homePaths } from './folder/paths.js';
 import { readSettings } from './folder/settings.js';
-import { Bill } from './run/bill.js';
+import { Bill, type Billed } from './run/bill.js';
 
 /** Energies in Wh; money in base units, positive where the home gets it. */
 export interface DayBill {
@@ -38,18 +38,28 @@ export function dayBill(dir: string, given: string | undefined): DayBill {
   const bill = new Bill(keep);
   const { soldWh, boughtWh, money, gridOnly } = bill.sum(fromMs, toMs);
   const shown = new MeterPast(keep).since(fromMs - 1).filter(({ endMs }) => endMs <= toMs);
-  const counted = countedIn(shown, bill);
+  const periods = bill.between(fromMs, toMs);
+  const counted = settledIn(periods) ?? countedIn(shown, bill);
   const grid = counted && {
     soldWh: largest(0n, counted.exportWh - soldWh),
     boughtWh: largest(0n, counted.importWh - boughtWh),
   };
-  const periods = bill.between(fromMs, toMs);
   const substituted = tally(periods.flatMap((one) => (one.isGuess === true ? one.money : [])));
   const corrected = tally(periods.flatMap(({ cameBack }) => cameBack ?? []));
   return { day, home, soldWh, boughtWh, grid, money, gridOnly, substituted, corrected };
 }
 
 const tally = (amounts: readonly bigint[]) => ({ periods: amounts.length, money: sumOf(amounts) });
+
+/** As the chain has it, over gaps and exchanged meters; undefined: a release before noted none. */
+function settledIn(periods: readonly Billed[]) {
+  if (periods.length === 0 || periods.some(({ importWh }) => importWh === undefined))
+    return undefined;
+  return {
+    importWh: sumOf(periods.map(({ importWh = 0n }) => importWh)),
+    exportWh: sumOf(periods.map(({ exportWh = 0n }) => exportWh)),
+  };
+}
 
 /** Up to the last period that is settled: the meter is ahead of the bill. */
 function countedIn(shown: readonly Registers[], bill: Pick<Bill, 'sum'>) {

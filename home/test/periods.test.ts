@@ -86,6 +86,15 @@ test('readings go on over a rollover, and with a new meter once the chain knows 
   assert.equal(next({ endMs: BigInt(2.5 * PERIOD_MS), importWh: 0n }), 3);
 });
 
+test('a substitute of days ago is asked for again once a reading has come, a few times', () => {
+  const bill = new Bill(new MemoryKeep());
+  const nothing = { money: 0n, gridOnly: 0n, soldWh: 0n, boughtWh: 0n, importWh: 0n, exportWh: 0n };
+  for (const period of [4n, 5n])
+    bill.take(period, { ...nothing, startMs: Number(period) * PERIOD_MS, isGuess: period === 5n });
+  const asked = (read: number) => bill.corrected(market, 3 * DAY_MS, BigInt(read * PERIOD_MS));
+  assert.deepEqual([5, 9, 9, 9, 9].map(asked), [[], [5n], [5n], [5n], []]);
+});
+
 test('terms that do not read end nothing, and who slept looks at once', async () => {
   const clock = { rate: 1, nowMs: 30 * DAY_MS, now: () => clock.nowMs, wallAt: (ms: number) => ms };
   const said: string[] = [];

@@ -89,11 +89,19 @@ const write = ({ importWh, exportWh, isGuess, cameBack, ...of }: Billed) =>
   ].join(' ');
 
 function read(startMs: number, text: string): Billed {
-  const [money = 0n, gridOnly = 0n, soldWh = 0n, boughtWh = 0n, ...later] = text.split(' ').map(BigInt);
+  const [money = 0n, gridOnly = 0n, soldWh = 0n, boughtWh = 0n, ...later] = text
+    .split(' ')
+    .map(BigInt);
   const [importWh, exportWh, guess, cameBack] = later;
   const sums = { startMs, money, gridOnly, soldWh, boughtWh };
   if (importWh === undefined || exportWh === undefined) return sums;
-  return { ...sums, importWh, exportWh, isGuess: guess === 1n, ...(cameBack !== undefined && { cameBack }) };
+  return {
+    ...sums,
+    importWh,
+    exportWh,
+    isGuess: guess === 1n,
+    ...(cameBack !== undefined && { cameBack }),
+  };
 }
 
 export class Bill {
@@ -101,6 +109,8 @@ export class Bill {
   readonly #billed = new Map<number, Billed>();
   /** Periods that ended and are not settled for good, and how often they were asked for. */
   readonly #awaited = new Map<bigint, number>();
+  /** Starts of older periods with a substitute, and how often they were asked for again. */
+  readonly #askedAgain = new Map<number, number>();
   #newest: bigint | undefined;
 
   constructor(keep: Keep) {
@@ -133,6 +143,21 @@ export class Bill {
     return next.map(([period]) => period);
   }
 
+  /**
+   * Periods with a substitute that `due` has given up, and that a reading has reached since: a gap
+   * may last for days. `readMs`: end of the newest reading that the chain has.
+   */
+  corrected({ periodMs }: MarketConfig, nowMs: number, readMs: bigint): readonly bigint[] {
+    const askedOf = (startMs: number): number => this.#askedAgain.get(startMs) ?? 0;
+    const starts = this.between(0, Math.min(nowMs - PATIENCE_MS, Number(readMs)))
+      .filter(({ isGuess, startMs }) => isGuess === true && askedOf(startMs) < MOST_AGAIN)
+      .map(({ startMs }) => startMs)
+      .sort((a, b) => askedOf(a) - askedOf(b))
+      .slice(0, MOST);
+    for (const startMs of starts) this.#askedAgain.set(startMs, askedOf(startMs) + 1);
+    return starts.map((startMs) => BigInt(startMs) / periodMs);
+  }
+
   /** False: it was known. */
   take(period: bigint, billed: Billed): boolean {
     if (billed.isGuess !== true) this.#awaited.delete(period);
@@ -151,7 +176,7 @@ export class Bill {
       if (!(error instanceof ProtocolError)) throw error;
     }
     const old = [...this.#billed.keys()].filter((at) => at < billed.startMs - KEPT_MS);
-    for (const at of old) this.#billed.delete(at);
+    for (const at of old) for (const map of [this.#billed, this.#askedAgain]) map.delete(at);
     if (old.length > 0) this.#keep.drop(old.map((at) => `${NAME}${at}`));
   }
 
@@ -175,3 +200,5 @@ export class Bill {
 
 /** Lines that one look asks for: each takes proofs of two leaves or more. */
 const MOST = 16;
+/** A correction takes some blocks, and a substitute that was right is never corrected. */
+const MOST_AGAIN = 3;

@@ -221,12 +221,18 @@ export class Trading {
     const nowMs = home.clock.now();
     const places = await outbound.places();
     const watched = this.#agent?.watched(nowMs).slice(0, MOST_WATCHED) ?? [];
-    const bills = this.#market ? this.#bill.due(this.#market, nowMs, this.#sinceMs(nowMs)) : [];
+    const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
     const wanted = { account, watched, places, bills };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
     const { profile, limits } = value;
     this.#known = { profile, limits, height, timeMs };
     return value;
+  }
+
+  #billsOf(market: MarketConfig, nowMs: number): readonly bigint[] {
+    const readMs = this.#known?.profile.meter?.endMs ?? 0n;
+    const due = this.#bill.due(market, nowMs, this.#sinceMs(nowMs));
+    return [...due, ...this.#bill.corrected(market, nowMs, readMs)];
   }
 
   /** A home that was off for long has the bills of its last day. */

@@ -35,7 +35,9 @@ export function Readings({ market, account, nowMs }: ReadingsProps) {
           ? allCounted(String(all.length))
           : someCounted(String(counted), String(all.length))}
       </p>
-      {told.value.readings.at(-1)?.keyHolder === 'home' && <p class="small quiet">{signedAtHome}</p>}
+      {told.value.readings.at(-1)?.keyHolder === 'home' && (
+        <p class="small quiet">{signedAtHome}</p>
+      )}
       <ul class="rows level field">
         {others.slice(0, FEW).map((of) => (
           <Exception key={of.endMs} {...{ of, periodMs, account }} market={market.id} />

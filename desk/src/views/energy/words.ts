@@ -251,7 +251,7 @@ export const energyWords = wordsOf<EnergyWords>({
     withFines: (amount) => `Bußen und Strafen: ${amount}`,
     cameBack: (amount) => `${amount} kamen zurück`,
     paidLater: (amount) => `${amount} wurden nachberechnet`,
-    creditLost: (points) => `Ihr Ansehen fiel um ${points}`,
+    creditLost: (points) => `Ihr Kredit fiel um ${points}`,
     signedAtHome: 'Diese Stände unterschreibt Ihr Haus selbst.',
     origin: 'Grüner Strom',
     made: (kWh) => `Ihr Haus hat ${kWh} grünen Strom geliefert, jede kWh mit einem Nachweis.`,

@@ -272,7 +272,9 @@ function Settlement({ line, steps, params }: SettlementProps) {
       </Row>
       {fieldOf(line, 'quality') !== 'metered' && (
         <tr>
-          <td colSpan={3}>{fieldOf(line, 'quality') === 'corrected' ? say.corrected : say.substitute}</td>
+          <td colSpan={3}>
+            {fieldOf(line, 'quality') === 'corrected' ? say.corrected : say.substitute}
+          </td>
         </tr>
       )}
     </>
