@@ -6,13 +6,14 @@ import { consentBytes } from '../../core/src/changes.js';
 import { SIGNATURE_BYTES } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash } from '../../core/src/hash.js';
-import { type AccountId, accountIdOf, accountIn, printAccount } from '../../core/src/ids.js';
+import { type AccountId, accountIn, printAccount } from '../../core/src/ids.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { readSettings } from '../../home/src/folder/settings.js';
 import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { homeOf, type NodeOptions, openClient } from './client.js';
+import { accountNamed, accountOfHome } from './keyInfo.js';
 import { type KeyOptions, openSigner } from './keystore.js';
-import { bytesOf } from './submit.js';
+import { accountOfPublicKey, bytesOf } from './submit.js';
 
 export interface Consent {
   readonly creditOf: AccountId;
@@ -32,23 +33,30 @@ export function consentIn(text: string): Consent {
 interface Household {
   readonly chainId: Hash;
   readonly signer: KeyPair;
+  readonly account: AccountId;
 }
 
 /** Whose key is given; the folder of a home has it, and the home need not run. */
 export async function openHousehold(options: NodeOptions & KeyOptions): Promise<Household> {
   const dir = homeOf(options);
   if (dir === undefined) {
-    const { chainId, demo } = await openClient(options).call('chain_parameters', {});
-    return { chainId: asHash(bytesOf(chainId)), signer: await openSigner(options, demo) };
+    const client = openClient(options);
+    const parameters = await client.call('chain_parameters', {});
+    const signer = await openSigner(options, parameters.demo);
+    const account = await accountOfPublicKey({ client, parameters }, signer.publicKey);
+    return { chainId: asHash(bytesOf(parameters.chainId)), signer, account };
   }
   const { ownerKey, password } = homePaths(dir);
   const passwordFile = options.passwordFile ?? (existsSync(password) ? password : undefined);
   const key = { key: ownerKey, ...options, ...(passwordFile !== undefined && { passwordFile }) };
   const chainId = asHash(bytesOf(readSettings(dir).chainId));
-  return { chainId, signer: await openSigner(key, true) };
+  const signer = await openSigner(key, true);
+  const account =
+    key.key === ownerKey ? accountOfHome(dir, chainId) : accountNamed(key.key, chainId);
+  return { chainId, signer, account };
 }
 
-export function consentText({ chainId, signer }: Household, validator: AccountId): string {
+export function consentText({ chainId, signer, account }: Household, validator: AccountId): string {
   const signature = signer.sign(consentBytes(chainId, 'credit', validator));
-  return `${printAccount(accountIdOf(chainId, signer.publicKey))}:${toHex(signature)}`;
+  return `${printAccount(account)}:${toHex(signature)}`;
 }

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
-import { testGenesis } from '../../state/test/harness.js';
+import { person, testGenesis } from '../../state/test/harness.js';
 import { goThroughBadDay } from '../../test/crash/gateway.js';
 import { noTerminals } from '../../test/terminalPair.js';
 import * as meter from '../src/commands/meter.js';
@@ -91,6 +91,30 @@ test('a gateway names a key that is not bound, and runs once for its file', asyn
   } finally {
     await running.close();
   }
+});
+
+test('a gateway signs for the meter whose lost key its own has replaced', async () => {
+  const { view } = node;
+  const [centre, id] = [person('centre'), (name: string) => view.test.id(person(name))];
+  const last = { importWh: 0n as never, exportWh: 0n as never };
+  const key = { market: '', account: id('ann meter'), publicKey: person('bob').key };
+  // Without a binding it says for which account it waits.
+  view.block(view.tip().timeMs + 1n, [
+    view.test.tx(centre, 'replaceKey', key),
+    view.test.tx(centre, 'unbindMeter', { market: '', participant: id('ann'), ...last }),
+  ]);
+  gateway('heir.json', entry);
+  let onWarning: (text: string) => void = () => undefined;
+  const warned = new Promise<string>((done) => {
+    onWarning = done;
+  });
+  const running = await startGateway(node.file('heir.json'), {
+    dir: node.dir,
+    say: (_, text) => void (/readings wait/.test(text) && onWarning(text)),
+  });
+  const said = await warned;
+  await running.close();
+  assert.ok(said.includes(node.idOf('ann meter')), said);
 });
 
 test('damaged frames, kills and hours without a node: nothing lost, no wrong value', async (t) => {

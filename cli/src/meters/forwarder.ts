@@ -25,7 +25,8 @@ export interface ForwarderOptions {
   readonly client: RpcClient;
   readonly parameters: () => Promise<Parameters>;
   readonly clock: ChainClock;
-  readonly wallet: Pick<Wallet, 'account' | 'read'>;
+  /** A node knows for which account its key signs: it may have replaced a lost one. */
+  readonly wallet: () => Promise<Pick<Wallet, 'account' | 'read'>>;
   readonly keep: Keep;
   readonly say: (weight: Weight, text: string) => void;
 }
@@ -35,6 +36,7 @@ interface Binding extends ChainMeter {
   readonly known: ChainRegisters;
   readonly market: MarketConfig;
   readonly maxTxWindowMs: number;
+  readonly wallet: Pick<Wallet, 'account' | 'read'>;
 }
 
 const READINGS = 'meter/';
@@ -115,13 +117,13 @@ export class Forwarder {
   }
 
   async #turn(): Promise<void> {
-    const { wallet, clock } = this.#options;
+    const { clock } = this.#options;
     const doneMs = Math.max(Number(this.#binding?.known.endMs ?? 0), this.#refusedMs);
     const isIdle = this.#past.since(doneMs).length === 0 && this.#gauge.wrong === undefined;
     if (this.#binding !== undefined && isIdle) return;
     const binding = await this.#look();
     this.#binding = binding;
-    const { known, market, maxTxWindowMs } = binding;
+    const { known, market, maxTxWindowMs, wallet } = binding;
     this.#deleteBefore(Number(known.endMs));
     const options = { past: this.#past, wallet, market, maxTxWindowMs, refusedMs: this.#refusedMs };
     const next = nextReading(options, known, clock.now());
@@ -130,7 +132,8 @@ export class Forwarder {
   }
 
   async #look(): Promise<Binding> {
-    const { client, parameters, wallet } = this.#options;
+    const { client, parameters } = this.#options;
+    const wallet = this.#binding?.wallet ?? (await this.#options.wallet());
     const { account } = wallet;
     const { markets, consensus } = await parameters();
     const found = await client.call('account_get', { account }).catch((error: unknown) => {
@@ -144,6 +147,7 @@ export class Forwarder {
     if (meter.importWh === undefined || meter.exportWh === undefined || !connection)
       throw new ProtocolError('RPC_TOKEN', 'the token does not see this meter: add its home to it');
     return {
+      wallet,
       market: configOf(market),
       maxTxWindowMs: Number(consensus.maxTxWindowMs),
       known: {

@@ -9,6 +9,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
+import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { chainClock } from '../../../home/src/agent/clock.js';
 import { type Secret, walletOf } from '../../../home/src/agent/wallet.js';
@@ -23,7 +24,7 @@ import { addressOf, type NodeOptions, type Parameters } from '../client.js';
 import { readKeyInfo } from '../keyInfo.js';
 import { type KeyOptions, passwordOf } from '../keystore.js';
 import { readText } from '../read.js';
-import { bytesOf } from '../submit.js';
+import { accountOfPublicKey, bytesOf } from '../submit.js';
 import { Forwarder } from './forwarder.js';
 import { issueText } from './words.js';
 
@@ -146,10 +147,15 @@ async function forwardersOf(entries: readonly Entry[], place: Place, options: Ga
   const parameters = parametersOf(client, chain.chainId, state);
   return entries.map(({ key, name = key, meter: settings }, i) => {
     const secret = keys[i] as Secret;
-    const wallet = walletOf({ name, owner: secret, meter: secret }, signing);
+    const wallet = async () => {
+      const node = { client, parameters: await parameters() };
+      const meter = { ...secret, account: await accountOfPublicKey(node, secret.publicKey) };
+      return walletOf({ name, owner: meter, meter }, signing);
+    };
+    const ofKey = printAccount(accountIdOf(signing.chainId, secret.publicKey));
     return new Forwarder({
       ...{ dir, settings, client, clock, wallet, parameters },
-      keep: notebookAt(join(state, `${wallet.account}.jsonl`)),
+      keep: notebookAt(join(state, `${ofKey}.jsonl`)),
       say: (weight, text) => options.say(weight, `${name}: ${text}`),
     });
   });
