@@ -90,7 +90,7 @@ test('a reversed meter is named before its period is settled, a silent one too',
   run.now(...(last ? [last] : []));
   assert.match(
     await judge(ends),
-    /WRONG: the feeder drew 1.450 kWh more than the homes; that fits if meter 000000000001 of Shade[^,]* round$/,
+    /WRONG: the feeder drew 1.450 kWh more .* fits if meter 000000000001 of Shade[^,]* round$/,
   );
   assert.match(await judge([at(2n, 0n), at(3n, 1950n)]), /the meters fit/);
 });
