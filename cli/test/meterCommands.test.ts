@@ -86,7 +86,7 @@ test('a gateway names a key that is not bound, and runs once for its file', asyn
     say: (_, text) => void (/readings wait/.test(text) && onWarning(text)),
   });
   try {
-    assert.match(await warned, /^bob.json: readings wait: UNKNOWN_METER: bb1.* busbar admit/);
+    assert.match(await warned, /^bob.json: readings wait: UNKNOWN_METER: bb1.* busbar meter bind/);
     assert.equal((await node.run(['meter', ...line])).code, 'STORE_LOCKED');
   } finally {
     await running.close();

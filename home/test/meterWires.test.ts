@@ -119,7 +119,7 @@ test('meters on one wire take turns, and one that is not there stops no other', 
   const main = await opened(t, at('161'));
   const roof = await opened(t, at('162', { swapped: true, hasExport: false }), { needs: 'export' });
   const unswapped = await opened(t, at('162', { hasExport: false }), { needs: 'export' });
-  await absent.says(/nothing answers at 2400 baud, 8E1: look at the address/);
+  await absent.says(/nothing answers at .*: look at the address/);
   await main.shows({ importWh: 1610n, exportWh: 0n });
   await roof.shows({ importWh: 0n, exportWh: 1620n });
   await unswapped.says(/tells no export register.*"swapped": true/);

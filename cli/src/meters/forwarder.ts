@@ -142,7 +142,10 @@ export class Forwarder {
     });
     const market = markets.find(({ id }) => id === found?.market);
     if (found?.meter?.id !== account || !found.meter.market || market === undefined)
-      throw new ProtocolError('UNKNOWN_METER', `${account} is no bound meter: see busbar admit`);
+      throw new ProtocolError(
+        'UNKNOWN_METER',
+        `${account} is no bound meter: see busbar meter bind`,
+      );
     const { meter, connection } = found;
     if (meter.importWh === undefined || meter.exportWh === undefined || !connection)
       throw new ProtocolError('RPC_TOKEN', 'the token does not see this meter: add its home to it');

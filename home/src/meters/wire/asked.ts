@@ -3,7 +3,7 @@
 // restarted, is then nothing special.
 import { type Meter, type MeterContext, meterFault, type WireCounts } from '../meter.js';
 import type { WiredSettings } from '../settings.js';
-import { type LineSettings, openLine } from './line.js';
+import { type LineSettings, openLine, speedOf } from './line.js';
 import { type Told, Witness } from './witness.js';
 
 /** An open wire to one meter. */
@@ -90,12 +90,12 @@ export async function insist<T>(
 
 /** What to look at where a meter does not answer. */
 export const silenceOf =
-  ({ port, baud, bits }: LineSettings, look: string) =>
+  (line: LineSettings, look: string) =>
   (wereBytes: boolean): string =>
     wereBytes
-      ? `${port}: bytes come, but no answer of this meter: look at its kind and address, and ` +
-        `whether it speaks at ${baud} baud, ${bits}`
-      : `${port}: nothing answers at ${baud} baud, ${bits}: ${look}`;
+      ? `${line.port}: bytes come, but no answer of this meter: look at its kind and address, and ` +
+        `whether it speaks at ${speedOf(line)}`
+      : `${line.port}: nothing answers at ${speedOf(line)}: ${look}`;
 
 export interface Questions {
   /**

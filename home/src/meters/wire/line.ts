@@ -24,6 +24,10 @@ export function tcpOf(port: string): { readonly host: string; readonly port: num
   return { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port) };
 }
 
+/** For people; a converter has its speed in its own settings. */
+export const speedOf = ({ port, baud, bits }: LineSettings): string =>
+  tcpOf(port) === undefined ? `${baud} baud, ${bits}` : 'the speed that is set there';
+
 export const serialOptionsOf = ({ baud, bits }: LineSettings) => ({
   baudRate: baud,
   dataBits: Number(bits[0]) as 7 | 8,

@@ -2,7 +2,7 @@
 // breaks or brings no value for long: a converter that lost power says no goodbye.
 import type { Meter, MeterContext, WireCounts } from '../meter.js';
 import type { WiredSettings } from '../settings.js';
-import { type Line, openLine } from './line.js';
+import { type Line, openLine, speedOf } from './line.js';
 import { type Told, Witness } from './witness.js';
 
 export interface PushedKind {
@@ -59,11 +59,11 @@ interface Listening {
 /** Resolves with why it has stopped, for people. */
 function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> {
   const { settings, context, kind, witness } = listening;
-  const { port, baud, bits, waitMs } = settings;
+  const { port, waitMs } = settings;
   const read = kind.reader(witness.counts);
   witness.forget();
   return new Promise((done) => {
-    const nothing = `nothing comes at ${baud} baud, ${bits}: ${kind.look}`;
+    const nothing = `nothing comes at ${speedOf(settings)}: ${kind.look}`;
     const garbled = `bytes come, but no ${kind.name} telegram: look at kind, baud and bits`;
     let why = nothing;
     const silence = setTimeout(() => done(`${port}: ${why}`), waitMs);
