@@ -66,7 +66,7 @@ export interface Outcome {
   readonly undeleted: number;
 }
 
-const BLOCK_MS = 50;
+const BLOCK_MS = 100;
 const STUCK_MS = 120_000;
 const START = { import: 123_456_780n, export: 7_654_320n };
 /** Both registers run, so that both are put to the test. */
@@ -227,8 +227,8 @@ export async function goThroughBadDay(plan: BadDay): Promise<Outcome> {
       );
     await day.until('a first reading of each meter', ofSlowest(0), 1);
     for (let kill = 1; kill <= plan.kills; kill++) {
-      const goal = Math.max(kept() + 1, (plan.readings * kill) / (plan.kills + 1));
-      await day.until('readings', kept, goal);
+      const share = (plan.readings - kept()) / (plan.kills - kill + 2);
+      await day.until('readings', kept, kept() + Math.max(1, share));
       day.isOffline = kill === Math.ceil(plan.kills / 2);
       await day.killAndStart();
       if (!day.isOffline) continue;
