@@ -28,7 +28,7 @@ const offlineReadings = Math.min(PERIODS_OF_A_DAY, Math.ceil(readings / meters /
 const outcome = await goThroughBadDay({
   ...{ seed: Number(values.seed), wires, metersPerWire: METERS_PER_WIRE, readings },
   ...{ kills: Number(values.kills), damagePercent: Number(values.damage) },
-  ...{ offlineReadings, periodWallMs: 600, waitMs: 30 },
+  ...{ offlineReadings, periodWallMs: 600, waitMs: 60 },
 });
 const { frames, lost, lostWh, wrong } = outcome;
 const sent = [...frames.values()].reduce((sum, count) => sum + count, 0);

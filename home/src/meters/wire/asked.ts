@@ -93,8 +93,8 @@ export const silenceOf =
   (line: LineSettings, look: string) =>
   (wereBytes: boolean): string =>
     wereBytes
-      ? `${line.port}: bytes come, but no answer of this meter: look at its kind and address, and ` +
-        `whether it speaks at ${speedOf(line)}`
+      ? `${line.port}: bytes come, but no answer of this meter: look at its kind and address, ` +
+        `and whether it speaks at ${speedOf(line)}`
       : `${line.port}: nothing answers at ${speedOf(line)}: ${look}`;
 
 export interface Questions {
