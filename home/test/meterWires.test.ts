@@ -196,6 +196,42 @@ test('Modbus by a serial device', { skip: noTerminals }, async (t) => {
   await shows(SHOWS);
 });
 
+/** The answers of a meter with INPUTS, by the register asked for, as on the serial wire. */
+const RTU: Readonly<Record<number, string>> = {
+  72: '010404449a51ecf346',
+  74: '01040442b2051f0d43',
+};
+
+test('Modbus: an answer that comes late is not taken for the next register', async (t) => {
+  let isLate = true;
+  const server = createServer((socket) => {
+    const owed: Buffer[] = [];
+    socket.on('error', () => undefined);
+    socket.on('data', (question) => {
+      owed.push(Buffer.from(RTU[question.readUInt16BE(2)] ?? '', 'hex'));
+      // The first comes with that to the repeated question.
+      if (!isLate) socket.write(Buffer.concat(owed.splice(0)));
+      isLate = false;
+    });
+  });
+  const port = `tcp://127.0.0.1:${await listening(t, server)}`;
+  const settings = { kind: 'modbus', port, map: SDM630, rtuOverTcp: true, ...QUICK };
+  await (await opened(t, settings)).shows(SHOWS);
+});
+
+test('Modbus: an answer that counts fewer bytes than were asked for is no value', async (t) => {
+  const server = createServer((socket) => {
+    socket.on('error', () => undefined);
+    socket.on('data', (question) =>
+      socket.write(Buffer.from(`${question.toString('hex', 0, 4)}0007010402449a51ec`, 'hex')),
+    );
+  });
+  const port = `tcp://127.0.0.1:${await listening(t, server)}`;
+  const { values, troubles } = await opened(t, { kind: 'modbus', port, map: SDM630, ...QUICK });
+  await until('a value or a trouble', () => values.length + troubles.length > 0);
+  assert.deepEqual(values, []);
+});
+
 const PASSWORD = 'sesame-1234';
 writeFileSync(join(dir, 'password'), `\uFEFF${PASSWORD}\r\n`);
 

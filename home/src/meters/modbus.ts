@@ -1,6 +1,7 @@
 // A meter that speaks Modbus, over RS-485 or TCP: it is asked for the registers that a mapping file
 // names.
 import { resolve } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import library from 'modbus-serial';
 import { type Place, readModbusMap, WORDS, whAt } from './formats/modbusMap.js';
 import { type Meter, type MeterContext, meterFault, type WireCounts } from './meter.js';
@@ -37,7 +38,7 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
   const { port, address } = settings;
   const map = readModbusMap(resolve(context.dir, settings.map));
   const begin = async (counts: WireCounts): Promise<Talk> => {
-    const client = await connected(settings);
+    let client = await connected(settings);
     // The library never ends a question that is under way when its socket is closed.
     let onClose: () => void = () => undefined;
     const closed = new Promise<{ readonly data?: undefined }>((done) => {
@@ -54,8 +55,11 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
           client[read](place.address, WORDS[place.type]),
           closed,
         ]);
-        if (data !== undefined) counts.good++;
-        return data;
+        if (data === undefined) return undefined;
+        // The library believes the count of bytes that an answer states.
+        const isWhole = data.length === WORDS[place.type];
+        counts[isWhole ? 'good' : 'damaged']++;
+        return isWhole ? data : undefined;
       } catch (error) {
         const { modbusCode, errno, message } = error as Error & Record<string, unknown>;
         if (modbusCode !== undefined) throw wrong(place, `is refused (${message})`);
@@ -64,13 +68,22 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
         return undefined;
       }
     };
+    const wordsAt = async (place: Place): Promise<readonly number[]> => {
+      const before = counts.unanswered;
+      const words = await insist(() => askOnce(place), counts, silenceOf(settings, LOOK));
+      if (counts.unanswered === before || hasNumberedAnswers(settings)) return words;
+      // That may have been the late answer to the first asking. The one to the second would then
+      // pass for the next register, and so on: import for export, read after read.
+      const isClosed = await Promise.race([pause(settings.waitMs, false), closed.then(() => true)]);
+      if (isClosed) return words;
+      await hangUp(client, settings);
+      client = await connected(settings);
+      return words;
+    };
     const sum = async (places: readonly Place[] | undefined): Promise<bigint | undefined> => {
       let total: bigint | undefined;
       for (const place of places ?? []) {
-        const wh = whAt(
-          place,
-          await insist(() => askOnce(place), counts, silenceOf(settings, LOOK)),
-        );
+        const wh = whAt(place, await wordsAt(place));
         if (wh === undefined) throw wrong(place, 'holds no energy');
         total = (total ?? 0n) + wh;
       }
@@ -84,6 +97,10 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
   const about = (): string => `Modbus, address ${address}, at ${port}`;
   return openAsked(settings, context, { about, begin });
 }
+
+/** On the serial wire an answer does not say which register it tells. */
+const hasNumberedAnswers = ({ port, rtuOverTcp }: ModbusSettings): boolean =>
+  tcpOf(port) !== undefined && !rtuOverTcp;
 
 /** Closing a socket would wait for the other side, which may be gone. */
 const hangUp = (client: Client, { port }: ModbusSettings): Promise<void> =>
