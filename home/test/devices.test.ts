@@ -48,6 +48,8 @@ test('a car needs less as it charges, over a restart and a counter that jumps', 
   assert.deepEqual([needs(14, 701_900n, { needsWh: 300n }), needs(20, 702_900n)], [300n, 0n]);
   needs(21, 702_900n, { isPlugged: false });
   assert.equal(needs(30, 200n), 8800n, 'plugged in anew, and its counter began anew');
+  assert.equal(needs(70, 9000n), 0n, 'a short silence is no trip');
+  assert.equal(needs(70 + 12 * 60, 9000n), 9000n, 'it left and came back unheard');
 });
 
 test('a device does not follow when it misses two targets that it could have met', () => {

@@ -2,6 +2,7 @@
 // may begin anew, with each charge or after a restart, so the home keeps sums of its own.
 import { largest } from '../../../../core/src/amount.js';
 import { DEVICE_SILENT_MS } from '../../../../core/src/limits.js';
+import { HOUR_MS } from '../../../../core/src/time.js';
 import type { Keep } from '../keep.js';
 import { type Counted, MeterPast, netOf } from '../past.js';
 import { energyOf } from './slot.js';
@@ -40,6 +41,8 @@ export interface HeardOptions {
 const JUMP = 2n;
 /** Counters may count in steps so large. */
 const STEP_WH = 1000n;
+/** In a longer silence a car may have left and come back: better to offer it too much than none. */
+const TRIP_MS = 2 * HOUR_MS;
 
 const written = (standing: Standing): string =>
   JSON.stringify(standing, (_, value) => (typeof value === 'bigint' ? String(value) : value));
@@ -114,7 +117,8 @@ export class Heard {
       return wh > mostWh ? 0n : wh;
     };
     const takenWh = risen('takenWh');
-    const neededWh = before?.isPlugged === true ? before.needsWh : usualWh;
+    const hasStayed = before?.isPlugged === true && report.atMs - before.atMs <= TRIP_MS;
+    const neededWh = hasStayed ? before.needsWh : usualWh;
     return {
       ...report,
       needsWh: report.needsWh ?? (neededWh && largest(0n, neededWh - takenWh)),
