@@ -5,8 +5,11 @@ import { MARKS } from '../../answers/src/statement/numbers.js';
 import { BYTE_ORDER_MARK } from '../../answers/src/statement/table.js';
 import type { Language } from '../../answers/src/statement/words.js';
 
-/** A name that begins like a formula is none to a spreadsheet. */
-export const asText = (text: string): string => (/^\s*[=+@-]/.test(text) ? `'${text}` : text);
+/**
+ * A name that begins like a formula is none to a spreadsheet. Nor is a part of it: one that takes
+ * another mark between cells than the file has sees no quotes, and cuts the name there.
+ */
+export const asText = (text: string): string => text.replace(/(?<=^|[,;\t])(?=\s*[=+@-])/g, "'");
 
 /** Text, or a number with a decimal point. */
 export type Cell = string | { readonly decimal: string };
@@ -18,7 +21,7 @@ export function csvText(rows: readonly (readonly Cell[])[], language: Language):
       typeof cell === 'string' ? asText(cell) : cell.decimal.replace('.', mark),
     ),
   );
-  // Whichever mark the spreadsheet takes, no part of a name becomes a cell of its own.
+  // Some spreadsheets part cells at all of these at once.
   const quotes = (text: unknown): boolean => /[;\t]/.test(String(text));
   const table = Papa.unparse(texts, { delimiter: mark === ',' ? ';' : ',', quotes });
   return `${BYTE_ORDER_MARK}${table}\r\n`;

@@ -15,7 +15,8 @@ import { invoiceOf } from '../src/books/invoice.js';
 import { reconcile } from '../src/books/reconcile.js';
 import { readTemplate } from '../src/books/template.js';
 import * as books from '../src/commands/books.js';
-import { community, DAY, NAMES, trade } from './community.js';
+import { csvText } from '../src/csvOut.js';
+import { community, DAY, moveIn, NAMES, trade } from './community.js';
 
 const TEMPLATE = join('examples', 'books', 'invoice.toml');
 const DAYS_LATER_MS = 49n * 3_600_000n;
@@ -109,6 +110,33 @@ test('an invoice adds up as printed, with taxes inside and on top', () => {
   assert.deepEqual([total, settled, due], [4810n, 4101n, 709n]);
 });
 
+test('who paid neighbours for more than it used has no energy below 0 from the grid', () => {
+  const sum = { ...amountsBy(() => 0n), periods: 1n, importWh: 6000n, boughtWh: 10_000n };
+  const { lines } = invoiceOf({ ...sum, soldWh: 1000n }, readTemplate(TEMPLATE), 6);
+  assert.deepEqual(
+    lines.filter(({ wh = 0n }) => wh < 0n),
+    [],
+  );
+});
+
+test('no part of a name is a formula, at whichever mark a spreadsheet parts the cells', () => {
+  for (const language of ['en', 'de'] as const) {
+    const text = csvText(
+      [
+        ['1', 'a,=1+1,b'],
+        ['2', 'a; @A1;b'],
+        ['3', 'a\t-1\tb'],
+      ],
+      language,
+    );
+    const cells = text.split(/[,;\t]/);
+    assert.deepEqual(
+      cells.filter((cell) => /^\s*[=+@-]/.test(cell)),
+      [],
+    );
+  }
+});
+
 test('invoices are written once, of days that are over, and names stay text', async (t) => {
   const { node, run } = await community(t, [books]);
   trade(run);
@@ -126,7 +154,7 @@ test('invoices are written once, of days that are over, and names stay text', as
     const { code, message } = await node.run([...line, '--dir', node.dir]);
     assert.deepEqual([code, says.test(message)], ['FILE_FORMAT', true], message);
   }
-  const saved = `\uFEFF${sound}"000000000002" = "Roof\\n<i>Lane</i> 3"\n`;
+  const saved = `\uFEFF${sound}"000000000002" = "Roof\\n<i>Lane</i> 3"\n"=Sun" = "Hill 1"\n`;
   writeFileSync(template, saved.replaceAll('\n', '\r\n'));
   assert.equal(await node.refused(...line), 'NOT_READY');
   node.view.block(DAYS_LATER_MS);
@@ -142,5 +170,19 @@ test('invoices are written once, of days that are over, and names stay text', as
   assert.match(pageOf(NAMES[1]), /Shade; &lt;b&gt;"x"/);
   assert.match(pageOf(NAMES[1]), /Still to pay<\/bdi>.*<td>7\.09</);
   assert.match(pageOf('Roof'), /&lt;i&gt;Lane/);
+  assert.doesNotMatch(pageOf('=Sun'), /Hill 1/, 'a home can take any nickname');
   assert.equal(await node.refused(...line), 'USAGE');
+});
+
+test('the address of a meter is not on the invoices of two homes that had it', async (t) => {
+  const { node, run } = await community(t, [books]);
+  trade(run);
+  moveIn(run);
+  const [out, template] = [node.file('invoices'), node.file('invoice.toml')];
+  const line = ['books', 'invoices', ...DAY, '--template', template, '--out', out];
+  writeFileSync(template, `${readFileSync(TEMPLATE, 'utf8')}"000000000003" = "Coal"\n`);
+  const { message } = await node.run([...line, '--dir', node.dir]);
+  assert.match(message, /meter 000000000003 was of bb1\w+ and bb1\w+: give their addresses by/);
+  writeFileSync(template, `"${node.idOf('heir')}" = "Heir"\n`, { flag: 'a' });
+  await node.json(...line);
 });

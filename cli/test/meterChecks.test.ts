@@ -10,7 +10,7 @@ import * as meter from '../src/commands/meter.js';
 import { type Ends, FeederCheck, findingText } from '../src/meterChecks/feeder.js';
 import { metersOf } from '../src/meterChecks/meters.js';
 import { type Counted, type Mistake, suspectsIn } from '../src/meterChecks/suspects.js';
-import { community, DAY, NAMES, trade } from './community.js';
+import { community, DAY, moveIn, NAMES, trade } from './community.js';
 
 const FIVE_PERCENT = 50_000n;
 type Listed = { readonly meters: readonly Readonly<Record<string, string>>[] };
@@ -67,6 +67,20 @@ test("the grid company's file is read as it is saved, and differences are named"
     [['a;b', '1;2'], /expected columns/],
   ];
   for (const [lines, says] of refused) assert.match((await compare(...lines)).message, says);
+});
+
+test('homes that had one meter one after the other count together', async (t) => {
+  const { node, run } = await community(t, [meter]);
+  trade(run);
+  moveIn(run);
+  const file = node.file('company.csv');
+  writeFileSync(file, 'meter,import,export\n3,20,0');
+  const { out } = await node.run(['meter', 'compare', file, ...DAY, '--dir', node.dir, '--json']);
+  const both = (JSON.parse(out) as Listed).meters.filter(({ number }) => number === '000000000003');
+  assert.deepEqual(
+    both.map(({ result }) => result),
+    ['agrees', 'agrees'],
+  );
 });
 
 test('a reversed meter is named before its period is settled, a silent one too', async (t) => {

@@ -1,7 +1,7 @@
 // The amounts of one invoice, in the smallest coin. Each line is rounded once, half away from zero,
 // and a tax is taken of the sum of its rounded lines: so whoever adds up the page gets its total.
 import { FIGURES, type Sum } from '../../../answers/src/statement/figures.js';
-import { divHalfAway } from '../../../core/src/amount.js';
+import { divHalfAway, largest } from '../../../core/src/amount.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import {
   type Energy,
@@ -42,9 +42,10 @@ const HUNDRED = 100n * 10n ** BigInt(PERCENT_DECIMALS);
 const sumOf = (all: readonly { readonly amount: bigint }[]): bigint =>
   all.reduce((sum, { amount }) => sum + amount, 0n);
 
+/** With `payment` "contract" neighbours are paid for what was traded: maybe more than flowed. */
 function energyOf(sum: Sum, name: Energy): bigint {
-  if (name === 'gridImportKwh') return sum.importWh - sum.boughtWh;
-  if (name === 'gridExportKwh') return sum.exportWh - sum.soldWh;
+  if (name === 'gridImportKwh') return largest(0n, sum.importWh - sum.boughtWh);
+  if (name === 'gridExportKwh') return largest(0n, sum.exportWh - sum.soldWh);
   return FIGURES[name].of(sum);
 }
 

@@ -25,13 +25,15 @@ const MEAN_DECIMALS = 4;
 
 const lines = (text: string): string => text.trim().split('\n').map(typed).join('<br>');
 
-/** The keys under which the template may have its address. */
-export const namesOf = ({ account, number, name }: Member): readonly string[] => [
-  ...[account, number, name],
-];
+/** The keys under which the template may have its address. Not its name: a home can take any. */
+export const namesOf = ({ account, number }: Member): readonly string[] => [account, number];
 
-function whom({ template: { address, words }, member }: Issued): string {
-  const key = namesOf(member).find((one) => Object.hasOwn(address, one));
+export const addressKeyOf = ({ address }: Template, member: Member): string | undefined =>
+  namesOf(member).find((one) => Object.hasOwn(address, one));
+
+function whom({ template, member }: Issued): string {
+  const { address, words } = template;
+  const key = addressKeyOf(template, member);
   const meter = `${typed(words.meter)} ${escaped(member.number)}`;
   return (
     `<div class="whom"><p>${lines(address[key ?? ''] ?? member.name)}</p>` +

@@ -8,10 +8,11 @@ import { wholeNumber } from '../arguments.js';
 import { csvText } from '../csvOut.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../print.js';
 import { makeFolder, writeText } from '../write.js';
+import type { Member } from './collect.js';
 import { invoiceOf } from './invoice.js';
-import { invoicePage, type Issued, namesOf } from './invoicePage.js';
+import { addressKeyOf, invoicePage, type Issued, namesOf } from './invoicePage.js';
 import { type BooksOptions, openBooks, titleOf } from './open.js';
-import { readTemplate } from './template.js';
+import { readTemplate, type Template } from './template.js';
 
 export interface InvoiceOptions extends BooksOptions {
   readonly template: string;
@@ -43,6 +44,24 @@ function listed(issued: Issued, file: string) {
 const TEXTS = ['number', 'name', 'meter', 'account', 'file'] as const;
 const AMOUNTS = ['total', 'tax', 'settled', 'due'] as const;
 
+/** Who moves in takes over the meter number: neither is to get the invoice of the other. */
+function checkAddresses(template: Template, members: readonly Member[], file: string): void {
+  const taken = new Map<string, string>();
+  for (const member of members) {
+    const key = addressKeyOf(template, member);
+    if (key === undefined) continue;
+    if (taken.has(key)) {
+      const both = `${taken.get(key)} and ${member.account}`;
+      const why = `meter ${key} was of ${both}: give their addresses by account`;
+      throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
+    }
+    taken.set(key, member.account);
+  }
+  const known = new Set(members.flatMap(namesOf));
+  for (const key of Object.keys(template.address))
+    if (!known.has(key)) printDiagnostic(`${file}: the address of "${key}" is on no invoice`);
+}
+
 export async function writeInvoices(options: InvoiceOptions): Promise<void> {
   const { out } = options;
   const template = readTemplate(options.template);
@@ -60,9 +79,7 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
       `${span.to} is not settled to its end, so amounts may still change: wait for that, or ` +
         'name an earlier time with --month',
     );
-  for (const key of Object.keys(template.address))
-    if (!members.some((member) => namesOf(member).includes(key)))
-      printDiagnostic(`${options.template}: the address of "${key}" is on no invoice`);
+  checkAddresses(template, members, options.template);
   makeFolder(out);
   const rows = members.map((member, i) => {
     const n = String(first + BigInt(i)).padStart(NUMBER_DIGITS, '0');

@@ -79,7 +79,7 @@ const form = z.strictObject({
     refund: text,
   }),
   line: z.array(line).max(MAX_LINES),
-  /** By account, meter number or name. */
+  /** By account or meter number. */
   address: z.record(z.string(), text).default({}),
 });
 export type Template = z.output<typeof form>;

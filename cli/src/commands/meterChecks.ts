@@ -1,6 +1,8 @@
 // `busbar meter list|compare`: which meters are silent, and which have counted something else than
 // the grid company says.
 import type { Command } from 'commander';
+import { added } from '../../../answers/src/statement/compose.js';
+import type { Sum } from '../../../answers/src/statement/figures.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import type { Member } from '../books/collect.js';
@@ -76,21 +78,23 @@ async function list(options: ListOptions): Promise<void> {
 
 interface Pair {
   readonly member: Member;
+  /** Of all homes that had its meter in those days: one may have moved out, the next one in. */
+  readonly sum: Sum;
   readonly meter: NamedMeter | undefined;
   readonly theirs: CompanyCount | undefined;
 }
 
-function compared({ member, meter, theirs }: Pair, ppm: bigint) {
+function compared({ member, sum, meter, theirs }: Pair, ppm: bigint) {
   const least = largest(BILLED_WH, BigInt(meter?.resolutionWh ?? 0));
   const side = (name: keyof CompanyCount) => {
-    const [ours, company] = [member.sum[name], theirs?.[name]];
+    const [ours, company] = [sum[name], theirs?.[name]];
     const differs = company !== undefined && isBeyond(ours, company, { ppm, least });
     return { chain: kWh(ours), company: company === undefined ? null : kWh(company), differs };
   };
   const [importKwh, exportKwh] = [side('importWh'), side('exportWh')];
   // A home without a roof needs no figure for what it fed in.
   const isTold = (['importWh', 'exportWh'] as const).every(
-    (name) => theirs !== undefined && (theirs[name] !== undefined || member.sum[name] <= least),
+    (name) => theirs !== undefined && (theirs[name] !== undefined || sum[name] <= least),
   );
   const differs = importKwh.differs || exportKwh.differs;
   return {
@@ -105,10 +109,12 @@ async function compare(file: string, options: CompareOptions): Promise<void> {
   const counts = readCompanyFile(file);
   const { client, books } = await openBooks(options);
   const meters = new Map((await metersOf(client)).map((one) => [one.participant, one]));
-  const rows = books.members.map((member) =>
-    compared({ member, meter: meters.get(member.account), theirs: counts.get(member.number) }, ppm),
-  );
-  const ours = new Set(rows.map(({ number }) => number));
+  const ours = new Map<string, readonly Sum[]>();
+  for (const { number, sum } of books.members) ours.set(number, [...(ours.get(number) ?? []), sum]);
+  const rows = books.members.map((member) => {
+    const [sum, theirs] = [added(ours.get(member.number) ?? []), counts.get(member.number)];
+    return compared({ member, sum, meter: meters.get(member.account), theirs }, ppm);
+  });
   const unknown = [...counts.keys()].filter((number) => !ours.has(number));
   const wrong = rows.filter(({ result }) => result !== 'agrees');
   if (options.json === true)
