@@ -18,7 +18,9 @@ const silentAt = Object.keys(CHANGES).map((day) => Date.parse(`${day}T01:00Z`));
 const life = { seed, silentAt, fromMs: Date.parse('2027-01-01T00:00+01:00'), periods: 365 * 96 };
 console.log(`seed ${seed}: ${life.periods} periods`);
 const household = new Household(life);
-household.live();
+household.live((day) => {
+  if (day % 30 === 0) console.error(`day ${day} after ${seconds()}`);
+});
 const listed = (of: object): string =>
   Object.entries(of)
     .map(([name, value]) => `${name} ${value}`)

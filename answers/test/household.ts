@@ -148,9 +148,12 @@ export class Household {
   }
 
   /** All of its periods, and blocks until the last one is settled. */
-  live(): void {
+  live(onDay?: (day: number) => void): void {
     const { periods } = this.#life;
-    for (let count = 1; count <= periods; count++) this.#period(count);
+    for (let count = 1; count <= periods; count++) {
+      this.#period(count);
+      if (count % PER_DAY === 0) onDay?.(count / PER_DAY);
+    }
     for (let more = 1n; more <= 3n; more++)
       this.view.block(this.#endOf(periods) + BLOCK_AT * 2n + more);
   }
