@@ -35,6 +35,8 @@ export interface Rules {
   readonly creditEnds: boolean;
   /** The genesis file may name one key as a centre and as a validator. */
   readonly centresMayValidate: boolean;
+  /** A correction is bounded, and counts in the markets that settle its meter (settlement 3.5f). */
+  readonly correctsByMeter: boolean;
   /** Letters in names and reasons. */
   readonly letters: Letters;
   /** Mechanisms and kinds of transactions that a later version brought: refused by name. */
@@ -66,6 +68,7 @@ const VERSION_2: Rules = {
   readmitsForGood: false,
   creditEnds: false,
   centresMayValidate: false,
+  correctsByMeter: false,
   letters: 'all',
   lacks: [...OF_VERSION_3, ...OF_VERSION_4, ...OF_VERSION_5],
 };
@@ -84,6 +87,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
     readmitsForGood: false,
     creditEnds: false,
     centresMayValidate: false,
+    correctsByMeter: false,
     letters: 'ascii',
     lacks: [...OF_VERSION_3, ...OF_VERSION_4, ...OF_VERSION_5],
   },
@@ -98,6 +102,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
     readmitsForGood: true,
     creditEnds: true,
     centresMayValidate: true,
+    correctsByMeter: true,
     lacks: [],
   },
 };

@@ -235,3 +235,23 @@ test('whatever is exchanged, rolls over or is silent: billed is what was used', 
     { numRuns: 25 },
   );
 });
+
+test('a correction without registers beside it cannot carry over more than a leaf holds', () => {
+  const params = { feedIn: '0.08', retail: '0.30', correctionDays: 1 };
+  const street = new MeterStreet('metered', { params });
+  for (let i = 1n; i <= 5n; i++) street.take([], 400n * PERIOD + i);
+  street.take([street.replace({ atMs: 400n * PERIOD, finalImportWh: 100n })]);
+  street.refuses('AMOUNT_RANGE', street.correct(400n, 2n ** 63n));
+  street.take([street.correct(400n, 90n)]);
+});
+
+test('settlement 3.5f: a correction counts in the market of the meter, whichever it names', () => {
+  const spot = { id: 'spot', mechanism: 'metered', params: { feedIn: '0.08', retail: '0.30' } };
+  const markets = [spot, { ...spot, id: 'slow', periodMs: 3_600_000 }];
+  const street = new MeterStreet('metered', {}, { markets });
+  for (const count of [1n, 2n, 3n, 4n, 5n]) street.end(count, 100n * count);
+  street.refuses('READING_FALLING', street.correct(4n, 40n, 'slow'));
+  street.refuses('READING_FALLING', street.correct(4n, 900n, 'slow'));
+  street.take([street.correct(4n, 450n, 'slow')]);
+  assert.deepEqual(street.imports(), [100n, 100n, 100n, 150n, 50n]);
+});

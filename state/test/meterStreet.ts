@@ -69,9 +69,9 @@ export class MeterStreet {
     return this.chain.tx(by, 'replaceMeter', body as BodyOf<'replaceMeter'>);
   }
 
-  correct(count: bigint, importWh: bigint): Tx {
+  correct(count: bigint, importWh: bigint, market = 'spot'): Tx {
     return this.chain.tx(centre, 'correct', {
-      ...{ market: 'spot', meter: this.chain.id(person('ann meter')), reason: 'misread' },
+      ...{ market, meter: this.chain.id(person('ann meter')), reason: 'misread' },
       ...{ endMs: (count * PERIOD) as ChainMs, importWh: importWh as WattHour },
       exportWh: 0n as WattHour,
     });

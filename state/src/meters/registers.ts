@@ -14,6 +14,9 @@ import { METER_FACTS, type MeterFacts, NO_FACTS } from './tables.js';
 /** Highest value of a register: 10^12 Wh; a meter that reaches it is replaced. */
 export const MAX_REGISTER_WH = 10n ** 12n;
 
+/** Most that a correction may count: far above any meter, and far below what a leaf can carry. */
+export const MAX_COUNTED_WH = 10n ** 15n;
+
 export interface Counts {
   readonly importWh: WattHour;
   readonly exportWh: WattHour;

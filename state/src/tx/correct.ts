@@ -5,21 +5,30 @@ import { assert } from '../../../core/src/assert.js';
 import type { ChainMs, PeriodIndex, WattHour } from '../../../core/src/amount.js';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
 import { RULES } from '../../../core/src/rules.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
-import { carrying, countedOf, type Counts, factsOf, mostCounted } from '../meters/registers.js';
+import {
+  carrying,
+  countedOf,
+  type Counts,
+  factsOf,
+  MAX_COUNTED_WH,
+  mostCounted,
+} from '../meters/registers.js';
 import { METER_FACTS, type MeterFacts } from '../meters/tables.js';
 import {
   ACCOUNTS,
   CLOSED,
   type CorrectionKey,
   CORRECTIONS,
+  type Meter,
   METERS,
   REGISTERS,
   SETTLEMENTS,
 } from '../schema.js';
-import { type CheckContext, isCentre, type TxRule } from './context.js';
+import { type CheckContext, isCentre, isEnrolled, type TxRule } from './context.js';
 
 /** A settled period of a meter waits to be settled again; one that is not settled needs nothing. */
 export function enqueueCorrection(
@@ -35,25 +44,52 @@ export function enqueueCorrection(
   world.set(CORRECTIONS, key, { reason });
 }
 
+/** A period that ends or begins at the moment of a correction. */
+interface Side {
+  readonly market: MarketConfig;
+  readonly period: PeriodIndex;
+}
+
+function sidesIn(market: MarketConfig, endMs: bigint): readonly Side[] {
+  if (endMs % market.periodMs !== 0n) return [];
+  const begun = endMs / market.periodMs;
+  return [begun - 1n, begun].map((period) => ({ market, period: period as PeriodIndex }));
+}
+
+/**
+ * Those of the market that was named, and of any other that settles the meter there: registers
+ * belong to no market, and a period whose ends were not compared could get less than no energy.
+ */
+function sidesOf(
+  { world, chain }: CheckContext,
+  { meter, named }: { readonly meter: Meter; readonly named: MarketConfig },
+  endMs: bigint,
+): readonly Side[] {
+  const others = RULES[chain.version].correctsByMeter
+    ? chain.markets.filter(({ id }) => id !== named.id)
+    : [];
+  const settles = ({ market, period }: Side): boolean =>
+    isEnrolled(chain, meter, { market, period }) ||
+    world.get(SETTLEMENTS, { market: market.id, period, account: meter.participant }) !== undefined;
+  return [...sidesIn(named, endMs), ...others.flatMap((of) => sidesIn(of, endMs)).filter(settles)];
+}
+
 /** Why the registers cannot be those of that moment, by those that stand before and after. */
 function checkNeighbours(
-  context: CheckContext,
+  { world }: CheckContext,
   { body }: TxOf<'correct'>,
-  periodMs: bigint,
+  sides: readonly Side[],
 ): ErrorCode | undefined {
-  const { world } = context;
-  // At the first moment of the chain none has ended.
-  if (body.endMs < periodMs) return 'READING_PERIOD';
   const meter = world.get(ACCOUNTS, body.meter);
   if (meter === undefined) return 'UNKNOWN_METER';
   const facts = factsOf(world, body.meter);
-  const at = (endMs: bigint) =>
-    world.get(REGISTERS, { meter: body.meter, endMs: endMs as ChainMs });
-  const [before, after] = [at(body.endMs - periodMs), at(body.endMs + periodMs)];
-  for (const [from, to] of [
-    [before, body],
-    [body, after],
-  ]) {
+  const at = (endMs: bigint): Counts | undefined =>
+    endMs === body.endMs
+      ? body
+      : world.get(REGISTERS, { meter: body.meter, endMs: endMs as ChainMs });
+  for (const { market, period } of sides) {
+    const { periodMs } = market;
+    const [from, to] = [at(period * periodMs), at((period + 1n) * periodMs)];
     if (from === undefined || to === undefined) continue;
     if (to.importWh < from.importWh || to.exportWh < from.exportWh) return 'READING_FALLING';
     const tooMuch =
@@ -87,7 +123,12 @@ export const correct: TxRule<'correct'> = (context, tx) => {
   const old = world.get(REGISTERS, key);
   if (old === undefined) return 'NOT_FOUND';
   if (old.importWh === body.importWh && old.exportWh === body.exportWh) return 'READING_REPLAYED';
-  const refusal = checkNeighbours(context, tx, market.periodMs);
+  // At the first moment of the chain none has ended.
+  if (body.endMs < market.periodMs) return 'READING_PERIOD';
+  const isHuge = body.importWh > MAX_COUNTED_WH || body.exportWh > MAX_COUNTED_WH;
+  if (isHuge && RULES[chain.version].correctsByMeter) return 'AMOUNT_RANGE';
+  const sides = sidesOf(context, { meter, named: market }, body.endMs);
+  const refusal = checkNeighbours(context, tx, sides);
   if (refusal !== undefined) return refusal;
   const facts = factsOf(world, body.meter);
   const isNewest = meter.endMs === body.endMs;
@@ -104,10 +145,7 @@ export const correct: TxRule<'correct'> = (context, tx) => {
     if (isNewest && isJustReplaced)
       world.set(METER_FACTS, body.meter, carrying(facts, meter, registers));
     else if (isNewest) world.set(METERS, body.meter, { ...meter, ...shown });
-    const ended = body.endMs / market.periodMs - 1n;
-    for (const period of [ended, ended + 1n]) {
-      const settled = { market: body.market, period: period as PeriodIndex, meter: body.meter };
-      enqueueCorrection({ world }, settled, body.reason);
-    }
+    for (const { market: of, period } of sides)
+      enqueueCorrection({ world }, { market: of.id, period, meter: body.meter }, body.reason);
   };
 };
