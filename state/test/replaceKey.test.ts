@@ -139,6 +139,15 @@ test('a meter has its new key at once, and goes on from its registers', () => {
   assert.deepEqual(chain.world().get(KEYS, heir.key)?.account, chain.id(meter));
 });
 
+test('what the old key of a meter signed is not vouched for by who holds the new one', () => {
+  const street = new KeyStreet();
+  const meter = person('ann meter');
+  street.end(1n, 100n);
+  street.take([street.replaceKey(meter), street.describe({ keyHolder: 'operator' })]);
+  const facts = street.chain.world().get(METER_FACTS, street.chain.id(meter));
+  assert.equal(facts?.heldSinceMs, street.chain.at.parent.timeMs);
+});
+
 test('only a centre asks, and only for homes and meters that have no vote', () => {
   const street = new KeyStreet();
   const join = street.chain.tx(ann, 'join', JOIN);

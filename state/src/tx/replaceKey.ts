@@ -8,6 +8,7 @@ import { checkKey } from '../../../core/src/ed25519.js';
 import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import { KEY_NOTICE_MS } from '../../../core/src/limits.js';
 import { allValidators, validatorIn } from '../changes/set.js';
+import { factsOf } from '../meters/registers.js';
 import { METER_FACTS } from '../meters/tables.js';
 import { type Account, ACCOUNTS, KEY_CHANGES, KEYS } from '../schema.js';
 import { isKeyUsed } from './admit.js';
@@ -25,10 +26,8 @@ function putKey({ world, timeMs }: CheckContext, { id, account, publicKey }: Rep
   world.set(KEYS, publicKey, { account: id });
   world.set(ACCOUNTS, id, { ...account, publicKey });
   if (account.role !== 'meter') return world.delete(KEY_CHANGES, id);
-  const facts = world.get(METER_FACTS, id);
-  // Who held the old key says nothing of the new one.
-  if (facts !== undefined)
-    world.set(METER_FACTS, id, { ...facts, keyHolder: 'unknown', heldSinceMs: timeMs });
+  // Who held the old key says nothing of the new one, nor the other way round.
+  world.set(METER_FACTS, id, { ...factsOf(world, id), keyHolder: 'unknown', heldSinceMs: timeMs });
 }
 
 export const replaceKey: TxRule<'replaceKey'> = (context, { body: { account: id, publicKey } }) => {
