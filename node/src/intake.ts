@@ -24,6 +24,7 @@ import type { Executor } from './executor.js';
 import { Journal } from './journal.js';
 import type { Mempool } from './mempool.js';
 import type { Counters, Links, NodeClock } from './ports.js';
+import { hasOldSignature, otherKeyOf, type Signed } from './replacedKeys.js';
 import type { SignatureMemory } from './signatures.js';
 import type { BlockStore } from './store/store.js';
 import type { SubmitResult } from '../../answers/src/view.js';
@@ -51,10 +52,7 @@ interface Offer {
   readonly answer: ((result: SubmitResult) => void) | undefined;
 }
 
-interface Candidate extends Offer {
-  readonly tx: Tx;
-  readonly key: PublicKey;
-}
+interface Candidate extends Offer, Signed {}
 
 type Passed = 'accepted' | 'unknown';
 
@@ -155,6 +153,8 @@ export class Intake {
       const { tx, answer } = candidate;
       // In a block that became final meanwhile: here it would wait until its window ends.
       if (hasTipMoved && isInChain(world, tx.id)) answer?.({ id: tx.id, status: 'accepted' });
+      else if (hasTipMoved && hasOldSignature(this.#needs.executor.world(), candidate))
+        this.#refuse(candidate, 'BAD_SIGNATURE', tx);
       else if (this.#isProven(candidate, world)) good.push(candidate);
     }
     const nowMs = this.#needs.clock.monotonicMs();
@@ -239,7 +239,7 @@ export class Intake {
     if (refusal !== undefined) return this.#refuse(offer, refusal, tx);
     const key = world.get(ACCOUNTS, tx.sender)?.publicKey;
     if (key === undefined) return this.#refuse(offer, 'UNKNOWN_SENDER', tx);
-    return { bytes, answer: offer.answer, tx, key };
+    return { bytes, answer: offer.answer, tx, key, otherKey: otherKeyOf(world, tx) };
   }
 
   #refuse(offer: Offer, code: ErrorCode, tx: Tx | undefined): undefined {

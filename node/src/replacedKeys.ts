@@ -2,7 +2,7 @@
 // to leave the mempool: whatever waits there is taken as well signed, and a validator would hold it
 // against proposers that leave it out (consensus 6.3).
 import { equalBytes } from '../../core/src/bytes.js';
-import type { AccountId } from '../../core/src/ids.js';
+import type { AccountId, PublicKey } from '../../core/src/ids.js';
 import type { Tx } from '../../core/src/tx.js';
 import { ACCOUNTS } from '../../state/src/schema.js';
 import type { World } from '../../state/src/world.js';
@@ -13,6 +13,28 @@ function signersOf(tx: Tx): readonly AccountId[] {
   if (tx.kind === 'list') return [tx.body.seller, tx.body.buyer];
   const household = tx.kind === 'join' ? tx.body.creditOf : undefined;
   return household === undefined ? [tx.sender] : [tx.sender, household];
+}
+
+/** Of the one who signs it besides its sender; undefined: nobody does. */
+export function otherKeyOf(world: World, tx: Tx): PublicKey | undefined {
+  if (tx.kind !== 'list' && tx.kind !== 'join') return undefined;
+  const other = signersOf(tx).find((id) => !equalBytes(id, tx.sender));
+  return other && world.get(ACCOUNTS, other)?.publicKey;
+}
+
+/** A transaction with the keys by which it was verified. */
+export interface Signed {
+  readonly tx: Tx;
+  readonly key: PublicKey;
+  readonly otherKey: PublicKey | undefined;
+}
+
+/** One of them was replaced since, when it was not in the mempool yet. */
+export function hasOldSignature(world: World, { tx, key, otherKey }: Signed): boolean {
+  const isGone = (old: PublicKey | undefined, now: PublicKey | undefined): boolean =>
+    old !== undefined && now !== undefined && !equalBytes(old, now);
+  const own = world.get(ACCOUNTS, tx.sender)?.publicKey;
+  return isGone(key, own) || isGone(otherKey, otherKeyOf(world, tx));
 }
 
 /** `world`: after the final block with these transactions. */

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs, Money } from '../../core/src/amount.js';
 import { verifyStrict } from '../../core/src/ed25519.js';
+import type { Tx } from '../../core/src/tx.js';
 import { Pairs } from '../../state/test/bilateral.js';
-import { person, REAL, TestChain, testGenesis } from '../../state/test/harness.js';
+import { PERIOD, person, REAL, TestChain, testGenesis } from '../../state/test/harness.js';
+import { readingOf } from '../../state/test/trade.js';
 import type { Executor } from '../src/executor.js';
 import type { VerifyItem } from '../src/crypto/verifier.js';
 import { Intake, type IntakeNeeds } from '../src/intake.js';
@@ -83,6 +85,25 @@ test('what a block made final while its signature was verified does not wait', a
     [second.id],
   );
   assert.equal(added, 1);
+});
+
+test('what was verified by a key that a block replaced meanwhile does not wait', async () => {
+  const chain = new TestChain(testGenesis(['ann', 'bob']));
+  const meter = person('ann meter');
+  const body = { market: '', account: chain.id(meter), publicKey: person('new').key };
+  const replace = chain.tx(person('centre'), 'replaceKey', body);
+  chain.block(PERIOD + 1n, []);
+  const [old, other] = ['ann', 'bob'].map((name) =>
+    readingOf(chain, name, { end: PERIOD, imp: 5n, exp: 0n }),
+  ) as [Tx, Tx];
+  const mempool = new Mempool(10);
+  const intake = intakeOf(chain, { mempool, onVerify: () => chain.block(PERIOD + 2n, [replace]) });
+  const [answer] = await Promise.all([old, other].map(({ bytes }) => intake.submit(bytes)));
+  assert.deepEqual(answer, { id: old.id, status: 'rejected', code: 'BAD_SIGNATURE' });
+  assert.deepEqual(
+    [...mempool.candidates()].map(({ id }) => id),
+    [other.id],
+  );
 });
 
 test('a listing that the other party has not signed goes no further', async () => {
