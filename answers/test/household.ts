@@ -142,7 +142,12 @@ export class Household {
   }
 
   #block(count: number, txs: readonly Tx[], refusals: readonly ErrorCode[] = []): void {
-    const { refused } = this.view.block(this.#endOf(count) + BLOCK_AT, txs);
+    let timeMs = this.#endOf(count) + BLOCK_AT;
+    let built = this.view.block(timeMs, txs);
+    // The corrections of a long gap fill blocks; in a node what is sent waits for the next one.
+    while (built.txs.length + built.refused.length < txs.length)
+      built = this.view.block(++timeMs, txs);
+    const { refused } = built;
     const told = `seed ${this.#life.seed}, period ${count}`;
     assert.deepEqual([told, ...refused.map(({ code }) => code)], [told, ...refusals]);
   }
