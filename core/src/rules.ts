@@ -37,6 +37,8 @@ export interface Rules {
   readonly centresMayValidate: boolean;
   /** A correction is bounded, and counts in the markets that settle its meter (settlement 3.5f). */
   readonly correctsByMeter: boolean;
+  /** A period that was passed over is settled when a reading tells of energy in it. */
+  readonly settlesLate: boolean;
   /** Letters in names and reasons. */
   readonly letters: Letters;
   /** Mechanisms and kinds of transactions that a later version brought: refused by name. */
@@ -69,6 +71,7 @@ const VERSION_2: Rules = {
   creditEnds: false,
   centresMayValidate: false,
   correctsByMeter: false,
+  settlesLate: false,
   letters: 'all',
   lacks: [...OF_VERSION_3, ...OF_VERSION_4, ...OF_VERSION_5],
 };
@@ -88,6 +91,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
     creditEnds: false,
     centresMayValidate: false,
     correctsByMeter: false,
+    settlesLate: false,
     letters: 'ascii',
     lacks: [...OF_VERSION_3, ...OF_VERSION_4, ...OF_VERSION_5],
   },
@@ -103,6 +107,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
     creditEnds: true,
     centresMayValidate: true,
     correctsByMeter: true,
+    settlesLate: true,
     lacks: [],
   },
 };

@@ -18,7 +18,15 @@ import { type AuctionRule, hasTwoPrices } from '../../market/src/neighbourhood/a
 import { marketOf } from '../src/chain.js';
 import type { EntryType } from '../src/ledger/ledger.js';
 import { DELIVERY_PERIODS } from '../src/markets/reputation/tables.js';
-import { ACCOUNTS, ARREARS, CORRECTIONS, PERIODS, POSITIONS, SETTLEMENTS } from '../src/schema.js';
+import {
+  ACCOUNTS,
+  ARREARS,
+  CORRECTIONS,
+  PERIODS,
+  POSITIONS,
+  SETTLEMENTS,
+  SETTLING,
+} from '../src/schema.js';
 import { NOTED } from '../src/totals/tables.js';
 import type { Built } from '../src/transition.js';
 import { bondOf } from '../src/tx/locks.js';
@@ -129,7 +137,9 @@ export class TotalsAudit {
 
   private isQuiet(): boolean {
     const world = this.chain.world();
-    const waits = [NOTED, CORRECTIONS].some((table) => world.entries(table as never).length > 0);
+    const waits = [NOTED, CORRECTIONS, SETTLING].some(
+      (table) => world.entries(table as never).length > 0,
+    );
     const open = world.entries(PERIODS).some(({ value }) => value.sealed + value.trades > 0);
     const unpaid = world
       .entries(DELIVERY_PERIODS)

@@ -297,18 +297,18 @@ test('work: a block takes exactly the prefix that fits, and at least one step', 
   assert.equal(stepsOf(late.build(PAY, [], { round: 4 })).length, 2);
 });
 
-test('no reading revives a period whose moved deadline has passed', () => {
+test('no reading without energy revives a period whose moved deadline has passed', () => {
   const chain = chainOf(['ann', 'bob']);
   const back = 2n * PERIOD - 1n;
   chain.block(back);
   const deadline = back + 600_000n;
   assert.equal(chain.world().entries(PERIODS)[0]?.value.settleAtMs, deadline);
-  const late = readingOf(chain, 'ann', { end: PERIOD, imp: 500n, exp: 0n });
+  const late = readingOf(chain, 'ann', { end: PERIOD, imp: 0n, exp: 0n });
   chain.block(deadline, [late]);
   const world = chain.world();
   assert.equal(
     world.get(REGISTERS, { meter: late.sender, endMs: PERIOD as ChainMs })?.importWh,
-    500n,
+    0n,
   );
   const period = world.entries(PERIODS).find(({ key }) => key.period === 0n);
   assert.equal(period?.value.readings, 0);

@@ -349,6 +349,8 @@ class Town {
     const made = plan?.side === 'sell' ? (plan.wh * BigInt(90 + roll(20))) / 100n : exp;
     const now = { imp: meter.imp + used + bent, exp: meter.exp + made };
     if (now.imp < 0n) now.imp = 0n;
+    // Each period with energy is settled, and the model takes all steps in one block.
+    if (gap > 16n * PERIOD) Object.assign(now, { imp: meter.imp, exp: meter.exp });
     const draft = readingOf(this.chain, name, { end, ...now, sequence: seq });
     const tx = this.at(draft as never, `${name} meter`, ms);
     return [{ tx, model: { kind: 'reading', who: name, endMs: end, ...now, seq } }];
@@ -421,6 +423,7 @@ test('consensus 8.6: new rules in the middle of trading lose nobody anything', (
       const town = new Town(spec, format);
       for (const [i, block] of list.entries()) {
         if (i === after) town.chain.upgrade();
+        town.model.settlesLate = i >= after;
         town.block(block);
       }
       assertRestores(town.chain);

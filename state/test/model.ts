@@ -29,6 +29,8 @@ export class Model {
   readonly credits = new Map<string, Credit>();
   issued = 0n;
   redeemed = 0n;
+  /** As the rules of the chain have it now. */
+  settlesLate = true;
   private readonly rules: ModelRules;
   private readonly homes: readonly ModelHome[];
   private readonly meters = new Map<string, Meter>();
@@ -332,8 +334,8 @@ export class Model {
     this.owe(from, to, amount - paid);
   }
 
-  private fillGap(tx: Extract<ModelTx, { kind: 'reading' }>, meter: Meter): void {
-    const { periodMs } = this.rules;
+  private fillGap(tx: Extract<ModelTx, { kind: 'reading' }>, meter: Meter, ms: bigint): void {
+    const { periodMs, deadlineMs } = this.rules;
     const home = this.homes.find((h) => h.name === tx.who) as ModelHome;
     const count = (tx.endMs - meter.endMs) / periodMs;
     for (let i = 1n; i <= count; i++) {
@@ -342,6 +344,12 @@ export class Model {
       meter.at.set(endMs, { imp: spread(meter.imp, tx.imp), exp: spread(meter.exp, tx.exp) });
       const period = endMs / periodMs - 1n;
       if (this.periods.get(period)?.lines.has(tx.who)) this.waiting.push({ period, home });
+      if (!this.settlesLate || (tx.imp === meter.imp && tx.exp === meter.exp)) continue;
+      const p = this.period(period, ms);
+      if (p.ordered || p.readings > 0) continue;
+      if (ms >= p.settleMs) p.settleMs = ms + deadlineMs;
+      p.done.delete('settle');
+      if (i < count) p.readings = 1;
     }
     const rank = ({ home: h }: { home: ModelHome }): number => h.meterRank;
     this.waiting.sort((a, b) => Number(a.period - b.period) || rank(a) - rank(b));
@@ -468,7 +476,7 @@ export class Model {
     const [more, back] = [imp - meter.imp, exp - meter.exp];
     if (more < 0n || back < 0n || more > most(home.importW) || back > most(home.exportW))
       return false;
-    this.fillGap(tx, meter);
+    this.fillGap(tx, meter, ms);
     Object.assign(meter, { endMs, imp, exp, seq });
     meter.at.set(endMs, { imp, exp });
     const p = this.period(endMs / periodMs - 1n, ms);

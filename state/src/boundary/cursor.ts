@@ -11,6 +11,7 @@ import {
   type CursorRecord,
   ENROLLED,
   EXPIRE_EVERY_MS,
+  hasSubstance,
   type PeriodKey,
   type PeriodRecord,
   PERIODS,
@@ -95,9 +96,6 @@ function stepsOf(market: MarketConfig, key: PeriodKey, p: PeriodRecord): readonl
   if (hasSubstance(p)) steps.push(due('settle', p.settleAtMs));
   return steps;
 }
-
-/** Something of the period is at stake: an order, a trade, a lock or a reading. */
-const hasSubstance = (p: PeriodRecord): boolean => p.sealed > 0 || p.trades > 0 || p.readings > 0;
 
 /** Whether the cursor stands at the step or behind it. */
 export function hasPassed(world: World, step: Omit<Due, 'part' | 'timeMs'> & { timeMs: bigint }) {

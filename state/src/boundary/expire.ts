@@ -10,6 +10,7 @@ import {
   DELIVERIES,
   OLD_SETTLEMENTS,
   EXPIRE_EVERY_MS,
+  hasSubstance,
   type PeriodKey,
   periodGroup,
   PERIODS,
@@ -137,7 +138,6 @@ function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
 /** Periods that an outage gave a later deadline, and that no reading reached until then. */
 function* emptyPeriods(world: World, market: MarketConfig, now: bigint): Iterable<() => void> {
   for (const { key, value } of world.entries(PERIODS, market.id)) {
-    const empty = value.sealed === 0 && value.readings === 0 && value.trades === 0;
-    if (empty && value.settleAtMs < now) yield () => world.delete(PERIODS, key);
+    if (!hasSubstance(value) && value.settleAtMs < now) yield () => world.delete(PERIODS, key);
   }
 }

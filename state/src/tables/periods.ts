@@ -49,6 +49,10 @@ export const PERIODS = table({
   about: 'key: market, delivery period. Counts, status, whether it is void.',
 });
 export type PeriodRecord = ValueOf<typeof PERIODS.value>;
+
+/** Something of the period is at stake: an order, a trade, a lock or a reading. */
+export const hasSubstance = (p: PeriodRecord): boolean =>
+  p.sealed > 0 || p.trades > 0 || p.readings > 0;
 export type PeriodKey = KeyOf<typeof PERIODS>;
 export const periodGroup = (k: PeriodKey): string => `${k.market}/${k.period}`;
 

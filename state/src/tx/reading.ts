@@ -9,6 +9,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
+import { settleAfterAll } from '../meters/passedOver.js';
 import { checkRegisters, countedOf, factsOf, rolledOver } from '../meters/registers.js';
 import { METER_FACTS, type MeterFacts } from '../meters/tables.js';
 import { CLOSED, type Meter, METERS, PERIODS, REGISTERS, type Registers } from '../schema.js';
@@ -120,6 +121,7 @@ export function fillGap(context: ApplyContext, gap: GapOf, to: Reading): void {
   // A meter that came from a market with other periods, or back after all was forgotten.
   if (!isOfMarket || gapMs > BigInt(market.params.correctionDays) * CHAIN_DAY_MS) return;
   const from = countedOf(facts, meter);
+  const hasEnergy = to.importWh > from.importWh || to.exportWh > from.exportWh;
   for (let period = meter.endMs / periodMs; period < to.endMs / periodMs; period++) {
     const endMs = ((period + 1n) * periodMs) as ChainMs;
     const spread = (first: bigint, last: bigint): WattHour =>
@@ -137,6 +139,8 @@ export function fillGap(context: ApplyContext, gap: GapOf, to: Reading): void {
       );
     const key = { market: market.id, period: period as PeriodIndex, meter: meterId };
     enqueueCorrection(context, key, 'late reading');
+    if (hasEnergy)
+      settleAfterAll(context, { meter, market, period: key.period, isSpread: endMs < to.endMs });
   }
 }
 

@@ -1,0 +1,38 @@
+// A period in which nobody bid and no meter was read is passed over, so that a long outage leaves
+// no pile of steps (consensus 5a.6f). Energy that turns out to have flown in it has to be paid all
+// the same: the period gets another deadline, as after an outage (meters-and-grid "Missing").
+import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { RULES } from '../../../core/src/rules.js';
+import { goneBy } from '../boundary/expire.js';
+import { marketOf } from '../chain.js';
+import { CLOSED, hasSubstance, type Meter, PERIODS } from '../schema.js';
+import { type CheckContext, isEnrolled } from '../tx/context.js';
+import { openPeriod } from '../tx/orders.js';
+
+export interface CountedIn {
+  readonly meter: Meter;
+  readonly market: MarketConfig;
+  readonly period: PeriodIndex;
+  /** No reading of its own will say that something is at stake in it. */
+  readonly isSpread: boolean;
+}
+
+/** Sees to it that a period in which a meter has counted energy is settled, once. */
+export function settleAfterAll({ world, chain, timeMs }: CheckContext, at: CountedIn): void {
+  const { meter, market, period, isSpread } = at;
+  const key = { market: market.id, period };
+  if (!RULES[chain.version].settlesLate || world.get(CLOSED, key) !== undefined) return;
+  if (marketOf(chain, market.id, period) === undefined || !isEnrolled(chain, meter, at)) return;
+  const record = openPeriod(world, market, key);
+  const isPassed = timeMs >= record.settleAtMs;
+  if (hasSubstance(record) || !(isPassed || isSpread)) return;
+  const settleAtMs = isPassed ? timeMs + market.params.readingDeadlineMs : record.settleAtMs;
+  // One that is so old may have been settled and forgotten.
+  if (period <= (goneBy(market, settleAtMs) ?? -1n)) return;
+  world.set(PERIODS, key, {
+    ...record,
+    readings: isSpread ? 1 : 0,
+    settleAtMs: settleAtMs as ChainMs,
+  });
+}
