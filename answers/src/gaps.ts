@@ -7,8 +7,7 @@ import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { MAX_BILL_PERIODS } from '../../core/src/limits.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { netOf } from '../../core/src/totals.js';
-import { goneBy } from '../../state/src/boundary/expire.js';
-import { firstPeriodFrom } from '../../state/src/boundary/timing.js';
+import { firstPeriodFrom, goneBy } from '../../state/src/boundary/timing.js';
 import { marketOf } from '../../state/src/chain.js';
 import {
   OLD_SETTLEMENTS,

@@ -2,7 +2,7 @@
 // and old versions of grid data; who asks for one of those must not be told that nothing has
 // happened. So what goes leaves a note of its period beside the state.
 import { concatBytes, u64be, utf8ToBytes } from '../../core/src/bytes.js';
-import { goneBy } from '../../state/src/boundary/expire.js';
+import { goneBy } from '../../state/src/boundary/timing.js';
 import type { Chain } from '../../state/src/chain.js';
 import { GRID_DATA } from '../../state/src/markets/reputation/tables.js';
 import { CLOSED, type PeriodKey } from '../../state/src/schema.js';

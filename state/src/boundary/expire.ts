@@ -1,7 +1,6 @@
 // expire: forgets transaction ids whose window has ended, settled periods that corrections can no
 // longer reach, and offers whose time is over (consensus 5a.5, settlement 3.5). A long step, in
 // parts: what one part has removed the next does not find.
-import type { PeriodIndex } from '../../../core/src/amount.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { RULES } from '../../../core/src/rules.js';
@@ -33,7 +32,7 @@ import { lapsedOffers, oldListings, soldRights } from '../markets/bilateral/forg
 import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import type { StepContext, StepResult } from './step.js';
-import { periodTimes } from './timing.js';
+import { keepMs, periodTimes } from './timing.js';
 
 /** Leaves that one part removes; each is far less work than an order. */
 const PART_LEAVES = 4096;
@@ -88,15 +87,6 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   const longest = keep.reduce((most, ms) => (ms > most ? ms : most), 0n);
   for (const group of world.oldGroups(REGISTERS, now - longest + 1n))
     yield* removals(world, REGISTERS, group.toString());
-}
-
-/** How long what settlement read stays in the state (settlement 3.5). */
-const keepMs = (market: MarketConfig): bigint => BigInt(market.params.correctionDays) * 86_400_000n;
-
-/** The newest period that may be gone from the state by a time; undefined: none is. */
-export function goneBy(market: MarketConfig, timeMs: bigint): PeriodIndex | undefined {
-  const period = (timeMs - keepMs(market)) / market.periodMs - 1n;
-  return period < 0n ? undefined : (period as PeriodIndex);
 }
 
 function* ofOneLeaf(actions: Iterable<() => void>): Iterable<Removal> {

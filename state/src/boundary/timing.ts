@@ -93,3 +93,13 @@ export const firstPeriodFrom = (market: MarketConfig, time: bigint): PeriodIndex
 
 /** Whole Wh that a connection of so many W can carry in a period (settlement 2.1). */
 export const mostWh = (watts: bigint, ms: bigint): bigint => (watts * ms) / 3_600_000n;
+
+/** How long what settlement read stays in the state (settlement 3.5). */
+export const keepMs = (market: MarketConfig): bigint =>
+  BigInt(market.params.correctionDays) * 86_400_000n;
+
+/** The newest period that may be gone from the state by a time; undefined: none is. */
+export function goneBy(market: MarketConfig, timeMs: bigint): PeriodIndex | undefined {
+  const period = (timeMs - keepMs(market)) / market.periodMs - 1n;
+  return period < 0n ? undefined : (period as PeriodIndex);
+}

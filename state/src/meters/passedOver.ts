@@ -4,7 +4,7 @@
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { RULES } from '../../../core/src/rules.js';
-import { goneBy } from '../boundary/expire.js';
+import { goneBy } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
 import { CLOSED, hasSubstance, type Meter, PERIODS } from '../schema.js';
 import { type CheckContext, isEnrolled } from '../tx/context.js';
