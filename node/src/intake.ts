@@ -13,7 +13,7 @@ import { Slab } from '../../core/src/slab.js';
 import { decodeTx, overBytes, type Tx } from '../../core/src/tx.js';
 import { consentIn } from '../../state/src/changes/consent.js';
 import { countersignatureOf } from '../../state/src/markets/bilateral/list.js';
-import { notOffered, payeeOf } from '../../state/src/tx/offered.js';
+import { notOffered, payeeOf, strayCorrection } from '../../state/src/tx/offered.js';
 import { type Admission, admissionRefusal } from '../../state/src/tx/rules.js';
 import { isInChain } from '../../state/src/tx/replay.js';
 import { ACCOUNTS } from '../../state/src/schema.js';
@@ -235,6 +235,7 @@ export class Intake {
     const refusal =
       (offer.answer && withdrawn(world, tx)) ??
       admissionRefusal({ world, ...this.#times() }, tx) ??
+      (offer.answer && strayCorrection(world, tx)) ??
       mempool.refusal(tx);
     if (refusal !== undefined) return this.#refuse(offer, refusal, tx);
     const key = world.get(ACCOUNTS, tx.sender)?.publicKey;

@@ -147,6 +147,25 @@ test('not offered any more: refused to a client, taken of a peer and in a block'
   assert.deepEqual(chain.block(1000n, [admit, pay]).refused, []);
 });
 
+test('a correction is taken for the markets of its meter alone', async () => {
+  const params = { feedIn: '0.08', retail: '0.30' };
+  const markets = ['spot', 'other'].map((id) => ({ id, mechanism: 'metered', params }));
+  const chain = new TestChain(testGenesis(['ann'], { markets, format: 4 }));
+  const body = { meter: chain.id(person('ann meter')), endMs: 900_000n, reason: 'misread' };
+  chain.block(900_001n, [readingOf(chain, 'ann', { end: 900_000n, imp: 5n, exp: 0n })]);
+  const codeIn = async (market: string) => {
+    const tx = chain.tx(person('centre'), 'correct', {
+      market,
+      ...body,
+      importWh: 1n,
+      exportWh: 0n,
+    } as never);
+    const result = await intakeOf(chain, { mempool: new Mempool(10) }).submit(tx.bytes);
+    return result.status === 'rejected' && result.code;
+  };
+  assert.deepEqual([await codeIn('other'), await codeIn('spot')], ['NOT_ENROLLED', false]);
+});
+
 test('a stop waits for what is being verified, and the rest is told to ask later', async () => {
   const chain = new TestChain(testGenesis(['ann', 'bob']));
   const transfer = (amount: number) =>

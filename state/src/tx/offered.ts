@@ -3,6 +3,8 @@
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { Tx } from '../../../core/src/tx.js';
+import { METERS } from '../schema.js';
+import type { World } from '../world.js';
 
 type Offered = Pick<Tx, 'kind' | 'body'>;
 
@@ -22,4 +24,16 @@ export function notOffered(tx: Offered, payeeRole: string | undefined): ErrorCod
   // The account would be open for good, and no validator: the set is that of genesis.
   const isValidator = tx.kind === 'admit' && 'role' in tx.body && tx.body.role === 'validator';
   return isValidator ? 'VALIDATORS_FIXED' : undefined;
+}
+
+/**
+ * Rules before version 5 compare a correction with the registers of the market that it names, and
+ * those of another market than the meter's could stop the chain (settlement 3.5f).
+ */
+export function strayCorrection(world: World, tx: Tx): ErrorCode | undefined {
+  if (tx.kind !== 'correct') return undefined;
+  const meter = world.get(METERS, tx.body.meter);
+  return [meter?.market, meter?.previousMarket].includes(tx.body.market)
+    ? undefined
+    : 'NOT_ENROLLED';
 }
