@@ -1,5 +1,6 @@
 // The gaps of a meter for its owner: when, why, what they cost, and what came back.
 import type { ResultOf } from '../../answers/src/client.js';
+import type { Caller } from '../../answers/src/statement/build.js';
 import { printMinimal } from '../../core/src/decimal.js';
 import type { AccountAt } from './accountPage.js';
 import { timeOf } from './chainTime.js';
@@ -10,7 +11,10 @@ type Gap = Gaps['gaps'][number];
 
 /** Of all pages; chain ms. */
 export async function gapsOf(
-  { client, page: { account } }: AccountAt,
+  {
+    client,
+    page: { account },
+  }: { readonly client: Caller; readonly page: { readonly account: string } },
   span: { readonly from?: string; readonly to?: string },
 ): Promise<Gaps> {
   let page = await client.call('meter_gaps', { account, ...span });
@@ -25,11 +29,19 @@ export async function gapsOf(
   return { since, measured: String(measured), gaps };
 }
 
+export const QUALITIES = ['measured', 'substituted', 'corrected'] as const;
+export type Quality = Readonly<Record<(typeof QUALITIES)[number], number>>;
+
 /** How many periods have which quality. */
-export function qualityText({ measured, gaps }: Gaps): string {
+export function qualityOf({ measured, gaps }: Gaps): Quality {
   const count = (waits: boolean): number =>
     gaps.reduce((sum, gap) => sum + (gap.waits === waits ? Number(gap.periods) : 0), 0);
-  return `${measured} periods measured, ${count(true)} substituted, ${count(false)} corrected`;
+  return { measured: Number(measured), substituted: count(true), corrected: count(false) };
+}
+
+export function qualityText(gaps: Gaps): string {
+  const { measured, substituted, corrected } = qualityOf(gaps);
+  return `${measured} periods measured, ${substituted} substituted, ${corrected} corrected`;
 }
 
 const WHY = {

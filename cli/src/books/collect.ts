@@ -15,6 +15,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { amountsBy, backOf } from '../../../core/src/totals.js';
 import { accountsOf, nameOfHome } from '../allPages.js';
 import type { Parameters } from '../client.js';
+import { gapsOf, type Quality, qualityOf } from '../gaps.js';
 
 export interface InMarket {
   readonly market: string;
@@ -30,6 +31,8 @@ export interface Member {
   readonly number: string;
   /** What it owes now. */
   readonly arrears: bigint;
+  /** Of those of its periods that the node still has. */
+  readonly quality: Quality;
   readonly markets: readonly InMarket[];
   readonly sum: Sum;
 }
@@ -103,7 +106,9 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
     if (markets.length === 0) continue;
     const { meter, arrears } = await node.call('account_get', { account });
     inUse.add(meter?.market ?? '');
+    const times = { from: String(fromMs), to: String(toMs) };
     members.push({
+      quality: qualityOf(await gapsOf({ client: node, page: { account } }, times)),
       ...{ account, name: nameOfHome(home), number: meter?.number ?? '' },
       ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
     });

@@ -5,6 +5,7 @@ import { figureTitles } from '../../../answers/src/statement/table.js';
 import type { Language } from '../../../answers/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { type Cell, csvText } from '../csvOut.js';
+import { QUALITIES, type Quality } from '../gaps.js';
 import type { Books } from './collect.js';
 import { type Counterpart, COUNTERPARTS, type Reconciled } from './reconcile.js';
 
@@ -17,8 +18,9 @@ export function booksJson(books: Books, { homes, counterparts, residue, residueW
   const others = Object.entries(counterparts).map(([name, units]) => [name, money(units)]);
   return {
     ...{ form: BOOKS_FORM, community, span, closed: isClosed },
-    homes: members.map(({ account, name, number, arrears, markets, sum }) => ({
+    homes: members.map(({ account, name, number, arrears, quality, markets, sum }) => ({
       ...{ account, name, meter: number, ...figureTexts(sum, decimals), arrears: money(arrears) },
+      quality,
       lines: markets.map(({ market, places }) => ({ market, places })),
     })),
     sum: figureTexts(homes, decimals),
@@ -29,19 +31,30 @@ export function booksJson(books: Books, { homes, counterparts, residue, residueW
 }
 export type BooksJson = ReturnType<typeof booksJson>;
 
-type Word = Counterpart | 'name' | 'account' | 'meter' | 'arrears' | 'homes' | 'residue';
+type Word =
+  | Counterpart
+  | keyof Quality
+  | 'name'
+  | 'account'
+  | 'meter'
+  | 'arrears'
+  | 'homes'
+  | 'residue';
 const WORDS: Readonly<Record<Language, Readonly<Record<Word, string>>>> = {
   en: {
+    ...{ measured: 'measured periods', substituted: 'substituted', corrected: 'corrected' },
     ...{ name: 'name', account: 'account', meter: 'meter', arrears: 'owes now' },
     ...{ homes: 'all homes', ...COUNTERPARTS, residue: 'residue' },
   },
   de: {
+    ...{ measured: 'gemessene Perioden', substituted: 'geschätzt', corrected: 'berichtigt' },
     ...{ name: 'Name', account: 'Konto', meter: 'Zähler', arrears: 'Rückstand heute' },
     ...{ homes: 'alle Haushalte', grid: 'das Netz, für Energie', residue: 'Rest' },
     ...{ fees: 'Gebühren von Netz und Markt', reserve: 'die Rücklage' },
     rewards: 'Prämien, Bußen und verfallene Pfänder',
   },
   zh: {
+    ...{ measured: '实测周期', substituted: '估算', corrected: '已更正' },
     ...{ name: '名称', account: '账户', meter: '电表', arrears: '当前欠款', homes: '所有住户' },
     ...{ grid: '电网电费', fees: '电网和市场费用', rewards: '奖励、罚款和没收的保证金' },
     ...{ reserve: '储备金', residue: '差额' },
@@ -53,21 +66,30 @@ export function booksCsv(books: BooksJson, language: Language): string {
   const words = WORDS[language];
   const figures = (texts: BooksJson['sum']): Cell[] =>
     FIGURE_NAMES.map((name) => ({ decimal: texts[name] }));
+  const rest = ['', ...QUALITIES.map(() => '')];
   const totalOnly = (title: string, decimal: string): Cell[] => [
     ...[title, '', ''],
     ...FIGURE_NAMES.map((name) => (name === 'total' ? { decimal } : '')),
-    '',
+    ...rest,
   ];
   const titles = figureTitles(language, books.community.currency);
   const others = Object.entries(books.counterparts) as [Counterpart, string][];
   return csvText(
     [
-      [words.name, words.account, words.meter, ...titles, words.arrears],
+      [
+        words.name,
+        words.account,
+        words.meter,
+        ...titles,
+        words.arrears,
+        ...QUALITIES.map((name) => words[name]),
+      ],
       ...books.homes.map((home) => [
         ...[home.name, home.account, home.meter],
         ...[...figures(home), { decimal: home.arrears }],
+        ...QUALITIES.map((name) => String(home.quality[name])),
       ]),
-      [words.homes, '', '', ...figures(books.sum), ''],
+      [words.homes, '', '', ...figures(books.sum), ...rest],
       ...others.map(([name, amount]) => totalOnly(words[name], amount)),
       totalOnly(words.residue, books.residue),
     ],

@@ -92,6 +92,7 @@ function table({ template, invoice, books }: Issued): string {
 export function invoicePage(issued: Issued): string {
   const { template, books, number, date } = issued;
   const { language, words, sender, footer } = template;
+  const { substituted } = issued.member.quality;
   const title = `${words.title} ${number}`;
   return pageOf({ language, title }, [
     `<header><b>${lines(sender)}</b><span>${escaped(dayWritten(language, date))}</span></header>`,
@@ -99,6 +100,7 @@ export function invoicePage(issued: Issued): string {
     `<h1>${typed(title)}</h1>`,
     `<p class="word">${escaped(spanWritten(language, books.span.from, books.span.to))}</p>`,
     `<figure>${table(issued)}</figure>`,
+    substituted === 0 ? '' : `<p>${typed(words.substituted)}: ${substituted}</p>`,
     footer.trim() === '' ? '' : `<section class="who"><p>${lines(footer)}</p></section>`,
   ]);
 }

@@ -77,6 +77,7 @@ const form = z.strictObject({
     settled: text,
     due: text,
     refund: text,
+    substituted: text,
   }),
   line: z.array(line).max(MAX_LINES),
   /** By account or meter number. */

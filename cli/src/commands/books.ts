@@ -21,6 +21,7 @@ import {
 } from '../books/open.js';
 import { type Counterpart, COUNTERPARTS, reconcile } from '../books/reconcile.js';
 import { ENERGY_DECIMALS, scaleOf } from '../client.js';
+import type { Quality } from '../gaps.js';
 import { printJson, printLine, printTable, ReportedFailure } from '../print.js';
 import { languageOf, type LanguageOption } from '../spanOptions.js';
 import { writeText } from '../write.js';
@@ -93,7 +94,11 @@ async function exportBooks(options: ExportOptions): Promise<void> {
 const CENTS = 2;
 
 function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJson): void {
-  type Row = Partial<BooksJson['sum']> & { readonly name: string; readonly total: string };
+  type Row = Partial<BooksJson['sum']> & {
+    readonly name: string;
+    readonly total: string;
+    readonly quality?: Quality;
+  };
   const rows: readonly Row[] = [
     ...homes.map((home) => ({ ...home, name: `${home.meter} ${home.name}` })),
     { ...sum, name: 'all homes' },
@@ -113,6 +118,7 @@ function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJ
     ...[column('importKwh', 'used kWh', 1), column('boughtKwh', 'of neighbours', 1)],
     ...[column('exportKwh', 'fed in kWh', 1), column('soldKwh', 'to neighbours', 1)],
     column('total', 'gets', CENTS),
+    { title: 'substituted', of: ({ quality }) => `${quality?.substituted || ''}`, right: true },
   ]);
 }
 

@@ -15,6 +15,7 @@ import {
   withBooks,
   withTolerance,
 } from '../books/open.js';
+import { timeOf } from '../chainTime.js';
 import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
 import { type CompanyCount, readCompanyFile } from '../meterChecks/companyFile.js';
 import { metersOf, missedBy, type NamedMeter } from '../meterChecks/meters.js';
@@ -67,7 +68,7 @@ async function list(options: ListOptions): Promise<void> {
     { title: 'number', of: ({ number = '' }) => number },
     { title: 'market', of: ({ market }) => market },
     { title: 'signed by', of: ({ keyHolder }) => SIGNERS[keyHolder] },
-    { title: 'read until', of: ({ endMs }) => new Date(Number(endMs)).toISOString() },
+    { title: 'read until', of: ({ endMs }) => timeOf({ parameters }, endMs) },
     { title: 'periods missed', of: ({ missed }) => (missed === '0' ? '' : missed), right: true },
   ]);
   if (silent.length > 0)

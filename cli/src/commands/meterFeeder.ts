@@ -9,6 +9,7 @@ import type { MeterShows } from '../../../home/src/meters/meter.js';
 import { openMeter } from '../../../home/src/meters/open.js';
 import { wholeNumber } from '../arguments.js';
 import { toleranceIn } from '../books/open.js';
+import { timeOf } from '../chainTime.js';
 import { type NodeOptions, openClient, type Parameters, withNode } from '../client.js';
 import { type Ends, FeederCheck, findingText } from '../meterChecks/feeder.js';
 import { metersOf, type NamedMeter, timesOf } from '../meterChecks/meters.js';
@@ -113,7 +114,7 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
       try {
         const finding = await check.judge(client, await readUntil(ends[1].atMs), ends);
         if (options.json === true) printJson({ ...finding, fits: finding.fits ?? null });
-        else printLine(findingText(finding));
+        else printLine(`${timeOf({ parameters }, finding.endMs)} ${findingText(finding)}`);
         if (finding.fits !== true) misfits += 1;
         judged += 1n;
       } catch (error) {

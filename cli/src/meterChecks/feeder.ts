@@ -115,18 +115,17 @@ function listOf(texts: readonly string[], between: string): string {
   return [...texts.slice(0, MOST_NAMED), ...(more > 0 ? [`${more} more`] : [])].join(between);
 }
 
-export function findingText({ endMs, fits, silent, suspects, ...rest }: Finding): string {
-  const time = `${new Date(Number(endMs)).toISOString().slice(0, 16)}Z`;
+export function findingText({ fits, silent, suspects, ...rest }: Finding): string {
   const wh = BigInt(rest.unaccountedWh);
   const kWh = printFixed(wh < 0n ? -wh : wh, ENERGY_DECIMALS);
   const apart = `the feeder drew ${kWh} kWh ${wh < 0n ? 'less' : 'more'} than the homes`;
   const meterText = (meter: Named | null): string =>
     meter === null ? "the feeder's meter" : `meter ${meter.number} of ${meter.home}`;
-  if (fits === true) return `${time} the meters fit: ${apart}`;
+  if (fits === true) return `the meters fit: ${apart}`;
   if (fits === undefined)
-    return `${time} ${apart} that were read; no reading of ${listOf(silent.map(meterText), ', ')}`;
+    return `${apart} that were read; no reading of ${listOf(silent.map(meterText), ', ')}`;
   if (suspects.length === 0)
-    return `${time} WRONG: ${apart}, and no single meter explains it: is every home in the list?`;
+    return `WRONG: ${apart}, and no single meter explains it: is every home in the list?`;
   const causes = suspects.map((one) => `${meterText(one.meter)} ${MISTAKE_WORDS[one.mistake]}`);
-  return `${time} WRONG: ${apart}; that fits if ${listOf(causes, ', or ')}`;
+  return `WRONG: ${apart}; that fits if ${listOf(causes, ', or ')}`;
 }
