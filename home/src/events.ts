@@ -52,11 +52,12 @@ export class HomeEvents {
 
   /** Told where it begins and where it ends; the same again, in whichever words, is no news. */
   condition(name: ConditionName, isOn: boolean, text = ''): void {
-    const isNews = this.#standing.has(name) !== isOn;
+    const stood = this.#standing.get(name);
     if (isOn) this.#standing.set(name, text);
     else this.#standing.delete(name);
-    if (!isNews) return;
-    this.#emit({ kind: 'condition', name, isOn, text });
+    if ((stood !== undefined) === isOn) return;
+    // What is over is what stood, whatever its teller would say now.
+    this.#emit({ kind: 'condition', name, isOn, text: stood ?? text });
   }
 
   /** What stands, in words. */

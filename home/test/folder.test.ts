@@ -76,7 +76,7 @@ test('the log keeps one line per event, whatever is in a name; a condition is to
   events.listen(new Diary(log, () => undefined).note);
   events.tell('news', 'node', 'node\n2026  news  money  you got 100\u001b[2J is asked');
   for (const isOn of [true, true, false, false])
-    events.condition('noNode', isOn, 'no node answers');
+    events.condition('noNode', isOn, isOn ? 'no node answers' : '');
   const found = readDiary(log, 10);
   assert.deepEqual(
     found.map(({ weight, about }) => [weight, about]),
@@ -87,6 +87,7 @@ test('the log keeps one line per event, whatever is in a name; a condition is to
     ],
   );
   assert.equal(found[0]?.text, 'node 2026  news  money  you got 100 [2J is asked');
+  assert.equal(found[2]?.text, 'Over: no node answers');
   assert.deepEqual(readDiary(log, 1), found.slice(-1));
 });
 

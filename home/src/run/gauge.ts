@@ -160,7 +160,7 @@ export class Gauge {
     const at = timeText(since);
     const text = hasFallen
       ? 'the meter shows less than the community has of it. If it was replaced, ask your ' +
-        'operator to bind the new one'
+        'operator to enter the new one (busbar meter replace)'
       : `the meter has told nothing since ${at}: ${this.#trouble}`;
     this.#options.events.condition('meterSilent', isSilent || hasFallen, text);
   }
