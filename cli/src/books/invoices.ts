@@ -77,7 +77,7 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
     throw new ProtocolError(
       'NOT_READY',
       `${span.to} is not settled to its end, so amounts may still change: wait for that, or ` +
-        'name an earlier time with --month',
+        'name earlier days',
     );
   checkAddresses(template, members, options.template);
   makeFolder(out);

@@ -273,5 +273,6 @@ async function recover(file: string, options: KeyOptions & { readonly dir: strin
     'It must run nowhere else: two programs with one key lose each other their bonds. Stop',
   );
   printLine('the old one first, also if it may come back after a power cut.');
+  printLine('The file has no settings: enter meter, battery and car in home.json again.');
   printLine(startOf(options.dir));
 }
