@@ -356,7 +356,15 @@ export class Model {
   }
 
   /** What one owes, oldest first, and then those who were paid what they owe. */
-  private payFrom(name: string): void {
+  private payFrom(first: string): void {
+    // Between two who owe each other a small sum goes round more often than calls can nest.
+    const waiting = [first];
+    for (let name = waiting.pop(); name !== undefined; name = waiting.pop())
+      waiting.push(...this.payOwn(name).reverse());
+  }
+
+  /** Gives those who were paid. */
+  private payOwn(name: string): string[] {
     const purse = this.purse(name);
     const paid: string[] = [];
     for (let oldest = purse.debts[0]; oldest !== undefined; oldest = purse.debts[0]) {
@@ -368,7 +376,7 @@ export class Model {
       paid.push(oldest.to);
       if (oldest.amount === 0n) purse.debts.shift();
     }
-    for (const creditor of paid) this.payFrom(creditor);
+    return paid;
   }
 
   /** Whoever has something pays what it owes. */
