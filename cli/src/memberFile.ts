@@ -3,6 +3,7 @@
 // names will do.
 import { ProtocolError } from '../../core/src/errors.js';
 import { MAX_INVITATIONS } from '../../core/src/limits.js';
+import { words } from './data/names.js';
 import { Quantities, unclearWhy } from './data/quantity.js';
 import { type CsvText, eachRow, firstRows, isEmpty, type Row, SEPARATORS } from './data/table.js';
 import { decodeText } from './data/text.js';
@@ -27,7 +28,6 @@ export const isName = (text: string): boolean => text.length > 0 && text.length 
 
 const MAX_FILE_BYTES = 1024 * 1024;
 
-const words = (text: string): readonly string[] => text.split(/\s*,\s*/);
 export const METER_COLUMNS = words(
   'meter number, number, meter, zählernummer, zähler, compteur, meternummer, 电表号',
 );

@@ -4,6 +4,7 @@
 import { referencesIn } from '../../home/src/money/reference.js';
 import { ibanIn } from '../../home/src/money/transfer.js';
 import { ProtocolError } from '../../core/src/errors.js';
+import { words } from './data/names.js';
 import { isNumber, Quantities } from './data/quantity.js';
 import { type CsvText, eachRow, firstRows, type Row, SEPARATORS } from './data/table.js';
 import { decodeText } from './data/text.js';
@@ -27,7 +28,6 @@ export interface ColumnNames {
   readonly dateColumn?: string;
 }
 
-const words = (text: string): readonly string[] => text.split(/\s*,\s*/);
 /** The first that a file has. */
 const AMOUNTS = words(
   'betrag, umsatz, amount, montant, bedrag, importe, importo, kwota, gutschrift, haben, eingang, ' +

@@ -9,7 +9,7 @@ import { QUALITIES, type Quality } from '../gaps.js';
 import type { Books } from './collect.js';
 import { type Counterpart, COUNTERPARTS, type Reconciled } from './reconcile.js';
 
-export const BOOKS_FORM = 'busbar-books/1';
+const BOOKS_FORM = 'busbar-books/1';
 
 export function booksJson(books: Books, { homes, counterparts, residue, residueWh }: Reconciled) {
   const { community, span, isClosed, members } = books;

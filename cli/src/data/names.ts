@@ -28,7 +28,8 @@ export interface ColumnName {
   readonly rest: string;
 }
 
-const words = (text: string): readonly string[] => text.trim().split(/\s*,\s*/);
+/** Of a list with commas between them. */
+export const words = (text: string): readonly string[] => text.trim().split(/\s*,\s*/);
 
 const NAMES: Readonly<Record<Role, readonly string[]>> = {
   stamp: words(`ts, timestamp, time stamp, datetime, date time, date and time, date & time, utc,

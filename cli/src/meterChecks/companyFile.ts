@@ -1,6 +1,7 @@
 // What the grid company says that each meter has counted in some days, as CSV: a meter number, kWh
 // from the grid, kWh to it. Columns are found by their names.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { words } from '../data/names.js';
 import { isNothing, Quantities, unclearWhy, unitApart } from '../data/quantity.js';
 import { type CsvText, eachRow, firstRows, isEmpty, SEPARATORS } from '../data/table.js';
 import { decodeText } from '../data/text.js';
@@ -13,7 +14,6 @@ export interface CompanyCount {
   readonly exportWh: bigint | undefined;
 }
 
-const words = (text: string): readonly string[] => text.split(/\s*,\s*/);
 const COLUMNS = {
   number: METER_COLUMNS,
   importWh: words(
