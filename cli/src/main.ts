@@ -44,6 +44,7 @@ const COMMANDS = {
   restore: () => import('./commands/restore.js'),
   right: () => import('./commands/right.js'),
   rpc: () => import('./commands/rpc.js'),
+  sim: () => import('./commands/sim.js'),
   snapshot: () => import('./commands/snapshot.js'),
   start: () => import('./commands/start.js'),
   statement: () => import('./commands/statement.js'),

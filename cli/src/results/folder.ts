@@ -1,0 +1,56 @@
+// A result as files: a CSV file for each table, an SVG file for each chart, and a page with all.
+import { join } from 'node:path';
+import { type Cell, csvText } from '../csvOut.js';
+import { escapeHtml } from '../demo/plot.js';
+import { makeFolder, writeText } from '../write.js';
+import { svgOf } from './chart.js';
+import { exactText, type Result, type ResultTable, shownValue, type Value } from './result.js';
+
+export const PAGE = 'index.html';
+
+const STYLE = `body { font: 16px/1.5 sans-serif; color: #222; max-width: 900px; margin: 2em auto }
+img { max-width: 100% } table { border-collapse: collapse } .wide { overflow-x: auto }
+th, td { padding: .2em .7em; border-bottom: 1px solid #ddd; text-align: right }
+th:first-child, td:first-child { text-align: left }`;
+
+/** The names of its files. Others in the folder stay. Throws FILE_FORMAT. */
+export function writeResult(dir: string, result: Result): readonly string[] {
+  makeFolder(dir);
+  const files: (readonly [name: string, text: () => string])[] = [
+    ...result.tables.map((table) => [`${table.name}.csv`, () => csvOf(table)] as const),
+    ...result.charts.map((chart) => [`${chart.name}.svg`, () => svgOf(chart)] as const),
+    [PAGE, () => pageOf(result)],
+  ];
+  for (const [name, text] of files) writeText(join(dir, name), text());
+  return files.map(([name]) => name);
+}
+
+const cellOf = (value: Value): Cell =>
+  typeof value === 'number' ? { decimal: exactText(value) } : (value ?? '');
+
+const csvOf = ({ columns, rows }: ResultTable): string =>
+  csvText([columns.map(({ name }) => name), ...rows.map((row) => row.map(cellOf))], 'en');
+
+function tableHtml({ name, title, columns, rows, isLong }: ResultTable): string {
+  const link = `<a href="${name}.csv">${name}.csv</a>`;
+  if (isLong === true) return `<p>${escapeHtml(title)}: ${link}</p>`;
+  const head = columns.map((column) => `<th>${escapeHtml(column.title)}</th>`).join('');
+  const lines = rows.map((row) => {
+    const cells = columns.map((column, i) => escapeHtml(shownValue(row[i] ?? null, column)));
+    return `<tr><td>${cells.join('</td><td>')}</td></tr>`;
+  });
+  const table = `<table><tr>${head}</tr>${lines.join('\n')}</table>`;
+  return `<h2>${escapeHtml(title)}</h2><div class="wide">${table}</div><p>${link}</p>`;
+}
+
+function pageOf({ title, notes, tables, charts }: Result): string {
+  const parts = [
+    `<h1>${escapeHtml(title)}</h1>`,
+    ...notes.map((note) => `<p>${escapeHtml(note)}</p>`),
+    ...tables.filter(({ isLong }) => isLong !== true).map(tableHtml),
+    ...charts.map((one) => `<p><img src="${one.name}.svg" alt="${escapeHtml(one.title)}"></p>`),
+    ...tables.filter(({ isLong }) => isLong === true).map(tableHtml),
+  ];
+  const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;
+  return `<!doctype html>\n<html lang="en">${head}\n${parts.join('\n')}\n</html>\n`;
+}
