@@ -44,9 +44,14 @@ export function termsText(found: readonly { folder: string; about: Package }[]):
 }
 
 function termsOf(folder: string, about: Package): string {
-  const texts = readdirSync(folder)
-    .filter((name) => TERMS.test(name))
-    .map((name) => readFileSync(join(folder, name), 'utf8').trim());
+  const texts = readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => TERMS.test(name))
+    // Some keep the terms of what they took from others in a folder.
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      return entry.isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [path];
+    })
+    .map((path) => readFileSync(path, 'utf8').trim());
   return texts.length > 0 ? texts.join('\n\n') : standardTerms(about);
 }
 
