@@ -87,6 +87,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'approve',
+  'sim market',
   'account replace-key',
 ]);
 

@@ -161,6 +161,12 @@ export const MAX_MARKET_FILE_BYTES = 64 * MIB;
 export const MAX_DATA_FILE_BYTES = 256 * MIB;
 /** Homes in such files. */
 export const MAX_DATA_HOMES = 1000;
+/** A file of `busbar sim market`. */
+export const MAX_EXPERIMENT_BYTES = 1 * MIB;
+/** Its runs. */
+export const MAX_EXPERIMENT_RUNS = 100;
+/** Homes times days of each: all their bills are in memory. */
+export const MAX_EXPERIMENT_HOME_DAYS = 10_000;
 /** What the connection of a member may carry, kW; a value above it in such a file is a mistake. */
 export const MAX_CONNECTION_KW = 1000;
 /** Feasible partners that the printed board of a bidding round lists; above it, none. */

@@ -31,10 +31,14 @@ export async function ownFunctions(
   };
 }
 
-async function functionIn<F>(path: string): Promise<F | undefined> {
+/** undefined: there is no such file. Throws FILE_FORMAT. */
+export async function functionIn<F>(
+  path: string,
+  advice = 'Mend it, or move it away',
+): Promise<F | undefined> {
   if (!existsSync(path)) return undefined;
   const refuse = (why: string): ProtocolError =>
-    new ProtocolError('FILE_FORMAT', `${path}: ${why}. Mend it, or move it away`, { path });
+    new ProtocolError('FILE_FORMAT', `${path}: ${why}. ${advice}`, { path });
   let module: { readonly default?: unknown };
   try {
     module = (await import(pathToFileURL(path).href)) as typeof module;

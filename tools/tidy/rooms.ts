@@ -106,6 +106,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'rpc' },
     { to: 'answers', only: /^answers\/src\/(client|inviting|table|openrpc)\.ts$/ },
     { to: 'answers', only: /^answers\/src\/(evidence|proven|show|statement\/\w+)\.ts$/ },
+    { to: 'answers', from: /^cli\/src\/lab\/chain\.ts$/ },
     { to: 'api', only: /^api\/src\/proofs\.ts$/ },
     { to: 'node', only: /^node\/src\/snapshot\/(fetch|folder|read)\.ts$/ },
     { to: 'node', only: /^node\/src\/(store\/stopped|backup\/(save|restore))\.ts$/ },

@@ -1,13 +1,11 @@
 // The template of invoices, a TOML file (docs/operate/books.md): who sends them, their words, and
 // which lines they have. Each kind of money that the chain settles has to be in it, so that no
 // invoice leaves out what a member paid.
-import { parse, TomlError } from 'smol-toml';
 import { z } from 'zod';
 import { LANGUAGES } from '../../../answers/src/statement/words.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { decodeText } from '../data/text.js';
-import { readBytes } from '../read.js';
+import { readToml } from '../tomlFile.js';
 
 /** Figures of a statement: whether the member pays them, and the energy that they are for. */
 export const SETTLED = {
@@ -91,24 +89,10 @@ export function readTemplate(file: string): Template {
   const refuse = (why: string): never => {
     throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
   };
-  let table: unknown;
-  try {
-    table = parse(decodeText(readBytes(file, MAX_TEMPLATE_BYTES), file).text);
-  } catch (error) {
-    if (!(error instanceof TomlError)) throw error;
-    refuse(`line ${error.line}: ${error.message.split('\n')[0]}`);
-  }
-  const found = form.safeParse(table);
-  if (!found.success) {
-    const [issue] = found.error.issues;
-    const place = issue?.path.map((at) =>
-      typeof at === 'number' ? `number ${at + 1}` : `${String(at)}`,
-    );
-    return refuse([place?.join(' '), issue?.message].filter(Boolean).join(': '));
-  }
+  const template = readToml(file, form, MAX_TEMPLATE_BYTES);
   for (const name of SETTLED_NAMES) {
-    const count = found.data.line.filter(({ settled }) => settled === name).length;
+    const count = template.line.filter(({ settled }) => settled === name).length;
     if (count !== 1) refuse(`expected one [[line]] with settled = "${name}", not ${count}`);
   }
-  return found.data;
+  return template;
 }

@@ -22,7 +22,7 @@ export interface DataOptions {
 const HOLDS = ['time', 'home', 'load', 'pv', 'net'] as const;
 
 /** "time=Zeit,load=Verbrauch". */
-function columnsOption(text: string): Columns {
+export function columnsOption(text: string): Columns {
   const pairs = text.split(/,(?=(?:time|home|load|pv|net)=)/).map((pair) => {
     const at = pair.indexOf('=');
     const kind = HOLDS.find((word) => word === pair.slice(0, Math.max(0, at)).trim());
@@ -43,9 +43,9 @@ const oneOf =
   };
 
 /** Refused at once where nobody knows it. */
-const zoneOption = (name: string): string => zoneOf(name).name;
+export const zoneOption = (name: string): string => zoneOf(name).name;
 
-function unitOption(text: string): Unit {
+export function unitOption(text: string): Unit {
   const unit = unitOf(text);
   if (unit !== undefined) return unit;
   throw new ProtocolError('USAGE', `--unit: expected one of ${UNITS.join(', ')}`);

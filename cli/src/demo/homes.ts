@@ -13,7 +13,7 @@ import { MemoryMeeting } from '../../../home/src/agent/meeting.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { Parcel } from '../../../home/src/agent/outbox.js';
 import { type Counted, MeterPast, type Past } from '../../../home/src/agent/past.js';
-import { ownStrategy } from '../../../home/src/agent/strategy.js';
+import { ownStrategy, type Strategy } from '../../../home/src/agent/strategy.js';
 import { DEFAULT_TERMS, type Terms } from '../../../home/src/agent/terms.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { equipmentOf } from '../../../home/src/devices/equipment.js';
@@ -39,6 +39,8 @@ export interface HomesOptions {
   readonly taste: Taste;
   /** Of every home, from its meter; absent: it knows its profile, but for an error. */
   readonly forecast?: Forecast | undefined;
+  /** Absent: the built-in one. */
+  readonly strategyOf?: ((home: string) => Strategy) | undefined;
   /** Absent: those that a home begins with. */
   readonly termsOf?: ((home: string) => Terms) | undefined;
   /** What the chain shows of an account now; absent: all stand as they began. */
@@ -223,7 +225,7 @@ export class Homes {
       market: market.id,
       ...{ wallet, past },
       forecast: index < (taste.unreliable ?? 0) ? boasting(forecast) : forecast,
-      strategy: ownStrategy,
+      strategy: this.#options.strategyOf?.(profile.name) ?? ownStrategy,
       account: () => ({ ...account, ...this.#options.standingOf?.(wallet.account) }),
       send: this.#options.send,
       devices: devices?.steward,
@@ -257,7 +259,7 @@ function historyOf({ before }: HomeProfile, startMs: number, periodMs: number): 
 }
 
 const withHistory = (past: Past, history: readonly Counted[]): Past => ({
-  of: (periodMs) => [...history, ...past.of(periodMs)],
+  of: (periodMs) => (history.length === 0 ? past.of(periodMs) : [...history, ...past.of(periodMs)]),
   since: (atMs) => past.since(atMs),
   add: (registers) => past.add(registers),
 });

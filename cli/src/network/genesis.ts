@@ -105,6 +105,8 @@ export interface GenesisOptions {
   readonly feedIn: string;
   /** kWh; undefined: the default of the market. */
   readonly minOrder?: string | undefined;
+  /** Of the market, as a genesis file has them; they take the place of those of a demo. */
+  readonly params?: object | undefined;
   readonly currency: string;
   /** The first is the primary. */
   readonly centres: readonly GenesisPeer[];
@@ -192,7 +194,7 @@ export function mechanismOf(name = 'call'): Mechanism {
   throw new ProtocolError('USAGE', `--market: expected one of ${words}`, { market: name });
 }
 
-function marketOf({ mechanism, retail, feedIn, minOrder }: GenesisOptions): object {
+function marketOf({ mechanism, retail, feedIn, minOrder, params }: GenesisOptions): object {
   // The Demo offsets of parameters 4.
   const offsets = Object.fromEntries(
     OFFSETS[mechanismOf(mechanism)].flatMap(({ name, demo, isIdle }) =>
@@ -210,6 +212,7 @@ function marketOf({ mechanism, retail, feedIn, minOrder }: GenesisOptions): obje
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(mechanism === 'call' && { creditOnly: true }),
+      ...params,
     },
   };
 }

@@ -33,6 +33,7 @@ export interface NewGenesis {
   readonly feedIn: string;
   readonly currency: string;
   readonly minOrder?: string;
+  readonly params?: object | undefined;
   readonly wallStartMs: number;
   readonly chainStartMs: number;
   /** In place of the default of the market. */

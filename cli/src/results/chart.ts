@@ -25,7 +25,7 @@ export function svgOf(chart: Chart): string {
     ...{ animation: false, backgroundColor: '#ffffff', color: COLOURS },
     textStyle: { fontFamily: 'sans-serif', color: INK },
     title: { text: chart.title, left: 'center', top: 8, textStyle: { fontSize: 15 } },
-    legend: { show: chart.series.length > 1, bottom: 6 },
+    legend: { show: chart.series.length > 1, bottom: 6, formatter: withRoom },
     grid: { left: 70, right: 30, top: 44, bottom: chart.series.length > 4 ? 96 : 76 },
     xAxis: { ...across(chart), nameGap: 28 },
     yAxis: { ...axisOf(chart.y), scale: !chart.series.some(({ kind }) => kind === 'bars') },
@@ -35,6 +35,9 @@ export function svgOf(chart: Chart): string {
   drawing.dispose();
   return `${withOwnNames(svg)}\n`;
 }
+
+/** ECharts lays out for Arial; who looks may have a font that is a fifth wider. */
+const withRoom = (name: string): string => name + ' '.repeat(2 + Math.ceil(name.length / 3));
 
 /** ECharts numbers its drawings and their styles through: a file would depend on those before. */
 function withOwnNames(svg: string): string {

@@ -93,9 +93,11 @@ export class Agent {
   /** Periods of which it wants to see the newest final state, those that hurry first. */
   watched(nowMs: number): readonly Watched[] {
     const found = new Map<string, Watched>();
+    // Two days of promises are kept: most markets need no second look at those that are over.
+    const mayLast = this.#markets.some((market) => habitOf(market)?.lastsMs !== undefined);
     for (const promised of this.#promises.all) {
+      if (promised.isOver && !(mayLast && this.#lasts(promised, nowMs))) continue;
       const { market, period, startMs } = promised;
-      if (promised.isOver && !this.#lasts(promised, nowMs)) continue;
       found.set(`${startMs}/${market}`, { market, period });
       // The contracts of any market stand in the one that settles them.
       found.set(`${startMs}/${this.#home.market}`, { market: this.#home.market, period });

@@ -1,0 +1,41 @@
+// `busbar sim market FILE`: markets and strategies over the same homes, in this process alone.
+import type { Command } from 'commander';
+import {
+  addResultOptions,
+  prepareFolder,
+  type ResultOptions,
+  showResult,
+} from '../results/show.js';
+import { Working } from '../results/working.js';
+
+const HELP = `
+The file is TOML: a seed, the data, and a [[run]] for each market or strategy. The same file gives
+the same figures. It may name JavaScript files, which are run: read those of others first.
+
+  seed = 1
+  [data]
+  path = "homes.csv"        # without it the homes are invented
+  [[run]]
+  market = "uniform"
+  strategy = "mine.mjs"     # without it the built-in one
+
+Examples:
+  $ busbar sim market examples/experiments/shading.toml`;
+
+export function registerMarket(sim: Command): void {
+  const command = sim
+    .command('market')
+    .description('run markets and strategies over your data, without processes or a clock')
+    .argument('<file>', 'the experiment (TOML)');
+  addResultOptions(command, 'sim-market').addHelpText('after', HELP).action(market);
+}
+
+async function market(file: string, options: ResultOptions): Promise<void> {
+  const { readExperiment } = await import('../lab/experiment.js');
+  const { runExperiment } = await import('../lab/runs.js');
+  const experiment = await readExperiment(file);
+  prepareFolder(options);
+  const working = new Working();
+  const result = await runExperiment(experiment, working).finally(() => working.end());
+  await showResult(result, options);
+}

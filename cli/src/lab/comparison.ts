@@ -1,0 +1,130 @@
+// The runs of an experiment side by side, as tables and charts.
+import { sumOf } from '../../../core/src/amount.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { dayTime } from '../demo/show.js';
+import { type Chart, type Result, type ResultTable, tableOf } from '../results/result.js';
+import type { HomeOutcome, Outcome, PeriodOutcome } from './outcome.js';
+
+export interface NamedOutcome extends Outcome {
+  readonly name: string;
+  readonly market: string;
+}
+type Runs = readonly NamedOutcome[];
+
+const kWh = (wh: bigint): number => Number(wh) / 1000;
+const priceIn = ({ priceDecimals }: Outcome, units: bigint | undefined): number | null =>
+  units === undefined ? null : Number(units) / 10 ** priceDecimals;
+const moneyIn = ({ priceDecimals }: Outcome, units: bigint): number =>
+  Number(units) / 10 ** (priceDecimals + 3);
+const savedBy = ({ gridOnly, bill }: HomeOutcome): bigint => gridOnly - bill;
+
+export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>): Result {
+  const notes = [
+    ...about.notes,
+    'Possible is the most that the meters let neighbours sell each other, in the periods of each ' +
+      'market. Saved counts against the grid alone, with the same readings.',
+    ...runs.flatMap(troubleOf),
+  ];
+  const tables = [runsTable(runs), homesTable(runs), periodsTable(runs)];
+  return { title: about.title, notes, tables, charts: chartsOf(runs) };
+}
+
+function troubleOf({ name, suspended, counts }: NamedOutcome): readonly string[] {
+  const refused = Object.entries(counts.refused).map(([code, count]) => `${count} ${code}`);
+  return [
+    ...(suspended > 0 ? [`${name}: homes suspended at the end: ${suspended}.`] : []),
+    ...(refused.length > 0 ? [`${name}: the chain refused ${refused.join(', ')}.`] : []),
+  ];
+}
+
+function runsTable(runs: Runs): ResultTable {
+  const energy = (name: string, title: string, of: (period: PeriodOutcome) => bigint) => ({
+    ...{ name, title: `${title} kWh`, decimals: 2 },
+    of: ({ periods }: Outcome) => kWh(sumOf(periods.map(of))),
+  });
+  const money = (name: string, title: string, of: (home: HomeOutcome) => bigint) => ({
+    ...{ name, title, decimals: 2 },
+    of: (run: Outcome) => moneyIn(run, sumOf(run.homes.map(of))),
+  });
+  const hasWear = runs.some(({ homes }) => homes.some(({ wear }) => wear > 0n));
+  return tableOf({ name: 'runs', title: 'Runs' }, runs, [
+    { name: 'run', title: 'run', of: ({ name }) => name },
+    { name: 'market', title: 'market', of: ({ market }) => market },
+    energy('possibleKwh', 'possible', ({ possibleWh }) => possibleWh),
+    energy('tradedKwh', 'traded', ({ tradedWh }) => tradedWh),
+    energy('deliveredKwh', 'delivered', ({ deliveredWh }) => deliveredWh),
+    { name: 'price', title: 'price', decimals: 3, of: meanPrice },
+    money('bills', 'bills', ({ bill }) => bill),
+    money('saved', 'saved', savedBy),
+    ...(hasWear ? [money('wear', 'wear', ({ wear }) => wear)] : []),
+    {
+      ...{ name: 'worseOff', title: 'worse off' },
+      of: ({ homes }) => homes.filter((home) => savedBy(home) < 0n).length,
+    },
+  ]);
+}
+
+function meanPrice(run: Outcome): number | null {
+  const tradedWh = sumOf(run.periods.map((one) => one.tradedWh));
+  const turnover = sumOf(run.periods.map(({ tradedWh: wh, price = 0n }) => wh * price));
+  return tradedWh === 0n ? null : moneyIn(run, turnover) / kWh(tradedWh);
+}
+
+const homesTable = (runs: Runs): ResultTable =>
+  tableOf(
+    { name: 'homes', title: 'Each home in each run', isLong: true },
+    runs.flatMap((run) => run.homes.map((home) => ({ run, home }))),
+    [
+      { name: 'run', title: 'run', of: ({ run }) => run.name },
+      { name: 'home', title: 'home', of: ({ home }) => home.name },
+      { name: 'soldKwh', title: 'sold kWh', of: ({ home }) => kWh(home.soldWh) },
+      { name: 'boughtKwh', title: 'bought kWh', of: ({ home }) => kWh(home.boughtWh) },
+      { name: 'bill', title: 'bill', of: ({ run, home }) => moneyIn(run, home.bill) },
+      { name: 'saved', title: 'saved', of: ({ run, home }) => moneyIn(run, savedBy(home)) },
+      { name: 'wear', title: 'wear', of: ({ run, home }) => moneyIn(run, home.wear) },
+    ],
+  );
+
+const periodsTable = (runs: Runs): ResultTable =>
+  tableOf(
+    { name: 'periods', title: 'Each period of each run', isLong: true },
+    runs.flatMap((run) => run.periods.map((period) => ({ run, ...period }))),
+    [
+      { name: 'run', title: 'run', of: ({ run }) => run.name },
+      { name: 'start', title: 'start', of: ({ startMs }) => dayTime(startMs) },
+      { name: 'possibleKwh', title: 'possible kWh', of: (row) => kWh(row.possibleWh) },
+      { name: 'tradedKwh', title: 'traded kWh', of: (row) => kWh(row.tradedWh) },
+      { name: 'deliveredKwh', title: 'delivered kWh', of: (row) => kWh(row.deliveredWh) },
+      { name: 'price', title: 'price', of: ({ run, price }) => priceIn(run, price) },
+    ],
+  );
+
+function chartsOf(runs: Runs): readonly Chart[] {
+  const x = { title: 'time', scale: 'hours' } as const;
+  const overTime = (of: (run: Outcome, period: PeriodOutcome) => number | null) =>
+    runs.map((run) => {
+      const midnight = Math.floor((run.periods[0]?.startMs ?? 0) / DAY_MS) * DAY_MS;
+      const hourOf = ({ startMs }: PeriodOutcome) =>
+        (startMs + run.periodMs / 2 - midnight) / HOUR_MS;
+      const points = run.periods.map((period) => [hourOf(period), of(run, period)] as const);
+      return { name: run.name, kind: 'line' as const, points };
+    });
+  const bars = runs.map((run) => ({
+    ...{ name: run.name, kind: 'bars' as const },
+    points: run.homes.map((home) => [home.name, moneyIn(run, savedBy(home))] as const),
+  }));
+  return [
+    {
+      ...{ name: 'saved', title: 'What each home saved against the grid alone' },
+      ...{ x: { title: '' }, y: { title: 'money' }, series: bars },
+    },
+    {
+      ...{ name: 'price', title: 'Mean price between neighbours', x, y: { title: 'per kWh' } },
+      series: overTime((run, { price }) => priceIn(run, price)),
+    },
+    {
+      ...{ name: 'delivered', title: 'Delivered between neighbours', x, y: { title: 'kW' } },
+      series: overTime((run, { deliveredWh }) => (kWh(deliveredWh) * HOUR_MS) / run.periodMs),
+    },
+  ];
+}

@@ -1,0 +1,84 @@
+// The keys and the genesis of an experiment: those of a demo with one validator. Keys follow from
+// the seed, because ids decide who comes first among equal bids.
+import { sumOf } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import { utf8ToBytes } from '../../../core/src/bytes.js';
+import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
+import { sha256 } from '../../../core/src/hash.js';
+import { type Secret, type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
+import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
+import type { HomeProfile, Profiles } from '../demo/profiles.js';
+import { connectionKw, leadMsOf, makeGenesis, periodMsOf } from '../network/genesis.js';
+
+export interface MarketSetting {
+  readonly mechanism: string;
+  /** Decimal currency per kWh. */
+  readonly retail: string;
+  readonly feedIn: string;
+  /** As a genesis file has them, where they are not those of a demo. */
+  readonly params?: object | undefined;
+}
+
+export interface Founded {
+  readonly genesis: Genesis;
+  /** In the order of the profiles. */
+  readonly homes: readonly Wallet[];
+  readonly grid: Wallet;
+  readonly validator: Wallet;
+}
+
+const NO_SIGNATURE = new Uint8Array(SIGNATURE_BYTES);
+
+/** Throws GENESIS for parameters that no chain takes. */
+export function found(profiles: Profiles, market: MarketSetting, seed: number): Founded {
+  const crypto = openCrypto(() => undefined);
+  const secretOf = (name: string): Secret => {
+    const secret = sha256(utf8ToBytes(`experiment/${seed}/${name}`));
+    return { seed: secret, publicKey: crypto.keyPair(secret).publicKey };
+  };
+  const keysOf = (name: string, of: string) => ({
+    ...{ name, owner: secretOf(of), meter: secretOf(`${of}/meter`) },
+  });
+  const [grid, validator] = [keysOf('grid', 'grid'), keysOf('validator', 'validator')];
+  const homes = profiles.homes.map(({ name }, i) => keysOf(name, `home/${i}`));
+  const periodMs = periodMsOf(market.mechanism);
+  const json = makeGenesis({
+    ...{ ...market, name: 'experiment', minOrder: '0.001', currency: 'EUR', rate: 1 },
+    ...{ wallStartMs: 0, chainStartMs: profiles.startMs - leadMsOf(market.mechanism) },
+    centres: [{ name: 'centre', publicKey: secretOf('centre').publicKey, address: '' }],
+    validators: [{ name: 'v1', publicKey: validator.owner.publicKey, address: '' }],
+    grid: grid.owner.publicKey,
+    homes: homes.map(({ owner, meter }, i) => {
+      const { hasPv, importWh, exportWh } = present(profiles.homes[i], 'a profile');
+      return {
+        ...{ publicKey: owner.publicKey, meterPublicKey: meter.publicKey },
+        ...{ green: hasPv || i % 2 === 0, meterNumber: String(i + 1).padStart(12, '0') },
+        connectionKw: connectionKw(periodMs, [...importWh, ...exportWh]),
+      };
+    }),
+  }) as { readonly accounts: readonly { readonly balance: string }[] };
+  const accounts = json.accounts.map((account, i) => {
+    const more = moneyFor(present(profiles.homes[i], 'a profile'), { ...profiles, periodMs });
+    const balance = (Number(account.balance) + more) * Math.max(1, Number(market.retail));
+    return { ...account, balance: String(Math.ceil(balance)) };
+  });
+  const genesis = readGenesis({ ...json, accounts, peers: [] });
+  const backend = {
+    keyPair: (secret: Uint8Array) => ({ ...crypto.keyPair(secret), sign: () => NO_SIGNATURE }),
+  };
+  const wallet = (keys: typeof grid) => walletOf(keys, { chainId: genesis.chainId, backend });
+  return { genesis, homes: homes.map(wallet), grid: wallet(grid), validator: wallet(validator) };
+}
+
+/** A car and a battery take no more, kW. */
+const DEVICES_KW = 8;
+
+/** At a price of 1 a kWh: however long the run, nobody stays out for want of money. */
+function moneyFor(
+  { importWh, devices }: HomeProfile,
+  { periods, periodMs }: { readonly periods: number; readonly periodMs: number },
+): number {
+  const hours = (periods * periodMs) / 3_600_000;
+  return Number(sumOf(importWh)) / 1000 + (devices === undefined ? 0 : DEVICES_KW * hours);
+}

@@ -1,0 +1,74 @@
+// What a run came to, period by period and home by home, by the trades and bills of its chain.
+import { sumOf } from '../../../core/src/amount.js';
+import { allocate } from '../../../market/src/settle/allocate.js';
+import { deviceLinesOf } from '../demo/deviceLines.js';
+import { balanceOf } from '../demo/profiles.js';
+import { soldIn } from '../demo/sold.js';
+import type { SettledPeriod, Traded } from './trade.js';
+
+export interface PeriodOutcome {
+  readonly startMs: number;
+  /** The most that neighbours could have sold each other, by their meters. */
+  readonly possibleWh: bigint;
+  readonly tradedWh: bigint;
+  /** What both meters bore out of it. */
+  readonly deliveredWh: bigint;
+  /** Mean, base units per kWh; undefined: nothing was traded. */
+  readonly price: bigint | undefined;
+}
+
+/** Money in base units; what a home pays is above 0. */
+export interface HomeOutcome {
+  readonly name: string;
+  readonly soldWh: bigint;
+  readonly boughtWh: bigint;
+  readonly bill: bigint;
+  /** Of the same readings. */
+  readonly gridOnly: bigint;
+  /** Of its battery: no bill has it. */
+  readonly wear: bigint;
+}
+
+export interface Outcome extends Pick<Traded, 'priceDecimals' | 'suspended' | 'counts'> {
+  readonly periodMs: number;
+  readonly periods: readonly PeriodOutcome[];
+  readonly homes: readonly HomeOutcome[];
+}
+
+export function outcomeOf(traded: Traded): Outcome {
+  const { market, homes, periods, priceDecimals, suspended, counts } = traded;
+  const { metered } = homes;
+  const places = new Map(homes.all.map(({ wallet }, i) => [wallet.account, i]));
+  const devices = deviceLinesOf(homes.all, { to: periods.length });
+  return {
+    ...{ priceDecimals, suspended, counts, periodMs: Number(market.periodMs) },
+    periods: periods.map((period, i) => {
+      const { energyWh: tradedWh, price } = soldIn(period.news);
+      return {
+        ...{ startMs: Number(period.news.period * market.periodMs), tradedWh, price },
+        possibleWh: balanceOf(metered, i).boundWh,
+        deliveredWh: deliveredIn(period, places),
+      };
+    }),
+    homes: homes.all.map(({ profile: { name } }, i) => {
+      const sum = (what: 'soldWh' | 'boughtWh' | 'money' | 'gridOnly'): bigint =>
+        sumOf(periods.map(({ bills }) => bills[i]?.[what] ?? 0n));
+      return {
+        ...{ name, soldWh: sum('soldWh'), boughtWh: sum('boughtWh') },
+        ...{ bill: -sum('money'), gridOnly: -sum('gridOnly') },
+        wear: devices.find(({ home }) => home === name)?.battery?.wear ?? 0n,
+      };
+    }),
+  };
+}
+
+function deliveredIn({ news, bills }: SettledPeriod, places: ReadonlyMap<string, number>): bigint {
+  if (news.shared !== undefined) return news.shared.energyWh;
+  const registers = bills.map(({ importWh = 0n, exportWh = 0n }) => ({ importWh, exportWh }));
+  const contracts = (news.trades ?? []).map(({ seller, buyer, energyWh }) => ({
+    ...{ seller: places.get(seller) ?? 0, buyer: places.get(buyer) ?? 0, energyWh },
+    kind: 'trade' as const,
+  }));
+  const served = allocate({ registers, contracts, allocation: 'fifo' });
+  return sumOf(served.map((one) => one.deliveredWh));
+}

@@ -1,0 +1,79 @@
+// Carries an experiment out: each of its runs over the same homes. All are checked before the first
+// one begins.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { ownStrategy } from '../../../home/src/agent/strategy.js';
+import { equip } from '../demo/equip.js';
+import { periodMsOf } from '../network/genesis.js';
+import type { Result } from '../results/result.js';
+import type { Working } from '../results/working.js';
+import { comparisonOf, type NamedOutcome } from './comparison.js';
+import { type Days, daysOf } from './days.js';
+import type { Experiment, Run } from './experiment.js';
+import { found } from './founding.js';
+import { outcomeOf } from './outcome.js';
+import { trade, type Trial } from './trade.js';
+
+/** Throws what is wrong with the data, a run or its code. */
+export async function runExperiment(experiment: Experiment, working: Working): Promise<Result> {
+  const { title, seed, retail, feedIn, runs } = experiment;
+  const days = daysOf(
+    experiment.data,
+    seed,
+    runs.some(({ forecast }) => forecast !== undefined),
+  );
+  for (const run of runs) {
+    const { profiles, market } = trialOf(experiment, run, days);
+    within(experiment, run, () => found(profiles, market, seed));
+  }
+  const outcomes: NamedOutcome[] = [];
+  let about = '';
+  for (const run of runs) {
+    const trial = trialOf(experiment, run, days);
+    const { homes, source, periods } = trial.profiles;
+    about = `${homes.length} homes (${source}); the grid charges ${retail} and pays ${feedIn}.`;
+    let failed: string | undefined;
+    const traded = await trade({
+      ...trial,
+      tell(event, home) {
+        if (event.what === 'ownFile')
+          failed ??= `its ${event.which} failed at ${home}: ${event.why}`;
+      },
+      onSettled(done) {
+        // A home would go on with the built-in one; figures of that would mislead.
+        if (failed !== undefined) throw refusal(experiment, run, failed);
+        working.show(`${run.name}, periods`, done, periods);
+      },
+    });
+    outcomes.push({ name: run.name, market: run.market, ...outcomeOf(traded) });
+  }
+  return comparisonOf(outcomes, { title, notes: [about, ...days.notes] });
+}
+
+function trialOf(experiment: Experiment, run: Run, days: Days): Trial {
+  const { seed, retail, feedIn } = experiment;
+  const { market: mechanism, params, strategy = ownStrategy, followers, forecast } = run;
+  const plain = days.profilesIn(periodMsOf(mechanism));
+  const stranger = followers?.find((name) => !plain.homes.some((home) => home.name === name));
+  if (stranger !== undefined) throw refusal(experiment, run, `there is no home ${stranger}`);
+  // Homes that know their profiles need no past.
+  const homes = plain.homes.map((home) => (forecast ? home : { ...home, before: undefined }));
+  return {
+    market: { mechanism, retail, feedIn, params },
+    profiles: within(experiment, run, () => equip({ ...plain, homes }, run)),
+    ...{ taste: { seed, error: run.forecastError }, forecast },
+    strategyOf: (home) => (followers?.includes(home) === false ? ownStrategy : strategy),
+  };
+}
+
+const refusal = ({ file }: Experiment, { name }: Run, why: string): ProtocolError =>
+  new ProtocolError('FILE_FORMAT', `${file}: run ${name}: ${why}`, { file });
+
+/** What the demo or a genesis file would refuse is told as a fault of the run. */
+function within<T>(experiment: Experiment, run: Run, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    throw refusal(experiment, run, error.message.replace(/^--|markets\[0\]\./g, ''));
+  }
+}

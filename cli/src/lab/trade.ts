@@ -1,0 +1,132 @@
+// The homes of a demo trade on a chain in this process, on a clock of its own: the agents and the
+// rules that ship, and nothing that depends on the machine.
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import type { AgentEvent } from '../../../home/src/agent/events.js';
+import { MemoryKeep } from '../../../home/src/agent/keep.js';
+import { fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
+import { Outbox, type OutboxCounts } from '../../../home/src/agent/outbox.js';
+import type { Wallet } from '../../../home/src/agent/wallet.js';
+import { type Billed, billedIn } from '../../../home/src/run/bill.js';
+import { LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
+import { ACCOUNTS, CLOSED } from '../../../state/src/schema.js';
+import { readerOf } from '../../../state/src/world.js';
+import { GridCompany } from '../demo/gridCompany.js';
+import { Homes, type HomesOptions, type Standing } from '../demo/homes.js';
+import type { Profiles } from '../demo/profiles.js';
+import { LoneChain } from './chain.js';
+import { found, type Founded, type MarketSetting } from './founding.js';
+import { momentsOf } from './moments.js';
+
+export interface Trial extends Pick<HomesOptions, 'taste' | 'forecast' | 'strategyOf' | 'tell'> {
+  readonly market: MarketSetting;
+  /** In periods of the market. */
+  readonly profiles: Profiles;
+  /** So many periods are settled. */
+  readonly onSettled?: ((periods: number) => void) | undefined;
+}
+
+export interface SettledPeriod {
+  readonly news: PeriodNews;
+  /** In the order of the profiles. */
+  readonly bills: readonly Billed[];
+}
+
+export interface Traded {
+  readonly market: MarketConfig;
+  readonly priceDecimals: number;
+  readonly homes: Homes;
+  readonly periods: readonly SettledPeriod[];
+  readonly suspended: number;
+  readonly counts: OutboxCounts;
+  /** How often the homes told of what. */
+  readonly events: Readonly<Record<string, number>>;
+}
+
+/** Chain ms from a transaction to its block. */
+const BLOCK_MS = 100;
+
+const nameOf = (event: AgentEvent): string =>
+  event.what === 'quiet' ? `quiet: ${event.why}` : event.what;
+
+/** Throws GENESIS for parameters that no chain takes. */
+export async function trade(trial: Trial): Promise<Traded> {
+  const { profiles, taste } = trial;
+  const founded = found(profiles, trial.market, taste.seed);
+  const { genesis } = founded;
+  const chain = new LoneChain(genesis);
+  const market = present(genesis.markets[0], 'a market');
+  let nowMs = Number(genesis.chainStartMs);
+  const outbox = new Outbox({
+    now: () => nowMs,
+    submit: async (all) => all.map((bytes) => chain.submit(bytes, nowMs + 1)),
+  });
+  const events: Record<string, number> = {};
+  const wallets = new Map(founded.homes.map((one) => [one.account, one]));
+  const homes = new Homes({
+    ...{ ...trial, genesis, market, wallets: founded.homes },
+    keepOf: () => new MemoryKeep(),
+    standingOf: (account) => standingIn(chain, present(wallets.get(account), 'a home')),
+    send: (parcel) => outbox.add(parcel),
+    tell(event, home) {
+      events[nameOf(event)] = (events[nameOf(event)] ?? 0) + 1;
+      trial.tell?.(event, home);
+    },
+  });
+  const grid = new GridCompany(founded.grid);
+  const account = market.mechanism === 'reputation' ? grid.account : undefined;
+  const look = (period: bigint) =>
+    fetchPeriod(chain.client, { market: market.id, period, account });
+  const [periods, first] = [[] as SettledPeriod[], BigInt(profiles.startMs) / market.periodMs];
+  const nextAfter = momentsOf(market);
+  while (periods.length < profiles.periods) {
+    const final = chain.block(nowMs + 1);
+    nowMs += 1;
+    for (const id of final) outbox.onFinal(id);
+    homes.turn(nowMs);
+    for (const period of homes.watched(nowMs)) {
+      const news = await look(period);
+      homes.see(news, nowMs);
+      for (const parcel of grid.sign(news, nowMs)) outbox.add(parcel);
+    }
+    await outbox.flush(nowMs + 1);
+    if (market.mechanism === 'bilateral') review(chain, founded, nowMs);
+    nowMs = chain.hasPending ? nowMs + BLOCK_MS : nextAfter(nowMs);
+    const period = (first + BigInt(periods.length)) as PeriodIndex;
+    if (chain.world().get(CLOSED, { market: market.id, period }) === undefined) continue;
+    periods.push({ news: await look(period), bills: billsOf(chain, founded, period) });
+    trial.onSettled?.(periods.length);
+  }
+  const suspended = founded.homes.filter((one) => standingIn(chain, one)?.barred).length;
+  const { priceDecimals } = genesis;
+  return { market, priceDecimals, homes, periods, suspended, counts: outbox.counts, events };
+}
+
+function standingIn(chain: LoneChain, { id }: Wallet): Standing | undefined {
+  const account = chain.world().get(ACCOUNTS, id);
+  const barred = account?.status === 'suspended' ? 'suspended' : undefined;
+  return account && { credit: account.credit, barred };
+}
+
+function billsOf(chain: LoneChain, { genesis, homes }: Founded, period: bigint): Billed[] {
+  const market = present(genesis.markets[0], 'a market');
+  const read = readerOf(chain.world());
+  return homes.map(({ id: account }) =>
+    present(billedIn({ read }, market, { period, account }), 'every meter is settled'),
+  );
+}
+
+const BALLOT_MS = 3_600_000n;
+
+/** The committee of a bilateral market is one validator here, who finds nothing wrong. */
+function review(chain: LoneChain, { validator }: Founded, nowMs: number): void {
+  const window = { from: BigInt(nowMs), until: BigInt(nowMs) + BALLOT_MS };
+  for (const { key, value } of chain.world().entries(LISTINGS)) {
+    const { market, period, state, ballots } = value;
+    if (state !== 'LISTED' || ballots.length > 0) continue;
+    const vote = { phase: 'A', contract: key.id, bits: 1, readings: undefined } as const;
+    const body = { market, period, ...vote };
+    chain.submit(validator.sign({ kind: 'ballot', body, name: '' }, window).bytes, nowMs + 1);
+  }
+}
