@@ -2,19 +2,17 @@
 // names. The state forgets the prices of orders with the clearing; the blocks have them.
 import { z } from 'zod';
 import type { ChainMs, PeriodIndex } from '../../core/src/amount.js';
-import { present } from '../../core/src/assert.js';
-import { decodeBlock } from '../../core/src/block.js';
 import { equalBytes, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { AccountId } from '../../core/src/ids.js';
 import type { MarketConfig } from '../../core/src/markets.js';
-import { decodeTx, type Side, type Tx } from '../../core/src/tx.js';
+import type { Side, Tx } from '../../core/src/tx.js';
 import { hasCleared } from '../../state/src/boundary/phase.js';
-import { tradingPeriod, windowOf } from '../../state/src/boundary/timing.js';
+import { tradingPeriod } from '../../state/src/boundary/timing.js';
 import { ACCOUNTS, CLOSED, type PeriodKey, PERIODS } from '../../state/src/schema.js';
 import { account, flag, integer, list, marketId, side, stated } from './forms.js';
-import { newestBefore } from './lines.js';
 import { method } from './method.js';
+import { txsOfPhase } from './phaseTxs.js';
 import { atTip, checkKept, keptFor, knownMarket } from './read.js';
 import type { NodeView } from './view.js';
 
@@ -106,9 +104,6 @@ function lastCleared(view: NodeView, market: MarketConfig): bigint | undefined {
   return undefined;
 }
 
-/** Transactions that one answer decodes: some 50 ms. */
-const MAX_TXS = 10_000;
-
 /** undefined: the blocks are gone, or hold too much to look through. */
 function ordersAt(
   view: NodeView,
@@ -116,23 +111,10 @@ function ordersAt(
   key: PeriodKey,
 ): readonly Stood[] | undefined {
   const name = PHASE[market.mechanism as keyof typeof PHASE];
-  const { startMs, endMs } = present(windowOf(market, key.period, name), 'it has this phase');
+  const txs = txsOfPhase(view, market, { period: key.period, name });
   const orders = new Map<string, Stood>();
-  let read = 0;
-  const last = newestBefore(view, endMs);
-  for (let height = newestBefore(view, startMs) + 1n; height <= last; height++) {
-    const bytes = view.blockBytes(height);
-    if (bytes === undefined) return undefined;
-    const { txs } = present(decodeBlock(bytes), 'a stored block decodes');
-    read += txs.length;
-    if (read > MAX_TXS) return undefined;
-    for (const wire of txs) {
-      const tx = present(decodeTx(view.chain.chainId, wire), 'a transaction of a block');
-      if (tx.body.market === key.market && 'period' in tx.body && tx.body.period === key.period)
-        take(orders, tx);
-    }
-  }
-  return [...orders.values()];
+  for (const tx of txs ?? []) take(orders, tx);
+  return txs && [...orders.values()];
 }
 
 /** What is in a block was accepted. */

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { Verbatim } from '../../rpc/src/encode.js';
 import { accountMethods } from './account.js';
+import { auctionMethods } from './auctions.js';
 import { billMethods } from './bill.js';
 import { blockMethods } from './block.js';
 import { certificateMethods } from './certificate.js';
@@ -62,6 +63,7 @@ const called = {
   ...communityMethods,
   ...priceMethods,
   ...quoteMethods,
+  ...auctionMethods,
   ...settlementMethods,
   ...readingMethods,
   ...meterMethods,

@@ -164,6 +164,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     market_book: periods,
     market_prices: [{ market: 'spot' }],
     market_quotes: ofAccounts,
+    market_auctions: periods,
     market_grid: periods,
     market_settlement: both(ofAccounts, { version: '1' }),
     meter_readings: [...accounts.map(({ account }) => account), METER.number].map((meter) => ({

@@ -63,6 +63,7 @@ const run = z.strictObject({
   name: z.string().min(1).max(40).optional(),
   market: z.enum(CHAIN_MECHANISMS),
   params: z.record(z.string(), z.unknown()).optional(),
+  modules: z.record(z.string(), z.unknown()).optional(),
   strategy: z.string().optional(),
   /** Homes that follow it; absent: all. */
   followers: z.array(z.string()).optional(),

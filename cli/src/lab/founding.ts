@@ -18,6 +18,7 @@ export interface MarketSetting {
   readonly feedIn: string;
   /** As a genesis file has them, where they are not those of a demo. */
   readonly params?: object | undefined;
+  readonly modules?: object | undefined;
 }
 
 export interface Founded {
@@ -26,6 +27,12 @@ export interface Founded {
   readonly homes: readonly Wallet[];
   readonly grid: Wallet;
   readonly validator: Wallet;
+}
+
+/** What an experiment changes of it. */
+interface GenesisFile {
+  readonly accounts: readonly { readonly balance: string }[];
+  readonly markets: readonly { readonly modules?: object }[];
 }
 
 const NO_SIGNATURE = new Uint8Array(SIGNATURE_BYTES);
@@ -57,13 +64,17 @@ export function found(profiles: Profiles, market: MarketSetting, seed: number): 
         connectionKw: connectionKw(periodMs, [...importWh, ...exportWh]),
       };
     }),
-  }) as { readonly accounts: readonly { readonly balance: string }[] };
+  }) as GenesisFile;
+  const markets = json.markets.map((one) => ({
+    ...one,
+    modules: { ...one.modules, ...market.modules },
+  }));
   const accounts = json.accounts.map((account, i) => {
     const more = moneyFor(present(profiles.homes[i], 'a profile'), { ...profiles, periodMs });
     const balance = (Number(account.balance) + more) * Math.max(1, Number(market.retail));
     return { ...account, balance: String(Math.ceil(balance)) };
   });
-  const genesis = readGenesis({ ...json, accounts, peers: [] });
+  const genesis = readGenesis({ ...json, accounts, markets, peers: [] });
   const backend = {
     keyPair: (secret: Uint8Array) => ({ ...crypto.keyPair(secret), sign: () => NO_SIGNATURE }),
   };

@@ -51,14 +51,14 @@ export async function runExperiment(experiment: Experiment, working: Working): P
 
 function trialOf(experiment: Experiment, run: Run, days: Days): Trial {
   const { seed, retail, feedIn } = experiment;
-  const { market: mechanism, params, strategy = ownStrategy, followers, forecast } = run;
+  const { market: mechanism, params, modules, strategy = ownStrategy, followers, forecast } = run;
   const plain = days.profilesIn(periodMsOf(mechanism));
   const stranger = followers?.find((name) => !plain.homes.some((home) => home.name === name));
   if (stranger !== undefined) throw refusal(experiment, run, `there is no home ${stranger}`);
   // Homes that know their profiles need no past.
   const homes = plain.homes.map((home) => (forecast ? home : { ...home, before: undefined }));
   return {
-    market: { mechanism, retail, feedIn, params },
+    market: { mechanism, retail, feedIn, params, modules },
     profiles: within(experiment, run, () => equip({ ...plain, homes }, run)),
     ...{ taste: { seed, error: run.forecastError }, forecast },
     strategyOf: (home) => (followers?.includes(home) === false ? ownStrategy : strategy),

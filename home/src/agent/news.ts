@@ -1,6 +1,7 @@
 // What the chain shows of a delivery period, as a node told it: the phase by the final state, and
 // what an account has in it. Whoever runs an agent asks for it; many agents may look at one answer.
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import { type AuctionNews, fetchAuctions } from './auctionNews.js';
 import type { Pair } from './meeting.js';
 
 export interface Trade extends Pair {
@@ -71,6 +72,8 @@ export interface PeriodNews {
   readonly contracts?: readonly ContractNews[];
   /** Between the trade and delivery, where rights are sold on. */
   readonly rights?: readonly RightNews[];
+  /** While auctioneers may publish their results. */
+  readonly auctions?: AuctionNews | undefined;
   /** Quotes that stand, best price first. */
   readonly sellers?: readonly QuoteNews[];
   readonly buyers?: readonly QuoteNews[];
@@ -169,6 +172,7 @@ export async function fetchPeriod(
     ...(shared && { shared }),
     ...(contracts !== undefined && { contracts }),
     ...(isSoldOn && { rights: await rightsOf(client, query) }),
+    ...(hasAuctions(view) && { auctions: await fetchAuctions(client, query) }),
     ...(board && { sellers: quotesOf(board.sellers), buyers: quotesOf(board.buyers) }),
     unopened: view.clearing?.rejected.map(({ account: of }) => of) ?? [],
     ...(view.order?.state === 'sealed' && { isSealed: true, sealedHash: sealedIn(view) }),
@@ -177,6 +181,12 @@ export async function fetchPeriod(
     height: BigInt(view.at.height),
   };
 }
+
+/** Without a graph nobody is an auctioneer. */
+const hasAuctions = ({ phase, clearing, parameters }: PeriodView): boolean =>
+  phase === 'activate' &&
+  Number(clearing?.tradeCount) > 0 &&
+  (parameters.params.edges as readonly unknown[] | undefined)?.[0] !== undefined;
 
 /** Markets and phases in which rights are sold on, beside the book of a continuous one. */
 const SOLD_ON: Readonly<Record<string, string>> = {

@@ -17,6 +17,7 @@ export type Kind =
   | 'confirmListing'
   | 'forecast'
   | 'flex'
+  | 'auction'
   | 'limits'
   | 'right'
   | 'cancel'

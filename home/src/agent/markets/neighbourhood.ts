@@ -6,6 +6,7 @@ import { guessOf } from '../decide.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Habit } from '../habit.js';
 import type { Promised } from '../promises.js';
+import { publishAuctions } from './auctioneer.js';
 import { saying } from './said.js';
 import { sealed } from './sealed.js';
 
@@ -14,6 +15,7 @@ export const auction: Habit = {
   follow(work, bid, news) {
     sealed.follow?.(work, bid, news);
     if (news.phase === 'reveal' || news.phase === 'activate') declare(work, bid);
+    if (news.auctions !== undefined) publishAuctions(work, news.auctions);
   },
 };
 

@@ -5,8 +5,6 @@ import { type Money, NO_ENERGY, type Price, type WattHour } from '../../../../co
 import { present } from '../../../../core/src/assert.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
-import type { AuctionRule } from '../../../../market/src/neighbourhood/auction.js';
-import { clearNeighbourhood } from '../../../../market/src/neighbourhood/clear.js';
 import { gameContracts, playGame } from '../../../../market/src/internalPrice/game.js';
 import { done, type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { offsetOf } from '../../boundary/schedule.js';
@@ -16,10 +14,10 @@ import { payArrears } from '../../ledger/arrears.js';
 import { ACCOUNTS, type OrderKey, periodGroup, PERIODS } from '../../schema.js';
 import { returnBond, sellerLockOf } from '../../tx/locks.js';
 import { type Bid, forfeit, keepLocks, returnBids, storeDeals } from '../sealed.js';
+import { runAuctions } from './auctions.js';
 import { type AuctionDeal, contractId } from './contracts.js';
 import { sellerPerWh } from './flex.js';
-import { auctionGraph, nodeIn } from '../../../../market/src/neighbourhood/graph.js';
-import { lineGate, sayLineLimits } from './lines.js';
+import { linesOf, sayLineLimits } from './lines.js';
 import { type Flex, FLEXES, REQUESTS, type SealedRequest, TERMS } from './tables.js';
 
 /** Executed in the last quarter of the activation or later: the interval is void. */
@@ -72,36 +70,14 @@ function clearRequests(step: MarketStep, isVoid: boolean): Cleared {
 /** Bids come in ascending id of their accounts: that decides ties. */
 function auction(step: MarketStep, bids: readonly (Bid & SealedRequest)[]): readonly AuctionDeal[] {
   const { world, market } = step;
-  const { rule, feedIn, retail, tick, edges } = market.params;
-  const graph = present(auctionGraph(edges), 'genesis refuses a graph that is not connected');
-  const nodes = bids.map(
-    ({ key }) => present(world.get(ACCOUNTS, key.account), 'a request has its account').node,
-  );
-  const requests = bids.map(({ side, energyWh, price }, i) => {
-    return { side, energyWh, price, node: nodeIn(graph, nodes[i] as string) };
+  const opened = bids.map(({ key: { account }, side, energyWh, price }) => {
+    const { node } = present(world.get(ACCOUNTS, account), 'a request has its account');
+    return { account, node, side, energyWh, price };
   });
-  const gate = lineGate(step, nodes);
-  const { trades, remainingWh } = clearNeighbourhood(requests, graph.tree, {
-    rule: rule as AuctionRule,
-    feedIn: feedIn as Price,
-    retail: retail as Price,
-    tick,
-    log: false,
-    mayTrade: gate?.mayTrade,
-  });
-  const lefts = bids.map(({ key }, i) => {
-    return { account: key.account, leftWh: present(remainingWh[i], 'a rest per request') };
-  });
-  sayLineLimits(step, gate, lefts);
-  return trades.map((trade) => ({
-    seller: present(bids[trade.sell], 'a trade names requests').key.account,
-    buyer: present(bids[trade.buy], 'a trade names requests').key.account,
-    energyWh: trade.energyWh,
-    buyPrice: trade.price,
-    sellPrice: trade.sellPrice,
-    biddingRound: trade.biddingRound,
-    auctioneer: graph.names[trade.auctioneer] ?? '',
-  }));
+  const lines = linesOf(step, step.due.period);
+  const { deals, limited } = runAuctions(market, opened, lines);
+  sayLineLimits(step, limited);
+  return deals;
 }
 
 function clearGame(step: MarketStep, isVoid: boolean): Cleared {

@@ -1,0 +1,109 @@
+// market-neighbourhood 1.3.7: homes run the auctions of their nodes from the public openings, and
+// the chain finds their results to be its own.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { served } from '../../answers/src/serve.js';
+import { present } from '../../core/src/assert.js';
+import { ProtocolError } from '../../core/src/errors.js';
+import { termsOf } from '../../state/src/markets/neighbourhood/contracts.js';
+import { CONDUCT } from '../../state/src/markets/neighbourhood/tables.js';
+import { INTERVAL, streetGenesis } from '../../state/test/street.js';
+import { Village } from './village.js';
+
+/** Figure 2 of papers/003, and a small buyer at N2, where nobody else would be auctioneer. */
+const NET_WH = { N1: 1000, N2: -100, N3: -600, N5: -400 };
+const PERIOD = { market: 'street', period: 1n as never };
+
+type Change = (method: string, answer: Record<string, unknown>) => unknown;
+
+async function interval({ more = {}, modules = {}, change = ((_, told) => told) as Change } = {}) {
+  const homes = Object.keys(NET_WH).map((name) => [name, name] as const);
+  const genesis = {
+    ...streetGenesis({ homes, modules, params: { rule: 'average', maxOrders: 100 } }),
+    ...more,
+  };
+  const villagers = Object.entries(NET_WH).map(([name, netWh]) => ({ name, netWh }));
+  const village = new Village({ genesis }, villagers);
+  const client = village.client as { call: (name: string, asked: object) => Promise<unknown> };
+  const { call } = client;
+  client.call = async (name, asked) => change(name, (await call(name, asked)) as never);
+  const published: string[] = [];
+  village.view.onFinal(({ txs }) => {
+    for (const { kind, sender, body } of txs) {
+      const home = homes.find(([name]) => village.walletOf(name).id.join() === sender.join());
+      if (kind === 'auction') published.push(`${home?.[0]} ${body.biddingRound}`);
+    }
+  });
+  for (let ms = 0; ms < Number(INTERVAL) / 2; ms += 5000) await village.step(ms);
+  const world = village.view.world();
+  assert.deepEqual(
+    world.entries(CONDUCT).filter(({ value }) => value.wrongAuctions > 0),
+    [],
+  );
+  const made = termsOf(world, PERIOD).map(({ terms }) => terms);
+  const places = [...new Set(made.map((one) => `${one.auctioneer} ${one.biddingRound}`))];
+  const tradedWh = made.reduce((sum, { energyWh }) => sum + energyWh, 0n);
+  return { village, published, places, tradedWh };
+}
+
+test('what one auctioneer leaves goes on to the next, and each publishes its own', async () => {
+  const { published, places, tradedWh } = await interval();
+  assert.deepEqual(places, ['N2 1', 'N3 2']);
+  assert.deepEqual([published.sort(), tradedWh], [places, 1000n]);
+});
+
+test('with the check of lines an auctioneer skips the pairs that the chain skips', async () => {
+  const lines = ['N2', 'N3', 'N4', 'N5'].map((to, i) => {
+    return { id: to, from: `N${i + 1}`, to, capacity: to === 'N5' ? '1' : '100' };
+  });
+  const more = { feeder: { nodes: ['N1', 'N2', 'N3', 'N4', 'N5'], lines } };
+  const { published, places, tradedWh } = await interval({ more, modules: { security: true } });
+  assert.ok(tradedWh > 0n && tradedWh <= 700n, 'nothing reaches N5');
+  assert.deepEqual(published.sort(), places);
+});
+
+test('an auctioneer that is told other bids publishes nothing, and says so', async () => {
+  const { village, published } = await interval({
+    change: (method, told) =>
+      method === 'market_auctions'
+        ? {
+            ...told,
+            openings: (told.openings as object[]).map((one) => ({ ...one, price: '611' })),
+          }
+        : told,
+  });
+  const homes = village.told
+    .filter(({ what }) => what === 'auctionDiffers')
+    .map(({ home }) => home);
+  assert.deepEqual([published, homes.sort()], [[], ['N2', 'N3']]);
+});
+
+test('homes trade all the same where a node tells of no auctions, or nonsense', async () => {
+  const unknown = (): never => {
+    throw new ProtocolError('NOT_FOUND', 'unknown method');
+  };
+  const empty = (told: Record<string, unknown>) => ({
+    ...told,
+    openings: (told.openings as object[]).map((one) => ({ ...one, energyWh: '0' })),
+  });
+  for (const tell of [unknown, empty]) {
+    const { village, published } = await interval({
+      change: (method, told) => (method === 'market_auctions' ? tell(told) : told),
+    });
+    assert.deepEqual(published, []);
+    assert.ok(village.told.some(({ what }) => what === 'traded'));
+  }
+});
+
+test('decision 0021: where bidders sit is told to the home that has its turn alone', async () => {
+  const { village } = await interval();
+  const { params, call } = present(served(village.view).methods.market_auctions, 'the method');
+  const seenBy = async (name: string) => {
+    const session = { scopes: new Set(['read']), accounts: new Set([village.accountOf(name)]) };
+    const asked = params.parse({ market: 'street', period: '1' });
+    const told = (await call({ session } as never, asked as never)) as Record<string, unknown[]>;
+    return [told.auctions?.length, told.openings?.length];
+  };
+  assert.deepEqual(await seenBy('N2'), [1, 4]);
+  assert.deepEqual(await seenBy('N5'), [0, 0]);
+});
