@@ -49,6 +49,7 @@ const MORE: Readonly<Record<string, readonly string[]>> = {
   'grid data': ['--c1', '0.01'],
   'market propose': ['--param', 'feedIn=0.09'],
   rpc: ['node_status'],
+  'sim opendss install': ['--python', node.file('no-python')],
   // This node takes transactions and makes no blocks.
   'points topups': ['--dry-run'],
 };
@@ -86,6 +87,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['home plan', 'home status'],
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
+  'sim opendss install',
   'approve',
   'sim market',
   'account replace-key',

@@ -349,6 +349,18 @@ export const CODES = {
     'The run finished, but a check of its result failed; the message names it.',
     'operator',
   ),
+  FEEDER_UNSUPPORTED: code(
+    'The sweep does not model this part of the feeder; `--engine opendss` does.',
+    'sender',
+  ),
+  FEEDER_DIVERGES: code(
+    'The power flow has no solution in a step: the feeder cannot carry what is drawn.',
+    'sender',
+  ),
+  OPENDSS_MISSING: code(
+    'Python or its OpenDSS package is missing or does not run: `busbar sim opendss install`.',
+    'operator',
+  ),
   METER_FAULT: code('The meter gives no value; the message says what to look at.', 'operator'),
   ALERT_FAILED: code('An alert did not go out; the message says why.', 'operator'),
   NOT_READY: code('The node is starting, syncing or stopping.', 'operator'),

@@ -222,6 +222,19 @@ export const BASE_FLOW_BYTES = 9;
 export const GRID_DATA_REST_BYTES = 256;
 /** Scalars and arrays of one transaction: its longest list, and what stands beside it. */
 export const MAX_TX_ITEMS = 7_064;
+/** One file of an OpenDSS script, and all that a script reads. */
+export const MAX_DSS_FILE_BYTES = 64 * MIB;
+export const MAX_DSS_BYTES = 512 * MIB;
+/** Files that an OpenDSS script reads, each time counted, and how deep it may redirect. */
+export const MAX_DSS_FILES = 50_000;
+export const MAX_DSS_DEPTH = 16;
+/** Elements of an OpenDSS script, and properties that it sets. */
+export const MAX_DSS_ELEMENTS = 200_000;
+export const MAX_DSS_SETTINGS = 4_000_000;
+/** Customers of a co-simulation: each has its voltage of each step in a file. */
+export const MAX_COSIM_CUSTOMERS = 3000;
+/** Iterations of the power flow in one step; a sound feeder takes fewer than 20. */
+export const MAX_FLOW_ITERATIONS = 300;
 /** Partners that one choice may name. */
 export const MAX_PARTNERS = 256;
 /** How many periods ahead a listing of a bilateral market may begin. */

@@ -5,6 +5,7 @@
 export const PURE_ROOMS = ['core', 'market', 'state', 'light', 'consensus'] as const;
 export const ROOMS = [
   ...PURE_ROOMS,
+  'feeder',
   'rpc',
   'answers',
   'api',
@@ -33,6 +34,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   state: [{ to: 'core' }, { to: 'market' }],
   light: [{ to: 'core' }],
   consensus: [{ to: 'core' }],
+  feeder: [{ to: 'core' }],
   rpc: [{ to: 'core' }],
   answers: [
     { to: 'core' },
@@ -99,6 +101,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   cli: [
     { to: 'home' },
     { to: 'conformance' },
+    { to: 'feeder' },
     { to: 'core' },
     { to: 'market' },
     { to: 'state' },

@@ -1,10 +1,12 @@
 // `busbar sim`: experiments that need no running network. Each is a file of its own.
 import type { Command } from 'commander';
 import { registerMarket } from './simMarket.js';
+import { registerGrid } from './simGrid.js';
 
 export function register(program: Command): void {
   const sim = program
     .command('sim')
     .description('experiments: a feeder, a market over your data, a network of validators');
   registerMarket(sim);
+  registerGrid(sim);
 }

@@ -1,0 +1,82 @@
+// `busbar sim grid`: a day on a feeder without and with trading; `busbar sim opendss install`: its
+// second engine. Options only: the work is in cosim/ (meters-and-grid "Co-simulation").
+import { resolve } from 'node:path';
+import { type Command, Option } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { install, PACKAGE, usualEnvironment } from '../../../feeder/src/opendss/python.js';
+import { STEPS_PER_DAY } from '../cosim/day.js';
+import { GRID_DEFAULTS, type GridOptions, gridResult } from '../cosim/grid.js';
+import { wholeOption } from '../network/local.js';
+import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
+import { addResultOptions, prepareFolder, type ResultOptions } from '../results/show.js';
+import { showResult } from '../results/show.js';
+
+const MAX_STREET_HOMES = 1000;
+
+const whole = (name: string, words: string, [min, max]: readonly [number, number]): Option =>
+  new Option(`${name} <n>`, words).argParser(wholeOption(name, { min, max }));
+
+function gridOptions(): readonly Option[] {
+  const usual = GRID_DEFAULTS;
+  const some = [0, 999_999] as const;
+  return [
+    new Option('--feeder <file>', 'master file of an OpenDSS feeder (default: an invented street)'),
+    whole('--homes', 'homes of the invented street', [2, MAX_STREET_HOMES])
+      .default(usual.homes)
+      .conflicts('feeder'),
+    whole('--seed', 'of the street, PV and cars', [0, 999_999_999]).default(usual.seed),
+    whole('--pv', 'homes with PV of 1.6 to 4 kW (default: all)', some).conflicts('day'),
+    whole('--cars', 'homes with a car that charges at 3 kW (default: all)', some).conflicts('day'),
+    new Option('--day <file>', 'PV and cars as JSON: pv_rating_kw, ev_kwh, ev_first_step'),
+    whole('--from', 'first period of 5 minutes; 1 begins at 00:00', [1, STEPS_PER_DAY]).default(1),
+    whole('--periods', 'number of periods (default: the rest of the day)', [1, STEPS_PER_DAY]),
+    new Option('--retail <price>', 'price per kWh that the grid charges').default(usual.retail),
+    new Option('--feed-in <price>', 'price per kWh that the grid pays').default(usual.feedIn),
+    whole('--under', 'under-voltage: percent below rated', [0, 50]).default(usual.under),
+    whole('--over', 'over-voltage: percent above rated', [0, 50]).default(usual.over),
+    new Option(
+      '--band <band>',
+      'loads are constant power from 0.8 to 1.2 pu, or as the feeder says',
+    )
+      .choices(['wide', 'stock'])
+      .default(usual.band),
+    new Option('--engine <engine>', 'the embedded power flow, or OpenDSS')
+      .choices(['sweep', 'opendss'])
+      .default(usual.engine),
+    new Option('--python <path>', 'a Python that has opendssdirect.py (default: BUSBAR_PYTHON)'),
+  ];
+}
+
+async function runGrid(options: GridOptions & ResultOptions): Promise<void> {
+  if (options.python !== undefined && options.engine !== 'opendss')
+    throw new ProtocolError('USAGE', '--python: only with --engine opendss');
+  prepareFolder(options);
+  await showResult(await gridResult(options), options);
+}
+
+function runInstall({ venv, python, json }: { venv?: string; python?: string } & JsonOption): void {
+  const environment = resolve(venv ?? usualEnvironment());
+  printDiagnostic(`Installing ${PACKAGE} with pip, about 190 MB`);
+  const installed = install(environment, python);
+  const named = environment === usualEnvironment() ? '' : ` --python ${installed}`;
+  if (json === true) printJson({ package: PACKAGE, environment, python: installed });
+  else printLine(`OpenDSS is in ${environment}. Try: busbar sim grid --engine opendss${named}`);
+}
+
+export function registerGrid(sim: Command): void {
+  const grid = sim
+    .command('grid')
+    .description('a day on a distribution feeder without and with trading: power, voltage, losses');
+  for (const option of gridOptions()) grid.addOption(option);
+  addResultOptions(grid, 'sim-grid').action(runGrid);
+
+  sim
+    .command('opendss')
+    .description('OpenDSS as the engine of `sim grid`')
+    .command('install')
+    .description('make a virtual environment of Python with OpenDSS in it')
+    .option('--venv <dir>', 'where (default: busbar/opendss in XDG_DATA_HOME or ~/.local/share)')
+    .option('--python <path>', 'the Python to make it with (default: python3)')
+    .option('--json', 'one JSON document on stdout')
+    .action(runInstall);
+}

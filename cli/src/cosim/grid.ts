@@ -1,0 +1,104 @@
+// The co-simulation of papers/003 from plain options: a feeder, its day, a market side, and the
+// power flow of that day without and with trading (meters-and-grid "Co-simulation").
+import { join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_COSIM_CUSTOMERS } from '../../../core/src/limits.js';
+import type { Band, Feeder, Script } from '../../../feeder/src/feeder.js';
+import { openOpenDss } from '../../../feeder/src/opendss/engine.js';
+import { pythonOf } from '../../../feeder/src/opendss/python.js';
+import { openSweep } from '../../../feeder/src/sweep/engine.js';
+import type { Result } from '../results/result.js';
+import { Working } from '../results/working.js';
+import { writeText } from '../write.js';
+import { dayOf, equipmentIn, type Part, type StandIns, standInEquipment } from './day.js';
+import { STEPS_PER_DAY } from './day.js';
+import { internalPrice, type Tariffs } from './internalPrice.js';
+import type { Drawn, MarketSide } from './marketSide.js';
+import { runScenario, type VoltageLimits } from './physics.js';
+import { reportOf } from './report.js';
+import { STREET_FILE, streetOf } from './street.js';
+
+export interface GridOptions extends StandIns, Tariffs, VoltageLimits {
+  /** An OpenDSS script; absent: an invented street of `homes`. */
+  readonly feeder?: string | undefined;
+  readonly homes: number;
+  readonly engine: Feeder['engine'];
+  readonly python?: string | undefined;
+  readonly band: Band;
+  /** A file with PV and cars, in place of those of the seed. */
+  readonly day?: string | undefined;
+  /** First step, from 1, and how many; absent: the rest of the day. */
+  readonly from: number;
+  readonly periods?: number | undefined;
+  /** A folder that is there, for the script of the invented street. */
+  readonly out?: string | undefined;
+}
+
+export const GRID_DEFAULTS = {
+  ...{ homes: 55, seed: 1, from: 1, retail: '0.30', feedIn: '0.08', under: 6, over: 10 },
+  engine: 'sweep',
+  band: 'wide',
+} as const satisfies GridOptions;
+
+function partOf({ from, periods }: GridOptions): Part {
+  const rest = STEPS_PER_DAY - from + 1;
+  if (periods !== undefined && periods > rest)
+    throw new ProtocolError('USAGE', `--periods ${periods}: the day has ${rest} from ${from} on`);
+  return { firstStep: from - 1, steps: periods ?? rest };
+}
+
+function scriptOf({ feeder, seed, homes, out }: GridOptions): Script {
+  if (feeder !== undefined) return { path: feeder };
+  const [path, text] = [join(out ?? '', STREET_FILE), streetOf(seed, homes)];
+  if (out !== undefined) writeText(path, text);
+  return { path, text };
+}
+
+function checkCustomers({ customers }: Feeder, file: string): void {
+  if (!customers.some(({ isSupplied }) => isSupplied))
+    throw new ProtocolError('FILE_FORMAT', `${file}: no Load is connected to the source`, { file });
+  if (customers.length > MAX_COSIM_CUSTOMERS) {
+    const why = `${customers.length} customers, at most ${MAX_COSIM_CUSTOMERS}`;
+    throw new ProtocolError('TOO_LARGE', `${file}: ${why}`, { file });
+  }
+}
+
+/** `market`: the internal price unless given. Throws what its parts throw. */
+export async function gridResult(
+  given: Partial<GridOptions> = {},
+  market?: MarketSide,
+): Promise<Result> {
+  const options: GridOptions = { ...GRID_DEFAULTS, ...given };
+  const { seed, homes, band, under, over } = options;
+  const [part, trade] = [partOf(options), market ?? internalPrice(options)];
+  const script = scriptOf(options);
+  const feeder =
+    options.engine === 'sweep'
+      ? openSweep(script, band)
+      : await openOpenDss(script, band, pythonOf(options.python));
+  const working = new Working();
+  try {
+    checkCustomers(feeder, script.path);
+    const count = feeder.customers.length;
+    const equipment =
+      options.day === undefined
+        ? standInEquipment(count, options)
+        : equipmentIn(options.day, count);
+    const [day, limits] = [dayOf(feeder.customers, equipment, part), { under, over }];
+    const run = async (what: string, drawn: readonly Drawn[]) => {
+      const onStep = (done: number): void => working.show(what, done, day.steps);
+      return runScenario(feeder, { day, drawn, limits, onStep }).finally(() => working.end());
+    };
+    // A feeder that cannot carry the day says so before a market has run.
+    const alone = await run('scenario 1', day.homes);
+    const traded = await trade(day);
+    const scenarios = [alone, await run('scenario 2', traded.homes)] as const;
+    return reportOf({ feeder, day, limits, scenarios }, traded, {
+      feeder:
+        options.feeder ?? `an invented street of ${homes} homes and their loads, seed ${seed}`,
+      equipment: options.day === undefined ? `from seed ${seed}` : `from ${options.day}`,
+    });
+  } finally {
+    await feeder.close();
+  }
+}
