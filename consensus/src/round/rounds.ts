@@ -58,6 +58,7 @@ function proposeIfDue(c: Context, s: HeightState): void {
 export function enterRound(c: Context, s: HeightState, round: number): void {
   assert(s.step !== 'decided' && (round > s.round || s.step === 'idle'), 'rounds go forward');
   s.round = round;
+  s.furtherOn = s.furthest.filter((slot) => slot.round > round).length;
   s.step = 'propose';
   s.roundsEntered += 1;
   for (const known of s.rounds.keys()) if (known < round - ROUNDS_BEHIND) s.rounds.delete(known);
@@ -84,11 +85,8 @@ function reachedByOneHonest(s: HeightState): number {
 
 /** Jumps to a round where f+1 validators are or beyond, and asks for what was said there. */
 export function jumpIfLeftBehind(c: Context, s: HeightState): boolean {
-  if (!s.jumpCheck) return false;
-  s.jumpCheck = false;
-  const round = reachedByOneHonest(s);
-  if (round <= s.round) return false;
-  enterRound(c, s, round);
+  if (s.furtherOn < s.oneHonest) return false;
+  enterRound(c, s, reachedByOneHonest(s));
   // Its status tells the others that it is behind; they answer with their votes and proofs.
   resend(c, s);
   return true;

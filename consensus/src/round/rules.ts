@@ -160,6 +160,9 @@ function nextRound(c: Context, s: HeightState): boolean {
  */
 function hasQuorumVoted(s: HeightState, rs: RoundState, tally: Tally): boolean {
   if (tally.total >= s.quorum) return true;
+  // Asked after every vote: the set is gone through only where it may be enough.
+  const later = tally === rs.prevotes ? rs.precommits.total : 0;
+  if (tally.total + later + s.furtherOn < s.quorum) return false;
   let voted = 0;
   for (let i = 0; i < s.setSize; i++) {
     const isPast = (s.furthest[i]?.round ?? -1) > rs.round;

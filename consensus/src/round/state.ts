@@ -97,7 +97,7 @@ export interface HeightState {
   hasReason: boolean;
   /** Ids that this node, then others, wait for (consensus 3.7). */
   readonly waitingIds: Map<string, Hash>;
-  /** Validators of whom a vote or an Open of this height came. */
+  /** Validators of whom a vote or an Open came; it counts only until the height opens. */
   readonly heard: Set<number>;
   sentOpen: boolean;
   /** The last block that this node precommitted; why that binds it: rules.ts. */
@@ -113,8 +113,8 @@ export interface HeightState {
   readonly rounds: Map<number, RoundState>;
   readonly blocks: Map<string, BlockInfo>;
   readonly furthest: Furthest[];
-  /** A validator has voted in a later round than this node's: others may have gone on. */
-  jumpCheck: boolean;
+  /** How many of them are in a later round than this node: no vote has to look at all. */
+  furtherOn: number;
   readonly peers: Map<PeerRef, PeerProgress>;
   readonly accused: Set<number>;
   ownProposal?: OwnProposal;
@@ -163,7 +163,7 @@ export function newHeight(start: StartHeight): HeightState {
     rounds: new Map(),
     blocks: new Map(),
     furthest: start.set.map(() => ({ round: -1 })),
-    jumpCheck: false,
+    furtherOn: 0,
     peers: new Map(),
     accused: new Set(),
     repeatTimer: false,

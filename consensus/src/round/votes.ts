@@ -12,7 +12,7 @@ import { type Context, type HeightState, inWindow, ownIndex, roundOf } from './s
 /** A verified vote of this height. */
 export function takeVote(c: Context, s: HeightState, vote: SignedVote): void {
   assert(vote.validatorIndex < s.setSize, 'a place of the set');
-  s.heard.add(vote.validatorIndex);
+  if (s.step === 'idle') s.heard.add(vote.validatorIndex);
   noteFurthest(s, vote);
   if (vote.validatorIndex === ownIndex(s)) noteOwn(s, vote);
   if (inWindow(s, vote.round)) countVote(c, s, vote);
@@ -23,10 +23,10 @@ function noteFurthest(s: HeightState, vote: SignedVote): void {
   const slot = present(s.furthest[vote.validatorIndex], 'one slot per validator');
   if (vote.round < slot.round) return;
   if (vote.round > slot.round) {
+    if (slot.round <= s.round && vote.round > s.round) s.furtherOn += 1;
     slot.round = vote.round;
     delete slot.prevote;
     delete slot.precommit;
-    if (vote.round > s.round) s.jumpCheck = true;
   }
   if (vote.step === PREVOTE) slot.prevote ??= vote;
   else slot.precommit ??= vote;
@@ -49,7 +49,7 @@ export function countVote(c: Context, s: HeightState, vote: SignedVote): void {
   if (added.outcome !== 'counted') return;
   const { group } = added;
   if (group.key === NIL_KEY) return;
-  if (group.count >= s.oneHonest) nameBlock(c, s, group.hash as Hash);
+  if (group.count === s.oneHonest) nameBlock(c, s, group.hash as Hash);
   if (vote.step === PREVOTE) onPrevotes(c, s, { round: vote.round, group });
   else if (group.count === s.quorum) noteCommit(c, s, packGroup(tally, group));
 }

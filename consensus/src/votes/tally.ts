@@ -1,12 +1,12 @@
 // Votes of one round and step: the first of each validator counts (consensus 3a.3); what reaches
 // how many. Signatures were verified before; whether a quorum may be acted on: round/rules.ts.
 import { assert } from '../../../core/src/assert.js';
-import { toHex } from '../../../core/src/bytes.js';
+import { keyText } from '../../../core/src/bytes.js';
 import { type Certificate, packCertificate } from '../../../core/src/vote.js';
 import type { SignedVote } from '../input.js';
 
 /** Text form of a block hash as a map key; nil is ''. */
-export const keyOf = (hash: Uint8Array): string => toHex(hash);
+export const keyOf = (hash: Uint8Array): string => keyText(hash);
 export const NIL_KEY = '';
 
 /** Votes for one hash. */
