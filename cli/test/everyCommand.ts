@@ -133,6 +133,7 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   'points payouts': ['--statement', statement],
   'validator apply': ['--name', 'oak'],
   'demo season': ['--data', join('cli', 'test')],
+  'sim network': ['--validators', '4', '--heights', '2', '--out', node.file('sized')],
 };
 export interface Leaf {
   readonly path: readonly string[];

@@ -169,6 +169,12 @@ export const MAX_EXPERIMENT_RUNS = 100;
 export const MAX_EXPERIMENT_HOME_DAYS = 10_000;
 /** What the connection of a member may carry, kW; a value above it in such a file is a mistake. */
 export const MAX_CONNECTION_KW = 1000;
+/** Settings that one `sim network` simulates. */
+export const SIZING_MAX_SETTINGS = 256;
+/** Frames of one height after which `sim network` gives up; 1,000 validators need 2.6 million. */
+export const SIZING_MAX_FRAMES = 5_000_000;
+/** Simulated ms without a further final block after which it does. */
+export const SIZING_PATIENCE_MS = 600_000;
 /** Feasible partners that the printed board of a bidding round lists; above it, none. */
 export const MAX_BOARD_PARTNERS = 1_000_000;
 

@@ -1,6 +1,6 @@
 // Which room may import which, and which files may import which package (ARCHITECTURE, "allowed
 // imports"). The compiler holds most of it by project references; this holds what it cannot see:
-// packages, single files, type-only edges, and that nothing imports the simulator.
+// packages, single files, type-only edges, and what may be imported of the simulator.
 
 export const PURE_ROOMS = ['core', 'market', 'state', 'light', 'consensus'] as const;
 export const ROOMS = [
@@ -121,6 +121,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'node', only: /^node\/src\/upgrades\/(file|install)\.ts$/ },
     { to: 'node', from: /^cli\/src\/network\//, only: /^node\/src\/checkedGenesis\.ts$/ },
     { to: 'node', from: /^cli\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
+    { to: 'sim', only: /^sim\/src\/sizing\// },
   ],
   sim: [
     { to: 'core' },

@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import { registerMarket } from './simMarket.js';
 import { registerGrid } from './simGrid.js';
+import { registerNetwork } from './simNetwork.js';
 
 export function register(program: Command): void {
   const sim = program
@@ -9,4 +10,5 @@ export function register(program: Command): void {
     .description('experiments: a feeder, a market over your data, a network of validators');
   registerMarket(sim);
   registerGrid(sim);
+  registerNetwork(sim);
 }

@@ -1,0 +1,137 @@
+// `busbar sim network`: how many validators, on which lines, make a block final how soon. It reads
+// its options; the simulator is loaded only when it runs.
+import type { Command } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  type Bounds,
+  checkBounds,
+  SETTING_BOUNDS,
+  type Setting,
+} from '../../../sim/src/sizing/setting.js';
+import type { Result } from '../results/result.js';
+import {
+  addResultOptions,
+  prepareFolder,
+  type ResultOptions,
+  showResult,
+} from '../results/show.js';
+import { Working } from '../results/working.js';
+import type { Progress } from '../sizing/columns.js';
+import type { Lists } from '../sizing/sweep.js';
+import { WISH_BOUNDS } from '../sizing/wanted.js';
+
+/** Each takes a list. */
+const INPUTS: { readonly [Name in keyof Setting]: readonly [flags: string, help: string] } = {
+  validators: ['--validators <n>', 'validators, beside a centre and its standby'],
+  latencyMs: ['--latency <ms>', 'mean latency of a link, one way'],
+  lossPercent: ['--loss <percent>', 'messages that are lost'],
+  committeePercent: ['--committee <percent>', 'validators that check a block first'],
+  uplinkMbps: ['--bandwidth <mbit>', 'uplink of each node, Mbit/s'],
+  txPerSecond: ['--load <tx>', 'transactions offered a second'],
+  heights: ['--heights <n>', 'blocks to simulate'],
+  seed: ['--seed <n>', 'of keys, links and losses'],
+  minBlockMs: ['--min-block <ms>', 'minBlockMs of the genesis file'],
+  maxIdleMs: ['--max-idle <ms>', 'maxIdleMs of the genesis file'],
+  proposeTimeoutMs: ['--propose-timeout <ms>', 'proposeTimeoutMs of the genesis file'],
+  voteTimeoutMs: ['--vote-timeout <ms>', 'voteTimeoutMs of the genesis file'],
+};
+/** Where neither is given. */
+const DEFAULT_SWEEP = { validators: [4, 16, 64, 128], latencyMs: [10, 100, 300] };
+
+interface Options extends ResultOptions {
+  readonly fitTimeouts?: boolean;
+  readonly advise?: boolean;
+  readonly wanted?: string;
+  readonly mostValidators?: string;
+}
+
+const HELP = `
+Each of the options from --validators to --vote-timeout takes a list, and every combination is
+simulated. Without --validators and --latency it is:
+  --validators ${DEFAULT_SWEEP.validators} --latency ${DEFAULT_SWEEP.latencyMs}
+
+Example:
+  $ busbar sim network
+  $ busbar sim network --validators 4,16,64 --latency 10,100,1000,3000 --fit-timeouts
+  $ busbar sim network --validators 16 --loss 0,5,20
+  $ busbar sim network --advise --validators 25 --latency 40 --bandwidth 10 --load 50`;
+
+const longOf = (flags: string): string => flags.split(' ')[0] as string;
+
+/** Throws USAGE, PARAM_RANGE. */
+function numberIn(option: string, text: string, bounds: Bounds): number {
+  if (!/^\d{1,10}(\.\d{1,6})?$/.test(text))
+    throw new ProtocolError('USAGE', `${option}: expected a number such as 4 or 0.5`);
+  checkBounds(option, Number(text), bounds);
+  return Number(text);
+}
+
+function listsIn(command: Command): Lists {
+  const entries = Object.entries(INPUTS).flatMap(([name, [flags]]) => {
+    const option = command.options.find((one) => one.flags === flags);
+    const text: string | undefined = command.getOptionValue(option?.attributeName() ?? '');
+    const bounds = SETTING_BOUNDS[name as keyof Setting];
+    const list = text?.split(',').map((one) => numberIn(longOf(flags), one.trim(), bounds));
+    return list === undefined ? [] : [[name, [...new Set(list)]]];
+  });
+  return Object.fromEntries(entries);
+}
+
+function wishIn({ wanted, mostValidators: most }: Options) {
+  const { wantedMs, mostValidators } = WISH_BOUNDS;
+  return {
+    wantedMs: numberIn('--wanted', wanted ?? `${wantedMs.default}`, wantedMs),
+    mostValidators: numberIn(
+      '--most-validators',
+      most ?? `${mostValidators.default}`,
+      mostValidators,
+    ),
+  };
+}
+
+/** Refuses what is wrong, and gives the work. Throws USAGE, PARAM_RANGE. */
+async function workFor(options: Options, lists: Lists): Promise<(progress: Progress) => Result> {
+  const wish = wishIn(options);
+  const { adviceResult, settingsOf, sweepResult } = await import('../sizing/experiments.js');
+  const fits = options.fitTimeouts === true;
+  if (options.advise !== true) {
+    if (options.wanted !== undefined || options.mostValidators !== undefined)
+      throw new ProtocolError('USAGE', '--wanted and --most-validators go with --advise');
+    const isChosen = lists.validators !== undefined || lists.latencyMs !== undefined;
+    const settings = settingsOf(isChosen ? lists : { ...DEFAULT_SWEEP, ...lists }, fits);
+    return (progress) => sweepResult(settings, progress);
+  }
+  const [setting, ...more] = settingsOf(lists, fits);
+  if (setting === undefined || more.length > 0)
+    throw new ProtocolError('USAGE', '--advise: begins with one setting; give no lists');
+  return (progress) => adviceResult(setting, { ...wish, progress });
+}
+
+async function run(options: Options, command: Command): Promise<void> {
+  const work = await workFor(options, listsIn(command));
+  prepareFolder(options);
+  const working = new Working();
+  const result = work((what, done, of) => working.show(what, done, of));
+  working.end();
+  await showResult(result, options);
+}
+
+export function registerNetwork(sim: Command): void {
+  const command = sim
+    .command('network')
+    .description('simulate consensus: time to finality and traffic by size, latency and load');
+  for (const [name, [flags, help]] of Object.entries(INPUTS)) {
+    const { min, max, default: usual } = SETTING_BOUNDS[name as keyof Setting];
+    command.option(flags, `${help}; ${min} to ${max} (default: ${usual})`);
+  }
+  const { wantedMs, mostValidators } = WISH_BOUNDS;
+  command
+    .option('--fit-timeouts', 'raise both timeouts to four latencies, at most 10 s')
+    .option('--advise', 'say whether to keep, grow or shrink the network, or what else it needs')
+    .option('--wanted <ms>', `with --advise: 99 % final within (default: ${wantedMs.default})`)
+    .option(
+      '--most-validators <n>',
+      `with --advise: grow up to (default: ${mostValidators.default})`,
+    );
+  addResultOptions(command, 'sim-network').addHelpText('after', HELP).action(run);
+}

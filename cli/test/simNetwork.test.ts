@@ -1,0 +1,99 @@
+// `busbar sim network`, and figures 5 to 7 of papers/003 that are made of the same runs.
+import assert from 'node:assert/strict';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { present } from '../../core/src/assert.js';
+import * as sim from '../src/commands/sim.js';
+import { type Result, rowsOf, type Value } from '../src/results/result.js';
+import { confirmationFigure, forksFigure, sizingFigure } from '../src/sizing/figures.js';
+import { runCommand } from './run.js';
+
+const dir = mkdtempSync(join(tmpdir(), 'busbar-sizing-'));
+test.after(() => rmSync(dir, { recursive: true, force: true }));
+
+const run = (line: string, out = dir) =>
+  runCommand([sim], ['sim', 'network', '--out', out, ...line.split(' ')]);
+
+interface Told {
+  readonly notes: readonly string[];
+  readonly tables: Readonly<Record<string, readonly Record<string, Value>[]>>;
+  readonly files: readonly string[];
+}
+const told = async (line: string): Promise<Told> => JSON.parse((await run(`${line} --json`)).out);
+
+test('lists give a row for each combination, CSV files and plots', async () => {
+  const { tables, files } = await told('--validators 4,7 --latency 10,200 --heights 3');
+  const rows = present(tables.time, 'its table');
+  assert.deepEqual(
+    rows.map(({ validators, latencyMs, forks, ending }) => [validators, latencyMs, forks, ending]),
+    [4, 7].flatMap((n) => [10, 200].map((ms) => [n, ms, 0, 'done'])),
+  );
+  assert.equal(tables['proof-of-work']?.length, 2);
+  assert.ok(files.includes('messages.svg'));
+  assert.match(readFileSync(join(dir, 'finality.svg'), 'utf8'), />7 validators/);
+  assert.match(readFileSync(join(dir, 'all.csv'), 'utf8'), /validators,latencyMs,lossPercent,/);
+});
+
+test('--fit-timeouts saves the rounds that a long latency costs', async () => {
+  const rounds = async (more: string) =>
+    (await told(`--latency 1500 --heights 2${more}`)).tables.time?.[0]?.meanRounds;
+  assert.ok(Number(await rounds('')) > 1);
+  assert.equal(await rounds(' --fit-timeouts'), 1);
+});
+
+test('a setting without a final block says so', async () => {
+  const { out } = await run('--validators 4 --loss 100');
+  assert.match(out, /^ +4 +100 +- +- +- +- +- +0\.0 +- +0 +stalled$/m);
+  assert.match(out, /^stalled: no further block/m);
+});
+
+test('--advise names the phase that it aims at, and the running cost', async () => {
+  const { notes, tables } = await told('--advise --most-validators 8 --heights 3');
+  assert.match(notes[0] ?? '', /^Advice: grow: there is room for 8 validators\./);
+  assert.match(notes[1] ?? '', /^Running cost: .* GB a day/);
+  assert.match(notes[2] ?? '', /within 29 s.* the opening of bids \(30 s\)/);
+  assert.equal(tables.sizing?.length, 2);
+});
+
+const SEVENTEEN = Array.from({ length: 17 }, (_, i) => i + 4).join();
+for (const [line, code, says] of [
+  ['--validators 4,1001', 'PARAM_RANGE', /^--validators: .* from 4 to 1000, not 1001$/],
+  ['--validators 4.5', 'PARAM_RANGE', /a whole number/],
+  ['--latency 10,,20', 'USAGE', /^--latency: expected a number/],
+  ['--loss=-1', 'USAGE', /^--loss/],
+  ['--vote-timeout 2000', 'PARAM_RANGE', /must not exceed proposeTimeoutMs/],
+  [`--validators ${SEVENTEEN} --seed ${SEVENTEEN}`, 'PARAM_RANGE', /289 combinations.* 256/],
+  ['--advise --latency 1,2', 'USAGE', /no lists/],
+  ['--wanted 5000', 'USAGE', /go with --advise/],
+] as const)
+  test(`${line.slice(0, 30)} is refused before any work`, async () => {
+    const ran = await run(line, join(dir, 'none'));
+    assert.equal(ran.code, code);
+    assert.match(ran.message, says);
+    assert.ok(!existsSync(join(dir, 'none')));
+  });
+
+const QUICK = { validators: 4, heights: 3, blocks: 300 };
+const column = ({ tables }: Result, name: string, table = 0): readonly Value[] =>
+  rowsOf(present(tables[table], 'a table')).map((row) => row[name] ?? null);
+const rises = (values: readonly Value[]): boolean =>
+  values.every((value, i) => Number(value) > Number(values[i - 1] ?? 0));
+
+test('figures 5 and 6: forks rise for proof of work alone, the time for both', () => {
+  const options = { ...QUICK, latenciesMs: [4000, 250, 1000] };
+  const [forks, time] = [forksFigure(options), confirmationFigure(options)];
+  assert.ok(rises(column(forks, 'forks')));
+  assert.deepEqual(column(forks, 'busbarForks'), [0, 0, 0]);
+  assert.ok(rises(column(time, 'confirmedMeanS')) && rises(column(time, 'busbarFinalP50S')));
+  assert.throws(() => forksFigure({ miners: 100, nodes: 50 }), { code: 'PARAM_RANGE' });
+});
+
+test('figure 7: both loops end where they satisfy', () => {
+  const figure = sizingFigure(QUICK);
+  for (const table of [0, 1]) {
+    const steps = column(figure, 'satisfies', table);
+    assert.deepEqual([steps[0], steps.at(-1)], ['no', 'yes']);
+  }
+});
