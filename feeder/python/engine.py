@@ -34,8 +34,8 @@ def answer(kind, value):
 
 
 try:
-    import numpy as np
     from opendssdirect import DSSException, dss
+    import numpy as np
 except Exception as error:
     answer(b"E", {"code": "OPENDSS_MISSING", "message": str(error)})
     sys.exit(1)
@@ -169,7 +169,8 @@ class Circuit:
             ends = {bus.split(".")[0].lower() for bus in dss.CktElement.BusNames()}
             if dss.CktElement.Enabled() and len(ends) > 1:
                 self.kept.append(i)
-                self.branches.append({"name": name.lower(), "ratedAmps": dss.CktElement.NormalAmps()})
+                rated = dss.CktElement.NormalAmps()
+                self.branches.append({"name": name.lower(), "ratedAmps": rated})
                 conductors += [first + k if k < phases else -1 for k in range(3)]
             first += count * terminals
             self.starts.append(first)

@@ -19,15 +19,17 @@ export function chartsOf(compared: Compared, traded: Traded): readonly Chart[] {
     ...{ name, title, series },
     ...{ x: { title: 'time of day', scale: 'hours' }, y: { title: y } },
   });
-  const supplied = feeder.customers.flatMap((one, i) => (one.isSupplied ? [{ i, ...one }] : []));
-  const percents = (volts: Float64Array): number[] =>
-    supplied.map(({ i, ratedVolts }) => (100 * (volts[i] ?? 0)) / ratedVolts);
-  const homes = supplied.slice(0, HOMES_SHOWN).flatMap(({ i }) => day.homes[i] ?? []);
+  const homes = day.homes.filter((_, i) => feeder.customers[i]?.isSupplied).slice(0, HOMES_SHOWN);
   const differences = voltageDifferences(compared);
   const [most, least] = [differences.map((one) => one.most), differences.map((one) => one.least)];
   const loads = homes.map(({ name, loadKw }) => line(name, loadKw));
   const [kw, kvar] = [both(({ sourceKw }) => sourceKw), both(({ sourceKvar }) => sourceKvar)];
   const losses = both(({ lossKw }) => lossKw);
+  const price = chart(
+    'price',
+    ['Price between neighbours', 'per kWh'],
+    [line('price', traded.price)],
+  );
   const range = `Voltage of customers (limits: ${100 - limits.under} to ${100 + limits.over} %)`;
   return [
     chart('loads', ['Load of the first homes, without PV and car', 'kW'], loads),
@@ -42,12 +44,12 @@ export function chartsOf(compared: Compared, traded: Traded): readonly Chart[] {
       'voltages',
       [range, '% of rated voltage'],
       [
-        ...both(({ highVolts }) => Math.max(...percents(highVolts)), 'highest, '),
-        ...both(({ lowVolts }) => Math.min(...percents(lowVolts)), 'lowest, '),
+        ...both(({ maxPercent }) => maxPercent, 'highest, '),
+        ...both(({ minPercent }) => minPercent, 'lowest, '),
       ],
     ),
     chart('losses', ['Losses in lines and transformers', 'kW'], losses),
-    chart('price', ['Price between neighbours', 'per kWh'], [line('price', traded.price)]),
+    { ...price, y: { ...price.y, min: 0 } },
     chart('traded-power', ['Traded between neighbours', 'kW'], [line('traded', traded.tradedKw)]),
   ];
 }

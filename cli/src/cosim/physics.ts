@@ -27,6 +27,9 @@ export interface Step extends Unbalance {
   /** Of those that have supply; null where none has. */
   readonly minVolts: number | null;
   readonly maxVolts: number | null;
+  /** The same in percent of each one's rated voltage: a feeder may have several levels. */
+  readonly minPercent: number;
+  readonly maxPercent: number;
   /** How many customers, and how many branches. */
   readonly under: number;
   readonly over: number;
@@ -63,15 +66,19 @@ function demandOf(day: Day, drawn: readonly Drawn[], step: number): Demand {
 
 function voltagesOf({ customers }: Feeder, flow: Flow, limits: VoltageLimits) {
   let [under, over, min, max] = [0, 0, Number.POSITIVE_INFINITY, 0];
+  let [minPercent, maxPercent] = [min, max];
   for (const [i, { ratedVolts, isSupplied }] of customers.entries()) {
     if (!isSupplied) continue;
     const [low = 0, high = 0] = [flow.lowVolts[i], flow.highVolts[i]];
     if (low < ratedVolts * (1 - limits.under / 100)) under++;
     if (high > ratedVolts * (1 + limits.over / 100)) over++;
     [min, max] = [Math.min(min, low), Math.max(max, high)];
+    minPercent = Math.min(minPercent, (100 * low) / ratedVolts);
+    maxPercent = Math.max(maxPercent, (100 * high) / ratedVolts);
   }
   return {
     ...{ lowVolts: flow.lowVolts.slice(), highVolts: flow.highVolts.slice(), under, over },
+    ...{ minPercent, maxPercent },
     ...(min > max ? { minVolts: null, maxVolts: null } : { minVolts: min, maxVolts: max }),
   };
 }
@@ -159,6 +166,8 @@ export function totalsOf({ steps }: Scenario) {
     meanPvur: sum(({ pvur }) => pvur) / steps.length,
     minVolts: volts.length === 0 ? null : Math.min(...volts),
     maxVolts: volts.length === 0 ? null : Math.max(...volts),
+    minPercent: -most(({ minPercent }) => -minPercent),
+    maxPercent: most(({ maxPercent }) => maxPercent),
     ...{ under: sum(({ under }) => under), over: sum(({ over }) => over) },
     overloads: sum(({ overloads }) => overloads),
   };

@@ -23,6 +23,8 @@ const MORE: readonly Measure[] = [
   ['losses kWh', 'lossKwh'],
   ['lowest voltage V', 'minVolts'],
   ['highest voltage V', 'maxVolts'],
+  ['lowest voltage % of rated', 'minPercent'],
+  ['highest voltage % of rated', 'maxPercent'],
   ['mean PVUR of the worst bus %', 'meanPvur'],
   ['voltage unbalance VUF %', 'vuf'],
 ];

@@ -35,6 +35,10 @@ function connection(element: Element, { hertz, shapes }: Surroundings, margin: n
     ...into(all, ['vminpu']),
     ...{ bus1: keep, daily: keep, yearly: keep, status: keep, conn: keep, model: keep },
     ...{ basefreq: only(hertz), balanced: only(NO) },
+    like: ({ place }) => {
+      if (element.kind !== 'load' && all.phases < 3)
+        malformed(place, 'OpenDSS loses the neutral in like= of fewer than 3 phases: write it out');
+    },
   };
   const finish = () => {
     const { conn, model, status } = given;
@@ -120,6 +124,10 @@ export function pvSystemOf(element: Element, around: Surroundings): Generator {
   readEdits(element.edits, {
     ...readers,
     ...into(all, ['irradiance', 'pmpp', '%pmpp', 'kva', '%cutin', '%cutout']),
+    like: (setting) => {
+      readers.like?.(setting);
+      all['%pmpp'] = 100;
+    },
     ...{ pf: only(1), kvar: only(0), limitcurrent: only(NO), controlmode: only(/^gfl/i) },
   });
   if (all['%cutin'] !== all['%cutout']) unsupported(element.place, '%cutin unlike %cutout');

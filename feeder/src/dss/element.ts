@@ -27,7 +27,11 @@ export type Readers = Readonly<Record<string, (setting: Setting) => unknown>>;
 /** `afterEdit`: OpenDSS works out what follows from a command at its end. */
 export function readEdits(edits: Element['edits'], readers: Readers, afterEdit?: () => void): void {
   for (const edit of edits) {
-    for (const setting of edit) (readers[setting.name] ?? refuseSetting)(setting);
+    for (const setting of edit) {
+      const reader = readers[setting.name];
+      if (reader !== undefined) reader(setting);
+      else if (setting.name !== 'like') refuseSetting(setting);
+    }
     afterEdit?.();
   }
 }

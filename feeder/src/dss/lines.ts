@@ -14,11 +14,13 @@ interface Wire {
   sequence: Record<'r1' | 'x1' | 'r0' | 'x0' | 'c1' | 'c0', number>;
   /** Where they count instead. */
   matrices: Record<'r' | 'x' | 'c', Matrix> | undefined;
+  hasSequence: boolean;
   hasCapacitance: boolean;
 }
 
 const usualWire = (): Wire => ({
-  ...{ phases: 3, normamps: 400, unit: undefined, matrices: undefined, hasCapacitance: false },
+  ...{ phases: 3, normamps: 400, unit: undefined, matrices: undefined },
+  ...{ hasSequence: false, hasCapacitance: false },
   sequence: { r1: 0.058, x1: 0.1206, r0: 0.1784, x0: 0.4047, c1: 3.4, c0: 1.6 },
 });
 const SWITCH = { r1: 1, x1: 1, r0: 1, x0: 1, c1: 1.1, c0: 1 };
@@ -52,7 +54,15 @@ const matricesOf = ({ phases, sequence, matrices }: Wire) =>
     c: fromSequence(phases, sequence.c1, sequence.c0),
   };
 
-/** `before`: told of each impedance or capacitance. */
+/** What a line code has of the matrices that it does not give: no exception for one phase. */
+const { r1, r0, x1, x0, c1, c0 } = usualWire().sequence;
+const usualOfOnePhase = {
+  r: balanced(1, (2 * r1 + r0) / 3),
+  x: balanced(1, (2 * x1 + x0) / 3),
+  c: balanced(1, (2 * c1 + c0) / 3),
+};
+
+/** `before`: a line is told of each impedance or capacitance; a line code has none. */
 function wireReaders(wire: Wire, hertz: number, before?: (given: Given) => void): Readers {
   const sequence =
     (name: keyof Wire['sequence'], factor = 1) =>
@@ -60,10 +70,13 @@ function wireReaders(wire: Wire, hertz: number, before?: (given: Given) => void)
       before?.(given);
       if (wire.matrices !== undefined) unsupported(given.place, `${given.name} after a matrix`);
       wire.sequence[name] = numberOf(given) * factor;
+      wire.hasSequence = true;
       wire.hasCapacitance ||= name.startsWith('c');
     };
   const matrix = (name: 'r' | 'x' | 'c') => (given: Given) => {
     before?.(given);
+    if (wire.hasSequence) unsupported(given.place, `${given.name} after sequence values`);
+    if (before === undefined && wire.phases === 1) wire.matrices ??= usualOfOnePhase;
     wire.matrices = { ...matricesOf(wire), [name]: symmetricOf(given, wire.phases) };
   };
   const phases = (given: Given): void => {
@@ -85,7 +98,14 @@ function wireReaders(wire: Wire, hertz: number, before?: (given: Given) => void)
 
 function codeOf(edits: Element['edits'], hertz: number): Wire {
   const wire = usualWire();
-  readEdits(edits, { ...wireReaders(wire, hertz), units: (given) => (wire.unit = unitOf(given)) });
+  readEdits(edits, {
+    ...wireReaders(wire, hertz),
+    units: (given) => (wire.unit = unitOf(given)),
+    like: ({ place }) => {
+      if (wire.matrices !== undefined) unsupported(place, 'like= of a line code with matrices');
+      wire.unit = undefined;
+    },
+  });
   return wire;
 }
 
@@ -112,9 +132,14 @@ export function lineOf(element: Element, hertz: number): Link {
       Object.assign(wire, codeOf(named?.element.edits.slice(0, named.edits) ?? [], hertz));
       hasCode = true;
     },
+    like: ({ place }) => {
+      if (!hasCode) unsupported(place, 'like= of a line without a line code');
+      [unit, wire.unit] = [undefined, undefined];
+    },
     switch: (given) => {
       if (!isYes(given)) return;
       Object.assign(wire, { sequence: { ...SWITCH }, matrices: undefined, hasCapacitance: true });
+      wire.hasSequence = true;
       [length, hasCode, unit, wire.unit] = [SWITCH_LENGTH, false, undefined, undefined];
     },
   });

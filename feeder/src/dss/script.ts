@@ -192,8 +192,12 @@ export class Interpreter {
     return { name, value, place, folder: this.#folder, named };
   }
 
-  /** like= takes the place of all that was set before, but for the buses. */
-  #copy(element: Element, pending: readonly Setting[], { value, place }: Given): void {
+  /**
+   * like= takes the place of all that was set before, but for the buses. It stays behind the copy
+   * as a setting: OpenDSS leaves out some properties of each kind, and their readers do so there.
+   */
+  #copy(element: Element, pending: readonly Setting[], given: Given): void {
+    const { value, place } = given;
     const isBus = ({ name }: Setting): boolean => name.startsWith('bus');
     const { edits } = this.#find(`${element.kind}.${value}`, place);
     const copied = edits.map((edit) => edit.filter((setting) => !isBus(setting)));
@@ -201,7 +205,7 @@ export class Interpreter {
     if (element.kind === 'transformer' && own.length > 0)
       unsupported(place, 'like= after the buses of a transformer');
     element.edits.length = 0;
-    for (const edit of [...copied, own]) element.edits.push(edit);
+    for (const edit of [...copied, [this.#setting(given), ...own]]) element.edits.push(edit);
     this.#count(copied.length + copied.flat().length, place);
   }
 

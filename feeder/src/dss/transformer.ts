@@ -19,12 +19,12 @@ const usualWinding = (): Winding => ({
   ...{ bus: undefined, isDelta: false },
   ...{ kv: 12.47, kva: 1000, tap: 1, percentR: 0.2 },
 });
-/** NormHkVA where none is given, of the first winding's kVA. */
+/** NormHkVA follows the kVA of the first winding, until it is given itself. */
 const USUAL_LOADING = 1.1;
 
 type Pair = readonly [Winding, Winding];
 
-function windingReaders(windings: Pair): Readers {
+function windingReaders(windings: Pair, rating: { normhkva: number }): Readers {
   let active = windings[0];
   const readers: Record<string, (given: Given) => unknown> = {};
   const both = (one: string, all: string, set: (winding: Winding, given: Given) => unknown) => {
@@ -38,7 +38,11 @@ function windingReaders(windings: Pair): Readers {
   both('bus', 'buses', (winding, given) => (winding.bus = given));
   both('conn', 'conns', (winding, given) => (winding.isDelta = isDeltaOf(given)));
   both('kv', 'kvs', (winding, given) => (winding.kv = positiveOf(given)));
-  both('kva', 'kvas', (winding, given) => (winding.kva = positiveOf(given)));
+  const rate = (winding: Winding, given: Given): void => {
+    winding.kva = positiveOf(given);
+    if (winding === windings[0]) rating.normhkva = USUAL_LOADING * winding.kva;
+  };
+  both('kva', 'kvas', rate);
   both('tap', 'taps', (winding, given) => (winding.tap = positiveOf(given)));
   both('%r', '%rs', (winding, given) => (winding.percentR = numberOf(given)));
   return {
@@ -47,6 +51,7 @@ function windingReaders(windings: Pair): Readers {
       active = windings[numberOf(given) - 1] ?? malformed(given.place, 'wdg: expected 1 or 2');
     },
     kva: (given) => {
+      rate(active, given);
       for (const winding of windings) winding.kva = positiveOf(given);
     },
     '%loadloss': (given) => {
@@ -57,11 +62,16 @@ function windingReaders(windings: Pair): Readers {
 
 function settingsOf({ edits }: Element, hertz: number) {
   const windings: Pair = [usualWinding(), usualWinding()];
-  const all = { phases: 3, xhl: 7, '%noloadloss': 0, '%imag': 0, ppm_antifloat: 1, normhkva: 0 };
+  const all = { phases: 3, xhl: 7, '%noloadloss': 0, '%imag': 0, ppm_antifloat: 1, normhkva: 1100 };
   let leads = false;
+  const ofWindings = windingReaders(windings, all);
   const xhl = (given: Given): number => (all.xhl = positiveOf(given));
   readEdits(edits, {
-    ...windingReaders(windings),
+    ...ofWindings,
+    like: (setting) => {
+      [leads, all['%imag'], all.ppm_antifloat] = [false, 0, 1];
+      ofWindings.wdg?.({ ...setting, value: '1' });
+    },
     ...into(all, ['%noloadloss', '%imag', 'ppm_antifloat', 'normhkva']),
     ...into(all, ['phases'], phasesOf),
     ...{ xhl, x12: xhl, xscarray: xhl, windings: only(2), basefreq: only(hertz) },
@@ -109,7 +119,7 @@ export function transformerOf(element: Element, hertz: number): Link {
     return { ratio, r, x: balanced(phases, xhl * ohms) };
   };
   const phaseKv = first.kv / (phases === 1 ? 1 : Math.sqrt(3));
-  const ratedAmps = (normhkva || USUAL_LOADING * first.kva) / phases / phaseKv;
+  const ratedAmps = normhkva / phases / phaseKv;
   const name = `transformer.${element.name}`;
   return { name, place, ratedAmps, ends: [end(first), end(second)], fedFrom };
 }
