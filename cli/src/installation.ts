@@ -5,8 +5,11 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = new URL('../../../', import.meta.url);
 
+/** A file that the package ships, by its path from the root. */
+export const shipped = (path: string): string => fileURLToPath(new URL(path, ROOT));
+
 /** The program `busbar` of this installation. */
-export const PROGRAM = fileURLToPath(new URL('bin/busbar.js', ROOT));
+export const PROGRAM = shipped('bin/busbar.js');
 
 interface PackageText {
   readonly version: string;

@@ -48,10 +48,11 @@ function withOwnNames(svg: string): string {
   });
 }
 
-const axisOf = ({ title, scale, min, max }: Axis) => ({
+const axisOf = ({ title, scale, min, max, isWhole }: Axis) => ({
   ...{ type: scale === 'log' ? 'log' : 'value', min, max },
   ...{ name: title, nameLocation: 'middle', nameGap: 46, nameTextStyle: { color: INK } },
   axisLine: { onZero: false },
+  ...(isWhole === true && { minInterval: 1 }),
 });
 
 function across({ x, series }: Chart): object {

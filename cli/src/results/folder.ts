@@ -1,4 +1,5 @@
 // A result as files: a CSV file for each table, an SVG file for each chart, and a page with all.
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Cell, csvText } from '../csvOut.js';
 import { escapeHtml } from '../demo/plot.js';
@@ -51,6 +52,27 @@ function pageOf({ title, notes, tables, charts }: Result): string {
     ...charts.map((one) => `<p><img src="${one.name}.svg" alt="${escapeHtml(one.title)}"></p>`),
     ...tables.filter(({ isLong }) => isLong === true).map(tableHtml),
   ];
+  return htmlOf(title, parts);
+}
+
+function htmlOf(title: string, parts: readonly string[]): string {
   const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;
   return `<!doctype html>\n<html lang="en">${head}\n${parts.join('\n')}\n</html>\n`;
+}
+
+/** A page with the plots of those results that are in folders below it. Throws FILE_FORMAT. */
+export function writeIndex(
+  dir: string,
+  title: string,
+  results: readonly { readonly folder: string; readonly title: string }[],
+): void {
+  const parts = results
+    .filter(({ folder }) => existsSync(join(dir, folder, PAGE)))
+    .flatMap(({ folder, title: shown }) => [
+      `<h2><a href="${folder}/${PAGE}">${folder}</a> ${escapeHtml(shown)}</h2>`,
+      ...readdirSync(join(dir, folder))
+        .filter((name) => /^[a-z0-9-]+\.svg$/.test(name))
+        .map((name) => `<p><img src="${folder}/${name}" alt="${escapeHtml(shown)}"></p>`),
+    ]);
+  writeText(join(dir, PAGE), htmlOf(title, [`<h1>${escapeHtml(title)}</h1>`, ...parts]));
 }

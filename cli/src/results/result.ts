@@ -28,6 +28,8 @@ export interface Axis {
   readonly title: string;
   /** hours: a time of day. Absent: plain numbers. */
   readonly scale?: 'log' | 'hours';
+  /** No marks between whole numbers. */
+  readonly isWhole?: boolean;
   /** Absent: where the values are. */
   readonly min?: number;
   readonly max?: number;

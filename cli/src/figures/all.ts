@@ -1,0 +1,13 @@
+// The figures of the five papers that show results. Papers/002 has drawings of its design alone.
+import { convergence } from './convergence.js';
+import type { Figure } from './figure.js';
+import { incomes } from './incomes.js';
+import { lossRate } from './lossRate.js';
+import { penaltyByCredit, penaltyByFactors, verificationReward } from './penalties.js';
+
+export const FIGURES: readonly Figure[] = [
+  lossRate,
+  incomes,
+  convergence,
+  ...[penaltyByFactors, verificationReward, penaltyByCredit],
+];

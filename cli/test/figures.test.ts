@@ -1,0 +1,141 @@
+// `busbar figures`: the data of every figure, against what the paper prints and against the vectors
+// of independent programs.
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import Papa from 'papaparse';
+import * as figures from '../src/commands/figures.js';
+import { FIGURES } from '../src/figures/all.js';
+import { runCommand } from './run.js';
+
+const dir = mkdtempSync(join(tmpdir(), 'busbar-figures-'));
+const tried = new Set<string>();
+test.after(() => rmSync(dir, { recursive: true, force: true }));
+
+const vectors = (path: string) => JSON.parse(readFileSync(join('test', 'vectors', path), 'utf8'));
+const run = (...args: string[]) => runCommand([figures], ['figures', ...args, '--out', dir]);
+
+type Rows = readonly Record<string, number>[];
+
+/** Makes a figure; gives its tables as its CSV files have them. */
+async function make(id: string, ...set: string[]): Promise<(table: string) => Rows> {
+  const { out, message } = await run(id, '--json', ...set.flatMap((one) => ['--set', one]));
+  assert.equal(message, '');
+  tried.add(id);
+  const plots = (JSON.parse(out).figures[0].files as string[]).filter((one) => /svg$/.test(one));
+  assert.ok(plots.length > 0);
+  for (const plot of plots) {
+    assert.doesNotMatch(readFileSync(join(dir, id, plot), 'utf8'), /NaN|undefined/);
+    assert.ok(readFileSync(join(dir, 'index.html'), 'utf8').includes(`${id}/${plot}`));
+  }
+  return (table) => {
+    const text = readFileSync(join(dir, id, `${table}.csv`), 'utf8').trim();
+    return Papa.parse(text, { header: true, dynamicTyping: true }).data as Rows;
+  };
+}
+
+const column = (rows: Rows, name: string): number[] => rows.map((row) => row[name] as number);
+const rises = (all: readonly number[]) =>
+  all.every((one, i) => i === 0 || one >= (all[i - 1] ?? 0));
+function near(got: readonly number[], want: readonly number[], within: number): void {
+  assert.equal(got.length, want.length);
+  for (const [i, one] of got.entries())
+    assert.ok(Math.abs(one - (want[i] ?? 0)) <= within, `${one} is not ${want[i]}`);
+}
+
+test('000-3: through table 4, and rising with the deviation on both sides', async () => {
+  const table = await make('000-3');
+  const { table4_consistent_154: consistent, table4_printed: printed } = vectors('call/call.json');
+  const rates = (rows: { loss_rate_pct: string }[]) => rows.map((one) => +one.loss_rate_pct);
+  assert.deepEqual(column(table('printed'), 'lossRatePercent'), rates(consistent));
+  assert.deepEqual(column(table('printed'), 'printedPercent'), rates(printed));
+  const all = column(table('loss-rate'), 'lossRatePercent');
+  for (const user of [all.slice(0, 61), all.slice(61)])
+    assert.ok(rises(user.slice(30)) && rises(user.slice(0, 31).reverse()));
+  // Who keeps to what it traded gains the whole reward: 2 %, and 1.08 times that where it is green.
+  assert.deepEqual([all[30], all[91]], [-2, -2.16]);
+  const richer = await make('000-3', 'rewardFactor=0.05', 'users=B');
+  assert.equal(richer('loss-rate')[30]?.lossRatePercent, -5);
+});
+
+test('001-4: the cash of each user, and the two changes that the paper prints', async () => {
+  const table = await make('001-4');
+  const cash = Object.values(vectors('two-round/two-round.json').expected_repeat.cash) as Rows;
+  assert.deepEqual(column(table('incomes'), 'total'), column(cash, 'total').map(Number));
+  assert.deepEqual(column(table('incomes'), 'gridOnly'), column(cash, 'base').map(Number));
+  assert.deepEqual(column(table('printed'), 'changePercent').map(Math.trunc), [-12, 55]);
+  assert.deepEqual(column(table('printed'), 'printedPercent'), [-12, 55]);
+  const dearer = await make('001-4', 'retail=0.7', 'maxSteps=1');
+  assert.equal(dearer('incomes').at(-1)?.gridOnly, 350);
+});
+
+test('003-4: contracts level off, and within the bound nobody holds a bid', async () => {
+  for (const set of [[], ['graph=path', 'users=2,30', 'rule=average']]) {
+    const table = await make('003-4', ...set);
+    for (const { users = 0, rounds = 0, bound = 0, contracts = 0 } of table('streets')) {
+      const own = table('rounds').filter((row) => row.users === users);
+      assert.ok(rounds <= bound && contracts <= users * bound && (users === 2 || contracts > 0));
+      assert.deepEqual([own[0]?.open, own.at(-1)?.open], [users, 0]);
+      assert.ok(rises(column(own, 'contracts')) && rises(column(own, 'open').reverse()));
+    }
+  }
+});
+
+const credit = vectors('dpoa/dpoa-credit.json');
+const ratio = (value: number): number => value / 1e12;
+
+test('004-1: both sweeps are those of the vectors', async () => {
+  const table = await make('004-1');
+  for (const name of ['k2', 'g'])
+    for (const [i, of] of [92, 98].entries()) {
+      const want = Object.values(credit.figure1Sweeps[name]) as number[][];
+      near(
+        column(table(name), `credit=${of}`),
+        want.map((one) => ratio(one[i] ?? 0)),
+        1e-6,
+      );
+    }
+});
+
+test('004-A3: the reward rises to k1 by formula 6', async () => {
+  const rows = (await make('004-A3', 'k1=2.5', 'upTo=40'))('reward');
+  const formula = (n: number): number => (n === 0 ? 0 : 2.5 / (1 + Math.exp(-n / 2)) ** 2);
+  near(column(rows, 'k1=2.5'), column(rows, 'n').map(formula), 1e-6);
+  assert.equal(rows.at(-1)?.['k1=2.5'], 2.5);
+});
+
+test('004-A5: every price of the vectors, times the price of the contract', async () => {
+  const rows = (await make('004-A5', 'from=0', 'n=0,1,5,10,64', 'price=2'))('penalty');
+  for (const [place, want] of Object.entries(credit.priceRatio1e12ByCreditAndN)) {
+    const [of = 0, n] = place.split(',').map(Number);
+    near([rows[of]?.[`n=${n}`] ?? -1], [2 * ratio(want as number)], 1e-6);
+  }
+});
+
+test('what is no figure, no parameter or no value of it is refused with what is', async () => {
+  const cases: readonly (readonly [args: string[], says: RegExp])[] = [
+    [['002'], /002: expected all, or some of 000-3/],
+    [['--set', 'k1=1'], /name a figure/],
+    [['004-1', '--set', 'k1'], /name=value/],
+    [['004-1', '--set', 'beta=1'], /beta: expected one of credit, n/],
+    [['004-1', '--set', 'credit=92;98'], /whole numbers from 0 to 100, with commas/],
+    [['004-1', '--set', 'k1=50'], /is at most 99/],
+    [['000-3', '--set', 'users=Z'], /Z: expected an account of the file/],
+  ];
+  for (const [args, says] of cases) {
+    const { code, message } = await run(...args);
+    assert.equal(code, 'USAGE');
+    assert.match(message, says);
+  }
+});
+
+test('the list has every figure, and each was tried above', async () => {
+  const listed = JSON.parse((await run('--json')).out).figures.map(({ id }: never) => id);
+  assert.deepEqual(
+    listed,
+    FIGURES.map(({ id }) => id),
+  );
+  assert.deepEqual([...tried].sort(), [...listed].sort());
+});
