@@ -13,7 +13,7 @@ import { equip } from '../demo/equip.js';
 import { generateProfiles } from '../demo/generate.js';
 import { printLinks } from '../demo/lookFurther.js';
 import { shortestPhaseMs } from '../demo/measure.js';
-import { type Prepared, prepareNetwork } from '../demo/prepare.js';
+import { genesisFor, type Prepared, prepareNetwork, READY_MS } from '../demo/prepare.js';
 import { printSummary, summaryDocument } from '../demo/printSummary.js';
 import { cutProfiles, PROFILE_MS, type Profiles, resample } from '../demo/profiles.js';
 import { Progress } from '../demo/progress.js';
@@ -24,7 +24,7 @@ import { timeOfDay } from '../demo/show.js';
 import type { Summary } from '../demo/summary.js';
 import { isAtTerminal, showPage } from '../showPage.js';
 import { type Note, removeFormer } from '../network/former.js';
-import { connectionKw, leadMsOf, mechanismOf, periodMsOf } from '../network/genesis.js';
+import { leadMsOf, mechanismOf, periodMsOf } from '../network/genesis.js';
 import {
   checkNetwork,
   DEFAULT_HOMES,
@@ -84,9 +84,6 @@ interface Options extends DataOptions {
 
 /** Of 5 minutes, on the day of 25 hours. */
 const MAX_PERIODS = 300;
-const READY_MS = 60_000;
-/** What a meter can count; so that what homes have over is never too little to be offered. */
-const MIN_ORDER_KWH = '0.001';
 /** As many as tell a home what is usual. */
 const GENERATED_DAYS_BEFORE = 14;
 const DEFAULT_DIR = 'demo-data';
@@ -351,19 +348,3 @@ function findDay(dir: string, wanted: LocalOptions, { startMs }: Profiles): Netw
     throw new ProtocolError('CONFIG', `${dir} was created for another day`);
   return found;
 }
-
-const genesisFor = ({ retail, feedIn, market }: Options, { homes, startMs }: Profiles) => ({
-  names: homes.map(({ name }) => name),
-  green: (i: number) => homes[i]?.hasPv === true || i % 2 === 0,
-  connectionKw: (i: number) =>
-    connectionKw(periodMsOf(market), [
-      ...(homes[i]?.importWh ?? []),
-      ...(homes[i]?.exportWh ?? []),
-    ]),
-  retail,
-  feedIn,
-  currency: 'EUR',
-  minOrder: MIN_ORDER_KWH,
-  // Orders for the first delivery are taken before it.
-  chainStartMs: startMs - leadMsOf(market),
-});

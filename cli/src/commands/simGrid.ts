@@ -3,15 +3,16 @@
 import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
 import { install, PACKAGE, usualEnvironment } from '../../../feeder/src/opendss/python.js';
+import type { AgentOptions } from '../cosim/agents.js';
 import { STEPS_PER_DAY } from '../cosim/day.js';
-import { GRID_DEFAULTS, type GridOptions, gridResult } from '../cosim/grid.js';
+import { GRID_DEFAULTS, type GridOptions, gridResult, MAX_STREET_HOMES } from '../cosim/grid.js';
+import { INTERNAL_PRICE } from '../cosim/marketSide.js';
 import { wholeOption } from '../network/local.js';
 import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
 import { addResultOptions, prepareFolder, type ResultOptions } from '../results/show.js';
 import { showResult } from '../results/show.js';
-
-const MAX_STREET_HOMES = 1000;
 
 const whole = (name: string, words: string, [min, max]: readonly [number, number]): Option =>
   new Option(`${name} <n>`, words).argParser(wholeOption(name, { min, max }));
@@ -32,6 +33,15 @@ function gridOptions(): readonly Option[] {
     whole('--periods', 'number of periods (default: the rest of the day)', [1, STEPS_PER_DAY]),
     new Option('--retail <price>', 'price per kWh that the grid charges').default(usual.retail),
     new Option('--feed-in <price>', 'price per kWh that the grid pays').default(usual.feedIn),
+    new Option(
+      '--market <market>',
+      "the paper's game, or a market that the homes' programs trade in",
+    )
+      .choices([INTERNAL_PRICE, ...CHAIN_MECHANISMS])
+      .default(INTERNAL_PRICE),
+    whole('--batteries', 'homes with a battery of 10 kWh', some).default(0),
+    new Option('--chain', 'trade on a real network of processes; a day takes many minutes'),
+    whole('--rate', 'with --chain: speed of its clock (default: by market)', [1, 100_000]),
     whole('--under', 'under-voltage: percent below rated', [0, 50]).default(usual.under),
     whole('--over', 'over-voltage: percent above rated', [0, 50]).default(usual.over),
     new Option(
@@ -47,11 +57,17 @@ function gridOptions(): readonly Option[] {
   ];
 }
 
-async function runGrid(options: GridOptions & ResultOptions): Promise<void> {
+async function runGrid(options: GridOptions & AgentOptions & ResultOptions): Promise<void> {
   if (options.python !== undefined && options.engine !== 'opendss')
     throw new ProtocolError('USAGE', '--python: only with --engine opendss');
+  const { market, batteries, chain, rate } = options;
+  if (rate !== undefined && chain !== true)
+    throw new ProtocolError('USAGE', '--rate: only with --chain');
+  // The game alone needs no chain, and is played in watts where a chain has whole Wh.
+  const isGame = market === INTERNAL_PRICE && batteries === 0 && chain !== true;
+  const agents = isGame ? undefined : (await import('../cosim/agents.js')).agentSide(options);
   prepareFolder(options);
-  await showResult(await gridResult(options), options);
+  await showResult(await gridResult(options, agents?.side, agents?.alone), options);
 }
 
 function runInstall({ venv, python, json }: { venv?: string; python?: string } & JsonOption): void {

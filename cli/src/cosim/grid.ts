@@ -11,7 +11,7 @@ import type { Result } from '../results/result.js';
 import { Working } from '../results/working.js';
 import { writeText } from '../write.js';
 import { dayOf, equipmentIn, type Part, type StandIns, standInEquipment } from './day.js';
-import { STEPS_PER_DAY } from './day.js';
+import { type Day, STEPS_PER_DAY } from './day.js';
 import { internalPrice, type Tariffs } from './internalPrice.js';
 import type { Drawn, MarketSide } from './marketSide.js';
 import { runScenario, type VoltageLimits } from './physics.js';
@@ -33,6 +33,8 @@ export interface GridOptions extends StandIns, Tariffs, VoltageLimits {
   /** A folder that is there, for the script of the invented street. */
   readonly out?: string | undefined;
 }
+
+export const MAX_STREET_HOMES = 1000;
 
 export const GRID_DEFAULTS = {
   ...{ homes: 55, seed: 1, from: 1, retail: '0.30', feedIn: '0.08', under: 6, over: 10 },
@@ -63,10 +65,14 @@ function checkCustomers({ customers }: Feeder, file: string): void {
   }
 }
 
-/** `market`: the internal price unless given. Throws what its parts throw. */
+/**
+ * `market`: the internal price unless given. `withoutTrade`: what homes draw in scenario 1, where
+ * that is not the day as it is. Throws what its parts throw.
+ */
 export async function gridResult(
   given: Partial<GridOptions> = {},
   market?: MarketSide,
+  withoutTrade = (day: Day): readonly Drawn[] => day.homes,
 ): Promise<Result> {
   const options: GridOptions = { ...GRID_DEFAULTS, ...given };
   const { seed, homes, band, under, over } = options;
@@ -90,7 +96,7 @@ export async function gridResult(
       return runScenario(feeder, { day, drawn, limits, onStep }).finally(() => working.end());
     };
     // A feeder that cannot carry the day says so before a market has run.
-    const alone = await run('scenario 1', day.homes);
+    const alone = await run('scenario 1', withoutTrade(day));
     const traded = await trade(day);
     const scenarios = [alone, await run('scenario 2', traded.homes)] as const;
     return reportOf({ feeder, day, limits, scenarios }, traded, {

@@ -5,6 +5,7 @@ import { type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_PRICE_STEPS } from '../../../core/src/limits.js';
+import { offerOf } from '../../../home/src/agent/markets/neighbourhood.js';
 import { type GameOptions, playGame } from '../../../market/src/internalPrice/game.js';
 import { priceDecimalsFor } from '../prices.js';
 import type { HomeDay } from './day.js';
@@ -16,6 +17,10 @@ export interface Tariffs {
   readonly feedIn: string;
 }
 
+export const USE_LESS =
+  'Where the price is above feed-in, sellers use less and sell more; they do not catch up ' +
+  'later. That all their load is flexible is an assumption.';
+
 const E1 = 1000n as WattHour;
 const wattsOf = (kw = 0): WattHour => BigInt(Math.round(kw * 1000)) as WattHour;
 
@@ -26,10 +31,9 @@ function playStep(homes: readonly HomeDay[], step: number, options: GameOptions)
     return { home, usual: wattsOf(Math.max(0, load)), g: wattsOf(own - Math.min(0, load)) };
   });
   const selling = players.filter(({ usual, g }) => g > usual);
-  const sellers = selling.map(({ usual, g }) => ({
-    ...{ g, k: options.feedIn * (E1 + usual) },
-    ...{ emin: 0n as WattHour, emax: usual },
-  }));
+  const sellers = selling.map(({ usual, g }) =>
+    offerOf({ overWh: g - usual, flexibleWh: usual }, { feedIn: options.feedIn, e1Wh: E1 }),
+  );
   const demand = players.flatMap(({ usual, g }) => (g < usual ? [(usual - g) as WattHour] : []));
   const { price, consumption, shares } = playGame({ sellers, demand }, options);
   const changed = selling.flatMap(({ home, usual }, i) =>
@@ -59,8 +63,7 @@ export function internalPrice(tariffs: Tariffs): MarketSide {
       price: games.map((game) => (game.tradedKw > 0 ? Number(game.price) / 10 ** decimals : null)),
       notes: [
         `Market: the internal price, between feed-in ${tariffs.feedIn} and retail ` +
-          `${tariffs.retail}. Where it is above feed-in, sellers use less and sell more; they do ` +
-          'not catch up later. That all their load is flexible is an assumption.',
+          `${tariffs.retail}. ${USE_LESS}`,
       ],
     };
   };

@@ -25,4 +25,7 @@ export interface Traded {
   readonly notes: readonly string[];
 }
 
+/** The market of papers/003, beside the mechanisms of a chain. */
+export const INTERNAL_PRICE = 'internal-price';
+
 export type MarketSide = (day: Day) => Promise<Traded>;

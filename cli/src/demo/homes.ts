@@ -1,5 +1,6 @@
 // The homes of a demo: the agent of `busbar home` for each of them in one process, and a meter that
 // counts what its profile says. They look at the chain together.
+import { largest, sumOf } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { Agent } from '../../../home/src/agent/agent.js';
@@ -61,6 +62,8 @@ export interface Home {
   readonly past: Past;
   terms: Terms;
   readonly devices: DemoDevices | undefined;
+  /** By period: how much less it used, for having sold that. */
+  readonly givenUpWh: bigint[];
   /** What its meter shows after so many periods. */
   readonly registersAt: (ended: number) => Metered;
 }
@@ -94,8 +97,8 @@ export class Homes {
   /** The profiles as the meters counted them: with batteries, and with cars in the load. */
   get metered(): Profiles {
     const { profiles } = this.#options;
-    const homes = this.#homes.map(({ profile, devices }): HomeProfile => {
-      if (devices === undefined) return profile;
+    const homes = this.#homes.map(({ profile, devices, givenUpWh }): HomeProfile => {
+      if (devices === undefined) return givenUpWh.length === 0 ? profile : less(profile, givenUpWh);
       devices.countersAt(profiles.periods);
       const periods = devices.periods.slice(0, profiles.periods);
       return {
@@ -193,7 +196,7 @@ export class Homes {
     const devices =
       equipment &&
       new DemoDevices({ equipment, profile, profiles, keep, periodMs: this.#periodMs });
-    const own = { profile, wallet, past, terms, devices };
+    const own = { profile, wallet, past, terms, devices, givenUpWh: [] as bigint[] };
     const [imports, exports] = [registersOf(profile.importWh), registersOf(profile.exportWh)];
     const agent = this.#agentOf(own, { ...shared, keep, terms: () => home.terms }, index);
     const home: Home = {
@@ -202,14 +205,14 @@ export class Homes {
       registersAt: (ended) =>
         devices?.countersAt(ended) ?? {
           importWh: registerAt(imports, ended),
-          exportWh: registerAt(exports, ended),
+          exportWh: registerAt(exports, ended) + sumOf(own.givenUpWh.slice(0, ended)),
         },
     };
     return home;
   }
 
   #agentOf(
-    { profile, wallet, past, devices }: Pick<Home, 'profile' | 'wallet' | 'past' | 'devices'>,
+    { profile, wallet, past, devices, givenUpWh }: Omit<Home, 'agent' | 'registersAt'>,
     shared: Shared & Pick<HomeOptions, 'keep' | 'terms'>,
     index: number,
   ): Agent {
@@ -219,6 +222,8 @@ export class Homes {
     // What it had at the start covers any bid of its connection.
     const account: OwnAccount = { ...given, available: given.balance, credit: FULL_CREDIT };
     const forecast = this.#options.forecast ?? foresight(profile, taste, profiles);
+    const flexible = devices === undefined ? profile.flexibleWh : undefined;
+    const indexAt = (startMs: number): number => (startMs - profiles.startMs) / this.#periodMs;
     return new Agent({
       ...shared,
       chain: { chainId, startMs: Number(chainStartMs), priceDecimals, markets },
@@ -229,13 +234,18 @@ export class Homes {
       account: () => ({ ...account, ...this.#options.standingOf?.(wallet.account) }),
       send: this.#options.send,
       devices: devices?.steward,
+      flexibleWh: flexible && ((startMs) => flexible[indexAt(startMs)] ?? 0n),
       tell: (event) => {
+        if (flexible !== undefined && event.what === 'traded' && event.side === 'sell') {
+          const at = indexAt(event.startMs);
+          while (givenUpWh.length < at) givenUpWh.push(0n);
+          givenUpWh[at] = largest(0n, event.energyWh - (profile.exportWh[at] ?? 0n));
+        }
         devices?.steward.note(event);
         this.#take(event, profile.name);
       },
       ...(isLate && { isLate }),
-      luck: (startMs) =>
-        chance(taste.seed, profile.name, 'price', (startMs - profiles.startMs) / this.#periodMs),
+      luck: (startMs) => chance(taste.seed, profile.name, 'price', indexAt(startMs)),
     });
   }
 
@@ -247,6 +257,13 @@ export class Homes {
     this.#options.tell?.(event, home);
   }
 }
+
+/** What a home gives up of its load, its meter counts as fed in. */
+const less = (profile: HomeProfile, givenUpWh: readonly bigint[]): HomeProfile => ({
+  ...profile,
+  loadWh: profile.loadWh.map((wh, i) => largest(0n, wh - (givenUpWh[i] ?? 0n))),
+  exportWh: profile.exportWh.map((wh, i) => wh + (givenUpWh[i] ?? 0n)),
+});
 
 /** What its meter counted before the first period. */
 function historyOf({ before }: HomeProfile, startMs: number, periodMs: number): readonly Counted[] {

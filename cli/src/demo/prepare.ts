@@ -2,9 +2,10 @@
 // that the machine can hold. Both are in genesis, so what turns out too early or too fast is made
 // again before the clock starts; in the run nothing changes.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { DEMO_CONSENSUS } from '../network/genesis.js';
+import { connectionKw, DEMO_CONSENSUS, leadMsOf, periodMsOf } from '../network/genesis.js';
 import { type Network, type RunningNetwork, removeNetwork } from '../network/network.js';
 import { fastestRate, measureFinality, measureLoad, untilConnected } from './measure.js';
+import type { Profiles } from './profiles.js';
 
 export interface PrepareOptions {
   /** Processes of the network. */
@@ -115,3 +116,30 @@ async function judge(
   const why = `This machine is too slow for rate ${rate}: ${words}; it can hold ${fastest}.`;
   return { ok: false, usable: true, rate: fastest, finalityMs, why };
 }
+
+export const READY_MS = 60_000;
+/** What a meter can count; so that what homes have over is never too little to be offered. */
+const MIN_ORDER_KWH = '0.001';
+
+interface Trading {
+  readonly market?: string | undefined;
+  readonly retail: string;
+  readonly feedIn: string;
+}
+
+/** What the genesis of a demo takes from its homes. */
+export const genesisFor = ({ retail, feedIn, market }: Trading, { homes, startMs }: Profiles) => ({
+  names: homes.map(({ name }) => name),
+  green: (i: number) => homes[i]?.hasPv === true || i % 2 === 0,
+  connectionKw: (i: number) =>
+    connectionKw(periodMsOf(market), [
+      ...(homes[i]?.importWh ?? []),
+      ...(homes[i]?.exportWh ?? []),
+    ]),
+  retail,
+  feedIn,
+  currency: 'EUR',
+  minOrder: MIN_ORDER_KWH,
+  // Orders for the first delivery are taken before it.
+  chainStartMs: startMs - leadMsOf(market),
+});

@@ -25,6 +25,8 @@ export interface HomeProfile extends Flows {
   readonly pvWh: readonly bigint[];
   /** Periods before the first one, oldest first: what its forecasts are made from. */
   readonly before?: Flows | undefined;
+  /** Of its load, what it gives up for a good internal price; not with devices. */
+  readonly flexibleWh?: readonly bigint[] | undefined;
   /** Battery and car; the energies above are those without them. */
   readonly devices?: Described | undefined;
 }

@@ -6,12 +6,14 @@ const QUIET_MS = 1000;
 const EVERY_MS = { terminal: 100, file: 10_000 };
 
 export class Working {
-  #nextMs = performance.now() + QUIET_MS;
+  /** undefined: no work is under way. */
+  #nextMs: number | undefined;
   #isOpen = false;
 
   /** Cheap enough for every step. */
   show(what: string, done: number, of: number): void {
     const now = performance.now();
+    this.#nextMs ??= now + QUIET_MS;
     if (now < this.#nextMs) return;
     const { isTTY, columns } = process.stderr;
     this.#nextMs = now + (isTTY ? EVERY_MS.terminal : EVERY_MS.file);
@@ -24,5 +26,6 @@ export class Working {
   end(): void {
     if (this.#isOpen) process.stderr.write('\r\u001b[2K');
     this.#isOpen = false;
+    this.#nextMs = undefined;
   }
 }

@@ -1,7 +1,7 @@
 // The agent of a home. Whoever runs it tells it the time, what the chain shows of the periods that
 // it watches, and what the meter counted; it says what is to be sent. It has no disk, clock or
 // network of its own: many run in one process, and a test kills and starts it as it likes.
-import type { PeriodIndex } from '../../../core/src/amount.js';
+import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { marketAt } from '../../../core/src/marketTerms.js';
@@ -261,7 +261,7 @@ export class Agent {
     else {
       const { feedIn, retail } = work.market.params;
       const gain = gainOf(side, traded, { feedIn, retail: retail - wheelingOf(work.market) });
-      const restWh = wanted - energyWh;
+      const restWh = largest(0n, wanted - energyWh);
       work.tell({ what: 'traded', side, energyWh, price: money / energyWh, gain, restWh });
     }
   }

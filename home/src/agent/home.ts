@@ -40,6 +40,11 @@ export interface HomeOptions {
   readonly isByHand?: boolean;
   /** From 0 up to 1, by delivery; absent: drawn from its key. */
   readonly luck?: (startMs: number) => number;
+  /**
+   * Wh of its own use in a delivery that it would give up for a good price, where the market has
+   * one internal price. The home then has to use less by what it sold beyond its bid.
+   */
+  readonly flexibleWh?: ((startMs: number) => bigint) | undefined;
   /** Absent: it has neither battery nor car that it plans. */
   readonly devices?: Devices | undefined;
 }

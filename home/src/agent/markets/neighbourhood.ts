@@ -34,19 +34,30 @@ function declare(work: PeriodWork, { side, energyWh }: Promised): void {
 }
 
 const NONE = 0n as WattHour;
+const NO_OFFER = { g: NONE, k: 0n as Money, emin: NONE, emax: NONE };
 
-/** All that is over is offered: a meter does not tell what a home could use more of. */
+/**
+ * What a seller puts into the game (market-neighbourhood 1.7): all that it has over, and as much of
+ * its own use as it would give up. At feed-in it gives up none.
+ */
+export const offerOf = (
+  { overWh, flexibleWh }: { readonly overWh: bigint; readonly flexibleWh: bigint },
+  { feedIn, e1Wh }: { readonly feedIn: bigint; readonly e1Wh: bigint },
+) => ({
+  g: (overWh + flexibleWh) as WattHour,
+  k: (feedIn * (e1Wh + flexibleWh)) as Money,
+  ...{ emin: NONE, emax: flexibleWh as WattHour },
+});
+
 export const internalPrice: Habit = saying({
   ...{ kind: 'flex', phase: 'flex', replaces: () => true },
-  txOf({ market: { id, params }, period }, { side, energyWh }) {
-    const energy = energyWh as WattHour;
-    const isSeller = side === 'sell';
-    const body = {
-      ...{ market: id, period, emin: NONE, emax: NONE },
-      g: isSeller ? energy : NONE,
-      k: (isSeller ? params.feedIn * params.e1Wh : 0n) as Money,
-      demand: isSeller ? NONE : energy,
-    };
-    return { kind: 'flex', body };
+  txOf({ home, market: { id, params }, period, startMs }, { side, energyWh }) {
+    const at = { market: id, period };
+    if (side === 'buy')
+      return { kind: 'flex', body: { ...at, ...NO_OFFER, demand: energyWh as WattHour } };
+    // A meter does not tell what a home could do without.
+    const flexibleWh = home.flexibleWh?.(startMs) ?? 0n;
+    const offer = offerOf({ overWh: energyWh, flexibleWh }, params);
+    return { kind: 'flex', body: { ...at, ...offer, demand: NONE } };
   },
 });
