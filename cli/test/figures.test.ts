@@ -83,6 +83,57 @@ test('003-4: contracts level off, and within the bound nobody holds a bid', asyn
   }
 });
 
+const SMALL = ['validators=4', 'heights=4', 'blocks=600'];
+
+test('003-5, 003-6: forks and confirmation rise with latency; Busbar has no fork', async () => {
+  const set = [...SMALL, 'latenciesMs=50,500,2000'];
+  const forks = (await make('003-5', ...set))('forks');
+  assert.deepEqual(column(forks, 'busbarForks'), [0, 0, 0]);
+  const rates = column(forks, 'forkPercent');
+  assert.ok(rises(rates) && (rates[0] ?? 9) < 2 && (rates[2] ?? 0) > 15, String(rates));
+  const times = (await make('003-6', ...set))('confirmation');
+  for (const name of ['confirmedMeanS', 'busbarFinalP50S'])
+    assert.ok(rises(column(times, name)) && (times[0]?.[name] ?? 0) > 0, name);
+});
+
+test('003-7: the loop of proof of work ends with the first latency that satisfies', async () => {
+  const table = await make('003-7', ...SMALL, 'mostValidators=4');
+  const steps = table('sizing-proof-of-work');
+  const last = steps.length - 1;
+  assert.deepEqual(
+    column(steps, 'latencyMs'),
+    steps.map((_, i) => 2000 / 2 ** i),
+  );
+  assert.deepEqual(
+    column(steps, 'forkPercent').map((one) => one <= 2),
+    steps.map((_, i) => i === last),
+  );
+});
+
+test('003-8 to 003-11: trading takes load off the feeder, and most in the evening', async () => {
+  const loads = (await make('003-8', 'homes=12'))('loads');
+  assert.deepEqual([loads.length, Object.keys(loads[0] ?? {}).length], [288, 6]);
+  const less = async (id: string, name: string, row: number): Promise<number> => {
+    const table = await make(id, 'homes=12');
+    const steps = table(name).map(
+      (one) => (one['without trading'] ?? 0) - (one['with trading'] ?? 0),
+    );
+    assert.ok(steps.every((one) => one >= -1e-6));
+    const energy = steps.reduce((sum, one) => sum + one / 12, 0);
+    near([energy], [Math.abs(table('scenarios')[row]?.difference ?? 0)], 1e-3);
+    return energy;
+  };
+  const [kWh, kvarh] = [
+    await less('003-9', 'active-power', 0),
+    await less('003-10', 'reactive-power', 1),
+  ];
+  near([kvarh / kWh], [Math.tan(Math.acos(0.95))], 0.02);
+  const volts = (await make('003-11', 'homes=12'))('voltage-difference');
+  const highest = column(volts, 'highest of all customers');
+  const hour = volts[highest.indexOf(Math.max(...highest))]?.hour ?? 0;
+  assert.ok(hour >= 16 && hour <= 20 && Math.max(...highest) < 1, String(hour));
+});
+
 const credit = vectors('dpoa/dpoa-credit.json');
 const ratio = (value: number): number => value / 1e12;
 

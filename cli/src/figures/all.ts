@@ -1,13 +1,15 @@
 // The figures of the five papers that show results. Papers/002 has drawings of its design alone.
 import { convergence } from './convergence.js';
+import { FEEDER_FIGURES } from './feeder.js';
 import type { Figure } from './figure.js';
 import { incomes } from './incomes.js';
 import { lossRate } from './lossRate.js';
+import { confirmation, forks, sizing } from './network.js';
 import { penaltyByCredit, penaltyByFactors, verificationReward } from './penalties.js';
 
 export const FIGURES: readonly Figure[] = [
   lossRate,
   incomes,
-  convergence,
+  ...[convergence, forks, confirmation, sizing, ...FEEDER_FIGURES],
   ...[penaltyByFactors, verificationReward, penaltyByCredit],
 ];
