@@ -46,8 +46,8 @@ test("market-neighbourhood 1.7: on a chain homes come to the game's price and us
   assert.deepEqual(less, [true, true, true, false, false, false]);
 });
 
-test('a market moves power through batteries alone, which give no more than they took', async () => {
-  const day = dayFrom(13, 72);
+test('a market moves power through batteries alone, which give what they took', async () => {
+  const day = dayFrom(9, 132);
   const short = dayFrom(15, 6);
   const plain = await agents('uniform').side(short);
   assert.ok(sum(plain.tradedKw) > 0);

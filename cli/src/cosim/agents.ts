@@ -85,8 +85,7 @@ function wordsOf({ market, retail, feedIn, batteries }: AgentOptions): string {
     market === INTERNAL_PRICE && USE_LESS,
     batteries > 0 &&
       `Batteries of 10 kWh: ${batteries}. Without trading each holds the meter of its home at 0; ` +
-        "with trading it follows the home's plan. All begin at their reserve. A plan " +
-        'keeps nothing for after the run, so a part of the difference is energy that stays stored.',
+        "with trading it follows the home's plan. All begin at their reserve.",
     market !== INTERNAL_PRICE &&
       batteries === 0 &&
       'Nobody here can draw differently for a price: try --batteries.',
