@@ -237,8 +237,10 @@ export const MAX_DSS_DEPTH = 16;
 /** Elements of an OpenDSS script, and properties that it sets. */
 export const MAX_DSS_ELEMENTS = 200_000;
 export const MAX_DSS_SETTINGS = 4_000_000;
-/** Customers of a co-simulation: each has its voltage of each step in a file. */
-export const MAX_COSIM_CUSTOMERS = 3000;
+/** Customers of a co-simulation. */
+export const MAX_COSIM_CUSTOMERS = 5000;
+/** Customers times steps that it writes to a file; a row takes 2 kB of memory meanwhile. */
+export const MAX_COSIM_ROWS = 300_000;
 /** Iterations of the power flow in one step; a sound feeder takes fewer than 20. */
 export const MAX_FLOW_ITERATIONS = 300;
 /** Partners that one choice may name. */

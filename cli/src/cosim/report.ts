@@ -6,7 +6,7 @@ import { chartsOf } from './charts.js';
 import { spanOf, STEP_HOURS, STEPS_PER_DAY } from './day.js';
 import type { Traded } from './marketSide.js';
 import { type Compared, voltageDifferences } from './physics.js';
-import { tablesOf } from './tables.js';
+import { stepsOfCustomers, tablesOf } from './tables.js';
 
 /** Where the inputs come from, as words within a sentence. */
 export interface Origins {
@@ -54,7 +54,10 @@ function outcomeNotes(compared: Compared, traded: Traded): string[] {
     Number(size) === 0
       ? 'No voltage differs between the scenarios'
       : `Voltages differ by at most ${size} % of rated, at ${clockOf(spanOf(step).fromMinute)}`;
+  const listed = stepsOfCustomers(compared);
+  const rest = `customers.csv ends after ${listed} periods, for its size: --from gives the others.`;
   return [
+    ...(listed < day.steps ? [rest] : []),
     `Neighbours trade ${tradedKwh.toFixed(1)} kWh. ${effect}.`,
     'Trading changes the physics only through what homes do: who pays whom moves no power.',
     'The paper (papers/003, table 2) ran a whole day on the IEEE European LV feeder, with PV and ' +

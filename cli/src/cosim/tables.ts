@@ -1,5 +1,6 @@
 // The tables of a co-simulation: table 2 of papers/003 with its printed values beside ours, what
 // else a grid company asks, and the long ones by step, by customer and by branch.
+import { MAX_COSIM_ROWS } from '../../../core/src/limits.js';
 import { clockOf } from '../../../feeder/src/feeder.js';
 import { type ColumnOf, type ResultTable, tableOf } from '../results/result.js';
 import { spanOf } from './day.js';
@@ -83,13 +84,20 @@ const OF_STEPS = [
   ...(['minVolts', 'maxVolts', 'pvur', 'vuf', 'under', 'over', 'overloads'] as const),
 ] satisfies (keyof Step)[];
 
-function stepTables({ feeder, day, scenarios }: Compared, traded: Traded): ResultTable[] {
+/** How many steps, from the first on, the table of the customers holds. */
+export const stepsOfCustomers = ({ feeder, day }: Compared): number =>
+  Math.min(day.steps, Math.floor(MAX_COSIM_ROWS / feeder.customers.length));
+
+function stepTables(compared: Compared, traded: Traded): ResultTable[] {
+  const { feeder, day, scenarios } = compared;
   const steps = Array.from({ length: day.steps }, (_, step) => ({ step }));
   const when: readonly ColumnOf<{ step: number }>[] = [
     column('period', ({ step }) => day.firstStep + step + 1),
     column('time', ({ step }) => clockOf(spanOf(day.firstStep + step).fromMinute)),
   ];
-  const each = steps.flatMap(({ step }) => feeder.customers.map((_, home) => ({ step, home })));
+  const each = steps
+    .slice(0, stepsOfCustomers(compared))
+    .flatMap(({ step }) => feeder.customers.map((_, home) => ({ step, home })));
   type At = (typeof each)[number];
   const drawn = [day.homes, traded.homes] as const;
   const batteryOf = ({ step, home }: At) => traded.homes[home]?.batteryKw?.[step] ?? 0;
