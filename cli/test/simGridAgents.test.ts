@@ -47,7 +47,7 @@ test("market-neighbourhood 1.7: on a chain homes come to the game's price and us
 });
 
 test('a market moves power through batteries alone, which give what they took', async () => {
-  const day = dayFrom(9, 132);
+  const day = dayFrom(0, 288);
   const short = dayFrom(15, 6);
   const plain = await agents('uniform').side(short);
   assert.ok(sum(plain.tradedKw) > 0);
