@@ -39,6 +39,8 @@ export interface ContractNews {
 export interface QuoteNews {
   readonly account: string;
   readonly price: bigint;
+  /** What still stands of it. */
+  readonly energyWh?: bigint;
   /** How many partners it may name. */
   readonly range: number;
 }
@@ -77,6 +79,8 @@ export interface PeriodNews {
   /** Quotes that stand, best price first. */
   readonly sellers?: readonly QuoteNews[];
   readonly buyers?: readonly QuoteNews[];
+  /** Bidding rounds whose boards saw trades push a line above its capacity. */
+  readonly overloads?: readonly number[];
 }
 
 export interface PeriodOf {
@@ -174,6 +178,7 @@ export async function fetchPeriod(
     ...(isSoldOn && { rights: await rightsOf(client, query) }),
     ...(hasAuctions(view) && { auctions: await fetchAuctions(client, query) }),
     ...(board && { sellers: quotesOf(board.sellers), buyers: quotesOf(board.buyers) }),
+    ...(view.reputation && { overloads: overloadsOf(view.reputation) }),
     unopened: view.clearing?.rejected.map(({ account: of }) => of) ?? [],
     ...(view.order?.state === 'sealed' && { isSealed: true, sealedHash: sealedIn(view) }),
     ...(view.references !== undefined && { references: referencesOf(view.references) }),
@@ -207,10 +212,13 @@ async function rightsOf(client: Caller, { market, period }: Query): Promise<read
 type Board = NonNullable<PeriodView['reputation']>['board'];
 
 const quotesOf = (quotes: Board['sellers']): readonly QuoteNews[] =>
-  quotes.map(({ account, price, range }) => ({
-    ...{ account, price: BigInt(price) },
+  quotes.map(({ account, price, energyWh, range }) => ({
+    ...{ account, price: BigInt(price), energyWh: BigInt(energyWh) },
     range: Number(range),
   }));
+
+const overloadsOf = ({ rounds }: NonNullable<PeriodView['reputation']>): readonly number[] =>
+  rounds.filter(({ fees }) => fees.length > 0).map(({ biddingRound }) => Number(biddingRound));
 
 function sharedOf({ metered }: PeriodView): PeriodNews['shared'] {
   if (metered === undefined || metered.community === null) return undefined;

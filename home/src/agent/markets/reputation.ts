@@ -1,12 +1,12 @@
 // A market of reputation: a sealed quote for the first bidding round, which stands in the later
-// ones; partners where the owner wants green energy alone; each contract signed, and confirmed by
-// its buyer once it was delivered (market-reputation 1.6, 1.10).
-import { largest } from '../../../../core/src/amount.js';
+// ones; partners where the owner wants green energy alone, less energy where lines are full; each
+// contract signed, and confirmed by its buyer once it was delivered (market-reputation 1.6, 1.10).
+import { largest, type WattHour } from '../../../../core/src/amount.js';
 import { parseAccount } from '../../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../../core/src/limits.js';
 import { type PeriodWork, idOf } from '../periodWork.js';
 import type { Habit } from '../habit.js';
-import type { ContractNews, PeriodNews } from '../news.js';
+import type { ContractNews, PeriodNews, QuoteNews } from '../news.js';
 import type { Promised } from '../promises.js';
 import { sealed } from './sealed.js';
 
@@ -27,27 +27,43 @@ export const reputation: Habit = {
 const isWanted = ({ home }: PeriodWork, seller: string): boolean =>
   !home.terms().onlyGreen || home.isGreen?.(seller) === true;
 
-function choose(
-  work: PeriodWork,
-  bid: Promised,
-  { timeMs, sellers = [], buyers = [] }: PeriodNews,
-): void {
+function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
+  const { timeMs, sellers = [], buyers = [], overloads = [] } = news;
   const within = work.windowAt('choose', timeMs);
-  if (bid.side !== 'buy' || !work.home.terms().onlyGreen || within === undefined) return;
   const own = buyers.find(({ account }) => account === work.home.wallet.account);
-  if (own === undefined || !work.once(`choose/${within.biddingRound}`)) return;
-  const partners = sellers
-    .filter(({ account, price }) => price <= bid.price && isWanted(work, account))
+  if (bid.side !== 'buy' || within === undefined || own === undefined) return;
+  const { onlyGreen } = work.home.terms();
+  const wanted = sellers.filter(
+    ({ account, price }) => price <= bid.price && isWanted(work, account),
+  );
+  const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);
+  if ((!onlyGreen && energyWh === undefined) || !work.once(`choose/${within.biddingRound}`)) return;
+  const partners = (onlyGreen ? wanted : [])
     .slice(0, Math.min(own.range, MAX_PARTNERS))
     .map(({ account }) => parseAccount(account));
   const { period, market } = work;
   const body = {
-    ...{ market: market.id, period, biddingRound: within.biddingRound, partners },
-    energyWh: undefined,
-    decline: partners.length === 0,
+    ...{ market: market.id, period, biddingRound: within.biddingRound, partners, energyWh },
+    decline: onlyGreen && partners.length === 0,
   };
   const tx = { kind: 'choose' as const, body, name: String(within.biddingRound) };
   work.send({ kind: 'choose', tx, within });
+}
+
+/**
+ * The check takes a pair whole or not at all (1.9 step 3), so silence would make the same void pair
+ * again. While a line is too full, who is left over asks for half as much with each bidding round.
+ * undefined: all that stands.
+ */
+function lessOf(
+  { energyWh = 0n }: QuoteNews,
+  overloads: readonly number[],
+  biddingRound: number,
+): WattHour | undefined {
+  const before = overloads.filter((round) => round < biddingRound).length;
+  const lessWh = energyWh >> BigInt(before);
+  const isTooFull = before > 0 && overloads.includes(biddingRound);
+  return isTooFull && lessWh > 0n ? (lessWh as WattHour) : undefined;
 }
 
 /** Signs what was matched, and confirms what was delivered; each is asked for once. */
