@@ -9,10 +9,12 @@ import { certificateMethods } from './certificate.js';
 import { chainMethods } from './chain.js';
 import { changeMethods } from './changes.js';
 import { communityMethods } from './community.js';
+import { congestionMethods } from './congestion.js';
 import { contractMethods } from './contract.js';
 import { disputeMethods } from './disputes.js';
 import { eventProofMethods } from './eventProof.js';
 import { eventMethods } from './events.js';
+import { feederMeterMethods } from './feederMeter.js';
 import { gapMethods } from './gaps.js';
 import { genesisMethods } from './genesis.js';
 import { invitationMethods } from './invitation.js';
@@ -58,6 +60,7 @@ const called = {
   ...contractMethods,
   ...disputeMethods,
   ...marketMethods,
+  ...congestionMethods,
   ...periodMethods,
   ...periodLineMethods,
   ...communityMethods,
@@ -67,6 +70,7 @@ const called = {
   ...settlementMethods,
   ...readingMethods,
   ...meterMethods,
+  ...feederMeterMethods,
   ...gapMethods,
   ...offerMethods,
   ...signatureMethods,

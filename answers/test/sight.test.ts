@@ -147,6 +147,8 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
       .map(({ value }) => ({ publicKey: toHex(value.publicKey) })),
     account_list: [{}],
     meter_list: [{}],
+    meter_report: [],
+    meter_findings: [{}],
     meter_gaps: accounts,
     account_journal: accounts,
     account_bill: accounts.map((one) => ({ ...one, from: '0', to: '9000000' })),
@@ -166,6 +168,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     market_quotes: ofAccounts,
     market_auctions: periods,
     market_grid: periods,
+    market_lines: ofAccounts,
     market_settlement: both(ofAccounts, { version: '1' }),
     meter_readings: [...accounts.map(({ account }) => account), METER.number].map((meter) => ({
       meter,

@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { MAX_FEEDER_FINDINGS } from '../../core/src/limits.js';
 import fc from 'fast-check';
 import { clientOf } from '../../answers/test/statements.js';
 import { PERIOD } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import * as meter from '../src/commands/meter.js';
-import { type Ends, FeederCheck, findingText } from '../src/meterChecks/feeder.js';
+import { type Ends, FeederCheck, findingText, reportOf } from '../src/meterChecks/feeder.js';
 import { metersOf } from '../src/meterChecks/meters.js';
 import { type Counted, type Mistake, suspectsIn } from '../src/meterChecks/suspects.js';
 import { community, DAY, moveIn, NAMES, trade } from './community.js';
@@ -107,6 +108,20 @@ test('a reversed meter is named before its period is settled, a silent one too',
     /WRONG: the feeder drew 1.450 kWh more .* fits if meter 000000000001 of Shade[^,]* round$/,
   );
   assert.match(await judge([at(2n, 0n), at(3n, 1950n)]), /the meters fit/);
+
+  // The node keeps the last word of each feeder for the page, and of only so many.
+  const meters = await metersOf(client);
+  const report = reportOf(await check.judge(client, meters, ends), { meters });
+  for (let i = 0; i < MAX_FEEDER_FINDINGS; i++)
+    await client.call('meter_report', { ...report, feeder: `other ${i}` });
+  await client.call('meter_report', { ...report, fits: true });
+  await client.call('meter_report', report);
+  const { findings } = await client.call('meter_findings', {});
+  assert.deepEqual([findings.length, findings.at(-1)], [MAX_FEEDER_FINDINGS, report]);
+  assert.deepEqual(
+    report.suspects.map(({ number, mistake }) => [number, mistake]),
+    [['000000000001', 'reversed']],
+  );
 });
 
 const MADE: Readonly<Record<Mistake, (netWh: bigint, sumWh: bigint) => bigint>> = {

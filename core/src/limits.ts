@@ -41,6 +41,10 @@ export const RPC_MAX_BODY_BYTES = 1 * MIB;
 export const RPC_MAX_BATCH = 1000;
 /** Items in one page of an answer. */
 export const RPC_PAGE = 100;
+/** Meters of feeders of which a node keeps the last finding, for the page of its operator. */
+export const MAX_FEEDER_FINDINGS = 64;
+/** Meters that one such finding names. */
+export const MAX_FEEDER_SUSPECTS = 20;
 /** Moments of one question for running totals. */
 export const MAX_TOTALS = 64;
 /** Likewise for all homes together: each moment is a look-up a home. */

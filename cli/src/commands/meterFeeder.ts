@@ -2,7 +2,7 @@
 // meters of the homes add up to it.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { ParamsOf, RpcClient } from '../../../answers/src/client.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { Counter } from '../../../home/src/meters/counter.js';
 import type { MeterShows } from '../../../home/src/meters/meter.js';
@@ -11,7 +11,7 @@ import { wholeNumber } from '../arguments.js';
 import { toleranceIn } from '../books/open.js';
 import { timeOf } from '../chainTime.js';
 import { type NodeOptions, openClient, type Parameters, withNode } from '../client.js';
-import { type Ends, FeederCheck, findingText } from '../meterChecks/feeder.js';
+import { type Ends, FeederCheck, findingText, reportOf } from '../meterChecks/feeder.js';
 import { metersOf, type NamedMeter, timesOf } from '../meterChecks/meters.js';
 import { readMeterFile } from '../meters/file.js';
 import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
@@ -25,7 +25,8 @@ interface FeederOptions extends NodeOptions, JsonOption {
 
 const HELP = `
 FILE has the settings of the meter, as "busbar meter try" prints them. The command goes on until
-Ctrl-C and prints a line for each period. It changes nothing: "busbar correct" replaces readings.
+Ctrl-C and prints a line for each period. The node shows the last one on the map of its page.
+Nothing changes on the chain: "busbar correct" replaces readings.
 
 Example:
   $ busbar meter feeder feeder.json --dir ./net`;
@@ -59,6 +60,13 @@ async function behindFeeder(client: RpcClient, parameters: Parameters, nodes?: r
     periodMs,
   );
   return { meters, periodMs, deadlineMs };
+}
+
+/** The line that was printed stands, also where a node is too old to show it. */
+async function tellNode(client: RpcClient, report: ParamsOf<'meter_report'>): Promise<void> {
+  await client.call('meter_report', report).catch((error: unknown) => {
+    if (!(error instanceof ProtocolError)) throw error;
+  });
 }
 
 async function watchFeeder(file: string, options: FeederOptions): Promise<void> {
@@ -112,11 +120,13 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
       const ends = waiting.shift();
       if (ends === undefined) continue;
       try {
-        const finding = await check.judge(client, await readUntil(ends[1].atMs), ends);
+        const meters = await readUntil(ends[1].atMs);
+        const finding = await check.judge(client, meters, ends);
         if (options.json === true) printJson({ ...finding, fits: finding.fits ?? null });
         else printLine(`${timeOf({ parameters }, finding.endMs)} ${findingText(finding)}`);
         if (finding.fits !== true) misfits += 1;
         judged += 1n;
+        await tellNode(client, reportOf(finding, { meters, nodes: options.gridNode }));
       } catch (error) {
         // The node may be back for the next period.
         if (!(error instanceof ProtocolError)) throw error;

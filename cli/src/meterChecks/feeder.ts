@@ -1,9 +1,11 @@
 // Sets the meter of a feeder beside the readings of the homes behind it, period after period, and
 // says what it finds in words for the operator. Readings are in the chain before they are settled,
 // so there is time to correct them.
+import type { ParamsOf } from '../../../answers/src/client.js';
 import type { Caller } from '../../../answers/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
+import { MAX_FEEDER_SUSPECTS } from '../../../core/src/limits.js';
 import type { MeterShows } from '../../../home/src/meters/meter.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import type { NamedMeter } from './meters.js';
@@ -101,6 +103,24 @@ export class FeederCheck {
     }
     return [];
   }
+}
+
+/** Of a name, as a node takes it. */
+const MOST_LETTERS = 64;
+
+/** For a node, which shows it on the page. `nodes`: where the meters are, unless it is all. */
+export function reportOf(
+  { endMs, fits, unaccountedWh, silent, suspects }: Finding,
+  { meters, nodes = [] }: { meters: readonly NamedMeter[]; nodes?: readonly string[] | undefined },
+): ParamsOf<'meter_report'> {
+  return {
+    ...{ endMs, fits: fits ?? null, unaccountedWh, silent: String(silent.length) },
+    feeder: nodes.join(' ').slice(0, MOST_LETTERS),
+    suspects: suspects.slice(0, MAX_FEEDER_SUSPECTS).map(({ meter, mistake }) => ({
+      ...{ number: meter?.number ?? null, home: meter?.home.slice(0, MOST_LETTERS) ?? '', mistake },
+      node: meters.find(({ number }) => number === meter?.number)?.node ?? '',
+    })),
+  };
 }
 
 const MISTAKE_WORDS: Readonly<Record<Mistake, string>> = {
