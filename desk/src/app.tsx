@@ -63,6 +63,7 @@ const LOADED: Readonly<Record<string, Load>> = {
   energy: async () => (await import('./views/energy/energy.js')).EnergyView,
   trade: async () => (await import('./views/trade/trade.js')).TradeView,
   market: async () => (await import('./views/market/market.js')).MarketView,
+  map: async () => (await import('./views/map/map.js')).MapView,
   settings: async () => (await import('./views/settings/settings.js')).SettingsView,
   keys: async () => (await import('./views/keys/keys.js')).KeysView,
   keyNotice: async () => (await import('./views/keys/notice.js')).KeyNotice,

@@ -22,7 +22,8 @@ export function AsTable({ heads, rows }: AsTableProps) {
     <details onToggle={({ currentTarget }) => open(currentTarget.open)}>
       <summary>{words()}</summary>
       {isOpen && (
-        <div class="scroll">
+        // A table that is wider than a phone is scrolled by keys, too.
+        <div class="scroll" tabIndex={0}>
           <table>
             <thead>
               <tr>

@@ -54,7 +54,8 @@ function newEntry<T>(ask: Ask<T>): Asking<T, Refused> {
   });
 }
 
-function useAsked<T>(name: string, ask: Ask<T>, everyMs: number): Live<T> {
+/** Whatever `ask` gives; parts of a page that give the same name share it. */
+export function useAsked<T>(name: string, ask: Ask<T>, everyMs: number): Live<T> {
   const [, redraw] = useState(0);
   useEffect(() => {
     const entry = entries.get(name) ?? (newEntry(ask) as Asking<unknown, Refused>);

@@ -5,6 +5,7 @@ import { Trouble } from '../../kit/trouble.js';
 import { useTold } from '../../source/live.js';
 import { hrefOf, route } from '../../source/route.js';
 import { who } from '../../source/who.js';
+import { MapLink } from '../map/link.js';
 import { Ahead } from './ahead.js';
 import { Bilateral } from './bilateral/bilateral.js';
 import { Book } from './book.js';
@@ -94,6 +95,7 @@ function One(of: OfMarket) {
       {account !== undefined && isBid && <Orders {...{ market, account, nowMs }} />}
       {period !== undefined &&
         OWN[market.mechanism]?.map((Part, i) => <Part key={i} {...{ ...of, period }} />)}
+      <MapLink market={market} />
       <Prices {...of} />
     </>
   );

@@ -2,6 +2,7 @@
 import { Section } from '../../kit/section.js';
 import { shortName, whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
+import { MapLink } from '../map/link.js';
 import type { Market } from '../market/props.js';
 import { operateWords } from './words.js';
 
@@ -13,6 +14,9 @@ export function Meters() {
     <>
       {markets.map((market) => (
         <MetersOf key={market.id} market={market} />
+      ))}
+      {markets.map((market) => (
+        <MapLink key={market.id} market={market} />
       ))}
     </>
   );

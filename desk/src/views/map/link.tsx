@@ -1,0 +1,17 @@
+// The way to the map, where a market checks lines. The map itself is loaded when it is opened.
+import { Network } from 'lucide-preact';
+import { wordsOf } from '../../show/language.js';
+import { hrefOf } from '../../source/route.js';
+import type { Market } from '../market/props.js';
+
+const words = wordsOf({ en: 'Map of our lines', zh: '线路图', de: 'Karte unserer Leitungen' });
+
+export const MapLink = ({ market }: { readonly market: Market }) =>
+  market.params.security === true ? (
+    <p>
+      <a class="with-icon" href={hrefOf('map', [market.id])}>
+        <Network aria-hidden="true" />
+        {words()}
+      </a>
+    </p>
+  ) : null;
