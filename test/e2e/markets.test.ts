@@ -18,6 +18,17 @@ interface Summary {
     readonly detail: string;
   }[];
   readonly periods: readonly { readonly trades: number; readonly void: boolean }[];
+  readonly feeder?: {
+    readonly limited: number;
+    readonly curtailed: string;
+    readonly refund: string;
+    readonly lines: readonly { readonly id: string; readonly fee: string }[];
+    readonly meters: readonly { readonly fits: boolean | null }[];
+  };
+  readonly auctioneers?: readonly {
+    readonly matched: string;
+    readonly results: { readonly agreed: number; readonly differed: number };
+  }[];
 }
 
 interface Part {
@@ -26,6 +37,7 @@ interface Part {
   readonly periods: number;
   /** In place of the fastest that the machine holds. */
   readonly rate?: number;
+  readonly feeder?: string;
 }
 
 const USUAL: Part = { from: 45, periods: 3 };
@@ -38,7 +50,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   bilateral: { ...USUAL, rate: 180 },
   neighbourhood: { from: 133, periods: 2 },
   // A period is an hour. At 180 it takes 68 s, but on a busy machine its homes sat the period out.
-  reputation: { from: 12, periods: 1, rate: 120 },
+  reputation: { from: 7, periods: 1, rate: 120, feeder: 'thin' },
 };
 
 async function demo(market: string, part: Part): Promise<Summary> {
@@ -48,6 +60,7 @@ async function demo(market: string, part: Part): Promise<Summary> {
     const args = [PROGRAM, 'demo', '--dir', join(dir, 'net'), '--market', market, '--json'];
     args.push('--from', from, '--periods', periods, '--forecast-error', '0');
     if (part.rate !== undefined) args.push('--rate', String(part.rate));
+    if (part.feeder !== undefined) args.push('--feeder', part.feeder);
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     let [out, said] = ['', ''];
     child.stdout.setEncoding('utf8').on('data', (part: string) => (out += part));
@@ -60,12 +73,36 @@ async function demo(market: string, part: Part): Promise<Summary> {
   }
 }
 
+/** A sunny noon behind a line that is too thin (market-reputation 1.9). */
+function assertCongested({ feeder }: Summary): void {
+  const { limited = 0, curtailed, refund, lines = [], meters = [] } = feeder ?? {};
+  const dear = lines.filter(({ fee }) => Number(fee) > 0).map(({ id }) => id);
+  const told = JSON.stringify(feeder);
+  assert.deepEqual(dear, ['old-cable'], told);
+  assert.ok(limited > 0 && Number(curtailed) > 0 && Number(refund) > 0, told);
+  assert.ok(
+    meters.every(({ fits }) => fits !== false),
+    told,
+  );
+}
+
+function assertAuctioned({ auctioneers = [] }: Summary): void {
+  const told = JSON.stringify(auctioneers);
+  const sum = (of: 'agreed' | 'differed'): number =>
+    auctioneers.reduce((all, { results }) => all + results[of], 0);
+  assert.ok(auctioneers.filter(({ matched }) => Number(matched) > 0).length > 1, told);
+  assert.ok(sum('agreed') > 0 && sum('differed') === 0, told);
+}
+
 for (const [market, part] of Object.entries(PARTS))
   test(`${market}: ${part.periods} periods of a community on four processes`, async () => {
-    const { checks, energy, periods, validators } = await demo(market, part);
+    const summary = await demo(market, part);
+    const { checks, energy, periods, validators } = summary;
     const failed = checks.filter(({ ok }) => !ok);
     assert.deepEqual(failed, []);
     assert.equal(periods.length, part.periods);
     assert.ok(Number(energy.traded) > 0, `${energy.traded} of ${energy.bound} kWh`);
     if (market === 'uniform') assert.ok(validators.some(({ right }) => right > 0));
+    if (market === 'reputation') assertCongested(summary);
+    if (market === 'neighbourhood') assertAuctioned(summary);
   });

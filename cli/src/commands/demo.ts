@@ -10,6 +10,8 @@ import { readData } from '../data/folder.js';
 import { addDataOptions, type DataOptions } from '../data/options.js';
 import { understoodLines, understoodOf } from '../data/understood.js';
 import { equip } from '../demo/equip.js';
+import { withReversed } from '../demo/feederMeter.js';
+import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
 import { generateProfiles } from '../demo/generate.js';
 import { printLinks } from '../demo/lookFurther.js';
 import { shortestPhaseMs } from '../demo/measure.js';
@@ -55,6 +57,7 @@ Examples:
   $ busbar demo --batteries 4 --cars 2
   $ busbar demo --market two-round --from 45 --periods 3
   $ busbar demo --market reputation --from 12 --periods 1
+  $ busbar demo --market reputation --feeder thin --from 7 --periods 2
   $ busbar demo --market bilateral --from 45 --periods 3
   $ busbar demo --data profiles/ --season summer --day 2 --forecast-error 0 --json`;
 
@@ -68,6 +71,8 @@ interface Options extends DataOptions {
   readonly homes?: number;
   readonly rate?: number;
   readonly market?: string;
+  readonly feeder?: string;
+  readonly reversedMeter?: string;
   readonly validators?: number;
   readonly seed: number;
   readonly forecastError: number;
@@ -125,6 +130,8 @@ export function register(program: Command): void {
       wholeOption('--rate', { min: 1, max: 100_000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
+    .option('--feeder <file>', FEEDER_HELP)
+    .option('--reversed-meter <home>', 'with --feeder: its meter swaps import and export')
     .option(
       '--validators <n>',
       'number of validators, centre and standby among them (default: 4)',
@@ -214,12 +221,14 @@ interface Setting {
   readonly desk: Desk;
 }
 
-const wantedOf = ({ market, rate, validators }: Options, { homes }: Profiles): LocalOptions => ({
+const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   kind: 'demo',
-  ...{ market, rate, validators },
+  ...{ market: options.market, rate: options.rate, validators: options.validators },
+  // Lines are built for what homes do, not for what a reversed meter says.
+  layout: layoutOf(options, withReversed(profiles, options.reversedMeter)),
   // A small community has no machines to spare.
   centresValidate: true,
-  homes: homes.length,
+  homes: profiles.homes.length,
 });
 
 /** A network that is found goes on as it is; a new one is fitted to the machine. */
@@ -267,6 +276,7 @@ async function day({ running, finalityMs }: Prepared, setting: Setting): Promise
     seed,
     ...{ forecastError, unreliable },
     ...(options.ownForecasts === true && { forecast: ownForecast }),
+    reversed: options.reversedMeter,
     finalityMs,
     progress,
     stop,
@@ -305,8 +315,10 @@ function profilesOf(options: Options, say: Note): Profiles {
   const idle = OF_DATA.find((name) => options[name] !== undefined);
   if (idle !== undefined && options.data === undefined)
     throw new ProtocolError('USAGE', `--${idle}: only with --data; invented homes have none`);
+  if (options.reversedMeter !== undefined && options.feeder === undefined)
+    throw new ProtocolError('USAGE', '--reversed-meter: only with --feeder, whose meter finds it');
   const periodMs = periodMsOf(options.market);
-  const day = equip(dayOf(options, periodMs, say), options);
+  const day = withReversed(equip(dayOf(options, periodMs, say), options), options.reversedMeter);
   const { from, periods = day.periods - (from - 1) } = options;
   if (from + periods - 1 > day.periods)
     throw new ProtocolError('USAGE', `--from, --periods: the day has only ${day.periods} periods`);

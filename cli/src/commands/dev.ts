@@ -4,7 +4,8 @@ import type { Command } from 'commander';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { Community } from '../demo/community.js';
 import { openDesk } from '../demo/desk.js';
-import { liveProfiles, liveStartMs, runLive } from '../demo/live.js';
+import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
+import { liveDays, liveProfiles, liveStartMs, runLive } from '../demo/live.js';
 import { showPage } from '../showPage.js';
 import { MARKET_ID, periodMsOf } from '../network/genesis.js';
 import {
@@ -37,6 +38,7 @@ five are drawn to check a block first: busbar committee --dir DIR shows them.
 Example:
   $ busbar dev --dir dev-data --rate 60
   $ busbar dev --dir town --live --market two-round
+  $ busbar dev --dir hill --live --market reputation --feeder thin
   $ busbar dev --dir lot --validators 25
   $ busbar account show --key dev-data/keys/home-1.json --dir dev-data`;
 
@@ -47,6 +49,7 @@ interface Options {
   readonly centresValidate?: boolean;
   readonly homes?: number;
   readonly market?: string;
+  readonly feeder?: string;
   readonly live?: boolean;
   readonly restart: boolean;
   readonly open: boolean;
@@ -86,6 +89,7 @@ export function register(program: Command): void {
       wholeOption('--homes', { min: 1, max: 1000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
+    .option('--feeder <file>', FEEDER_HELP)
     .option('--live', 'all homes but home-1 trade, day after day; the days of invented homes')
     .option('--no-restart', 'do not restart processes that stop')
     .option('--no-open', 'with --live, do not open the page in a browser')
@@ -158,22 +162,33 @@ async function networkOf(dir: string, options: Options): Promise<Network> {
   const network = { validators, centresValidate, homes, market };
   const wanted: LocalOptions = { kind: 'dev', rate: given, ...network };
   const found = findNetwork(dir, wanted);
-  if (found !== undefined) return found;
+  const count = found?.plan.homes ?? homes ?? DEFAULT_HOMES;
+  const names = Array.from({ length: count }, (_, i) => `home-${i + 1}`);
+  const asked = { feeder: options.feeder, market: found?.plan.market ?? market };
+  const layout =
+    asked.feeder === undefined
+      ? undefined
+      : layoutOf(asked, liveDays(names, periodMsOf(asked.market)));
+  if (found !== undefined) return (layout && findNetwork(dir, { ...wanted, layout })) ?? found;
   const now = Date.now();
   const rate = rateOf(wanted);
   const periodMs = periodMsOf(market);
   // A day that goes by in minutes begins in the morning, so that its sun is still to come.
   const isMorning = options.live === true || rate !== 1;
-  return makeNetwork(dir, wanted, {
-    names: Array.from({ length: homes ?? DEFAULT_HOMES }, (_, i) => `home-${i + 1}`),
-    green: (i) => i % 2 === 0,
-    retail: '0.30',
-    feedIn: '0.08',
-    currency: 'EUR',
-    rate,
-    wallStartMs: now + LEAD_MS,
-    chainStartMs: isMorning ? liveStartMs(now) : Math.floor(now / periodMs) * periodMs,
-  });
+  return makeNetwork(
+    dir,
+    { ...wanted, layout },
+    {
+      names,
+      green: (i) => i % 2 === 0,
+      retail: '0.30',
+      feedIn: '0.08',
+      currency: 'EUR',
+      rate,
+      wallStartMs: now + LEAD_MS,
+      chainStartMs: isMorning ? liveStartMs(now) : Math.floor(now / periodMs) * periodMs,
+    },
+  );
 }
 
 function printUp(

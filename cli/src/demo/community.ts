@@ -21,6 +21,7 @@ import type { NodeEndpoint } from '../network/client.js';
 import { gridSecret } from '../network/files.js';
 import { MARKET_ID } from '../network/genesis.js';
 import type { Network } from '../network/network.js';
+import { FeederWatch } from './feederWatch.js';
 import { NewBlocks } from './newBlocks.js';
 import { GridCompany } from './gridCompany.js';
 import { Homes } from './homes.js';
@@ -43,6 +44,8 @@ export interface CommunityOptions {
   readonly unreliable?: number | undefined;
   /** Of every home, from its meter; absent: it knows its profile, but for the error. */
   readonly forecast?: Forecast | undefined;
+  /** The home whose profile is that of a meter that is connected the wrong way round. */
+  readonly reversed?: string | undefined;
   readonly termsOf?: ((home: string) => Terms) | undefined;
   /** Wall ms that an empty block took before the start. */
   readonly finalityMs: number | undefined;
@@ -76,6 +79,8 @@ export class Community {
   readonly keepers: Keepers;
   /** Where contracts are signed. */
   readonly grid: GridCompany | undefined;
+  /** Where the network was given one. */
+  readonly feeder: FeederWatch | undefined;
   readonly #log: string;
   readonly #notes: Notes;
   readonly #standings: Standings | undefined;
@@ -97,9 +102,9 @@ export class Community {
     this.outbox = new Outbox({ submit: (bytes) => this.pool.submit(bytes), now: monotonic });
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
     this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
-    const owner = this.market.mechanism === 'reputation' ? gridSecret(dir) : undefined;
-    this.grid =
-      owner && new GridCompany(walletOf({ name: 'grid', owner, meter: owner }, walletOptions));
+    const owner = gridSecret(dir);
+    const company = new GridCompany(walletOf({ name: 'grid', owner, meter: owner }, walletOptions));
+    this.grid = this.market.mechanism === 'reputation' ? company : undefined;
     this.#log = join(dir, 'homes.log');
     this.#notes = new Notes(join(dir, 'homes.notes'));
     const { isLate, tell } = sittingOut(options, this.market, this.outbox);
@@ -137,6 +142,7 @@ export class Community {
         for (const id of block.txIds) this.outbox.onFinal(id);
       },
     });
+    this.feeder = this.#feederWatch(options, company);
     this.#onNews = options.onNews;
     this.#newBlocks = new NewBlocks(endpoints);
     for (const parcel of introductions(this.wallets, genesis, this.clock.now()))
@@ -168,6 +174,18 @@ export class Community {
     this.#newBlocks.stop();
   }
 
+  #feederWatch(options: CommunityOptions, company: GridCompany): FeederWatch | undefined {
+    const { network, profiles, seed, reversed, say } = options;
+    const { plantsW } = network.plan;
+    if (plantsW === undefined) return undefined;
+    return new FeederWatch({
+      ...{ genesis: network.genesis, market: this.market, homes: this.homes, pool: this.pool },
+      ...{ company, plantsW, profiles, seed, reversed, say },
+      send: (parcel) => this.outbox.add(parcel),
+      log: (text) => appendFileSync(this.#log, `grid  ${text}\n`),
+    });
+  }
+
   /** The newest period is looked at with each block, those before it now and then. */
   async #ask(): Promise<void> {
     const { homes, clock } = this;
@@ -176,6 +194,7 @@ export class Community {
     await this.#askStandings();
     if (monotonic() < this.#backAt) return;
     this.#backAt = monotonic() + LOOK_BACK_MS;
+    void this.feeder?.look(clock.now());
     for (const period of others) await this.#lookAt(period);
   }
 

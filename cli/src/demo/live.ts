@@ -94,12 +94,20 @@ const dayOf = ({ clock }: Community): number => Math.floor(clock.now() / DAY_MS)
 const sumOf = ({ periods }: RunRecord): string =>
   `${kWh([...periods.values()].reduce((sum, news) => sum + soldIn(news).energyWh, 0n))} kWh`;
 
+/** The days that homes of these names live again and again. */
+export function liveDays(names: readonly string[], periodMs: number): Profiles {
+  const all = resample(generateProfiles({ seed: SEED, homes: names.length, days: DAYS }), periodMs);
+  return { ...all, homes: all.homes.map((home, i) => ({ ...home, name: names[i] ?? home.name })) };
+}
+
 /** Invented homes, at the time of day at which the chain began. */
 export function liveProfiles({ genesis, homes }: Network): Profiles {
   const startMs = Number(genesis.chainStartMs);
   const periodMs = Number(genesis.markets[0]?.periodMs);
-  const all = generateProfiles({ seed: SEED, homes: homes.length, days: DAYS });
-  const fitting = resample(all, periodMs);
+  const fitting = liveDays(
+    homes.map(({ name }) => name),
+    periodMs,
+  );
   const past = (startMs - GENERATED_START_MS) % (DAYS * DAY_MS);
   const from = Math.floor((past + DAYS * DAY_MS) / periodMs) % fitting.periods;
   const turned = (values: readonly bigint[]): readonly bigint[] => [
@@ -110,9 +118,8 @@ export function liveProfiles({ genesis, homes }: Network): Profiles {
     ...fitting,
     startMs,
     repeats: true,
-    homes: fitting.homes.map((home, i) => ({
+    homes: fitting.homes.map((home) => ({
       ...home,
-      name: homes[i]?.name ?? home.name,
       loadWh: turned(home.loadWh),
       pvWh: turned(home.pvWh),
       importWh: turned(home.importWh),

@@ -4,13 +4,17 @@ import { printLine, printTable } from '../print.js';
 import type { Desk } from './desk.js';
 import type { Summary } from './summary.js';
 
-export function printLinks({ homes }: Pick<Summary, 'homes'>, { home, linkTo }: Desk): void {
+export function printLinks(
+  { homes, feeder }: Pick<Summary, 'homes' | 'feeder'>,
+  { home, linkTo }: Desk,
+): void {
   const period = homes.find(({ name }) => name === home)?.bestPeriod;
   const trade = { what: 'a trade, step by step', view: `trade/${MARKET_ID}/${period}` };
   const links = [
     { what: `bill of ${home}`, view: 'bill' },
     ...(period === undefined ? [] : [trade]),
     { what: 'all homes together', view: 'community' },
+    ...(feeder === undefined ? [] : [{ what: 'the map of the feeder', view: 'map' }]),
   ];
   printTable('More in your browser', links, [
     { title: 'what', of: ({ what }) => what },

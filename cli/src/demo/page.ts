@@ -10,13 +10,14 @@ td,th{padding:.2rem .6rem;border-bottom:1px solid #ddd}
 td.n,th.n{text-align:right;font-variant-numeric:tabular-nums}
 figure{margin:1.5rem 0}figcaption{font-weight:600}.legend{margin:.2rem 0;font-size:.85rem}
 .wide{overflow-x:auto}svg{width:100%;min-width:680px;height:auto}
-.grid{stroke:#e4e4e4}.tick{font-size:14px;fill:#555}
+.grid{stroke:#e4e4e4}.tick{font-size:14px;fill:#555}.name{font-size:14px;font-weight:600}
 .right{text-anchor:end;dominant-baseline:middle}.mid{text-anchor:middle}.end{text-anchor:end}
 .ok{color:#1a7f37}.bad{color:#c62828;font-weight:600}code{font-size:.8rem;word-break:break-all}`;
 
 export const BLUE = '#2f6fb2';
 export const ORANGE = '#e08a1e';
 export const GREEN = '#3a9a5b';
+export const RED = '#c62828';
 export const GREY = '#9aa0a6';
 
 /** A document with its title as heading; `body` is HTML. */

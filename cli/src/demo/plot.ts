@@ -4,7 +4,8 @@
 export interface PlotSeries {
   readonly name: string;
   readonly colour: string;
-  readonly kind: 'bars' | 'line' | 'points';
+  /** 'level': one value, across the whole plot. */
+  readonly kind: 'bars' | 'line' | 'points' | 'level';
   /** By index; undefined: nothing there. */
   readonly values: readonly (number | undefined)[];
 }
@@ -111,6 +112,11 @@ function draw(series: PlotSeries, scale: Scale, place: { index: number; of: numb
     const points = at.map(({ value, i }) => `${short(x(i))},${short(y(value))}`);
     const pen = `fill="none" stroke="${colour}" stroke-width="2"`;
     return `<polyline points="${points.join(' ')}" ${pen}/>`;
+  }
+  if (kind === 'level') {
+    const level = short(y(values[0] ?? 0));
+    const pen = `stroke="${colour}" stroke-width="2" stroke-dasharray="6 4"`;
+    return `<line x1="${LEFT}" x2="${WIDTH - RIGHT}" y1="${level}" y2="${level}" ${pen}/>`;
   }
   if (kind === 'points')
     return at

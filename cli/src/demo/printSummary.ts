@@ -2,6 +2,16 @@
 import { printLine, printTable } from '../print.js';
 import { deviceColumns, deviceDocument } from './deviceLines.js';
 import { dutyColumns, dutyDocument } from './dutyWords.js';
+import {
+  AUCTIONEER_COLUMNS,
+  AUCTIONEERS_TITLE,
+  auctioneerDocument,
+  feederDocument,
+  feederFacts,
+  fullestLines,
+  LINES_TITLE,
+  lineColumns,
+} from './gridWords.js';
 import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
@@ -121,14 +131,18 @@ export function summaryDocument(summary: Summary, report: string): object {
       ...homeDocument(words, h),
       saving: savingOf(h.gridOnly, h.bill),
     })),
-    ...devicesDocument(summary),
+    ...partsDocument(summary),
     validators: summary.duties.map(dutyDocument),
     report,
   };
 }
 
-const devicesDocument = ({ devices, priceDecimals }: Summary): object =>
-  devices.length === 0 ? {} : { devices: devices.map((one) => deviceDocument(one, priceDecimals)) };
+/** What only some runs have. */
+const partsDocument = ({ devices, feeder, auctioneers = [], priceDecimals }: Summary): object => ({
+  ...(devices.length > 0 && { devices: devices.map((one) => deviceDocument(one, priceDecimals)) }),
+  ...(feeder && { feeder: feederDocument(feeder, priceDecimals) }),
+  ...(auctioneers.length > 0 && { auctioneers: auctioneers.map(auctioneerDocument) }),
+});
 
 const homeDocument = (words: Words, h: HomeLine): object => ({
   name: h.name,
@@ -150,6 +164,8 @@ export function printSummary(summary: Summary, report: string): void {
   printHomes(summary);
   printTable('Batteries and cars', summary.devices, deviceColumns(summary.priceDecimals));
   printFacts(summary);
+  printFeeder(summary);
+  printTable(AUCTIONEERS_TITLE, summary.auctioneers ?? [], AUCTIONEER_COLUMNS);
   printTable(
     'Validators, each on the credit of a home',
     summary.duties,
@@ -161,6 +177,15 @@ export function printSummary(summary: Summary, report: string): void {
     { title: 'found', of: (check) => check.detail },
   ]);
   printLine(`Report with plots: ${report}`);
+}
+
+function printFeeder({ feeder, priceDecimals }: Summary): void {
+  if (feeder === undefined) return;
+  printTable(LINES_TITLE, fullestLines(feeder), lineColumns(feeder, priceDecimals));
+  printTable('On the feeder', feederFacts(feeder, priceDecimals), [
+    { title: '', of: ([name]) => name },
+    { title: '', of: ([, text]) => text },
+  ]);
 }
 
 function printHomes(summary: Summary): void {

@@ -1,6 +1,6 @@
 // What a run has seen so far: periods as they were cleared, blocks, and where time went.
 import type { PeriodNews } from '../../../home/src/agent/news.js';
-import type { BlockNews } from './watch.js';
+import type { BlockNews, OpenedBid, PublishedResult } from './watch.js';
 
 /** Phases in which more trades may come. */
 const OPEN: ReadonlySet<string> = new Set([
@@ -9,6 +9,8 @@ const OPEN: ReadonlySet<string> = new Set([
 
 export class RunRecord {
   readonly periods = new Map<bigint, PeriodNews>();
+  readonly bids: OpenedBid[] = [];
+  readonly results: PublishedResult[] = [];
   blocks = 0;
   txs = 0;
   systemTxs = 0;
@@ -23,7 +25,9 @@ export class RunRecord {
     return true;
   }
 
-  onBlock({ height, txIds, systemTxs }: BlockNews): void {
+  onBlock({ height, txIds, systemTxs, bids = [], results = [] }: BlockNews): void {
+    this.bids.push(...bids);
+    this.results.push(...results);
     this.firstHeight ??= height;
     this.lastHeight = height;
     this.blocks++;

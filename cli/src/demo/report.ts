@@ -2,6 +2,7 @@
 import { deviceParts } from './deviceReport.js';
 import type { Duty } from './duty.js';
 import { dutyColumns } from './dutyWords.js';
+import { auctioneerParts, feederParts } from './gridReport.js';
 import { BILLS_UNKNOWN, lostWords, totalsOf } from './printSummary.js';
 import { BLUE, GREEN, GREY, ORANGE, page, table } from './page.js';
 import { escapeHtml, plot } from './plot.js';
@@ -17,6 +18,8 @@ export function reportOf(summary: Summary): string {
     '<h2>Energy</h2>',
     energyPlot(summary),
     pricePlot(summary),
+    ...feederParts(summary.feeder, summary.priceDecimals),
+    ...auctioneerParts(summary.auctioneers),
     '<h2>Homes</h2>',
     billsPlot(summary),
     sufficiencyPlot(summary),

@@ -6,17 +6,21 @@ import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';
+import { auctioneersOf } from './auctioneers.js';
 import { collect } from './collect.js';
 import { Community, type CommunityOptions } from './community.js';
 import { deviceLinesOf } from './deviceLines.js';
 import { dutiesOf } from './duty.js';
+import { withReversed } from './feederMeter.js';
+import { feederSummary } from './feederSummary.js';
 import { dayAfterDay } from './live.js';
+import { type Deal, dealsOf, placesOf } from './places.js';
 import { balanceOf } from './profiles.js';
 import type { Progress } from './progress.js';
 import { RunRecord } from './record.js';
 import { dayTime, kWh, moneyWords } from './show.js';
 import { soldIn } from './sold.js';
-import { type Summary, summarise } from './summary.js';
+import { type OfPlaces, type Summary, summarise } from './summary.js';
 
 export interface DemoOptions
   extends Omit<CommunityOptions, 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
@@ -44,14 +48,16 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const { network, progress, stop } = options;
   const record = new RunRecord();
   const profiles = { ...options.profiles };
-  let isOver = false;
+  let [isShown, isOver] = [true, false];
   const community: Community = new Community({
     ...options,
     profiles,
     say: (text) => progress.say(text),
-    onBlock: (block) => record.onBlock(block),
+    onBlock(block) {
+      if (!isOver) record.onBlock(block);
+    },
     onNews(news) {
-      if (isOver) return;
+      if (!isShown) return;
       const isOwn = community.homes.indexOf(news.period) !== undefined;
       if (isOwn && record.onNews(news)) showCleared({ options, community, record }, news);
     },
@@ -63,9 +69,10 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const lastMs = endMs + Number(grid === undefined ? readingDeadlineMs : receiptMs);
   await untilChain(clock, Number(network.genesis.chainStartMs), stop);
   while (clock.now() < lastMs && !stop.aborted) await community.turn();
-  isOver = true;
+  isShown = false;
   progress.end();
   if (!stop.aborted) options.onSummary(await finish({ options, community, record }));
+  isOver = true;
   if (options.goesOn && !stop.aborted) {
     profiles.repeats = true;
     await dayAfterDay(community, { network, say: (text) => progress.say(text), stop });
@@ -116,6 +123,34 @@ async function untilChain(clock: ChainClock, chainMs: number, stop: AbortSignal)
   await sleep(wait, undefined, { signal: stop }).catch(() => undefined);
 }
 
+/** Homes may promise each other what their meters then do not count. */
+const isGuessed = ({ forecast, unreliable = 0, reversed }: DemoOptions): boolean =>
+  forecast !== undefined || unreliable > 0 || reversed !== undefined;
+
+/** What the feeder carried, and what the auctioneers did. */
+async function placesIn(
+  { community, record }: Run,
+  periods: ReadonlyMap<bigint, PeriodNews>,
+): Promise<OfPlaces> {
+  const { pool, market, grid, feeder, homes, wallets, clock } = community;
+  const { edges } = market.params;
+  if (feeder === undefined && edges.length === 0) return {};
+  await feeder?.look(clock.now());
+  const node = pool.reader();
+  const places = await placesOf(node, wallets);
+  const deals = new Map<bigint, readonly Deal[]>();
+  const asked = { market: market.id, ...(grid && { account: grid.account }) };
+  for (const period of homes.periods)
+    deals.set(period, await dealsOf(node, { ...asked, period: String(period) }, places));
+  const held = new Map([...deals].filter(([period]) => periods.get(period)?.isVoid !== true));
+  const { bids, results } = record;
+  const of = { periodMs: Number(market.periodMs), isReputation: grid !== undefined };
+  return {
+    feeder: feeder && (await feederSummary({ ...of, node, feeder, places, deals })),
+    auctioneers: auctioneersOf({ edges, places, deals: held, bids, results }),
+  };
+}
+
 async function finish(run: Run): Promise<Summary> {
   const { options, record } = run;
   const { pool, homes, watch, outbox, clock, market, grid, wallets } = run.community;
@@ -147,6 +182,8 @@ async function finish(run: Run): Promise<Summary> {
   const devices = deviceLinesOf(homes.all, { to: profiles.periods });
   return summarise({
     ...{ profiles: homes.metered, duties, devices },
+    lived: withReversed(homes.metered, options.reversed),
+    ...(await placesIn(run, collected.periods)),
     periods,
     periodMs: Number(market.periodMs),
     accounts,
@@ -165,8 +202,7 @@ async function finish(run: Run): Promise<Summary> {
     priceDecimals: genesis.priceDecimals,
     wallSeconds,
     forecastError: options.forecastError,
-    isGuessed:
-      options.forecast !== undefined || (options.unreliable ?? 0) > 0 || devices.length > 0,
+    isGuessed: isGuessed(options) || devices.length > 0,
     bidsOf: (period) => homes.biddersIn(period),
   });
 }

@@ -4,9 +4,11 @@ import { sumOf } from '../../../core/src/amount.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
+import type { Auctioneer } from './auctioneers.js';
 import type { Collected } from './collect.js';
 import type { DeviceLine } from './deviceLines.js';
 import type { Duty } from './duty.js';
+import type { FeederSummary } from './feederSummary.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
@@ -61,7 +63,15 @@ export interface Check {
   readonly detail: string;
 }
 
-export interface Summary {
+/** What only some runs have to tell. */
+export interface OfPlaces {
+  /** Where one was given. */
+  readonly feeder?: FeederSummary | undefined;
+  /** Of a neighbourhood with a graph. */
+  readonly auctioneers?: readonly Auctioneer[] | undefined;
+}
+
+export interface Summary extends OfPlaces {
   readonly source: string;
   readonly rate: number;
   /** Of the chain's prices. */
@@ -92,8 +102,10 @@ export interface Summary {
   readonly checks: readonly Check[];
 }
 
-export interface SummaryInput {
+export interface SummaryInput extends OfPlaces {
   readonly profiles: Profiles;
+  /** What homes really took and gave, where a meter says something else. */
+  readonly lived?: Profiles;
   readonly periods: readonly bigint[];
   readonly periodMs: number;
   /** In the order of the homes of the profiles. */
@@ -135,7 +147,7 @@ const PARTIAL: ReadonlySet<string> = new Set(['neighbourhood', 'reputation', 'bi
 
 export function summarise(input: SummaryInput): Summary {
   const { profiles, collected, record, counts } = input;
-  const own = selfSufficiency(profiles);
+  const own = selfSufficiency(input.lived ?? profiles);
   const periods = input.periods.map((period, i) => periodLine(input, period, i));
   const { bills, usedWh: sharedWh } = shareDay(profiles, input);
   const homes = input.accounts.map((_, i) => ({
@@ -153,6 +165,8 @@ export function summarise(input: SummaryInput): Summary {
     homes,
     duties: input.duties,
     devices: input.devices ?? [],
+    feeder: input.feeder,
+    auctioneers: input.auctioneers,
     sharedWh,
     alone: own.alone,
     community: own.community,
@@ -286,6 +300,7 @@ function checksOf(input: SummaryInput, lines: Lines): readonly Check[] {
     billsAreBalances(input, lines),
     readingsTaken(input),
     allSettled(lines),
+    ...(input.feeder === undefined ? [] : [input.feeder.check]),
   ];
 }
 

@@ -1,16 +1,34 @@
 // What the chain says, as one node tells it: the phase of the period that is traded, and every
 // final block since the start. Another node is asked when this one fails or falls behind.
+import type { ResultOf } from '../../../answers/src/client.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
 import type { RpcClient } from '../network/client.js';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
 import type { NodePool } from './pool.js';
 
+export interface OpenedBid {
+  readonly account: string;
+  readonly period: bigint;
+  readonly side: 'sell' | 'buy';
+  readonly energyWh: bigint;
+}
+
+/** Of an auctioneer (market-neighbourhood 1.3.5). */
+export interface PublishedResult {
+  readonly account: string;
+  readonly period: bigint;
+  /** From what the chain has computed. */
+  readonly differs: boolean;
+}
+
 export interface BlockNews {
   readonly height: bigint;
   readonly timeMs: bigint;
   readonly txIds: readonly string[];
   readonly systemTxs: number;
+  readonly bids?: readonly OpenedBid[];
+  readonly results?: readonly PublishedResult[];
 }
 
 interface WatchOptions {
@@ -25,9 +43,33 @@ interface WatchOptions {
 /** A node whose final state is older than this by the clock is behind, wall ms. */
 const BEHIND_MS = 3500;
 
+type Page = ResultOf<'chain_block'>;
+
+const sentIn = ({ transactions }: Page, wanted: string) =>
+  transactions
+    .filter(({ kind }) => kind === wanted)
+    .map(({ id, sender, body }) => {
+      return { id, body, account: sender ?? '', period: BigInt(String(body.period)) };
+    });
+
+const bidsIn = (page: Page): readonly OpenedBid[] =>
+  sentIn(page, 'revealBid').map(({ account, period, body }) => ({
+    ...{ account, period, energyWh: BigInt(String(body.energyWh)) },
+    side: body.side === 'sell' ? 'sell' : 'buy',
+  }));
+
+const resultsIn = (page: Page): readonly PublishedResult[] =>
+  sentIn(page, 'auction').map(({ id, account, period }) => {
+    const { lines = [] } = page.receipts.find((receipt) => receipt.id === id) ?? {};
+    const differs = lines.some(({ fields }) => fields.code === 'AUCTION_DIFFERS');
+    return { account, period, differs };
+  });
+
 /** A block with the ids of its transactions. */
 async function fetchBlock(client: RpcClient, height: bigint): Promise<BlockNews> {
   const txIds: string[] = [];
+  const bids: OpenedBid[] = [];
+  const results: PublishedResult[] = [];
   let systemTxs = 0;
   let cursor: string | undefined;
   for (;;) {
@@ -38,8 +80,11 @@ async function fetchBlock(client: RpcClient, height: bigint): Promise<BlockNews>
     for (const { id, kind } of page.transactions)
       if (kind === 'system') systemTxs++;
       else txIds.push(id);
+    bids.push(...bidsIn(page));
+    results.push(...resultsIn(page));
     cursor = page.cursor;
-    if (cursor === undefined) return { height, timeMs: BigInt(page.header.time), txIds, systemTxs };
+    if (cursor === undefined)
+      return { height, timeMs: BigInt(page.header.time), txIds, systemTxs, bids, results };
   }
 }
 

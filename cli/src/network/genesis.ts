@@ -14,6 +14,7 @@ import {
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import type { BeaconJson } from '../beaconClaim.js';
 import { priceDecimalsFor } from '../prices.js';
+import { feederJson, type Layout } from './layout.js';
 
 /** Quick blocks, since the clock is quick too; all wall ms. */
 export const DEMO_CONSENSUS = {
@@ -113,6 +114,8 @@ export interface GenesisOptions {
   readonly validators: readonly GenesisValidator[];
   readonly grid: PublicKey;
   readonly homes: readonly GenesisHome[];
+  /** Where they are; absent: on lines that carry anything, or nowhere. */
+  readonly layout?: Layout | undefined;
 }
 
 /** The file as a JSON value. */
@@ -141,6 +144,7 @@ export function makeGenesis(options: GenesisOptions): object {
     grid: { publicKey: toHex(grid) },
     peers: peersOf([...centres, ...validators]),
     ...(options.mechanism === 'reputation' && { feeder: feederOf(homes) }),
+    ...(options.layout?.lines && { feeder: feederJson(options.layout.lines) }),
     accounts: homes.map((home, i) => accountOf(home, options, i)),
     pools: { reward: '100' },
     markets: [marketOf(options)],
@@ -169,7 +173,11 @@ const feederOf = (homes: readonly GenesisHome[]): object => ({
   })),
 });
 
-const accountOf = (home: GenesisHome, { mechanism }: GenesisOptions, index: number): object => ({
+const accountOf = (
+  home: GenesisHome,
+  { mechanism, layout }: GenesisOptions,
+  index: number,
+): object => ({
   publicKey: toHex(home.publicKey),
   role: 'prosumer',
   balance: String(balanceFor(home.connectionKw)),
@@ -177,6 +185,7 @@ const accountOf = (home: GenesisHome, { mechanism }: GenesisOptions, index: numb
   pMaxExport: String(home.connectionKw),
   green: home.green,
   ...(mechanism === 'reputation' && { node: STREETS[index % STREETS.length] }),
+  ...(layout && { node: layout.places[index] }),
   meter: {
     number: home.meterNumber,
     publicKey: toHex(home.meterPublicKey),
@@ -194,7 +203,20 @@ export function mechanismOf(name = 'call'): Mechanism {
   throw new ProtocolError('USAGE', `--market: expected one of ${words}`, { market: name });
 }
 
-function marketOf({ mechanism, retail, feedIn, minOrder, params }: GenesisOptions): object {
+/** Homes that may join a neighbourhood whose lines are checked: each order makes that dearer. */
+const GUESTS = 30;
+
+/** What a market has to know of the places of its homes. */
+function placeParams({ mechanism, layout, homes, feedIn }: GenesisOptions): object {
+  if (layout === undefined) return {};
+  const { edges, lines } = layout;
+  // To relieve a line the grid company switches a roof off, and pays what that would have earned.
+  if (mechanism === 'reputation') return { cUp: feedIn };
+  return { edges, ...(lines && { maxOrders: homes.length + GUESTS }) };
+}
+
+function marketOf(options: GenesisOptions): object {
+  const { mechanism, retail, feedIn, minOrder, params, layout } = options;
   // The Demo offsets of parameters 4.
   const offsets = Object.fromEntries(
     OFFSETS[mechanismOf(mechanism)].flatMap(({ name, demo, isIdle }) =>
@@ -207,11 +229,13 @@ function marketOf({ mechanism, retail, feedIn, minOrder, params }: GenesisOption
     mechanism,
     periodMs: periodMsOf(mechanism),
     offsets,
+    ...(layout?.lines && { modules: { security: true } }),
     params: {
       ...{ retail, feedIn },
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(mechanism === 'call' && { creditOnly: true }),
+      ...placeParams(options),
       ...params,
     },
   };

@@ -1,10 +1,12 @@
 // What `dev` and `demo` share: options of the command line, and a network from them, new or found
 // in its directory. What a directory holds is never changed: an option that contradicts it is
 // refused.
+import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { beaconJsonOf } from '../beaconClaim.js';
 import { CONNECTION_KW, type GenesisHome, isCrowd, makeGenesis } from './genesis.js';
 import { type HomeKeys, newHomes, newToken } from './keys.js';
+import { type Layout, streetsOf } from './layout.js';
 import { createNetwork, type Network, type NewNetwork, openNetwork, withKeys } from './network.js';
 import { defaultRateOf, isValidator, listenAddress, type NetworkKind, newPlan } from './plan.js';
 
@@ -16,6 +18,8 @@ export interface LocalOptions {
   readonly homes: number | undefined;
   /** Centre and standby are validators, too: two machines less. */
   readonly centresValidate?: boolean | undefined;
+  /** A feeder; absent: lines that carry anything, or the streets of a neighbourhood. */
+  readonly layout?: Layout | undefined;
 }
 
 export const DEFAULT_VALIDATORS = 4;
@@ -53,8 +57,16 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
   // A demo goes on with the machines that it has.
   if (wanted.kind === 'dev' && wanted.centresValidate && !plan.nodes.some((one) => one.validates))
     throw new ProtocolError('CONFIG', `${dir} was created with centres that do not validate`);
+  if (wanted.layout !== undefined && !isOn(found, wanted.layout))
+    throw new ProtocolError('CONFIG', `${dir} was created with another feeder, or with none`);
   return found;
 }
+
+const isOn = ({ genesis, plan }: Network, { lines, places, plantsW = {} }: Layout): boolean =>
+  isDeepStrictEqual(
+    [genesis.feeder, genesis.accounts.map(({ node }) => node), plan.plantsW],
+    [lines, places, plantsW],
+  );
 
 /** Unless it is given, a crowd has time for its blocks; a demo measures what it can hold. */
 export const rateOf = ({ kind, market, rate, validators = 0 }: LocalOptions): number => {
@@ -86,8 +98,9 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
     homes: homes.length,
     newToken,
   });
+  const { layout = market === 'neighbourhood' ? streetsOf(homes.length) : undefined } = wanted;
   return {
-    plan,
+    plan: { ...plan, ...(layout?.lines && { plantsW: layout.plantsW ?? {} }) },
     homes,
     genesisOf(nodes, grid) {
       const peers = nodes.map(({ node, secret }) => ({
@@ -101,6 +114,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         ...fresh,
         name: kind,
         mechanism: market,
+        layout,
         centres: peers.filter(({ node }) => node.role !== 'validator'),
         // Each on the credit of a home that trades, as long as there are some.
         validators: peers

@@ -35,6 +35,8 @@ export interface NetworkPlan {
   readonly pageToken?: string;
   /** There are so many validators that all nodes share a process. */
   readonly isCrowd?: boolean;
+  /** There where it was made with --feeder. By node: solar plants that do not trade, W. */
+  readonly plantsW?: Readonly<Record<string, number>>;
   readonly nodes: readonly PlannedNode[];
 }
 

@@ -1,0 +1,154 @@
+// The parts of a report that tell of places: the feeder with the flows on its lines, and the graph
+// of auctioneers.
+import { printMinimal } from '../../../core/src/decimal.js';
+import type { Column } from '../print.js';
+import type { Auctioneer } from './auctioneers.js';
+import { type FeederSummary, type LineRow, lineRows, type Load, loadOf } from './feederSummary.js';
+import {
+  AUCTIONEER_COLUMNS,
+  feederFacts,
+  fullestLines,
+  fullness,
+  lineColumns,
+} from './gridWords.js';
+import { counted } from './lineWords.js';
+import { BLUE, GREEN, GREY, ORANGE, RED, table } from './page.js';
+import { escapeHtml, type PlotSeries, plot } from './plot.js';
+import { kWh, moneyWords, timeOfDay } from './show.js';
+import { type Branch, treePicture } from './treePicture.js';
+
+/** A larger tree is no picture any more. */
+const MOST_DRAWN = 120;
+const MOST_PLOTS = 3;
+const MOST_NAMES = 3;
+/** Part of its capacity from which a line is told of. */
+const NEARLY_FULL = 0.8;
+
+const tableOf = <T>(rows: readonly T[], columns: readonly Column<T>[]): string =>
+  table(
+    columns.map(({ title }) => title),
+    rows.map((row) => columns.map(({ of }) => of(row))),
+  );
+
+const homesAt = (names: readonly string[] = []): readonly string[] =>
+  names.length === 0
+    ? []
+    : [names.length > MOST_NAMES ? counted(names.length, 'home') : names.join(', ')];
+
+export function feederParts(feeder: FeederSummary | undefined, decimals: number): string[] {
+  if (feeder === undefined) return [];
+  const fullest = fullestLines(feeder);
+  const plotted = fullest.filter((line, i) => i === 0 || fullness(line) >= NEARLY_FULL);
+  const facts = feederFacts(feeder, decimals).map(
+    ([name, text]) => `<li><b>${name}:</b> ${escapeHtml(text)}</li>`,
+  );
+  return [
+    '<h2>Feeder</h2>',
+    `<ul>${facts.join('')}</ul>`,
+    ...(feeder.lines.length > MOST_DRAWN ? [] : [feederPicture(feeder, decimals)]),
+    ...plotted.slice(0, MOST_PLOTS).map((line) => flowPlot(feeder, line)),
+    tableOf(fullest, lineColumns(feeder, decimals)),
+    ...(feeder.isReputation ? ['<h2>Bidding rounds</h2>', roundsTable(feeder, decimals)] : []),
+  ];
+}
+
+function feederPicture(feeder: FeederSummary, decimals: number): string {
+  const { homes, plantsW, findings, lines } = feeder;
+  const suspects = findings.findLast(({ fits }) => fits === false)?.suspects ?? [];
+  const notesAt = (node: string): readonly string[] => [
+    ...homesAt(homes.get(node)),
+    ...Object.entries(plantsW)
+      .filter(([at]) => at === node)
+      .map(([, powerW]) => `solar plant, ${printMinimal(BigInt(powerW), 3)} kW`),
+    ...suspects
+      .filter(({ meter }) => homes.get(node)?.includes(meter?.home ?? ''))
+      .map(({ meter, mistake }) => `meter of ${meter?.home}: ${mistake}?`),
+  ];
+  const branches = lineRows(feeder).map((line): Branch => {
+    const isFull = line.flagged > 0 || fullness(line) >= NEARLY_FULL;
+    const fee = line.fee > 0n ? `, fee ${moneyWords(decimals).price(line.fee)}` : '';
+    const labels = [
+      line.id,
+      `${kWh(line.acceptedWh)} of ${kWh(line.capacityWh)}`,
+      ...(line.flagged > 0 ? [`${kWh(line.wantedWh)} wanted${fee}`] : []),
+    ];
+    const pen = { colour: isFull ? RED : GREEN, width: 2 + 6 * Math.min(1, fullness(line)) };
+    return { node: line.to, parent: line.from, notes: notesAt(line.to), labels, ...pen };
+  });
+  const root = lines.find(({ from }) => !lines.some(({ to }) => to === from))?.from ?? '';
+  return treePicture(
+    'The feeder: the most that each line was accepted to carry in a period, of its capacity (kWh)',
+    [{ node: root, parent: undefined, notes: notesAt(root) }, ...branches],
+    'The fuller a line, the thicker; red: it was flagged, or nearly full. Flows are those of ' +
+      'contracts and solar plants. What homes sell to the grid or buy from it is not counted.',
+  );
+}
+
+function flowPlot({ periods, isReputation }: FeederSummary, line: LineRow): string {
+  const loads = periods.map((period) => loadOf(period, line.index));
+  const bars = (name: string, colour: string, part: keyof Load): PlotSeries => ({
+    ...{ name, colour, kind: 'bars' },
+    values: loads.map((load) => Number(load[part]) / 1000),
+  });
+  const last = isReputation ? 'after curtailment, with' : 'with';
+  return plot({
+    title: `Flow on ${line.id} against its capacity`,
+    unit: 'kWh per period',
+    label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
+    series: [
+      ...(isReputation ? [bars('wanted, where it was flagged', ORANGE, 'wantedWh')] : []),
+      bars('accepted by the check', BLUE, 'acceptedWh'),
+      bars(`${last} the plants as they were`, GREEN, 'finalWh'),
+      { name: 'capacity', colour: RED, kind: 'level', values: [Number(line.capacityWh) / 1000] },
+    ],
+  });
+}
+
+function roundsTable({ periods }: FeederSummary, decimals: number): string {
+  const { price, currency } = moneyWords(decimals);
+  const rows = periods.flatMap(({ startMs, rounds, lines, cuts }) =>
+    rounds.map((round, i) => {
+      const flagged = lines.flatMap(({ id, flags }) =>
+        flags
+          .filter(({ biddingRound }) => biddingRound === round.biddingRound)
+          .map(({ fee }) => `${id} (${price(BigInt(fee))})`),
+      );
+      const isCut = i === rounds.length - 1 && cuts.contracts !== '0';
+      return [
+        ...[i === 0 ? timeOfDay(startMs) : '', round.biddingRound, flagged.join(', ')],
+        ...[round.contracts, kWh(BigInt(round.contractWh))],
+        ...[round.limited, kWh(BigInt(round.limitedWh))],
+        ...(isCut ? [kWh(BigInt(cuts.curtailedWh)), currency(BigInt(cuts.refund))] : ['', '']),
+      ];
+    }),
+  );
+  const head = ['delivery', 'round', 'flagged (fee per kWh)', 'contracts', 'kWh', 'void', 'kWh'];
+  return table([...head, 'curtailed later, kWh', 'refund'], rows);
+}
+
+export function auctioneerParts(all: readonly Auctioneer[] = []): string[] {
+  if (all.length === 0) return [];
+  const branches = all.map(
+    ({ node, parent, homes, matchedWh, handedOnWh, bids, agreed, differed }): Branch => ({
+      ...{ node, parent, colour: bids > 0 ? BLUE : GREY },
+      notes: [
+        ...homesAt(homes),
+        ...(bids > 0 ? [`matched ${kWh(matchedWh)}`] : []),
+        ...(agreed + differed > 0 ? [`${agreed} agreed, ${differed} differed`] : []),
+      ],
+      labels:
+        bids > 0
+          ? [`\u2190 offers ${kWh(handedOnWh.sell)}`, `\u2190 demand ${kWh(handedOnWh.buy)}`]
+          : [],
+    }),
+  );
+  const picture = treePicture(
+    'What each auctioneer matched, and what it handed on (kWh)',
+    branches,
+    'A bid goes first to the next node on the left, from the root to its first neighbour; what ' +
+      'the root cannot match goes to the grid. Homes publish the results of their node, and the ' +
+      'chain compares them with its own.',
+  );
+  const drawn = all.length > MOST_DRAWN ? [] : [picture];
+  return ['<h2>Auctioneers</h2>', ...drawn, tableOf(all, AUCTIONEER_COLUMNS)];
+}

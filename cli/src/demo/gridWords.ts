@@ -1,0 +1,137 @@
+// The feeder and the auctioneers of a run as tables for people, and as parts of its JSON document.
+import { findingText } from '../meterChecks/feeder.js';
+import type { Column } from '../print.js';
+import type { Auctioneer } from './auctioneers.js';
+import {
+  congestionOf,
+  type FeederPeriod,
+  type FeederSummary,
+  type LineRow,
+  lineRows,
+} from './feederSummary.js';
+import { counted } from './lineWords.js';
+import { kWh, kWhMinimal, moneyWords, timeOfDay } from './show.js';
+
+const figure = <T>(title: string, of: (row: T) => string): Column<T> => ({
+  title,
+  of,
+  right: true,
+});
+
+/** Of a large feeder. */
+const MOST_LINES = 20;
+
+export const fullness = ({ capacityWh, wantedWh, acceptedWh, finalWh }: LineRow): number =>
+  Math.max(...[wantedWh, acceptedWh, finalWh].map(Number)) / Math.max(1, Number(capacityWh));
+
+export const fullestLines = (feeder: FeederSummary): readonly LineRow[] =>
+  [...lineRows(feeder)].sort((a, b) => fullness(b) - fullness(a)).slice(0, MOST_LINES);
+
+export const LINES_TITLE = 'Lines, the fullest first (kWh in a period, the most of the run)';
+
+export function lineColumns({ isReputation }: FeederSummary, decimals: number): Column<LineRow>[] {
+  const { price } = moneyWords(decimals);
+  return [
+    { title: 'line', of: (line) => line.id },
+    { title: 'from', of: (line) => line.from },
+    { title: 'to', of: (line) => line.to },
+    figure('capacity', (line) => kWh(line.capacityWh)),
+    figure('accepted', (line) => kWh(line.acceptedWh)),
+    figure('in the end', (line) => kWh(line.finalWh)),
+    ...(isReputation
+      ? [
+          figure<LineRow>('periods flagged', ({ flagged }) => (flagged > 0 ? `${flagged}` : '')),
+          figure<LineRow>('wanted', ({ flagged, wantedWh }) => (flagged > 0 ? kWh(wantedWh) : '')),
+          figure<LineRow>('fee per kWh', ({ fee }) => (fee > 0n ? price(fee) : '')),
+        ]
+      : []),
+  ];
+}
+
+/** What was done about full lines, and what the meter of the feeder found. */
+export function feederFacts(feeder: FeederSummary, decimals: number): [string, string][] {
+  const { limited, limitedWh, fees, ...cuts } = congestionOf(feeder.periods);
+  const { currency } = moneyWords(decimals);
+  const { findings, isReputation } = feeder;
+  const wrong = findings.filter(({ fits }) => fits === false);
+  const last = wrong.at(-1);
+  const fitting = findings.filter(({ fits }) => fits === true).length;
+  const meters = last
+    ? `in ${wrong.length} of ${counted(findings.length, 'period')}, last until ` +
+      `${timeOfDay(Number(last.endMs))}, ${findingText(last)}`
+    : `fit that of the feeder in ${fitting} of ${counted(feeder.periods.length, 'period')}`;
+  const lost = `${kWh(limitedWh)} kWh, LINE_LIMIT`;
+  if (!isReputation)
+    return [
+      ['met a full line', `${counted(limited, 'bid')}; left of them ${lost}`],
+      ['meters', meters],
+    ];
+  return [
+    ['void', `${counted(limited, 'pair')} in all bidding rounds together (${lost})`],
+    ['congestion fees', `${currency(fees)} on the contracts that stand`],
+    [
+      'curtailed',
+      `${kWh(cuts.curtailedWh)} kWh of ${counted(cuts.cutContracts, 'signed contract')}; ` +
+        `${currency(cuts.refund)} went back to the buyers`,
+    ],
+    ['meters', meters],
+  ];
+}
+
+/** Decimal strings in kWh and currency. */
+export function feederDocument(feeder: FeederSummary, decimals: number): object {
+  const { price, moneyMinimal } = moneyWords(decimals);
+  const sums = (periods: readonly FeederPeriod[]) => {
+    const of = congestionOf(periods);
+    return {
+      ...{ limited: of.limited, limitedEnergy: kWhMinimal(of.limitedWh) },
+      ...{ fees: moneyMinimal(of.fees), curtailedContracts: of.cutContracts },
+      ...{ curtailed: kWhMinimal(of.curtailedWh), refund: moneyMinimal(of.refund) },
+    };
+  };
+  return {
+    ...sums(feeder.periods),
+    homes: Object.fromEntries(feeder.homes),
+    lines: lineRows(feeder).map(({ id, from, to, flagged, ...line }) => ({
+      ...{ id, from, to, capacity: kWhMinimal(line.capacityWh), periodsFlagged: flagged },
+      wanted: flagged > 0 ? kWhMinimal(line.wantedWh) : null,
+      ...{ accepted: kWhMinimal(line.acceptedWh), final: kWhMinimal(line.finalWh) },
+      fee: price(line.fee),
+    })),
+    periods: feeder.periods.map((one) => ({
+      ...{ period: one.period, ...sums([one]) },
+      flagged: one.lines.filter(({ flags }) => flags.length > 0).map(({ id }) => id),
+      rounds: one.rounds.map((round) => ({
+        ...{ round: Number(round.biddingRound), contracts: Number(round.contracts) },
+        ...{ energy: kWhMinimal(BigInt(round.contractWh)), limited: Number(round.limited) },
+        limitedEnergy: kWhMinimal(BigInt(round.limitedWh)),
+      })),
+    })),
+    meters: feeder.findings.map(({ endMs, fits, unaccountedWh, suspects }) => ({
+      ...{ end: new Date(Number(endMs)).toISOString(), fits: fits ?? null },
+      unaccounted: kWhMinimal(BigInt(unaccountedWh)),
+      suspects: suspects.map(({ meter, mistake }) => ({ home: meter?.home ?? null, mistake })),
+    })),
+  };
+}
+
+export const AUCTIONEERS_TITLE = 'Auctioneers (kWh), and the results that their homes published';
+
+export const AUCTIONEER_COLUMNS: readonly Column<Auctioneer>[] = [
+  { title: 'node', of: (one) => one.node },
+  figure('homes', (one) => String(one.homes.length)),
+  figure('bids held', (one) => String(one.bids)),
+  figure('matched', (one) => kWh(one.matchedWh)),
+  { title: 'hands on to', of: (one) => one.parent ?? 'the grid' },
+  figure('offers', (one) => kWh(one.handedOnWh.sell)),
+  figure('demand', (one) => kWh(one.handedOnWh.buy)),
+  figure('results agreed', (one) => String(one.agreed)),
+  figure('differed', (one) => String(one.differed)),
+];
+
+export const auctioneerDocument = (one: Auctioneer): object => ({
+  ...{ node: one.node, parent: one.parent ?? null, homes: one.homes },
+  ...{ bids: one.bids, trades: one.trades, matched: kWhMinimal(one.matchedWh) },
+  handedOn: { sell: kWhMinimal(one.handedOnWh.sell), buy: kWhMinimal(one.handedOnWh.buy) },
+  results: { agreed: one.agreed, differed: one.differed },
+});

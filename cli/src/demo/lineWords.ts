@@ -1,0 +1,104 @@
+// What happens on the lines, in sentences: each once, when the chain first shows it.
+import { magnitude } from '../../../core/src/amount.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import type { Cut, PeriodLines } from './controlRoom.js';
+import { kWh, moneyWords, timeOfDay } from './show.js';
+
+export interface LineWordsOptions {
+  readonly market: MarketConfig;
+  readonly priceDecimals: number;
+  /** Of a period, from its start in chain ms. */
+  readonly tell: (text: string, startMs: number) => void;
+}
+
+export const counted = (count: number | string, what: string): string =>
+  `${count} ${what}${Number(count) === 1 ? '' : 's'}`;
+
+/** Flagged lines of a bidding round that are named. */
+const MOST_LINES = 3;
+
+export class LineWords {
+  readonly #options: LineWordsOptions;
+  /** By period, of the newest ones. */
+  readonly #told = new Map<bigint, Set<string>>();
+
+  constructor(options: LineWordsOptions) {
+    this.#options = options;
+  }
+
+  onLines(of: PeriodLines): void {
+    const period = BigInt(of.period);
+    const newest = [...this.#told.keys()].at(-1) ?? period;
+    if (period < newest - 1n) return;
+    const told = this.#told.get(period) ?? new Set<string>();
+    this.#told.set(period, told).delete(period - 2n);
+    for (const [name, text] of this.#sentences(of)) {
+      if (!told.has(name)) this.#tell(period, text);
+      told.add(name);
+    }
+  }
+
+  onCut({ period, line, plantsWh, energyWh }: Cut): void {
+    const [real, published] = [plantsWh, BigInt(line.baseWh ?? 0)].map(magnitude);
+    const cause =
+      real === published
+        ? 'its contracts are more than it carries'
+        : `solar plants that do not trade put ${kWh(real ?? 0n)} kWh on it, where the market ` +
+          `reckoned with ${kWh(published ?? 0n)}`;
+    this.#tell(period, `the grid company curtails ${kWh(energyWh)} kWh on ${line.id}: ${cause}`);
+  }
+
+  #tell(period: bigint, text: string): void {
+    const startMs = Number(period * this.#options.market.periodMs);
+    this.#options.tell(`Delivery ${timeOfDay(startMs)}: ${text}`, startMs);
+  }
+
+  /** Each with a name that it keeps. */
+  *#sentences(of: PeriodLines): Iterable<readonly [string, string]> {
+    const { market, priceDecimals } = this.#options;
+    const last = market.mechanism === 'reputation' ? market.params.biddingRounds : 1;
+    for (let n = 1; n <= last; n++) {
+      const flags = this.#flagsIn(of, String(n));
+      const isNew = flags !== '' && flags !== this.#flagsIn(of, String(n - 1));
+      if (isNew) yield [`flags ${n}`, `round ${n}, ${flags}`];
+      const round = of.rounds.find(({ biddingRound }) => biddingRound === String(n));
+      if (round === undefined || round.limited === '0') continue;
+      const made = `${counted(round.contracts, 'pair')} (${kWh(BigInt(round.contractWh))} kWh)`;
+      const passed = round.contracts === '0' ? 'no pair' : made;
+      const lost = `(${kWh(BigInt(round.limitedWh))} kWh, LINE_LIMIT)`;
+      const then = n < last ? `go into round ${n + 1}` : 'are left to the grid';
+      yield [
+        `check ${n}`,
+        market.mechanism === 'reputation'
+          ? `round ${n}, the check of lines passes ${passed} and voids ${round.limited} ${lost}: ` +
+            `their quotes ${then}`
+          : `the lines carry ${passed}; ${counted(round.limited, 'bid')} met a full line and ` +
+            `left something to the grid ${lost}`,
+      ];
+    }
+    const { contracts, curtailedWh, refund } = of.cuts;
+    const back = moneyWords(priceDecimals).currency(BigInt(refund));
+    if (contracts !== '0')
+      yield [
+        `cut ${curtailedWh}`,
+        `${counted(contracts, 'signed contract')} cut by ${kWh(BigInt(curtailedWh))} kWh; ` +
+          `${back} goes back to the buyers`,
+      ];
+  }
+
+  #flagsIn({ lines }: PeriodLines, round: string): string {
+    const { price } = moneyWords(this.#options.priceDecimals);
+    const all = lines.flatMap(({ id, capacityWh, flags }) =>
+      flags
+        .filter(({ biddingRound }) => biddingRound === round)
+        .map(
+          ({ forecastWh, fee }) =>
+            `${id} is flagged: ${kWh(magnitude(BigInt(forecastWh)))} kWh wanted, it carries ` +
+            `${kWh(BigInt(capacityWh))}` +
+            (fee === '0' ? '' : `; congestion fee ${price(BigInt(fee))} per kWh`),
+        ),
+    );
+    const more = all.length > MOST_LINES ? [`${all.length - MOST_LINES} more`] : [];
+    return [...all.slice(0, MOST_LINES), ...more].join('; ');
+  }
+}
