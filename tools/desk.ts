@@ -23,6 +23,8 @@ const WITHOUT_PROSE: Plugin = {
 const FOR_BROWSERS = {
   bundle: true,
   minify: true,
+  // Browsers read modules and workers as UTF-8: a Chinese sign is three bytes, its escape six.
+  charset: 'utf8' as const,
   format: 'esm' as const,
   platform: 'browser' as const,
   target: ['es2022', 'safari16.4'],
