@@ -5,6 +5,7 @@ import { clock, energy, money, whole } from '../../show/numbers.js';
 import { who } from '../../source/who.js';
 import { Neighbour } from '../market/neighbour.js';
 import type { Finding, Lines } from './load.js';
+import { LOOKS } from './looks.js';
 import { mapWords } from './words.js';
 
 export function Happened({ of, isPairs }: { readonly of: Lines; readonly isPairs: boolean }) {
@@ -68,7 +69,7 @@ function Held({ bids }: { readonly bids: Lines['limited'] }) {
             {own.map(({ account, energyWh }, i) => (
               <span key={i}>
                 {i === 0 ? ' ' : ' · '}
-                <span class="whole">
+                <span style={LOOKS.whole}>
                   <Party account={account} /> {energy(energyWh, 2)}
                 </span>
               </span>

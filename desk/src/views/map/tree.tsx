@@ -13,6 +13,7 @@ import {
   voidPairs,
   wantedWh,
 } from './load.js';
+import { LOOKS } from './looks.js';
 import { rowsOf, type TreeRow } from './rows.js';
 import { mapWords } from './words.js';
 
@@ -36,18 +37,18 @@ export function Tree({ lines, own, suspects }: TreeProps) {
   const say = mapWords();
   return (
     <>
-      <ol class="tree">
+      <ol>
         {rows.map((row) => (
-          <li key={row.node}>
+          <li key={row.node} style={LOOKS.row}>
             <Lanes row={row} lanes={lanes} />
-            <div>
+            <div style={LOOKS.words}>
               <Place row={row} isOwn={row.node === own} />
               {row.line !== undefined && <Carries line={row.line} skipped={row.skipped} />}
               {suspects
                 .filter(({ node }) => node === row.node)
                 .map(({ number, home, mistake }) => (
-                  <p key={`${number}${mistake}`} class="small alarm mark">
-                    <TriangleAlert aria-hidden="true" />
+                  <p key={`${number}${mistake}`} class="small alarm">
+                    <TriangleAlert aria-hidden="true" style={LOOKS.icon} />
                     {say.suspect(say.meterOf(home), say.mistakes[mistake])}
                   </p>
                 ))}
@@ -55,8 +56,10 @@ export function Tree({ lines, own, suspects }: TreeProps) {
           </li>
         ))}
       </ol>
-      {hidden > 0 && <p class="small quiet">{say.hidden(whole(hidden))}</p>}
-      <AsTable heads={say.heads} rows={() => lines.map(rowOfTable)} />
+      <div class="field">
+        {hidden > 0 && <p class="small quiet">{say.hidden(whole(hidden))}</p>}
+        <AsTable heads={say.heads} rows={() => lines.map(rowOfTable)} />
+      </div>
     </>
   );
 }
@@ -81,16 +84,16 @@ function Lanes({ row, lanes }: { readonly row: TreeRow<Line>; readonly lanes: nu
   const xOf = (of: number): number => LANE * of + 8;
   const x = xOf(lane);
   const way = isSide ? `M${x - LANE},0 Q${x - LANE},${DOT_Y} ${x},${DOT_Y}` : `M${x},0 V${DOT_Y}`;
-  const tight = line !== undefined && isTight(line) ? 'tight' : undefined;
+  const tight = line !== undefined && isTight(line) ? LOOKS.tightWay : undefined;
   return (
-    <span class="lanes" style={{ width: `${LANE * lanes + 4}px` }}>
-      <svg aria-hidden="true">
+    <span style={{ ...LOOKS.lanes, width: `${LANE * lanes + 4}px` }}>
+      <svg aria-hidden="true" width="100%" height="100%" style={LOOKS.ways}>
         {Array.from({ length: lane }, (_, i) => (
           <line key={i} x1={xOf(i)} x2={xOf(i)} y1="0" y2="100%" />
         ))}
         {goesOn && <line x1={x} x2={x} y1={DOT_Y} y2="100%" />}
-        {line && <path d={way} class={tight} stroke-dasharray={skipped > 0 ? '3 3' : undefined} />}
-        <circle cx={x} cy={DOT_Y} r="6" />
+        {line && <path d={way} style={tight} stroke-dasharray={skipped > 0 ? '3 3' : undefined} />}
+        <circle cx={x} cy={DOT_Y} r="6" style={LOOKS.dot} />
       </svg>
     </span>
   );
@@ -99,16 +102,16 @@ function Lanes({ row, lanes }: { readonly row: TreeRow<Line>; readonly lanes: nu
 function Place({ row, isOwn }: { readonly row: TreeRow<Line>; readonly isOwn: boolean }) {
   const { home, root } = mapWords();
   return (
-    <p class="place">
+    <p style={LOOKS.place}>
       <b>{row.node}</b>
       {row.line === undefined && <span class="small quiet">{root}</span>}
       {isOwn && (
-        <span class="small mark here">
-          <House aria-hidden="true" />
+        <b class="small" style={LOOKS.here}>
+          <House aria-hidden="true" style={LOOKS.icon} />
           {home}
-        </span>
+        </b>
       )}
-      {row.line !== undefined && <span class="part">{percent(partOf(row.line))}</span>}
+      {row.line !== undefined && <b style={LOOKS.part}>{percent(partOf(row.line))}</b>}
     </p>
   );
 }
@@ -128,14 +131,19 @@ function Carries({ line, skipped }: { readonly line: Line; readonly skipped: num
   ];
   return (
     <>
-      <span class={isTight(line) ? 'fill tight' : 'fill'}>
-        <span style={{ width: `${100 * Math.min(1, partOf(line))}%` }} />
+      <span style={LOOKS.bar}>
+        <span
+          style={{
+            ...LOOKS[isTight(line) ? 'tight' : 'taken'],
+            width: `${100 * Math.min(1, partOf(line))}%`,
+          }}
+        />
       </span>
       <p class="small quiet">
         {[say.line(line.id, line.from), amount, ...way].join(' · ')}
         {skipped > 0 && ` · ${say.skipped(skipped)}`}
       </p>
-      {events.length > 0 && <p class="small events">{events.join(' · ')}</p>}
+      {events.length > 0 && <b class="small below">{events.join(' · ')}</b>}
     </>
   );
 }
