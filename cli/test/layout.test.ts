@@ -63,6 +63,29 @@ test('a mistake in a file is named with its place', () => {
   assert.throws(() => withReversed(days, 'H07'), /H07 is none of H01 to H02/);
 });
 
+test('an OpenDSS script: rated power by phases, rows of lines as the thinnest', () => {
+  const file = join(dir, 'street.dss');
+  writeFileSync(
+    file,
+    `New Circuit.c BasekV=11 pu=1.0
+    New Transformer.t Buses=[SourceBus s] Conns=[Delta Wye] kVs=[11 0.4] kVAs=[100 100]
+    New Line.thick Bus1=s Bus2=j NormAmps=200
+    New Line.thin Bus1=k Bus2=j NormAmps=100
+    New Line.idle Bus1=j Bus2=nobody
+    New Line.service Bus1=s.2 Bus2=h.2 Phases=1 NormAmps=50
+    New Load.a Bus1=k kV=0.4 kW=1
+    New Load.b Bus1=h.2 Phases=1 kV=0.23 kW=1`,
+  );
+  const { lines: found = [], places } = readLayout(file, namesOf(3));
+  assert.deepEqual(found.map((one) => Object.values(one).join(' ')).sort(), [
+    // 50 A x 230.9 V; 100 A x 3 x 230.9 V; 110 % of 100 kVA.
+    'service s h 11547',
+    'thin s k 69282',
+    'transformer.t sourcebus s 110000',
+  ]);
+  assert.deepEqual(places, ['k', 'k', 'h']);
+});
+
 test('streets have a few homes at each node', () => {
   assert.equal(streetsOf(4), undefined);
   for (const homes of [5, 7, 20, 101, 1000]) {

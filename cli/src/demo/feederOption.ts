@@ -8,7 +8,7 @@ import { edgesOf, type Layout, readLayout, spread } from '../network/layout.js';
 import { balanceOf, type Profiles } from './profiles.js';
 
 export const FEEDER_HELP =
-  'lines that trades are checked against: a JSON file, or "thin" for a line that is too thin';
+  'lines that trades are checked against: a file (JSON, .dss), or "thin" for a line too thin';
 
 /** Percent of what homes could trade that the thin line carries. */
 const THIN_PERCENT = 60n;

@@ -16,7 +16,7 @@ export interface Branch {
 }
 
 const STEP = 310;
-const LEFT = 70;
+const LEFT = 135;
 const RIGHT = 190;
 const LINE = 17;
 /** The bend of a branch is this long. */
@@ -58,8 +58,8 @@ function way({ labels = [], colour = GREY, width = 2 }: Branch, from: Point, to:
 }
 
 function dot({ node, notes }: Branch, { x, y }: Point, isLeaf: boolean): string {
-  const at = isLeaf ? { x: x + 14, y: y + 5 } : { x, y: y + 24 };
-  const anchor = isLeaf ? '' : ' mid';
+  const at = isLeaf ? { x: x + 14, y: y + 5 } : { x: x + 25, y: y + 24 };
+  const anchor = isLeaf ? '' : ' end';
   return (
     `<circle cx="${x}" cy="${y}" r="6" fill="#333"/>` +
     words([node], at, `class="name${anchor}"`) +

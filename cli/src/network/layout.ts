@@ -7,6 +7,7 @@ import { readFeeder } from '../../../state/src/genesis/feeder.js';
 import { Fields } from '../../../state/src/genesis/fields.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
 import { readText } from '../read.js';
+import { scriptFeeder } from './scriptLayout.js';
 
 export interface Layout {
   /** Of a tree; the node nearer to its root first. */
@@ -55,16 +56,30 @@ export function streetsOf(homes: number): Layout | undefined {
   return { edges, places: spread(homes, [...lanes.map(([, lane]) => lane), ...streets, 'square']) };
 }
 
-/** Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */
+/** JSON, or an OpenDSS script. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT, FEEDER_UNSUPPORTED. */
 export function readLayout(path: string, names: readonly string[]): Layout {
-  const text = readText(path, MAX_FILE_BYTES);
+  const given = /\.dss$/i.test(path) ? scriptJson(path, names) : readText(path, MAX_FILE_BYTES);
   try {
-    return layoutIn(JSON.parse(text), names);
+    return layoutIn(typeof given === 'string' ? JSON.parse(given) : given, names);
   } catch (error) {
     if (!(error instanceof ProtocolError || error instanceof SyntaxError)) throw error;
     const why = error instanceof ProtocolError ? error.message : 'invalid JSON';
     throw new ProtocolError('FILE_FORMAT', `${path}: ${why.replace(/^feeder\./, '')}`, { path });
   }
+}
+
+/** As a file would say it; the homes are spread over the loads. */
+function scriptJson(path: string, names: readonly string[]): object {
+  const { lines, buses } = scriptFeeder(path);
+  if (lines.length === 0)
+    throw new ProtocolError('FILE_FORMAT', `${path}: no line leads to a Load`, { path });
+  const places = spread(names.length, buses);
+  return {
+    ...feederJson(lines.map((line) => ({ ...line, capacityW: BigInt(line.capacityW) }))),
+    homes: Object.fromEntries(
+      places.map((bus) => [bus, names.filter((_, i) => places[i] === bus)]),
+    ),
+  };
 }
 
 function layoutIn(json: unknown, names: readonly string[]): Layout {
