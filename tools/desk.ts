@@ -25,6 +25,8 @@ const FOR_BROWSERS = {
   minify: true,
   // Browsers read modules and workers as UTF-8: a Chinese sign is three bytes, its escape six.
   charset: 'utf8' as const,
+  // At the end of a file they would come with the path of each source.
+  legalComments: 'inline' as const,
   format: 'esm' as const,
   platform: 'browser' as const,
   target: ['es2022', 'safari16.4'],

@@ -1,5 +1,4 @@
 // The way to the map, where a market checks lines. The map itself is loaded when it is opened.
-import { Network } from 'lucide-preact';
 import { wordsOf } from '../../show/language.js';
 import { hrefOf } from '../../source/route.js';
 import type { Market } from '../market/props.js';
@@ -8,9 +7,8 @@ const words = wordsOf({ en: 'Map of our lines', zh: '线路图', de: 'Karte unse
 
 export const MapLink = ({ market }: { readonly market: Market }) =>
   market.params.security === true ? (
-    <p>
-      <a class="with-icon" href={hrefOf('map', [market.id])}>
-        <Network aria-hidden="true" />
+    <p class="actions">
+      <a class="button soft" href={hrefOf('map', [market.id])}>
         {words()}
       </a>
     </p>
