@@ -45,7 +45,7 @@ test('--fit-timeouts saves the rounds that a long latency costs', async () => {
 
 test('a setting without a final block says so', async () => {
   const { out } = await run('--validators 4 --loss 100');
-  assert.match(out, /^ +4 +100 +- +- +- +- +- +0\.0 +- +0 +stalled$/m);
+  assert.match(out, /^ +4 +100 +- +- +- +- +- +- +- +0 +stalled$/m);
   assert.match(out, /^stalled: no further block/m);
 });
 

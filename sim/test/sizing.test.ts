@@ -45,7 +45,7 @@ test('a transaction waits for its block: half an interval in the median, a whole
   assertNear(txFinal?.p50Ms ?? 0, 550, 0.1);
   assertNear(txFinal?.p99Ms ?? 0, 1050, 0.1);
   assert.ok(present(txConfirmed, 'some').p50Ms < present(txFinal, 'some').p50Ms);
-  assertNear(txPerSecond, 100, 0.01);
+  assertNear(txPerSecond ?? 0, 100, 0.01);
 });
 
 test('messages are two votes from each to each, the block, and the certificates', () => {
@@ -77,7 +77,7 @@ test('a thin uplink costs the time of the block on it, and too much load stays b
   const at = (uplinkMbps: number) => run({ uplinkMbps, txPerSecond: 200, ...PATIENT });
   // Some 300 transactions to five peers are 2.5 Mbit.
   assertNear(blockMs(at(10)) - blockMs(at(10_000)), 270, 0.25);
-  assert.ok(run({ txPerSecond: 5000 }).txPerSecond < 2500);
+  assert.ok(present(run({ txPerSecond: 5000 }).txPerSecond, 'it is done') < 2500);
 });
 
 test('loss costs time and never safety', () => {

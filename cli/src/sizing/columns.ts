@@ -13,23 +13,23 @@ export type Progress = (what: string, done: number, of: number) => void;
 interface Input {
   /** Of its column and axis. */
   readonly title: string;
-  /** After its value, in a sentence. */
-  readonly unit: string;
+  /** In a sentence, with its value in place of #. */
+  readonly words: string;
 }
 
 export const INPUTS: { readonly [Name in keyof Setting]: Input } = {
-  validators: { title: 'validators', unit: 'validators' },
-  latencyMs: { title: 'latency ms', unit: 'ms latency' },
-  lossPercent: { title: 'loss %', unit: '% loss' },
-  committeePercent: { title: 'committee %', unit: '% committee' },
-  uplinkMbps: { title: 'uplink Mbit/s', unit: 'Mbit/s' },
-  txPerSecond: { title: 'offered tx/s', unit: 'tx/s offered' },
-  heights: { title: 'heights', unit: 'heights' },
-  minBlockMs: { title: 'between blocks ms', unit: 'ms at least between blocks' },
-  maxIdleMs: { title: 'idle ms', unit: 'ms at most between blocks' },
-  proposeTimeoutMs: { title: 'propose timeout ms', unit: 'ms propose timeout' },
-  voteTimeoutMs: { title: 'vote timeout ms', unit: 'ms vote timeout' },
-  seed: { title: 'seed', unit: 'as seed' },
+  validators: { title: 'validators', words: '# validators' },
+  latencyMs: { title: 'latency ms', words: '# ms latency' },
+  lossPercent: { title: 'loss %', words: '# % loss' },
+  committeePercent: { title: 'committee %', words: '# % committee' },
+  uplinkMbps: { title: 'uplink Mbit/s', words: '# Mbit/s' },
+  txPerSecond: { title: 'offered tx/s', words: '# tx/s offered' },
+  heights: { title: 'heights', words: '# heights' },
+  minBlockMs: { title: 'between blocks ms', words: '# ms at least between blocks' },
+  maxIdleMs: { title: 'idle ms', words: '# ms at most between blocks' },
+  proposeTimeoutMs: { title: 'propose timeout ms', words: '# ms propose timeout' },
+  voteTimeoutMs: { title: 'vote timeout ms', words: '# ms vote timeout' },
+  seed: { title: 'seed', words: 'seed #' },
 };
 export const INPUT_NAMES = Object.keys(INPUTS) as readonly (keyof Setting)[];
 
@@ -39,7 +39,7 @@ export const inputColumn = (name: keyof Setting): ColumnOf<Outcome> => ({
 });
 
 export const inputsText = (setting: Setting, names: readonly (keyof Setting)[]): string =>
-  names.map((name) => `${setting[name]} ${INPUTS[name].unit}`).join(', ');
+  names.map((name) => INPUTS[name].words.replace('#', `${setting[name]}`)).join(', ');
 
 /** Those in which the settings differ. */
 export const variedIn = (outcomes: readonly Outcome[]): readonly (keyof Setting)[] =>
@@ -76,7 +76,12 @@ export const COLUMNS = {
   blockConfirmedP99: seconds<Outcome>('blockConfirmedP99S', 'p99', (o) => o.blockConfirmed?.p99Ms),
   blockFinalP50: seconds<Outcome>('blockFinalP50S', 'block s', (o) => o.blockFinal?.p50Ms),
   blockFinalP99: seconds<Outcome>('blockFinalP99S', 'p99', (o) => o.blockFinal?.p99Ms),
-  throughput: { name: 'finalTxPerSecond', title: 'tx/s', decimals: 1, of: (o) => o.txPerSecond },
+  throughput: {
+    name: 'finalTxPerSecond',
+    title: 'tx/s',
+    decimals: 1,
+    of: (o) => o.txPerSecond ?? null,
+  },
   rounds: { name: 'meanRounds', title: 'rounds', decimals: 2, of: (o) => o.rounds?.mean ?? null },
   mostRounds: count('mostRounds', 'most rounds', (o) => o.rounds?.most ?? null),
   forks: count('forks', 'forks', (o) => o.forks),
@@ -183,7 +188,7 @@ export function warningsOf(outcomes: readonly Outcome[]): readonly string[] {
     ),
     ...some(
       ({ setting }) => setting.validators > MOST_IN_MESH,
-      `Real nodes form no mesh of more than ${MOST_IN_MESH} validators, as is assumed here.`,
+      `Real nodes form no mesh of more than ${MOST_IN_MESH} validators; the model assumes one.`,
     ),
   ];
 }

@@ -5,7 +5,7 @@ import { SIZING_MAX_SETTINGS } from '../../../core/src/limits.js';
 import { mine, miningOf } from '../../../sim/src/sizing/proofOfWork.js';
 import { type Outcome, simulate } from '../../../sim/src/sizing/run.js';
 import { type Setting, settingOf, withFittingTimeouts } from '../../../sim/src/sizing/setting.js';
-import { type Chart, type ColumnOf, type Result, tableOf } from '../results/result.js';
+import { type Axis, type Chart, type Result, tableOf } from '../results/result.js';
 import {
   axisFor,
   COLUMNS,
@@ -57,11 +57,15 @@ interface Plot {
   /** Along x, if it is varied. */
   readonly along: keyof Setting;
   readonly yTitle: string;
-  readonly y: (outcome: Outcome) => ReturnType<ColumnOf<Outcome>['of']>;
+  /** Absent: both axes are plain. */
+  readonly mayBeLog?: boolean;
+  readonly y: (outcome: Outcome) => number | null;
 }
 
 /** A line for each combination of the other inputs; none where nothing is varied. */
-function chartOf(outcomes: readonly Outcome[], { name, title, along, yTitle, y }: Plot): Chart[] {
+function chartOf(outcomes: readonly Outcome[], plot: Plot): Chart[] {
+  const { name, title, along, yTitle, y, mayBeLog } = plot;
+  const axis = mayBeLog === true ? axisFor : (named: string): Axis => ({ title: named, min: 0 });
   const varied = variedIn(outcomes);
   const x = varied.includes(along) ? along : varied[0];
   if (x === undefined) return [];
@@ -75,8 +79,7 @@ function chartOf(outcomes: readonly Outcome[], { name, title, along, yTitle, y }
   const lines = new Map<string, [number, number | null][]>();
   for (const outcome of outcomes.toSorted((a, b) => a.setting[x] - b.setting[x])) {
     const line = inputsText(outcome.setting, others);
-    const value = outcome.ending === 'done' ? y(outcome) : null;
-    const point: [number, number | null] = [outcome.setting[x], value as number | null];
+    const point: [number, number | null] = [outcome.setting[x], y(outcome)];
     lines.set(line, [...(lines.get(line) ?? []), point]);
   }
   const shown = [...lines].slice(0, MAX_SERIES);
@@ -86,11 +89,11 @@ function chartOf(outcomes: readonly Outcome[], { name, title, along, yTitle, y }
       name,
       title:
         shown.length < lines.size ? `${title} (${shown.length} of ${lines.size} lines)` : title,
-      x: axisFor(
+      x: axis(
         INPUTS[x].title,
         points.map(([place]) => place),
       ),
-      y: axisFor(
+      y: axis(
         yTitle,
         points.map(([, value]) => value),
       ),
@@ -109,11 +112,11 @@ const PLOTS: readonly Plot[] = [
   },
   {
     ...{ name: 'messages', title: 'Messages a block, of all nodes', along: 'validators' },
-    ...{ yTitle: 'messages', y: COLUMNS.messages.of },
+    ...{ yTitle: 'messages', mayBeLog: true, y: COLUMNS.messages.of },
   },
   {
     ...{ name: 'cost', title: 'What the busiest node sends', along: 'validators' },
-    ...{ yTitle: 'GB a day', y: COLUMNS.day.of },
+    ...{ yTitle: 'GB a day', mayBeLog: true, y: COLUMNS.day.of },
   },
 ];
 

@@ -49,16 +49,16 @@ const BANDWIDTH_FACTOR = 4;
 const MAX_PASSES = 6;
 
 /** Without load it is the time of blocks. */
-export const slowestMs = ({ ending, txFinal, blockFinal }: Outcome): number =>
-  (ending === 'done' ? (txFinal ?? blockFinal)?.p99Ms : undefined) ?? Number.POSITIVE_INFINITY;
+export const slowestMs = ({ txFinal, blockFinal }: Outcome): number =>
+  (txFinal ?? blockFinal)?.p99Ms ?? Number.POSITIVE_INFINITY;
 
 const satisfies = (outcome: Outcome, { finalMs }: Wish): boolean =>
   outcome.forks === 0 &&
   slowestMs(outcome) <= finalMs &&
-  outcome.txPerSecond >= KEEPING_UP * outcome.setting.txPerSecond;
+  (outcome.txPerSecond ?? 0) >= KEEPING_UP * outcome.setting.txPerSecond;
 
-const hasFewRounds = ({ ending, rounds }: Outcome): boolean =>
-  ending === 'done' && rounds !== undefined && rounds.mean <= FEW_ROUNDS;
+const hasFewRounds = ({ rounds }: Outcome): boolean =>
+  rounds !== undefined && rounds.mean <= FEW_ROUNDS;
 
 /** What a change does to a setting; nothing where it has nothing to offer. */
 type Remedy = (from: Outcome) => Partial<Setting> | undefined;

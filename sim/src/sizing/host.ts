@@ -259,8 +259,8 @@ export class Host {
     const { height, hash } = block.header;
     const confirmedMs = this.#confirmedMs.get(keyText(hash));
     station.work(DISK_MS);
-    station.run.record.final({ block, certificate, confirmedMs, finalMs: station.clockMs });
-    this.#final.push({ block, certificate });
+    const seen = { block, certificate, confirmedMs, finalMs: station.clockMs };
+    this.#final.push(station.run.record.final(seen));
     this.#pace.decided(height, certificate.round);
     this.#fetch.forget();
     for (const [key, { header }] of this.#blocks)

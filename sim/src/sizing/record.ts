@@ -53,7 +53,8 @@ export class RunRecord {
     if (!this.#begunMs.has(height)) this.#begunMs.set(height, ms);
   }
 
-  final({ block, certificate, finalMs, confirmedMs = finalMs }: Seen): void {
+  /** Gives what the node keeps: nodes that agree share one certificate, so memory stays flat. */
+  final({ block, certificate, finalMs, confirmedMs = finalMs }: Seen): FinalBlock {
     const { height, hash } = block.header;
     const at = Number(height) - 1;
     const first = this.#heights[at] ?? { block, certificate, nodes: 0, isForked: false };
@@ -66,6 +67,7 @@ export class RunRecord {
     this.blockFinal.add(finalMs - begunMs, 1);
     this.#time(block, this.txConfirmed, confirmedMs);
     this.#time(block, this.txFinal, finalMs);
+    return first.isForked ? { block, certificate } : first;
   }
 
   #time({ firstTx, endTx }: SizedBlock, times: Times, untilMs: number): void {

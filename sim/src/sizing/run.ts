@@ -1,5 +1,6 @@
 // One setting, simulated until every node has its last height, or a bound ends it: the figures that
 // it comes to. The same setting gives the same figures. Spec: meters-and-grid "Network sizing".
+import { present } from '../../../core/src/assert.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import { installSha256 } from '../../../core/src/hash.js';
 import { SIZING_MAX_FRAMES, SIZING_PATIENCE_MS } from '../../../core/src/limits.js';
@@ -33,25 +34,29 @@ export interface BlockCost {
   readonly busiest: Traffic;
 }
 
-export interface Outcome {
+/** Of a run that is done. The heights that another one got through would flatter it. */
+export interface Figures {
+  /** From the sending of a transaction; undefined where there was none. */
+  readonly txConfirmed: Quantiles | undefined;
+  readonly txFinal: Quantiles | undefined;
+  /** From the first proposal of a height. */
+  readonly blockConfirmed: Quantiles | undefined;
+  readonly blockFinal: Quantiles | undefined;
+  readonly rounds: { readonly mean: number; readonly most: number };
+  readonly perBlock: BlockCost;
+  /** What was offered, less the share that still waited when the last block was made. */
+  readonly txPerSecond: number;
+  /** What the busiest node sends in a day at this pace, with the heads of packets. */
+  readonly bytesPerDay: number;
+}
+
+export interface Outcome extends Partial<Figures> {
   readonly setting: Setting;
   readonly ending: Ending;
   /** Final at one node at least. */
   readonly heights: number;
   readonly forks: number;
   readonly simulatedMs: number;
-  /** From the sending of a transaction; undefined where none became final. */
-  readonly txConfirmed: Quantiles | undefined;
-  readonly txFinal: Quantiles | undefined;
-  /** From the first proposal of a height; these and the rest are undefined without a block. */
-  readonly blockConfirmed: Quantiles | undefined;
-  readonly blockFinal: Quantiles | undefined;
-  readonly rounds: { readonly mean: number; readonly most: number } | undefined;
-  readonly perBlock: BlockCost | undefined;
-  /** What was offered, less the share that still waited when the last block was made. */
-  readonly txPerSecond: number;
-  /** What the busiest node sends in a day at this pace, with the heads of packets. */
-  readonly bytesPerDay: number | undefined;
 }
 
 export interface RunOptions {
@@ -130,23 +135,25 @@ function costOf({ lines, load, nodes, queue, record }: Run): BlockCost {
   return { all: joined((a, b) => a + b), busiest: joined(Math.max) };
 }
 
-function outcomeOf(run: Run, ending: Ending): Outcome {
+function figuresOf(run: Run): Figures {
   const { setting, record, load, queue } = run;
   const rounds = record.chain.map(({ certificate }) => certificate.round + 1);
-  const last = record.chain.at(-1)?.block;
-  const perBlock = last && costOf(run);
-  const untilMs = ending === 'done' ? Number(last?.header.timeMs) : queue.now();
-  const taken = Math.min(1, (last?.endTx ?? 0) / Math.max(1, load.knownBy(untilMs)));
+  const { header, endTx } = present(record.chain.at(-1), 'a run has heights').block;
+  const perBlock = costOf(run);
+  const known = load.knownBy(Number(header.timeMs));
   return {
-    ...{ setting, ending, heights: rounds.length, forks: record.forks, simulatedMs: queue.now() },
     ...{ txConfirmed: record.txConfirmed.quantiles, txFinal: record.txFinal.quantiles },
     ...{ blockConfirmed: record.blockConfirmed.quantiles, blockFinal: record.blockFinal.quantiles },
-    rounds: last && {
-      mean: rounds.reduce((a, b) => a + b) / rounds.length,
-      most: Math.max(...rounds),
-    },
+    rounds: { mean: rounds.reduce((a, b) => a + b) / rounds.length, most: Math.max(...rounds) },
     perBlock,
-    bytesPerDay: perBlock && (perBlock.busiest.wireBytes * rounds.length * DAY_MS) / queue.now(),
-    txPerSecond: taken * setting.txPerSecond,
+    bytesPerDay: (perBlock.busiest.wireBytes * rounds.length * DAY_MS) / queue.now(),
+    txPerSecond: (known > endTx ? endTx / known : 1) * setting.txPerSecond,
   };
+}
+
+function outcomeOf(run: Run, ending: Ending): Outcome {
+  const { setting, record, queue } = run;
+  const { chain, forks } = record;
+  const figures = ending === 'done' ? figuresOf(run) : {};
+  return { setting, ending, heights: chain.length, forks, simulatedMs: queue.now(), ...figures };
 }
