@@ -43,8 +43,9 @@ for (const mechanism of CHAIN_MECHANISMS)
     const day = resample(generateProfiles({ seed: 1, homes: 8, days: 1 }), periodMs);
     const perHour = 3_600_000 / periodMs;
     const profiles = cutProfiles(day, { from: 10 * perHour, periods: perHour, periodMs });
-    // The default rule of a neighbourhood leaves the last pair out.
-    const params = mechanism === 'neighbourhood' ? { rule: 'average' } : {};
+    // The default rule of a neighbourhood leaves the last pair out, and in a graph bids miss each
+    // other.
+    const params = mechanism === 'neighbourhood' ? { rule: 'average', edges: [] } : {};
     const market = { mechanism, params, retail: '0.30', feedIn: '0.08' };
     const { periods, homes, counts } = outcomeOf(
       await trade({ market, profiles, taste: { seed: 1, error: 0 } }),

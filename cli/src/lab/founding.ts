@@ -10,6 +10,7 @@ import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import type { HomeProfile, Profiles } from '../demo/profiles.js';
 import { connectionKw, leadMsOf, makeGenesis, periodMsOf } from '../network/genesis.js';
+import { usualLayout } from '../network/layout.js';
 
 export interface MarketSetting {
   readonly mechanism: string;
@@ -56,6 +57,7 @@ export function found(profiles: Profiles, market: MarketSetting, seed: number): 
     centres: [{ name: 'centre', publicKey: secretOf('centre').publicKey, address: '' }],
     validators: [{ name: 'v1', publicKey: validator.owner.publicKey, address: '' }],
     grid: grid.owner.publicKey,
+    layout: usualLayout(market.mechanism, homes.length),
     homes: homes.map(({ owner, meter }, i) => {
       const { hasPv, importWh, exportWh } = present(profiles.homes[i], 'a profile');
       return {

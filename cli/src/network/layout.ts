@@ -56,6 +56,10 @@ export function streetsOf(homes: number): Layout | undefined {
   return { edges, places: spread(homes, [...lanes.map(([, lane]) => lane), ...streets, 'square']) };
 }
 
+/** Where nobody gives one. */
+export const usualLayout = (market: string, homes: number): Layout | undefined =>
+  market === 'neighbourhood' ? streetsOf(homes) : undefined;
+
 /** JSON, or an OpenDSS script. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT, FEEDER_UNSUPPORTED. */
 export function readLayout(path: string, names: readonly string[]): Layout {
   const given = /\.dss$/i.test(path) ? scriptJson(path, names) : readText(path, MAX_FILE_BYTES);

@@ -6,7 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { beaconJsonOf } from '../beaconClaim.js';
 import { CONNECTION_KW, type GenesisHome, isCrowd, makeGenesis } from './genesis.js';
 import { type HomeKeys, newHomes, newToken } from './keys.js';
-import { type Layout, streetsOf } from './layout.js';
+import { type Layout, usualLayout } from './layout.js';
 import { createNetwork, type Network, type NewNetwork, openNetwork, withKeys } from './network.js';
 import { defaultRateOf, isValidator, listenAddress, type NetworkKind, newPlan } from './plan.js';
 
@@ -98,7 +98,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
     homes: homes.length,
     newToken,
   });
-  const { layout = market === 'neighbourhood' ? streetsOf(homes.length) : undefined } = wanted;
+  const { layout = usualLayout(market, homes.length) } = wanted;
   return {
     plan: { ...plan, ...(layout?.lines && { plantsW: layout.plantsW ?? {} }) },
     homes,
