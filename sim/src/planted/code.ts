@@ -184,6 +184,22 @@ const IN_AUCTION: readonly CodeBug[] = [
     edits: [["side === 'buy' && deviation > 0n", "side === 'buy'"]],
     checks: ['market/test/settle', ...AUCTION],
   },
+  {
+    name: 'line-full-one-way',
+    room: 'auction',
+    breaks: 'market-reputation 1.9: a line carries no more towards the grid than away from it',
+    file: 'market/src/grid/flow.js',
+    edits: [['magnitude(after) <= capacityWh', 'after <= capacityWh']],
+    checks: ['state/test/lineCases'],
+  },
+  {
+    name: 'earlier-rounds-forgotten',
+    room: 'auction',
+    breaks: 'market-reputation 1.9: contracts of earlier bidding rounds stay on the lines',
+    file: 'state/src/markets/reputation/network.js',
+    edits: [["['PROPOSED', 'ACTIVE']", "['PROPOSED']"]],
+    checks: ['state/test/lineCases'],
+  },
 ];
 
 const IN_STORAGE: readonly CodeBug[] = [
