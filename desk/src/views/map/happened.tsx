@@ -23,7 +23,9 @@ export function Happened({ of, isPairs }: { readonly of: Lines; readonly isPairs
                   {isPairs && `${say.round(round.biddingRound)}: `}
                   {round.contracts !== '0' &&
                     `${say.passed(Number(round.contracts), energy(round.contractWh, 2))}; `}
-                  <b>{(isPairs ? say.voided : say.left)(Number(round.limited))}</b>
+                  <b style={LOOKS.whole}>
+                    {(isPairs ? say.voided : say.left)(Number(round.limited))}
+                  </b>
                   <Held bids={limited.filter((one) => one.biddingRound === round.biddingRound)} />
                 </span>
               </li>

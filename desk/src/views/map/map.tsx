@@ -115,12 +115,14 @@ function OwnTree({ account, lines, findings }: OwnTreeProps) {
   return <Tree lines={lines} own={own} suspects={suspectsOf(findings)} />;
 }
 
-function Headline({ of: { lines }, isOpen }: { readonly of: Lines; readonly isOpen: boolean }) {
+function Headline({ of, isOpen }: { readonly of: Lines; readonly isOpen: boolean }) {
+  const { lines, cuts } = of;
   const say = mapWords();
   const tight = lines.filter(isTight).length;
   const fullest = lines.reduce((most, line) => Math.max(most, partOf(line)), 0);
   const notes = [
     tight === 0 ? say.room : say.tight(tight),
+    ...(cuts.contracts === '0' ? [] : [say.eased]),
     ...(isOpen ? [say.open] : []),
     ...(lines[0]?.baseWh === null ? [say.noBase] : []),
   ];

@@ -12,6 +12,7 @@ interface MapWords {
   readonly fullest: string;
   readonly room: string;
   readonly tight: Of<number>;
+  readonly eased: string;
   readonly open: string;
   readonly noBase: string;
   readonly feeder: string;
@@ -58,6 +59,7 @@ const en: MapWords = {
   fullest: '{} of the fullest line is taken',
   room: 'All lines have room.',
   tight: (n) => `Room is short on ${n === 1 ? 'one line' : `${n} lines`}.`,
+  eased: 'The grid company has cut contracts to keep room free.',
   open: 'Trading for this period is not over yet.',
   noBase: 'Only trades are shown: the node no longer knows what else flowed then.',
   feeder: 'From the grid to our homes',
@@ -114,6 +116,7 @@ const zh: MapWords = {
   fullest: '{} 是最满线路的占用率',
   room: '所有线路都有余量。',
   tight: (n) => `${n} 条线路余量不足。`,
+  eased: '电网公司已削减合同，以留出余量。',
   open: '本时段的交易尚未结束。',
   noBase: '仅显示交易：节点已不再保存当时的其他潮流。',
   feeder: '从电网到各家',
@@ -160,6 +163,7 @@ const de: MapWords = {
   fullest: '{} der vollsten Leitung sind belegt',
   room: 'Alle Leitungen haben Platz.',
   tight: (n) => `Auf ${n === 1 ? 'einer Leitung' : `${n} Leitungen`} wird es eng.`,
+  eased: 'Der Netzbetreiber hat Verträge gekürzt, um Platz frei zu halten.',
   open: 'Für diese Zeit wird noch gehandelt.',
   noBase: 'Nur der Handel ist zu sehen: Was sonst floss, weiß der Knoten nicht mehr.',
   feeder: 'Vom Netz zu unseren Häusern',
