@@ -102,9 +102,11 @@ export class Community {
     this.outbox = new Outbox({ submit: (bytes) => this.pool.submit(bytes), now: monotonic });
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
     this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
-    const owner = gridSecret(dir);
-    const company = new GridCompany(walletOf({ name: 'grid', owner, meter: owner }, walletOptions));
-    this.grid = this.market.mechanism === 'reputation' ? company : undefined;
+    const signs = this.market.mechanism === 'reputation';
+    const owner = signs || network.plan.plantsW !== undefined ? gridSecret(dir) : undefined;
+    const company =
+      owner && new GridCompany(walletOf({ name: 'grid', owner, meter: owner }, walletOptions));
+    this.grid = signs ? company : undefined;
     this.#log = join(dir, 'homes.log');
     this.#notes = new Notes(join(dir, 'homes.notes'));
     const { isLate, tell } = sittingOut(options, this.market, this.outbox);
@@ -142,7 +144,7 @@ export class Community {
         for (const id of block.txIds) this.outbox.onFinal(id);
       },
     });
-    this.feeder = this.#feederWatch(options, company);
+    this.feeder = company && this.#feederWatch(options, company);
     this.#onNews = options.onNews;
     this.#newBlocks = new NewBlocks(endpoints);
     for (const parcel of introductions(this.wallets, genesis, this.clock.now()))

@@ -54,21 +54,28 @@ export async function feederSummary(run: FeederRun): Promise<FeederSummary> {
   const { room, grid, plantsW } = feeder;
   const periods: FeederPeriod[] = [];
   const faults: string[] = [];
+  let [count, unknown] = [0, 0];
   for (const [period, made] of deals) {
     const lines = await room.linesOf(node, period);
     const startMs = Number(period) * periodMs;
     periods.push({ ...lines, startMs, plantsWh: room.plantFlows(period) });
+    // Of a run that is continued: what was published before, the chain has forgotten.
+    if (lines.lines.some(({ baseWh }) => baseWh === null)) {
+      unknown += 1;
+      continue;
+    }
+    count += made.length;
     const baseWh = lines.lines.map((line) => BigInt(line.baseWh ?? 0));
     // In a neighbourhood all rounds are one step: nothing is cancelled between them.
     const checked = isReputation ? made : made.map((deal) => ({ ...deal, biddingRound: 1 }));
     const fault = faultIn(grid, baseWh, checked);
     if (fault !== undefined) faults.push(`period ${period}, ${fault}`);
   }
-  const count = [...deals.values()].flat().length;
+  const but = unknown === 0 ? '' : `; ${unknown} periods with forgotten base flows are left out`;
   const check = {
     name: 'no accepted set of trades exceeds a line',
     ok: faults.length === 0,
-    detail: faults[0] ?? `${count} trades on ${grid.lines.length} lines`,
+    detail: faults[0] ?? `${count} trades on ${grid.lines.length} lines${but}`,
   };
   const findings = [...feeder.findings];
   const { homes } = places;
