@@ -2,8 +2,10 @@
 // what is sure once missing energy has cost some of it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { testGenesis } from '../../state/test/harness.js';
 import type { Guess } from '../src/agent/forecast.js';
-import { ownStrategy } from '../src/agent/strategy.js';
+import { ownStrategy, type Strategy } from '../src/agent/strategy.js';
+import { Village } from './village.js';
 
 const offered = (guess: Guess, credit: number | undefined): number => {
   const at = { mechanism: 'uniform' as const, startMs: 0, periodMs: 900_000, luck: 0.5 };
@@ -26,4 +28,24 @@ test('the more credit a home has lost, the less it promises, on both sides', () 
   }
   assert.ok(offered(buyer, 100) > -110, 'it would miss the average most of the time');
   assert.equal(offered({ low: -50, likely: 10, middle: 10, high: 60 }, 80), 0, 'nothing is sure');
+});
+
+test('a strategy is told the credit wherever missing energy costs some', async () => {
+  const creditIn = async (mechanism: string, params: object) => {
+    let told: number | undefined | 'nothing' = 'nothing';
+    const strategy: Strategy = ({ credit }) => {
+      told = credit;
+      return undefined;
+    };
+    const account = () => ({ available: 0n, pMaxImportW: 1n, pMaxExportW: 1n, credit: 90 });
+    const markets = [
+      { id: 'spot', mechanism, params: { feedIn: '0.08', retail: '0.3', ...params } },
+    ];
+    const villager = { name: 'ann', netWh: 100, change: { strategy, account } };
+    await new Village({ genesis: testGenesis(['ann'], { markets }) }, [villager]).step(1000);
+    return told;
+  };
+  assert.equal(await creditIn('uniform', {}), 90);
+  assert.equal(await creditIn('call', {}), undefined);
+  assert.equal(await creditIn('call', { creditOnly: true }), 90);
 });

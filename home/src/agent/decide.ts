@@ -87,7 +87,7 @@ export function refuseBid(
 
 /** Whether missing energy costs credit, by the market that settles the meter. */
 const isJudged = ({ chain, market }: HomeOptions): boolean =>
-  chain.markets.some(({ id, params }) => id === market && params.credit);
+  chain.markets.some(({ id, params }) => id === market && (params.credit || params.creditOnly));
 
 /** What a bid locks that the rule of its terms does not know of: a bond, or a contract later on. */
 export function lockOf(market: MarketConfig, account: OwnAccount, { side, energyWh }: Bid): bigint {
