@@ -62,6 +62,8 @@ def shape_of():
     if not name or name.lower() == "none":
         return None
     dss.LoadShape.Name(name)
+    if dss.LoadShape.Npts() == 0:
+        raise Refusal("FILE_FORMAT", f"Loadshape.{name}: OpenDSS needs npts before the values")
     p, q = np.array(dss.LoadShape.PMult()), np.array(dss.LoadShape.QMult())
     has_q = dss.Properties.Value("qmult").strip("[] ") != ""
     minutes = dss.LoadShape.HrInterval() * 60
@@ -75,6 +77,17 @@ def shape_of():
 
 def bus_of():
     return dss.CktElement.BusNames()[0].split(".")[0].lower()
+
+
+def misread(why):
+    return Refusal("FILE_FORMAT", f"{dss.CktElement.Name()}: {why}")
+
+
+def check_neutral():
+    """Of the active generator, which would else be solved without a word, and wrongly."""
+    phases = dss.CktElement.NumPhases()
+    if phases < 3 and dss.CktElement.NumConductors() == phases:
+        raise misread("OpenDSS loses the neutral in like= of fewer than 3 phases: write it out")
 
 
 class Circuit:
@@ -113,6 +126,8 @@ class Circuit:
         is_across = dss.Loads.IsDelta() or dss.Loads.Phases() == 1
         status = dss.Loads.Status()
         factor = self.factor if status == 0 else 1
+        if not np.isfinite([dss.Loads.kW(), dss.Loads.kvar()]).all():
+            raise misread("its power is no number in OpenDSS: give kW with kvar or PF")
         return {
             "name": dss.Loads.Name().lower(),
             "bus": bus_of(),
@@ -126,8 +141,10 @@ class Circuit:
         """Of a PVSystem `kw` is its irradiance: the inverter is left to OpenDSS."""
         if kind == "pvsystem":
             dss.PVsystems.Idx(index)
+            check_neutral()
             return {"kw": dss.PVsystems.Irradiance(), "kvar": 0, "shape": shape_of()}
         dss.Generators.Idx(index)
+        check_neutral()
         is_fixed = dss.Properties.Value("status").lower() == "fixed"
         power = {"kw": dss.Generators.kW(), "kvar": dss.Generators.kvar()}
         return {**power, "shape": None if is_fixed else shape_of()}

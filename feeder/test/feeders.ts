@@ -43,7 +43,8 @@ New Capacitor.Wye bus1=B kv=20 kvar=300
 New Capacitor.Delta bus1=E kv=20 kvar=150 conn=delta
 New Capacitor.One bus1=C.3 phases=1 kv=11.5 kvar=40
 New Capacitor.Out bus1=G kv=20 kvar=900 states=[0]
-New Loadshape.Day npts=4 interval=6 mult=(.4 1 .7 1.3)
+New Loadshape.Day npts=2 mult=(1 2)
+~ npts=4 interval=6 mult=(.4 1 .7 1.3)
 New Loadshape.Both npts=3 sinterval=28800 mult=[2, 4, 1] qmult=[1, -1, 3] action=normalize
 New Loadshape.Real npts=2 minterval=720 mult=(120 260 999) useactual=yes
 New Loadshape.RealQ npts=2 interval=12 mult=(120 260) qmult=(70 30) useactual=yes
@@ -61,7 +62,9 @@ Edit Load.Copy kw=200
 New Load.Cut bus1=Far.1 phases=1 kv=11.5 kw=50
 New Load.Alone bus1=Alone kv=20 kw=50
 New Load.Gone bus1=A kv=20 kw=5000 enabled=false
+New Load.Back bus1=A enabled=no like=Three
 BatchEdit Load.^t vminpu=0.99
+~ kw=70
 New Generator.Mill bus1=H kv=20 kw=350 pf=-.95 daily=Day
 New Generator.High bus1=C.1 phases=1 kv=10 kw=60 kvar=20
 New Generator.Low bus1=C.3 phases=1 kv=14 kw=60 pf=1

@@ -60,6 +60,18 @@ test('what OpenDSS refuses is told in its words', { skip: NO_OPENDSS }, async ()
   assert.deepEqual(readdirSync(temporary), []);
 });
 
+for (const [lines, message] of Object.entries({
+  'New Generator.G 1 A.1\nNew Generator.H like=G bus1=A.2': /Generator.h: .* neutral/,
+  'New PVSystem.G 2 A.1.2\nNew PVSystem.H like=G bus1=A.2.3': /PVSystem.h: .* neutral/,
+  'New Loadshape.S mult=(1 2)\nNew Load.L bus1=A daily=S': /Loadshape.s: .* npts/,
+  'New Load.L bus1=A kw=0 kvar=5\nEdit Load.L kw=4': /Load.l: .* no number/,
+}))
+  test(`what OpenDSS misreads is refused: ${message.source}`, { skip: NO_OPENDSS }, async () => {
+    const text = `New Circuit.C basekv=12.47\nNew Line.A SourceBus A\n${lines}`;
+    const opened = openOpenDss({ path: 'f.dss', text }, 'wide', PYTHON).then((one) => one.close());
+    await assert.rejects(opened, { code: 'FILE_FORMAT', message });
+  });
+
 const script = { path: 'f.dss', text: MESHED };
 
 test('no such program, and one that is no Python', async () => {

@@ -83,6 +83,9 @@ function wireReaders(wire: Wire, hertz: number, before?: (given: Given) => void)
     const count = phasesOf(given);
     if (count !== wire.phases && wire.matrices !== undefined)
       malformed(given.place, `${given.name}=${count}: its matrices are for ${wire.phases}`);
+    // A line of one phase has lost its zero sequence in OpenDSS.
+    if (before !== undefined && wire.phases === 1 && count > 1)
+      unsupported(given.place, 'more phases for a line that had one');
     wire.phases = count;
   };
   const nanofaradsPerMicrosiemens = 1000 / (2 * Math.PI * hertz);

@@ -155,9 +155,10 @@ export class Interpreter {
     }
     if (dot < 1) malformed(place, `${object}: expected a kind and a pattern, as Load..*`);
     for (const element of this.elements.values())
-      if (element.kind === kind && pattern.test(element.name)) {
+      if (element.kind === kind) {
+        // A line that goes on is about the last of the kind, whether that fits or not.
         this.#active = element;
-        this.#edit(words, place);
+        if (pattern.test(element.name)) this.#edit(words, place);
       }
   }
 
@@ -205,6 +206,7 @@ export class Interpreter {
     if (element.kind === 'transformer' && own.length > 0)
       unsupported(place, 'like= after the buses of a transformer');
     element.edits.length = 0;
+    element.isEnabled = true;
     for (const edit of [...copied, [this.#setting(given), ...own]]) element.edits.push(edit);
     this.#count(copied.length + copied.flat().length, place);
   }

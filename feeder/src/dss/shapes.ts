@@ -1,6 +1,6 @@
 // Loadshapes at a fixed interval, with their values in the script or in text files. Only those
 // that an element follows are read.
-import { malformed } from '../network.js';
+import { malformed, unsupported } from '../network.js';
 import type { Shape } from '../shape.js';
 import { type Element, only, readEdits, refuseSetting, type Setting } from './element.js';
 import { type Files, linesOf, located } from './files.js';
@@ -31,7 +31,21 @@ export class Shapes {
     let [intervalMinutes, isActual] = [60, false];
     let [p, q] = [] as (number[] | undefined)[];
     let points: number | undefined;
-    const mult = (setting: Setting) => (p = this.#values(setting).slice(0, points));
+    const values = (setting: Setting): number[] => {
+      const all = this.#values(setting);
+      // OpenDSS fills a list up with zeros; a file makes the shape shorter.
+      if (all.length < (points ?? 0) && !setting.value.includes('='))
+        unsupported(setting.place, `${setting.name} with fewer values than npts`);
+      return all.slice(0, points);
+    };
+    /** An npts that the values before it do not fit, until others follow. */
+    let resized: Given | undefined;
+    const take = (all: number[] | undefined) => ([p, resized] = [all, undefined]);
+    const mult = (setting: Setting) => take(values(setting));
+    const npts = (given: Given): void => {
+      points = positiveOf(given);
+      if (p !== undefined && points !== p.length) resized = given;
+    };
     const interval = (minutes: number) => (given: Given) => {
       // 0 says that each value has its own hour.
       if (Number(given.value) === 0) refuseSetting(given);
@@ -39,12 +53,13 @@ export class Shapes {
       if (intervalMinutes < LEAST_MINUTES) refuseSetting(given);
     };
     readEdits(edits, {
-      ...{ mult, pmult: mult, npts: (given) => (points = positiveOf(given)) },
+      ...{ mult, pmult: mult, npts },
       ...{ interval: interval(60), minterval: interval(1), sinterval: interval(1 / 60) },
-      qmult: (setting) => (q = this.#values(setting).slice(0, points)),
-      csvfile: (setting) => (p = this.#column(setting, {}).slice(0, points)),
+      qmult: (setting) => (q = values(setting)),
+      csvfile: (setting) => take(this.#column(setting, {}).slice(0, points)),
       pqcsvfile: (setting) => {
         [p, q] = [1, 2].map((column) => this.#column(setting, { column }).slice(0, points));
+        take(p);
       },
       useactual: (given) => (isActual = isYes(given)),
       action: (given) => {
@@ -52,6 +67,7 @@ export class Shapes {
         [p, q] = [p, q].map((values) => values && normalized(values));
       },
     });
+    if (resized !== undefined) unsupported(resized.place, `npts=${resized.value} after the values`);
     if (p === undefined || p.length === 0) malformed(place, 'it has no values');
     if (q !== undefined && q.length !== p.length)
       malformed(place, 'mult and qmult differ in length');

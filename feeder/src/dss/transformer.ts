@@ -26,6 +26,8 @@ type Pair = readonly [Winding, Winding];
 
 function windingReaders(windings: Pair, rating: { normhkva: number }): Readers {
   let active = windings[0];
+  const isUntouched = (): boolean =>
+    windings.every((one) => JSON.stringify(one) === JSON.stringify(usualWinding()));
   const readers: Record<string, (given: Given) => unknown> = {};
   const both = (one: string, all: string, set: (winding: Winding, given: Given) => unknown) => {
     readers[one] = (given) => set(active, given);
@@ -47,6 +49,11 @@ function windingReaders(windings: Pair, rating: { normhkva: number }): Readers {
   both('%r', '%rs', (winding, given) => (winding.percentR = numberOf(given)));
   return {
     ...readers,
+    windings: (given) => {
+      only(2)(given);
+      // OpenDSS makes them anew.
+      if (!isUntouched()) unsupported(given.place, 'windings= after values of a winding');
+    },
     wdg: (given) => {
       active = windings[numberOf(given) - 1] ?? malformed(given.place, 'wdg: expected 1 or 2');
     },
@@ -74,7 +81,7 @@ function settingsOf({ edits }: Element, hertz: number) {
     },
     ...into(all, ['%noloadloss', '%imag', 'ppm_antifloat', 'normhkva']),
     ...into(all, ['phases'], phasesOf),
-    ...{ xhl, x12: xhl, xscarray: xhl, windings: only(2), basefreq: only(hertz) },
+    ...{ xhl, x12: xhl, xscarray: xhl, basefreq: only(hertz) },
     // A neutral on node 0 is grounded whatever these say, and no other is taken.
     ...{ rneut: numberOf, xneut: numberOf },
     leadlag: ({ value }) => (leads = /^(lead|euro)/i.test(value)),
