@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { served } from '../../answers/src/serve.js';
+import { MAX_AMOUNT } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { termsOf } from '../../state/src/markets/neighbourhood/contracts.js';
@@ -86,7 +87,21 @@ test('homes trade all the same where a node tells of no auctions, or nonsense', 
     ...told,
     openings: (told.openings as object[]).map((one) => ({ ...one, energyWh: '0' })),
   });
-  for (const tell of [unknown, empty]) {
+  const line = { id: 'a', from: 'N1', to: 'N2', capacityWh: '1', baseWh: '0' };
+  const bid = (told: Record<string, unknown>) => (told.openings as object[])[0];
+  let pages = 0;
+  const lies: readonly ((told: Record<string, unknown>) => object)[] = [
+    () => ({ auctions: null }),
+    () => ({ auctions: [null] }),
+    () => ({ openings: 7 }),
+    () => ({ lines: [{ ...line, capacityWh: 'much' }] }),
+    () => ({ lines: [{ ...line, capacityWh: '-1' }] }),
+    (told) => ({ openings: [{ ...bid(told), price: String(MAX_AMOUNT), node: 'nowhere' }] }),
+    (told) => ({ openings: Array(4).fill(bid(told)) }),
+    () => ({ cursor: String(++pages < 10_000 ? 0 : assert.fail('pages without end')) }),
+  ];
+  const lying = lies.map((lie) => (told: Record<string, unknown>) => ({ ...told, ...lie(told) }));
+  for (const tell of [unknown, empty, ...lying]) {
     const { village, published } = await interval({
       change: (method, told) => (method === 'market_auctions' ? tell(told) : told),
     });

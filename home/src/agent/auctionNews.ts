@@ -3,6 +3,7 @@ import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
 import { MAX_AMOUNT, type Price, type WattHour } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
+import { MAX_ORDERS_PER_MARKET, RPC_PAGE } from '../../../core/src/limits.js';
 import { gridOf } from '../../../market/src/grid/tree.js';
 import type { CheckedLines, OpenedBid } from '../../../state/src/markets/neighbourhood/auctions.js';
 
@@ -24,24 +25,38 @@ export async function fetchAuctions(
 ): Promise<AuctionNews | undefined> {
   try {
     const first = await client.call('market_auctions', { market, period });
-    const openings = [...first.openings];
+    const openings = [...listOf(first.openings)];
+    let pages = 0;
     for (let { cursor } = first; cursor !== undefined; ) {
       const page = await client.call('market_auctions', { market, period, cursor });
-      openings.push(...page.openings);
+      for (const one of listOf(page.openings)) openings.push(one);
+      // Each page but the last is full, so the bound on bids is one on questions.
+      if (openings.length > MAX_ORDERS_PER_MARKET || openings.length <= ++pages * RPC_PAGE)
+        refuse('pages without end');
       ({ cursor } = page);
     }
-    return { auctions: first.auctions, bids: openings.map(bidOf), lines: linesOf(first.lines) };
+    const [auctions, lines] = [listOf(first.auctions), linesOf(listOf(first.lines))];
+    return { auctions, bids: openings.map(bidOf), lines };
   } catch (error) {
     if (error instanceof ProtocolError) return undefined;
     throw error;
   }
 }
 
-/** A node may have made it up: what no bid has never reaches the rules. */
+function refuse(what: string): never {
+  throw new ProtocolError('BAD_ENCODING', `a node told of ${what}`);
+}
+
+const listOf = <T>(told: readonly T[]): readonly T[] =>
+  Array.isArray(told) && told.every((one) => typeof one === 'object' && one !== null)
+    ? told
+    : refuse('a list that is none');
+
+/** A node may have made it up: what no bid or line has never reaches the rules. */
 function amountOf(text: string, least: bigint): bigint {
-  const amount = /^\d{1,20}$/.test(text) ? BigInt(text) : -1n;
+  const amount = /^-?\d{1,20}$/.test(text) ? BigInt(text) : least - 1n;
   if (amount >= least && amount <= MAX_AMOUNT) return amount;
-  throw new ProtocolError('BAD_ENCODING', 'a node told of a bid that cannot be');
+  return refuse('an amount that cannot be');
 }
 
 const bidOf = ({ account, node, side, energyWh, price }: Told['openings'][number]): OpenedBid => ({
@@ -54,8 +69,8 @@ const bidOf = ({ account, node, side, energyWh, price }: Told['openings'][number
 function linesOf(told: Told['lines']): CheckedLines | undefined {
   if (told.length === 0) return undefined;
   const grid = gridOf(
-    told.map((one) => ({ ...one, capacityWh: BigInt(one.capacityWh) as WattHour })),
+    told.map((one) => ({ ...one, capacityWh: amountOf(one.capacityWh, 0n) as WattHour })),
   );
-  if (typeof grid === 'string') throw new ProtocolError('BAD_ENCODING', `a node told of ${grid}`);
-  return { grid, baseWh: told.map(({ baseWh }) => BigInt(baseWh)) };
+  if (typeof grid === 'string') refuse(grid);
+  return { grid, baseWh: told.map(({ baseWh }) => amountOf(baseWh, -MAX_AMOUNT)) };
 }

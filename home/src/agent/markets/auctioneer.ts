@@ -1,6 +1,7 @@
 // The home as auctioneer of its node (market-neighbourhood 1.3.5, 1.3.7): it runs the auctions from
 // the public openings, and publishes those of its node. A wrong result would count against it, and
 // what it reckons with is a node's word: so it keeps back one that is not what that node tells.
+// That is no shield against a node that makes up both.
 import { toHex } from '../../../../core/src/bytes.js';
 import { runAuctions } from '../../../../state/src/markets/neighbourhood/auctions.js';
 import { auctionHash } from '../../../../state/src/markets/neighbourhood/contracts.js';
