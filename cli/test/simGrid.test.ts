@@ -111,6 +111,17 @@ test('the street that it writes is the one that it ran, and sellers use less', a
   within(0.02)(-kvarh / kwh, Math.tan(Math.acos(0.95)), 'the power factor of the loads');
 });
 
+test('a street that was changed in its place is not written over', async () => {
+  const short = ['--homes', '3', '--periods', '1'];
+  for (const seed of ['1', '2']) assert.equal((await run(...short, '--seed', seed)).message, '');
+  const file = join(out, 'street.dss');
+  const changed = readFileSync(file, 'utf8').replace('XHL=4', 'XHL=6');
+  writeFileSync(file, changed);
+  const { code } = await run(...short);
+  assert.deepEqual([code, readFileSync(file, 'utf8') === changed], ['USAGE', true]);
+  rmSync(file);
+});
+
 test('the program as it ships, with OpenDSS: one document', { skip: NO_OPENDSS }, async () => {
   const args = ['sim', 'grid', '--homes', '9', ...EVENING, '--out', out, '--engine', 'opendss'];
   const ran = spawnSync(process.execPath, ['bin/busbar.js', ...args, '--python', PYTHON]);

@@ -107,6 +107,22 @@ test('what is wrong with an experiment is named before anything runs', async () 
   assert.equal(existsSync(join(dir, 'refused', 'index.html')), false);
 });
 
+test('results never take the place of the data, and may take that of earlier ones', async () => {
+  const [file, data] = [`${OWN}[[run]]\nmarket = "metered"`, written('homes.csv', '.')];
+  const { code, message } = await run(file, '.');
+  assert.deepEqual([code, written('homes.csv', '.')], ['USAGE', data]);
+  assert.match(message, /holds homes.csv/);
+  for (const _ of [1, 2]) assert.equal((await run(file, 'twice')).message, '');
+});
+
+test('a plot is XML whatever a run is called, and has that name', async () => {
+  const runs = ['zr0-c1', 'a\\u0001\\uffff'].map(
+    (one) => `[[run]]\nmarket="metered"\nname="${one}"`,
+  );
+  await run(OWN + runs.join('\n'), 'names');
+  for (const name of [/>zr0-c1 /, />a\?\? /]) assert.match(written('saved.svg', 'names'), name);
+});
+
 test('a strategy that fails ends the run: the built-in one does not stand in for it', async () => {
   writeFileSync(join(dir, 'broken.mjs'), 'export default () => { throw new Error("no idea"); };');
   const { code, message } = await run(`${OWN}[[run]]\nmarket = "call"\nstrategy = "broken.mjs"`);

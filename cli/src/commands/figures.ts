@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Figure } from '../figures/figure.js';
 import { printJson, printLine, printTable } from '../print.js';
+import { PAGE } from '../results/claim.js';
 import {
   addResultOptions,
   documentOf,
@@ -50,7 +51,7 @@ async function figures(names: readonly string[], options: Options): Promise<void
   const chosen = choose(FIGURES, names, set);
   const works = chosen.map(({ id, prepare }) => ({ id, work: prepare(set) }));
   prepareFolder(options);
-  const { PAGE, writeIndex, writeResult } = await import('../results/folder.js');
+  const { writeIndex, writeResult } = await import('../results/folder.js');
   const [folder, working] = [resolve(options.out), new Working()];
   const made = [];
   for (const { id, work } of works) {

@@ -1,12 +1,14 @@
 // The co-simulation of papers/003 from plain options: a feeder, its day, a market side, and the
 // power flow of that day without and with trading (meters-and-grid "Co-simulation").
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { MAX_COSIM_CUSTOMERS } from '../../../core/src/limits.js';
+import { MAX_COSIM_CUSTOMERS, MAX_DSS_FILE_BYTES } from '../../../core/src/limits.js';
 import type { Band, Feeder, Script } from '../../../feeder/src/feeder.js';
 import { openOpenDss } from '../../../feeder/src/opendss/engine.js';
 import { pythonOf } from '../../../feeder/src/opendss/python.js';
 import { openSweep } from '../../../feeder/src/sweep/engine.js';
+import { readText } from '../read.js';
 import type { Result } from '../results/result.js';
 import { Working } from '../results/working.js';
 import { writeText } from '../write.js';
@@ -16,7 +18,7 @@ import { internalPrice, type Tariffs } from './internalPrice.js';
 import type { Drawn, MarketSide } from './marketSide.js';
 import { runScenario, type VoltageLimits } from './physics.js';
 import { reportOf } from './report.js';
-import { STREET_FILE, streetOf } from './street.js';
+import { isInvented, STREET_FILE, streetOf } from './street.js';
 
 export interface GridOptions extends StandIns, Tariffs, VoltageLimits {
   /** An OpenDSS script; absent: an invented street of `homes`. */
@@ -52,7 +54,12 @@ function partOf({ from, periods }: GridOptions): Part {
 function scriptOf({ feeder, seed, homes, out }: GridOptions): Script {
   if (feeder !== undefined) return { path: feeder };
   const [path, text] = [join(out ?? '', STREET_FILE), streetOf(seed, homes)];
-  if (out !== undefined) writeText(path, text);
+  if (out === undefined) return { path, text };
+  if (existsSync(path) && !isInvented(readText(path, MAX_DSS_FILE_BYTES))) {
+    const advice = 'run it with --feeder, remove it, or name another folder with --out';
+    throw new ProtocolError('USAGE', `${path} is not as it was invented: ${advice}`);
+  }
+  writeText(path, text);
   return { path, text };
 }
 

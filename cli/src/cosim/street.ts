@@ -50,3 +50,10 @@ export function streetOf(seed: number, homes: number): string {
   const tail = 'Set VoltageBases=[11 0.416]\nCalcVoltageBases\n';
   return [headOf(seed, homes, kva), ...parts, tail].join('\n');
 }
+
+/** Whether a text is a street as it was written, of any seed and size. */
+export function isInvented(text: string): boolean {
+  const [, homes, seed] =
+    /^! An invented street of (\d{1,4}) homes, from seed (\d{1,9})\./.exec(text) ?? [];
+  return Number(homes) >= 2 && text === streetOf(Number(seed), Number(homes));
+}

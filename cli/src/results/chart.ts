@@ -18,6 +18,8 @@ const INK = '#333333';
 const MAX_UPRIGHT = 12;
 const HOURS_BETWEEN_MARKS = [0.25, 0.5, 1, 2, 3, 6, 12, 24, 48, 168];
 const MAX_MARKS = 12;
+/** With one of these in a name no browser shows the file. */
+const NOT_XML = /(?![\t\n\r])[\p{Cc}\ufffe\uffff]/gu;
 
 export function svgOf(chart: Chart): string {
   const drawing = init(null, null, { renderer: 'svg', ssr: true, ...SIZE });
@@ -33,7 +35,7 @@ export function svgOf(chart: Chart): string {
   });
   const svg = drawing.renderToSVGString();
   drawing.dispose();
-  return `${withOwnNames(svg)}\n`;
+  return `${withOwnNames(svg).replace(NOT_XML, '?')}\n`;
 }
 
 /** ECharts lays out for Arial; who looks may have a font that is a fifth wider. */
@@ -42,7 +44,8 @@ const withRoom = (name: string): string => name + ' '.repeat(2 + Math.ceil(name.
 /** ECharts numbers its drawings and their styles through: a file would depend on those before. */
 function withOwnNames(svg: string): string {
   const names = new Map<string, string>();
-  return svg.replace(/\bzr\d+-[a-z]+-?\d+/g, (name) => {
+  return svg.replace(/>[^<]*<\/text>|\bzr\d+-[a-z]+-?\d+/g, (name) => {
+    if (name.startsWith('>')) return name;
     if (!names.has(name)) names.set(name, `n${names.size}`);
     return names.get(name) ?? name;
   });

@@ -3,26 +3,26 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Cell, csvText } from '../csvOut.js';
 import { escapeHtml } from '../demo/plot.js';
-import { makeFolder, writeText } from '../write.js';
+import { writeText } from '../write.js';
 import { svgOf } from './chart.js';
+import { claimFolder, MARK, PAGE } from './claim.js';
 import { exactText, type Result, type ResultTable, shownValue, type Value } from './result.js';
-
-export const PAGE = 'index.html';
 
 const STYLE = `body { font: 16px/1.5 sans-serif; color: #222; max-width: 900px; margin: 2em auto }
 img { max-width: 100% } table { border-collapse: collapse } .wide { overflow-x: auto }
 th, td { padding: .2em .7em; border-bottom: 1px solid #ddd; text-align: right }
 th:first-child, td:first-child { text-align: left }`;
 
-/** The names of its files. Others in the folder stay. Throws FILE_FORMAT. */
+/** The names of its files. Others in the folder stay. Throws USAGE, FILE_FORMAT. */
 export function writeResult(dir: string, result: Result): readonly string[] {
-  makeFolder(dir);
+  claimFolder(dir);
   const files: (readonly [name: string, text: () => string])[] = [
     ...result.tables.map((table) => [`${table.name}.csv`, () => csvOf(table)] as const),
     ...result.charts.map((chart) => [`${chart.name}.svg`, () => svgOf(chart)] as const),
     [PAGE, () => pageOf(result)],
   ];
-  for (const [name, text] of files) writeText(join(dir, name), text());
+  // The page first: it tells whose the others are, if the writing is cut off.
+  for (const [name, text] of files.toReversed()) writeText(join(dir, name), text());
   return files.map(([name]) => name);
 }
 
@@ -57,7 +57,7 @@ function pageOf({ title, notes, tables, charts }: Result): string {
 
 function htmlOf(title: string, parts: readonly string[]): string {
   const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;
-  return `<!doctype html>\n<html lang="en">${head}\n${parts.join('\n')}\n</html>\n`;
+  return `<!doctype html>\n<html lang="en">${head}${MARK}\n${parts.join('\n')}\n</html>\n`;
 }
 
 /** A page with the plots of those results that are in folders below it. Throws FILE_FORMAT. */

@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { printJson, printLine, printTable } from '../print.js';
-import { makeFolder } from '../write.js';
+import { claimFolder, PAGE } from './claim.js';
 import { type Result, type ResultTable, rowsOf, shownValue, type Value } from './result.js';
 
 export interface ResultOptions {
@@ -16,8 +16,8 @@ export const addResultOptions = (command: Command, folder: string): Command =>
     .option('--out <dir>', 'folder for the plots, the CSV files and a page with both', folder)
     .option('--json', 'one JSON document on stdout');
 
-/** Before long work: a folder that cannot be made is told at once. Throws FILE_FORMAT. */
-export const prepareFolder = ({ out }: ResultOptions): void => makeFolder(resolve(out));
+/** Before long work: a folder that cannot be used is told at once. Throws USAGE, FILE_FORMAT. */
+export const prepareFolder = ({ out }: ResultOptions): void => claimFolder(resolve(out));
 
 /** What --json prints of a result; long tables are in their files alone. */
 export const documentOf = ({ title, notes, tables }: Result) => ({
@@ -28,7 +28,7 @@ export const documentOf = ({ title, notes, tables }: Result) => ({
 /** Throws FILE_FORMAT. */
 export async function showResult(result: Result, { out, json }: ResultOptions): Promise<void> {
   // The library that draws is large: only who has a result loads it.
-  const { PAGE, writeResult } = await import('./folder.js');
+  const { writeResult } = await import('./folder.js');
   const folder = resolve(out);
   const files = writeResult(folder, result);
   if (json === true) printJson({ ...documentOf(result), folder, files });
