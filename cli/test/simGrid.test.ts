@@ -11,7 +11,7 @@ import { register } from '../src/commands/sim.js';
 import { standInEquipment } from '../src/cosim/day.js';
 import { gridResult } from '../src/cosim/grid.js';
 import type { MarketSide } from '../src/cosim/marketSide.js';
-import { type Result, rowsOf } from '../src/results/result.js';
+import { type Result, rowsOf, shownValue } from '../src/results/result.js';
 import { runCommand } from './run.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'sim-grid-'));
@@ -91,6 +91,12 @@ test('the IEEE feeder with the stand-in day: steps and totals', { skip: NO_EULV 
         if (name !== '') near(name === 'source_kwh' ? -ours : ours, wanted, `${name} ${i}`);
       }
   assert.ok(result.notes.some((note) => note.includes('at most 0.766 % of rated, at 17:05')));
+  const guide = readFileSync(join('docs', 'guide', 'grid.md'), 'utf8').replaceAll('| +', '| ');
+  const { columns, rows: all } = result.tables[0] ?? assert.fail();
+  for (const row of all) {
+    const line = `| ${columns.map((one, i) => shownValue(row[i] ?? null, one)).join(' | ')} |`;
+    assert.ok(guide.replaceAll('3.40 ', '3.4 ').includes(line), line);
+  }
 });
 
 const EVENING = ['--from', '195', '--periods', '24', '--seed', '3', '--json'];
@@ -109,6 +115,24 @@ test('the street that it writes is the one that it ran, and sellers use less', a
   const [kwh = 0, kvarh = 0] = first.tables.scenarios?.map(({ difference }) => difference) ?? [];
   assert.ok(kwh > 0.1, `${kwh} kWh more are exported`);
   within(0.02)(-kvarh / kwh, Math.tan(Math.acos(0.95)), 'the power factor of the loads');
+});
+
+test('P and Q of branches in each step fit the source and the sums of the day', async () => {
+  const some = { homes: 6, from: 200, periods: 4 };
+  const result = await gridResult({ ...some, branches: ['Line.Main2', 'all'] });
+  const of = (table: string, name: string) =>
+    rows(result, table).filter(({ branch }) => `${branch}` === name);
+  const near = within(1e-4);
+  for (const [i, { kwA2 = 0, kwB2 = 0, kwC2 = 0 }] of of(
+    'branch-steps',
+    'transformer.station',
+  ).entries())
+    near(kwA2 + kwB2 + kwC2, rows(result, 'steps')[i]?.sourceKw2, `step ${i}`);
+  const line = of('branch-steps', 'line.main2');
+  assert.equal(line.length, 4);
+  near(sum(line, 'kvarB1') / 12, of('branches', 'line.main2')[0]?.kvarhB1, 'kvarh');
+  await assert.rejects(gridResult({ ...some, branches: ['Main2'] }), { code: 'USAGE' });
+  await assert.rejects(gridResult({ homes: 600, branches: ['all'] }), { code: 'TOO_LARGE' });
 });
 
 test('a street that was changed in its place is not written over', async () => {

@@ -243,7 +243,7 @@ export const MAX_DSS_ELEMENTS = 200_000;
 export const MAX_DSS_SETTINGS = 4_000_000;
 /** Customers of a co-simulation. */
 export const MAX_COSIM_CUSTOMERS = 5000;
-/** Customers times steps that it writes to a file; a row takes 2 kB of memory meanwhile. */
+/** Customers or branches times steps in one of its files; a row takes 2 kB of memory. */
 export const MAX_COSIM_ROWS = 300_000;
 /** Iterations of the power flow in one step; a sound feeder takes fewer than 20. */
 export const MAX_FLOW_ITERATIONS = 300;

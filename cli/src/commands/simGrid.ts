@@ -42,6 +42,10 @@ function gridOptions(): readonly Option[] {
     whole('--batteries', 'homes with a battery of 10 kWh', some).default(0),
     new Option('--chain', 'trade on a real network of processes; a day takes many minutes'),
     whole('--rate', 'with --chain: speed of its clock (default: by market)', [1, 100_000]),
+    new Option(
+      '--branches <names...>',
+      'write their P and Q in each step: such as Line.L1, or all',
+    ),
     whole('--under', 'under-voltage: percent below rated', [0, 50]).default(usual.under),
     whole('--over', 'over-voltage: percent above rated', [0, 50]).default(usual.over),
     new Option(

@@ -3,7 +3,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { MAX_COSIM_CUSTOMERS, MAX_DSS_FILE_BYTES } from '../../../core/src/limits.js';
+import {
+  MAX_COSIM_CUSTOMERS,
+  MAX_COSIM_ROWS,
+  MAX_DSS_FILE_BYTES,
+} from '../../../core/src/limits.js';
 import type { Band, Feeder, Script } from '../../../feeder/src/feeder.js';
 import { openOpenDss } from '../../../feeder/src/opendss/engine.js';
 import { pythonOf } from '../../../feeder/src/opendss/python.js';
@@ -32,6 +36,8 @@ export interface GridOptions extends StandIns, Tariffs, VoltageLimits {
   /** First step, from 1, and how many; absent: the rest of the day. */
   readonly from: number;
   readonly periods?: number | undefined;
+  /** Whose powers are written for each step: names such as Line.L1, or all. */
+  readonly branches?: readonly string[] | undefined;
   /** A folder that is there, for the script of the invented street. */
   readonly out?: string | undefined;
 }
@@ -72,6 +78,21 @@ function checkCustomers({ customers }: Feeder, file: string): void {
   }
 }
 
+/** Their places in the feeder. Throws USAGE, TOO_LARGE. */
+function followedIn({ branches }: Feeder, wanted: readonly string[], { steps }: Part): number[] {
+  const places = wanted.flatMap((name) => {
+    if (name === 'all') return [...branches.keys()];
+    const place = branches.findIndex((one) => one.name === name.toLowerCase());
+    if (place >= 0) return [place];
+    const why = `expected all, or a branch in service such as ${branches[0]?.name ?? 'line.l1'}`;
+    throw new ProtocolError('USAGE', `--branches ${name}: ${why}`);
+  });
+  const followed = [...new Set(places)];
+  if (followed.length * steps <= MAX_COSIM_ROWS) return followed;
+  const why = `${followed.length} branches times ${steps} periods is above ${MAX_COSIM_ROWS}`;
+  throw new ProtocolError('TOO_LARGE', `--branches: ${why}: take fewer of either`);
+}
+
 /**
  * `market`: the internal price unless given. `withoutTrade`: what homes draw in scenario 1, where
  * that is not the day as it is. Throws what its parts throw.
@@ -98,15 +119,18 @@ export async function gridResult(
         ? standInEquipment(count, options)
         : equipmentIn(options.day, count);
     const [day, limits] = [dayOf(feeder.customers, equipment, part), { under, over }];
+    const followed = followedIn(feeder, options.branches ?? [], part);
     const run = async (what: string, drawn: readonly Drawn[]) => {
       const onStep = (done: number): void => working.show(what, done, day.steps);
-      return runScenario(feeder, { day, drawn, limits, onStep }).finally(() => working.end());
+      return runScenario(feeder, { day, drawn, limits, followed, onStep }).finally(() =>
+        working.end(),
+      );
     };
     // A feeder that cannot carry the day says so before a market has run.
     const alone = await run('scenario 1', withoutTrade(day));
     const traded = await trade(day);
     const scenarios = [alone, await run('scenario 2', traded.homes)] as const;
-    return reportOf({ feeder, day, limits, scenarios }, traded, {
+    return reportOf({ feeder, day, limits, followed, scenarios }, traded, {
       feeder:
         options.feeder ?? `an invented street of ${homes} homes and their loads, seed ${seed}`,
       equipment: options.day === undefined ? `from seed ${seed}` : `from ${options.day}`,

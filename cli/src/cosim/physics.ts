@@ -34,6 +34,9 @@ export interface Step extends Unbalance {
   readonly under: number;
   readonly over: number;
   readonly overloads: number;
+  /** Three for each branch that is followed, as in a Flow. */
+  readonly branchKw: readonly number[];
+  readonly branchKvar: readonly number[];
 }
 
 /** Of a branch over all steps. Powers go into its first terminal, phase by phase. */
@@ -112,12 +115,15 @@ export interface Run {
   readonly day: Day;
   readonly drawn: readonly Drawn[];
   readonly limits: VoltageLimits;
+  /** Places of the branches whose powers are kept for each step. */
+  readonly followed: readonly number[];
   readonly onStep?: (done: number) => void;
 }
 
 /** Throws FEEDER_DIVERGES. */
 export async function runScenario(feeder: Feeder, run: Run): Promise<Scenario> {
-  const { day, drawn, limits, onStep } = run;
+  const { day, drawn, limits, followed, onStep } = run;
+  const kept = (all: Float64Array) => followed.flatMap((i) => [...all.subarray(3 * i, 3 * i + 3)]);
   const isWhole = (kw: readonly number[]) => kw.length === day.steps && kw.every(Number.isFinite);
   const lists = drawn.flatMap((one) => [
     one.loadKw,
@@ -141,6 +147,7 @@ export async function runScenario(feeder: Feeder, run: Run): Promise<Scenario> {
       ...{ sourceKw: flow.sourceKw, sourceKvar: flow.sourceKvar, lossKw: flow.lossKw },
       ...{ loadKw: all('loadKw'), pvKw: all('pvKw'), carKw: all('carKw') },
       ...{ batteryKw: all('batteryKw'), overloads: addToBranches(branches, feeder, flow) },
+      ...{ branchKw: kept(flow.branchKw), branchKvar: kept(flow.branchKvar) },
       ...voltagesOf(feeder, flow, limits),
       ...unbalanceOf(flow.phasors),
     });
@@ -179,6 +186,7 @@ export interface Compared {
   readonly feeder: Feeder;
   readonly day: Day;
   readonly limits: VoltageLimits;
+  readonly followed: Run['followed'];
   readonly scenarios: readonly [alone: Scenario, trading: Scenario];
 }
 

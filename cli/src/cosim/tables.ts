@@ -3,7 +3,7 @@
 import { MAX_COSIM_ROWS } from '../../../core/src/limits.js';
 import { clockOf } from '../../../feeder/src/feeder.js';
 import { type ColumnOf, type ResultTable, tableOf } from '../results/result.js';
-import { spanOf } from './day.js';
+import { type Part, spanOf } from './day.js';
 import type { Traded } from './marketSide.js';
 import { type BranchDay, type Compared, type Step, type Totals, totalsOf } from './physics.js';
 
@@ -88,13 +88,15 @@ const OF_STEPS = [
 export const stepsOfCustomers = ({ feeder, day }: Compared): number =>
   Math.min(day.steps, Math.floor(MAX_COSIM_ROWS / feeder.customers.length));
 
+const whenOf = (day: Part): readonly ColumnOf<{ step: number }>[] => [
+  column('period', ({ step }) => day.firstStep + step + 1),
+  column('time', ({ step }) => clockOf(spanOf(day.firstStep + step).fromMinute)),
+];
+
 function stepTables(compared: Compared, traded: Traded): ResultTable[] {
   const { feeder, day, scenarios } = compared;
   const steps = Array.from({ length: day.steps }, (_, step) => ({ step }));
-  const when: readonly ColumnOf<{ step: number }>[] = [
-    column('period', ({ step }) => day.firstStep + step + 1),
-    column('time', ({ step }) => clockOf(spanOf(day.firstStep + step).fromMinute)),
-  ];
+  const when = whenOf(day);
   const each = steps
     .slice(0, stepsOfCustomers(compared))
     .flatMap(({ step }) => feeder.customers.map((_, home) => ({ step, home })));
@@ -158,8 +160,28 @@ function branchTables({ feeder, scenarios }: Compared): ResultTable[] {
   ];
 }
 
+function followedTables({ feeder, day, followed, scenarios }: Compared): ResultTable[] {
+  if (followed.length === 0) return [];
+  const rows = scenarios[0].steps.flatMap((_, step) =>
+    followed.map((branch, at) => ({ step, branch, at })),
+  );
+  type Row = (typeof rows)[number];
+  const byPhase = (name: string, of: 'branchKw' | 'branchKvar') =>
+    [...'ABC'].flatMap((phase, k) =>
+      twice<Row>(name + phase, ({ step, at }, i) => scenarios[i].steps[step]?.[of][3 * at + k]),
+    );
+  return [
+    tableOf<Row>({ name: 'branch-steps', title: 'Branches in each step', isLong: true }, rows, [
+      ...whenOf(day),
+      column('branch', ({ branch }) => feeder.branches[branch]?.name ?? ''),
+      ...[...byPhase('kw', 'branchKw'), ...byPhase('kvar', 'branchKvar')],
+    ]),
+  ];
+}
+
 export const tablesOf = (compared: Compared, traded: Traded): readonly ResultTable[] => [
   ...shortTables(compared),
   ...stepTables(compared, traded),
   ...branchTables(compared),
+  ...followedTables(compared),
 ];
