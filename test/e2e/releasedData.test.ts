@@ -114,7 +114,7 @@ test('rules stay those of the genesis file; with format 3 it begins a metered ma
     const metered = { ...file, markets: [{ id: 'spot', mechanism: 'metered', params }] };
     if (file.format < 3)
       assert.throws(() => readGenesis(metered), { code: 'GENESIS', message: /metered/ });
-    const { accounts } = readGenesis({ ...metered, format: 3 });
+    const { accounts } = readGenesis({ ...metered, format: Math.max(3, file.format) });
     assert.equal(accounts.length, readGenesis(file).accounts.length);
   }
 });
@@ -133,8 +133,10 @@ for (const release of releases())
         await answersAsBefore(node, answersOf(release)[name] ?? []);
         const printed = commandsOf(release).online[name] ?? [];
         assert.deepEqual(await lacking(byCommands(net.dir, node), printed), []);
-        await (isLived(release, name) ? goesOn(net) : executesAll(net, node));
-        if (existsSync(join(net.dir, HOME))) await homeGoesOn(t, net);
+        // A home needs blocks.
+        const hasHome = existsSync(join(net.dir, HOME));
+        await (hasHome || isLived(release, name) ? goesOn(net) : executesAll(net, node));
+        if (hasHome) await homeGoesOn(t, net);
       } finally {
         await net.close();
         rmSync(parent, { recursive: true, force: true });
