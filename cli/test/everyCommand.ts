@@ -119,6 +119,8 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   'sim grid': ['--periods', '2', '--out', node.file('grid')],
   'sim grid periods': ['--out', node.file('grid')],
   'sim grid out': [],
+  // Without a figure it only lists them.
+  'figures out': ['004-1'],
   'meter bind': ['--public-key', KEY],
   'meter describe': ['--key-holder', 'home'],
   'flex k': ['--g', '1'],
