@@ -66,7 +66,9 @@ export class Spread {
     setImmediate(() => {
       this.#telling = false;
       const peers = this.#options.peers();
-      const list = concatBytes(...peers.map((key) => fromHex(key) ?? new Uint8Array(0)));
+      // No peer takes a longer list. Those left out get a batch more than once, and that is all.
+      const named = peers.slice(0, MAX_LINKS);
+      const list = concatBytes(...named.map((key) => fromHex(key) ?? new Uint8Array(0)));
       for (const key of peers) this.#options.send(key, NEIGHBOURS_TYPE, list);
     });
   }
