@@ -27,7 +27,7 @@ import { resumeLater, takeResume } from './resume.js';
 import { takeVerdict } from './round/blocks.js';
 import { takeCertificate } from './round/certificates.js';
 import { takeProposal } from './round/proposals.js';
-import { answerLaggard, resend } from './round/repeat.js';
+import { answerLaggard, greet, resend } from './round/repeat.js';
 import { armRepeat } from './round/rounds.js';
 import { advance, onRoundTimeout } from './round/rules.js';
 import { signProposal } from './round/sign.js';
@@ -107,7 +107,7 @@ function dispatch(held: Held, s: HeightState, input: Exclude<Input, StartHeight>
     case 'status':
       return takeStatus(c, s, input);
     case 'peerConnected':
-      return resend(c, s, { peer: input.peer, votes: [] });
+      return greet(c, s, input.peer);
     case 'timeout':
       return input.height === s.start.height ? onTimeout(c, s, input) : undefined;
     default:
@@ -221,6 +221,7 @@ function onTimeout(c: Context, s: HeightState, timeout: TimeoutElapsed): void {
  */
 function onRepeat(c: Context, s: HeightState): void {
   s.repeatTimer = false;
+  s.repeatTurns += 1;
   if (s.step === 'decided') return;
   const isMoving = s.hasNews && !s.spared;
   s.spared = isMoving;

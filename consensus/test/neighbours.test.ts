@@ -155,14 +155,54 @@ test('consensus 3.6c: a neighbour ahead is asked for blocks, one behind gets wha
     [status({ step: 'propose' }), ['resend to p']],
     [{ kind: 'peerConnected', peer: 'q' }, ['resend to q']],
   ]);
-  const votesOf = () => {
-    const [effect] = s.last();
-    return effect?.kind === 'resend' ? effect.votes.map((v) => v.validatorIndex) : [];
-  };
-  s.give(status({ step: 'propose' }));
-  assert.deepEqual(votesOf(), [1], 'the own vote');
-  s.give(status({ step: 'propose' }));
-  assert.deepEqual(votesOf().sort(), [0, 1], 'stuck: all votes of its round');
+});
+
+/** A node that has prevoted and holds the prevotes of `voters`; no quorum, so it stays there. */
+function helper(own: number, validators: number, voters: number): Script {
+  const s = createScript({ own, validators });
+  s.start();
+  s.give({ kind: 'resume', signed: [] });
+  s.give(timeout('propose'));
+  for (let by = 0; by < voters; by++) s.give(prevote(by, 'nil'));
+  return s;
+}
+
+/** Whose votes each of so many answers has, with a turn of the timer before each. */
+const answersOf = (s: Script, count: number): number[][] =>
+  Array.from({ length: count }, () => {
+    s.give(timeout('repeat'));
+    assert.deepEqual(s.give(status({})), ['resend to p']);
+    return s
+      .last()
+      .flatMap((e) => (e.kind === 'resend' ? e.votes.map((v) => v.validatorIndex) : []));
+  });
+
+test('consensus 3.6g: the same status is answered once a turn, a new one or link at once', () => {
+  play(helper(1, 4, 2), [
+    [status({ step: 'idle' }), ['resend to p']],
+    [status({ step: 'idle' }), []],
+    [status({}), ['resend to p']],
+    [status({}), []],
+    [status({ peer: 'q' }), ['resend to q']],
+    [timeout('repeat'), ['timer repeat 0 500']],
+    [status({}), ['resend to p']],
+    [status({}), []],
+    [{ kind: 'peerConnected', peer: 'p' }, ['resend to p']],
+    [status({}), ['resend to p']],
+  ]);
+});
+
+test('consensus 3.6g: of four validators, the third answer and all after have all votes', () => {
+  assert.deepEqual(answersOf(helper(1, 4, 2), 5), [[1], [1], [0, 1], [0, 1], [0, 1]]);
+});
+
+test('consensus 3.6g: of many it gets a share from each, and now and then all from one', () => {
+  const answers = answersOf(helper(1, 100, 60), 32);
+  assert.deepEqual(answers.slice(1, 4), [[1], [1, 2, 3, 4], [1, 5, 6, 7, 8]]);
+  const whole = answers.flatMap((votes, i) => (votes.length > 5 ? [[i + 1, votes.length]] : []));
+  assert.deepEqual(whole.flat(), [8, 60, 16, 60, 32, 60]);
+  assert.deepEqual(answers[27], [1, 2, 3, 4], 'round the set, and on');
+  assert.deepEqual(answersOf(helper(9, 100, 60), 3)[2], [9, 10, 11, 12]);
 });
 
 test('consensus 3a.3: the first vote counts; a certificate counts whole', () => {

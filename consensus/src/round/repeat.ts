@@ -1,20 +1,17 @@
 // What is sent again (consensus 3.6c): on every timeout and connect the own last messages and the
-// proof of lock; to a node that is behind, the votes of the round in which it is stuck.
+// proof of lock; to a node that is behind, the votes of the round in which it is stuck (3.6g).
 import type { Resend } from '../effect.js';
 import type { PeerRef, SignedVote, StatusMessage, Step } from '../input.js';
-import {
-  type Context,
-  type HeightState,
-  ownIndex,
-  type Polka,
-  type PeerProgress,
-  type RoundState,
-} from './state.js';
+import { type Context, type HeightState, ownIndex, type Polka, type RoundState } from './state.js';
 
 /** Neighbours whose last status is remembered, to see who is stuck. */
 const MAX_TRACKED_PEERS = 1024;
-/** After so many equal statuses a neighbour gets all votes of its round, not only the own ones. */
+/** From this answer to the same status on, a neighbour gets votes of others, too. */
 const STUCK_AFTER = 3;
+/** Of so many validators an answer. All votes from all nodes to all would be N^3 messages. */
+const SHARE = 4;
+/** This answer has all votes, and so has each whose number is twice that of one that had. */
+const ALL_AFTER = 8;
 
 const ORDER: Readonly<Record<Step, number>> = {
   idle: 0,
@@ -66,24 +63,44 @@ export function resend(
   });
 }
 
-/** Votes of a round that help a node at `step` of it: the own ones, or all if it is stuck. */
-function helpfulVotes(s: HeightState, rs: RoundState, at: PeerProgress): readonly SignedVote[] {
+/**
+ * The own votes of a round, and for a neighbour that is stuck those of others as well. Each node
+ * begins at its own place and goes on with every answer: many helpers cover the set at once, and a
+ * single one does in the end.
+ */
+function helpfulVotes(s: HeightState, rs: RoundState, answers: number): readonly SignedVote[] {
   const own = ownIndex(s);
-  const stuck = at.repeated >= STUCK_AFTER;
+  const isAll = answers >= ALL_AFTER && (answers & (answers - 1)) === 0;
+  const first = ((own ?? 0) + (answers - STUCK_AFTER) * SHARE) % s.setSize;
+  const isShared = (index: number): boolean =>
+    answers >= STUCK_AFTER && (index - first + s.setSize) % s.setSize < SHARE;
   const wanted = (v: SignedVote | undefined): v is SignedVote =>
-    v !== undefined && (stuck || v.validatorIndex === own);
+    v !== undefined && (isAll || v.validatorIndex === own || isShared(v.validatorIndex));
   return [...rs.prevotes.votes, ...rs.precommits.votes].filter(wanted);
 }
 
-/** Status of a neighbour at this height: if it is behind, it gets what it lacks. */
+/**
+ * Status of a neighbour at this height: if it is behind, it gets what it lacks. An answer has a
+ * status too, and on a slow line both sides look behind to each other. So the same status is
+ * answered once for each turn of the own timer, however often it comes.
+ */
 export function answerLaggard(c: Context, s: HeightState, status: StatusMessage): void {
   const { peer, round, step } = status;
-  const last = s.peers.get(peer);
-  const same = last !== undefined && last.round === round && last.step === step;
-  const progress = { round, step, repeated: same ? last.repeated + 1 : 1 };
-  if (last !== undefined || s.peers.size < MAX_TRACKED_PEERS) s.peers.set(peer, progress);
   const behind = round < s.round || (round === s.round && ORDER[step] < ORDER[s.step]);
   if (!behind || s.step === 'idle') return;
+  const last = s.peers.get(peer);
+  const same = last !== undefined && last.round === round && last.step === step;
+  if (same && last.turn === s.repeatTurns) return;
+  const answers = same ? last.answers + 1 : 1;
+  if (last !== undefined || s.peers.size < MAX_TRACKED_PEERS)
+    s.peers.set(peer, { round, step, answers, turn: s.repeatTurns });
   const rs = s.rounds.get(round);
-  resend(c, s, { peer, votes: rs === undefined ? [] : helpfulVotes(s, rs, progress) });
+  resend(c, s, { peer, votes: rs === undefined ? [] : helpfulVotes(s, rs, answers) });
+}
+
+/** A new link: what was answered on the one before may never have come, or is forgotten. */
+export function greet(c: Context, s: HeightState, peer: PeerRef): void {
+  const last = s.peers.get(peer);
+  if (last !== undefined) s.peers.set(peer, { ...last, turn: -1 });
+  resend(c, s, { peer, votes: [] });
 }

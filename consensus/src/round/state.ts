@@ -77,11 +77,13 @@ export interface Furthest {
   precommit?: SignedVote;
 }
 
+/** The last status of a neighbour that was answered (consensus 3.6g). */
 export interface PeerProgress {
   readonly round: number;
   readonly step: Step;
-  /** Equal statuses in a row. */
-  readonly repeated: number;
+  /** How often, and at which of `repeatTurns` last. */
+  readonly answers: number;
+  readonly turn: number;
 }
 
 export interface HeightState {
@@ -123,6 +125,8 @@ export interface HeightState {
   /** Highest height of which a message came, if above this one, and who sent it. */
   ahead?: { readonly height: bigint; readonly peer?: PeerRef };
   repeatTimer: boolean;
+  /** How often the timer that repeats has fired: the pace of answers to those behind. */
+  repeatTurns: number;
   /** Something of this height came since the timer that repeats was armed. */
   hasNews: boolean;
   /** When that timer last fired nothing was repeated, because there was news. */
@@ -167,6 +171,7 @@ export function newHeight(start: StartHeight): HeightState {
     peers: new Map(),
     accused: new Set(),
     repeatTimer: false,
+    repeatTurns: 0,
     hasNews: false,
     spared: false,
     alarmed: false,
