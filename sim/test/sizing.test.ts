@@ -95,6 +95,19 @@ test('consensus 3.6b: timeouts grow until they fit a latency of 3 s', () => {
   assert.ok(present(rounds, 'blocks').mean > 3);
 });
 
+test('consensus 3.6g: timeouts that are too short cost rounds, and no storm of answers', () => {
+  const { frames } = sent(run({ validators: 16, latencyMs: 2000, heights: 2 })).all;
+  // Four rounds of 10 s, in which each tells each every second what it has said.
+  assert.ok(frames < 200 * 18 * 17, `${frames}`);
+});
+
+test('a height that takes too many frames ends the run, without figures', () => {
+  const setting = settingOf({ heights: 6 });
+  const { ending, heights, perBlock } = simulate(setting, { mostFrames: 20 });
+  assert.deepEqual([ending, heights, perBlock], ['flooded', 0, undefined]);
+  assert.equal(simulate(setting, { mostFrames: 200 }).ending, 'done', 'each height by itself');
+});
+
 test('where nothing becomes final a bound ends the run', () => {
   const silent = run({ lossPercent: 100 });
   assert.deepEqual([silent.ending, silent.heights, silent.txFinal], ['stalled', 0, undefined]);

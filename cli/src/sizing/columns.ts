@@ -157,15 +157,18 @@ export const MODEL_TEXTS: readonly string[] = [
     'quiet links, heralds, the inclusion rule, and the work of markets.',
 ];
 
+const LONGEST_MS = CONSENSUS_RANGES.voteTimeoutMs.max;
+
 const ENDINGS: { readonly [E in Exclude<Ending, 'done'>]: string } = {
   stalled: `no further block reached all nodes in ${SIZING_PATIENCE_MS / 60_000} simulated minutes`,
   flooded:
     `one height took more than ${SIZING_MAX_FRAMES / 1e6} million messages, mostly repeats after ` +
-    'timeouts, and the run was given up; try longer timeouts',
+    `timeouts, and the run was given up; try --propose-timeout ${LONGEST_MS} --vote-timeout ` +
+    `${LONGEST_MS}, more bandwidth, or fewer validators`,
   choked: 'passing transactions on fills the uplinks alone, and nothing becomes final',
 };
 
-/** A node hangs up on a peer that names more than 2 x MAX_PEERS neighbours; two are centres. */
+/** A node names at most 2 x MAX_PEERS neighbours to its peers; two are centres. */
 const MOST_IN_MESH = 2 * MAX_PEERS - 1;
 
 /** What went wrong in some rows, and what a real chain would not take. */
@@ -188,7 +191,8 @@ export function warningsOf(outcomes: readonly Outcome[]): readonly string[] {
     ),
     ...some(
       ({ setting }) => setting.validators > MOST_IN_MESH,
-      `Real nodes form no mesh of more than ${MOST_IN_MESH} validators; the model assumes one.`,
+      `With more than ${MOST_IN_MESH} validators real nodes pass each transaction on many times, ` +
+        'and have no link left for a follower; the model leaves that out.',
     ),
   ];
 }

@@ -62,6 +62,8 @@ export interface Outcome extends Partial<Figures> {
 export interface RunOptions {
   /** Called often, with the heights that all nodes have. */
   readonly onProgress?: (heights: number) => void;
+  /** Of one height; SIZING_MAX_FRAMES unless given. */
+  readonly mostFrames?: number;
   /** Plants a bug in the machine of a node (mutants.ts). */
   readonly wrap?: (machine: ConsensusMachine, node: number) => ConsensusMachine;
 }
@@ -97,12 +99,12 @@ export function simulate(setting: Setting, options: RunOptions = {}): Outcome {
   return outcomeOf(run, untilEnd(run, options));
 }
 
-function untilEnd(run: Run, { onProgress }: RunOptions): Ending {
+function untilEnd(run: Run, { onProgress, mostFrames = SIZING_MAX_FRAMES }: RunOptions): Ending {
   const { setting, queue, lines, record, chain } = run;
   const patienceMs = SIZING_PATIENCE_MS + Math.max(setting.maxIdleMs, setting.minBlockMs);
   while (record.everywhere < setting.heights) {
     const had = record.everywhere;
-    const [untilMs, untilFrames] = [queue.now() + patienceMs, lines.frames + SIZING_MAX_FRAMES];
+    const [untilMs, untilFrames] = [queue.now() + patienceMs, lines.frames + mostFrames];
     while (record.everywhere === had) {
       if (!queue.step(untilMs)) return 'stalled';
       if (lines.frames > untilFrames) return 'flooded';
