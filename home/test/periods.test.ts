@@ -125,3 +125,17 @@ test('terms that do not read end nothing, and who slept looks at once', async ()
   await trading.turn();
   assert.equal(looks, 3);
 });
+
+test('the past is the same, whether it is asked for after each reading or once', () => {
+  const hour = 3_600_000;
+  const keep = new MemoryKeep();
+  const past = new MeterPast(keep);
+  // Half hours over more days than are kept, with gaps and a meter that begins anew.
+  for (let i = 0; i < 48 * 30; i++) {
+    if (i % 37 === 0) continue;
+    past.add({ endMs: (i * hour) / 2, importWh: BigInt((i % 500) ** 2), exportWh: BigInt(i) });
+    const counted = past.of(hour);
+    if (i % 100 === 99) assert.deepEqual(counted, new MeterPast(keep).of(hour));
+  }
+  assert.ok(past.of(hour).length > 1000);
+});

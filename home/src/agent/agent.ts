@@ -34,6 +34,8 @@ export class Agent {
   /** The one that settles the meter, and those in which its homes may agree on contracts. */
   readonly #markets: readonly MarketConfig[];
   readonly #works = new Map<string, PeriodWork>();
+  /** Until when a promise that is over is looked at, chain ms: it is asked at every turn. */
+  readonly #lastsMs = new WeakMap<Promised, number>();
   #hasBegun = false;
   /** End of the newest period that was counted in this life of the program. */
   #countedMs = Number.NEGATIVE_INFINITY;
@@ -93,10 +95,8 @@ export class Agent {
   /** Periods of which it wants to see the newest final state, those that hurry first. */
   watched(nowMs: number): readonly Watched[] {
     const found = new Map<string, Watched>();
-    // Two days of promises are kept: most markets need no second look at those that are over.
-    const mayLast = this.#markets.some((market) => habitOf(market)?.lastsMs !== undefined);
     for (const promised of this.#promises.all) {
-      if (promised.isOver && !(mayLast && this.#lasts(promised, nowMs))) continue;
+      if (promised.isOver && !this.#lasts(promised, nowMs)) continue;
       const { market, period, startMs } = promised;
       found.set(`${startMs}/${market}`, { market, period });
       // The contracts of any market stand in the one that settles them.
@@ -182,11 +182,16 @@ export class Agent {
     return work;
   }
 
-  #lasts({ market: id, period, energyWh }: Promised, nowMs: number): boolean {
+  #lasts(promised: Promised, nowMs: number): boolean {
+    const lastsMs = this.#lastsMs.get(promised) ?? this.#endOf(promised, nowMs);
+    this.#lastsMs.set(promised, lastsMs);
+    return nowMs < lastsMs;
+  }
+
+  #endOf({ market: id, period, energyWh }: Promised, nowMs: number): number {
     const market = this.#markets.find((one) => one.id === id);
-    if (market === undefined || energyWh === 0n) return false;
-    const lastsMs = habitOf(market)?.lastsMs?.(this.#workOf(market, period, nowMs));
-    return lastsMs !== undefined && nowMs < lastsMs;
+    if (market === undefined || energyWh === 0n) return 0;
+    return habitOf(market)?.lastsMs?.(this.#workOf(market, period, nowMs)) ?? 0;
   }
 
   #trade(market: MarketConfig, nowMs: number): void {

@@ -40,13 +40,18 @@ export const PAST_DAYS = 28;
 /** Of the meter of the home; others behind it have names of their own. */
 const NAME = 'meter/';
 
+interface Cut {
+  readonly periodMs: number;
+  readonly counted: readonly Counted[];
+}
+
 /** Registers as they were read, for PAST_DAYS; they outlive a restart. */
 export class MeterPast implements Past {
   readonly #keep: Keep;
   readonly #name: string;
   /** In order of time. */
   #registers: Registers[] = [];
-  #cut: { readonly periodMs: number; readonly counted: Counted[] } | undefined;
+  #cut: Cut | undefined;
 
   constructor(keep: Keep, name = NAME) {
     this.#keep = keep;
@@ -66,12 +71,13 @@ export class MeterPast implements Past {
     const { endMs, importWh, exportWh } = registers;
     this.#keep.put(`${this.#name}${endMs}`, `${importWh} ${exportWh}`);
     this.#registers.push(registers);
-    const old = this.#registers.filter((one) => one.endMs < endMs - PAST_DAYS * DAY_MS);
+    const first = this.#registers.findIndex((one) => one.endMs >= endMs - PAST_DAYS * DAY_MS);
+    const old = this.#registers.slice(0, first);
     if (old.length > 0) {
       this.#keep.drop(old.map((one) => `${this.#name}${one.endMs}`));
       this.#registers = this.#registers.slice(old.length);
     }
-    this.#cut = undefined;
+    this.#cut &&= movedOn(this.#cut, this.#registers);
   }
 
   /** What was noted while the clock was ahead. */
@@ -91,6 +97,14 @@ export class MeterPast implements Past {
       this.#cut = { periodMs, counted: countedOf(this.#registers, periodMs) };
     return this.#cut.counted;
   }
+}
+
+/** After one more reading, without going through all days again. */
+function movedOn({ periodMs, counted }: Cut, registers: readonly Registers[]): Cut {
+  const [firstMs, lastMs] = [registers[0]?.endMs ?? 0, registers.at(-1)?.endMs ?? 0];
+  const since = registers.findLastIndex(({ endMs }) => endMs < lastMs - periodMs) + 1;
+  const kept = counted.filter(({ startMs }) => startMs >= firstMs);
+  return { periodMs, counted: kept.concat(countedOf(registers.slice(since), periodMs)) };
 }
 
 /** Differences of registers that are one period apart. */
