@@ -2,13 +2,20 @@
 // the chain finds their results to be its own.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { leavesAt } from '../../answers/src/read.js';
 import { served } from '../../answers/src/serve.js';
 import { MAX_AMOUNT } from '../../core/src/amount.js';
+import type { Price } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
+import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { termsOf } from '../../state/src/markets/neighbourhood/contracts.js';
+import { runAuctions } from '../../state/src/markets/neighbourhood/auctions.js';
+import { auctionHash, termsOf } from '../../state/src/markets/neighbourhood/contracts.js';
 import { CONDUCT } from '../../state/src/markets/neighbourhood/tables.js';
 import { INTERVAL, streetGenesis } from '../../state/test/street.js';
+import type { PeriodNews } from '../src/agent/news.js';
+import { periodOf } from '../src/belief/period.js';
+import { detailed } from '../src/run/details.js';
 import { Village } from './village.js';
 
 /** Figure 2 of papers/003, and a small buyer at N2, where nobody else would be auctioneer. */
@@ -121,4 +128,39 @@ test('decision 0021: where bidders sit is told to the home that has its turn alo
   };
   assert.deepEqual(await seenBy('N2'), [1, 4]);
   assert.deepEqual(await seenBy('N5'), [0, 0]);
+});
+
+test('a node that makes up bids and results gets a home one flag, and no second', async () => {
+  const homes = Object.keys(NET_WH).map((name) => [name, name] as const);
+  const villagers = Object.entries(NET_WH).map(([name, netWh]) => ({ name, netWh }));
+  const genesis = streetGenesis({ homes, params: { rule: 'average' } });
+  const village = new Village({ genesis }, villagers);
+  const market = present(village.view.genesis.markets[0], 'a market');
+  const { id: account, account: name } = village.walletOf('N2');
+  const nodes = { ask: (question: (link: never) => unknown) => question(village.client as never) };
+  /** What the home makes of a period, where its node tells of prices that nobody bid. */
+  const misled = async (period: bigint): Promise<PeriodNews> => {
+    const leaves = leavesAt(village.view);
+    const proven = { ...periodOf(leaves, market, { period, account }).news, height: 0n };
+    const news = await detailed(nodes as never, market, { proven, account: name });
+    if (news.auctions === undefined) return news;
+    const bids = news.auctions.bids.map((bid) => ({ ...bid, price: 611n as Price }));
+    const deals = runAuctions(market, bids, undefined).deals.filter(
+      (one) => one.auctioneer === 'N2',
+    );
+    const at = { market: market.id, period: period as never, node: 'N2', biddingRound: 1 };
+    const result = toHex(auctionHash(village.view.chain, at, deals));
+    const auctions = [{ node: 'N2', biddingRound: '1', result, auctioneer: name }];
+    return { ...news, auctions: { auctions, bids, lines: undefined } };
+  };
+  const agent = village.agentOf('N2');
+  const see = agent.see.bind(agent);
+  agent.see = () => undefined;
+  for (let ms = 0; ms < 4 * Number(INTERVAL); ms += 10_000) {
+    await village.step(ms);
+    for (const { period } of agent.watched(ms)) see(await misled(period), ms);
+  }
+  const conduct = village.view.world().get(CONDUCT, { market: market.id, account });
+  assert.equal(conduct?.wrongAuctions, 1);
+  assert.equal(village.told.filter(({ home, what }) => home === 'N2' && what === 'bid').length, 4);
 });

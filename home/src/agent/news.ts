@@ -74,6 +74,8 @@ export interface PeriodNews {
   readonly contracts?: readonly ContractNews[];
   /** Between the trade and delivery, where rights are sold on. */
   readonly rights?: readonly RightNews[];
+  /** Neighbourhood: the account that was asked for has a flag that still counts. Proven. */
+  readonly isFlagged?: boolean | undefined;
   /** While auctioneers may publish their results. */
   readonly auctions?: AuctionNews | undefined;
   /** Quotes that stand, best price first. */

@@ -5,6 +5,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
+import { isSuspect } from '../../../market/src/neighbourhood/conduct.js';
 import { hasPassed } from '../../../state/src/boundary/cursor.js';
 import {
   hasCleared,
@@ -12,6 +13,7 @@ import {
   phasesOf,
   type PeriodState,
 } from '../../../state/src/boundary/phase.js';
+import { CONDUCT } from '../../../state/src/markets/neighbourhood/tables.js';
 import { SEALS } from '../../../state/src/markets/reputation/tables.js';
 import { type OrderNow, orderNow } from '../../../state/src/orderNow.js';
 import { CLOSED, type OrderKey, PERIODS, REFERENCES } from '../../../state/src/schema.js';
@@ -62,9 +64,18 @@ export function periodOf(
         sealedHash: sealedIn(read, { ...key, account }, order),
       }),
       ...(references && { references }),
+      ...(isFlagged(read, market, { period, account }) && { isFlagged: true }),
     },
     nextMs: next && Number(next.start),
   };
+}
+
+/** Asked only where the home may be auctioneer. */
+function isFlagged(read: ReadLeaf, market: MarketConfig, at: Omit<OrderKey, 'market'>): boolean {
+  if (market.mechanism !== 'neighbourhood' || market.params.edges.length === 0) return false;
+  const conduct = read(CONDUCT, { market: market.id, account: at.account });
+  const flags = conduct && { newest: conduct.newestFlag, bits: conduct.flagBits };
+  return flags !== undefined && isSuspect(flags, at.period - 1n, 1);
 }
 
 /** Where there are several bidding rounds, each has its own. */

@@ -15,7 +15,9 @@ export const auction: Habit = {
   follow(work, bid, news) {
     sealed.follow?.(work, bid, news);
     if (news.phase === 'reveal' || news.phase === 'activate') declare(work, bid);
-    if (news.auctions !== undefined) publishAuctions(work, news.auctions);
+    // A node that lies could earn it one flag after the other, until it may bid no more.
+    if (news.auctions !== undefined && news.isFlagged !== true)
+      publishAuctions(work, news.auctions);
   },
 };
 
