@@ -97,3 +97,11 @@ test('figure 7: both loops end where they satisfy', () => {
     assert.deepEqual([steps[0], steps.at(-1)], ['no', 'yes']);
   }
 });
+
+test('it says where a node has more to send in a day than its uplink carries', async () => {
+  const says = async (load: number) =>
+    /than its uplink carries/.test(
+      (await told(`--validators 7 --latency 100 --bandwidth 0.256 --load ${load}`)).notes.join(),
+    );
+  assert.deepEqual([await says(1), await says(10)], [false, true]);
+});

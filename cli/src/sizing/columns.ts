@@ -3,7 +3,7 @@ import { MAX_PEERS, SIZING_MAX_FRAMES, SIZING_PATIENCE_MS } from '../../../core/
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import * as costs from '../../../sim/src/sizing/costs.js';
 import type { Mining, MiningOutcome } from '../../../sim/src/sizing/proofOfWork.js';
-import type { Ending, Outcome } from '../../../sim/src/sizing/run.js';
+import { type Ending, isBeyondUplink, type Outcome } from '../../../sim/src/sizing/run.js';
 import type { Setting } from '../../../sim/src/sizing/setting.js';
 import type { Axis, ColumnOf } from '../results/result.js';
 
@@ -184,6 +184,11 @@ export function warningsOf(outcomes: readonly Outcome[]): readonly string[] {
     ),
     ...Object.entries(ENDINGS).flatMap(([ending, text]) =>
       some((outcome) => outcome.ending === ending, `${ending}: ${text}.`),
+    ),
+    ...some(
+      isBeyondUplink,
+      'In some rows a node has more to send in a day than its uplink carries: its queue grows, ' +
+        'and a longer run would be slower than shown.',
     ),
     ...some(
       ({ setting: { committeePercent } }) => committeePercent < least || committeePercent > most,

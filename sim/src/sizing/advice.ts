@@ -4,7 +4,7 @@
 import { present } from '../../../core/src/assert.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import { type Mining, type MiningOutcome, mine } from './proofOfWork.js';
-import { type Outcome, simulate } from './run.js';
+import { isBeyondUplink, type Outcome, simulate } from './run.js';
 import { SETTING_BOUNDS, type Setting, withFittingTimeouts } from './setting.js';
 
 export type Change =
@@ -54,6 +54,7 @@ export const slowestMs = ({ txFinal, blockFinal }: Outcome): number =>
 
 const satisfies = (outcome: Outcome, { finalMs }: Wish): boolean =>
   outcome.forks === 0 &&
+  !isBeyondUplink(outcome) &&
   slowestMs(outcome) <= finalMs &&
   (outcome.txPerSecond ?? 0) >= KEEPING_UP * outcome.setting.txPerSecond;
 

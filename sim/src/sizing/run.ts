@@ -153,6 +153,10 @@ function figuresOf(run: Run): Figures {
   };
 }
 
+/** Frames count when they are handed to the uplink: a short run ends before its queue is felt. */
+export const isBeyondUplink = ({ bytesPerDay = 0, setting }: Outcome): boolean =>
+  bytesPerDay > (setting.uplinkMbps * 1000 * DAY_MS) / 8;
+
 function outcomeOf(run: Run, ending: Ending): Outcome {
   const { setting, record, queue } = run;
   const { chain, forks } = record;
