@@ -16,6 +16,7 @@ import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 import { moneyIn } from './arguments.js';
 import { confirmed } from './keystore.js';
 import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';
+import { warnOfNode } from './feeder.js';
 import { printDiagnostic, printFound, printJson, printLine } from './print.js';
 import { replacedText, replaceKey } from './replaceKey.js';
 import { hasKind } from './rulesOfChain.js';
@@ -117,6 +118,7 @@ export async function admitHome(
   const described = factsIn(actor, options, 'home');
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
   await checkFree(actor, home, request);
+  await warnOfNode(actor, facts.admission.node);
   const say = options.json === true ? printDiagnostic : printLine;
   const digits = await compareDigits(actor, found, say);
   if ((await accountAt(actor.client, home)) === undefined) {

@@ -2,6 +2,7 @@
 import type { ResultOf } from '../../answers/src/client.js';
 import { looksAtLines } from '../../state/src/markets/reputation/network.js';
 import { configOf } from './marketConfig.js';
+import { printDiagnostic } from './print.js';
 import type { Actor } from './submit.js';
 
 export type Published = Omit<ResultOf<'market_grid'>, 'cursor'>;
@@ -19,10 +20,20 @@ export async function publishedBy({ client }: Actor, market: string): Promise<Pu
 }
 
 /** Of the feeder and of the graphs of neighbourhood markets; empty: this chain knows none. */
-export async function gridNodes(actor: Actor): Promise<ReadonlySet<string>> {
+async function gridNodes(actor: Actor): Promise<ReadonlySet<string>> {
   const markets = actor.parameters.markets.map(configOf);
   const edges = markets.flatMap(({ params }) => params.edges);
   const looking = markets.find(looksAtLines);
   const lines = looking === undefined ? [] : (await publishedBy(actor, looking.id)).lines;
   return new Set([...edges, ...lines].flatMap(({ from, to }) => [from, to]));
+}
+
+/** The chain takes any name, a mistyped one too. */
+export async function warnOfNode(actor: Actor, node: string): Promise<void> {
+  const nodes = node === '' ? undefined : await gridNodes(actor);
+  if (nodes === undefined || nodes.size === 0 || nodes.has(node)) return;
+  printDiagnostic(
+    `no line leads to grid node ${node}: markets that check lines will reject its bids, and a ` +
+      'neighbourhood puts it at the root of its graph',
+  );
 }

@@ -106,6 +106,8 @@ function paramJson(name: string, value: string): unknown {
     case 'names':
       return value.split(',');
     case 'edges':
+      if (value.split(',').some((edge) => edge.split(':').length !== 2))
+        throw new ProtocolError('USAGE', 'edges: expected pairs of nodes, as west:mid,mid:east');
       return value.split(',').map((edge) => edge.split(':'));
     case 'tariffs':
       return value.split(',').map(bandJson);

@@ -67,6 +67,7 @@ test('001-4: the cash of each user, and the two changes that the paper prints', 
   assert.deepEqual(column(table('incomes'), 'gridOnly'), column(cash, 'base').map(Number));
   assert.deepEqual(column(table('printed'), 'changePercent').map(Math.trunc), [-12, 55]);
   assert.deepEqual(column(table('printed'), 'printedPercent'), [-12, 55]);
+  assert.match((await run('001-4', '--set', 'retail=0.4')).out, /8 orders are left out/);
   const dearer = await make('001-4', 'retail=0.7', 'maxSteps=1');
   assert.equal(dearer('incomes').at(-1)?.gridOnly, 350);
 });

@@ -136,3 +136,11 @@ test('the example gives the table of the guide', async () => {
   const table = out.slice(out.indexOf('Runs'), out.indexOf('\n\n', out.indexOf('Runs')));
   assert.ok(readFileSync(join('docs', 'guide', 'experiments.md'), 'utf8').includes(table), table);
 });
+
+test('a strategy that reckons in cents trades nothing, and is told why', async () => {
+  const cents = `export default ({ guess: { likely } }) =>
+    ({ side: likely > 0 ? 'sell' : 'buy', energyWh: Math.abs(likely), price: 20 });`;
+  writeFileSync(join(dir, 'cents.mjs'), cents);
+  const { out } = await run(`${OWN}[[run]]\nmarket = "uniform"\nstrategy = "cents.mjs"`);
+  assert.match(JSON.parse(out).notes.at(-1), /nothing was traded.*currency per kWh/);
+});

@@ -55,7 +55,9 @@ async function interval({ more = {}, modules = {}, change = ((_, told) => told) 
 }
 
 test('what one auctioneer leaves goes on to the next, and each publishes its own', async () => {
-  const { published, places, tradedWh } = await interval();
+  const { village, published, places, tradedWh } = await interval();
+  const told = village.told.filter(({ what }) => what === 'auction').map(({ home }) => home);
+  assert.deepEqual(told.sort(), ['N2', 'N3']);
   assert.deepEqual(places, ['N2 1', 'N3 2']);
   assert.deepEqual([published.sort(), tradedWh], [places, 1000n]);
 });

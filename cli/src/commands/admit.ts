@@ -10,7 +10,7 @@ import type { BodyOf } from '../../../core/src/tx.js';
 import { admitAgain, admitHome, listRequests } from '../admitHome.js';
 import { energyIn, moneyPointed, pointed, wholeOf } from '../arguments.js';
 import { openClient } from '../client.js';
-import { gridNodes } from '../feeder.js';
+import { warnOfNode } from '../feeder.js';
 import { givenKey } from '../keyInfo.js';
 import { bindMeter, type FactOptions, withFacts } from '../meterBinding.js';
 import { wholeOption } from '../network/local.js';
@@ -180,11 +180,7 @@ async function warn(actor: Actor, body: BodyOf<'admit'>): Promise<void> {
       'the connection has 0 kW both ways, permanently: the account can hold points but not trade ' +
         '(--max-import, --max-export)',
     );
-  const nodes = node === '' ? undefined : await gridNodes(actor);
-  if (nodes === undefined || nodes.size === 0 || nodes.has(node)) return;
-  printDiagnostic(
-    `no line leads to grid node ${node}: markets that check lines will reject its bids`,
-  );
+  await warnOfNode(actor, node);
 }
 
 function admitMeter({ participant, number, ...options }: AdmitOptions): Promise<void> {

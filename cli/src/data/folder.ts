@@ -64,7 +64,9 @@ function listFiles(path: string, season: string | undefined): readonly string[] 
     isFolder = statSync(path).isDirectory();
     names = isFolder ? readdirSync(path) : [basename(path)];
   } catch {
-    throw new ProtocolError('NOT_FOUND', `--data: cannot read ${path}`, { path });
+    throw new ProtocolError('NOT_FOUND', `${path}: no such file or folder to read data from`, {
+      path,
+    });
   }
   const files = names
     .filter(

@@ -9,6 +9,8 @@ interface Vectors {
   readonly claims_printed: Readonly<Record<string, string>>;
 }
 
+const OUTSIDE = 'the market takes no price outside feedIn to retail. For other orders set file.';
+
 export const incomes = figure(
   {
     id: '001-4',
@@ -25,7 +27,7 @@ export const incomes = figure(
     const document = withParams(file ?? shipped('examples/two-round/table1.json'), {
       ...{ ...params, maxSteps: maxSteps === undefined ? undefined : Number(maxSteps) },
     });
-    const { accounts, summary } = clearDocument(document);
+    const { accounts, summary, rejected } = clearDocument(document);
     const { input } = objectIn(shipped('test/vectors/two-round/two-round.json'));
     const claim = (name: string): number | null =>
       file === undefined ? Number((input as Vectors).claims_printed[name]) : null;
@@ -45,7 +47,12 @@ export const incomes = figure(
       points: users.map((user) => [user.side, user[of]] as const),
     });
     return {
-      notes: ['The paper prints the two changes alone, for its own parameters.'],
+      notes: [
+        'The paper prints the two changes alone, for its own parameters.',
+        ...(rejected.length === 0
+          ? []
+          : [`${rejected.length} orders are left out (${rejected[0]?.code}): ${OUTSIDE}`]),
+      ],
       tables: [
         tableOf({ name: 'printed', title: 'In all' }, sides, [
           ...columnsOf('side'),

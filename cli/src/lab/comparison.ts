@@ -29,9 +29,16 @@ export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>)
   return { title: about.title, notes, tables, charts: chartsOf(runs) };
 }
 
-function troubleOf({ name, suspended, counts }: NamedOutcome): readonly string[] {
+const UNITS =
+  'A strategy gives energyWh in Wh and price in currency per kWh, from feedIn to retail; with ' +
+  'forecast "own" homes need days before the first.';
+
+function troubleOf({ name, suspended, counts, periods }: NamedOutcome): readonly string[] {
+  const isIdle =
+    periods.some(({ possibleWh }) => possibleWh > 0n) && periods.every(({ tradedWh }) => !tradedWh);
   const refused = Object.entries(counts.refused).map(([code, count]) => `${count} ${code}`);
   return [
+    ...(isIdle ? [`${name}: nothing was traded, though it could have been. ${UNITS}`] : []),
     ...(suspended > 0 ? [`${name}: homes suspended at the end: ${suspended}.`] : []),
     ...(refused.length > 0 ? [`${name}: the chain refused ${refused.join(', ')}.`] : []),
   ];

@@ -13,6 +13,11 @@ import { found } from './founding.js';
 import { outcomeOf } from './outcome.js';
 import { trade, type Trial } from './trade.js';
 
+const GIVES = {
+  strategy: 'It has to give { side: "sell" or "buy", energyWh, price }, or undefined',
+  forecast: 'It has to give { low, likely, high } in Wh, or undefined',
+};
+
 /** Throws what is wrong with the data, a run or its code. */
 export async function runExperiment(experiment: Experiment, working: Working): Promise<Result> {
   const { title, seed, retail, feedIn, runs } = experiment;
@@ -36,7 +41,7 @@ export async function runExperiment(experiment: Experiment, working: Working): P
       ...trial,
       tell(event, home) {
         if (event.what === 'ownFile')
-          failed ??= `its ${event.which} failed at ${home}: ${event.why}`;
+          failed ??= `its ${event.which} failed at ${home}: ${event.why}. ${GIVES[event.which]}`;
       },
       onSettled(done) {
         // A home would go on with the built-in one; figures of that would mislead.

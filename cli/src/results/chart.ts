@@ -11,8 +11,11 @@ use([
 ]);
 
 const SIZE = { width: 860, height: 420 };
-/** Okabe and Ito's: told apart by the colour-blind, too. */
-const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#444444'];
+/** Okabe and Ito's, told apart by the colour-blind too; then enough for a run of each market. */
+const COLOURS = [
+  ...['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#444444'],
+  ...['#882255', '#999933', '#332288'],
+];
 const INK = '#333333';
 /** More names than so many stand aslant. */
 const MAX_UPRIGHT = 12;

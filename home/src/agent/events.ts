@@ -76,6 +76,8 @@ export type Happening =
     }
   /** The chain shows a sealed bid whose opening is not on this disk. */
   | { readonly what: 'lostOpening' }
+  /** As auctioneer it made so many contracts in a round, and published them. */
+  | { readonly what: 'auction'; readonly node: string; readonly contracts: number }
   /** As auctioneer it came to other contracts than its node tells, and published nothing. */
   | { readonly what: 'auctionDiffers'; readonly node: string }
   | { readonly what: 'refused'; readonly kind: string; readonly code: string }

@@ -92,6 +92,8 @@ function said(event: AgentEvent, writing: Writing): string {
         'the chain has a sealed bid of this home that this program cannot open, so its bond will ' +
         'be lost: does another program trade with the same key, or is a file missing?'
       );
+    case 'auction':
+      return `published the auction of ${event.node}; contracts: ${event.contracts}`;
     case 'auctionDiffers':
       return (
         `as auctioneer of ${event.node} this home found other contracts than the node told, and ` +

@@ -135,7 +135,7 @@ export type MyNews = Encoded<AgentEvent> & { readonly id: string };
 
 const news = named(
   'id, atMs, startMs, market, and by `what`: bid, quiet, traded, untraded, shared, limits, ' +
-    'right, void, forfeited, lostOpening, auctionDiffers, refused, ownFile',
+    'right, void, forfeited, lostOpening, auction, auctionDiffers, refused, ownFile',
 ) as unknown as z.ZodType<MyNews, MyNews>;
 
 export interface MyMethodOf<P extends z.ZodObject, R extends z.ZodType> {

@@ -24,6 +24,7 @@ export function publishAuctions(work: PeriodWork, { auctions, bids, lines }: Auc
       continue;
     }
     const tx = { kind: 'auction' as const, body: { ...at, result }, name: String(round) };
-    work.send({ kind: 'auction', tx, within: work.window('activate') });
+    if (work.send({ kind: 'auction', tx, within: work.window('activate') }) !== undefined)
+      work.tell({ what: 'auction', node, contracts: made.length });
   }
 }
