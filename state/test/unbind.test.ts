@@ -198,6 +198,27 @@ function beginsNowhere(meter: string): void {
   assert.equal(chain.balance(person('ann meter')).available, 5n);
 }
 
+test('a period between two meters that is settled late stops no chain', () => {
+  for (const shows of [
+    [100n, 900n],
+    [900n, 100n],
+    [0n, 0n],
+  ] as const) {
+    const chain = chainOf(marketOf('uniform'));
+    const later = (): bigint => chain.at.parent.timeMs + 2n * PERIOD;
+    take(chain, PERIOD + 1n, [endOf(chain, [400n, 400n])]);
+    for (let i = 0; i < 2; i++) take(chain, later());
+    take(chain, later(), [bindOf(chain, { number: '000000000077', market: '', shows })]);
+    take(chain, later(), [chain.tx(ann, 'enrol', { market: 'spot', node: '' })]);
+    take(chain, later(), [endOf(chain, [shows[0] + 50n, shows[1] + 50n])]);
+    // All were silent so far: the first reading of another home has those periods settled.
+    const end = (later() / PERIOD) * PERIOD;
+    take(chain, later(), [readingOf(chain, 'ben', { end, imp: 500n, exp: 0n })]);
+    for (let i = 0; i < 3; i++) take(chain, later());
+    assert.equal(billed(chain)[3], '0', 'where the old meter ends, and the new one begins');
+  }
+});
+
 test('a contract for later comes first', () => {
   const p = new Pairs({ homes: ['ann', 'ben'] });
   const later = { seller: 'ann', buyer: 'ben', period: 20n, kwh: 1, price: 600 };
@@ -240,13 +261,16 @@ function txOf(chain: TestChain, timeMs: bigint, { home, what, wh, isOther }: Doi
   });
 }
 
+const endMsOf = (chain: TestChain, home: number): bigint =>
+  chain.world().get(METERS, chain.id(person(`${HOMES[home]} meter`)))?.endMs ?? 0n;
+
 test('at random, in markets side by side: money, locks and leaves hold after every block', () => {
   let [bound, ended] = [0, 0];
   const day = fc.array(fc.array(doingArb, { maxLength: 6 }), { minLength: 60, maxLength: 60 });
   const play = (mechanism: string, blocks: readonly (readonly Doing[])[]): void => {
     const chain = chainOf(marketOf(mechanism), marketOf('metered', 'other'));
     const audit = new Audit(chain);
-    const meters = HOMES.map(() => ({ shows: 0n, counted: 0n }));
+    const meters = HOMES.map(() => ({ shows: 0n, counted: 0n, joints: new Set<string>() }));
     blocks.forEach((doings, i) => {
       const timeMs = BigInt(i + 1) * (PERIOD / 3n) + 1n;
       const txs = doings.map((doing) => txOf(chain, timeMs, doing));
@@ -260,15 +284,18 @@ test('at random, in markets side by side: money, locks and leaves hold after eve
         if (tx.kind === 'bindMeter') bound++;
         else meter.counted += importWh - meter.shows;
         if (tx.kind === 'unbindMeter') ended++;
+        if (tx.kind === 'bindMeter' && tx.body.market === '')
+          meter.joints.add(String(endMsOf(chain, doings[n]?.home ?? 0) / PERIOD));
         meter.shows = importWh;
       });
     });
     for (let i = 61n; i < 75n; i++) audit.check(chain.block(i * (PERIOD / 3n) + 1n));
     for (const [i, home] of HOMES.entries()) {
       assert.equal(chain.balance(person(home)).locked, 0n);
-      const sum = Object.values(billed(chain, person(home)))
-        .filter((wh) => !wh.endsWith('*'))
-        .reduce((all, wh) => all + BigInt(wh), 0n);
+      // The rules can bill the step from one meter to the next (meters-and-grid "Missing").
+      const sum = Object.entries(billed(chain, person(home)))
+        .filter(([period, wh]) => !wh.endsWith('*') && !meters[i]?.joints.has(period))
+        .reduce((all, [, wh]) => all + BigInt(wh), 0n);
       const used = meters[i]?.counted ?? 0n;
       assert.ok(sum <= used, `${home} is billed ${sum}, and used ${used}`);
     }

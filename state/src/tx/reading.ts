@@ -2,7 +2,12 @@
 // "Readings"). The first accepted reading of a period stands. One that comes after its deadline is
 // kept as the start of the next period; the energy of the gap is settled by corrections (settlement
 // 3.5).
-import type { ChainMs, PeriodIndex, WattHour } from '../../../core/src/amount.js';
+import {
+  type ChainMs,
+  NO_ENERGY,
+  type PeriodIndex,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -156,6 +161,10 @@ export function meteredOf(
   const start = context.world.get(REGISTERS, { meter, endMs: ends.startMs as never });
   const end = context.world.get(REGISTERS, { meter, endMs: ends.endMs as never });
   if (start === undefined || end === undefined) return undefined;
+  // They are of two meters, and the home had none in between. Less than no energy stops a block
+  // under every version of the rules, so no chain has one in which this would change anything.
+  if (end.importWh < start.importWh || end.exportWh < start.exportWh)
+    return { importWh: NO_ENERGY, exportWh: NO_ENERGY, spread: true };
   return {
     importWh: (end.importWh - start.importWh) as WattHour,
     exportWh: (end.exportWh - start.exportWh) as WattHour,
