@@ -97,8 +97,10 @@ async function comesBack(net: Processes, file: string): Promise<void> {
   const fetched = await busbar('snapshot', 'fetch', '--dir', dir);
   assert.ok(BigInt(String(fetched.told.height)) > BigInt(height), JSON.stringify(fetched.told));
   await net.start(LOST, PROGRAM);
-  // Nobody knows what it has signed since.
-  assert.match(net.logOf(LOST), /sign-state in doubt: follows without signing/);
+  // Nobody knows what it has signed since. It says so once it has listened to the others.
+  await until('it is in doubt', async () =>
+    /sign-state in doubt: follows without signing/.test(net.logOf(LOST)) ? true : undefined,
+  );
 }
 
 test('a lost validator begins with a snapshot of a running node', async () => {
