@@ -19,6 +19,7 @@ import {
   accountText,
   count,
   cursor,
+  feederLine,
   hash,
   integer,
   list,
@@ -50,11 +51,7 @@ const opening = z.object({
   price: integer('at least, or at most, per kWh'),
 });
 
-const line = z.object({
-  id: text('of the line'),
-  from: text('the node nearer to the grid'),
-  to: text('the other one'),
-  capacityWh: integer('in the period'),
+const line = feederLine.extend({
   baseWh: signed('flow without trades'),
 });
 

@@ -20,6 +20,7 @@ import {
   accountText,
   count,
   cursor,
+  feederLine,
   flag,
   integer,
   list,
@@ -27,7 +28,6 @@ import {
   paged,
   side,
   signed,
-  text,
 } from './forms.js';
 import { type Limited, limitedIn } from './lineLimits.js';
 import { method } from './method.js';
@@ -43,11 +43,7 @@ const lineFlag = z.object({
   voidPairs: count('that would have pushed it, less those that would have eased it'),
 });
 
-const loadedLine = z.object({
-  id: text('of the line'),
-  from: text('the node nearer to the grid'),
-  to: text('the other node'),
-  capacityWh: integer('of one period, in either direction'),
+const loadedLine = feederLine.extend({
   baseWh: signed('flow without trades, away from the grid positive; null: forgotten').nullable(),
   tradedWh: signed('what the contracts add that stand'),
   curtailedWh: signed('what they added more before they were curtailed'),

@@ -2,12 +2,16 @@
 // meter is not on the chain, so whoever reads it tells a node its finding (`busbar meter feeder`),
 // and the node keeps the word for the page of the operator: in memory, and for nothing else.
 import { z } from 'zod';
-import { MAX_FEEDER_FINDINGS, MAX_FEEDER_SUSPECTS } from '../../core/src/limits.js';
+import {
+  MAX_FEEDER_FINDINGS,
+  MAX_FEEDER_SUSPECTS,
+  MAX_FINDING_NAME,
+} from '../../core/src/limits.js';
 import { count, flag, integer, list, signed } from './forms.js';
 import { method } from './method.js';
 import { keptFor } from './read.js';
 
-const name = (about: string) => z.string().max(64).describe(about);
+const name = (about: string) => z.string().max(MAX_FINDING_NAME).describe(about);
 
 const suspect = z.strictObject({
   number: name('on the meter; null: it is that of the feeder').nullable(),

@@ -81,6 +81,14 @@ export const side = z.enum(['sell', 'buy']);
 export const flag = (about: string) => z.boolean().describe(about);
 export const text = (about: string) => z.string().describe(about);
 
+/** A line of the feeder, as every answer about lines begins it. */
+export const feederLine = z.object({
+  id: text('of the line'),
+  from: text('the node nearer to the grid'),
+  to: text('the other node'),
+  capacityWh: integer('of one period, in either direction'),
+});
+
 /** A list in an answer; code may have made it of anything that reads like one. */
 export const list = <T extends z.ZodType>(
   item: T,

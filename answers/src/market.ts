@@ -17,6 +17,7 @@ import {
   accountText,
   count,
   cursor,
+  feederLine,
   hash,
   integer,
   list,
@@ -43,11 +44,7 @@ const openOrder = z.object({
   place: integer('its time: height x 2^32 + index in the block'),
 });
 
-const gridLine = z.object({
-  id: text('of the line'),
-  from: text('the node nearer to the grid'),
-  to: text('the other node'),
-  capacityWh: integer('of one period'),
+const gridLine = feederLine.extend({
   baseWh: signed('flow without trades, away from the grid positive'),
 });
 

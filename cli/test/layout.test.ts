@@ -41,7 +41,7 @@ test('homes by name or number; the others are spread over the nodes below the ro
 
 test('a mistake in a file is named with its place', () => {
   const mistakes: [unknown, RegExp][] = [
-    ['{', /invalid JSON/],
+    ['{', /:1: invalid JSON at column 2/],
     [[], /expected an object/],
     [{}, /lines: must have at least one line/],
     [{ lines: [null] }, /lines\[0\]: expected an object/],

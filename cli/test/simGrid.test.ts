@@ -204,7 +204,7 @@ test('options and files that do not fit are refused by name', async () => {
     [['--homes', '5'], 'usage', /cannot be used with/],
     [['--day', STANDIN], 'FILE_FORMAT', /pv_rating_kw: expected a list of 2/],
     [['--day', late], 'FILE_FORMAT', /ev_first_step\[1\]: expected a whole number from 0 to 287/],
-    [['--day', feeder], 'FILE_FORMAT', /not JSON/],
+    [['--day', feeder], 'FILE_FORMAT', /:1: invalid JSON at column 1/],
     [['--feeder', write('bare.dss', 'New Circuit.C')], 'FILE_FORMAT', /no Load is connected/],
   ];
   for (const [args, code, words] of cases) {

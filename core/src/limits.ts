@@ -45,6 +45,8 @@ export const RPC_PAGE = 100;
 export const MAX_FEEDER_FINDINGS = 64;
 /** Meters that one such finding names. */
 export const MAX_FEEDER_SUSPECTS = 20;
+/** Letters of each name in it. */
+export const MAX_FINDING_NAME = 64;
 /** Moments of one question for running totals. */
 export const MAX_TOTALS = 64;
 /** Likewise for all homes together: each moment is a look-up a home. */

@@ -12,7 +12,7 @@ import { understoodLines, understoodOf } from '../data/understood.js';
 import { equip } from '../demo/equip.js';
 import { withReversed } from '../demo/feederMeter.js';
 import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
-import { generateProfiles } from '../demo/generate.js';
+import { GENERATED_DAYS_BEFORE, generateProfiles } from '../demo/generate.js';
 import { printLinks } from '../demo/lookFurther.js';
 import { shortestPhaseMs } from '../demo/measure.js';
 import { genesisFor, type Prepared, prepareNetwork, READY_MS } from '../demo/prepare.js';
@@ -89,8 +89,6 @@ interface Options extends DataOptions {
 
 /** Of 5 minutes, on the day of 25 hours. */
 const MAX_PERIODS = 300;
-/** As many as tell a home what is usual. */
-const GENERATED_DAYS_BEFORE = 14;
 const DEFAULT_DIR = 'demo-data';
 /** Nobody could end it. */
 const ENDED = 'The page of the homes closes now. Started on a terminal, it stays until Ctrl-C.';

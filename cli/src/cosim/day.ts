@@ -2,6 +2,7 @@
 // minutes when nobody trades (papers/003). Loads are the feeder's; PV and cars are
 // stand-ins, from a seed or a file. It knows neither a market nor a power flow.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { parseJson } from '../../../core/src/jsonText.js';
 import type { Customer } from '../../../feeder/src/feeder.js';
 import { powerIn, type Span } from '../../../feeder/src/shape.js';
 import { bell, between, chance } from '../../../home/src/agent/draw.js';
@@ -120,13 +121,7 @@ export function equipmentIn(file: string, homes: number): Equipment[] {
   const refuse = (why: string): never => {
     throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
   };
-  const text = readText(file, MAX_FILE_BYTES);
-  let fields: Readonly<Record<string, unknown>> | null;
-  try {
-    fields = JSON.parse(text) as typeof fields;
-  } catch {
-    return refuse('not JSON');
-  }
+  const fields = parseJson(readText(file, MAX_FILE_BYTES), file) as Record<string, unknown> | null;
   const list = (name: string, max: number, isWhole = false): readonly number[] => {
     const values = fields?.[name];
     if (!Array.isArray(values) || values.length !== homes)

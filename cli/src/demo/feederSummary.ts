@@ -1,6 +1,6 @@
 // What a run on a feeder came to, line by line, and the check that no set of trades which the chain
 // accepted exceeded a line. That is counted anew from the contracts and their parties' places.
-import { magnitude, sumOf, type WattHour } from '../../../core/src/amount.js';
+import { largest, magnitude, sumOf, type WattHour } from '../../../core/src/amount.js';
 import type { Caller } from '../../../home/src/agent/news.js';
 import { lineFault } from '../../../market/src/grid/faults.js';
 import { type Flows, flowsWith } from '../../../market/src/grid/flow.js';
@@ -98,8 +98,7 @@ export function faultIn(grid: Grid, baseWh: Flows, deals: readonly Deal[]): stri
   return undefined;
 }
 
-export const highest = (values: readonly bigint[]): bigint =>
-  values.reduce((a, b) => (a > b ? a : b), 0n);
+const highest = (values: readonly bigint[]): bigint => values.reduce(largest, 0n);
 
 export function loadOf({ lines, plantsWh }: FeederPeriod, index: number): Load {
   const { baseWh = null, tradedWh = '0', curtailedWh = '0', flags = [] } = lines[index] ?? {};

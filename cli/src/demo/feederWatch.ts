@@ -34,6 +34,7 @@ export class FeederWatch {
   readonly #meter: FeederMeter;
   /** Starts of the periods of which people have heard. */
   readonly #told = new Set<number>();
+  #hasPointedToLog = false;
   #looking: Promise<void> | undefined;
 
   constructor(options: FeederWatchOptions) {
@@ -71,14 +72,13 @@ export class FeederWatch {
   readonly #tell = (text: string, startMs: number): void => {
     const { say, log } = this.#options;
     log(text);
-    if (this.#told.size > TOLD_PERIODS && !this.#told.has(startMs)) return;
     if (this.#told.size < TOLD_PERIODS || this.#told.has(startMs)) {
       this.#told.add(startMs);
       say(text);
       return;
     }
-    // No period begins then: this is said once.
-    this.#told.add(-1);
+    if (this.#hasPointedToLog) return;
+    this.#hasPointedToLog = true;
     say('What happens on the lines in later periods is in homes.log, and on the map of the page.');
   };
 

@@ -20,6 +20,8 @@ export interface GenerateOptions {
 }
 
 export const PERIODS_PER_DAY = 96;
+/** For homes that forecast from their past: as many as tell them what is usual. */
+export const GENERATED_DAYS_BEFORE = 14;
 /** From 6 in the morning of 21 June 2026, the longest day: the first roofs have something over. */
 export const GENERATED_START_MS = Date.UTC(2026, 5, 21, 6);
 const FIRST_HOUR = 6;

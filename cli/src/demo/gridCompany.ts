@@ -1,5 +1,5 @@
 // The grid company of a demo signs every contract that was matched (market-reputation 1.10),
-// and what it says of its lines (1.9). When it says that: controlRoom.ts.
+// and the base flows and curtailments of its lines (1.9). controlRoom.ts decides on those two.
 import { asHash } from '../../../core/src/hash.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex } from '../../../core/src/bytes.js';

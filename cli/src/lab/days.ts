@@ -4,7 +4,7 @@ import { MAX_EXPERIMENT_HOME_DAYS } from '../../../core/src/limits.js';
 import { profilesOfDay, profilesSince } from '../data/day.js';
 import { type Data, readData } from '../data/folder.js';
 import { understoodLines, understoodOf } from '../data/understood.js';
-import { generateProfiles, PERIODS_PER_DAY } from '../demo/generate.js';
+import { GENERATED_DAYS_BEFORE, generateProfiles, PERIODS_PER_DAY } from '../demo/generate.js';
 import { cutProfiles, PROFILE_MS, type Profiles, resample } from '../demo/profiles.js';
 import { DEFAULT_HOMES } from '../network/local.js';
 import type { DataWanted } from './experiment.js';
@@ -15,9 +15,6 @@ export interface Days {
   /** In periods of a length, with what the meters counted before. */
   readonly profilesIn: (periodMs: number) => Profiles;
 }
-
-/** As many as tell a home what is usual. */
-const INVENTED_DAYS_BEFORE = 14;
 
 /** `hasPast`: somebody forecasts from it. Throws what reading the files does, and TOO_LARGE. */
 export function daysOf(wanted: DataWanted, seed: number, hasPast: boolean): Days {
@@ -31,7 +28,7 @@ export function daysOf(wanted: DataWanted, seed: number, hasPast: boolean): Days
   const { homes = DEFAULT_HOMES } = wanted;
   const last = day + days - 1;
   checkSize(homes, last);
-  const daysBefore = hasPast ? INVENTED_DAYS_BEFORE : 0;
+  const daysBefore = hasPast ? GENERATED_DAYS_BEFORE : 0;
   const all = generateProfiles({ seed, homes, days: last, daysBefore });
   const [from, periods] = [(day - 1) * PERIODS_PER_DAY, days * PERIODS_PER_DAY];
   const cut = cutProfiles(all, { from, periods, periodMs: PROFILE_MS });

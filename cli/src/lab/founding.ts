@@ -8,8 +8,9 @@ import { sha256 } from '../../../core/src/hash.js';
 import { type Secret, type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
 import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
+import { genesisFor } from '../demo/prepare.js';
 import type { HomeProfile, Profiles } from '../demo/profiles.js';
-import { connectionKw, leadMsOf, makeGenesis, periodMsOf } from '../network/genesis.js';
+import { makeGenesis, periodMsOf } from '../network/genesis.js';
 import { usualLayout } from '../network/layout.js';
 
 export interface MarketSetting {
@@ -51,21 +52,20 @@ export function found(profiles: Profiles, market: MarketSetting, seed: number): 
   const [grid, validator] = [keysOf('grid', 'grid'), keysOf('validator', 'validator')];
   const homes = profiles.homes.map(({ name }, i) => keysOf(name, `home/${i}`));
   const periodMs = periodMsOf(market.mechanism);
+  const demo = genesisFor({ ...market, market: market.mechanism }, profiles);
   const json = makeGenesis({
-    ...{ ...market, name: 'experiment', minOrder: '0.001', currency: 'EUR', rate: 1 },
-    ...{ wallStartMs: 0, chainStartMs: profiles.startMs - leadMsOf(market.mechanism) },
+    ...{ ...market, ...demo, name: 'experiment', rate: 1, wallStartMs: 0 },
     centres: [{ name: 'centre', publicKey: secretOf('centre').publicKey, address: '' }],
     validators: [{ name: 'v1', publicKey: validator.owner.publicKey, address: '' }],
     grid: grid.owner.publicKey,
     layout: usualLayout(market.mechanism, homes.length),
-    homes: homes.map(({ owner, meter }, i) => {
-      const { hasPv, importWh, exportWh } = present(profiles.homes[i], 'a profile');
-      return {
-        ...{ publicKey: owner.publicKey, meterPublicKey: meter.publicKey },
-        ...{ green: hasPv || i % 2 === 0, meterNumber: String(i + 1).padStart(12, '0') },
-        connectionKw: connectionKw(periodMs, [...importWh, ...exportWh]),
-      };
-    }),
+    homes: homes.map(({ owner, meter }, i) => ({
+      publicKey: owner.publicKey,
+      meterPublicKey: meter.publicKey,
+      meterNumber: String(i + 1).padStart(12, '0'),
+      green: demo.green(i),
+      connectionKw: demo.connectionKw(i),
+    })),
   }) as GenesisFile;
   const markets = json.markets.map((one) => ({
     ...one,

@@ -5,7 +5,7 @@ import type { ParamsOf } from '../../../answers/src/client.js';
 import type { Caller } from '../../../answers/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
-import { MAX_FEEDER_SUSPECTS } from '../../../core/src/limits.js';
+import { MAX_FEEDER_SUSPECTS, MAX_FINDING_NAME } from '../../../core/src/limits.js';
 import type { MeterShows } from '../../../home/src/meters/meter.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import type { NamedMeter } from './meters.js';
@@ -105,9 +105,6 @@ export class FeederCheck {
   }
 }
 
-/** Of a name, as a node takes it. */
-const MOST_LETTERS = 64;
-
 /** For a node, which shows it on the page. `nodes`: where the meters are, unless it is all. */
 export function reportOf(
   { endMs, fits, unaccountedWh, silent, suspects }: Finding,
@@ -115,9 +112,13 @@ export function reportOf(
 ): ParamsOf<'meter_report'> {
   return {
     ...{ endMs, fits: fits ?? null, unaccountedWh, silent: String(silent.length) },
-    feeder: nodes.join(' ').slice(0, MOST_LETTERS),
+    feeder: nodes.join(' ').slice(0, MAX_FINDING_NAME),
     suspects: suspects.slice(0, MAX_FEEDER_SUSPECTS).map(({ meter, mistake }) => ({
-      ...{ number: meter?.number ?? null, home: meter?.home.slice(0, MOST_LETTERS) ?? '', mistake },
+      ...{
+        number: meter?.number ?? null,
+        home: meter?.home.slice(0, MAX_FINDING_NAME) ?? '',
+        mistake,
+      },
       node: meters.find(({ number }) => number === meter?.number)?.node ?? '',
     })),
   };

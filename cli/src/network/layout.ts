@@ -2,6 +2,7 @@
 // the auctioneers of a neighbourhood. Whether a file is a tree is decided as for genesis.
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { parseJson } from '../../../core/src/jsonText.js';
 import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
 import { readFeeder } from '../../../state/src/genesis/feeder.js';
 import { Fields } from '../../../state/src/genesis/fields.js';
@@ -62,13 +63,15 @@ export const usualLayout = (market: string, homes: number): Layout | undefined =
 
 /** JSON, or an OpenDSS script. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT, FEEDER_UNSUPPORTED. */
 export function readLayout(path: string, names: readonly string[]): Layout {
-  const given = /\.dss$/i.test(path) ? scriptJson(path, names) : readText(path, MAX_FILE_BYTES);
+  const given = /\.dss$/i.test(path)
+    ? scriptJson(path, names)
+    : parseJson(readText(path, MAX_FILE_BYTES), path);
   try {
-    return layoutIn(typeof given === 'string' ? JSON.parse(given) : given, names);
+    return layoutIn(given, names);
   } catch (error) {
-    if (!(error instanceof ProtocolError || error instanceof SyntaxError)) throw error;
-    const why = error instanceof ProtocolError ? error.message : 'invalid JSON';
-    throw new ProtocolError('FILE_FORMAT', `${path}: ${why.replace(/^feeder\./, '')}`, { path });
+    if (!(error instanceof ProtocolError)) throw error;
+    const why = error.message.replace(/^feeder\./, '');
+    throw new ProtocolError('FILE_FORMAT', `${path}: ${why}`, { path });
   }
 }
 
