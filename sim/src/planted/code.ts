@@ -198,7 +198,7 @@ const IN_AUCTION: readonly CodeBug[] = [
     breaks: 'market-reputation 1.9: contracts of earlier bidding rounds stay on the lines',
     file: 'state/src/markets/reputation/network.js',
     edits: [["['PROPOSED', 'ACTIVE']", "['PROPOSED']"]],
-    checks: ['state/test/lineCases'],
+    checks: ['state/test/reputationLines', 'state/test/lineCases'],
   },
 ];
 
