@@ -1,6 +1,6 @@
 // `npm test`: everything that a change must pass, cheapest first, stopping at the first red stage.
 // Its last line is 'N passed, N failed'. A stage that ran no test is a failure.
-//   node dist/tools/test.js [stage ...]     stages: tidy docs unit sim e2e
+//   node dist/tools/test.js [stage ...]     stages: tidy lint docs unit sim e2e
 // One more, by name only: `engine`, the unit tests for a second version of Node.js.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -68,6 +68,7 @@ const seeds = (from: number, count: number): readonly string[] => [
 
 const STAGES: readonly Stage[] = [
   { name: 'tidy', run: tools([dist('tools', 'tidy.js')]) },
+  { name: 'lint', run: tools([dist('tools', 'lint.js')]) },
   { name: 'docs', run: tools([dist('tools', 'docs.js'), '--check']) },
   { name: 'unit', run: () => nodeTests(unitFiles()) },
   {
