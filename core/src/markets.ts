@@ -17,7 +17,13 @@ import {
 } from './codec/codec.js';
 import { MONEY_MORE } from './decimal.js';
 import { bandAt, SUMMER_TIMES, type TariffBand, tariffsField } from './tariffs.js';
-import { NEWEST_VERSION, type Version, VERSIONS } from './rules.js';
+import {
+  assignVersion,
+  findFirstVersion,
+  NEWEST_VERSION,
+  type Version,
+  VERSIONS,
+} from './rules.js';
 import { MAX_EDGES, MAX_MARKETS, MAX_ORDERS_PER_MARKET } from './limits.js';
 import { CHAIN_DAY_MS } from './time.js';
 
@@ -121,8 +127,8 @@ export interface Param<K extends Kind = Kind> {
   readonly later?: { readonly [V in Version]?: Value<K> };
   /** What it is where the file says nothing, by other parameters: there is no default to name. */
   readonly derived?: string;
-  /** Version of the rules that brought it; absent: the first. */
-  readonly since?: Version;
+  /** Version of the rules that brought it: earlier ones refuse it. */
+  readonly broughtBy: Version;
   /** Nothing reads it yet. */
   readonly isIdle?: boolean;
 }
@@ -131,8 +137,8 @@ const param = <K extends Kind>(
   kind: K,
   file: string,
   def: Value<K> | undefined,
-  more: Omit<Param<K>, 'kind' | 'file' | 'default'> = {},
-): Param<K> => ({ kind, file, default: def, ...more });
+  more: Omit<Param<K>, 'kind' | 'file' | 'default' | 'broughtBy'> = {},
+): Omit<Param<K>, 'broughtBy'> => ({ kind, file, default: def, ...more });
 
 /** Decimals of a parameter where it is a decimal text, else undefined. */
 export function decimalsOf({ kind }: Param, priceDecimals: number): number | undefined {
@@ -152,8 +158,7 @@ const REPUTATION = ['reputation'] as const;
 /** Least time between settlement and receipt, chain ms (market-reputation 1.10). */
 export const MIN_RECEIPT_MS = 1_200_000n;
 
-/** Section 3 of parameters.md; the order is that of the canonical bytes. */
-export const MARKET_PARAMS = {
+const PARAMS_OF_VERSION_1 = assignVersion(1, {
   tick: param('price', 'tick', 1n, { min: 1n }),
   feedIn: param('price', 'feedIn', undefined),
   retail: param('price', 'retail', undefined, { max: 10n ** 12n }),
@@ -282,18 +287,26 @@ export const MARKET_PARAMS = {
     of: ['bilateral'],
     isIdle: true,
   }),
-  // What neighbours pay each other, known before (market-metered 5).
-  price: param('price', 'price', 0n, {
-    max: 10n ** 12n,
-    of: ['metered'],
-    since: 3,
-    derived: 'half way between `feedIn` and `retail` less wheeling',
+});
+
+/** Section 3 of parameters.md; the order is that of the canonical bytes. */
+export const MARKET_PARAMS = {
+  ...PARAMS_OF_VERSION_1,
+  ...assignVersion(3, {
+    // What neighbours pay each other, known before (market-metered 5).
+    price: param('price', 'price', 0n, {
+      max: 10n ** 12n,
+      of: ['metered'],
+      derived: 'half way between `feedIn` and `retail` less wheeling',
+    }),
   }),
-  // In place of `retail` and `feedIn`, by local time.
-  tariffs: param('tariffs', 'tariffs', [], { since: 5 }),
-  utcOffset: param('word', 'utcOffset', '+00:00', { since: 5 }),
-  summerTime: param('word', 'summerTime', 'none', { words: SUMMER_TIMES, since: 5 }),
-} as const;
+  ...assignVersion(5, {
+    // In place of `retail` and `feedIn`, by local time.
+    tariffs: param('tariffs', 'tariffs', []),
+    utcOffset: param('word', 'utcOffset', '+00:00'),
+    summerTime: param('word', 'summerTime', 'none', { words: SUMMER_TIMES }),
+  }),
+} as const satisfies Record<string, Param>;
 
 export type ParamName = keyof typeof MARKET_PARAMS;
 export type MarketParams = {
@@ -325,7 +338,7 @@ const paramsOf = (names: readonly ParamName[]): Field<MarketParams> =>
   ) as unknown as Field<MarketParams>;
 
 /** Parameters by the versions of the rules that brought them. */
-const sinceOf = (name: ParamName): Version => (MARKET_PARAMS[name] as Param).since ?? 1;
+const sinceOf = (name: ParamName): Version => MARKET_PARAMS[name].broughtBy;
 const FORMS = [...new Set(PARAM_NAMES.map(sinceOf))]
   .sort((a, b) => a - b)
   .map((version) => {
@@ -373,6 +386,12 @@ export const marketField = record('market', {
   params: marketParamsField,
 });
 export type MarketConfig = ValueOf<typeof marketField>;
+
+/** The oldest rules version that has the market's mechanism and every parameter that it sets. */
+export function findMarketVersion({ mechanism, params }: MarketConfig): number {
+  const used = PARAM_NAMES.filter((name) => !isDefault(params, name));
+  return Math.max(findFirstVersion(mechanism), ...used.map(sinceOf));
+}
 
 /** Length of a period where the file says nothing, chain ms. */
 export const DEFAULT_PERIOD_MS: { readonly [M in Mechanism]: number } = {

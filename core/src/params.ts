@@ -5,7 +5,7 @@ import { ProtocolError } from './errors.js';
 import { type Hash, sha256 } from './hash.js';
 import { MAX_MARKETS } from './limits.js';
 import { type MarketConfig, marketField } from './markets.js';
-import type { Version } from './rules.js';
+import { assignVersion, type Version, VERSIONS } from './rules.js';
 
 /** One integer parameter: default and range, in the unit its name or `unit` says. */
 export interface Range {
@@ -18,17 +18,17 @@ export interface Range {
   /** Earlier versions of the rules do not read it. */
   readonly since?: Version;
   /** Version that brought it: earlier ones refuse it. Its bytes stand where a chain uses it. */
-  readonly broughtBy?: Version;
+  readonly broughtBy: Version;
 }
-const range = (unit: string, def: number, min: number, max: number): Range => ({
+type Bounds = Omit<Range, 'broughtBy'>;
+const range = (unit: string, def: number, min: number, max: number): Bounds => ({
   unit,
   default: def,
   min,
   max,
 });
-const idle = (of: Range): Range => ({ ...of, isIdle: true });
-const since = (version: Version, of: Range): Range => ({ ...of, since: version });
-const broughtBy = (version: Version, of: Range): Range => ({ ...of, broughtBy: version });
+const idle = (of: Bounds): Bounds => ({ ...of, isIdle: true });
+const since = (version: Version, of: Bounds): Bounds => ({ ...of, since: version });
 
 /** Whether no rule of a version reads the parameter. */
 export const isIdleIn = (
@@ -38,31 +38,35 @@ export const isIdleIn = (
 
 /** Section 2 of parameters.md; the order is that of the canonical bytes. */
 export const CONSENSUS_RANGES = {
-  committeeRatioPpm: range('ppm of N', 200_000, 100_000, 200_000),
-  validatorMinCredit: range('credit', 90, 60, 100),
-  minBlockMs: range('wall ms', 1000, 50, 60_000),
-  maxIdleMs: range('wall ms', 15_000, 1000, 3_600_000),
-  proposeTimeoutMs: range('wall ms', 1000, 100, 10_000),
-  voteTimeoutMs: range('wall ms', 500, 100, 10_000),
-  timeoutGrowthMs: range('wall ms per round', 500, 0, 5000),
-  timeoutCapMs: range('wall ms', 10_000, 1000, 60_000),
-  driftMs: range('wall ms', 1000, 200, 10_000),
-  inclusionMs: since(5, range('wall ms', 3000, 1000, 60_000)),
-  beaconEvery: since(5, range('heights', 8, 1, 64)),
-  beaconDelay: since(5, range('heights', 64, 1, 10_000)),
-  maxValidators: range('validators', 128, 4, 1000),
-  trustingPeriodMs: idle(range('chain ms', 34_560_000_000, 86_400_000, 10 ** 15)),
-  evidenceMaxAge: since(5, range('heights', 100_000, 1000, 10 ** 12)),
-  maxBlockBytes: range('bytes', 2_000_000, 100_000, 4_000_000),
-  maxBoundarySteps: range('steps per block', 64, 1, 1024),
-  maxBoundaryWork: range('orders + contracts + readings + accounts', 20_000, 1000, 1_000_000),
-  maxTxWindowMs: range('chain ms', 3_600_000, 60_000, 86_400_000),
-  maxTxBytes: range('bytes', 16_384, 1024, 65_536),
-  senderQuota: range('pending transactions', 256, 1, 100_000),
-  readmitAfterPeriods: range('periods', 30, 1, 100_000),
-  readmitCredit: range('credit', 60, 60, 100),
-  greenWeightPpm: broughtBy(5, range('ppm of the weight', 0, 0, 1_000_000)),
-  greenFromKwh: broughtBy(5, range('kWh', 1000, 1, 1_000_000)),
+  ...assignVersion(1, {
+    committeeRatioPpm: range('ppm of N', 200_000, 100_000, 200_000),
+    validatorMinCredit: range('credit', 90, 60, 100),
+    minBlockMs: range('wall ms', 1000, 50, 60_000),
+    maxIdleMs: range('wall ms', 15_000, 1000, 3_600_000),
+    proposeTimeoutMs: range('wall ms', 1000, 100, 10_000),
+    voteTimeoutMs: range('wall ms', 500, 100, 10_000),
+    timeoutGrowthMs: range('wall ms per round', 500, 0, 5000),
+    timeoutCapMs: range('wall ms', 10_000, 1000, 60_000),
+    driftMs: range('wall ms', 1000, 200, 10_000),
+    inclusionMs: since(5, range('wall ms', 3000, 1000, 60_000)),
+    beaconEvery: since(5, range('heights', 8, 1, 64)),
+    beaconDelay: since(5, range('heights', 64, 1, 10_000)),
+    maxValidators: range('validators', 128, 4, 1000),
+    trustingPeriodMs: idle(range('chain ms', 34_560_000_000, 86_400_000, 10 ** 15)),
+    evidenceMaxAge: since(5, range('heights', 100_000, 1000, 10 ** 12)),
+    maxBlockBytes: range('bytes', 2_000_000, 100_000, 4_000_000),
+    maxBoundarySteps: range('steps per block', 64, 1, 1024),
+    maxBoundaryWork: range('orders + contracts + readings + accounts', 20_000, 1000, 1_000_000),
+    maxTxWindowMs: range('chain ms', 3_600_000, 60_000, 86_400_000),
+    maxTxBytes: range('bytes', 16_384, 1024, 65_536),
+    senderQuota: range('pending transactions', 256, 1, 100_000),
+    readmitAfterPeriods: range('periods', 30, 1, 100_000),
+    readmitCredit: range('credit', 60, 60, 100),
+  }),
+  ...assignVersion(5, {
+    greenWeightPpm: range('ppm of the weight', 0, 0, 1_000_000),
+    greenFromKwh: range('kWh', 1000, 1, 1_000_000),
+  }),
 } as const satisfies Record<string, Range>;
 
 export type ConsensusParams = { readonly [K in keyof typeof CONSENSUS_RANGES]: number } & {
@@ -78,12 +82,16 @@ export const DEFAULT_CONSENSUS: ConsensusParams = {
 
 type ConsensusName = keyof typeof CONSENSUS_RANGES;
 const NAMES = Object.keys(CONSENSUS_RANGES) as readonly ConsensusName[];
-const LATER_NAMES = NAMES.filter((name) => (CONSENSUS_RANGES[name] as Range).broughtBy);
-const FIRST_NAMES = NAMES.filter((name) => !LATER_NAMES.includes(name));
 
-/** What a released version fixed keeps its bytes, as in markets (docs/decisions/0025). */
-const namesIn = (consensus: ConsensusParams): readonly ConsensusName[] =>
-  LATER_NAMES.some((name) => consensus[name] !== DEFAULT_CONSENSUS[name]) ? NAMES : FIRST_NAMES;
+/**
+ * The parameters of the oldest version that has all those which differ from their defaults, so that
+ * a new parameter never changes the id of a chain that does not set it (docs/decisions/0025).
+ */
+function namesIn(consensus: ConsensusParams): readonly ConsensusName[] {
+  const used = NAMES.filter((name) => consensus[name] !== DEFAULT_CONSENSUS[name]);
+  const version = Math.max(VERSIONS[0], ...used.map((name) => CONSENSUS_RANGES[name].broughtBy));
+  return NAMES.filter((name) => CONSENSUS_RANGES[name].broughtBy <= version);
+}
 
 const paramsFieldOf = (names: readonly ConsensusName[]) =>
   record('parameters', {

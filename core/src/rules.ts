@@ -1,115 +1,141 @@
-// Versions of the rules: what differs between them stands here; no other code asks for a number.
-// A chain begins with the version of its genesis file's `format`; a header names the one that made
-// it. What a released version fixed stays as it is: a parameter, default, kind of transaction or of
-// state that is new exists from the next version on (docs/decisions/0025).
+// Versions of the rules as an allow list: each version is its predecessor plus the features that it
+// names. A chain begins with the version of its genesis file's `format`; a header names the version
+// that made it. A released version never changes (docs/decisions/0025). Tables and parameters name
+// their version where they are defined.
 
 import type { Letters } from './codec/text.js';
 
-export const VERSIONS = [1, 2, 3, 4, 5] as const;
+export const VERSIONS = [1, 2, 3, 4, 5, 6] as const;
 export type Version = (typeof VERSIONS)[number];
 /** What `busbar genesis` and local networks write. */
-export const NEWEST_VERSION: Version = 5;
+export const NEWEST_VERSION: Version = 6;
 
+/**
+ * The mechanisms, transaction kinds and rule changes that each version brought. A mechanism or kind
+ * that is missing here does not compile, because the state machine passes each to `supports`.
+ */
+const FEATURES = {
+  1: {
+    mechanisms: [
+      ...(['call', 'two-round', 'uniform', 'continuous'] as const),
+      ...(['neighbourhood', 'reputation', 'bilateral'] as const),
+    ],
+    kinds: [
+      ...(['admit', 'suspend', 'readmit', 'enrol', 'bindMeter'] as const),
+      ...(['issue', 'redeem', 'transfer', 'sealBid', 'revealBid'] as const),
+      ...(['order', 'reduce', 'adjust', 'cancel', 'reading'] as const),
+      ...(['correct', 'activate', 'forecast', 'flex', 'auction'] as const),
+      ...(['choose', 'sign', 'confirm', 'dispute', 'resolve'] as const),
+      ...(['rate', 'gridData', 'curtail', 'offer', 'list'] as const),
+      ...(['ballot', 'confirmListing', 'offerRight', 'takeRight', 'offerPoints'] as const),
+      ...(['takePoints', 'releasePoints', 'transferCertificate', 'retireCertificate'] as const),
+    ],
+  },
+  2: {
+    rules: [
+      // Parameters without an effect are refused, not ignored.
+      'refusesIdle',
+      // Contracts of a neighbourhood market leave the state with their period.
+      'forgetsTerms',
+      // Orders of different generation types never meet in `continuous`.
+      'continuousKeepsTypes',
+      // Malformed peer addresses are refused.
+      'checksAddresses',
+    ],
+  },
+  3: { mechanisms: ['metered'], kinds: ['limits', 'unbindMeter'] },
+  4: {
+    kinds: ['nickname'],
+    rules: [
+      // Each settled period adds to the running totals of its home (settlement 9).
+      'keepsTotals',
+    ],
+  },
+  5: {
+    kinds: [
+      ...(['approve', 'upgrade', 'join', 'leave'] as const),
+      ...(['newKey', 'reclaim', 'beaconKey', 'evidence'] as const),
+      ...(['reinstate', 'terms', 'closeMarket', 'verify'] as const),
+      ...(['describeMeter', 'replaceMeter', 'replaceKey', 'keepKey'] as const),
+    ],
+    rules: [
+      // Other proposers stand in for a centre that misses its turns (consensus 3.8).
+      'replacesCentres',
+      // Beacon contributors make the committee draw unpredictable (consensus 4.5b).
+      'hasHeralds',
+      // Readmitting an account also removes the expiry of its admission (consensus 1.3).
+      'readmitsForGood',
+      // A household's credit counts for its validator only while it is admitted (consensus 4.1).
+      'creditEnds',
+      // The genesis file may name one key as a centre and as a validator.
+      'centresMayValidate',
+      // A correction is bounded, and counts in the markets that settle its meter (settlement 3.5f).
+      'correctsByMeter',
+      // A period that was passed over is settled when a reading reports energy in it.
+      'settlesLate',
+    ],
+  },
+  6: {
+    kinds: [],
+    rules: [],
+  },
+} as const satisfies Record<Version, Features<string>>;
+
+interface Features<Name> {
+  readonly mechanisms?: readonly Name[];
+  readonly kinds?: readonly Name[];
+  readonly rules?: readonly Name[];
+}
+
+type NamesIn<T> = T extends Features<infer Name> ? Name : never;
+export type Feature = NamesIn<(typeof FEATURES)[Version]>;
+
+/** The features that a version added to its predecessor. */
+export function listNewFeatures(version: Version): readonly Feature[] {
+  const { mechanisms = [], kinds = [], rules = [] }: Features<Feature> = FEATURES[version];
+  return [...mechanisms, ...kinds, ...rules];
+}
+
+const FIRST_VERSIONS = Object.fromEntries(
+  VERSIONS.flatMap((version) => listNewFeatures(version).map((name) => [name, version])),
+) as Readonly<Record<Feature, Version>>;
+
+/** The version that brought a feature. */
+export const findFirstVersion = (feature: Feature): Version => FIRST_VERSIONS[feature];
+
+/** Whether a version has a feature. A version newer than this program has all of them. */
+export const supports = (version: number, feature: Feature): boolean =>
+  version >= FIRST_VERSIONS[feature];
+
+/** Marks a group of parameters with the version that brought them. */
+export function assignVersion<const T extends Readonly<Record<string, object>>>(
+  broughtBy: Version,
+  group: T,
+): { readonly [Name in keyof T]: T[Name] & { readonly broughtBy: Version } } {
+  const marked = Object.entries(group).map(([name, entry]) => [name, { ...entry, broughtBy }]);
+  return Object.fromEntries(marked);
+}
+
+/** Rules that have a value, where a feature is only present or absent. */
 export interface Rules {
   /** Whose contracts a shortfall is measured against (market-bilateral G1). */
   readonly tolerancePer: 'contract' | 'home';
-  /** Parameters without an effect are refused, not ignored. */
-  readonly refusesIdle: boolean;
-  /** Contracts of a neighbourhood market leave the state with their period, or stay for good. */
-  readonly forgetsTerms: boolean;
   /** Whether both sides of a contract defaulted is told by their penalties, or by their meters. */
   readonly bothDefaultedBy: 'penalties' | 'meters';
-  /** Orders of different generation types never meet in `continuous`. */
-  readonly continuousKeepsTypes: boolean;
-  /** Addresses of peers that are none are refused. */
-  readonly checksAddresses: boolean;
-  /** Each settled period adds to running totals of its home (settlement 9). */
-  readonly keepsTotals: boolean;
-  /** Others stand in for a centre that misses its turns (consensus 3.8). */
-  readonly replacesCentres: boolean;
-  /** Heralds add what nobody can know before to the draws of committees (consensus 4.5b). */
-  readonly hasHeralds: boolean;
-  /** To let an account back in takes away the end of its admission, too (consensus 1.3). */
-  readonly readmitsForGood: boolean;
-  /** The credit of a household counts for its validator while it is admitted (consensus 4.1). */
-  readonly creditEnds: boolean;
-  /** The genesis file may name one key as a centre and as a validator. */
-  readonly centresMayValidate: boolean;
-  /** A correction is bounded, and counts in the markets that settle its meter (settlement 3.5f). */
-  readonly correctsByMeter: boolean;
-  /** A period that was passed over is settled when a reading tells of energy in it. */
-  readonly settlesLate: boolean;
   /** Letters in names and reasons. */
   readonly letters: Letters;
-  /** Mechanisms and kinds of transactions that a later version brought: refused by name. */
-  readonly lacks: readonly string[];
 }
 
-/** What version 3 brought (market-metered, meters-and-grid "Meters"). */
-const OF_VERSION_3 = ['metered', 'limits', 'unbindMeter'] as const;
-/** What version 4 brought (consensus 1.2a). */
-const OF_VERSION_4 = ['nickname'] as const;
-/** What version 5 brought (consensus 3.8, 4.5, 6.2, 8.5; meters-and-grid "Meters"). */
-const OF_VERSION_5 = [
-  ...['approve', 'upgrade', 'join', 'leave', 'newKey'],
-  ...['reclaim', 'beaconKey', 'evidence', 'reinstate'],
-  ...['terms', 'closeMarket', 'verify'],
-  ...['describeMeter', 'replaceMeter', 'replaceKey', 'keepKey'],
-] as const;
-
-const VERSION_2: Rules = {
-  tolerancePer: 'home',
-  refusesIdle: true,
-  forgetsTerms: true,
-  bothDefaultedBy: 'meters',
-  continuousKeepsTypes: true,
-  checksAddresses: true,
-  keepsTotals: false,
-  replacesCentres: false,
-  hasHeralds: false,
-  readmitsForGood: false,
-  creditEnds: false,
-  centresMayValidate: false,
-  correctsByMeter: false,
-  settlesLate: false,
-  letters: 'all',
-  lacks: [...OF_VERSION_3, ...OF_VERSION_4, ...OF_VERSION_5],
-};
+const RULES_1: Rules = { tolerancePer: 'contract', bothDefaultedBy: 'penalties', letters: 'ascii' };
+const RULES_2: Rules = { tolerancePer: 'home', bothDefaultedBy: 'meters', letters: 'all' };
 
 export const RULES: { readonly [V in Version]: Rules } = {
-  1: {
-    tolerancePer: 'contract',
-    refusesIdle: false,
-    forgetsTerms: false,
-    bothDefaultedBy: 'penalties',
-    continuousKeepsTypes: false,
-    checksAddresses: false,
-    keepsTotals: false,
-    replacesCentres: false,
-    hasHeralds: false,
-    readmitsForGood: false,
-    creditEnds: false,
-    centresMayValidate: false,
-    correctsByMeter: false,
-    settlesLate: false,
-    letters: 'ascii',
-    lacks: [...OF_VERSION_3, ...OF_VERSION_4, ...OF_VERSION_5],
-  },
-  2: VERSION_2,
-  3: { ...VERSION_2, lacks: [...OF_VERSION_4, ...OF_VERSION_5] },
-  4: { ...VERSION_2, keepsTotals: true, lacks: OF_VERSION_5 },
-  5: {
-    ...VERSION_2,
-    keepsTotals: true,
-    replacesCentres: true,
-    hasHeralds: true,
-    readmitsForGood: true,
-    creditEnds: true,
-    centresMayValidate: true,
-    correctsByMeter: true,
-    settlesLate: true,
-    lacks: [],
-  },
+  1: RULES_1,
+  2: RULES_2,
+  3: RULES_2,
+  4: RULES_2,
+  5: RULES_2,
+  6: RULES_2,
 };
 
 export const isVersion = (value: number): value is Version =>

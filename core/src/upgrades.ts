@@ -4,7 +4,7 @@ import { type ChainMs, largest } from './amount.js';
 import { list, record, u32, u64, type ValueOf } from './codec/codec.js';
 import { chainMs, market } from './fields.js';
 import { MAX_MARKETS } from './limits.js';
-import { isVersion, RULES } from './rules.js';
+import { supports } from './rules.js';
 
 /** Each raises the version, so there are fewer than versions. */
 const MAX_UPGRADES = 1000;
@@ -25,7 +25,7 @@ export type Upgrades = ValueOf<typeof upgradesField>;
 /** The only leaf of its kind has no key. */
 export const UPGRADES_LEAF = { kind: 97, key: new Uint8Array(0) } as const;
 
-const keepsTotals = (version: number): boolean => !isVersion(version) || RULES[version].keepsTotals;
+const keepsTotals = (version: number): boolean => supports(version, 'keepsTotals');
 
 /**
  * From when on all delivery periods are in the running totals (settlement 9.7); 0: from the

@@ -9,7 +9,7 @@ import type { ErrorCode } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { PROOF_HEIGHTS } from '../../core/src/limits.js';
-import { isVersion, RULES } from '../../core/src/rules.js';
+import { isVersion, supports } from '../../core/src/rules.js';
 import type { Tx } from '../../core/src/tx.js';
 import type { Upgrade } from '../../core/src/upgrade.js';
 import {
@@ -76,7 +76,7 @@ export class Executor {
     const isDue = ({ height, version }: Upgrade): boolean =>
       height === parent.height + 1n && version > chain.version;
     // Validators of long ago could sign files, too: where changes are known, they alone count.
-    const byFile = RULES[chain.version].lacks.includes('upgrade') ? this.#plans : [];
+    const byFile = !supports(chain.version, 'upgrade') ? this.#plans : [];
     return [...byFile, ...this.planned()].find(isDue);
   }
 

@@ -1,7 +1,7 @@
 // Admissions that end (consensus 1.3): nobody should find out on the day. Whose validator may soon
 // be drawn no more is told 30 days before, to all of them.
 import { printAccount } from '../../core/src/ids.js';
-import { RULES } from '../../core/src/rules.js';
+import { supports } from '../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { networkOf } from '../../state/src/draw.js';
 import { ACCOUNTS, KEYS } from '../../state/src/schema.js';
@@ -34,7 +34,7 @@ export function endingSoon({ executor, signer }: VoterNeeds): readonly Ending[] 
     ...validators.map(({ id, name }) => [printAccount(id), name] as const),
   ]);
   const ownText = own && printAccount(own);
-  const credited = RULES[executor.at.chain.version].creditEnds ? validators : [];
+  const credited = supports(executor.at.chain.version, 'creditEnds') ? validators : [];
   const ids = [
     ...validators.map(({ id }) => id),
     ...credited.map(({ creditOf }) => creditOf),

@@ -10,7 +10,7 @@ import {
 } from '../../core/src/draw.js';
 import type { Hash } from '../../core/src/hash.js';
 import { FLAG_FEW_ELIGIBLE, FLAG_SMALL_SET } from '../../core/src/header.js';
-import { RULES } from '../../core/src/rules.js';
+import { supports } from '../../core/src/rules.js';
 import { beaconListRoot, setListRoot, setRootOf } from '../../core/src/validators.js';
 import { validatorsAfterNext } from './changes/set.js';
 import { greenRaise } from './certificates/share.js';
@@ -42,7 +42,7 @@ export const networkOf = (world: World): Network =>
 
 /** Validators in set order (ascending id) as a state has them at a time. */
 export function validatorsOf(world: World, chain: Chain, timeMs: bigint): readonly ValidatorView[] {
-  const { creditEnds } = RULES[chain.version];
+  const creditEnds = supports(chain.version, 'creditEnds');
   return networkOf(world).validators.map((v) => {
     const own = present(world.get(ACCOUNTS, v.id), 'a validator is an account');
     const credited = world.get(ACCOUNTS, v.creditOf) ?? own;

@@ -2,6 +2,7 @@
 // their keys are made of and what they hold. All tables: schema.ts; who reads and writes: world.ts.
 import { concatBytes, keyText, readU64be, u64be, utf8ToBytes } from '../../core/src/bytes.js';
 import { type Field, type RecordOf, u32, u64 } from '../../core/src/codec/codec.js';
+import type { Version } from '../../core/src/rules.js';
 
 export interface Entry<K, V> {
   readonly key: K;
@@ -13,6 +14,8 @@ export interface Entry<K, V> {
 export interface Table<K, V> {
   /** Number in the path of the leaf; once used it keeps its meaning. */
   readonly kind: number;
+  /** The first rules version whose blocks may write the table. */
+  readonly broughtBy: Version;
   readonly name: string;
   readonly keyBytes: (key: K) => Uint8Array;
   /** The key of a stored leaf; with a second parameter where the bytes do not say all of it. */
@@ -38,6 +41,7 @@ interface Described<K, V> extends Omit<Table<K, V>, 'name' | 'keyBytes' | 'readK
 /** Every table has its fields in one order: they are read all the time. */
 export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
   kind: of.kind,
+  broughtBy: of.broughtBy,
   name: of.name ?? of.value.name,
   keyBytes: key.keyBytes,
   readKey: key.readKey,
@@ -49,11 +53,11 @@ export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
 
 /** A kind of which there is one leaf, or none: it has no key. */
 export const single = <V>(
-  kind: number,
+  { kind, broughtBy }: Pick<AnyTable, 'kind' | 'broughtBy'>,
   name: string,
   value: Field<V>,
   about: string,
-): Table<'', V> => table({ kind, name, key: NO_KEY, value, about });
+): Table<'', V> => table({ kind, broughtBy, name, key: NO_KEY, value, about });
 
 const NO_BYTES = new Uint8Array(0);
 const NO_KEY: Key<''> = { keyBytes: () => NO_BYTES, readKey: () => '' };

@@ -2,6 +2,7 @@
 // the trading of a home has moved and what is owed for it is what its total lines say.
 import assert from 'node:assert/strict';
 import type { PeriodIndex } from '../../core/src/amount.js';
+import { supports } from '../../core/src/rules.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import type { AccountId } from '../../core/src/ids.js';
@@ -30,7 +31,7 @@ import {
 import { NOTED } from '../src/totals/tables.js';
 import type { Built } from '../src/transition.js';
 import { bondOf } from '../src/tx/locks.js';
-import { rulesOf } from '../src/versions/versions.js';
+import { findPeriodVersion } from '../src/versions/versions.js';
 import { readerOf } from '../src/world.js';
 import { TestChain } from './harness.js';
 import { linesOf, type ReadLine } from './trade.js';
@@ -126,7 +127,10 @@ export class TotalsAudit {
   private isCounted({ market, period }: ReadLine['fields']): boolean {
     const { chain } = this.chain.at;
     const config = marketOf(chain, String(market));
-    return config === undefined || rulesOf(chain, config, period as PeriodIndex).keepsTotals;
+    return (
+      config === undefined ||
+      supports(findPeriodVersion(chain, config, period as PeriodIndex), 'keepsTotals')
+    );
   }
 
   private isUntold({ type, market }: ReadLine['fields']): boolean {

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { CHAIN_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
 import { CONSENSUS_RANGES, isIdleIn, type Range } from '../../core/src/params.js';
-import { RULES, VERSIONS } from '../../core/src/rules.js';
+import { supports, VERSIONS } from '../../core/src/rules.js';
 import { readGenesis } from '../src/genesis/genesis.js';
 import { genesisState } from '../src/genesis/start.js';
 import { rootOf } from '../src/tree/tree.js';
@@ -85,10 +85,11 @@ const RELEASED: { readonly [format: number]: { readonly [M in Mechanism]?: strin
 };
 
 test('a released format makes the chains that it always made', () => {
-  assert.deepEqual(Object.keys(RELEASED).map(Number), VERSIONS, 'each format has its ids here');
-  for (const format of VERSIONS)
+  const released = VERSIONS.slice(0, -1);
+  assert.deepEqual(Object.keys(RELEASED).map(Number), released, 'each format has its ids here');
+  for (const format of released)
     for (const mechanism of CHAIN_MECHANISMS) {
-      if (RULES[format].lacks.includes(mechanism)) {
+      if (!supports(format, mechanism)) {
         assert.throws(() => readGenesis(fileOf(format, mechanism)), {
           message: `markets[0].mechanism: ${mechanism} requires format 3, not ${format}`,
         });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PeriodIndex } from '../../core/src/amount.js';
-import { NEWEST_VERSION, RULES, VERSIONS } from '../../core/src/rules.js';
+import { NEWEST_VERSION, supports, VERSIONS } from '../../core/src/rules.js';
 import { totalsSince } from '../../core/src/upgrades.js';
 import { marketOf } from '../src/chain.js';
 import { genesisState } from '../src/genesis/start.js';
@@ -12,7 +12,7 @@ import { readGenesis } from '../src/genesis/genesis.js';
 import { TOTALS } from '../src/totals/tables.js';
 import { rootOf } from '../src/tree/tree.js';
 import { UPGRADES } from '../src/versions/tables.js';
-import { chainIn, rulesOf } from '../src/versions/versions.js';
+import { chainIn, findPeriodVersion } from '../src/versions/versions.js';
 import { World } from '../src/world.js';
 import { Pairs } from './bilateral.js';
 import { CleanRun, cleanGenesis } from './clean.js';
@@ -45,9 +45,10 @@ for (const format of OLD)
     const { upgrades } = chain.at.chain;
     const spot = marketOf(chain.at.chain, 'spot');
     assert.ok(spot);
-    const rules = (period: bigint) => rulesOf(chain.at.chain, spot, period as PeriodIndex);
-    assert.deepEqual([rules(5n), rules(6n)], [RULES[format], RULES[NEWEST_VERSION]]);
-    const { keepsTotals } = RULES[format];
+    const rules = (period: bigint) =>
+      findPeriodVersion(chain.at.chain, spot, period as PeriodIndex);
+    assert.deepEqual([rules(5n), rules(6n)], [format, NEWEST_VERSION]);
+    const keepsTotals = supports(format, 'keepsTotals');
     assert.equal(totalsSince(upgrades), keepsTotals ? 0n : 6n * PERIOD);
     const totals = chain.world().entries(TOTALS).length;
     assert.equal(totals > 0, keepsTotals, 'no home has half a total');

@@ -193,7 +193,7 @@ export function parameters(): Page {
         String(range.default),
         String(range.min),
         String(range.max),
-        range.unit + (range.broughtBy === undefined ? '' : `; from format ${range.broughtBy} on`),
+        range.unit + (range.broughtBy === 1 ? '' : `; from format ${range.broughtBy} on`),
       ]),
     ),
     '`fallbackProposers` is true or false, true by default. `voteTimeoutMs` <=',

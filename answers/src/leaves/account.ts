@@ -3,7 +3,7 @@ import type { ChainMs } from '../../../core/src/amount.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { NEW_STANDING } from '../../../state/src/markets/reputation/nodes.js';
@@ -50,19 +50,17 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
 
 /** Chains of earlier versions have none: their nodes know no such leaf. */
 const nicknameOf = ({ read, chain }: Pick<Leaves, 'read' | 'chain'>, id: AccountId): string =>
-  RULES[chain.version].lacks.includes('nickname') ? '' : (read(NICKNAMES, id)?.name ?? '');
+  !supports(chain.version, 'nickname') ? '' : (read(NICKNAMES, id)?.name ?? '');
 
 /** Likewise. */
 export const factsOf = (
   { read, chain }: Pick<Leaves, 'read' | 'chain'>,
   id: AccountId,
 ): MeterFacts =>
-  RULES[chain.version].lacks.includes('describeMeter')
-    ? NO_FACTS
-    : (read(METER_FACTS, id) ?? NO_FACTS);
+  !supports(chain.version, 'describeMeter') ? NO_FACTS : (read(METER_FACTS, id) ?? NO_FACTS);
 
 function announcedKey({ read, chain, timeMs }: Leaves, id: AccountId): Profile['keyChange'] {
-  if (RULES[chain.version].lacks.includes('replaceKey')) return null;
+  if (!supports(chain.version, 'replaceKey')) return null;
   const change = keyChangeOf(read(KEY_CHANGES, id), timeMs);
   return change === undefined ? null : { untilMs: lapsesAt(change), ...change };
 }

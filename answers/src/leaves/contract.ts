@@ -3,7 +3,7 @@
 import { asHash, type Hash } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { contractIdOf, contractKeyOf } from '../../../core/src/listing.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { DISPUTES } from '../../../state/src/verification/tables.js';
 import { CONTRACTS, type Listing, LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
 import { CONTRACTS as SIGNED } from '../../../state/src/markets/reputation/tables.js';
@@ -38,8 +38,7 @@ export function contractAt(leaves: Leaves, id: Hash): Found {
   return { key, contract: found, listing: made, signed: null };
 }
 
-const canDispute = ({ version }: Leaves['chain']): boolean =>
-  !RULES[version].lacks.includes('verify');
+const canDispute = ({ version }: Leaves['chain']): boolean => supports(version, 'verify');
 
 /** Without what is on offer of it: that takes a list. */
 export function tradeOf(

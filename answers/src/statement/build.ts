@@ -7,7 +7,7 @@ import { decodeEventProof } from '../../../core/src/eventProof.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
-import { isVersion, RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { amountsBy } from '../../../core/src/totals.js';
 import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
 import type { ResultOf, RpcClient } from '../client.js';
@@ -47,7 +47,7 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const name = nickname || organisation || wish.name || '';
   const facts: Facts = { ...toldBy(parameters), account, name, span, neighbours: [] };
   const edges = edgesOf(rowsOf(span), facts.community).map((ms) => largest(ms, 0n));
-  const keepsTotals = !isVersion(version) || RULES[version].keepsTotals;
+  const keepsTotals = supports(version, 'keepsTotals');
   const isWhole = keepsTotals && (edges[0] ?? 0n) >= (await wholeSince(node, account));
   const { sums, proof } = await (isWhole ? proved : told)(node, facts, edges);
   const neighbours = wish.withNeighbours

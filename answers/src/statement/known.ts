@@ -2,7 +2,7 @@
 // so that they can be compared.
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import type { ClockOrigin } from '../../../core/src/time.js';
 import { trustedGenesis } from '../../../light/src/start.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
@@ -69,7 +69,7 @@ export function knownGenesis(genesis: Genesis, now: bigint): KnownGenesis {
   const keys = validators.map(({ publicKey }) => publicKey);
   return {
     ...{ chainId, now, community, trustingPeriodMs: consensus.trustingPeriodMs },
-    isWhole: RULES[genesis.format].keepsTotals,
+    isWhole: supports(genesis.format, 'keepsTotals'),
     genesis: trustedGenesis({ chainId, time, validators: keys }),
     markets: genesis.markets.map(({ id, periodMs, params: { retail, feedIn } }) =>
       tariffOf({ id, periodMs, retail, feedIn }, priceDecimals),

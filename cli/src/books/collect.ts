@@ -10,7 +10,7 @@ import { toldBy } from '../../../answers/src/statement/known.js';
 import { rowsOf, type Span } from '../../../answers/src/statement/span.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { isVersion, RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { amountsBy, backOf } from '../../../core/src/totals.js';
 import { accountsOf, nameOfHome } from '../allPages.js';
@@ -81,7 +81,7 @@ async function totalsOf(node: Caller, account: string, at: string[], anyMarket: 
 export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books> {
   const { parameters, span, onProgress } = wish;
   const version = Number(parameters.version);
-  if (isVersion(version) && !RULES[version].keepsTotals)
+  if (!supports(version, 'keepsTotals'))
     throw noTotals('the rules of this chain keep none: see busbar upgrade --help');
   const { community } = toldBy(parameters);
   const edges = edgesOf(rowsOf(span), community);

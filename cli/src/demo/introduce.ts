@@ -1,6 +1,6 @@
 // Homes of a local network take the names of its files, under which neighbours then see them on
 // bills and in markets.
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Parcel } from '../../../home/src/agent/outbox.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
@@ -10,7 +10,7 @@ export function introductions(
   { format, consensus, chainStartMs }: Genesis,
   nowMs: number,
 ): readonly Parcel[] {
-  if (RULES[format].lacks.includes('nickname')) return [];
+  if (!supports(format, 'nickname')) return [];
   const { maxTxWindowMs } = consensus;
   // A new chain has still to begin, and the newest block may be a little behind the clock.
   const fromMs = Math.floor(Math.max(nowMs, Number(chainStartMs)) - maxTxWindowMs / 2);

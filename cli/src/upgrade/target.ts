@@ -1,14 +1,13 @@
 // Which version of the rules a chain may move to, and by which way: from version 5 on validators
 // vote by transactions (consensus 8.5), before that they sign files (8.6a).
 import { ProtocolError } from '../../../core/src/errors.js';
-import { isVersion, NEWEST_VERSION, RULES } from '../../../core/src/rules.js';
+import { NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { wholeNumber } from '../arguments.js';
 
 const WAYS = { files: 'busbar upgrade prepare', votes: 'busbar upgrade propose' } as const;
 export type Way = keyof typeof WAYS;
 
-const wayOf = (version: number): Way =>
-  isVersion(version) && RULES[version].lacks.includes('upgrade') ? 'files' : 'votes';
+const wayOf = (version: number): Way => (!supports(version, 'upgrade') ? 'files' : 'votes');
 
 /** Throws USAGE for a way that the chain does not take, or a version that it cannot move to. */
 export function targetOf(from: number, way: Way, to: string | undefined): number {

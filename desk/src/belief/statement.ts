@@ -10,7 +10,7 @@ import { sealOf } from '../../../answers/src/statement/page.js';
 import { pageFaults } from '../../../answers/src/statement/pageFaults.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { type Json, toJson } from '../../../rpc/src/encode.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { genesisFrom } from './genesis.js';
@@ -50,7 +50,7 @@ type Wanted = Extract<StatementTask, { is: 'statement' }>;
 
 /** Older rules keep no totals: the word of the node is all that there is of a sum. */
 function toldOnly(statement: Statement, { node, home: { chain } }: StatementNeeds): Verdict {
-  if (RULES[chain.version].keepsTotals)
+  if (supports(chain.version, 'keepsTotals'))
     throw new ProtocolError('BAD_PROOF', `${node.name}: a statement without proofs`);
   return { is: 'told', value: toJson({ statement }) as Answer };
 }

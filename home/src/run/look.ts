@@ -4,7 +4,7 @@
 import { profileOf } from '../../../answers/src/leaves/account.js';
 import type { Leaves } from '../../../answers/src/read.js';
 import type { AccountId } from '../../../core/src/ids.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
 import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
@@ -66,7 +66,7 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
 
 /** The chain with its markets as they are now: since version 5 of the rules they can change. */
 const marketsIn = ({ chain, read }: Leaves): Chain =>
-  RULES[chain.version].lacks.includes('terms') ? chain : termsIn({ get: read }, chain);
+  !supports(chain.version, 'terms') ? chain : termsIn({ get: read }, chain);
 
 /** What the agent has to know of it. */
 export function ownAccount({ profile, limits }: Pick<Seen, 'profile' | 'limits'>): OwnAccount {

@@ -6,7 +6,7 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { Header } from '../../../core/src/header.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { heraldAfter, isValueOf } from '../../../state/src/beacon/herald.js';
 import { HERALD, type Herald } from '../../../state/src/beacon/tables.js';
 import type { Executor } from '../executor.js';
@@ -75,7 +75,7 @@ export class Heralds {
   #send(peer: PublicKey, told: BeaconWire): void {
     const { executor, links, pulse } = this.#needs;
     const { upgrades } = executor.at.chain;
-    const from = upgrades.find(({ to }) => RULES[to].hasHeralds)?.height ?? 0n;
+    const from = upgrades.find(({ to }) => supports(to, 'hasHeralds'))?.height ?? 0n;
     if (pulse.tipOf(peer) >= from) links.send(peer, FRAMES.beacon, encode(beaconMessage, told));
   }
 

@@ -8,7 +8,7 @@ import {
   isOwnBeaconKey,
 } from '../../../core/src/beaconKey.js';
 import { equalBytes } from '../../../core/src/bytes.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { NEXT_KEYS } from '../../../state/src/beacon/tables.js';
 import { newestValidators } from '../../../state/src/changes/set.js';
 import type { OwnTxs } from '../conduct/ownTx.js';
@@ -41,7 +41,7 @@ export function openBeaconKey(seed: Uint8Array, publicKey: PublicKey): BeaconKey
 /** A block has become final. */
 export function registerOwnKey(needs: OwnKeyNeeds): void {
   const { executor, signer, beaconKey, ownTxs, isInOrder } = needs;
-  if (beaconKey === undefined || !RULES[executor.at.chain.version].hasHeralds) return;
+  if (beaconKey === undefined || !supports(executor.at.chain.version, 'hasHeralds')) return;
   const world = executor.world();
   const own = newestValidators(world).find((v) => equalBytes(v.publicKey, signer.publicKey));
   if (own === undefined) return;

@@ -2,7 +2,7 @@
 // until the chain has judged it, by whomever it was sent.
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { Evidence } from '../../../core/src/conduct.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { refuseSubject } from '../../../state/src/centres/evidence.js';
 import type { Executor } from '../executor.js';
 import type { Mempool } from '../mempool.js';
@@ -19,7 +19,7 @@ export interface AccuseNeeds {
 /** A block has become final. */
 export function accuse({ executor, mempool, witness, ownTxs }: AccuseNeeds): void {
   const { chain, parent } = executor.at;
-  if (RULES[chain.version].lacks.includes('evidence')) return;
+  if (!supports(chain.version, 'evidence')) return;
   for (const evidence of witness.found()) {
     // Of the height under way: it counts from the next one on.
     if (evidence.height > parent.height) continue;

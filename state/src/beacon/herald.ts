@@ -1,7 +1,7 @@
 // Who adds to the beacon (consensus 4.5b), and whether what a block carries is of that validator.
 import { heraldBytes, type VerifyBeacon } from '../../../core/src/beaconKey.js';
 import { heraldIn } from '../../../core/src/draw.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Chain } from '../chain.js';
 import { type DrawnAfter, validatorsOf } from '../draw.js';
 import { World } from '../world.js';
@@ -16,7 +16,7 @@ interface Place {
 export const hasHerald = (
   { version, consensus }: Pick<Chain, 'version' | 'consensus'>,
   height: bigint,
-): boolean => RULES[version].hasHeralds && height % BigInt(consensus.beaconEvery) === 0n;
+): boolean => supports(version, 'hasHeralds') && height % BigInt(consensus.beaconEvery) === 0n;
 
 /** The herald of the height after a state, if it has one. */
 export function heraldAfter(world: World, { chain, parent }: Place): Herald | undefined {

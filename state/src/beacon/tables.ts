@@ -17,7 +17,7 @@ const heraldField = record('herald', {
 export type Herald = ValueOf<typeof heraldField>;
 
 export const HERALD = single(
-  105,
+  { kind: 105, broughtBy: 5 },
   'herald',
   heraldField,
   'Herald of the newest height that had one; the next block may carry its value.',
@@ -25,6 +25,7 @@ export const HERALD = single(
 
 export const NEXT_KEYS = table({
   kind: 106,
+  broughtBy: 5,
   key: keyIs(account),
   value: record('next beacon key', {
     beaconKey,

@@ -3,7 +3,7 @@
 // parts: what one part has removed the next does not find.
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import {
   CLOSED,
   DELIVERIES,
@@ -73,7 +73,7 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
       // A contract of it is still open, or its ratings do not count yet.
       if (world.get(DELIVERY_PERIODS, key) !== undefined) continue;
       // Before the record of the period: a part that ends here must find the rest again.
-      if (RULES[chain.version].forgetsTerms) yield* removals(world, TERMS, periodGroup(key));
+      if (supports(chain.version, 'forgetsTerms')) yield* removals(world, TERMS, periodGroup(key));
       yield* periodRemovals(world, key);
     }
     yield* emptyPeriods(world, market, now);

@@ -12,7 +12,7 @@ const missedField = record('missed turns', {
 
 /** There while the first centre misses turns. */
 export const MISSED = single(
-  108,
+  { kind: 108, broughtBy: 5 },
   'missed turns',
   missedField,
   'The centre that should have proposed first, and at how many heights in a row it did not.',
@@ -20,6 +20,7 @@ export const MISSED = single(
 
 export const STOOD_IN = table({
   kind: 109,
+  broughtBy: 5,
   key: keyIs(publicKey),
   value: record('centre that others stand in for', {
     /** none: it is back. */
@@ -36,6 +37,7 @@ export type StandIn = ValueOf<typeof STOOD_IN.value>;
 
 export const OFFENCES = table({
   kind: 110,
+  broughtBy: 5,
   key: keyIs(account),
   value: record('offences', {
     count: u32,
@@ -50,6 +52,7 @@ export type Offences = ValueOf<typeof OFFENCES.value>;
 
 export const SEATS = table({
   kind: 111,
+  broughtBy: 5,
   key: keyIs(publicKey),
   value: record('seat', {
     /** Who answers for it: after a change of keys the new one. */

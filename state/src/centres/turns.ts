@@ -4,7 +4,7 @@
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { MISSED_TURNS } from '../../../core/src/limits.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Chain } from '../chain.js';
 import { NETWORK, type Network } from '../schema.js';
 import type { World } from '../world.js';
@@ -47,7 +47,7 @@ export function noteTurn(
   chain: Chain,
   { proposer, height }: { readonly proposer: PublicKey; readonly height: bigint },
 ): void {
-  if (!RULES[chain.version].replacesCentres) return;
+  if (!supports(chain.version, 'replacesCentres')) return;
   const first = centresOf(world).present[0]?.publicKey;
   const missed = world.get(MISSED, '');
   const isMissed = first !== undefined && !equalBytes(first, proposer);

@@ -33,12 +33,14 @@ export type QueueName = ValueOf<typeof queue>;
 
 export const LABEL_METERS = table({
   kind: 70,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('labels of a meter', { openWh: i64, minted: u64 }),
   about: 'key: account of the meter. Labels it has made; Wh that wait, below 0 after a correction.',
 });
 export const QUEUES = table({
   kind: 71,
+  broughtBy: 1,
   key: keyOf({ account, queue }),
   value: record('queue of labels', {
     first: u64,
@@ -52,6 +54,7 @@ export type Queue = ValueOf<typeof QUEUES.value>;
 export type QueueKey = KeyOf<typeof QUEUES>;
 export const LABELS = table({
   kind: 72,
+  broughtBy: 1,
   key: keyOf({ account, queue, index: u64 }),
   value: record('labels', { ranges: list(rangeField, LABEL_RANGES_PER_LEAF) }),
   about: 'key: account id, queue, index. Ranges of labels of one meter and period, oldest first.',
@@ -59,6 +62,7 @@ export const LABELS = table({
 export type LabelKey = KeyOf<typeof LABELS>;
 export const OWED = table({
   kind: 73,
+  broughtBy: 1,
   key: keyOf({ seller: account, index: u64 }),
   value: record('labels owed', { buyer: account, count: u64 }),
   group: (k) => keyText(k.seller),
@@ -66,12 +70,14 @@ export const OWED = table({
 });
 export const CLEAN_PAIRS = table({
   kind: 74,
+  broughtBy: 1,
   key: keyOf({ market, seller: account, buyer: account }),
   value: record('clean energy of a pair', { openWh: i64 }),
   about: 'key: market, seller, buyer. Delivered clean Wh that are no whole kWh yet; absent: 0.',
 });
 export const CERTIFICATES = table({
   kind: 75,
+  broughtBy: 1,
   name: 'green certificate',
   key: keyIs(u64),
   value: record('certificate', {
@@ -85,6 +91,7 @@ export const CERTIFICATES = table({
 export type Certificate = ValueOf<typeof CERTIFICATES.value>;
 export const ORIGINS = table({
   kind: 76,
+  broughtBy: 1,
   name: 'origin of a certificate',
   key: keyIs(u64),
   value: record('origin', { ranges: list(rangeField, LABELS_PER_CERTIFICATE) }),
@@ -92,6 +99,7 @@ export const ORIGINS = table({
 });
 export const HOLDINGS = table({
   kind: 77,
+  broughtBy: 1,
   name: 'certificate of an account',
   key: keyOf({ owner: account, serial: u64 }),
   value: record('holding', { retired: bool }),
@@ -99,7 +107,7 @@ export const HOLDINGS = table({
   about: 'key: account id, serial. The certificates that it has, or has retired.',
 });
 export const CERTIFIED = single(
-  78,
+  { kind: 78, broughtBy: 1 },
   'certificates',
   record('certificates', { made: u64, retired: u64 }),
   'How many certificates were made (the newest serial), and how many are retired.',

@@ -15,6 +15,7 @@ import {
 } from '../../../core/src/limits.js';
 import {
   defaultOf,
+  findMarketVersion,
   hasParam,
   MARKET_PARAMS,
   type MarketConfig,
@@ -27,6 +28,7 @@ import {
 import { type MarketTerms, termsOf } from '../../../core/src/marketTerms.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
+import type { Version } from '../../../core/src/rules.js';
 import { firstOpenedAfter } from '../boundary/timing.js';
 import { isClosing, marketOf } from '../chain.js';
 import { isAuctionSound } from '../genesis/edges.js';
@@ -93,14 +95,14 @@ function isSound({ chain, world }: CheckContext, market: MarketConfig): boolean 
 }
 
 /** A new market has what a genesis file could give it, and nothing of another mechanism. */
-const isWritable = ({ mechanism, params, offsets }: MarketConfig): boolean =>
+const isWritable = ({ mechanism, params, offsets }: MarketConfig, version: Version): boolean =>
   isAuctionSound(params) &&
   OFFSETS[mechanism].every(
     ({ isIdle, default: usual }, i) => isIdle !== true || offsets[i] === BigInt(usual),
   ) &&
   PARAM_NAMES.every((name) => {
     const { isIdle } = MARKET_PARAMS[name] as Param;
-    const [value, usual] = [params[name], defaultOf(mechanism, name)];
+    const [value, usual] = [params[name], defaultOf(mechanism, name, version)];
     const isOwn = hasParam(mechanism, name) && isIdle !== true;
     return isOwn || value === usual || (Array.isArray(value) && value.length === 0);
   });
@@ -113,11 +115,12 @@ export const terms: ChangeRule<'terms'> = {
   check(context, { market: id, period, config }) {
     const { chain, timeMs } = context;
     if (config.id !== id) return 'BAD_ENCODING';
+    if (findMarketVersion(config) > chain.version) return 'NOT_SUPPORTED';
     const before = marketOf(chain, id);
     if (isClosing(chain, id)) return 'UNKNOWN_MARKET';
     if (before === undefined) {
       if (!mayOpen(config) || chain.markets.length >= MAX_MARKETS) return 'NOT_SUPPORTED';
-      if (!isWritable(config) || !isSound(context, config)) return 'PARAM_RANGE';
+      if (!isWritable(config, chain.version) || !isSound(context, config)) return 'PARAM_RANGE';
       const fromMs = period * config.periodMs;
       if (fromMs <= timeMs || isFar(fromMs, timeMs)) return 'WRONG_PERIOD';
       return refuseRoom(context, termsFrom(period, config));

@@ -8,6 +8,7 @@ import { keyIs, single, table } from '../table.js';
 const setField = record('validators', { validators: list(validatorField, MAX_VALIDATORS) });
 export const COMING = table({
   kind: 100,
+  broughtBy: 5,
   name: 'coming validators',
   key: keyIs(u64),
   value: setField,
@@ -25,14 +26,14 @@ const todayField = record('changes of validators', {
 });
 export type Today = ValueOf<typeof todayField>;
 export const TODAY = single(
-  101,
+  { kind: 101, broughtBy: 5 },
   'changes of validators',
   todayField,
   'How many validators have joined and left on the last day on which any did.',
 );
 
 export const BEFORE = single(
-  102,
+  { kind: 102, broughtBy: 5 },
   'validators before',
   setField,
   'The validators that decided the last block, where the next one has others.',

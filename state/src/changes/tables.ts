@@ -26,6 +26,7 @@ export const endOf = ({ proposedMs }: { readonly proposedMs: ChainMs }): ChainMs
 
 export const CHANGES = table({
   kind: 98,
+  broughtBy: 5,
   key: keyWith({ id: hash }, { proposedMs: chainMs }),
   value: record('change', {
     /** Kind of the transaction that proposed it, and its body. */
@@ -46,14 +47,14 @@ export type Change = ValueOf<typeof CHANGES.value>;
 export type ChangeKey = KeyOf<typeof CHANGES>;
 
 export const PLANNED = single(
-  99,
+  { kind: 99, broughtBy: 5 },
   'planned upgrade',
   record('planned upgrade', { version: u32, height: u64 }),
   'The last upgrade of the rules that the validators have approved by transactions.',
 );
 
 export const MARKET_TERMS = single(
-  MARKET_TERMS_LEAF.kind,
+  { kind: MARKET_TERMS_LEAF.kind, broughtBy: 5 },
   'terms of markets',
   allTermsField,
   'Terms of markets that changed, and from when on they hold; absent where none did.',

@@ -1,6 +1,6 @@
 // What the format of a genesis file changes in how it is read (core/rules): parameters that nothing
 // reads yet are taken and named by format 1, and refused since, so that nobody relies on them.
-import { RULES, type Version } from '../../../core/src/rules.js';
+import { supports, type Version } from '../../../core/src/rules.js';
 import type { Fields } from './fields.js';
 
 export class FormatRules {
@@ -14,7 +14,7 @@ export class FormatRules {
 
   /** For a field that is there although nothing reads it. */
   takeIdle(f: Fields, name: string): void {
-    if (RULES[this.version].refusesIdle) f.refuse(name, 'has no effect yet: remove it');
+    if (supports(this.version, 'refusesIdle')) f.refuse(name, 'has no effect yet: remove it');
     this.idle.push(f.at(name));
   }
 }

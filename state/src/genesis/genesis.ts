@@ -41,7 +41,7 @@ import {
   isPeerAddress,
   MAX_ADDRESS_CHARS,
 } from '../../../core/src/peerAddress.js';
-import { isVersion, RULES, type Version, VERSIONS } from '../../../core/src/rules.js';
+import { isVersion, RULES, supports, type Version, VERSIONS } from '../../../core/src/rules.js';
 import { checkBeside, checkMarket } from '../../../core/src/checkMarket.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
@@ -205,7 +205,7 @@ function readConsensus(top: Fields, rules: FormatRules): ConsensusParams {
   const params = { ...DEFAULT_CONSENSUS } as Record<string, number | boolean>;
   for (const [name, range] of Object.entries<Range>(CONSENSUS_RANGES)) {
     if (!given.has(name)) continue;
-    if ((range.broughtBy ?? 0) > rules.version)
+    if (range.broughtBy > rules.version)
       given.refuse(name, `requires format ${range.broughtBy}, not ${rules.version}`);
     if (isIdleIn(rules.version, range)) rules.takeIdle(given, name);
     params[name] = given.integer(name);
@@ -233,7 +233,7 @@ function readPeople(top: Fields, moneyDecimals: number, version: Version) {
     peers: top.list('peers', MAX_PEERS).map(({ value, path }) => {
       const f = new Fields(value, path, ['publicKey', 'address']);
       const address = f.text('address', undefined, MAX_ADDRESS_CHARS);
-      if (RULES[version].checksAddresses && !isPeerAddress(address))
+      if (supports(version, 'checksAddresses') && !isPeerAddress(address))
         f.refuse('address', ADDRESS_LOOKS_LIKE);
       return { publicKey: f.hex<PublicKey>('publicKey', 32), address };
     }),
@@ -250,7 +250,8 @@ function readValidator(
   path: string,
   version: Version,
 ): ValueOf<typeof validatorField> {
-  const { letters, hasHeralds } = RULES[version];
+  const { letters } = RULES[version];
+  const hasHeralds = supports(version, 'hasHeralds');
   const f = new Fields(value, path, Object.keys(validatorField.parts ?? {}));
   const isEmpty = ['beaconKey', 'beaconProof'].every((name) => f.text(name, '', 192) === '');
   if (!isEmpty && !hasHeralds)
@@ -314,7 +315,11 @@ function checkGenesis(top: Fields, g: Parts): void {
     top.refuse('validators', `more than consensus.maxValidators (${g.consensus.maxValidators})`);
   g.markets.forEach((market, i) => {
     checkMarket(market);
-    if (market.params.penalty && RULES[g.format].refusesIdle && !priceRulesHold(market.params))
+    if (
+      market.params.penalty &&
+      supports(g.format, 'refusesIdle') &&
+      !priceRulesHold(market.params)
+    )
       top.refuse(
         `markets[${i}].params.k2`,
         'k2 x (k1 + g) must not exceed 99, or many defaults would cost no penalty',
@@ -391,7 +396,7 @@ function checkKeys(top: Fields, g: Parts): void {
     const before = seen.get(toHex(publicKey));
     const at = `${place}.publicKey`;
     const isBoth = before?.startsWith('centres') === true && place.startsWith('validators');
-    if (before !== undefined && !(isBoth && RULES[g.format].centresMayValidate))
+    if (before !== undefined && !(isBoth && supports(g.format, 'centresMayValidate')))
       top.refuse(at, `duplicate key, already used by ${before}`);
     seen.set(toHex(publicKey), place);
     if (!checkKey(publicKey)) top.refuse(at, 'invalid public key (not canonical, or with torsion)');

@@ -20,7 +20,7 @@ import {
 import { MAX_MARKETS, MAX_TARIFF_BANDS } from '../../../core/src/limits.js';
 import { minuteOf, seasonOf, type TariffBand } from '../../../core/src/tariffs.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
-import { RULES, type Version, VERSIONS } from '../../../core/src/rules.js';
+import { findFirstVersion, supports, type Version } from '../../../core/src/rules.js';
 import { checkAuctionWork, readEdges } from './edges.js';
 import { Fields } from './fields.js';
 import type { FormatRules } from './formatRules.js';
@@ -70,8 +70,8 @@ export function readMarket(value: unknown, path: string, reading: MarketReading)
 function mechanismOf(f: Fields, version: Version): Mechanism {
   const name = f.text('mechanism');
   const known = CHAIN_MECHANISMS.find((mechanism) => mechanism === name);
-  if (known !== undefined && RULES[version].lacks.includes(known)) {
-    const since = VERSIONS.find((one) => !RULES[one].lacks.includes(known));
+  if (known !== undefined && !supports(version, known)) {
+    const since = findFirstVersion(known);
     return f.refuse('mechanism', `${name} requires format ${since}, not ${version}`);
   }
   return known ?? f.refuse('mechanism', `${name} is not supported in this version`);
@@ -125,8 +125,8 @@ function readParam(source: Source, name: ParamName, parts: Map<string, Fields>):
   if (!f.has(key) && def !== undefined) return def;
   if (!hasParam(mechanism, name)) return f.refuse(key, `not a parameter of ${mechanism} markets`);
   if (!f.has(key) && param.derived !== undefined) return undefined;
-  if (f.has(key) && (param.since ?? 1) > rules.version)
-    return f.refuse(key, `requires format ${param.since}, not ${rules.version}`);
+  if (f.has(key) && param.broughtBy > rules.version)
+    return f.refuse(key, `requires format ${param.broughtBy}, not ${rules.version}`);
   if (param.isIdle === true) rules.takeIdle(f, key);
   if (name === 'coefficientFloorPpm') return readFloor(f);
   const decimals = decimalsOf(param, priceDecimals);

@@ -3,7 +3,7 @@
 // the same: the period gets another deadline, as after an outage (meters-and-grid "Missing").
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { goneBy } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
 import { CLOSED, hasSubstance, type Meter, PERIODS } from '../schema.js';
@@ -22,7 +22,7 @@ export interface CountedIn {
 export function settleAfterAll({ world, chain, timeMs }: CheckContext, at: CountedIn): void {
   const { meter, market, period, isSpread } = at;
   const key = { market: market.id, period };
-  if (!RULES[chain.version].settlesLate || world.get(CLOSED, key) !== undefined) return;
+  if (!supports(chain.version, 'settlesLate') || world.get(CLOSED, key) !== undefined) return;
   if (marketOf(chain, market.id, period) === undefined || !isEnrolled(chain, meter, at)) return;
   const record = openPeriod(world, market, key);
   const isPassed = timeMs >= record.settleAtMs;

@@ -8,6 +8,7 @@ import { keyIs, table } from '../table.js';
 
 export const METER_FACTS = table({
   kind: 32,
+  broughtBy: 5,
   key: keyIs(account),
   value: record('facts of a meter', {
     keyHolder,

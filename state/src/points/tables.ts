@@ -14,19 +14,21 @@ const grantedField = record('grants', {
 export type Granted = ValueOf<typeof grantedField>;
 export type GrantCause = keyof Granted;
 export const GRANTED = single(
-  80,
+  { kind: 80, broughtBy: 1 },
   'grants',
   grantedField,
   'By cause: what pool:grants has paid, and what was due and the pool did not cover.',
 );
 export const PACKED = table({
   kind: 81,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('blocks packed', { blocks: u64 }),
   about: 'key: proposer. Final blocks of it whose grant waits for the next settlement.',
 });
 export const VERIFIED = table({
   kind: 82,
+  broughtBy: 1,
   key: keyOf({ market, period, biddingRound: u64, node: str(32) }),
   value: record('verified auction', { by: account }),
   group: (k) => `${k.market}/${k.period}`,
@@ -37,6 +39,7 @@ export type TaskKey = KeyOf<typeof VERIFIED>;
 
 export const POINT_OFFERS = table({
   kind: 83,
+  broughtBy: 1,
   key: keyWith({ id: hash }, { seller: account }),
   value: record('points on offer', {
     seller: account,
@@ -59,6 +62,7 @@ export type OfferKey = KeyOf<typeof POINT_OFFERS>;
 const ENDS_EVERY_MS = 900_000n;
 export const OFFER_ENDS = table({
   kind: 84,
+  broughtBy: 1,
   name: 'end of an offer of points',
   key: keyOf({ endMs: chainMs, id: hash }),
   value: record('end of an offer', { seller: account }),

@@ -30,6 +30,7 @@ import { keyIs, keyOf, single, table } from '../table.js';
 
 export const ACCOUNTS = table({
   kind: 1,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('account', {
     publicKey,
@@ -54,6 +55,7 @@ export type Account = ValueOf<typeof ACCOUNTS.value>;
 
 export const BALANCES = table({
   kind: 2,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('balance', { available: i64, locked: u64, arrears: u64 }),
   about: 'key: account id. Available, locked, sum of arrears (money units).',
@@ -61,10 +63,16 @@ export const BALANCES = table({
 export type Balance = ValueOf<typeof BALANCES.value>;
 
 const supply = record('supply', { issued: u64, redeemed: u64, nextArrear: u64 });
-export const SUPPLY = single(3, 'supply', supply, 'Points issued and redeemed.');
+export const SUPPLY = single(
+  { kind: 3, broughtBy: 1 },
+  'supply',
+  supply,
+  'Points issued and redeemed.',
+);
 
 export const KEYS = table({
   kind: 7,
+  broughtBy: 1,
   name: 'key',
   key: keyIs(publicKey),
   value: record('key owner', { account }),
@@ -73,6 +81,7 @@ export const KEYS = table({
 
 export const KEY_CHANGES = table({
   kind: 33,
+  broughtBy: 5,
   key: keyIs(account),
   value: record('announced key', {
     publicKey,
@@ -86,6 +95,7 @@ export type KeyChange = ValueOf<typeof KEY_CHANGES.value>;
 
 export const METERS = table({
   kind: 10,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('meter', {
     participant: account,
@@ -107,6 +117,7 @@ export type Meter = ValueOf<typeof METERS.value>;
 
 export const METER_NUMBERS = table({
   kind: 11,
+  broughtBy: 1,
   name: 'meter number',
   key: keyIs(str(12)),
   value: record('meter of number', { account }),
@@ -115,6 +126,7 @@ export const METER_NUMBERS = table({
 
 export const REGISTERS = table({
   kind: 12,
+  broughtBy: 1,
   key: keyOf({ meter: account, endMs: chainMs }),
   value: record('registers', {
     importWh: energyWh,
@@ -131,6 +143,7 @@ export type Registers = ValueOf<typeof REGISTERS.value>;
 
 export const RECENT = table({
   kind: 13,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('recent imports', { importsWh: list(energyWh, 96) }),
   about: 'key: meter. Imports of its last 96 valid periods, for substitutes.',
@@ -139,6 +152,7 @@ export const RECENT = table({
 export const arrearGroup = (debtor: AccountId): string => keyText(debtor);
 export const ARREARS = table({
   kind: 21,
+  broughtBy: 1,
   key: keyOf({ debtor: account, number: u64 }),
   value: record('arrear', { debtor: account, creditor: account, amount: money, market, period }),
   group: (k) => arrearGroup(k.debtor),
@@ -147,6 +161,7 @@ export const ARREARS = table({
 
 export const ENROLLED = table({
   kind: 23,
+  broughtBy: 1,
   name: 'enrolled meters',
   key: keyIs(market),
   value: record('enrolled', { meters: u32 }),
@@ -155,6 +170,7 @@ export const ENROLLED = table({
 
 export const CREDITS = table({
   kind: 26,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('credit counters', {
     D: u32,
@@ -170,12 +186,14 @@ export type Credits = ValueOf<typeof CREDITS.value>;
 const nickname = label(MAX_NICKNAME_BYTES);
 export const NICKNAMES = table({
   kind: 30,
+  broughtBy: 4,
   key: keyIs(account),
   value: record('nickname', { name: nickname }),
   about: 'key: account id. The name that a home chose for its neighbours.',
 });
 export const NICKNAMED = table({
   kind: 31,
+  broughtBy: 4,
   name: 'home of a nickname',
   key: { keyBytes: utf8ToBytes, readKey: (_, { name }) => name },
   value: record('home of nickname', { account, name: nickname }),

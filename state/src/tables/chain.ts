@@ -22,10 +22,20 @@ const cursor = record('cursor', {
   unfinished: bool,
 });
 export type CursorRecord = ValueOf<typeof cursor>;
-export const CURSOR = single(4, 'cursor', cursor, 'The last boundary step taken.');
+export const CURSOR = single(
+  { kind: 4, broughtBy: 1 },
+  'cursor',
+  cursor,
+  'The last boundary step taken.',
+);
 
 const history = record('history', { count: u64, peaks: list(hash, 64) });
-export const HISTORY = single(5, 'history', history, 'Peaks over the header hashes 1..h-1.');
+export const HISTORY = single(
+  { kind: 5, broughtBy: 1 },
+  'history',
+  history,
+  'Peaks over the header hashes 1..h-1.',
+);
 
 export const validatorField = record('validator', {
   id: account,
@@ -41,10 +51,16 @@ const network = record('network', {
   validators: list(validatorField, 1000),
 });
 export type Network = ValueOf<typeof network>;
-export const NETWORK = single(6, 'network', network, 'Centres in order; validators by id.');
+export const NETWORK = single(
+  { kind: 6, broughtBy: 1 },
+  'network',
+  network,
+  'Centres in order; validators by id.',
+);
 
 export const MARKETS = table({
   kind: 8,
+  broughtBy: 1,
   name: 'market',
   key: keyIs(market),
   value: marketField,
@@ -54,6 +70,7 @@ export const MARKETS = table({
 /** 14 was one leaf for each id. */
 export const REPLAY = table({
   kind: 85,
+  broughtBy: 1,
   name: 'transaction ids',
   key: keyWith({ height: u64 }, { lastMs: chainMs }),
   value: record('ids of a block', {

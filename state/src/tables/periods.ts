@@ -32,6 +32,7 @@ const tradeKey = keyOf({ market, period, index: u64 });
 
 export const PERIODS = table({
   kind: 15,
+  broughtBy: 1,
   key: periodKey,
   value: record('period', {
     sealed: u32,
@@ -58,6 +59,7 @@ export const periodGroup = (k: PeriodKey): string => `${k.market}/${k.period}`;
 
 export const ORDERS = table({
   kind: 16,
+  broughtBy: 1,
   key: accountKey,
   value: record('order', {
     id: hash,
@@ -79,6 +81,7 @@ export type OrderKey = KeyOf<typeof ORDERS>;
 
 export const TRADES = table({
   kind: 17,
+  broughtBy: 1,
   key: tradeKey,
   value: record('trade', {
     seller: account,
@@ -96,6 +99,7 @@ export type TradeKey = KeyOf<typeof TRADES>;
 
 export const POSITIONS = table({
   kind: 18,
+  broughtBy: 1,
   key: accountKey,
   value: record('position', {
     side,
@@ -115,6 +119,7 @@ export type Position = ValueOf<typeof POSITIONS.value>;
 
 export const SETTLEMENTS = table({
   kind: 19,
+  broughtBy: 1,
   key: accountKey,
   value: record('settlement', {
     side: optional(side),
@@ -146,6 +151,7 @@ export type Settlement = ValueOf<typeof SETTLEMENTS.value>;
 
 export const SETTLING = table({
   kind: 20,
+  broughtBy: 1,
   key: periodKey,
   value: record('settling', {
     barrier: u32,
@@ -164,6 +170,7 @@ export type Settling = ValueOf<typeof SETTLING.value>;
 
 export const CLOSED = table({
   kind: 22,
+  broughtBy: 1,
   name: 'closed period',
   key: periodKey,
   value: PERIODS.value,
@@ -193,6 +200,7 @@ const openOrderField = record('open order', {
 export type OpenOrder = ValueOf<typeof openOrderField>;
 export const BOOK = table({
   kind: 24,
+  broughtBy: 1,
   key: accountKey,
   value: record('open orders', { orders: list(openOrderField, MAX_ORDERS_OF_ACCOUNT) }),
   group: periodGroup,
@@ -201,6 +209,7 @@ export const BOOK = table({
 
 export const REFERENCES = table({
   kind: 25,
+  broughtBy: 1,
   key: keyOf({ market, period, type: str(32) }),
   value: record('references', { askMax: optional(u64), bidMin: optional(u64) }),
   group: periodGroup,
@@ -209,6 +218,7 @@ export const REFERENCES = table({
 
 export const DELIVERIES = table({
   kind: 27,
+  broughtBy: 1,
   key: tradeKey,
   value: record('delivery', {
     deliveredWh: energyWh,
@@ -229,6 +239,7 @@ export type Delivery = ValueOf<typeof DELIVERIES.value>;
 
 export const CORRECTIONS = table({
   kind: 28,
+  broughtBy: 1,
   key: keyOf({ market, period, meter: account }),
   value: record('correction', { reason: label(64) }),
   about: 'key: market, period, meter. A settled period that waits to be settled again.',
@@ -237,6 +248,7 @@ export type CorrectionKey = KeyOf<typeof CORRECTIONS>;
 
 export const OLD_SETTLEMENTS = table({
   kind: 29,
+  broughtBy: 1,
   name: 'settlement before a correction',
   key: keyOf({ market, period, version: u64, account }),
   value: SETTLEMENTS.value,

@@ -12,6 +12,7 @@ const amounts = (name: string, each: Field<bigint>): Field<Amounts> =>
 
 export const TOTALS = table({
   kind: 95,
+  broughtBy: 4,
   key: keyOf({ market, account }),
   value: record('totals', {
     /** The newest one in them. */
@@ -34,6 +35,7 @@ export type TotalsKey = KeyOf<typeof TOTALS>;
 export const notedGroup = (k: TotalsKey): string => k.market + keyText(k.account);
 export const NOTED = table({
   kind: 96,
+  broughtBy: 4,
   name: 'noted for totals',
   key: keyOf({ market, account, period }),
   value: amounts('noted', i64),

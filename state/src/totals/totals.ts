@@ -3,13 +3,14 @@
 // settlement is noted until the settlement of its period, so that two lines that follow each other
 // differ by the whole bill of one period.
 import { largest, least, MAX_AMOUNT } from '../../../core/src/amount.js';
+import { supports } from '../../../core/src/rules.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
 import { type Amounts, amountsBy, TOTAL_NAMES } from '../../../core/src/totals.js';
 import { marketOf } from '../chain.js';
 import type { Ledger } from '../ledger/ledger.js';
 import type { OrderKey, PeriodKey, Position, Settlement } from '../schema.js';
-import { rulesOf } from '../versions/versions.js';
+import { findPeriodVersion } from '../versions/versions.js';
 import { NOTED, notedGroup, TOTALS, type TotalsKey, type TotalsRecord } from './tables.js';
 
 /** By field; what is taken back is negative. */
@@ -21,7 +22,10 @@ const plus = (a: Amounts, b: Changes): Amounts => amountsBy((name) => a[name] + 
 
 /** After an upgrade totals begin with a period that has all of its money in them. */
 const keeps = ({ chain }: Ledger, { market, period }: PeriodKey): boolean =>
-  rulesOf(chain, present(marketOf(chain, market), 'a period is of a market'), period).keepsTotals;
+  supports(
+    findPeriodVersion(chain, present(marketOf(chain, market), 'a period is of a market'), period),
+    'keepsTotals',
+  );
 
 /** For the next line of a home whose period is still to be settled, or is being corrected. */
 export function note(ledger: Ledger, { market, period, account }: OrderKey, of: Changes): void {

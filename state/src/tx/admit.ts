@@ -2,7 +2,7 @@
 import type { ChainMs } from '../../../core/src/amount.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import { isTextOf } from '../../../core/src/codec/text.js';
-import { RULES } from '../../../core/src/rules.js';
+import { RULES, supports } from '../../../core/src/rules.js';
 import { checkKey } from '../../../core/src/ed25519.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { type Account, ACCOUNTS, BALANCES, CREDITS, KEYS } from '../schema.js';
@@ -75,7 +75,7 @@ export const readmit: TxRule<'readmit'> = (context, { body }) => {
   if (!isCentre(context)) return 'NOT_ALLOWED';
   const account = accountOf(context, body.account);
   if (account === undefined) return 'UNKNOWN_ACCOUNT';
-  const { readmitsForGood } = RULES[chain.version];
+  const readmitsForGood = supports(chain.version, 'readmitsForGood');
   const hasEnd = readmitsForGood && account.expiresMs !== 0n;
   if (account.status === 'active' && !hasEnd) return 'ALREADY_ADMITTED';
   const counters = world.get(CREDITS, body.account);

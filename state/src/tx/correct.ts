@@ -6,7 +6,7 @@ import type { ChainMs, PeriodIndex, WattHour } from '../../../core/src/amount.js
 import { isTextOf } from '../../../core/src/codec/text.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { RULES } from '../../../core/src/rules.js';
+import { RULES, supports } from '../../../core/src/rules.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
 import {
@@ -65,7 +65,7 @@ function sidesOf(
   { meter, named }: { readonly meter: Meter; readonly named: MarketConfig },
   endMs: bigint,
 ): readonly Side[] {
-  const others = RULES[chain.version].correctsByMeter
+  const others = supports(chain.version, 'correctsByMeter')
     ? chain.markets.filter(({ id }) => id !== named.id)
     : [];
   const settles = ({ market, period }: Side): boolean =>
@@ -126,7 +126,7 @@ export const correct: TxRule<'correct'> = (context, tx) => {
   // At the first moment of the chain none has ended.
   if (body.endMs < market.periodMs) return 'READING_PERIOD';
   const isHuge = body.importWh > MAX_COUNTED_WH || body.exportWh > MAX_COUNTED_WH;
-  if (isHuge && RULES[chain.version].correctsByMeter) return 'AMOUNT_RANGE';
+  if (isHuge && supports(chain.version, 'correctsByMeter')) return 'AMOUNT_RANGE';
   const sides = sidesOf(context, { meter, named: market }, body.endMs);
   const refusal = checkNeighbours(context, tx, sides);
   if (refusal !== undefined) return refusal;

@@ -3,7 +3,7 @@
 import type { ChainMs } from '../../../core/src/amount.js';
 import { type VerifyBeacon, verifyBeacon } from '../../../core/src/beaconKey.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
-import { RULES as VERSIONED } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
 import { beaconKey } from '../beacon/keys.js';
 import type { Chain } from '../chain.js';
@@ -149,7 +149,7 @@ const GOES_ON: ReadonlySet<TxKind> = new Set([
 export function judgeTx(env: TxEnv, tx: Tx): ErrorCode | ((ledger: Ledger, place: bigint) => void) {
   const { world, chain, timeMs } = env;
   const { maxTxWindowMs, maxTxBytes } = chain.consensus;
-  if (VERSIONED[chain.version].lacks.includes(tx.kind)) return 'NOT_SUPPORTED';
+  if (!supports(chain.version, tx.kind)) return 'NOT_SUPPORTED';
   if (tx.bytes.length > maxTxBytes) return 'TOO_LARGE';
   if (tx.validUntil < tx.validFrom) return 'EXPIRED';
   if (tx.validUntil - tx.validFrom > BigInt(maxTxWindowMs)) return 'WINDOW_TOO_LONG';

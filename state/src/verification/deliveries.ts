@@ -2,6 +2,7 @@
 // was settled says what each contract of it came to. Who is right is drawn more often and pays less
 // for a default; who is wrong or silent is drawn less often.
 import type { ChainMs } from '../../../core/src/amount.js';
+import { supports } from '../../../core/src/rules.js';
 import { present } from '../../../core/src/assert.js';
 import { concatBytes, equalBytes, u64be, utf8ToBytes } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
@@ -17,7 +18,7 @@ import { recordVote } from '../markets/bilateral/record.js';
 import { grant } from '../points/grants.js';
 import { DELIVERIES, OLD_SETTLEMENTS, type PeriodKey, periodGroup } from '../schema.js';
 import type { TxRule } from '../tx/context.js';
-import { rulesOf } from '../versions/versions.js';
+import { findPeriodVersion } from '../versions/versions.js';
 import type { World } from '../world.js';
 import { VERIFYING } from './tables.js';
 
@@ -44,7 +45,7 @@ export function beginVerifying({ world, chain, market, due, timeMs }: MarketStep
   const { period } = due;
   const key = { market: market.id, period };
   const { credit, payment } = market.params;
-  if (rulesOf(chain, market, period).lacks.includes('verify')) return;
+  if (!supports(findPeriodVersion(chain, market, period), 'verify')) return;
   if (!credit || payment !== 'delivered') return;
   if (world.entries(DELIVERIES, periodGroup(key)).length === 0) return;
   const endMs = (timeMs + ANSWER_PERIODS * market.periodMs) as ChainMs;

@@ -5,7 +5,7 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { contractKeyOf } from '../../../core/src/listing.js';
-import { RULES } from '../../../core/src/rules.js';
+import { supports } from '../../../core/src/rules.js';
 import { marketOf } from '../chain.js';
 import { DELIVERIES, type PeriodKey, periodGroup, type TradeKey, TRADES } from '../schema.js';
 import { type CheckContext, isCentre, type TxRule } from '../tx/context.js';
@@ -56,7 +56,7 @@ const byMarket =
   <K extends Kind>(signed: TxRule<K>, settled: TxRule<K>): TxRule<K> =>
   (context, tx) => {
     const { chain } = context;
-    const isKnown = !RULES[chain.version].lacks.includes('verify');
+    const isKnown = supports(chain.version, 'verify');
     const market = marketOf(chain, tx.body.market);
     const isOther = market !== undefined && market.mechanism !== 'reputation';
     const isSettled = isKnown && isOther && market.params.payment === 'delivered';

@@ -8,6 +8,7 @@ import { keyOf, table } from '../table.js';
 const ballot = record('ballot on deliveries', { validator: account, right: bool });
 export const VERIFYING = table({
   kind: 113,
+  broughtBy: 5,
   key: keyOf({ market, period }),
   value: record('deliveries under verification', {
     /** Of all deliveries as they were settled. */
@@ -22,6 +23,7 @@ export const VERIFYING = table({
 
 export const DISPUTES = table({
   kind: 114,
+  broughtBy: 5,
   key: keyOf({ market, period, index: u64 }),
   value: record('dispute', { by: account, atMs: chainMs }),
   group: (k) => `${k.market}/${k.period}`,

@@ -4,7 +4,7 @@ import { UPGRADES_LEAF, upgradesField } from '../../../core/src/upgrades.js';
 import { single } from '../table.js';
 
 export const UPGRADES = single(
-  UPGRADES_LEAF.kind,
+  { kind: UPGRADES_LEAF.kind, broughtBy: 2 },
   'upgrades',
   upgradesField,
   'When the rules changed, from which version to which; absent where they never did.',

@@ -11,12 +11,20 @@ import { MARKET_TERMS } from '../changes/tables.js';
 import type { World } from '../world.js';
 import { UPGRADES } from './tables.js';
 
-/** Rules by which a delivery period is traded, settled and corrected. */
-export function rulesOf(chain: Chain, market: MarketConfig, period: PeriodIndex): Rules {
+/** The rules version under which a delivery period is traded, settled and corrected. */
+export function findPeriodVersion(
+  chain: Chain,
+  market: MarketConfig,
+  period: PeriodIndex,
+): Version {
   const startMs = period * market.periodMs;
   const next = chain.upgrades.find((one) => startMs < startIn(one, market.id));
-  return RULES[next?.from ?? chain.version];
+  return next?.from ?? chain.version;
 }
+
+/** Rules by which a delivery period is traded, settled and corrected. */
+export const rulesOf = (chain: Chain, market: MarketConfig, period: PeriodIndex): Rules =>
+  RULES[findPeriodVersion(chain, market, period)];
 
 /** A market that an upgrade does not name was opened after it: all of its periods are newer. */
 const startIn = ({ markets }: Upgraded, id: string): bigint =>

@@ -1,7 +1,7 @@
 // Are we better together? The part of our energy that came from neighbours, what it saved all homes
 // together, and who checks the books. Sums alone: nobody's own figures are shown to another.
 import { useState } from 'preact/hooks';
-import { isVersion, RULES } from '../../../../core/src/rules.js';
+import { supports } from '../../../../core/src/rules.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
@@ -60,7 +60,7 @@ function Over({ span, todayMs }: OverProps) {
 function NoSums({ homes }: { readonly homes: number }) {
   const version = Number(useTold('chain_parameters', {}, 0).value?.value.version);
   const { few, none, oldRules } = communityWords();
-  const isOld = isVersion(version) && !RULES[version].keepsTotals;
+  const isOld = !supports(version, 'keepsTotals');
   return <p class="quiet">{isOld ? oldRules : homes === 0 ? none : few}</p>;
 }
 

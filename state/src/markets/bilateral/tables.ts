@@ -31,6 +31,7 @@ import { keyIs, keyOf, keyWith, table } from '../../table.js';
 export const offerGroup = (owner: AccountId): string => keyText(owner);
 export const OFFERS = table({
   kind: 50,
+  broughtBy: 1,
   key: keyOf({ account, id: hash }),
   value: record('offer', {
     market,
@@ -53,6 +54,7 @@ const ballotField = record('ballot', {
 });
 export const LISTINGS = table({
   kind: 51,
+  broughtBy: 1,
   key: keyWith({ id: hash }, { startMs: u64 }),
   value: record('listing', {
     ...listingFields,
@@ -79,6 +81,7 @@ export type Listing = ValueOf<typeof LISTINGS.value>;
 
 export const CONTRACTS = table({
   kind: 52,
+  broughtBy: 1,
   key: keyOf({ market, period, index: u64 }),
   value: record('contract', {
     /** Which contracts are served before which (settlement 5.2). */
@@ -97,6 +100,7 @@ export type ContractOrigin = ValueOf<typeof CONTRACTS.value>;
 
 export const LISTED = table({
   kind: 53,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('open listings', { listings: u32 }),
   about: 'key: account id. How many listings of it are neither contract nor at their end.',
@@ -105,6 +109,7 @@ export const LISTED = table({
 export const rightGroup = (k: TradeKey): string => `${periodGroup(k)}/${k.index}`;
 export const RIGHTS = table({
   kind: 54,
+  broughtBy: 1,
   key: keyWith({ id: hash }, { market, period, index: u64 }),
   value: record('right on offer', {
     market,
@@ -122,6 +127,7 @@ export type Right = ValueOf<typeof RIGHTS.value>;
 
 export const DUTIES = table({
   kind: 55,
+  broughtBy: 1,
   key: keyIs(market),
   value: record('order of validators', {
     period,

@@ -25,6 +25,7 @@ export type DatedTerms = ValueOf<typeof termsField>;
 
 export const LIMITS = table({
   kind: 90,
+  broughtBy: 3,
   key: keyOf({ market, account }),
   value: record('limits', {
     /** Oldest first; the last ones hold until they are replaced. */
@@ -36,6 +37,7 @@ export type LimitsKey = KeyOf<typeof LIMITS>;
 
 export const SHARES = table({
   kind: 91,
+  broughtBy: 3,
   name: 'shared energy',
   key: keyOf({ market, period, index: u64 }),
   value: record('share', { seller: account, buyer: account, energyWh }),

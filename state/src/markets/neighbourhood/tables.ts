@@ -29,6 +29,7 @@ export const MAX_FORECASTS = 8;
 
 export const REQUESTS = table({
   kind: 60,
+  broughtBy: 1,
   key: keyOf({ market, period, account }),
   value: record('request', {
     /** Of the transaction that sealed it. */
@@ -53,6 +54,7 @@ export type SealedRequest = ValueOf<typeof REQUESTS.value>;
 
 export const FLEXES = table({
   kind: 61,
+  broughtBy: 1,
   key: keyOf({ market, period, account }),
   value: record('flexible energy', {
     id: hash,
@@ -74,6 +76,7 @@ export type Flex = ValueOf<typeof FLEXES.value>;
 
 export const TERMS = table({
   kind: 62,
+  broughtBy: 1,
   key: keyOf({ market, period, id: hash }),
   value: record('interval contract', {
     /** Place in the order of matching: the index of its trade. */
@@ -99,6 +102,7 @@ export type TermsKey = KeyOf<typeof TERMS>;
 
 export const CONDUCT = table({
   kind: 63,
+  broughtBy: 1,
   key: keyOf({ market, account }),
   value: record('conduct', {
     /** UTC day of the information tokens that were spent. */

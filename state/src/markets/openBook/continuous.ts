@@ -1,6 +1,7 @@
 // The continuous market on the chain (market-uniform "continuous"): an order trades in the block
 // that contains it, with the best resting orders at their prices; what rests at the gate goes back.
 import type { WattHour } from '../../../../core/src/amount.js';
+import { supports } from '../../../../core/src/rules.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
 import { present } from '../../../../core/src/assert.js';
 import { matchArrival } from '../../../../market/src/continuous/arrival.js';
@@ -10,7 +11,7 @@ import type { MarketStep, StepResult } from '../../boundary/step.js';
 import { byTrades } from '../../settlement/trades.js';
 import { openLockOf, releaseLock } from '../../tx/locks.js';
 import { changePeriod } from '../../tx/orders.js';
-import { rulesOf } from '../../versions/versions.js';
+import { findPeriodVersion } from '../../versions/versions.js';
 import { moveRight } from '../bilateral/rights.js';
 import {
   type BookAt,
@@ -32,7 +33,8 @@ function crossing(at: BookAt, { order }: BookOrder): readonly BookOrder[] {
   const sells = order.side === 'sell';
   const better = (a: OpenOrder, b: OpenOrder): number =>
     a.price === b.price ? 0 : a.price < b.price === !sells ? -1 : 1;
-  const keepsTypes = rulesOf(at.ledger.chain, at.market, at.key.period).continuousKeepsTypes;
+  const version = findPeriodVersion(at.ledger.chain, at.market, at.key.period);
+  const keepsTypes = supports(version, 'continuousKeepsTypes');
   return bookOf(at.world, at.key)
     .filter(({ order: o }) => o.side !== order.side && (o.type === order.type || !keepsTypes))
     .filter(({ order: o }) => (sells ? o.price >= order.price : o.price <= order.price))

@@ -35,6 +35,7 @@ export const sealGroup = (k: RoundKey): string => `${periodGroup(k)}/${k.bidding
 
 export const SEALS = table({
   kind: 40,
+  broughtBy: 1,
   key: keyOf({ market, period, biddingRound: u32, account }),
   value: record('sealed quote', {
     /** Of the transaction. */
@@ -51,6 +52,7 @@ export type SealKey = KeyOf<typeof SEALS>;
 
 export const QUOTES = table({
   kind: 41,
+  broughtBy: 1,
   key: keyOf({ market, period, account }),
   value: record('quote', {
     /** Of the transaction that sealed what stands; before that, of the first bid. */
@@ -110,6 +112,7 @@ const CONTRACT_STATES = [
 
 export const CONTRACTS = table({
   kind: 42,
+  broughtBy: 1,
   key: keyWith({ id: hash }, { market, period }),
   value: record('contract of reputation', {
     market,
@@ -154,6 +157,7 @@ export type ContractKey = KeyOf<typeof CONTRACTS>;
 
 export const BIDDINGS = table({
   kind: 43,
+  broughtBy: 1,
   key: keyOf({ market, period, biddingRound: u32 }),
   value: record('bidding round', {
     void: bool,
@@ -172,6 +176,7 @@ export type RoundKey = KeyOf<typeof BIDDINGS>;
 
 export const DELIVERY_PERIODS = table({
   kind: 44,
+  broughtBy: 1,
   key: keyOf({ market, period }),
   value: record('period of contracts', {
     /** Contracts so far. */
@@ -195,6 +200,7 @@ export type DeliveryPeriod = ValueOf<typeof DELIVERY_PERIODS.value>;
 
 export const STANDINGS = table({
   kind: 45,
+  broughtBy: 1,
   key: keyOf({ market, account }),
   value: record('standing', {
     /** Ppm. */
@@ -219,6 +225,7 @@ export type Standing = ValueOf<typeof STANDINGS.value>;
 
 export const PRICES = table({
   kind: 46,
+  broughtBy: 1,
   key: keyIs(market),
   value: record('prices of reputation', {
     /** Lowest deal of the last closed period, as a sum of two quotes. */
@@ -236,6 +243,7 @@ export type Prices = ValueOf<typeof PRICES.value>;
 
 export const GRID_DATA = table({
   kind: 47,
+  broughtBy: 1,
   key: keyOf({ market, period }),
   value: record('grid data', {
     baseWh: list(i64, MAX_FEEDER_LINES),
@@ -262,7 +270,7 @@ export const feederLineField = record('line of the feeder', {
 });
 export type FeederLine = ValueOf<typeof feederLineField>;
 export const FEEDER = single(
-  48,
+  { kind: 48, broughtBy: 1 },
   'feeder',
   record('feeder', { lines: list(feederLineField, MAX_FEEDER_LINES) }),
   'Lines of the grid, as genesis gives them.',
@@ -270,6 +278,7 @@ export const FEEDER = single(
 
 export const REGISTERED = table({
   kind: 49,
+  broughtBy: 1,
   key: keyIs(account),
   value: record('registration', { place: u64 }),
   about: 'key: account id. When it was registered, where a market of reputation ranks by it.',
