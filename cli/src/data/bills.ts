@@ -1,6 +1,7 @@
 // What the homes of a file would have paid over all its days: with the grid alone, sharing by
 // coefficients, and in a metered market with the usual price and terms.
 import { middlePrice } from '../../../core/src/markets.js';
+import { sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { shareDay, shareMetered, type Tariffs } from '../demo/sharing.js';
@@ -85,10 +86,9 @@ function wholeDay(data: Data, day: number, fill: Fill | undefined): Profiles | u
 function billsOf(profiles: Profiles, tariffs: Tariffs & { readonly price: bigint }) {
   const coefficients = shareDay(profiles, tariffs);
   const metered = shareMetered(profiles, tariffs);
-  const homes = profiles.homes.map(({ importWh, exportWh }, i): Bills => {
-    const sum = (values: readonly bigint[]): bigint => values.reduce((a, b) => a + b, 0n);
+  const homes = profiles.homes.map((home, i): Bills => {
     return {
-      gridOnly: sum(importWh) * tariffs.retail - sum(exportWh) * tariffs.feedIn,
+      gridOnly: -sumGridOnlyIncome(home, () => tariffs),
       ...(coefficients.bills[i] ?? { static: 0n, dynamic: 0n }),
       metered: metered.bills[i] ?? 0n,
     };

@@ -1,6 +1,7 @@
 // The summary of a run: energy against the physical bound, bills against the grid alone, rewards,
 // and what the chain did; and the checks that say whether the run was right. Pure.
 import { sumOf } from '../../../core/src/amount.js';
+import { sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
@@ -225,7 +226,7 @@ function homeLine(
   index: number,
   selfSufficient: number,
 ): Omit<HomeLine, 'shared'> {
-  const { profiles, accounts, collected, retail, feedIn } = input;
+  const { profiles, accounts, collected } = input;
   const profile = profiles.homes[index];
   const account = accounts[index] ?? '';
   const all = input.periods.flatMap((period) => newsOf(input, period)?.trades ?? []);
@@ -260,7 +261,7 @@ function homeLine(
     soldWh: isMetered ? settledWh('sell') : energyOf(sold),
     bestPeriod: bestOf(collected.settled, account),
     bill: energyBill + grid - reward - conduct + forfeited,
-    gridOnly: importWh * retail - exportWh * feedIn,
+    gridOnly: profile === undefined ? 0n : -sumGridOnlyIncome(profile, () => input),
     reward,
     forfeited,
     selfSufficiency: selfSufficient,

@@ -1,6 +1,7 @@
 // What each settled period came to for the home, and what it would have been with the grid alone.
 // The lines are proven; sums of days are made here.
 import type { Leaves } from '../../../answers/src/read.js';
+import { computeGridOnly } from '../../../core/src/gridOnly.js';
 import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -44,7 +45,6 @@ export function billedIn(
   const line = read(SETTLEMENTS, key);
   const position = read(POSITIONS, key);
   if (line === undefined) return undefined;
-  const { feedIn, retail } = market.params;
   const moneyOf = (of: typeof line): bigint => netOf(billOf(market, of, position));
   const isCorrected = line.quality === 'corrected';
   const first = isCorrected ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
@@ -55,7 +55,7 @@ export function billedIn(
   return {
     startMs: Number(period * market.periodMs),
     money: moneyOf(line) - bond,
-    gridOnly: line.exportWh * feedIn - line.importWh * retail,
+    gridOnly: computeGridOnly(market.params, line).income,
     soldWh: line.side === 'sell' ? line.tradedWh : 0n,
     boughtWh: line.side === 'buy' ? line.tradedWh : 0n,
     importWh: line.importWh,

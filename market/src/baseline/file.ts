@@ -2,6 +2,7 @@
 // sale is what a member feeds in, what is wanted is what it takes. The field `sharing` of the file:
 // {"price": "0.10", "coefficients": "equal" | "power" | {"ACCOUNT": "0.25", ...}}.
 import { type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
+import { computeGridOnly } from '../../../core/src/gridOnly.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { Side } from '../../../core/src/tx.js';
 import { type FileBook, readBook } from '../file/book.js';
@@ -126,8 +127,8 @@ export function sumsOf({ members, params, tariffs }: Community, shares: readonly
     welfare: printMinimal(welfare, scale.priceDecimals + ENERGY_DECIMALS),
     buyersPay: money((member, share) => paidOf(member, share, tariffs)),
     sellersGet: money((member, share) => earnedOf(member, share, tariffs)),
-    gridOnlyBuyersPay: money(({ importWh }) => importWh * tariffs.retail),
-    gridOnlySellersGet: money(({ exportWh }) => exportWh * tariffs.feedIn),
+    gridOnlyBuyersPay: money((member) => computeGridOnly(tariffs, member).charge),
+    gridOnlySellersGet: money((member) => computeGridOnly(tariffs, member).credit),
   };
 }
 

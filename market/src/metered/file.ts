@@ -8,6 +8,7 @@ import {
   type Price,
   type WattHour,
 } from '../../../core/src/amount.js';
+import { computeGridOnly } from '../../../core/src/gridOnly.js';
 import { assert, present } from '../../../core/src/assert.js';
 import { middlePrice } from '../../../core/src/markets.js';
 import type { FileOrder } from '../file/clearOrders.js';
@@ -200,14 +201,14 @@ export interface MeteredReport {
 /** Settles a document whose mechanism is "metered". */
 export function settleMeteredDocument(document: Fields): MeteredReport {
   const { params, prices, homes, matchedWh, pairs } = shareFile(document);
-  const { feedIn, retail, scale } = params;
+  const { scale } = params;
   const lines = homes.map((home, i) => {
     const matched = present(matchedWh[i], 'a part per home');
     const { charge, credit } = restWithGrid({ netWh: home.netWh, matchedWh: matched }, params);
     const fees = matched < 0n ? -matched * prices.wheeling : 0n;
     const energyMoney = matched * prices.price;
     const gridMoney = credit - charge;
-    const gridOnly = home.exportWh * feedIn - home.importWh * retail;
+    const gridOnly = computeGridOnly(params, home).income;
     return { home, matched, energyMoney, fees, gridMoney, gridOnly };
   });
   const sum = (of: (line: (typeof lines)[number]) => bigint): bigint =>

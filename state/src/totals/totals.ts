@@ -4,6 +4,7 @@
 // differ by the whole bill of one period.
 import { largest, least, MAX_AMOUNT } from '../../../core/src/amount.js';
 import { supports } from '../../../core/src/rules.js';
+import { computeGridOnly } from '../../../core/src/gridOnly.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
 import { type Amounts, amountsBy, TOTAL_NAMES } from '../../../core/src/totals.js';
@@ -81,6 +82,7 @@ export function billOf({ params }: MarketConfig, line: Settlement, position?: Po
   const paid = params.payment === 'contract' ? position : undefined;
   const traded = paid?.tradedWh ?? 0n;
   const trades = (isSold ? 1n : -1n) * (paid?.amount ?? 0n) + line.energyMoney;
+  const gridOnly = computeGridOnly(params, line);
   return {
     importWh: line.importWh,
     exportWh: line.exportWh,
@@ -96,8 +98,8 @@ export function billOf({ params }: MarketConfig, line: Settlement, position?: Po
     penaltyShare: line.penaltyShare,
     fees: line.fees,
     forfeited: 0n,
-    gridOnlyCharge: line.importWh * params.retail,
-    gridOnlyCredit: line.exportWh * params.feedIn,
+    gridOnlyCharge: gridOnly.charge,
+    gridOnlyCredit: gridOnly.credit,
   };
 }
 

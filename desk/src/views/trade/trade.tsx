@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Lead } from '../../kit/lead.js';
+import { computeGridOnly } from '../../../../core/src/gridOnly.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
@@ -63,7 +64,9 @@ function sumOf(line: Entry, steps: readonly Step[], params: Params): SumOf {
   const of = (name: string): number => numberOf(line, name);
   const traded = params.payment === 'contract' ? tradedMoney(steps) : of('energyMoney');
   const conduct = of('penaltyShare') - of('penalty') - of('fees') + of('reward');
-  const gridOnly = of('exportWh') * Number(params.feedIn) - of('importWh') * Number(params.retail);
+  const terms = { retail: BigInt(String(params.retail)), feedIn: BigInt(String(params.feedIn)) };
+  const counted = { importWh: BigInt(of('importWh')), exportWh: BigInt(of('exportWh')) };
+  const gridOnly = Number(computeGridOnly(terms, counted).income);
   return { total: traded + of('gridCredit') - of('gridCharge') + conduct, gridOnly };
 }
 
