@@ -38,8 +38,11 @@ const change = z.object({
   proposed: integer('when, chain ms'),
   until: integer('when it lapses if it is not decided by then, chain ms'),
   status: z
-    .enum(['open', 'accepted', 'refused', 'called off'])
-    .describe('called off: other terms for the same market were approved first'),
+    .enum(['open', 'accepted', 'refused', 'called off', 'withdrawn'])
+    .describe(
+      'called off: other terms for the same market were approved first; withdrawn: by its ' +
+        'proposer, from version 6 of the rules on',
+    ),
   rivals: list(hash('of another one')).describe(
     'open changes that are called off if this one is approved first',
   ),

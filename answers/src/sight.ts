@@ -70,6 +70,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   unbindMeter: 'meter',
   nickname: 'public',
   approve: 'public',
+  withdrawProposal: 'public',
   upgrade: 'public',
   join: 'public',
   leave: 'public',

@@ -54,6 +54,7 @@ const COMMANDS = {
   validator: () => import('./commands/validator.js'),
   verify: () => import('./commands/verify.js'),
   watch: () => import('./commands/watch.js'),
+  withdraw: () => import('./commands/withdraw.js'),
 } as const;
 
 /** The files for a first word: one where it names one, else all (help, other words, mistakes). */

@@ -6,6 +6,7 @@ import { person, testGenesis } from '../../state/test/harness.js';
 import { allNamesIn } from '../../answers/src/changeWords.js';
 import * as approve from '../src/commands/approve.js';
 import * as changes from '../src/commands/changes.js';
+import * as withdraw from '../src/commands/withdraw.js';
 import { TestNode } from './testNode.js';
 
 const VALIDATORS = ['v1', 'v2', 'v3', 'v4'].map((name) => ({
@@ -64,4 +65,27 @@ test('a centre that validates has the name of the validator; rules know both', a
   assert.match(out, /proposed by oak, .*\n {2}for: oak\n/);
   const namesOf = allNamesIn(view.world(), view.chain.chainId);
   assert.deepEqual(namesOf(view.test.id(person('centre'))), ['oak', 'centre']);
+});
+
+test('a proposer withdraws a proposal by command, and the list says so', async (t) => {
+  const genesis = testGenesis(['ann'], { validators: VALIDATORS });
+  const modules = [changes, approve, withdraw];
+  const node = await TestNode.start({ genesis, modules, keys: ['v1', 'v2'] });
+  t.after(() => node.stop());
+  node.view.block(1000n);
+  const body = { market: '', version: 7, height: 100n };
+  const proposal = node.view.test.tx(person('v1'), 'upgrade', body);
+  node.view.block(2000n, [proposal]);
+  const signed = (name: string) => [
+    toHex(proposal.id).slice(0, 8),
+    '--key',
+    node.file(`${name}.json`),
+  ];
+  const other = await node.run(['withdraw', ...signed('v2'), '--dir', node.dir]);
+  assert.equal(other.code, 'NOT_ALLOWED');
+  assert.match(other.message, /only its proposer, v1, can withdraw/);
+  assert.equal((await node.json('withdraw', ...signed('v1'))).change, toHex(proposal.id));
+  const { out } = await node.run(['changes', '--all', '--dir', node.dir]);
+  assert.match(out, /withdrawn in block \d+/);
+  assert.equal(await node.refused('approve', ...signed('v2'), '--yes'), 'UNKNOWN_CHANGE');
 });

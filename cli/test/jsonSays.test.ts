@@ -89,6 +89,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',
   'approve',
+  'withdraw',
   'sim market',
   'account replace-key',
 ]);

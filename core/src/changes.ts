@@ -32,6 +32,12 @@ export const CHANGE_BODIES = records({
     /** false: against it. Until it is decided a validator may vote again. */
     yes: bool,
   },
+  /** The proposer takes back a proposal that is still open (consensus 8.5h). */
+  withdrawProposal: {
+    market,
+    /** Id of the transaction that proposed it. */
+    change: hash,
+  },
   upgrade: {
     market,
     /** Of the rules. */

@@ -76,7 +76,7 @@ const FEATURES = {
     ],
   },
   6: {
-    kinds: [],
+    kinds: ['withdrawProposal'],
     rules: [],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -134,6 +134,19 @@ export const approve: TxRule<'approve'> = (context, { body, sender }) => {
   return refusal ?? ((at) => keep(at, body.change, next));
 };
 
+/** Ends an open proposal at its proposer's request, whatever the votes so far (consensus 8.5h). */
+export const withdrawProposal: TxRule<'withdrawProposal'> = (context, { body, sender }) => {
+  const { world, timeMs } = context;
+  const change = changeOf(world, body.change);
+  if (change === undefined) return 'UNKNOWN_CHANGE';
+  if (!equalBytes(change.proposer, sender)) return 'NOT_ALLOWED';
+  if (change.status !== 'open' || timeMs >= endOf(change)) return 'CHANGE_ENDED';
+  return () => {
+    const key = { id: body.change, proposedMs: change.proposedMs };
+    world.set(CHANGES, key, { ...change, status: 'withdrawn', height: heightIn(world) });
+  };
+};
+
 /** Changes whose time is over, grouped by quarter hours up to `group`. */
 export function* endedChanges(world: World, group: bigint): Iterable<() => void> {
   for (const old of world.oldGroups(CHANGES, group))

@@ -36,7 +36,7 @@ export const CHANGES = table({
     proposedMs: chainMs,
     /** Of validators, in the order in which they came. */
     votes: list(record('vote on a change', { validator: account, yes: bool }), MAX_VALIDATORS),
-    status: oneOf('open', 'accepted', 'refused', 'called off'),
+    status: oneOf('open', 'accepted', 'refused', 'called off', 'withdrawn'),
     /** Of the block that decided it; 0: none has. */
     height: u64,
   }),

@@ -24,7 +24,7 @@ import { choose } from '../markets/reputation/choose.js';
 import { curtail, gridData } from '../markets/reputation/gridCompany.js';
 import { confirm, dispute, rate, resolve } from '../markets/reputation/receipt.js';
 import { sign } from '../markets/reputation/sign.js';
-import { approve, proposing } from '../changes/change.js';
+import { approve, proposing, withdrawProposal } from '../changes/change.js';
 import { evidence } from '../centres/evidence.js';
 import { reclaim } from '../centres/reclaim.js';
 import { admit, readmit, suspend } from './admit.js';
@@ -92,6 +92,7 @@ const RULES: Rules = {
   unbindMeter,
   nickname,
   approve,
+  withdrawProposal,
   upgrade: proposing('upgrade'),
   join: proposing('join'),
   leave: proposing('leave'),
@@ -137,6 +138,7 @@ const GOES_ON: ReadonlySet<TxKind> = new Set([
   'rate',
   'releasePoints',
   'approve',
+  'withdrawProposal',
   'verify',
   // Else a centre would suspend first, and replace the key then.
   'keepKey',

@@ -1,0 +1,42 @@
+// `busbar withdraw`: the proposer takes back a governance proposal that is still open
+// (consensus 8.5h).
+import type { Command } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
+import { idOf } from '../arguments.js';
+import { changesOf, changeThatIs } from '../changeList.js';
+import { openNode } from '../proposal.js';
+import { needKind } from '../rulesOfChain.js';
+import { submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+
+const HELP = `
+The key that made the proposal signs; on the machine of its node --config or --dir finds it. The
+votes cast so far are void. A proposal that is already approved cannot be withdrawn.
+
+Examples:
+  $ busbar changes --config node.toml
+  $ busbar withdraw 3f2a9c01 --config node.toml`;
+
+export function register(program: Command): void {
+  withSubmit(program.command('withdraw'))
+    .description('withdraw a proposal that you made and that is still open')
+    .argument('<id>', 'the proposal: the beginning of its id is enough')
+    .addHelpText('after', HELP)
+    .action(withdraw);
+}
+
+async function withdraw(id: string, options: SubmitOptions): Promise<void> {
+  const actor = await openNode(options);
+  needKind(actor, 'withdrawProposal');
+  const proposal = changeThatIs(await changesOf(actor.client, { open: true }), id);
+  const { account, name } = proposal.proposer;
+  if (account !== printAccount(actor.account))
+    throw new ProtocolError(
+      'NOT_ALLOWED',
+      `only its proposer, ${name ?? account}, can withdraw this proposal; a validator can vote ` +
+        `against it: busbar approve ${id} --against`,
+    );
+  const body = { market: '', change: idOf(proposal.id) };
+  const about = { change: proposal.id, about: proposal.about };
+  await submitAndPrint(actor, { kind: 'withdrawProposal', body, about }, options);
+}
