@@ -77,7 +77,16 @@ const FEATURES = {
   },
   6: {
     kinds: ['withdrawProposal'],
-    rules: [],
+    rules: [
+      // A correction renews every contract whose delivery it changes (settlement 3.5a).
+      'renewsChangedContracts',
+      // Debts that form a cycle are set off against each other (settlement 3.2a).
+      'setsOffDebts',
+      // Grants for blocks and admissions follow the parameters in force (market-reputation 1.11).
+      'grantsByTermsInForce',
+      // A buyer's lock follows its quotes for round 2 (market-two-round 4.12).
+      'coversAdjustedQuotes',
+    ],
   },
 } as const satisfies Record<Version, Features<string>>;
 
