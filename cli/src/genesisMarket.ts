@@ -71,6 +71,18 @@ export function marketJson(id: string, o: MarketOptions): object {
   };
 }
 
+/** Throws NOT_SUPPORTED if that version of the rules would ignore `price` because of `tariffs`. */
+export function refuseIgnoredPrice({ param = [] }: MarketOptions, version: number): void {
+  const { broughtBy } = MARKET_PARAMS.fixedPrice;
+  const isGiven = (wanted: string): boolean => param.some(([name]) => name === wanted);
+  if (version >= broughtBy || !isGiven('price') || !isGiven('tariffs')) return;
+  throw new ProtocolError(
+    'NOT_SUPPORTED',
+    `price: version ${version} of the rules cannot keep a chosen price beside tariffs; that ` +
+      `needs version ${broughtBy}. Leave price out to use the middle of each band`,
+  );
+}
+
 const namesOf = (module: boolean): readonly string[] =>
   PARAM_NAMES.map((name) => MARKET_PARAMS[name] as Param)
     .filter((param) => (param.module ?? false) === module)

@@ -1,11 +1,21 @@
 // What all proposals to the validators have in common (consensus 8.5): the key of the node that the
 // options name signs, and who proposes learns what has to happen next.
+import type { Command } from 'commander';
+import { ProtocolError } from '../../core/src/errors.js';
 import { printAccount } from '../../core/src/ids.js';
 import type { TxKind } from '../../core/src/tx.js';
 import { SHOWN_DIGITS } from './changeList.js';
+import { confirmed } from './keystore.js';
 import { centreKeyIn, ownNode } from './ownNode.js';
-import { printDiagnostic } from './print.js';
-import { type Actor, type NewTx, openActor, submitAndPrint, type SubmitOptions } from './submit.js';
+import { printDiagnostic, printJson, printLine } from './print.js';
+import {
+  type Actor,
+  type NewTx,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+  withSubmit,
+} from './submit.js';
 
 /** To act as the node that the options name; in the folder of a network, as its centre. */
 export function openNode(options: SubmitOptions): Promise<Actor> {
@@ -24,6 +34,41 @@ export async function propose<K extends TxKind>(
   const { validators } = await actor.client.call('chain_validators', {});
   const own = validators.some((one) => one.id === printAccount(actor.account)) ? 1n : 0n;
   printDiagnostic(nextText(BigInt(quorum) - own, id));
+}
+
+export interface PreviewOptions extends SubmitOptions {
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
+
+export const withPreview = (command: Command): Command =>
+  withSubmit(command)
+    .option('--dry-run', 'show what would change, and send nothing')
+    .option('--yes', 'do not ask before sending');
+
+/**
+ * Shows a proposal for a market before it is sent. Only a person at a terminal is asked: a script
+ * without one, or with --json or --yes, sends it at once.
+ */
+export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
+  actor: Actor,
+  tx: NewTx<K>,
+  options: PreviewOptions,
+): Promise<void> {
+  const preview = { market: tx.body.market, period: String(tx.body.period), ...tx.about };
+  const lines = Object.entries(preview).map(([name, value]) => `${name} ${value}`);
+  if (options.dryRun === true) {
+    if (options.json === true) return printJson({ status: 'not sent', ...preview });
+    for (const line of ['not sent', ...lines]) printLine(line);
+    return;
+  }
+  if (options.json !== true) {
+    printDiagnostic('Proposing:');
+    for (const line of lines) printDiagnostic(`  ${line}`);
+    if (options.yes !== true && (await confirmed('Type yes to send it: ')) === false)
+      throw new ProtocolError('USAGE', 'nothing was sent: answer yes, or use --yes');
+  }
+  await propose(actor, tx, options);
 }
 
 /** A validator approves what it proposes. */

@@ -21,7 +21,7 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
   t.after(() => node.stop());
   node.view.block(1000n);
   const { test: chain } = node.view;
-  const proposal = chain.tx(person('v1'), 'upgrade', { market: '', version: 6, height: 100n });
+  const proposal = chain.tx(person('v1'), 'upgrade', { market: '', version: 7, height: 100n });
   node.view.block(2000n, [proposal]);
   const id = toHex(proposal.id);
   const ask = async (...args: string[]) => {
@@ -30,7 +30,7 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
     return out;
   };
   const list = await ask('changes');
-  assert.match(list, /version 6 of its rules from height 100 on/);
+  assert.match(list, /version 7 of its rules from height 100 on/);
   assert.match(list, /for: v1\n/);
   assert.match(list, /takes 2 more approvals before .*; not voted: v\d, v\d, v\d/);
 
@@ -59,7 +59,7 @@ test('a centre that validates has the name of the validator; rules know both', a
   t.after(() => node.stop());
   const { view } = node;
   view.block(1000n);
-  const body = { market: '', version: 6, height: 100n };
+  const body = { market: '', version: 7, height: 100n };
   view.block(2000n, [view.test.tx(person('centre'), 'upgrade', body)]);
   const { out } = await node.run(['changes', '--all', '--dir', node.dir]);
   assert.match(out, /proposed by oak, .*\n {2}for: oak\n/);

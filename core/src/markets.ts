@@ -306,6 +306,10 @@ export const MARKET_PARAMS = {
     utcOffset: param('word', 'utcOffset', '+00:00'),
     summerTime: param('word', 'summerTime', 'none', { words: SUMMER_TIMES }),
   }),
+  ...assignVersion(6, {
+    // With `tariffs`: `price` applies in every band, in place of the middle of each.
+    fixedPrice: param('flag', 'fixedPrice', false, { of: ['metered'] }),
+  }),
 } as const satisfies Record<string, Param>;
 
 export type ParamName = keyof typeof MARKET_PARAMS;
@@ -423,6 +427,7 @@ const METERED_NAMES: ReadonlySet<ParamName> = new Set([
   'grantVerification',
   'grantBlock',
   'price',
+  'fixedPrice',
   'tariffs',
   'utcOffset',
   'summerTime',
@@ -470,9 +475,9 @@ export function pricedAt(market: MarketConfig, startMs: bigint): MarketConfig {
   return { ...market, params: { ...params, price: priceIn(market, params) } };
 }
 
-/** Neighbours meet half way wherever the grid's prices are: one price would suit few bands. */
+/** The price between neighbours in a band: its middle, unless `fixedPrice` is on. */
 const priceIn = ({ mechanism }: MarketConfig, params: MarketParams): bigint =>
-  mechanism === 'metered' ? middlePrice(params) : params.price;
+  mechanism === 'metered' && !params.fixedPrice ? middlePrice(params) : params.price;
 
 /** The market in each of its bands, or as it is. */
 export const everyPrice = (market: MarketConfig): readonly MarketConfig[] =>

@@ -13,6 +13,7 @@ import {
   consensusJson,
   integerIn,
   marketJson,
+  refuseIgnoredPrice,
   type MarketOptions,
   setting,
   type Settings,
@@ -153,6 +154,7 @@ function create(file: string, o: NewOptions): void {
     pools: { reward: o.reward, grants: o.grants },
     markets: [marketJson(o.market, o)],
   };
+  refuseIgnoredPrice(o, Number(json.format));
   addPeer(json, centre, o.centreAddress);
   if (standby !== undefined) addPeer(json, standby, o.standbyAddress);
   writeSound(file, json, true);

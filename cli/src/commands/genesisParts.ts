@@ -13,7 +13,12 @@ import {
   say,
   withFile,
 } from '../genesisFile.js';
-import { type MarketOptions, marketJson, withMarket } from '../genesisMarket.js';
+import {
+  type MarketOptions,
+  marketJson,
+  refuseIgnoredPrice,
+  withMarket,
+} from '../genesisMarket.js';
 import { readKeyInfo } from '../keyInfo.js';
 import type { JsonOption } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
@@ -78,7 +83,10 @@ export function registerParts(genesis: Command): void {
     .description('add another market')
     .requiredOption('--id <id>', 'market id: a-z, 0-9, -')
     .action((file: string, o: MarketOptions & JsonOption & { readonly id: string }) =>
-      change(file, o, (json) => add(json, 'markets', marketJson(o.id, o))),
+      change(file, o, (json) => {
+        refuseIgnoredPrice(o, Number(json.format));
+        add(json, 'markets', marketJson(o.id, o));
+      }),
     );
   withFile(genesis.command('add-line'))
     .description('add a line to the feeder, starting at the transformer')

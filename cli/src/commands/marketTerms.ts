@@ -4,12 +4,7 @@ import type { Command } from 'commander';
 import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { checkMarket } from '../../../core/src/checkMarket.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import {
-  type MarketConfig,
-  MARKET_PARAMS,
-  middlePrice,
-  PARAM_NAMES,
-} from '../../../core/src/markets.js';
+import { type MarketConfig, MARKET_PARAMS, PARAM_NAMES } from '../../../core/src/markets.js';
 import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { firstFreeMs } from '../../../state/src/changes/markets.js';
@@ -19,19 +14,24 @@ import type { ResultOf } from '../../../answers/src/client.js';
 import { differencesOf } from '../../../state/src/changes/differences.js';
 import { timeText } from '../changeList.js';
 import { isDated } from '../data/stamp.js';
-import { marketJson, type MarketOptions, setting } from '../genesisMarket.js';
+import { marketJson, type MarketOptions, refuseIgnoredPrice, setting } from '../genesisMarket.js';
 import { configOf } from '../marketConfig.js';
 import type { MarketView } from '../marketNow.js';
-import { openNode, propose as proposeTo } from '../proposal.js';
-import { chainNow, type Actor, type SubmitOptions, withSubmit } from '../submit.js';
+import { choosePrice, MIDDLE } from '../neighbourPrice.js';
+import { openNode, previewAndPropose, type PreviewOptions, withPreview } from '../proposal.js';
+import { chainNow, type Actor } from '../submit.js';
 
 /** Validators vote by hand, and people want to know before it happens. */
 const NOTICE_MS = 7n * CHAIN_DAY_MS;
 
 const PROPOSE_HELP = `
-What is not named stays as it is. Periods that are open for trade keep their terms. A centre or a
+What is not named stays as it is. In a metered market, a price that was half way between the grid's
+prices stays half way; --param price=middle returns to that from a chosen price. Periods that are
+open for trade keep their terms.
+
+The command shows the changes first, and on a terminal asks before it sends them. A centre or a
 validator proposes; on its machine --config or --dir finds its key. The validators decide: busbar
-changes shows their votes, and busbar approve is one.
+changes shows their votes, busbar approve is one, and busbar withdraw takes the proposal back.
 
 Examples:
   $ busbar market propose spot --param retail=0.32 --from 2027-01-01 --dir ./net
@@ -45,14 +45,14 @@ Homes have to move to another market first: busbar meter enrol.
 Example:
   $ busbar market close street --dir ./net`;
 
-interface ProposeOptions extends SubmitOptions, Omit<MarketOptions, 'feedIn' | 'retail'> {
+interface ProposeOptions extends PreviewOptions, Omit<MarketOptions, 'feedIn' | 'retail'> {
   readonly feedIn?: string;
   readonly retail?: string;
   readonly from?: string;
 }
 
 export function registerTerms(market: Command): void {
-  withSubmit(market.command('propose'))
+  withPreview(market.command('propose'))
     .description('propose other terms for a market, or a new market, to the validators')
     .argument('<market>', 'id of the market; one that the chain does not have is opened')
     .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
@@ -65,7 +65,7 @@ export function registerTerms(market: Command): void {
     .option('--offset <name=ms>', 'phase of a new market; can be repeated', setting('--offset'))
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
-  withSubmit(market.command('close'))
+  withPreview(market.command('close'))
     .description('propose to the validators to close an empty market')
     .argument('<market>', 'id of the market')
     .option('--from <time>', 'first delivery period without it; default: in seven days')
@@ -86,10 +86,10 @@ async function propose(id: string, options: ProposeOptions): Promise<void> {
   const about = aboutOf(actor, { before, config, period });
   if (about.changes === '')
     throw new ProtocolError('USAGE', `nothing would change: ${id} has these terms already`);
-  await proposeTo(actor, { kind: 'terms', body, about }, options);
+  await previewAndPropose(actor, { kind: 'terms', body, about }, options);
 }
 
-async function close(id: string, options: SubmitOptions & { from?: string }): Promise<void> {
+async function close(id: string, options: PreviewOptions & { from?: string }): Promise<void> {
   const actor = await openNode(options);
   const { markets } = await actor.client.call('market_list', {});
   const found = newestOf(markets.find((one) => one.id === id));
@@ -98,7 +98,9 @@ async function close(id: string, options: SubmitOptions & { from?: string }): Pr
     after: found.newestMs,
     from: options.from,
   });
-  await proposeTo(actor, { kind: 'closeMarket', body: { market: id, period } }, options);
+  const about = { closes: timeText(String(period * BigInt(found.periodMs))) };
+  const body = { market: id, period };
+  await previewAndPropose(actor, { kind: 'closeMarket', body, about }, options);
 }
 
 type Listed = ResultOf<'market_list'>['markets'][number];
@@ -136,6 +138,7 @@ function opened(actor: Actor, id: string, options: ProposeOptions): MarketConfig
       'USAGE',
       `the chain has no market ${id}; a new one needs --feed-in and --retail`,
     );
+  refuseIgnoredPrice({ ...options, feedIn, retail }, Number(actor.parameters.version));
   return readAs(actor, marketJson(id, { ...options, feedIn, retail }));
 }
 
@@ -153,15 +156,22 @@ function changed(actor: Actor, view: MarketView, options: ProposeOptions): Marke
   if (given.length === 0) throw new ProtocolError('USAGE', 'nothing to change: give --param');
   const { mechanism } = own;
   const usual = { feedIn: '0', retail: '0', mechanism };
-  const read = readAs(actor, marketJson(own.id, { ...usual, param: given }));
+  const isMiddle = ([file, value]: readonly [string, string]): boolean =>
+    mechanism === 'metered' && file === 'price' && value === MIDDLE;
+  const values = given.filter((one) => !isMiddle(one));
+  const read = readAs(actor, marketJson(own.id, { ...usual, param: values }));
   const named = PARAM_NAMES.filter((name) =>
-    given.some(([file]) => MARKET_PARAMS[name].file === file),
+    values.some(([file]) => MARKET_PARAMS[name].file === file),
   );
   const params = { ...own.params, ...Object.fromEntries(named.map((n) => [n, read.params[n]])) };
-  // Half way between the grid's prices, unless somebody names a price.
-  const price =
-    mechanism === 'metered' && !named.includes('price') ? middlePrice(params) : params.price;
-  return { ...own, params: { ...params, price } };
+  if (mechanism !== 'metered') return { ...own, params };
+  const request = {
+    named,
+    wantsMiddle: given.some(isMiddle),
+    version: Number(actor.parameters.version),
+    priceDecimals: actor.scale.price,
+  };
+  return { ...own, params: { ...params, ...choosePrice(own.params, params, request) } };
 }
 
 async function firstPeriod(

@@ -17,7 +17,7 @@ import { assert } from '../../../core/src/assert.js';
 import { type Fields, refuse } from './document.js';
 
 /** A file is about one period, and has the prices of that. */
-const BY_TIME: readonly string[] = ['tariffs', 'utcOffset', 'summerTime'];
+const BY_TIME: readonly string[] = ['tariffs', 'utcOffset', 'summerTime', 'fixedPrice'];
 /** What files have beside the parameters of a chain. */
 const OWN = `periodMs commitment interval lines baseFlow floorPrice history amountBasis
   penaltySharing subsidy`;

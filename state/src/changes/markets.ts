@@ -44,6 +44,7 @@ const CHANGING_KINDS: readonly string[] = ['price', 'money', 'ratio', 'energy', 
 const CHANGING: readonly ParamName[] = [
   'utcOffset',
   'summerTime',
+  'fixedPrice',
   'compensationPeriods',
   'deductionMax',
   'suspendBelow',

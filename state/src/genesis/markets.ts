@@ -99,9 +99,16 @@ function readParams(source: Source): MarketParams {
   const parts = new Map<string, Fields>();
   const values = PARAM_NAMES.map((name) => [name, readParam(source, name, parts)]);
   const params = Object.fromEntries(values) as unknown as MarketParams;
-  return (params.price as bigint | undefined) === undefined
-    ? { ...params, price: middlePrice(params) }
-    : params;
+  if ((params.price as bigint | undefined) === undefined)
+    return { ...params, price: middlePrice(params) };
+  // Older formats ignore a `price` beside `tariffs`, and their files must keep their chain ids.
+  const { given, rules } = source;
+  const isFixed =
+    given.has('price') &&
+    params.tariffs.length > 0 &&
+    !given.has('fixedPrice') &&
+    rules.version >= MARKET_PARAMS.fixedPrice.broughtBy;
+  return isFixed ? { ...params, fixedPrice: true } : params;
 }
 
 /** Fields of an object among the parameters ("wheeling"), with every name that it may have. */
