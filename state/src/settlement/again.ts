@@ -1,10 +1,12 @@
 // What a correction changes (settlement 3.5): the contracts of one meter with its new registers and
-// the old ones of everybody else, the grid, the home's own reward. Differences are booked as they
-// are found; each touched line gets a new version. When that happens: correct.ts.
+// the old ones of everybody else, the replacements that depend on them, the grid, the home's own
+// reward. Differences are booked as they are found; each touched line gets a new version. When that
+// happens: correct.ts.
 import { money, type Money, NO_MONEY, PPM, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { supports } from '../../../core/src/rules.js';
 import { type Allocation, allocate } from '../../../market/src/settle/allocate.js';
 import { type Defaults, defaultsOf } from '../../../market/src/settle/defaults.js';
 import { halfCost } from '../../../market/src/settle/rules.js';
@@ -26,7 +28,7 @@ import { lineOf, orderKey } from './homes.js';
 import type { Judged, Judging } from './judge.js';
 import { declaredOf, dueReward } from './rewards.js';
 import { note } from '../totals/totals.js';
-import { rulesOf } from '../versions/versions.js';
+import { findPeriodVersion, rulesOf } from '../versions/versions.js';
 import type { MarketStep } from '../boundary/step.js';
 
 export interface MeteredWh {
@@ -72,8 +74,9 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   const atFirst = allocateAgain(firstLines, byMeters).defaults;
   const own = contracts.filter((one) => isParty(one, account));
   const touched = new Map<string, AccountId>([[keyText(account), account]]);
+  const renewed = selectRenewed(step, account, { contracts, allocations, lines });
   contracts.forEach((one, i) => {
-    if (!isParty(one, account)) return;
+    if (!renewed.has(one)) return;
     contractAgain(step, one, {
       next: present(allocations[i], 'an allocation each'),
       failed: present(defaults[i], 'a judgement each'),
@@ -86,8 +89,9 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   });
   const changed = lineIn(lines, account);
   Object.assign(changed, rewardAgain(step, account, { line: changed, own }));
-  for (const id of touched.values())
-    keep(step, id, withGrid(step, lineIn(lines, id), usedBy(step, id, contracts)));
+  const used = sumUsed(contracts, (one) => readDeliveredWh(step, one));
+  for (const [name, id] of touched)
+    keep(step, id, withGrid(step, lineIn(lines, id), used.get(name) ?? UNUSED));
   return contracts.length + touched.size;
 }
 
@@ -108,19 +112,68 @@ function allocateAgain(lines: Lines, { contracts, rules }: Judging): ServedAgain
   return { allocations, defaults: defaultsOf(served, allocations, rules) };
 }
 
-/** What the contracts of a home used of its registers, as they are now. */
-function usedBy(
-  { world }: MarketStep,
+const readDeliveredWh = ({ world }: MarketStep, { at }: Judged): bigint =>
+  world.get(DELIVERIES, at)?.deliveredWh ?? 0n;
+
+const computeDeliveredWh = ({ isRefunded }: Judged, { deliveredWh }: Allocation): bigint =>
+  isRefunded === true ? 0n : deliveredWh;
+
+interface Reallocated {
+  readonly contracts: readonly Judged[];
+  readonly allocations: readonly Allocation[];
+  readonly lines: Lines;
+}
+
+/**
+ * Selects the contracts that a correction settles again: those of the corrected home, and every
+ * other one whose delivery changes (settlement 3.5a).
+ *
+ * Versions before 6 renew only the home's own contracts. That can leave a party with more energy
+ * delivered than metered, and its negative grid bill cannot be encoded. No chain holds such a
+ * block, so in that case they renew the other contracts too.
+ */
+function selectRenewed(
+  step: MarketStep,
   account: AccountId,
+  { contracts, allocations, lines }: Reallocated,
+): ReadonlySet<Judged> {
+  const computeNextWh = (contract: Judged, index: number): bigint =>
+    computeDeliveredWh(contract, present(allocations[index], 'an allocation each'));
+  const own = new Set(contracts.filter((contract) => isParty(contract, account)));
+  const changed = contracts.filter(
+    (contract, index) => computeNextWh(contract, index) !== readDeliveredWh(step, contract),
+  );
+  const all = new Set([...own, ...changed]);
+  const version = findPeriodVersion(step.chain, step.market, step.due.period);
+  if (supports(version, 'renewsChangedContracts')) return all;
+  const used = sumUsed(contracts, (contract, index) =>
+    own.has(contract) ? computeNextWh(contract, index) : readDeliveredWh(step, contract),
+  );
+  const hasNegativeBill = (party: AccountId): boolean => {
+    const bill = withGrid(step, lineIn(lines, party), used.get(keyText(party)) ?? UNUSED);
+    return bill.gridCharge < 0n || bill.gridCredit < 0n;
+  };
+  return [...own].flatMap(({ seller, buyer }) => [seller, buyer]).some(hasNegativeBill) ? all : own;
+}
+
+const UNUSED: MeteredWh = { importWh: 0n as WattHour, exportWh: 0n as WattHour };
+
+/** Sums how much of each home's registers its contracts use, by the text of its account. */
+function sumUsed(
   contracts: readonly Judged[],
-): MeteredWh {
-  let [importWh, exportWh] = [0n, 0n];
-  for (const { at, seller, buyer } of contracts) {
-    const delivered = world.get(DELIVERIES, at)?.deliveredWh ?? 0n;
-    if (equalBytes(seller, account)) exportWh += delivered;
-    if (equalBytes(buyer, account)) importWh += delivered;
-  }
-  return { importWh: importWh as WattHour, exportWh: exportWh as WattHour };
+  findDeliveredWh: (contract: Judged, index: number) => bigint,
+): ReadonlyMap<string, MeteredWh> {
+  const used = new Map<string, MeteredWh>();
+  const add = (account: AccountId, register: keyof MeteredWh, wh: bigint): void => {
+    const before = used.get(keyText(account)) ?? UNUSED;
+    used.set(keyText(account), { ...before, [register]: before[register] + wh });
+  };
+  contracts.forEach((contract, index) => {
+    const deliveredWh = findDeliveredWh(contract, index);
+    add(contract.seller, 'exportWh', deliveredWh);
+    add(contract.buyer, 'importWh', deliveredWh);
+  });
+  return used;
 }
 
 function withGrid({ market }: MarketStep, line: Settlement, used: MeteredWh): Settlement {
@@ -207,7 +260,7 @@ const paidBy = ({ energyMoney, surplus }: Delivery): bigint => energyMoney + sur
 function deliveryAgain(one: Judged, old: Delivery, again: ContractAgain): Delivery {
   const { next, failed, judging } = again;
   const { shortSellerWh, shortBuyerWh } = next;
-  const deliveredWh = one.isRefunded === true ? 0n : next.deliveredWh;
+  const deliveredWh = computeDeliveredWh(one, next);
   const { sellTwice, buyTwice } = one.terms.price;
   return {
     deliveredWh: deliveredWh as WattHour,
