@@ -9,9 +9,12 @@ import {
   subMoney,
 } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
+import { keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { supports } from '../../../core/src/rules.js';
 import { ARREARS, arrearGroup, BALANCES, SUPPLY } from '../schema.js';
 import { available, type EntryType, type Ledger } from './ledger.js';
+import { setOffCycles } from './setOff.js';
 
 interface Debt {
   readonly debtor: AccountId;
@@ -38,6 +41,8 @@ function recordArrears(ledger: Ledger, debt: Debt): void {
   );
   const arrears = addMoney(balance.arrears as Money, amount);
   world.set(BALANCES, debt.debtor, { ...balance, arrears });
+  // The new debt may close a cycle, which `payArrears` looks for from the gainers.
+  if (supports(ledger.chain.version, 'setsOffDebts')) ledger.noteGain(debt.debtor);
 }
 
 /** From what the one has available to the other; the rest is owed. */
@@ -57,6 +62,24 @@ export function payOrOwe(
 
 /** At the end of a step: gains go to old debts, and the gains of creditors to theirs. */
 export function payArrears(ledger: Ledger): void {
+  if (supports(ledger.chain.version, 'setsOffDebts')) payInOnePass(ledger);
+  else payInRounds(ledger);
+}
+
+/** Without cycles, each debtor can pay after all who owe it: no debt is paid in instalments. */
+function payInOnePass(ledger: Ledger): void {
+  const gainers = ledger.takeGainers().filter((account) => ledger.balance(account).arrears > 0n);
+  if (gainers.length === 0) return;
+  const gained = new Set(gainers.map(keyText));
+  for (const debtor of setOffCycles(ledger, gainers)) {
+    if (!gained.has(keyText(debtor))) continue;
+    payDebtsOf(ledger, debtor);
+    for (const creditor of ledger.takeGainers()) gained.add(keyText(creditor));
+  }
+}
+
+/** Before version 6, money goes round a cycle of debts until the smallest of them is paid. */
+function payInRounds(ledger: Ledger): void {
   for (let gainers = ledger.takeGainers(); gainers.length > 0; gainers = ledger.takeGainers()) {
     for (const debtor of gainers) payDebtsOf(ledger, debtor);
   }

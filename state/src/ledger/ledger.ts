@@ -129,6 +129,34 @@ export class Ledger {
     assert(after.available >= floor && after.locked >= 0n, 'journal: balance below its floor');
     this.world.set(BALANCES, account, after);
     if (delta.available > 0n) this.gainers.set(keyText(account), account);
+    this.writeEntryLine(entry, account, { before, after });
+  }
+
+  /**
+   * Books payments in which every account receives as much as it pays (settlement 3.2a). No balance
+   * changes. The credits come first, so that no line shows an overdraft.
+   */
+  postSetOff(entries: readonly (Posting & { from: PotOf; to: PotOf })[]): void {
+    const running = new Map<string, Balance>();
+    const writeLeg = (entry: Posting, account: AccountId, amount: bigint): void => {
+      const before = running.get(keyText(account)) ?? this.balance(account);
+      const after = { ...before, available: before.available + amount };
+      running.set(keyText(account), after);
+      this.writeEntryLine(entry, account, { before, after });
+    };
+    for (const entry of entries) writeLeg(entry, entry.to.account, entry.amount);
+    for (const entry of entries) writeLeg(entry, entry.from.account, -entry.amount);
+    for (const { to } of entries) {
+      const end = running.get(keyText(to.account))?.available;
+      assert(end === this.balance(to.account).available, 'journal: a set-off moves no money');
+    }
+  }
+
+  private writeEntryLine(
+    entry: Posting,
+    account: AccountId,
+    { before, after }: { readonly before: Balance; readonly after: Balance },
+  ): void {
     const { market, period, id } = this.cause;
     this.line({
       kind: 'entry',
@@ -140,8 +168,8 @@ export class Ledger {
         market,
         period,
         counterparty(entry, account),
-        delta.available,
-        delta.locked,
+        after.available - before.available,
+        after.locked - before.locked,
         id,
       ],
     });
