@@ -8,9 +8,10 @@ import type { Hash } from '../../../../core/src/hash.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { contractIdOf, contractKeyOf } from '../../../../core/src/listing.js';
 import { type MarketConfig, wheelingOf } from '../../../../core/src/markets.js';
+import { supports } from '../../../../core/src/rules.js';
 import type { Chain } from '../../chain.js';
 import { available, locked } from '../../ledger/ledger.js';
-import { BOOK, type Trade, type TradeKey, TRADES } from '../../schema.js';
+import { BALANCES, BOOK, POSITIONS, type Trade, type TradeKey, TRADES } from '../../schema.js';
 import { type ContractOrigin, CONTRACTS, rightGroup, RIGHTS } from './tables.js';
 import type { World } from '../../world.js';
 import { note } from '../../totals/totals.js';
@@ -55,6 +56,25 @@ function buyerLock(market: MarketConfig, { kind, after }: ContractOrigin, part: 
   return openLockOf(market, { side: 'buy', ...part });
 }
 
+/**
+ * Computes the part of the buyer's lock that a sale frees. In a period that opened before version
+ * 6, a buyer of round 2 can have locked less than its price. It then gets back what it has locked.
+ */
+export function computeFreedLock(
+  { world, chain, market }: Pick<BookAt, 'world' | 'market'> & { readonly chain: Chain },
+  key: TradeKey,
+  energyWh: WattHour,
+): Money {
+  const { buyer, price } = present(world.get(TRADES, key), 'a right has its contract');
+  const lock = buyerLock(market, world.get(CONTRACTS, key) ?? MATCHED, { energyWh, price });
+  const held = present(world.get(POSITIONS, { ...key, account: buyer }), 'a position').lock;
+  if (lock <= held) return lock;
+  // Older versions take the excess from the buyer's other locks. They accept the block if a later
+  // transaction in it refills the position, so that result has to stay.
+  const hasOtherLocks = lock <= (world.get(BALANCES, buyer)?.locked ?? 0n);
+  return hasOtherLocks && !supports(chain.version, 'coversAdjustedQuotes') ? lock : held;
+}
+
 /** What the seller has locked at least. */
 function sellerLock(market: MarketConfig, { kind }: ContractOrigin, part: Part): Money {
   if (kind !== 'trade') return costOf(market, part);
@@ -90,7 +110,7 @@ export function moveRight(at: BookAt, sale: Sale): void {
   const part = { energyWh, price: trade.price };
   const amount = (energyWh * trade.price) as Money;
   world.set(TRADES, key, { ...trade, energyWh: (trade.energyWh - energyWh) as WattHour });
-  const lock = buyerLock(market, contract, part);
+  const lock = computeFreedLock({ world, market, chain: at.ledger.chain }, key, energyWh);
   shrinkPosition(world, { ...key, account: trade.buyer }, { energyWh, amount, lock });
   settleDifference(at, { trade, sale, lock });
   saleLines(at, { ...trade, seller: trade.buyer, buyer: taker, energyWh, price: sale.price });

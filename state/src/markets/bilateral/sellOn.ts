@@ -14,7 +14,7 @@ import { type Right, RIGHTS } from './tables.js';
 import { type CheckContext, isSuspended, type TxRule } from '../../tx/context.js';
 import { checkEnrolled, checkFunds, checkPriceIn, isInArrears } from '../../tx/standing.js';
 import { tradesAtOnce } from '../openBook/schedule.js';
-import { costOf, moveRight, onOfferWh, tradeOf } from './rights.js';
+import { computeFreedLock, costOf, moveRight, onOfferWh, tradeOf } from './rights.js';
 import { checkSide } from './terms.js';
 
 /** Not where energy is paid by contract, nor where trades passed a check of lines (7.3). */
@@ -101,6 +101,9 @@ export const takeRight: TxRule<'takeRight'> = (context, tx) => {
   const lock = isSeller ? payOf(trade, right) : costOf(market, right);
   const unfunded = checkFunds(world, tx.sender, { lock });
   if (unfunded !== undefined) return unfunded;
+  // The old buyer pays the discount of a cheaper right out of its lock (7.2).
+  const freed = computeFreedLock({ world, chain: context.chain, market }, right, right.energyWh);
+  if (freed < right.energyWh * (trade.price - right.price)) return 'INSUFFICIENT_FUNDS';
   return ({ ledger, place }) => {
     const { index, energyWh, price } = right;
     const key = { market: market.id, period: right.period };

@@ -5,12 +5,16 @@ import {
   cost,
   NO_ENERGY,
   NO_MONEY,
+  type PeriodIndex,
   type Price,
   type WattHour,
 } from '../../../../core/src/amount.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { present } from '../../../../core/src/assert.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
+import { supports } from '../../../../core/src/rules.js';
+import { quotesPerPrice } from '../../../../market/src/twoRound/adjust.js';
+import type { Chain } from '../../chain.js';
 import type { Ledger } from '../../ledger/ledger.js';
 import {
   BOOK,
@@ -22,6 +26,7 @@ import {
   POSITIONS,
   TRADES,
 } from '../../schema.js';
+import { findPeriodVersion } from '../../versions/versions.js';
 import type { World } from '../../world.js';
 import { growPosition, saleLines } from '../deals.js';
 import { openLockOf, releaseLock } from '../../tx/locks.js';
@@ -93,6 +98,20 @@ const NO_POSITION = {
   amount: NO_MONEY,
   lock: NO_MONEY,
 };
+
+/**
+ * Returns an order at the price that its lock has to cover. From version 6 that is a buyer's last
+ * quote for round 2, which is its highest (market-two-round 4.12).
+ */
+export function applyLockPrice(
+  { chain, market, period }: Pick<BookAt, 'market'> & { chain: Chain; period: PeriodIndex },
+  order: OpenOrder,
+): OpenOrder {
+  const quote = order.side === 'buy' ? order.quotes.at(-1) : undefined;
+  if (quote === undefined) return order;
+  if (!supports(findPeriodVersion(chain, market, period), 'coversAdjustedQuotes')) return order;
+  return { ...order, price: (quote / quotesPerPrice(chain.priceDecimals)) as Price };
+}
 
 /** An order after `energyWh` of it was traded: its lock falls by that of the traded part. */
 export function tradedOff(market: MarketConfig, order: OpenOrder, energyWh: bigint): OpenOrder {

@@ -11,7 +11,7 @@ import type { TxOf } from '../../../../core/src/tx.js';
 import { checkQuantity } from '../../../../market/src/order.js';
 import { checkStepQuotes, quotesPerPrice } from '../../../../market/src/twoRound/adjust.js';
 import { marketOf } from '../../chain.js';
-import { putOrder } from './book.js';
+import { applyLockPrice, putOrder } from './book.js';
 import { onOfferWh, tradeOf } from '../bilateral/rights.js';
 import { bookIn, checkSize, hasOpenOrders, ownOrder } from './openOrders.js';
 import { arrive } from './continuous.js';
@@ -133,8 +133,13 @@ export const adjust: TxRule<'adjust'> = (context, { body, sender }) => {
     maxSteps: market.params.mode === 'single' ? 1 : market.params.maxSteps,
   });
   if (refusal !== undefined) return refusal;
+  const quoted = { ...found, quotes: prices };
+  const lock = openLockOf(market, applyLockPrice({ chain: context.chain, market, period }, quoted));
+  const unfunded = checkFunds(context.world, sender, { freed: found.lock, lock });
+  if (unfunded !== undefined) return unfunded;
   return (applying) => {
     const one = { account: sender, order: found };
-    putOrder(bookIn(applying, market, body), one, { ...found, quotes: prices });
+    moveLock(applying.ledger, sender, { from: found.lock, to: lock });
+    putOrder(bookIn(applying, market, body), one, { ...quoted, lock });
   };
 };

@@ -8,7 +8,7 @@ import type { MarketStep, StepResult } from '../../boundary/step.js';
 import { periodGroup, REFERENCES } from '../../schema.js';
 import { byTrades } from '../../settlement/trades.js';
 import type { ChainMechanism } from '../mechanism.js';
-import { type BookOrder, bookTrades, putOrder, tradedOff } from './book.js';
+import { applyLockPrice, type BookOrder, bookTrades, putOrder, tradedOff } from './book.js';
 import { clearBook, closeRest, dealsOf, isLate, openOf, stepBook } from './clear.js';
 import { cancel, terms } from './openOrders.js';
 
@@ -39,8 +39,13 @@ const adjust = (step: MarketStep): StepResult =>
     const { trades, remainingWh } = isLate(step)
       ? { trades: [], remainingWh: orders.map(({ order }) => order.energyWh) }
       : round2(step, orders);
-    bookTrades(at, dealsOf(orders, trades));
-    closeRest(at, orders, remainingWh);
+    const priced = { chain: step.chain, market: step.market, period: step.due.period };
+    const locked = orders.map(({ account, order }) => ({
+      account,
+      order: applyLockPrice(priced, order),
+    }));
+    bookTrades(at, dealsOf(locked, trades));
+    closeRest(at, locked, remainingWh);
     for (const { key } of referencesOf(step)) step.world.delete(REFERENCES, key);
     return { status: 'cleared', live: 0 };
   });
