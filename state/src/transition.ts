@@ -127,7 +127,8 @@ function open(
   noteHerald(world, at);
   takeUpBeaconKeys(world);
   const packer = at.parent.proposer && world.get(KEYS, at.parent.proposer);
-  if (packer !== undefined) countPacked(world, at.chain, packer.account);
+  if (packer !== undefined)
+    countPacked(world, at.chain, { proposer: packer.account, timeMs: at.parent.timeMs });
   const limits = limitsOf(at.chain, round).boundary;
   const parentMs = at.parent.timeMs;
   const run = runBoundaries(world, at.chain, { parentMs, timeMs, limits });

@@ -1,14 +1,16 @@
 // Clean energy of a settled period (settlement 5.8, market-reputation 1.11, 1.12): what a clean
 // seller delivered to a buyer adds up per pair; each whole kWh moves a label and earns both the
 // grant. Which markets do so, their modules say.
-import type { WattHour } from '../../../core/src/amount.js';
+import type { PeriodIndex, WattHour } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import { wholeKwh } from '../../../market/src/settle/labels.js';
 import type { Chain } from '../chain.js';
-import { grant, grantAmount, grantingMarket, grantPair } from '../points/grants.js';
+import { findGrantingMarket, grant, grantAmount, grantPair } from '../points/grants.js';
 import { PACKED } from '../points/tables.js';
 import { ACCOUNTS } from '../schema.js';
+import { findPeriodVersion } from '../versions/versions.js';
 import type { World } from '../world.js';
 import type { CertifyAt } from './certify.js';
 import { makeLabels, type Metered, moveLabels } from './labels.js';
@@ -22,12 +24,18 @@ export interface CleanAt extends CertifyAt {
 const countsPairs = (market: MarketConfig): boolean =>
   market.params.certificates || grantAmount(market, 'cleanKwh') > 0n;
 
-const packs = (chain: Chain, market: MarketConfig): boolean =>
-  grantingMarket(chain) === market && grantAmount(market, 'block') > 0n;
+function packs(chain: Chain, market: MarketConfig, period: PeriodIndex): boolean {
+  if (grantAmount(market, 'block') === 0n) return false;
+  const version = findPeriodVersion(chain, market, period);
+  const granting = findGrantingMarket(chain, { version, timeMs: period * market.periodMs });
+  // Older versions compare objects, so a period with a tariff band or earlier parameters pays none.
+  if (!supports(version, 'grantsByTermsInForce')) return granting === market;
+  return granting?.id === market.id;
+}
 
 /** Whether settlement has anything to do here. */
-export const hasCleanStep = (chain: Chain, market: MarketConfig): boolean =>
-  countsPairs(market) || packs(chain, market);
+export const hasCleanStep = (chain: Chain, market: MarketConfig, period: PeriodIndex): boolean =>
+  countsPairs(market) || packs(chain, market, period);
 
 const isGreen = (world: World, account: AccountId): boolean =>
   world.get(ACCOUNTS, account)?.green === true;
@@ -61,9 +69,9 @@ export function deliverClean(at: CleanAt, { seller, buyer, period, wh }: Deliver
 }
 
 /** Grants of the blocks packed since the last settlement of the granting market. */
-export function grantBlocks(at: CleanAt, period: bigint): void {
+export function grantBlocks(at: CleanAt, period: PeriodIndex): void {
   const { world, chain, market } = at;
-  if (!packs(chain, market)) return;
+  if (!packs(chain, market, period)) return;
   for (const { key, value } of world.entries(PACKED)) {
     world.delete(PACKED, key);
     grant(at, { account: key, cause: 'block', market, period, count: value.blocks });
@@ -71,9 +79,13 @@ export function grantBlocks(at: CleanAt, period: bigint): void {
 }
 
 /** The block before was packed by `proposer`: it is final, and counts once. */
-export function countPacked(world: World, chain: Chain, proposer: AccountId): void {
-  const market = grantingMarket(chain);
-  if (market === undefined || !packs(chain, market)) return;
+export function countPacked(
+  world: World,
+  chain: Chain,
+  { proposer, timeMs }: { readonly proposer: AccountId; readonly timeMs: bigint },
+): void {
+  const market = findGrantingMarket(chain, { version: chain.version, timeMs });
+  if (market === undefined || grantAmount(market, 'block') === 0n) return;
   const blocks = world.get(PACKED, proposer)?.blocks ?? 0n;
   world.set(PACKED, proposer, { blocks: blocks + 1n });
 }

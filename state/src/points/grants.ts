@@ -3,6 +3,8 @@
 import { least, MAX_AMOUNT, type Money, NO_MONEY } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig, ParamName } from '../../../core/src/markets.js';
+import { marketAt } from '../../../core/src/marketTerms.js';
+import { supports, type Version } from '../../../core/src/rules.js';
 import { grantsPaid } from '../../../market/src/reputation/activity.js';
 import type { Chain } from '../chain.js';
 import { available, type Ledger } from '../ledger/ledger.js';
@@ -20,9 +22,19 @@ const PARAM_OF = {
 export const grantAmount = ({ params }: MarketConfig, cause: GrantCause): Money =>
   (params.points ? params[PARAM_OF[cause]] : NO_MONEY) as Money;
 
-/** The market whose grants count for what belongs to none: the first of genesis with the module. */
-export const grantingMarket = ({ markets }: Chain): MarketConfig | undefined =>
-  markets.find(({ params }) => params.points);
+/**
+ * Finds the market that sets the grants for admissions and blocks at a time: the first open one
+ * with the module, with the parameters in force. Older versions take the newest parameters, even
+ * those that are not in force yet or belong to a closed market.
+ */
+export function findGrantingMarket(
+  { markets, terms }: Chain,
+  { version, timeMs }: { readonly version: Version; readonly timeMs: bigint },
+): MarketConfig | undefined {
+  const granting = markets.filter(({ params }) => params.points);
+  if (!supports(version, 'grantsByTermsInForce')) return granting[0];
+  return granting.flatMap((market) => marketAt(terms, market, timeMs) ?? [])[0];
+}
 
 export interface GrantAt {
   readonly world: World;

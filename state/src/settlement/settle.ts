@@ -102,7 +102,7 @@ export function settleHomes(step: MarketStep, bills: Bills): StepResult {
     step.world.set(CLOSED, key, { ...record, status: 'settled' });
     return finishPart(step, part.length);
   }
-  const isClean = hasCleanStep(step.chain, step.market);
+  const isClean = hasCleanStep(step.chain, step.market, step.due.period);
   const work = part.length + (isClean ? (bills.billed?.(step) ?? 0) : 0);
   const reached = { after: undefined, trade: 0n, barrier: isClean ? clean : close };
   return finishPart(step, work, { ...next, ...reached, poolAtBarrier: poolAtBarrier(step) });

@@ -6,7 +6,7 @@ import { RULES, supports } from '../../../core/src/rules.js';
 import { checkKey } from '../../../core/src/ed25519.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { type Account, ACCOUNTS, BALANCES, CREDITS, KEYS } from '../schema.js';
-import { grant, grantingMarket } from '../points/grants.js';
+import { findGrantingMarket, grant } from '../points/grants.js';
 import { registerNode } from '../markets/reputation/nodes.js';
 import type { World } from '../world.js';
 import { accountOf, type CheckContext, isCentre, type TxRule } from './context.js';
@@ -53,7 +53,7 @@ export const admit: TxRule<'admit'> = (context, { body }) => {
       wrong: 0,
     });
     registerNode(world, chain, { account: id, place: at.place });
-    const market = grantingMarket(chain);
+    const market = findGrantingMarket(chain, { version: chain.version, timeMs });
     const due = { account: id, cause: 'registration', period: 0n, count: 1n } as const;
     if (market !== undefined) grant(at, { ...due, market });
   };

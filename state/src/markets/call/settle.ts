@@ -83,7 +83,7 @@ export function again(step: MarketStep, account: AccountId, line: Settlement): n
   const shortfallWh = shortfallOf(step, account, { energy: line, traded: tradedBy(step) });
   const reward = rewardAgain(step, account, { line, own: [] });
   keep(step, account, { ...line, ...gridBill(step.market, line), shortfallWh, ...reward });
-  if (!hasCleanStep(step.chain, step.market)) return 1;
+  if (!hasCleanStep(step.chain, step.market, step.due.period)) return 1;
   const { period } = step.due;
   for (const { trade, differenceWh: wh } of deliverByContract(step))
     deliverClean(step, { seller: trade.seller, buyer: trade.buyer, period, wh });
