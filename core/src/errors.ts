@@ -98,7 +98,10 @@ export const CODES = {
     'This energy is already resold or on offer, or exceeds what the contract has.',
     'sender',
   ),
-  OPEN_LIMIT: code('The account has reached its limit of open offers or listings.', 'sender'),
+  OPEN_LIMIT: code(
+    'The account has reached its limit of open offers, listings or recent enrolments.',
+    'sender',
+  ),
   NOT_APPROVED: code('The listing was not approved in its review, or has expired.', 'sender'),
   ALREADY_CONFIRMED: code('This party has already confirmed the listing.', 'sender'),
   ALREADY_VOTED: code('The validator has already voted on this listing.', 'sender'),

@@ -261,6 +261,8 @@ export const MAX_LISTING_PERIODS = 96;
 export const MAX_RESOLUTION_WH = 1000n;
 /** Least value at which a register may roll over, Wh. */
 export const MIN_WRAP_WH = 1_000_000n;
+/** Enrolments of one meter that corrections can still reach: more than one move a day. */
+export const MAX_ENROLMENTS = 512;
 /** How long the key of a home has to object to another one in its place, chain ms: three days. */
 export const KEY_NOTICE_MS = 259_200_000n;
 /** How long after that the other one can be put in, chain ms: a week. */

@@ -78,6 +78,8 @@ const FEATURES = {
   6: {
     kinds: ['withdrawProposal'],
     rules: [
+      // A meter's enrolments are kept as time spans, so each Wh is billed once (settlement 1.5).
+      'keepsEnrolments',
       // A correction renews every contract whose delivery it changes (settlement 3.5a).
       'renewsChangedContracts',
       // Debts that form a cycle are set off against each other (settlement 3.2a).

@@ -15,7 +15,7 @@ import { SET_TABLES } from './changes/setTables.js';
 import { CENTRE_TABLES } from './centres/tables.js';
 import { BEACON_TABLES } from './beacon/tables.js';
 import { CHANGE_TABLES } from './changes/tables.js';
-import { METER_FACTS } from './meters/tables.js';
+import { ENROLMENTS, METER_FACTS } from './meters/tables.js';
 import { DISPUTES, VERIFYING } from './verification/tables.js';
 import { UPGRADES } from './versions/tables.js';
 
@@ -38,6 +38,7 @@ export const TABLES = [
   accounts.NICKNAMES,
   accounts.NICKNAMED,
   METER_FACTS,
+  ENROLMENTS,
   accounts.REGISTERS,
   accounts.RECENT,
   chain.REPLAY,

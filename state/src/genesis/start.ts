@@ -167,15 +167,18 @@ function writeAccount(world: World, chain: Chain, a: GenesisAccount, time: bigin
   if (a.meter === undefined) return;
   const market = chain.markets.find((m) => m.id === a.meter?.market);
   const fromPeriod = market === undefined ? 0n : time / market.periodMs;
-  bind(world, chain, {
-    participant: id,
-    number: a.meter.number,
-    meterKey: a.meter.publicKey,
-    market: a.meter.market,
-    importWh: a.meter.importWh,
-    exportWh: a.meter.exportWh,
-    fromPeriod: fromPeriod as PeriodIndex,
-  });
+  bind(
+    { world, chain, timeMs: time as ChainMs },
+    {
+      participant: id,
+      number: a.meter.number,
+      meterKey: a.meter.publicKey,
+      market: a.meter.market,
+      importWh: a.meter.importWh,
+      exportWh: a.meter.exportWh,
+      fromPeriod: fromPeriod as PeriodIndex,
+    },
+  );
 }
 
 function writePools(world: World, chain: Chain, genesis: Genesis): void {

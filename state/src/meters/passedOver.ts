@@ -6,12 +6,12 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import { goneBy } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
-import { CLOSED, hasSubstance, type Meter, PERIODS } from '../schema.js';
-import { type CheckContext, isEnrolled } from '../tx/context.js';
+import { CLOSED, hasSubstance, PERIODS } from '../schema.js';
+import type { CheckContext } from '../tx/context.js';
 import { openPeriod } from '../tx/orders.js';
+import { isSettledBy, type MeterEntry } from './periods.js';
 
-export interface CountedIn {
-  readonly meter: Meter;
+export interface CountedIn extends MeterEntry {
   readonly market: MarketConfig;
   readonly period: PeriodIndex;
   /** No reading of its own will say that something is at stake in it. */
@@ -19,11 +19,12 @@ export interface CountedIn {
 }
 
 /** Sees to it that a period in which a meter has counted energy is settled, once. */
-export function settleAfterAll({ world, chain, timeMs }: CheckContext, at: CountedIn): void {
-  const { meter, market, period, isSpread } = at;
+export function settleAfterAll(context: CheckContext, at: CountedIn): void {
+  const { world, chain, timeMs } = context;
+  const { market, period, isSpread } = at;
   const key = { market: market.id, period };
   if (!supports(chain.version, 'settlesLate') || world.get(CLOSED, key) !== undefined) return;
-  if (marketOf(chain, market.id, period) === undefined || !isEnrolled(chain, meter, at)) return;
+  if (marketOf(chain, market.id, period) === undefined || !isSettledBy(context, at, at)) return;
   const record = openPeriod(world, market, key);
   const isPassed = timeMs >= record.settleAtMs;
   if (hasSubstance(record) || !(isPassed || isSpread)) return;

@@ -1,8 +1,9 @@
 // What the chain knows of a meter besides its binding, since version 5 of the rules. A meter
 // without such a leaf is one of which nothing was said, and that never began again.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
-import { i64, record, type ValueOf } from '../../../core/src/codec/codec.js';
-import { account, chainMs, energyWh } from '../../../core/src/fields.js';
+import { bool, i64, list, optional, record, type ValueOf } from '../../../core/src/codec/codec.js';
+import { account, chainMs, energyWh, market } from '../../../core/src/fields.js';
+import { MAX_ENROLMENTS } from '../../../core/src/limits.js';
 import { keyHolder } from '../../../core/src/meters.js';
 import { keyIs, table } from '../table.js';
 
@@ -37,3 +38,23 @@ export const NO_FACTS: MeterFacts = {
   carriedImportWh: 0n,
   carriedExportWh: 0n,
 };
+
+const enrolment = record('enrolment', {
+  market,
+  /** The market bills what the meter counts from this time on, chain ms. */
+  fromMs: chainMs,
+  /** End of the meter's last period in the market, chain ms; absent while it is still there. */
+  toMs: optional(chainMs),
+  /** The enrolment began and ended under older rules, which did not record when it began. */
+  isStartUnknown: bool,
+});
+export type Enrolment = ValueOf<typeof enrolment>;
+
+export const ENROLMENTS = table({
+  kind: 34,
+  broughtBy: 6,
+  key: keyIs(account),
+  value: record('enrolments of a meter', { spans: list(enrolment, MAX_ENROLMENTS) }),
+  about:
+    'key: account of the meter. Which market bills it when, oldest first. Absent: its record says all that is known.',
+});

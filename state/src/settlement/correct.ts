@@ -11,7 +11,7 @@ import type { MeteredWh } from './again.js';
 import { type Home, orderKey } from './homes.js';
 import type { SettleRules } from './settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../boundary/step.js';
-import { periodTimes } from '../boundary/timing.js';
+import { findRegisterRange } from '../meters/periods.js';
 
 export function correctPeriod(step: MarketStep, again: SettleRules['again']): StepResult {
   const { world, due } = step;
@@ -22,8 +22,8 @@ export function correctPeriod(step: MarketStep, again: SettleRules['again']): St
   const first = present(waiting[0], 'correct is due where something waits');
   world.delete(CORRECTIONS, first.key);
   const { participant } = present(world.get(METERS, first.key.meter), 'a bound meter');
-  const { deliveryStart: startMs, deliveryEnd: endMs } = periodTimes(step.market, due.period);
-  const energy = meteredOf(step, first.key.meter, { startMs, endMs });
+  const at = { market: step.market, period: due.period };
+  const energy = meteredOf(step, first.key.meter, findRegisterRange(step, first.key.meter, at));
   const home = { account: participant, meterId: first.key.meter };
   const work = energy === undefined ? 1 : settleAgain(step, home, { energy, again });
   endDisputes(world, key, participant);

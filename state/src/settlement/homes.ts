@@ -27,11 +27,10 @@ import {
   SETTLEMENTS,
 } from '../schema.js';
 import { addSettled } from '../totals/totals.js';
-import { isEnrolled } from '../tx/context.js';
+import { findRegisterRange, isSettledBy } from '../meters/periods.js';
 import { meteredOf } from '../tx/reading.js';
 import { limitOf, releaseLock } from '../tx/locks.js';
 import type { MarketStep } from '../boundary/step.js';
-import { periodTimes } from '../boundary/timing.js';
 import { nextItems, oncePerList } from '../boundary/lists.js';
 import type { Entry } from '../table.js';
 
@@ -50,9 +49,9 @@ const byParticipant = oncePerList((meters: readonly MeterEntry[]) =>
 );
 
 const settledBy =
-  ({ chain, market, due }: MarketStep) =>
-  ({ value }: MeterEntry): boolean =>
-    isEnrolled(chain, value, { market, period: due.period });
+  (step: MarketStep) =>
+  ({ key: meterId, value: meter }: MeterEntry): boolean =>
+    isSettledBy(step, { meterId, meter }, { market: step.market, period: step.due.period });
 
 const homeOf = ({ key, value }: MeterEntry): Home => ({ account: value.participant, meterId: key });
 
@@ -82,8 +81,8 @@ export interface Energy {
 
 /** Metered energy, or the substitute: silence never pays (meters-and-grid "Missing"). */
 export function energyOf(step: MarketStep, home: Home, position: Position | undefined): Energy {
-  const times = periodTimes(step.market, step.due.period);
-  const ends = { startMs: times.deliveryStart, endMs: times.deliveryEnd };
+  const at = { market: step.market, period: step.due.period };
+  const ends = findRegisterRange(step, home.meterId, at);
   const metered = meteredOf(step, home.meterId, ends);
   const recent = step.world.get(RECENT, home.meterId)?.importsWh ?? [];
   if (metered !== undefined) {

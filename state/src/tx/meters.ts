@@ -8,8 +8,10 @@ import { checkKey } from '../../../core/src/ed25519.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { openedMs } from '../../../core/src/marketTerms.js';
+import { supports } from '../../../core/src/rules.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
+import { type ChainAt, checkEnrolmentRoom, recordEnrolment } from '../meters/enrolments.js';
 import { MAX_REGISTER_WH } from '../meters/registers.js';
 import { METER_FACTS } from '../meters/tables.js';
 import {
@@ -49,12 +51,14 @@ export interface Binding {
 }
 
 /** Its registers now are the start of its first period. The account of the meter may be there. */
-export function bind(world: World, chain: Chain, b: Binding): void {
+export function bind({ world, chain, timeMs }: ChainAt, b: Binding): void {
   const id = world.get(KEYS, b.meterKey)?.account ?? accountIdOf(chain.chainId, b.meterKey);
   const owner = present(world.get(ACCOUNTS, b.participant), 'participant is admitted');
   const market = marketOf(chain, b.market);
-  // What an earlier meter of the home has counted stays with it.
-  const beforeMs = meterOf(world, owner)?.endMs ?? 0n;
+  // What an earlier meter of the home has counted stays with it. In no market, the registers are
+  // those of the time of the binding; older rules date them to the end of the earlier meter.
+  const earlierMs = meterOf(world, owner)?.endMs ?? 0n;
+  const beforeMs = supports(chain.version, 'keepsEnrolments') ? timeMs : earlierMs;
   const startMs = (market === undefined ? beforeMs : b.fromPeriod * market.periodMs) as ChainMs;
   const isNew = world.get(ACCOUNTS, id) === undefined;
   const meterAccount: Account = {
@@ -78,7 +82,7 @@ export function bind(world: World, chain: Chain, b: Binding): void {
     Meter,
     'importWh' | 'exportWh'
   >;
-  world.set(METERS, id, {
+  const meter: Meter = {
     participant: b.participant,
     number: b.number,
     market: b.market,
@@ -87,7 +91,9 @@ export function bind(world: World, chain: Chain, b: Binding): void {
     sequence: 0n,
     endMs: startMs,
     ...registers,
-  });
+  };
+  recordEnrolment({ world, chain, timeMs }, id, meter);
+  world.set(METERS, id, meter);
   if (market === undefined) return;
   world.set(
     REGISTERS,
@@ -129,10 +135,12 @@ export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
   if (!isOwn && isKeyUsed(context, body.meterKey)) return 'ALREADY_ADMITTED';
   // What it shows now is the start of its first period, which has to be a next one.
   if (body.market !== '' && !takesHomes(chain, body.market, timeMs)) return 'UNKNOWN_MARKET';
+  const refusal = isOwn && body.market !== '' ? checkEnrolmentRoom(context, before.id) : undefined;
+  if (refusal !== undefined) return refusal;
   return () => {
     const market = marketOf(chain, body.market);
     const fromPeriod = market === undefined ? 0n : firstPeriod(market, { timeMs, before });
-    bind(world, chain, { ...body, fromPeriod: fromPeriod as PeriodIndex });
+    bind(context, { ...body, fromPeriod: fromPeriod as PeriodIndex });
   };
 };
 
@@ -181,6 +189,17 @@ export function isBound({ chain, world }: CheckContext, meter: Meter, moveMs: bi
     .some(({ key }) => (world.get(POSITIONS, { ...key, account })?.tradedWh ?? 0n) > 0n);
 }
 
+/** The meter's first period in the market that it moves to. */
+function findFirstPeriod(context: CheckContext, meter: Meter, next: MarketConfig): PeriodIndex {
+  const { chain } = context;
+  const earliestMs = largest(movesAt(context, meter), openedMs(chain.terms, next.id));
+  const old = marketOf(chain, meter.market);
+  if (old === undefined || !supports(chain.version, 'keepsEnrolments'))
+    return firstPeriodFrom(next, earliestMs);
+  // The old market finishes its period, so that less than one new period lies between the two.
+  return firstPeriodFrom(next, firstPeriodFrom(old, earliestMs) * old.periodMs);
+}
+
 export const enrol: TxRule<'enrol'> = (context, { body }) => {
   const { chain, world, timeMs } = context;
   const meter = meterOf(world, context.sender);
@@ -192,14 +211,14 @@ export const enrol: TxRule<'enrol'> = (context, { body }) => {
   if (meter.market === body.market) return 'METER_BOUND';
   const freeMs = movesAt(context, meter);
   if (isMoving(context, meter) || isBound(context, meter, freeMs)) return 'OPEN_CONTRACTS';
+  const refusal = checkEnrolmentRoom(context, meter.id);
+  if (refusal !== undefined) return refusal;
   return () => {
     const { id, ...rest } = meter;
-    world.set(METERS, id, {
-      ...rest,
-      previousMarket: meter.market,
-      market: body.market,
-      fromPeriod: firstPeriodFrom(next, largest(freeMs, openedMs(chain.terms, next.id))),
-    });
+    const fromPeriod = findFirstPeriod(context, meter, next);
+    const moved = { ...rest, previousMarket: meter.market, market: body.market, fromPeriod };
+    recordEnrolment(context, id, moved);
+    world.set(METERS, id, moved);
     const account = world.get(ACCOUNTS, meter.participant) as Account;
     world.set(ACCOUNTS, meter.participant, { ...account, node: body.node });
     countEnrolled(world, meter.market, -1);

@@ -11,10 +11,12 @@ import {
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
 import { settleAfterAll } from '../meters/passedOver.js';
+import { listPeriodsAt, type MarketPeriod, type MeterEntry } from '../meters/periods.js';
 import { checkRegisters, countedOf, factsOf, rolledOver } from '../meters/registers.js';
 import { METER_FACTS, type MeterFacts } from '../meters/tables.js';
 import { CLOSED, type Meter, METERS, PERIODS, REGISTERS, type Registers } from '../schema.js';
@@ -30,11 +32,14 @@ import { enqueueCorrection } from './correct.js';
 import { openPeriod } from './orders.js';
 
 /** The market that settles the period which ends at `endMs`, if it ends one. */
-function settledBy(
-  context: Pick<CheckContext, 'chain'>,
-  meter: Meter,
-  endMs: bigint,
-): { market: MarketConfig; period: PeriodIndex } | undefined {
+export function settledBy(
+  context: CheckContext,
+  entry: MeterEntry,
+  endMs: ChainMs,
+): MarketPeriod | undefined {
+  if (supports(context.chain.version, 'keepsEnrolments'))
+    return listPeriodsAt(context, entry, endMs).find((at) => at.endMs === endMs);
+  const { meter } = entry;
   for (const id of [meter.market, meter.previousMarket]) {
     const market = marketOf(context.chain, id);
     if (market === undefined || endMs % market.periodMs !== 0n || endMs === 0n) continue;
@@ -44,11 +49,21 @@ function settledBy(
   return undefined;
 }
 
+/** Whether the meter's first period in a market begins at that time. */
+function startsEnrolment(context: CheckContext, entry: MeterEntry, timeMs: ChainMs): boolean {
+  const { chain } = context;
+  if (timeMs === enrolledFromMs(chain, entry.meter)) return true;
+  return (
+    supports(chain.version, 'keepsEnrolments') &&
+    listPeriodsAt(context, entry, timeMs).some((at) => at.period * at.market.periodMs === timeMs)
+  );
+}
+
 /** Cumulative registers at the end of a period. */
 type Reading = Pick<TxOf<'reading'>['body'], 'endMs' | 'importWh' | 'exportWh' | 'sequence'>;
 
 export const reading: TxRule<'reading'> = (context, { body, sender }) => {
-  const { world, chain, timeMs } = context;
+  const { world, timeMs } = context;
   const meter = world.get(METERS, sender);
   if (meter === undefined) return 'UNKNOWN_METER';
   if (isUnbound(meter)) return 'METER_ENDED';
@@ -60,8 +75,9 @@ export const reading: TxRule<'reading'> = (context, { body, sender }) => {
     return isShownBy(old, body, facts) ? 'READING_REPLAYED' : 'READING_CONTRADICTS';
   if (body.endMs > timeMs) return 'READING_PERIOD';
   // The start of its first period in a market is an end of none, and wanted all the same.
-  const starts = body.endMs === enrolledFromMs(chain, meter);
-  if (!starts && settledBy(context, meter, body.endMs) === undefined) return 'READING_PERIOD';
+  const entry = { meterId: sender, meter };
+  if (!settledBy(context, entry, body.endMs) && !startsEnrolment(context, entry, body.endMs))
+    return 'READING_PERIOD';
   if (body.endMs <= meter.endMs || body.sequence <= meter.sequence) return 'READING_ORDER';
   const refusal = checkRegisters({ connection: context.sender, meter, facts }, body);
   return refusal ?? ((at) => takeReading(at, sender, body));
@@ -79,7 +95,7 @@ function isShownBy(counted: Registers, shown: Reading, facts: MeterFacts): boole
 export function takeReading(context: ApplyContext, meterId: AccountId, body: Reading): void {
   const { world, ledger } = context;
   const meter = present(world.get(METERS, meterId), 'a bound meter');
-  const settled = settledBy(context, meter, body.endMs);
+  const settled = settledBy(context, { meterId, meter }, body.endMs);
   const { endMs, importWh, exportWh, sequence } = body;
   const facts = factsOf(world, meterId);
   const after = rolledOver(facts, meter, body);
@@ -145,7 +161,13 @@ export function fillGap(context: ApplyContext, gap: GapOf, to: Reading): void {
     const key = { market: market.id, period: period as PeriodIndex, meter: meterId };
     enqueueCorrection(context, key, 'late reading');
     if (hasEnergy)
-      settleAfterAll(context, { meter, market, period: key.period, isSpread: endMs < to.endMs });
+      settleAfterAll(context, {
+        meterId,
+        meter,
+        market,
+        period: key.period,
+        isSpread: endMs < to.endMs,
+      });
   }
 }
 

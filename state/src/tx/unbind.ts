@@ -5,6 +5,7 @@
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { marketOf } from '../chain.js';
+import { recordEnrolment } from '../meters/enrolments.js';
 import { checkRegisters, factsOf } from '../meters/registers.js';
 import { METER_NUMBERS, METERS } from '../schema.js';
 import type { CheckContext, TxRule } from './context.js';
@@ -42,7 +43,9 @@ export const unbindMeter: TxRule<'unbindMeter'> = (context, { body }) => {
     }
     const last = present(world.get(METERS, id), 'a bound meter');
     const fromPeriod = lastMs as PeriodIndex;
-    world.set(METERS, id, { ...last, previousMarket: market, market: '', fromPeriod });
+    const ended = { ...last, previousMarket: market, market: '', fromPeriod };
+    recordEnrolment(at, id, ended);
+    world.set(METERS, id, ended);
     world.delete(METER_NUMBERS, number);
     countEnrolled(world, market, -1);
   };
