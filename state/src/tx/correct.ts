@@ -9,6 +9,14 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { RULES, supports } from '../../../core/src/rules.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
+import { settleAfterAll } from '../meters/passedOver.js';
+import {
+  computeDeliveryRange,
+  listPeriodsAt,
+  type MeterEntry,
+  type MeterPeriod,
+  type TimeRange,
+} from '../meters/periods.js';
 import {
   carrying,
   countedOf,
@@ -23,7 +31,6 @@ import {
   CLOSED,
   type CorrectionKey,
   CORRECTIONS,
-  type Meter,
   METERS,
   REGISTERS,
   SETTLEMENTS,
@@ -44,41 +51,50 @@ export function enqueueCorrection(
   world.set(CORRECTIONS, key, { reason });
 }
 
-/** A period that ends or begins at the moment of a correction. */
-interface Side {
-  readonly market: MarketConfig;
-  readonly period: PeriodIndex;
-}
-
-function sidesIn(market: MarketConfig, endMs: bigint): readonly Side[] {
-  if (endMs % market.periodMs !== 0n) return [];
-  const begun = endMs / market.periodMs;
-  return [begun - 1n, begun].map((period) => ({ market, period: period as PeriodIndex }));
+/** The two periods of a market that meet at the moment of a correction, if any do. */
+function sidesIn(market: MarketConfig, atMs: bigint): readonly MeterPeriod[] {
+  if (atMs % market.periodMs !== 0n) return [];
+  const begun = atMs / market.periodMs;
+  return [begun - 1n, begun].map((index) => {
+    const at = { market, period: index as PeriodIndex };
+    return { ...at, ...computeDeliveryRange(at) };
+  });
 }
 
 /**
  * Those of the market that was named, and of any other that settles the meter there: registers
  * belong to no market, and a period whose ends were not compared could get less than no energy.
+ * From version 6 they are the meter's own periods, whichever market was named.
  */
 function sidesOf(
-  { world, chain }: CheckContext,
-  { meter, named }: { readonly meter: Meter; readonly named: MarketConfig },
-  endMs: bigint,
-): readonly Side[] {
+  context: CheckContext,
+  { meterId, meter, named }: MeterEntry & { readonly named: MarketConfig },
+  endMs: ChainMs,
+): readonly MeterPeriod[] {
+  const { world, chain } = context;
+  if (supports(chain.version, 'keepsEnrolments'))
+    return listPeriodsAt(context, { meterId, meter }, endMs);
   const others = supports(chain.version, 'correctsByMeter')
     ? chain.markets.filter(({ id }) => id !== named.id)
     : [];
-  const settles = ({ market, period }: Side): boolean =>
+  const settles = ({ market, period }: MeterPeriod): boolean =>
     isEnrolled(chain, meter, { market, period }) ||
     world.get(SETTLEMENTS, { market: market.id, period, account: meter.participant }) !== undefined;
   return [...sidesIn(named, endMs), ...others.flatMap((of) => sidesIn(of, endMs)).filter(settles)];
+}
+
+/** A period that bills time before its delivery may have a third register where delivery begins. */
+function listComparedRanges(side: MeterPeriod): readonly TimeRange[] {
+  const delivery = computeDeliveryRange(side);
+  if (delivery.startMs === side.startMs) return [side];
+  return [side, { startMs: side.startMs, endMs: delivery.startMs }, delivery];
 }
 
 /** Why the registers cannot be those of that moment, by those that stand before and after. */
 function checkNeighbours(
   { world }: CheckContext,
   { body }: TxOf<'correct'>,
-  sides: readonly Side[],
+  sides: readonly MeterPeriod[],
 ): ErrorCode | undefined {
   const meter = world.get(ACCOUNTS, body.meter);
   if (meter === undefined) return 'UNKNOWN_METER';
@@ -87,9 +103,10 @@ function checkNeighbours(
     endMs === body.endMs
       ? body
       : world.get(REGISTERS, { meter: body.meter, endMs: endMs as ChainMs });
-  for (const { market, period } of sides) {
-    const { periodMs } = market;
-    const [from, to] = [at(period * periodMs), at((period + 1n) * periodMs)];
+  for (const { startMs, endMs } of sides.flatMap(listComparedRanges)) {
+    const periodMs = endMs - startMs;
+    const [from, to] = [at(startMs), at(endMs)];
+    if (body.endMs !== startMs && body.endMs !== endMs) continue;
     if (from === undefined || to === undefined) continue;
     if (to.importWh < from.importWh || to.exportWh < from.exportWh) return 'READING_FALLING';
     const tooMuch =
@@ -127,7 +144,7 @@ export const correct: TxRule<'correct'> = (context, tx) => {
   if (body.endMs < market.periodMs) return 'READING_PERIOD';
   const isHuge = body.importWh > MAX_COUNTED_WH || body.exportWh > MAX_COUNTED_WH;
   if (isHuge && supports(chain.version, 'correctsByMeter')) return 'AMOUNT_RANGE';
-  const sides = sidesOf(context, { meter, named: market }, body.endMs);
+  const sides = sidesOf(context, { meterId: body.meter, meter, named: market }, body.endMs);
   const refusal = checkNeighbours(context, tx, sides);
   if (refusal !== undefined) return refusal;
   const facts = factsOf(world, body.meter);
@@ -145,7 +162,11 @@ export const correct: TxRule<'correct'> = (context, tx) => {
     if (isNewest && isJustReplaced)
       world.set(METER_FACTS, body.meter, carrying(facts, meter, registers));
     else if (isNewest) world.set(METERS, body.meter, { ...meter, ...shown });
-    for (const { market: of, period } of sides)
+    for (const { market: of, period, endMs } of sides) {
       enqueueCorrection({ world }, { market: of.id, period, meter: body.meter }, body.reason);
+      // The new registers may move energy into a period that was passed over for having none.
+      if (supports(chain.version, 'keepsEnrolments') && endMs <= meter.endMs)
+        settleAfterAll(context, { meterId: body.meter, meter, market: of, period, isSpread: true });
+    }
   };
 };

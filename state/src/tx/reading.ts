@@ -10,16 +10,14 @@ import {
 } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
-import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { TxOf } from '../../../core/src/tx.js';
 import { marketOf } from '../chain.js';
-import { settleAfterAll } from '../meters/passedOver.js';
+import { fillGap } from '../meters/gaps.js';
 import { listPeriodsAt, type MarketPeriod, type MeterEntry } from '../meters/periods.js';
 import { checkRegisters, countedOf, factsOf, rolledOver } from '../meters/registers.js';
 import { METER_FACTS, type MeterFacts } from '../meters/tables.js';
-import { CLOSED, type Meter, METERS, PERIODS, REGISTERS, type Registers } from '../schema.js';
+import { CLOSED, METERS, PERIODS, REGISTERS, type Registers } from '../schema.js';
 import {
   type ApplyContext,
   type CheckContext,
@@ -28,7 +26,6 @@ import {
   isUnbound,
   type TxRule,
 } from './context.js';
-import { enqueueCorrection } from './correct.js';
 import { openPeriod } from './orders.js';
 
 /** The market that settles the period which ends at `endMs`, if it ends one. */
@@ -109,66 +106,16 @@ export function takeReading(context: ApplyContext, meterId: AccountId, body: Rea
     account: meter.participant,
     fields: [settled?.market.id ?? meter.market, endMs, importWh, exportWh, sequence],
   });
+  const counted = { endMs, importWh: drawn, exportWh: fed, sequence };
+  fillGap(context, { meterId, meter, facts, market: settled?.market }, counted);
   if (settled === undefined) return;
   const { market, period } = settled;
-  const counted = { endMs, importWh: drawn, exportWh: fed, sequence };
-  fillGap(context, { meterId, meter, facts, market }, counted);
   const key = { market: market.id, period };
   if (world.get(CLOSED, key) !== undefined) return;
   const record = openPeriod(world, market, key);
   // Past its deadline, moved or not, a period is not settled any more: nothing counts for it.
   const late = context.timeMs >= record.settleAtMs;
   if (!late) world.set(PERIODS, key, { ...record, readings: record.readings + 1 });
-}
-
-interface GapOf {
-  readonly meterId: AccountId;
-  /** Before this reading. */
-  readonly meter: Meter;
-  readonly facts: MeterFacts;
-  readonly market: MarketConfig;
-}
-
-/**
- * The energy of a gap is spread over its periods pro rata to time, and those that were settled with
- * a substitute wait to be settled again (meters-and-grid "Readings"). `to`: as the chain counts it.
- * Where meters were exchanged, a gap begins or ends inside a period.
- */
-export function fillGap(context: ApplyContext, gap: GapOf, to: Reading): void {
-  const { meterId, meter, facts, market } = gap;
-  const { periodMs } = market;
-  const gapMs = to.endMs - meter.endMs;
-  const isOfMarket = meter.endMs % periodMs === 0n || meter.endMs === facts.replacedMs;
-  // A meter that came from a market with other periods, or back after all was forgotten.
-  if (!isOfMarket || gapMs > BigInt(market.params.correctionDays) * CHAIN_DAY_MS) return;
-  const from = countedOf(facts, meter);
-  const hasEnergy = to.importWh > from.importWh || to.exportWh > from.exportWh;
-  for (let period = meter.endMs / periodMs; period < to.endMs / periodMs; period++) {
-    const endMs = ((period + 1n) * periodMs) as ChainMs;
-    const spread = (first: bigint, last: bigint): WattHour =>
-      (first + ((last - first) * (endMs - meter.endMs)) / gapMs) as WattHour;
-    if (endMs < to.endMs)
-      context.world.set(
-        REGISTERS,
-        { meter: meterId, endMs },
-        {
-          importWh: spread(from.importWh, to.importWh),
-          exportWh: spread(from.exportWh, to.exportWh),
-          sequence: to.sequence,
-          spread: true,
-        },
-      );
-    const key = { market: market.id, period: period as PeriodIndex, meter: meterId };
-    enqueueCorrection(context, key, 'late reading');
-    if (hasEnergy)
-      settleAfterAll(context, {
-        meterId,
-        meter,
-        market,
-        period: key.period,
-        isSpread: endMs < to.endMs,
-      });
-  }
 }
 
 /**

@@ -1,7 +1,9 @@
 // replaceMeter: another meter counts for a home from a moment on (meters-and-grid "Another meter").
 // Account, key and market of the meter stay, so the home goes on trading. What the old one showed
 // last counts like a reading of that moment, which need not end a period.
+import { supports } from '../../../core/src/rules.js';
 import { marketOf } from '../chain.js';
+import { fillGap } from '../meters/gaps.js';
 import {
   carrying,
   checkRegisters,
@@ -15,7 +17,7 @@ import { METER_NUMBERS, METERS } from '../schema.js';
 import type { TxRule } from './context.js';
 import { boundMeterOf, checkMake } from './describeMeter.js';
 import { isMeterNumber, isMoving } from './meters.js';
-import { fillGap, takeReading } from './reading.js';
+import { settledBy, takeReading } from './reading.js';
 
 export const replaceMeter: TxRule<'replaceMeter'> = (context, { body }) => {
   const { world, chain, timeMs } = context;
@@ -41,10 +43,11 @@ export const replaceMeter: TxRule<'replaceMeter'> = (context, { body }) => {
     const { sequence } = meter;
     const counted = countedOf(rolledOver(facts, meter, final), final);
     const market = marketOf(chain, meter.market);
-    if (market !== undefined && endMs % market.periodMs === 0n)
-      takeReading(at, id, { ...final, sequence });
-    else if (market !== undefined)
-      fillGap(at, { meterId: id, meter, facts, market }, { endMs, sequence, ...counted });
+    const endsPeriod = supports(chain.version, 'keepsEnrolments')
+      ? settledBy(at, { meterId: id, meter }, endMs) !== undefined
+      : market !== undefined && endMs % market.periodMs === 0n;
+    if (endsPeriod) takeReading(at, id, { ...final, sequence });
+    else fillGap(at, { meterId: id, meter, facts, market }, { endMs, sequence, ...counted });
     const next = { ...carrying(facts, first, counted), replacedMs: endMs, resolutionWh, wrapWh };
     world.set(METER_FACTS, id, next);
     world.set(METERS, id, { ...meter, ...first, number, endMs });
