@@ -2,7 +2,7 @@
 // The centre says what the meter showed last. The home keeps it to the end of the last period for
 // which its market has taken orders, as when it moves to another market (settlement 1.5): nothing
 // that is locked or agreed on is left behind.
-import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import { type ChainMs, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { marketOf } from '../chain.js';
 import { recordEnrolment } from '../meters/enrolments.js';
@@ -12,6 +12,9 @@ import type { CheckContext, TxRule } from './context.js';
 import { boundMeterOf } from './describeMeter.js';
 import { countEnrolled, isBound, isMoving, movesAt } from './meters.js';
 import { takeReading } from './reading.js';
+
+/** A meter chooses its sequence numbers, so its last one may be the highest that a leaf holds. */
+const MAX_SEQUENCE = 2n ** 64n - 1n;
 
 /** End of the period that runs: the last registers are those of that moment. */
 function runningEnd({ chain, timeMs }: CheckContext, market: string): ChainMs {
@@ -38,7 +41,7 @@ export const unbindMeter: TxRule<'unbindMeter'> = (context, { body }) => {
     let { sequence } = meter;
     // From the end of this period on it counts nothing.
     for (let endMs = runsMs; endMs <= lastMs; endMs = (endMs + periodMs) as ChainMs) {
-      sequence += 1n;
+      sequence = least(sequence + 1n, MAX_SEQUENCE);
       takeReading(at, id, { endMs, importWh, exportWh, sequence });
     }
     const last = present(world.get(METERS, id), 'a bound meter');
