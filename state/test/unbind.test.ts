@@ -193,18 +193,21 @@ function beginsNowhere(meter: string): void {
   const endMs = (6n * PERIOD) as ChainMs;
   pass(chain, 6n, [chain.tx(person(meter), 'reading', { market: '', endMs, ...counted })]);
   take(chain, 7n * PERIOD);
-  // Its register at the start of period 5 is missing: 60 Wh are spread from the old end on.
-  assert.deepEqual(billed(chain), { 0: '100', 1: '100', 2: '30', 5: '20' });
+  // Its register at the start of period 5 is missing: 60 Wh are spread from the binding on.
+  assert.deepEqual(billed(chain), { 0: '100', 1: '100', 2: '30', 5: '30' });
   assert.equal(chain.balance(person('ann meter')).available, 5n);
 }
 
-test('a period between two meters that is settled late stops no chain', () => {
-  for (const shows of [
-    [100n, 900n],
-    [900n, 100n],
-    [0n, 0n],
+test('a period between two meters that is settled late stops no chain, and is not billed', () => {
+  for (const [format, shows] of [
+    [5, [100n, 900n]],
+    [5, [900n, 100n]],
+    [5, [0n, 0n]],
+    [6, [100n, 900n]],
+    [6, [900n, 900n]],
   ] as const) {
-    const chain = chainOf(marketOf('uniform'));
+    const markets = [marketOf('uniform')];
+    const chain = new TestChain(testGenesis(HOMES, { format, markets }), QUICK);
     const later = (): bigint => chain.at.parent.timeMs + 2n * PERIOD;
     take(chain, PERIOD + 1n, [endOf(chain, [400n, 400n])]);
     for (let i = 0; i < 2; i++) take(chain, later());
@@ -215,7 +218,9 @@ test('a period between two meters that is settled late stops no chain', () => {
     const end = (later() / PERIOD) * PERIOD;
     take(chain, later(), [readingOf(chain, 'ben', { end, imp: 500n, exp: 0n })]);
     for (let i = 0; i < 3; i++) take(chain, later());
-    assert.equal(billed(chain)[3], '0', 'where the old meter ends, and the new one begins');
+    // The old meter ends with period 2. Version 5 takes the new one to begin there.
+    assert.equal(billed(chain)[3], format === 5 ? '0' : undefined);
+    assert.equal(billed(chain, person('ben'))[3] === undefined, false, 'the period is settled');
   }
 });
 
@@ -261,16 +266,13 @@ function txOf(chain: TestChain, timeMs: bigint, { home, what, wh, isOther }: Doi
   });
 }
 
-const endMsOf = (chain: TestChain, home: number): bigint =>
-  chain.world().get(METERS, chain.id(person(`${HOMES[home]} meter`)))?.endMs ?? 0n;
-
 test('at random, in markets side by side: money, locks and leaves hold after every block', () => {
   let [bound, ended] = [0, 0];
   const day = fc.array(fc.array(doingArb, { maxLength: 6 }), { minLength: 60, maxLength: 60 });
   const play = (mechanism: string, blocks: readonly (readonly Doing[])[]): void => {
     const chain = chainOf(marketOf(mechanism), marketOf('metered', 'other'));
     const audit = new Audit(chain);
-    const meters = HOMES.map(() => ({ shows: 0n, counted: 0n, joints: new Set<string>() }));
+    const meters = HOMES.map(() => ({ shows: 0n, counted: 0n }));
     blocks.forEach((doings, i) => {
       const timeMs = BigInt(i + 1) * (PERIOD / 3n) + 1n;
       const txs = doings.map((doing) => txOf(chain, timeMs, doing));
@@ -284,17 +286,14 @@ test('at random, in markets side by side: money, locks and leaves hold after eve
         if (tx.kind === 'bindMeter') bound++;
         else meter.counted += importWh - meter.shows;
         if (tx.kind === 'unbindMeter') ended++;
-        if (tx.kind === 'bindMeter' && tx.body.market === '')
-          meter.joints.add(String(endMsOf(chain, doings[n]?.home ?? 0) / PERIOD));
         meter.shows = importWh;
       });
     });
     for (let i = 61n; i < 75n; i++) audit.check(chain.block(i * (PERIOD / 3n) + 1n));
     for (const [i, home] of HOMES.entries()) {
       assert.equal(chain.balance(person(home)).locked, 0n);
-      // The rules can bill the step from one meter to the next (meters-and-grid "Missing").
       const sum = Object.entries(billed(chain, person(home)))
-        .filter(([period, wh]) => !wh.endsWith('*') && !meters[i]?.joints.has(period))
+        .filter(([, wh]) => !wh.endsWith('*'))
         .reduce((all, [, wh]) => all + BigInt(wh), 0n);
       const used = meters[i]?.counted ?? 0n;
       assert.ok(sum <= used, `${home} is billed ${sum}, and used ${used}`);
