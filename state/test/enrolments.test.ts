@@ -95,7 +95,7 @@ test('the first period after a move bills the time that fits no period of either
   assert.deepEqual(street.printBills(), ['spot 5: 60', 'seven 14: 80']);
 });
 
-test('a period that is settled late has no substitute for a home that was not in the market', () => {
+test('a period that is settled late bills no home that was not in the market', () => {
   const street = new MovingStreet([five, quarter]);
   street.send(1, street.enrol('quarter'));
   street.runUntil(17);
@@ -151,6 +151,8 @@ test('enrolments are limited in number, and forgotten when no correction can rea
   assert.deepEqual(street.offer(now + 4, street.bind('spot', 0n)), ['OPEN_LIMIT']);
   street.send(now + 3000);
   street.send(now + 3015, street.bind('spot', 0n));
-  assert.equal(countSpans(), 1);
+  // The last old enrolment stays, because nothing has expired its settled period yet.
+  assert.equal(street.listBills().length, 1);
+  assert.equal(countSpans(), 2);
   assertRestores(street.chain);
 });

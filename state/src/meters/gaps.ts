@@ -35,7 +35,7 @@ interface GapEnd extends Counts {
 const isCorrectable = (market: MarketConfig, { startMs, endMs }: TimeRange): boolean =>
   endMs - startMs <= keepMs(market);
 
-/** The periods of a gap before version 6: those of one market, whether the meter was in it or not. */
+/** The periods of a gap before version 6: those of one market, enrolled in it or not. */
 function* listOneMarket({ meter, facts, market }: Gap, range: TimeRange): Iterable<MeterPeriod> {
   if (market === undefined || !isCorrectable(market, range)) return;
   const { periodMs } = market;

@@ -55,6 +55,5 @@ export const ENROLMENTS = table({
   broughtBy: 6,
   key: keyIs(account),
   value: record('enrolments of a meter', { spans: list(enrolment, MAX_ENROLMENTS) }),
-  about:
-    'key: account of the meter. Which market bills it when, oldest first. Absent: its record says all that is known.',
+  about: 'key: account of the meter. Which market bills it when; absent: as its record says.',
 });
