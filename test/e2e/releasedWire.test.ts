@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { PROGRAM } from '../../cli/src/installation.js';
+import { networkPaths, readJson } from '../../cli/src/network/files.js';
 import { present } from '../../core/src/assert.js';
 import { firstBlock, heightOf, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';
@@ -15,15 +16,17 @@ import { releases, unpackNetwork, unpackProgram } from '../released/stored.js';
 const OLD = ['centre', 'validator-1', 'validator-2'] as const;
 const NEW = ['standby', 'validator-3', 'validator-4'] as const;
 
-/** Every height has one hash. */
+/** Every height has one hash, and the rules version of the release's genesis file. */
 async function agrees(net: Processes): Promise<void> {
+  const { format } = readJson(networkPaths(net.dir).genesis) as { readonly format: number };
   const tips = await Promise.all(net.names.map((name) => heightOf(net, name)));
   const last = tips.reduce((a, b) => (a < b ? a : b));
   for (let height = 1n; height <= last; height++) {
     const hashes = await Promise.all(
       net.names.map(async (name) => {
-        const { hash } = await net.client(name).call('chain_header', { height: `${height}` });
-        return hash;
+        const header = await net.client(name).call('chain_header', { height: `${height}` });
+        assert.equal(Number(header.version), format, `${name} at height ${height}`);
+        return header.hash;
       }),
     );
     assert.equal(new Set(hashes).size, 1, `height ${height}`);
