@@ -78,6 +78,8 @@ const FEATURES = {
   6: {
     kinds: ['withdrawProposal'],
     rules: [
+      // Contracts that overload a line after a cancellation are cancelled too.
+      'rechecksLines',
       // A meter's enrolments are kept as time spans, so each Wh is billed once (settlement 1.5).
       'keepsEnrolments',
       // A correction renews every contract whose delivery it changes (settlement 3.5a).

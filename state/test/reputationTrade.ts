@@ -40,6 +40,8 @@ export interface RepGenesis {
   /** Of rewards. */
   readonly pool?: string;
   readonly consensus?: object;
+  /** Rules version; by default the newest. */
+  readonly format?: number;
 }
 
 /** Homes of 10 kW with an hourly market of reputation; feed-in 0.080, retail 0.300. */
@@ -48,6 +50,7 @@ export function repGenesis(homes: readonly string[], more: RepGenesis = {}): obj
   const { pool = '100', consensus = {} } = more;
   return testGenesis(homes, {
     ...(feeder && { feeder }),
+    ...(more.format && { format: more.format }),
     consensus,
     pools: { reward: pool },
     regulator: { publicKey: toHex(person('regulator').key) },

@@ -41,6 +41,25 @@ export function securityCheck(
   return { passed: trades.map((trade) => passes(grid, flows, trade)), flowsWh: flows };
 }
 
+/**
+ * Selects the trades to drop after others were cancelled, which may have made room for them by
+ * flowing the other way. All stand if every line still carries their sum; otherwise they go through
+ * the check again, in the order of matching.
+ */
+export function selectOverloading<T extends GridTrade>(
+  grid: Grid,
+  baseWh: Flows,
+  trades: readonly T[],
+): readonly T[] {
+  const flows = flowsWith(grid, baseWh, trades);
+  const isCarried = grid.lines.every(({ capacityWh }, line) =>
+    isSecure(capacityWh, baseWh[line] as bigint, flows[line] as bigint),
+  );
+  if (isCarried) return [];
+  const gate = securityGate(grid, baseWh);
+  return trades.filter((trade) => !gate(trade));
+}
+
 /** Whether every line carries a trade; then it counts in the flows. */
 function passes(grid: Grid, flows: bigint[], trade: GridTrade): boolean {
   const changes = usesOf(grid, trade).map(({ line, sign }) => {

@@ -25,6 +25,8 @@ export type ContractEvent =
   | { readonly kind: 'deposit' }
   /** `signed` has come and a signature is missing. */
   | { readonly kind: 'lapse' }
+  /** A line no longer carries the contract, because one in the other direction has lapsed. */
+  | { readonly kind: 'overload' }
   | { readonly kind: 'meter'; readonly delivered: boolean }
   /** By the buyer, or silence until the receipt. */
   | { readonly kind: 'confirm' }
@@ -57,6 +59,8 @@ function nextState(state: ContractState, event: Unsigned): ContractState | undef
       return state === 'SIGNED' ? 'ACTIVE' : undefined;
     case 'lapse':
       return state === 'PROPOSED' ? 'CANCELLED' : undefined;
+    case 'overload':
+      return state === 'ACTIVE' ? 'CANCELLED' : undefined;
     case 'meter':
       if (state !== 'ACTIVE') return undefined;
       return event.delivered ? 'DELIVERED' : 'REFUNDED';

@@ -1,6 +1,7 @@
 // active: contracts that both parties activated are settled with the interval; the others are
 // cancelled, their locks go back and the side that failed is flagged (market-neighbourhood 1.1,
-// 1.2). A long step: contracts in the order of matching.
+// 1.2). So are, without a flag, those that a line carried only because of a cancelled one (1.3.6).
+// A long step: contracts in the order of matching.
 import { type Money, subMoney, type WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
@@ -12,16 +13,19 @@ import { type PeriodKey, POSITIONS, TRADES } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
 import { releaseLock } from '../../tx/locks.js';
 import { flag } from './conduct.js';
-import { lockOf, termsOf, type TermsEntry } from './contracts.js';
+import { isActivated, lockOf, termsOf, type TermsEntry } from './contracts.js';
+import { findOverloading } from './lines.js';
 import { type DealTerms, TERMS } from './tables.js';
 
 export function active(step: MarketStep): StepResult {
   const { world, ledger } = step;
   const key = periodKey(step);
   const progress = settlingOf(step);
-  const rest = termsOf(world, key).filter(({ terms }) => terms.number >= progress.trade);
+  const all = termsOf(world, key);
+  const overloading = findOverloading(step, all);
+  const rest = all.filter(({ terms }) => terms.number >= progress.trade);
   const part = rest.slice(0, PART_ACCOUNTS);
-  const cancelled = part.filter(({ terms }) => !terms.sellerActivated || !terms.buyerActivated);
+  const cancelled = part.filter((entry) => !isActivated(entry) || overloading.has(entry));
   for (const entry of part)
     world.set(TERMS, entry.key, {
       ...entry.terms,
@@ -44,7 +48,8 @@ function cancel(step: MarketStep, key: PeriodKey, { terms }: TermsEntry): void {
   takeBack(step, key, { account: buyer, side: 'buy', terms });
   if (!sellerActivated) flag(world, { market: key.market, account: seller }, key.period);
   if (!buyerActivated) flag(world, { market: key.market, account: buyer }, key.period);
-  const fields = [key.market, key.period, 'NOT_ACTIVATED', energyWh];
+  const code = sellerActivated && buyerActivated ? 'LINE_LIMIT' : 'NOT_ACTIVATED';
+  const fields = [key.market, key.period, code, energyWh];
   for (const account of [seller, buyer]) ledger.line({ kind: 'refused', account, fields });
 }
 

@@ -32,6 +32,9 @@ export const termsOf = (world: World, key: PeriodKey): readonly TermsEntry[] =>
     .map((entry) => ({ key: entry.key, terms: entry.value }))
     .sort((a, b) => (a.terms.number < b.terms.number ? -1 : 1));
 
+export const isActivated = ({ terms }: TermsEntry): boolean =>
+  terms.sellerActivated && terms.buyerActivated;
+
 /** Lock of an opened request, or of a contract at its price, with the grid's fee (settlement 2). */
 export function lockOf(
   market: MarketConfig,

@@ -1,12 +1,15 @@
 // sign, and the step signed (market-reputation 1.10): the third of three signatures makes a
 // contract ACTIVE; a contract that lacks one when the phase ends is CANCELLED, its locks return to
-// the quotes, and who did not sign is out of the period and marked down.
+// the quotes, and who did not sign is out of the period and marked down. A signed contract that a
+// line carried only because of a cancelled one is cancelled too, and nobody is marked down for it.
 import type { Money, WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../../core/src/errors.js';
 import type { AccountId } from '../../../../core/src/ids.js';
+import { supports } from '../../../../core/src/rules.js';
 import type { TxOf } from '../../../../core/src/tx.js';
+import { flowsWith, selectOverloading } from '../../../../market/src/grid/flow.js';
 import type { Party } from '../../../../market/src/reputation/contract.js';
 import { payArrears } from '../../ledger/arrears.js';
 import { releaseLock } from '../../tx/locks.js';
@@ -16,6 +19,7 @@ import { marketOf, marketWith } from '../../chain.js';
 import type { CheckContext, TxRule, Writes } from '../../tx/context.js';
 import type { OrderKey } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
+import { findPeriodVersion } from '../../versions/versions.js';
 import {
   type ContractEntry,
   contractAt,
@@ -25,6 +29,7 @@ import {
   refuseEvent,
   stateAfter,
 } from './contracts.js';
+import { baseFlows, checkedGrid, gridDataOf, onGrid } from './network.js';
 import { dropQuote } from './quotes.js';
 import { type Contract, QUOTES } from './tables.js';
 
@@ -86,17 +91,42 @@ export function signed(step: MarketStep): StepResult {
   const open = contractsOf(step.world, step.due).filter(
     ({ contract }) => contract.state === 'PROPOSED',
   );
-  for (const entry of open) cancelContract(step, entry);
+  for (const entry of open) cancelContract(step, entry, 'lapse');
+  const overloading = open.length > 0 ? findOverloading(step) : [];
+  for (const entry of overloading) {
+    cancelContract(step, entry, 'overload');
+    const { market, period, seller, buyer, energyWh } = entry.contract;
+    const fields = [market, period, 'LINE_LIMIT', energyWh];
+    for (const account of [seller, buyer]) step.ledger.line({ kind: 'refused', account, fields });
+  }
   changePeriod(step.world, step.due, () => ({ trades: 0 }));
   payArrears(step.ledger);
-  return done(open.length);
+  return done(open.length + overloading.length);
 }
 
-function cancelContract(step: MarketStep, { key, contract }: ContractEntry): void {
+/** Finds the signed contracts of this bidding round that the lines no longer carry (1.9). */
+function findOverloading({ world, chain, market, due }: MarketStep): readonly ContractEntry[] {
+  const grid = checkedGrid(chain, market);
+  if (grid === undefined) return [];
+  if (!supports(findPeriodVersion(chain, market, due.period), 'rechecksLines')) return [];
+  const trades = contractsOf(world, due)
+    .filter(({ contract }) => contract.state === 'ACTIVE')
+    .map((entry) => ({ entry, ...onGrid(grid, entry.contract) }));
+  const earlier = trades.filter(({ entry }) => entry.contract.biddingRound < due.biddingRound);
+  const latest = trades.filter(({ entry }) => entry.contract.biddingRound >= due.biddingRound);
+  const before = flowsWith(grid, baseFlows(gridDataOf(world, market, due.period), grid), earlier);
+  return selectOverloading(grid, before, latest).map(({ entry }) => entry);
+}
+
+function cancelContract(
+  step: MarketStep,
+  { key, contract }: ContractEntry,
+  kind: 'lapse' | 'overload',
+): void {
   const { energyWh, congestion, buyer } = contract;
   releaseLock(step.ledger, buyer, (energyWh * congestion) as Money);
   const none = { lock: 0n as Money, sellerLock: 0n as Money };
-  const state = stateAfter(contract, { kind: 'lapse' });
+  const state = stateAfter(contract, { kind });
   putContract(step, key, { ...contract, ...none, state });
   giveBack(step, buyer, { contract, lock: quotePart(contract), hasSigned: contract.signedBuyer });
   const lock = contract.sellerLock;
