@@ -2,7 +2,7 @@
 import { wordsOf } from '../show/language.js';
 import type { Refused } from '../source/call.js';
 import { TRADE_REFUSALS } from './tradeRefusals.js';
-import { sentenceOf } from './trouble.js';
+import { sentenceOf } from './refusalNote.js';
 
 const words = wordsOf<Readonly<Record<string, string>>>(TRADE_REFUSALS);
 

@@ -1,11 +1,10 @@
 // What refusals mean for a household that any view can meet, as a neighbour would say it: what
 // happened, that nothing is lost, what to do. By their codes of docs/reference/errors.md; AWAY:
 // nobody answers the page. Those of trading stand in tradeRefusals.ts.
+import { AWAY } from './away.js';
 
 const en = {
-  AWAY:
-    'Nobody answers at this address. Your home or node may be off, or this device has no ' +
-    'network. Nothing is lost; the page goes on by itself.',
+  AWAY: AWAY.en,
   RPC_TOKEN:
     'This page needs the link that your home or your operator gave you. Open that link ' +
     'once in this browser.',
@@ -43,7 +42,7 @@ const en = {
 type Sentences = Readonly<Record<keyof typeof en, string>>;
 
 const zh: Sentences = {
-  AWAY: '此地址没有应答。您的家庭程序或节点可能已关闭，或本设备没有网络。没有任何损失，页面会自动继续。',
+  AWAY: AWAY.zh,
   RPC_TOKEN: '本页面需要您的家庭程序或运营者给您的链接。请在此浏览器中打开该链接一次。',
   NOT_READY: '程序正在启动，页面会自动继续。',
   PHONE_UNKNOWN: '您的家不再认识这部手机。请重新打开本页面，用新的配对码连接。',
@@ -66,10 +65,7 @@ const zh: Sentences = {
 };
 
 const de: Sentences = {
-  AWAY:
-    'Unter dieser Adresse antwortet niemand. Vielleicht ist Ihr Heimprogramm oder der Knoten ' +
-    'aus, oder dieses Gerät hat kein Netz. Nichts ging verloren; die Seite macht von selbst ' +
-    'weiter.',
+  AWAY: AWAY.de,
   RPC_TOKEN:
     'Diese Seite braucht den Link, den Sie von Ihrem Heimprogramm oder Betreiber haben. ' +
     'Öffnen Sie ihn einmal in diesem Browser.',

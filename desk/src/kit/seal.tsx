@@ -2,84 +2,31 @@
 // broken is what did not hold. A tap says in a sentence what was checked.
 import { useState } from 'preact/hooks';
 import { BadgeCheck, CircleDashed, ShieldAlert } from 'lucide-preact';
-import { check, news } from '../belief/belief.js';
 import { wordsOf } from '../show/language.js';
-import { saveFile } from '../source/save.js';
-import type { Asked, Seal as SealOf } from '../source/told.js';
-import { Sheet } from './sheet.js';
-
-type Proved = Extract<SealOf, { is: 'proved' }>;
+import type { Seal as SealOf } from '../source/told.js';
+import { defer } from './deferred.js';
 
 const words = wordsOf({
   en: {
     proved: 'Proved',
     told: 'Final, not proved yet',
     broken: 'Not proved',
-    provedText: ({ height, signers, validators }: Proved) =>
-      `This follows from block ${height}. Your browser has checked the proof, and the signatures ` +
-      `of ${signers} of ${validators} validators: nobody has to be trusted.`,
-    save: 'Save the proof',
-    firstUse: 'Your link named no community, so this browser took the first one that it was shown.',
-    toldText:
-      'A node of your community says so, and the block is final. Your browser has not proved it.',
-    brokenText: (by: string) =>
-      `${by} told something that does not follow from what the validators signed. ` +
-      'Nothing was lost. Another node is asked; tell your operator.',
   },
   zh: {
     proved: '已证明',
     told: '已最终确认，尚未证明',
     broken: '未能证明',
-    provedText: ({ height, signers, validators }: Proved) =>
-      `这来自区块 ${height}。您的浏览器检查了证明，以及 ${validators} 位验证者中 ${signers} 位的签名，` +
-      '无需信任任何人。',
-    save: '保存证明',
-    firstUse: '您的链接没有指明社区，因此本浏览器采用了它看到的第一个社区。',
-    toldText: '社区的一个节点这样说，区块已最终确认。您的浏览器尚未证明它。',
-    brokenText: (by: string) =>
-      `${by} 给出的内容与验证者签名的不符。没有任何损失。正在询问另一个节点；请告诉您的运营者。`,
   },
   de: {
     proved: 'Bewiesen',
     told: 'Endgültig, noch nicht bewiesen',
     broken: 'Nicht bewiesen',
-    provedText: ({ height, signers, validators }: Proved) =>
-      `Das folgt aus Block ${height}. Ihr Browser hat den Beweis geprüft, und die Unterschriften ` +
-      `von ${signers} der ${validators} Prüfer: Sie müssen niemandem glauben.`,
-    save: 'Beweis speichern',
-    firstUse:
-      'Ihr Link nannte keine Gemeinschaft; dieser Browser hat die erste genommen, die er sah.',
-    toldText:
-      'Ein Knoten Ihrer Gemeinschaft sagt es, und der Block ist endgültig. Ihr Browser hat ' +
-      'es noch nicht bewiesen.',
-    brokenText: (by: string) =>
-      `${by} sagt etwas, das nicht aus dem folgt, was die Prüfer unterschrieben haben. ` +
-      'Nichts ging verloren. Ein anderer Knoten wird gefragt; sagen Sie es Ihrem Betreiber.',
   },
 });
 
 const ICONS = { proved: BadgeCheck, told: CircleDashed, broken: ShieldAlert };
 
-function textOf(seal: SealOf): string {
-  const { provedText, firstUse, toldText, brokenText } = words();
-  if (seal.is === 'proved')
-    return `${provedText(seal)} ${news.value?.kept.isFirstUse ? firstUse : ''}`;
-  return seal.is === 'broken' ? brokenText(seal.by) : toldText;
-}
-
-/** Anybody who has the genesis file can check it: `busbar verify FILE`. */
-async function save({ method, params }: Asked): Promise<void> {
-  const found = await check({ is: 'file', method, params });
-  if (found.is !== 'proved') return;
-  const text = JSON.stringify(found.value, null, 1);
-  saveFile(`${method}-${found.height}.json`, 'application/json', text);
-}
-
-const Save = ({ asked }: { readonly asked: Asked }) => (
-  <button class="soft" onClick={() => save(asked)}>
-    {words().save}
-  </button>
-);
+const SealSheet = defer(async () => (await import('./sealSheet.js')).SealSheet);
 
 export function Seal({ seal }: { readonly seal: SealOf }) {
   const [isOpen, open] = useState(false);
@@ -90,12 +37,7 @@ export function Seal({ seal }: { readonly seal: SealOf }) {
       <button class={`plain seal ${seal.is}`} aria-label={title} onClick={() => open(true)}>
         <Icon />
       </button>
-      {isOpen && (
-        <Sheet title={title} onClose={() => open(false)}>
-          <p>{textOf(seal)}</p>
-          {seal.is === 'proved' && seal.question && <Save asked={seal.question} />}
-        </Sheet>
-      )}
+      {isOpen && <SealSheet {...{ seal, title }} onClose={() => open(false)} />}
     </>
   );
 }

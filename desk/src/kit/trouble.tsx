@@ -2,28 +2,16 @@
 import { wordsOf } from '../show/language.js';
 import { isAway, type Refused } from '../source/call.js';
 import { useTold } from '../source/live.js';
-import { REFUSALS } from './refusals.js';
+import { AWAY } from './away.js';
+import { defer } from './deferred.js';
 
-const words = wordsOf<Readonly<Record<string, string>>>(REFUSALS);
+const describeAway = wordsOf(AWAY);
 
-/** Refusals that nobody but a faulty program meets: their word helps who looks for the fault. */
-const others = wordsOf({
-  en: (code: string) => `That did not work. Nothing was changed. Tell your operator: ${code}.`,
-  zh: (code: string) => `没有成功。没有任何改变。请告诉运营者：${code}。`,
-  de: (code: string) =>
-    `Das hat nicht geklappt. Nichts wurde geändert. Sagen Sie Ihrem Betreiber: ${code}.`,
-});
-
-export const sentenceOf = ({ code }: Pick<Refused, 'code'>): string =>
-  words()[code] ?? others()(code);
+const RefusalNote = defer(async () => (await import('./refusalNote.js')).RefusalNote);
 
 /** That nobody answers is said for the whole page (Away). */
 export const Trouble = ({ of }: { readonly of: Refused | undefined }) =>
-  of === undefined || of.code === 'AWAY' ? null : (
-    <p class="note" role="status">
-      {sentenceOf(of)}
-    </p>
-  );
+  of === undefined || of.code === 'AWAY' ? null : <RefusalNote of={of} />;
 
 const LOOK_MS = 5000;
 
@@ -31,7 +19,5 @@ const LOOK_MS = 5000;
 export function Away() {
   // Some views ask only when they are opened.
   useTold('session_get', {}, LOOK_MS);
-  return (
-    <div role="status">{isAway.value && <p class="note">{sentenceOf({ code: 'AWAY' })}</p>}</div>
-  );
+  return <div role="status">{isAway.value && <p class="note">{describeAway()}</p>}</div>;
 }

@@ -1,13 +1,15 @@
 // What the home does next and why, and the one switch: pause.
 import { useEffect, useState } from 'preact/hooks';
 import type { MyPlan, MyTerms } from '../../../../home/src/my/my.js';
+import { defer } from '../../kit/deferred.js';
 import { Section } from '../../kit/section.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { my } from '../../source/call.js';
 import { hrefOf } from '../../source/route.js';
 import { findOut, who } from '../../source/who.js';
-import { TermsSheet } from './terms.js';
 import { todayWords } from './words.js';
+
+const TermsSheet = defer(async () => (await import('./terms.js')).TermsSheet);
 
 function sentenceOf({ side, state, energyWh, price: at }: MyPlan): string {
   const say = todayWords();

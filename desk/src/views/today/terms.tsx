@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { MyRemark, MyTerms } from '../../../../home/src/my/my.js';
 import { Sheet } from '../../kit/sheet.js';
-import { sentenceOf } from '../../kit/trouble.js';
+import { sentenceOf } from '../../kit/refusalNote.js';
 import { wordsOf } from '../../show/language.js';
 import { readAmount, unit, writeAmount } from '../../show/numbers.js';
 import { my, type Refused } from '../../source/call.js';
