@@ -15,7 +15,7 @@ import type { ReadLeaf } from '../../state/src/world.js';
 import { account, integer, stated } from './forms.js';
 import { refused } from './hide.js';
 import { method } from './method.js';
-import { checkKept, leavesAt } from './read.js';
+import { checkKept, knownMarket, leavesAt } from './read.js';
 
 const sums = Object.fromEntries(TOTAL_NAMES.map((name) => [name, integer(TOTAL_FIELDS[name])])) as {
   readonly [F in keyof Amounts]: ReturnType<typeof integer>;
@@ -50,8 +50,10 @@ export const billMethods = {
       let sum: Bill = { ...amountsBy(() => 0n), periods: 0n, until: 0n };
       for (const { market, first, end } of spans) {
         if (end > first) checkKept(view, { market: market.id, period: first });
-        for (let period = first; period < end; period++)
-          sum = withPeriod(sum, read, { market, period: period as PeriodIndex, account: of });
+        for (let period = first; period < end; period++) {
+          const own = knownMarket(view, market.id, period);
+          sum = withPeriod(sum, read, { market: own, period: period as PeriodIndex, account: of });
+        }
       }
       return { ...sum, at };
     },

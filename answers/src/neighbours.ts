@@ -2,8 +2,10 @@
 // at a time (lines.ts): who asks for a month adds a few answers up.
 import { z } from 'zod';
 import { compareBytes, keyText } from '../../core/src/bytes.js';
+import { termsOf } from '../../core/src/marketTerms.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { type NamedLine, readLine } from '../../core/src/line.js';
+import type { MarketConfig } from '../../core/src/markets.js';
 import { type Chain, marketOf } from '../../state/src/chain.js';
 import { account, accountText, cursor, integer, list, paged } from './forms.js';
 import { refused } from './hide.js';
@@ -49,9 +51,13 @@ export const neighbourMethods = {
       const sums = new Map<string, { readonly id: AccountId; readonly sums: Sums }>();
       const blocks = { from: from > AROUND_MS ? from - AROUND_MS : 0n, to: to + AROUND_MS };
       const query = { ...blocks, ...(next !== undefined && { cursor: next }) };
+      const paidPrices: PaidPrices = new Map();
       const { entries: _, ...page } = scanLines(view, query, (bytes) => {
+        // Lines come newest first, so a settlement comes before the payments that it sums up.
+        if (view.chain.terms.length > 0 && isLineOf(bytes, 'settlement', of))
+          notePaidPrice(paidPrices, readLine(bytes));
         if (!KINDS.some((kind) => isLineOf(bytes, kind, of))) return undefined;
-        const deal = dealIn(view.chain, readLine(bytes), { from, to });
+        const deal = dealIn(view.chain, readLine(bytes), { from, to, paidPrices });
         if (deal === undefined) return undefined;
         const name = keyText(deal.with);
         const known = sums.get(name) ?? { id: deal.with, sums: { ...NOTHING } };
@@ -90,10 +96,37 @@ interface Deal {
 interface Times {
   readonly from: bigint;
   readonly to: bigint;
+  readonly paidPrices: PaidPrices;
+}
+
+/** The price per kWh at which the home's energy was settled, by market and period. */
+type PaidPrices = Map<string, bigint>;
+
+function notePaidPrice(prices: PaidPrices, line: NamedLine | undefined): void {
+  const { market, period, energyMoney, tradedWh } = line?.fields ?? {};
+  if (typeof energyMoney !== 'bigint' || typeof tradedWh !== 'bigint' || tradedWh === 0n) return;
+  prices.set(`${market}/${period}`, (energyMoney < 0n ? -energyMoney : energyMoney) / tradedWh);
+}
+
+/**
+ * Finds the price of a metered period. Receipts outlive the terms in the state: for a period whose
+ * terms are forgotten, only its settlement gives the price.
+ */
+function findSharedPrice(
+  chain: Chain,
+  { id, periodMs }: MarketConfig,
+  { period, paidPrices }: { readonly period: bigint; readonly paidPrices: PaidPrices },
+): bigint | undefined {
+  const isForgotten = (termsOf(chain.terms, id)[0]?.fromMs ?? 0n) > period * periodMs;
+  const price = isForgotten
+    ? paidPrices.get(`${id}/${period}`)
+    : marketOf(chain, id, period)?.params.price;
+  return price === 0n ? undefined : price;
 }
 
 /** What a line says of a trade with a neighbour; undefined: nothing, or of another time. */
-function dealIn(chain: Chain, line: NamedLine | undefined, { from, to }: Times): Deal | undefined {
+function dealIn(chain: Chain, line: NamedLine | undefined, times: Times): Deal | undefined {
+  const { from, to, paidPrices } = times;
   if (line === undefined) return undefined;
   const { market: id, period, counterparty } = line.fields;
   const market = marketOf(chain, String(id));
@@ -105,10 +138,12 @@ function dealIn(chain: Chain, line: NamedLine | undefined, { from, to }: Times):
   const { type, available, locked } = line.fields;
   if (type !== 'energy') return undefined;
   const money = (available as bigint) + (locked as bigint);
-  // Where nobody makes contracts, all energy has the price of the market.
-  const { price } = market.params;
-  const shared = market.mechanism === 'metered' && price > 0n;
-  return { with: other, sums: paidFor(money, shared ? price : undefined) };
+  // Where nobody makes contracts, all energy of a period has one price.
+  const price =
+    market.mechanism === 'metered'
+      ? findSharedPrice(chain, market, { period: period as bigint, paidPrices })
+      : undefined;
+  return { with: other, sums: paidFor(money, price) };
 }
 
 function paidFor(money: bigint, price: bigint | undefined): Partial<Sums> {

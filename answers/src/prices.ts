@@ -82,13 +82,31 @@ function pricesOf(view: NodeView, { market, to, count }: Span): readonly Priced[
     const name = `${market.id}/${period}`;
     const key = { market: market.id, period: period as PeriodIndex };
     const known = settled.get(name);
-    const priced = known ?? pricedOf(world, market, key);
+    const priced = known ?? pricedOf(world, knownMarket(view, market.id, period), key);
     found.push(priced);
     if (known !== undefined) continue;
     read += priced.trades;
     if (world.get(CLOSED, key) !== undefined) settled.set(name, priced);
   }
   return found;
+}
+
+interface GridPrices {
+  readonly from: bigint;
+  readonly retail: bigint;
+  readonly feedIn: bigint;
+}
+
+/** Lists the grid's prices over a span: those of its first period, and each change after it. */
+function listGridPrices(view: NodeView, { market, to, count }: Span): GridPrices[] {
+  const changes: GridPrices[] = [];
+  for (let period = to - count; period < to; period++) {
+    const { retail, feedIn } = knownMarket(view, market.id, period).params;
+    const last = changes.at(-1);
+    if (last?.retail !== retail || last.feedIn !== feedIn)
+      changes.push({ from: period, retail, feedIn });
+  }
+  return changes;
 }
 
 const question = z.strictObject({
@@ -113,6 +131,15 @@ export const priceMethods = {
         'mean of all trades of each period from there on, to the tick; null: no trade',
       ),
       energies: list(integer('Wh')).describe('of all trades of each of them'),
+      gridPrices: list(
+        z.object({
+          from: integer('the first of the periods told that has these prices'),
+          retail: integer('what the grid charges, per kWh'),
+          feedIn: integer('what the grid pays, per kWh'),
+        }),
+      )
+        .describe('one entry for each change, oldest first; missing on nodes of 0.6.0 and earlier')
+        .optional(),
     }),
     run: pricesView,
     forHomes: 'same',
@@ -138,6 +165,7 @@ function pricesView(
     from,
     prices: priced.map(({ price }) => price ?? null),
     energies: priced.map(({ energyWh }) => energyWh),
+    gridPrices: listGridPrices(view, { market, to, count: BigInt(priced.length) }),
     ...(from > oldest && priced.length > 0 && { cursor: from.toString() }),
     at: atTip(view),
   };

@@ -23,6 +23,14 @@ export function marketThatIs(
   throw new ProtocolError('WRONG_MECHANISM', `${market} is a ${found.mechanism} market`);
 }
 
+/** Requests a market's parameters for one delivery period; `marketOf` has those of the present. */
+export async function fetchMarketFor(
+  { client }: Pick<Actor, 'client'>,
+  { market, period }: { readonly market: string; readonly period: bigint },
+): Promise<MarketView> {
+  return (await client.call('market_period', { market, period: String(period) })).parameters;
+}
+
 /** The period that is traded now; by the clock, since transactions are refused by it. */
 export async function periodNow(actor: Actor, market: string): Promise<string> {
   const { periodMs } = marketOf(actor, market);

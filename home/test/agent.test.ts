@@ -186,6 +186,13 @@ test('what an agent did is said in a sentence', () => {
     'For 12:15: bought 0.675 kWh from neighbours at 0.190 EUR per kWh, ' +
       '0.074 EUR better than with the grid alone.',
   );
+  const loss = { gain: -20_000n, restWh: 0n };
+  const sayLoss = (
+    event: typeof shared | (Omit<typeof traded, 'side'> & { side: 'buy' | 'sell' }),
+  ) => sentenceOf({ ...at, ...event, ...loss }, writing);
+  assert.match(sayLoss(shared), /, 0\.020 EUR worse than with the grid alone\.$/);
+  assert.match(sayLoss(traded), /, 0\.020 EUR less than the grid pays\.$/);
+  assert.match(sayLoss({ ...traded, side: 'buy' }), /, 0\.020 EUR more than the grid charges\.$/);
   assert.equal(
     sentenceOf({ ...at, what: 'quiet', why: 'paused' }, writing),
     'For 12:15: no bid, because trading is paused.',

@@ -18,7 +18,7 @@ import { confirmReceipt, type Found, registerParty } from '../contractParty.js';
 import { registerDisputes } from '../contractDisputes.js';
 import { registerWaiting } from '../contractWaiting.js';
 import { configOf } from '../marketConfig.js';
-import { marketThatIs } from '../marketNow.js';
+import { fetchMarketFor, marketThatIs } from '../marketNow.js';
 import { printTerms, readTerms } from '../listingFile.js';
 import { printJson, printLine, printTable } from '../print.js';
 import { readBytes } from '../read.js';
@@ -120,9 +120,9 @@ function termsOf(actor: Actor, o: ProposeOptions): ListingTerms {
 
 async function propose(options: ProposeOptions): Promise<void> {
   const actor = await openActor(options);
-  const market = marketThatIs(actor, options.market, 'bilateral');
+  marketThatIs(actor, options.market, 'bilateral');
   const terms = termsOf(actor, options);
-  await checkProposal(actor, configOf(market), terms);
+  await checkProposal(actor, configOf(await fetchMarketFor(actor, terms)), terms);
   const signature = actor.signer.sign(listingBytes(actor.chainId, terms));
   const file = printTerms({ chainId: toHex(actor.chainId), terms, signature });
   writeText(options.out, `${JSON.stringify(file, null, 1)}\n`);

@@ -5,7 +5,7 @@ import { type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { energyIn, moneyIn, periodIn } from '../arguments.js';
 import type { Scale } from '../client.js';
-import { type MarketView, marketThatIs, periodNow } from '../marketNow.js';
+import { type MarketView, fetchMarketFor, marketThatIs, periodNow } from '../marketNow.js';
 import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
 
 interface FlexOptions extends SubmitOptions {
@@ -73,8 +73,9 @@ function energiesOf(options: FlexOptions, market: MarketView, scale: Scale) {
 async function flex(options: FlexOptions): Promise<void> {
   const actor = await openActor(options);
   const market = marketThatIs(actor, options.market, 'neighbourhood');
-  const energies = energiesOf(options, market, actor.scale);
   const period = periodIn(options.period ?? (await periodNow(actor, market.id)));
+  const own = await fetchMarketFor(actor, { market: market.id, period });
+  const energies = energiesOf(options, own, actor.scale);
   await submitAndPrint(
     actor,
     { kind: 'flex', body: { market: market.id, period, ...energies } },

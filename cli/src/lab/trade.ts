@@ -1,6 +1,7 @@
 // The homes of a demo trade on a chain in this process, on a clock of its own: the agents and the
 // rules that ship, and nothing that depends on the machine.
 import type { PeriodIndex } from '../../../core/src/amount.js';
+import { pricedAt } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
@@ -110,7 +111,8 @@ function standingIn(chain: LoneChain, { id }: Wallet): Standing | undefined {
 }
 
 function billsOf(chain: LoneChain, { genesis, homes }: Founded, period: bigint): Billed[] {
-  const market = present(genesis.markets[0], 'a market');
+  const usual = present(genesis.markets[0], 'a market');
+  const market = pricedAt(usual, period * usual.periodMs);
   const read = readerOf(chain.world());
   return homes.map(({ id: account }) =>
     present(billedIn({ read }, market, { period, account }), 'every meter is settled'),

@@ -3,7 +3,8 @@
 // a pause for whatever else the program has to do.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import type { MarketConfig } from '../../../core/src/markets.js';
+import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
+import { marketAt } from '../../../core/src/marketTerms.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Bid } from './bid.js';
@@ -140,9 +141,11 @@ export class Outlook {
     if (quiet !== undefined) return { ...at, state: 'none', bid: undefined, why: quiet };
     if (nowMs >= untilMs) return undefined;
     const made = this.#made.get(startMs);
+    const { terms = [] } = this.#options.home.chain;
+    const priced = marketAt(terms, market, period * market.periodMs) ?? market;
     if (habitOf(market) === undefined)
-      return { ...at, ...this.#shared(this.#atMeter(made, startMs)) };
-    const decision = decideInTime(this.#deciding(market, startMs, made), wished);
+      return { ...at, ...this.#shared(priced, this.#atMeter(made, startMs)) };
+    const decision = decideInTime(this.#deciding(priced, startMs, made), wished);
     return 'bid' in decision
       ? { ...at, state: 'planned', bid: decision.bid, why: undefined }
       : { ...at, state: 'none', bid: undefined, why: decision.why };
@@ -173,10 +176,10 @@ export class Outlook {
   }
 
   /** Where nobody bids: at the price of the community, within the owner's limits. */
-  #shared(guess: Guess | undefined): Pick<Plan, 'state' | 'bid' | 'why'> {
+  #shared(market: MarketConfig, guess: Guess | undefined): Pick<Plan, 'state' | 'bid' | 'why'> {
     const none = (why: QuietReason) => ({ state: 'none' as const, bid: undefined, why });
     const { home } = this.#options;
-    const { price, feedIn, retail } = this.#own.params;
+    const { price, feedIn, retail } = market.params;
     const terms = home.terms();
     if (terms.paused) return none('paused');
     if (guess === undefined) return none('unknown');
@@ -185,7 +188,7 @@ export class Outlook {
     if (energyWh === 0n) return none('nothing');
     if (side === 'buy' && terms.onlyGreen) return none('green');
     const { sellFrom = feedIn, buyUpTo = retail } = terms;
-    const isWithin = side === 'sell' ? price >= sellFrom : price <= buyUpTo;
+    const isWithin = side === 'sell' ? price >= sellFrom : price + wheelingOf(market) <= buyUpTo;
     if (!isWithin) return none('terms');
     return { state: 'planned', bid: { side, energyWh, price }, why: undefined };
   }

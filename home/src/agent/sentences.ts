@@ -36,6 +36,17 @@ export function sentenceOf(event: AgentEvent, writing: Writing): string {
   return `For ${time}: ${said(event, writing)}.`;
 }
 
+/** Compares a trade with the grid's price. A loss is worded as one, without a minus sign. */
+function describeTradeGain(
+  { side, gain }: Extract<AgentEvent, { what: 'traded' }>,
+  writing: Writing,
+): string {
+  const [isSale, isLoss] = [side === 'sell', gain < 0n];
+  const amount = moneyText(isLoss ? -gain : gain, writing);
+  const direction = isSale === isLoss ? 'less' : 'more';
+  return `${amount} ${direction} than the grid ${isSale ? 'pays' : 'charges'}`;
+}
+
 function said(event: AgentEvent, writing: Writing): string {
   const { currency, priceDecimals } = writing;
   const price = (value: bigint): string =>
@@ -48,12 +59,11 @@ function said(event: AgentEvent, writing: Writing): string {
     case 'quiet':
       return `no bid, because ${REASONS[event.why]}`;
     case 'traded': {
-      const grid = event.side === 'sell' ? 'more than the grid pays' : 'less than the grid charges';
-      const gain = moneyText(event.gain, writing);
+      const gain = describeTradeGain(event, writing);
       const rest =
         event.restWh > 0n ? `; the grid takes care of the other ${kWh(event.restWh)}` : '';
       const did = event.side === 'sell' ? 'sold' : 'bought';
-      return `${did} ${kWh(event.energyWh)} at ${price(event.price)}, ${gain} ${grid}${rest}`;
+      return `${did} ${kWh(event.energyWh)} at ${price(event.price)}, ${gain}${rest}`;
     }
     case 'untraded':
       return event.side === 'sell'
@@ -62,10 +72,11 @@ function said(event: AgentEvent, writing: Writing): string {
     case 'shared': {
       if (event.energyWh === 0n) return 'shared nothing with neighbours';
       const did = event.side === 'sell' ? ['sold', 'to'] : ['bought', 'from'];
-      const gain = moneyText(event.gain, writing);
+      const isLoss = event.gain < 0n;
+      const gain = moneyText(isLoss ? -event.gain : event.gain, writing);
       return (
         `${did[0]} ${kWh(event.energyWh)} ${did[1]} neighbours at ${price(event.price)}, ` +
-        `${gain} better than with the grid alone`
+        `${gain} ${isLoss ? 'worse' : 'better'} than with the grid alone`
       );
     }
     case 'limits': {

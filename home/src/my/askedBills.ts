@@ -1,6 +1,7 @@
 // The bills of a home that does not follow the chain for itself, as those of the demo: they are
 // asked for when somebody looks, of a node that is believed. `busbar home` has its own, proved.
 import type { RpcClient } from '../../../answers/src/client.js';
+import { marketOf } from '../../../state/src/chain.js';
 import { askLeaves } from '../../../answers/src/given.js';
 import { proven } from '../../../answers/src/proven.js';
 import { fromHex } from '../../../core/src/bytes.js';
@@ -69,7 +70,10 @@ export class AskedBills {
     return proven(
       (leaves) =>
         due.flatMap((period) => {
-          const billed = billedIn(leaves, market, { period, account });
+          const billed = billedIn(leaves, marketOf(chain, market.id, period) ?? market, {
+            period,
+            account,
+          });
           return billed === undefined ? [] : [{ period, billed }];
         }),
       { chain, header },

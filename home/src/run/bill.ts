@@ -65,7 +65,7 @@ export function billedIn(
   };
 }
 
-/** Where nobody bids, the bill alone tells what came of a period. */
+/** Where nobody bids, the bill alone tells what came of a period. Takes that period's terms. */
 export function sharedIn(
   { id, params }: MarketConfig,
   { startMs, money, gridOnly, soldWh, boughtWh }: Billed,

@@ -251,8 +251,9 @@ export class Trading {
     if (profile.keyChange?.objected === false) this.#object(profile.keyChange);
     for (const { period, billed } of bills) {
       const isNews = this.#bill.take(period, billed);
-      if (isNews && market?.mechanism === 'metered')
-        this.#options.agent.tell(sharedIn(market, billed, home.clock.now()));
+      if (!isNews || market?.mechanism !== 'metered') continue;
+      const own = marketOf(home.chain, market.id, period) ?? market;
+      this.#options.agent.tell(sharedIn(own, billed, home.clock.now()));
     }
   }
 

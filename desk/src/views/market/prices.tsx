@@ -64,6 +64,8 @@ interface Point {
   /** Base units per kWh. */
   readonly price: number | null;
   readonly energyWh: number;
+  /** The grid's prices in that period; undefined: the node does not report them. */
+  readonly grid: { readonly retail: string; readonly feedIn: string } | undefined;
 }
 
 /** The same list until there is another answer. */
@@ -81,11 +83,17 @@ function usePoints({ id, periodMs }: Market, span: Span): readonly Point[] {
 }
 
 function pointsOf(told: ResultOf<'market_prices'> | undefined, lengthMs: number): readonly Point[] {
-  const points = (told?.prices ?? []).map((at, i) => ({
-    startMs: (Number(told?.from) + i) * lengthMs,
-    price: at === null ? null : Number(at),
-    energyWh: Number(told?.energies[i]),
-  }));
+  const changes = new Map(told?.gridPrices?.map((one) => [Number(one.from), one]));
+  let grid: Point['grid'];
+  const points = (told?.prices ?? []).map((at, i) => {
+    grid = changes.get(Number(told?.from) + i) ?? grid;
+    return {
+      grid,
+      startMs: (Number(told?.from) + i) * lengthMs,
+      price: at === null ? null : Number(at),
+      energyWh: Number(told?.energies[i]),
+    };
+  });
   // A young market begins with its first trade.
   const first = points.findIndex((point) => point.price !== null);
   return points.slice(Math.max(0, Math.min(first, points.length - FEW)));
@@ -148,14 +156,20 @@ function dataOf(points: readonly Point[], { params, periodMs }: Market): UPlot.A
   return [
     shown.map(({ startMs }) => startMs / 1000),
     shown.map((one) => one.price),
-    shown.map(() => Number(params.retail)),
-    shown.map(() => Number(params.feedIn)),
+    shown.map(({ grid }) => Number((grid ?? params).retail)),
+    shown.map(({ grid }) => Number((grid ?? params).feedIn)),
   ];
 }
 
 function linesOf(colour: (name: string) => string): Lines {
   const { grid, gridPays } = words();
-  const flat = { stroke: colour('grid'), width: 1, dash: [4, 4], points: { show: false } };
+  const flat = {
+    ...STEPPED,
+    stroke: colour('grid'),
+    width: 1,
+    dash: [4, 4],
+    points: { show: false },
+  };
   const prices = { ...STEPPED, stroke: colour('neighbours-ink'), width: 2 };
   return {
     series: [prices, flat, flat],

@@ -18,6 +18,7 @@ import {
 import { my, Refused } from '../../source/call.js';
 import { who } from '../../source/who.js';
 import { Amount, fieldWords, Sides, When } from './fields.js';
+import { type Params, useParams } from './periodParams.js';
 import type { Period } from './props.js';
 import { type Slot, slotsOf } from './slots.js';
 
@@ -106,20 +107,22 @@ interface WishProps {
 export function Wish({ period, nowMs, plan, plans, onClose }: WishProps) {
   const [slots] = useState(() => slotsOf(period, nowMs, plans[0]));
   const { priceDecimals } = unit.value;
-  const usual = (side: Side): string => writeAmount(gridPrice(period, side), priceDecimals);
   const [typed, type] = useState({
     side: plan?.side ?? ('buy' as Side),
     start: plan?.start ?? String(slots[0]?.startMs),
     energy: plan?.side ? writeAmount(plan.energyWh, WH_DECIMALS) : '',
-    price: plan?.side ? writeAmount(plan.price, priceDecimals) : usual('buy'),
+    // Until the reader types a price, the field follows the grid's price of the chosen period.
+    price: plan?.side ? writeAmount(plan.price, priceDecimals) : undefined,
   });
-  const pick = (side: Side): void => {
-    const isUsual = typed.price === usual(typed.side);
-    type({ ...typed, side, ...(isUsual && { price: usual(side) }) });
-  };
+  const chosen = Math.floor(Number(typed.start) / Number(period.parameters.periodMs)) || 0;
+  const params = useParams(period.market, chosen) ?? period.parameters.params;
+  const usual = writeAmount(gridPrice(params, typed.side), priceDecimals);
+  const priceText = typed.price ?? usual;
+  const pick = (side: Side): void =>
+    type({ ...typed, side, ...(priceText === usual && { price: undefined }) });
   const [trouble, say] = useState('');
   const energyWh = readAmount(typed.energy, WH_DECIMALS);
-  const at = readAmount(typed.price, priceDecimals);
+  const at = readAmount(priceText, priceDecimals);
   const { title, stands, noAmount, fill, ...names } = words();
   const send = async (wish: Omit<MyWish, 'start' | 'market'>): Promise<void> => {
     try {
@@ -148,13 +151,13 @@ export function Wish({ period, nowMs, plan, plans, onClose }: WishProps) {
           <Amount value={typed.energy} onType={(text) => type({ ...typed, energy: text })} />
           <Amount
             label={isSell ? names.from : names.upTo}
-            value={typed.price}
+            value={priceText}
             onType={(text) => type({ ...typed, price: text })}
           />
         </div>
         <p class="field quiet">
           {energyWh && at
-            ? worthOf(period, { isSell, wh: BigInt(energyWh), at: BigInt(at) })
+            ? worthOf(params, { isSell, wh: BigInt(energyWh), at: BigInt(at) })
             : fill}{' '}
           {names.until(clock(untilOf(slots, plan, typed.start)))}
         </p>
@@ -168,7 +171,7 @@ export function Wish({ period, nowMs, plan, plans, onClose }: WishProps) {
 }
 
 /** What the grid charges, or pays: nobody has to go past it, and the market decides between. */
-const gridPrice = ({ parameters: { params } }: Period, side: Side): string =>
+const gridPrice = (params: Params, side: Side): string =>
   String(side === 'buy' ? params.retail : params.feedIn);
 
 interface DeedsProps {
@@ -204,9 +207,9 @@ interface Typed {
   readonly at: bigint;
 }
 
-function worthOf(period: Period, { isSell, wh, at }: Typed): string {
+function worthOf(params: Params, { isSell, wh, at }: Typed): string {
   const { costs, costsSame, brings } = words();
-  const grid = gridPrice(period, 'buy');
+  const grid = gridPrice(params, 'buy');
   const [own, ofGrid] = [money(wh * at), money(wh * BigInt(grid))];
   if (isSell) return brings(own, price(grid));
   return own === ofGrid ? costsSame(own) : costs(own, ofGrid);

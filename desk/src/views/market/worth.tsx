@@ -6,6 +6,7 @@ import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
+import { type Params, useParams } from './periodParams.js';
 import type { OfMarket } from './props.js';
 import { marketWords, partOf, type Phase } from './words.js';
 
@@ -42,24 +43,25 @@ export function Worth({ market, account, nowMs }: OfMarket) {
   const told = useTold('market_prices', { market: market.id }).value;
   const decidedIn = useDecided(market.id, running + 1);
   const { from = '0', prices = [] } = told?.value ?? {};
+  const [params, nextParams] = [useParams(market.id, running), useParams(market.id, running + 1)];
+  const isBid = market.mechanism !== 'metered';
   // Where nobody bids the price is known before.
-  const fixed = market.mechanism === 'metered' ? String(market.params.price) : undefined;
-  const priceOf = (period: number): string | undefined =>
-    fixed ?? prices[period - Number(from)] ?? undefined;
-  const isBid = fixed === undefined;
+  const priceOf = (period: number, own: Params | undefined): string | undefined =>
+    isBid ? (prices[period - Number(from)] ?? undefined) : own?.price?.toString();
   const isDecided = decidedIn !== undefined && BigInt(told?.value.at.height ?? 0) >= decidedIn;
   const say = marketWords();
-  const grid = [market.params.retail, market.params.feedIn].map((one) => price(String(one)));
-  const [now, next] = [priceOf(running), priceOf(running + 1)];
+  const [now, next] = [priceOf(running, params), priceOf(running + 1, nextParams)];
   const endMs = (running + 1) * periodMs;
   // Until then nobody knows whether somebody trades.
-  if (told === undefined && isBid) return null;
+  if (params === undefined || (told === undefined && isBid)) return null;
+  const grid = [params.retail, params.feedIn].map((one) => price(String(one)));
+  const unknown = !isBid ? '' : isDecided ? say.unwanted : say.undecided;
   return (
     <>
       <div class="worth">
         <div>
           <Lead text={now === undefined ? say.noTrade : say.until(clock(endMs))}>
-            {price(now ?? String(market.params.retail))}
+            {price(now ?? String(params.retail))}
             {told !== undefined && now !== undefined && <Seal seal={told.seal} />}
           </Lead>
           {isBid && account && <Own {...{ account, market, period: running }} isRunning />}
@@ -67,7 +69,7 @@ export function Worth({ market, account, nowMs }: OfMarket) {
         <div>
           <p class="small quiet">{say.next(clock(endMs), clock(endMs + periodMs))}</p>
           <p class={next === undefined ? 'quiet' : 'figure'}>
-            {next !== undefined ? price(next) : isDecided ? say.unwanted : say.undecided}
+            {next !== undefined ? price(next) : unknown}
           </p>
           {isBid && account && <Own {...{ account, market, period: running + 1 }} />}
         </div>

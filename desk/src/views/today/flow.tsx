@@ -1,13 +1,17 @@
 // What flows now, as one band: on the left where power comes from, on the right where it goes, as
 // wide as it is strong. It moves only when the numbers do.
-import type { MyFlow } from '../../../../home/src/my/my.js';
+import type { MyFlow, MyPeriod } from '../../../../home/src/my/my.js';
 import { Drawing } from '../../kit/drawing.js';
 import { paintOf, type Source, sourceNames, SOURCES } from '../../kit/sources.js';
 import { power } from '../../show/numbers.js';
-import { sharesNow } from './shares.js';
+import { estimateNeighboursW, sharesNow } from './shares.js';
 import { todayWords } from './words.js';
 
-type Place = Source | 'home';
+/** `undecided`: neighbours or the grid, which only the settlement of a metered period decides. */
+type Place = Source | 'home' | 'undecided';
+
+const findName = (place: Place): string =>
+  place === 'undecided' ? todayWords().undecided : sourceNames()[place];
 
 interface End {
   readonly place: Place;
@@ -45,7 +49,7 @@ interface Ends {
   readonly to: readonly End[];
 }
 
-function endsOf(flow: MyFlow): Ends {
+function endsOf(flow: MyFlow, rest: Place): Ends {
   const { used, left } = sharesNow(flow);
   const roof = Math.max(Number(flow.roofW ?? 0), 0);
   const battery = Number(flow.batteryW ?? 0);
@@ -64,13 +68,13 @@ function endsOf(flow: MyFlow): Ends {
     from: [
       ...own,
       { place: 'neighbours' as const, watts: used.neighbours },
-      { place: 'grid' as const, watts: used.grid },
+      { place: rest, watts: used.grid },
     ].filter(isReal),
     to: [
       { place: 'home' as const, watts: usedW },
       { place: 'battery' as const, watts: Math.max(0, -battery) },
       { place: 'neighbours' as const, watts: left.neighbours },
-      { place: 'grid' as const, watts: left.grid },
+      { place: rest, watts: left.grid },
     ].filter(isReal),
   };
 }
@@ -98,35 +102,47 @@ function stack(ends: readonly End[], scale: number): readonly Placed[] {
   });
 }
 
-const colourOf = (place: Place): string => (place === 'home' ? 'var(--quiet)' : paintOf(place));
+const colourOf = (place: Place): string =>
+  place === 'home' || place === 'undecided' ? 'var(--quiet)' : paintOf(place);
 
-export function Flow({ flow }: { readonly flow: MyFlow }) {
-  const { from, to } = endsOf(flow);
+interface FlowProps {
+  readonly flow: MyFlow;
+  /** In a metered market, the periods of today; undefined in a market with contracts. */
+  readonly shared: readonly MyPeriod[] | undefined;
+}
+
+export function Flow({ flow, shared }: FlowProps) {
+  const estimateW = shared && estimateNeighboursW(flow, shared);
+  const neighboursW = String(estimateW ?? flow.neighboursW);
+  const rest = shared !== undefined && estimateW === undefined ? 'undecided' : 'grid';
+  const { from, to } = endsOf({ ...flow, neighboursW }, rest);
   if (from.length === 0) return <p class="quiet">{todayWords().nothingFlows}</p>;
   const sumOf = (ends: readonly End[]): number => ends.reduce((sum, { watts }) => sum + watts, 0);
   const scale = BAND / Math.max(sumOf(from), sumOf(to));
   const [left, right] = [stack(from, scale), stack(to, scale)];
   const footOf = ({ top, height }: Placed): number => top + Math.max(height, (LABEL + height) / 2);
   const height = Math.max(...[...left, ...right].map(footOf));
-  const names = sourceNames();
   const text = (ends: readonly End[]): string =>
-    ends.map(({ place, watts }) => `${names[place]} ${power(watts)}`).join(', ');
+    ends.map(({ place, watts }) => `${findName(place)} ${power(watts)}`).join(', ');
   return (
-    <Drawing
-      label={`${text(from)} → ${text(to)}`}
-      height={height}
-      draw={(width) => (
-        <>
-          <Ribbons {...{ left, right, scale, width }} />
-          {left.map((end) => (
-            <Label key={end.place} end={end} edge={0} />
-          ))}
-          {right.map((end) => (
-            <Label key={end.place} end={end} edge={width} />
-          ))}
-        </>
-      )}
-    />
+    <>
+      <Drawing
+        label={`${text(from)} → ${text(to)}`}
+        height={height}
+        draw={(width) => (
+          <>
+            <Ribbons {...{ left, right, scale, width }} />
+            {left.map((end) => (
+              <Label key={end.place} end={end} edge={0} />
+            ))}
+            {right.map((end) => (
+              <Label key={end.place} end={end} edge={width} />
+            ))}
+          </>
+        )}
+      />
+      {estimateW !== undefined && <p class="small quiet">{todayWords().estimated}</p>}
+    </>
   );
 }
 
@@ -145,7 +161,7 @@ function Label({ end, edge }: { readonly end: Placed; readonly edge: number }) {
         fill={colourOf(place)}
       />
       <text x={at} y={middle - 3} text-anchor={anchor}>
-        {sourceNames()[place]}
+        {findName(place)}
       </text>
       <text x={at} y={middle + 13} text-anchor={anchor} class="strong">
         {power(watts)}

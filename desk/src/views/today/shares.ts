@@ -1,5 +1,6 @@
 // Where the energy of a home came from and where it went, from what was measured: the roof serves
 // the home first, contracts with neighbours go before the grid.
+import { HOUR_MS } from '../../../../core/src/time.js';
 import type { MyFlow, MyPeriod } from '../../../../home/src/my/my.js';
 import type { Source } from '../../kit/sources.js';
 
@@ -55,4 +56,26 @@ export function sharesNow(of: MyFlow): Shares {
     sold: neighbours,
     bought: neighbours,
   });
+}
+
+/** A settlement older than this says nothing about the present, chain ms. */
+const RECENT_MS = 3 * HOUR_MS;
+
+/**
+ * Estimates the neighbours' part of the present flow in a metered market, W. No contract fixes it
+ * there, so it takes their share in the last settled period. Returns undefined if that period is
+ * old, or its energy flowed the other way.
+ */
+export function estimateNeighboursW(
+  flow: MyFlow,
+  periods: readonly MyPeriod[],
+): number | undefined {
+  const last = periods.findLast(({ state }) => state === 'settled');
+  if (last === undefined || Number(flow.at) - Number(last.start) > RECENT_MS) return undefined;
+  const netWh = Number(last.exportWh) - Number(last.importWh);
+  const netW = Number(flow.exportW) - Number(flow.importW);
+  if (netWh * netW <= 0) return undefined;
+  return (
+    Math.abs(netW) * Math.min(1, Number(netWh > 0 ? last.soldWh : last.boughtWh) / Math.abs(netWh))
+  );
 }

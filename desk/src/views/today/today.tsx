@@ -49,6 +49,9 @@ function Sentence({ saved }: { readonly saved: bigint | undefined }) {
   return <Lead text={text}>{money(saved < 0n ? -saved : saved)}</Lead>;
 }
 
+const describeMonth = (saved: bigint): string =>
+  todayWords().thisMonth(money(saved < 0n ? -saved : saved), saved < 0n);
+
 function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const home = useMy('my_home', {}).value ?? first;
   const nowMs = Number(home.now);
@@ -59,22 +62,24 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const { periods: days = [] } = useMy('my_periods', before, MONTH_EVERY_MS).value ?? {};
   const { plans = [] } = useMy('my_plan', {}).value ?? {};
   const { periods = [] } = day.value ?? {};
-  const { now, day: ofDay, thisMonth, ownEnergy } = todayWords();
+  const { now, day: ofDay, ownEnergy, unsettled } = todayWords();
+  const isMetered = home.market?.mechanism === 'metered';
   const savedThisMonth = savedInMonth({ days, today: periods, todayMs: fromMs });
   return (
     <>
       <Trouble of={day.trouble} />
       {day.value !== undefined && <Sentence saved={savedIn(periods)} />}
-      {savedThisMonth !== undefined && <p class="quiet">{thisMonth(money(savedThisMonth))}</p>}
+      {savedThisMonth !== undefined && <p class="quiet">{describeMonth(savedThisMonth)}</p>}
       <Account account={home.account} />
       {home.flow !== null && (
         <Section title={now}>
-          <Flow flow={home.flow} />
+          <Flow flow={home.flow} shared={isMetered ? periods : undefined} />
         </Section>
       )}
       {periods.length > 0 && (
         <Section title={ofDay} aside={<a href={hrefOf('energy')}>{ownEnergy}</a>}>
           <DayChart {...{ periods, fromMs, toMs, nowMs }} />
+          {isMetered && <p class="small quiet">{unsettled}</p>}
         </Section>
       )}
       <Next plans={plans} terms={home.terms} />

@@ -8,7 +8,11 @@ interface TodayWords {
   readonly same: string;
   readonly beginning: string;
   readonly firstFigures: string;
-  readonly thisMonth: (amount: string) => string;
+  readonly thisMonth: (amount: string, isLoss: boolean) => string;
+  /** In a metered market: a period is only shared out when it is settled. */
+  readonly estimated: string;
+  readonly undecided: string;
+  readonly unsettled: string;
   readonly onAccount: (amount: string) => string;
   /** What cannot be used for anything else now. */
   readonly withHeld: (free: string, held: string) => string;
@@ -39,11 +43,14 @@ interface TodayWords {
 export const todayWords = wordsOf<TodayWords>({
   en: {
     better: '{} better off today than with the grid alone',
-    worse: '{} more today than with the grid alone',
+    worse: '{} worse off today than with the grid alone',
     same: '{} Today cost the same as with the grid alone',
     beginning: 'Your home is getting ready',
     firstFigures: 'Your first figures come about an hour after the first trade.',
-    thisMonth: (amount) => `${amount} this month`,
+    thisMonth: (amount, isLoss) => `${amount} ${isLoss ? 'worse' : 'better'} off this month`,
+    estimated: 'The neighbours’ share is estimated from the last settled period.',
+    undecided: 'Neighbours or grid',
+    unsettled: 'Until a period is settled, the neighbours’ share is drawn as the grid’s.',
     onAccount: (amount) => `${amount} on your account`,
     withHeld: (free, held) => `${free} free on your account, and ${held} held for orders`,
     now: 'Now',
@@ -86,7 +93,10 @@ export const todayWords = wordsOf<TodayWords>({
     same: '{} 今天的花费与只用电网相同',
     beginning: '您的家正在准备',
     firstFigures: '首次交易约一小时后，这里会显示第一批数字。',
-    thisMonth: (amount) => `本月 ${amount}`,
+    thisMonth: (amount, isLoss) => `本月${isLoss ? '多花' : '划算'} ${amount}`,
+    estimated: '邻居的份额按最近结算的时段估算。',
+    undecided: '邻居或电网',
+    unsettled: '时段结算之前，邻居的份额计入电网显示。',
     onAccount: (amount) => `账户余额 ${amount}`,
     withHeld: (free, held) => `账户可用 ${free}，另有 ${held} 为订单预留`,
     now: '现在',
@@ -125,11 +135,14 @@ export const todayWords = wordsOf<TodayWords>({
   },
   de: {
     better: '{} besser als nur mit dem Netz, heute',
-    worse: '{} mehr als nur mit dem Netz, heute',
+    worse: '{} schlechter als nur mit dem Netz, heute',
     same: '{} Heute kostet es so viel wie nur mit dem Netz',
     beginning: 'Ihr Haus macht sich bereit',
     firstFigures: 'Die ersten Zahlen kommen etwa eine Stunde nach dem ersten Handel.',
-    thisMonth: (amount) => `${amount} in diesem Monat`,
+    thisMonth: (amount, isLoss) => `${amount} ${isLoss ? 'schlechter' : 'besser'} in diesem Monat`,
+    estimated: 'Der Anteil der Nachbarn ist nach der letzten Abrechnung geschätzt.',
+    undecided: 'Nachbarn oder Netz',
+    unsettled: 'Bis zur Abrechnung ist der Anteil der Nachbarn als Netz gezeichnet.',
     onAccount: (amount) => `${amount} auf Ihrem Konto`,
     withHeld: (free, held) => `${free} frei auf Ihrem Konto, ${held} für Gebote zurückgelegt`,
     now: 'Jetzt',

@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Lead } from '../../kit/lead.js';
-import { computeGridOnly } from '../../../../core/src/gridOnly.js';
+import { computeGridOnly, type GridTerms } from '../../../../core/src/gridOnly.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
@@ -13,6 +13,7 @@ import { route } from '../../source/route.js';
 import { provedEvent, type Seal as SealOf } from '../../source/told.js';
 import { who } from '../../source/who.js';
 import { Neighbour } from '../market/neighbour.js';
+import { findGridTerms } from './gridTerms.js';
 import { type About, isThatLine } from './proof.js';
 import { type Entry, fieldOf, numberOf, type Step, stepsOf } from './steps.js';
 import { tradeWords } from './words.js';
@@ -26,9 +27,13 @@ export function TradeView() {
   const lines = useTold('account_period', { account, market, period }, EVERY_MS);
   const markets = useTold('market_list', {}, 0);
   const config = markets.value?.value.markets.find(({ id }) => id === market);
-  const phases = useTold('market_period', { market, period }, 0).value?.value.phases ?? [];
+  const asked = useTold('market_period', { market, period }, 0);
+  const { phases = [], parameters } = asked.value?.value ?? {};
   const steps = stepsOf(lines.value?.value.entries ?? [], phases);
   if (config === undefined) return <Trouble of={markets.trouble} />;
+  const isForgotten = asked.trouble?.code === 'HISTORY_PRUNED';
+  if (parameters === undefined && !isForgotten) return <Trouble of={asked.trouble} />;
+  const params = { payment: config.params.payment, grid: findGridTerms(config, parameters) };
   const periodMs = Number(config.periodMs);
   const startMs = Number(period) * periodMs;
   const about = { account, market, period, periodMs };
@@ -39,12 +44,12 @@ export function TradeView() {
     <>
       <p class="quiet">{title(day(startMs), clock(startMs), clock(startMs + periodMs))}</p>
       <Trouble of={lines.trouble} />
-      <Outcome settled={settled} params={config.params} steps={steps} />
+      <Outcome settled={settled} params={params} steps={steps} />
       {isEmpty && <p class="quiet">{nothing}</p>}
       <Section title={ofSteps}>
         <ol class="steps">
           {steps.map((step) => (
-            <StepView key={step.tells.place} {...{ step, about, steps }} params={config.params} />
+            <StepView key={step.tells.place} {...{ step, about, steps }} params={params} />
           ))}
         </ol>
       </Section>
@@ -52,11 +57,15 @@ export function TradeView() {
   );
 }
 
-type Params = Readonly<Record<string, unknown>>;
+interface Params {
+  readonly payment: unknown;
+  /** Of the period itself; undefined: the node has forgotten them. */
+  readonly grid: GridTerms | undefined;
+}
 
 interface SumOf {
   readonly total: number;
-  readonly gridOnly: number;
+  readonly gridOnly: number | undefined;
 }
 
 /** Money of a settled period; what was paid before it is in the trades. */
@@ -64,9 +73,8 @@ function sumOf(line: Entry, steps: readonly Step[], params: Params): SumOf {
   const of = (name: string): number => numberOf(line, name);
   const traded = params.payment === 'contract' ? tradedMoney(steps) : of('energyMoney');
   const conduct = of('penaltyShare') - of('penalty') - of('fees') + of('reward');
-  const terms = { retail: BigInt(String(params.retail)), feedIn: BigInt(String(params.feedIn)) };
   const counted = { importWh: BigInt(of('importWh')), exportWh: BigInt(of('exportWh')) };
-  const gridOnly = Number(computeGridOnly(terms, counted).income);
+  const gridOnly = params.grid && Number(computeGridOnly(params.grid, counted).income);
   return { total: traded + of('gridCredit') - of('gridCharge') + conduct, gridOnly };
 }
 
@@ -88,7 +96,7 @@ interface OutcomeProps {
 }
 
 function Outcome({ settled, steps, params }: OutcomeProps) {
-  const { better, worse, same, open } = tradeWords();
+  const { better, worse, same, open, pricesUnknown } = tradeWords();
   if (settled === undefined)
     return (
       <Lead text="{}" isWords>
@@ -96,11 +104,11 @@ function Outcome({ settled, steps, params }: OutcomeProps) {
       </Lead>
     );
   const { total, gridOnly } = sumOf(settlementIn(settled), steps, params);
-  const saved = total - gridOnly;
+  const saved = total - (gridOnly ?? total);
   if (saved === 0)
     return (
       <Lead text="{}" isWords>
-        {same}
+        {gridOnly === undefined ? pricesUnknown : same}
       </Lead>
     );
   const amount = Math.abs(saved);
@@ -242,14 +250,15 @@ function Settlement({ line, steps, params }: SettlementProps) {
   const say = tradeWords();
   const of = (name: string): number => numberOf(line, name);
   const { total, gridOnly } = sumOf(line, steps, params);
-  const [retail, feedIn] = [Number(params.retail), Number(params.feedIn)];
-  const [bought, given] = [of('gridCharge') / retail, of('gridCredit') / feedIn];
+  const [retail, feedIn] = [Number(params.grid?.retail ?? 0), Number(params.grid?.feedIn ?? 0)];
+  const explain = (amount: number, at: number): string =>
+    at === 0 ? '' : `${energy(amount / at, 3)} × ${price(at)}`;
   const traded = params.payment === 'contract' ? tradedMoney(steps) : of('energyMoney');
   const reward = of('reward');
   const rows: readonly (readonly [string, string, number])[] = [
     [say.neighbours, '', traded],
-    [say.gridCharge, `${energy(bought, 3)} × ${price(retail)}`, -of('gridCharge')],
-    [say.gridCredit, `${energy(given, 3)} × ${price(feedIn)}`, of('gridCredit')],
+    [say.gridCharge, explain(of('gridCharge'), retail), -of('gridCharge')],
+    [say.gridCredit, explain(of('gridCredit'), feedIn), of('gridCredit')],
     [reward < 0 ? say.fine : say.reward, '', reward],
     [say.penalty, energy(of('shortfallWh'), 3), -of('penalty')],
     [say.penaltyShare, '', of('penaltyShare')],
@@ -270,9 +279,11 @@ function Settlement({ line, steps, params }: SettlementProps) {
       <Row label={say.sum}>
         <b>{money(total, ALL)}</b>
       </Row>
-      <Row label={say.gridOnly} how={only}>
-        {money(gridOnly, ALL)}
-      </Row>
+      {gridOnly !== undefined && (
+        <Row label={say.gridOnly} how={only}>
+          {money(gridOnly, ALL)}
+        </Row>
+      )}
       {fieldOf(line, 'quality') !== 'metered' && (
         <tr>
           <td colSpan={3}>

@@ -30,6 +30,8 @@ interface TradeWords {
   readonly fees: string;
   readonly sum: string;
   readonly gridOnly: string;
+  /** In place of the comparison, where the node no longer has the prices of the period. */
+  readonly pricesUnknown: string;
   readonly substitute: string;
   readonly corrected: string;
 }
@@ -38,7 +40,7 @@ export const tradeWords = wordsOf<TradeWords>({
   en: {
     title: (day, from, to) => `${day}, ${from} to ${to}`,
     better: '{} better than with the grid alone',
-    worse: '{} more than with the grid alone',
+    worse: '{} worse than with the grid alone',
     same: 'The same as with the grid alone',
     open: 'Not settled yet',
     nothing: 'Nothing happened here in this time.',
@@ -83,6 +85,7 @@ export const tradeWords = wordsOf<TradeWords>({
     fees: 'Fees',
     sum: 'Together',
     gridOnly: 'With the grid alone',
+    pricesUnknown: 'Settled. The grid’s prices of that time are no longer on this node.',
     substitute: 'The meter was silent: an estimate counts until its reading comes.',
     corrected: 'The meter was read late, or put right: these are the corrected figures.',
   },
@@ -134,13 +137,14 @@ export const tradeWords = wordsOf<TradeWords>({
     fees: '费用',
     sum: '合计',
     gridOnly: '只用电网',
+    pricesUnknown: '已结算。此节点已不再保存当时的电网价格。',
     substitute: '电表没有信号：读数到来之前按估计计算。',
     corrected: '读数迟到或经过更正：这里是更正后的数字。',
   },
   de: {
     title: (day, from, to) => `${day}, ${from} bis ${to}`,
     better: '{} besser als nur mit dem Netz',
-    worse: '{} mehr als nur mit dem Netz',
+    worse: '{} schlechter als nur mit dem Netz',
     same: 'Genauso wie nur mit dem Netz',
     open: 'Noch nicht abgerechnet',
     nothing: 'In dieser Zeit ist hier nichts geschehen.',
@@ -187,6 +191,7 @@ export const tradeWords = wordsOf<TradeWords>({
     fees: 'Gebühren',
     sum: 'Zusammen',
     gridOnly: 'Nur mit dem Netz',
+    pricesUnknown: 'Abgerechnet. Dieser Knoten kennt die damaligen Netzpreise nicht mehr.',
     substitute: 'Der Zähler schwieg: Bis sein Stand kommt, zählt eine Schätzung.',
     corrected: 'Der Stand kam spät oder wurde berichtigt: Dies sind die berichtigten Zahlen.',
   },

@@ -1,0 +1,17 @@
+// Chooses the grid prices by which the trace of a delivery period explains its bill.
+import type { ResultOf } from '../../../../answers/src/client.js';
+import type { GridTerms } from '../../../../core/src/gridOnly.js';
+
+type Market = Pick<ResultOf<'market_period'>['parameters'], 'params' | 'since'>;
+
+/**
+ * Returns the prices of the period itself. If the node has forgotten the period, today's prices
+ * serve only in a market whose prices have never varied; otherwise the result is undefined.
+ */
+export function findGridTerms(today: Market, ofPeriod: Market | undefined): GridTerms | undefined {
+  const { tariffs } = today.params;
+  const varies = today.since !== undefined || (Array.isArray(tariffs) && tariffs.length > 0);
+  if (ofPeriod === undefined && varies) return undefined;
+  const { retail, feedIn } = (ofPeriod ?? today).params;
+  return { retail: BigInt(String(retail)), feedIn: BigInt(String(feedIn)) };
+}

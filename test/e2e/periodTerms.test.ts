@@ -1,0 +1,73 @@
+// A home and its page, in a real browser, on a metered market whose later terms are approved
+// already: the log and every view show the prices of the period that they speak of.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { linkTo } from '../../cli/src/showPage.js';
+import type { PeriodIndex, Price } from '../../core/src/amount.js';
+import { present } from '../../core/src/assert.js';
+import { toHex } from '../../core/src/bytes.js';
+import { homePaths } from '../../home/src/folder/paths.js';
+import { Community, until } from '../../home/test/community.js';
+import { SETTLEMENTS } from '../../state/src/schema.js';
+import { PERIOD, person } from '../../state/test/harness.js';
+import { noBrowser, openBrowser } from '../browser.js';
+
+const PATIENCE_MS = 180_000;
+
+/** Approves a retail price of 0.50 and a price of 0.29 from a week ahead on. */
+function approveLaterTerms({ view, nowMs }: Community): void {
+  const market = present(view.chain.markets[0], 'a market');
+  const params = { ...market.params, tariffs: [], retail: 500n as Price, price: 290n as Price };
+  const period = (nowMs / PERIOD + 7n * 96n) as PeriodIndex;
+  const body = { market: 'spot', period, config: { ...market, params } };
+  view.block(view.tip().timeMs + 1n, [view.test.tx(person('v1'), 'terms', body)]);
+  assert.equal(view.chain.markets[0]?.params.price, 290n);
+}
+
+test('the log and the page show the terms of each period', { skip: noBrowser }, async (t) => {
+  // The band makes the price 0.24. Without it the price would be 0.19, and later it is 0.29.
+  const tariffs = [{ retail: '0.40', feedIn: '0.08' }];
+  const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: 600_000, tariffs };
+  const change = { markets: [{ id: 'spot', mechanism: 'metered', params }] };
+  const nodes = { v1: undefined };
+  const community = await Community.open({ homes: ['ann', 'bob'], rate: 200, nodes, change });
+  t.after(() => community.close());
+  approveLaterTerms(community);
+  const log: string[] = [];
+  const dir = community.folder('bob', { uses: 0.4, makes: 0 });
+  const bob = await community.start(dir, log);
+  await community.start(community.folder('ann', { uses: 0.1, makes: 0.4 }));
+  const findPurchase = () => log.find((line) => /bought 0\.\d+ kWh from neighbours/.test(line));
+  assert.match(await until('a purchase', findPurchase, PATIENCE_MS), / at 0\.240 /);
+
+  const browser = await openBrowser();
+  t.after(() => browser.close());
+  const page = await browser.newPage({ locale: 'en-GB' });
+  page.setDefaultTimeout(PATIENCE_MS);
+  const token = readFileSync(homePaths(dir).token, 'utf8').trim();
+  const chain = toHex(community.view.chain.chainId);
+  await page.goto(linkTo({ url: present(bob.url, 'a home has a page'), token, chain }));
+  await page.getByRole('img', { name: /^Neighbours [\d.,]+\sk?W, Grid .* → Home/ }).waitFor();
+  assert.match(
+    await page
+      .getByText(/buys about/)
+      .first()
+      .innerText(),
+    /up to \D*0\.24/,
+  );
+  await page.getByRole('link', { name: 'Market' }).click();
+  assert.match(
+    await page
+      .getByText(/per kWh all the time/)
+      .first()
+      .innerText(),
+    /0\.240/,
+  );
+
+  const lines = community.view.world().entries(SETTLEMENTS);
+  const settled = lines.find(({ value }) => value.tradedWh > 0n)?.key.period;
+  await page.evaluate(`location.hash = '#/trade/spot/${settled}'`);
+  const comparison = page.getByRole('row', { name: /^With the grid alone/ }).first();
+  assert.match(await comparison.innerText(), /× \D*0\.400/);
+});
