@@ -85,7 +85,7 @@ const TRADE_BODIES = records({
     node: str(32),
     /** Chain ms; 0: does not run out. */
     expiresMs: chainMs,
-    /** Salted commitment to personal data, which stays off the chain. */
+    /** Salted commitment to the household's name and address, which stay off the chain. */
     commitment: optional(hash),
   },
   suspend: { market, account, reason: label(64) },

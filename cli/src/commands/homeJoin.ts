@@ -3,7 +3,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { invitedIn } from '../../../answers/src/inviting.js';
+import { invitedIn, PRIVACY_NOTICE } from '../../../answers/src/inviting.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -30,6 +30,8 @@ import { writeText } from '../write.js';
 const HELP = `
 FILE is the invitation from your operator, or the text of its QR code. You read six digits to the
 operator, who then admits your home; until that the command waits. It can be run again at any time.
+
+${PRIVACY_NOTICE.join('\n')}
 
 Your keys are made here. A home starts by itself after a power cut, so they open without a password
 that you type; with --password-file you choose one, and give it at each start.
@@ -110,6 +112,7 @@ async function join(file: string, options: JoinOptions): Promise<void> {
     );
   const { invitation, whose } = invitationIn(file, hasKeys(dir));
   const name = options.name ?? whose ?? basename(dir);
+  for (const line of PRIVACY_NOTICE) printDiagnostic(line);
   const { house, reading } = await houseOf(options);
   const meter = meterOf(options, house);
   const keys = await keysOf({ dir, name }, invitation, options);

@@ -1,5 +1,6 @@
 // Who checks the books: the validators, how they did, and with which credit they are drawn.
 import { Section } from '../../kit/section.js';
+import { PrivacyNotice } from '../../kit/privacy.js';
 import { percent } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import { communityWords } from './words.js';
@@ -33,6 +34,7 @@ export function Checkers() {
           </li>
         ))}
       </ul>
+      <PrivacyNotice />
     </Section>
   );
 }

@@ -2,6 +2,7 @@
 // its passphrase, locked, saved, forgotten.
 import { useState } from 'preact/hooks';
 import { closeKey, hasPassphrase, makeKey, openKey } from '../../keys/key.js';
+import { PrivacyNotice } from '../../kit/privacy.js';
 import { Lead } from '../../kit/lead.js';
 import { Refused } from '../../source/call.js';
 import { keepKey, keptKey, type KeptKey, ownHome } from '../../source/ownKey.js';
@@ -87,6 +88,7 @@ function FirstKey() {
       ) : (
         <>
           <p class="quiet">{what}</p>
+          <PrivacyNotice />
           <div class="actions">
             <label class="button">
               {openFile}

@@ -7,6 +7,7 @@ import {
   invitationName,
   invite,
 } from '../../../../answers/src/inviting.js';
+import { PrivacyNotice } from '../../kit/privacy.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { QrCode } from '../../kit/qrCode.js';
 import { Sheet } from '../../kit/sheet.js';
@@ -99,6 +100,7 @@ function Ready({ of }: { readonly of: Invited }) {
   return (
     <>
       <p>{only(shortDay(of.expiresMs))}</p>
+      <PrivacyNotice />
       <p class="field">
         <QrCode text={of.text.toUpperCase()} label={scan} />
       </p>
