@@ -71,7 +71,18 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     const { periodMs } = marketOf(chain, market) ?? { periodMs: 0n };
     return `the market ${market} is closed from ${timeOf(period * periodMs)} UTC on`;
   },
+  retry: (about) => `${describeParked(about)} again from the part that failed`,
+  unwind: (about) => `${describeParked(about)} without trading: locks return, grid prices apply`,
 };
+
+function describeParked({ body, chain }: About<'retry' | 'unwind'>): string {
+  const { market, firstPeriod, lastPeriod } = body;
+  const periodMs = marketOf(chain, market)?.periodMs;
+  if (periodMs === undefined) return 'run the parked step expire';
+  // The last period is any number that the proposer chose, which need not be a date.
+  const periods = firstPeriod === lastPeriod ? firstPeriod : `${firstPeriod} to ${lastPeriod}`;
+  return `settle the parked periods of the market ${market} (${periods})`;
+}
 
 export function changeWords(
   change: Change,

@@ -81,6 +81,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   beaconKey: 'public',
   terms: 'public',
   closeMarket: 'public',
+  retry: 'public',
+  unwind: 'public',
   verify: 'public',
   describeMeter: 'meter',
   replaceMeter: 'meter',

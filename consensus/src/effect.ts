@@ -162,6 +162,8 @@ export type NilReason =
   | 'EXECUTING'
   /** It leaves out what has waited here for long (consensus 6.3). */
   | 'LEAVES_OUT'
+  /** It parks a step that succeeds on this node (consensus 5b.3a). */
+  | 'STEP_SUCCEEDS'
   /** Locked on another block. */
   | 'LOCKED'
   /** No quorum of prevotes for one block before the prevote timeout. */

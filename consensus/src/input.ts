@@ -174,6 +174,8 @@ export interface Verdict {
   readonly code?: ErrorCode;
   /** It is valid, and lacks what its proposer should have put into it (consensus 6.3). */
   readonly leavesOut?: boolean;
+  /** It is valid, and parks a step that succeeds on this node (consensus 5b.3a). */
+  readonly parksNeedlessly?: boolean;
 }
 
 /** A vote; own ones are fed back in the same way. */

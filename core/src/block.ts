@@ -5,13 +5,14 @@ import { hash } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
 import { decodeHeader, type Header, headerHash } from './header.js';
 import {
-  MAX_ENCODED_BLOCK_BYTES,
   MAX_CERTIFICATE_BYTES,
+  MAX_ENCODED_BLOCK_BYTES,
   MAX_HEADER_BYTES,
   MAX_LINE_BYTES,
+  MAX_RECEIPT_LINES,
   MAX_SYSTEM_TXS_PER_BLOCK,
-  MAX_TXS_PER_BLOCK,
   MAX_TX_BYTES,
+  MAX_TXS_PER_BLOCK,
 } from './limits.js';
 import { listRoot } from './merkle.js';
 
@@ -50,7 +51,7 @@ export const txRootOf = (body: Pick<BlockBody, 'systemTxs' | 'txs'>): Hash =>
 /** commitHash: SHA-256 of the certificate bytes that the body carries. */
 export const commitHashOf = (parentCertificate: Uint8Array): Hash => sha256(parentCertificate);
 
-const lines = list(bin({ maxLength: MAX_LINE_BYTES }), 1_000_000);
+const lines = list(bin({ maxLength: MAX_LINE_BYTES }), MAX_RECEIPT_LINES);
 
 /** Stored form of a receipt: its leaf is made of it (light-clients 4.2). */
 const receiptField = record('receipt', {

@@ -24,6 +24,14 @@ export const consentBytes = (
   validator: AccountId,
 ): Uint8Array => encodeWire([tag, chainId, validator]);
 
+const parkedRange = {
+  /** Empty for the step `expire`, which belongs to no market. */
+  market,
+  /** The vote covers every parked period from the first to the last. */
+  firstPeriod: period,
+  lastPeriod: period,
+};
+
 export const CHANGE_BODIES = records({
   approve: {
     market,
@@ -93,11 +101,15 @@ export const CHANGE_BODIES = records({
     /** First delivery period without it. */
     period,
   },
+  /** Parked periods resume at the part that failed. */
+  retry: parkedRange,
+  /** Parked periods return their locks and are billed at grid prices. */
+  unwind: parkedRange,
 });
 
 /** What takes a quorum. */
 export const CHANGE_KINDS = [
   ...(['upgrade', 'join', 'leave', 'newKey', 'reinstate'] as const),
-  ...(['terms', 'closeMarket'] as const),
+  ...(['terms', 'closeMarket', 'retry', 'unwind'] as const),
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

@@ -166,6 +166,22 @@ export const CODES = {
   EVIDENCE_AGE: code('The height lies ahead, or too far back for evidence to count.', 'sender'),
   TOO_SOON: code('A centre can take its turn back once an hour of chain time.', 'sender'),
   ALREADY_DISPUTED: code('This contract is disputed already.', 'sender'),
+  EXECUTION_FAULT: code(
+    'The transaction hit a bug in the program and was dropped without effect. Report it to the ' +
+      'operator, whose log has the details.',
+    'operator',
+  ),
+  PERIOD_PARKED: code(
+    'A step of this delivery period hit a bug. The period waits until the validators vote to ' +
+      'retry or unwind it; its money stays locked and nothing is lost.',
+    'operator',
+  ),
+  MARKET_PAUSED: code(
+    'The market takes no new orders while three of its periods are parked. Meters are still ' +
+      'read, and orders are accepted again once the validators have retried or unwound them.',
+    'operator',
+  ),
+  NOT_PARKED: code('No period in this range is parked; `busbar parked` lists them.', 'sender'),
   MARKET_NOT_EMPTY: code(
     'Homes are enrolled in this market: it can be closed once they have moved to another one.',
     'sender',
@@ -367,7 +383,11 @@ export const CODES = {
   METER_FAULT: code('The meter gives no value; the message says what to look at.', 'operator'),
   ALERT_FAILED: code('An alert did not go out; the message says why.', 'operator'),
   NOT_READY: code('The node is starting, syncing or stopping.', 'operator'),
-  OWN_FAULT: code('A bug in the program stopped the node; the log shows where.', 'nobody'),
+  OWN_FAULT: code(
+    'A bug in the program; the log shows where. Stored data is intact: delete nothing, report ' +
+      'the bug, and install a version that fixes it.',
+    'nobody',
+  ),
 } as const satisfies Record<string, CodeEntry>;
 
 export type ErrorCode = keyof typeof CODES;

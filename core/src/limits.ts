@@ -145,6 +145,18 @@ export const RECLAIM_EVERY_MS = 3_600_000n;
 export const MAX_TARIFF_BANDS = 96;
 /** Later terms of all markets of a chain that its state still needs. */
 export const MAX_MARKET_TERMS = 64;
+/** Lines of one receipt. */
+export const MAX_RECEIPT_LINES = 1_000_000;
+/** Reads and writes of the state that every transaction and step may make, whatever its size. */
+export const BASE_STATE_OPERATIONS = 200_000;
+/** Further reads and writes for each account, and for each order and trade of the period. */
+export const STATE_OPERATIONS_PER_ITEM = 1000;
+/** Further reads and writes for each recorded debt, and for each period that a reading can span. */
+export const STATE_OPERATIONS_PER_RECORD = 32;
+/** Transactions that may hit a bug while one block is built; the other candidates then wait. */
+export const MAX_FAULTS_PER_BLOCK = 8;
+/** Parked periods at which a market stops taking new orders. */
+export const PAUSE_AT_PARKED_PERIODS = 3;
 /** One line of a receipt. */
 export const MAX_LINE_BYTES = 1 * KIB;
 /** An event proof, and the longest path in it: a list of 2^53 items. */

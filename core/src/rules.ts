@@ -76,12 +76,14 @@ const FEATURES = {
     ],
   },
   6: {
-    kinds: ['withdrawProposal'],
+    kinds: ['withdrawProposal', 'retry', 'unwind'],
     rules: [
       // Contracts that overload a line after a cancellation are cancelled too.
       'rechecksLines',
       // A meter's enrolments are kept as time spans, so each Wh is billed once (settlement 1.5).
       'keepsEnrolments',
+      // A boundary step that throws parks its period; work and leaves are bounded (consensus 5b).
+      'parksSteps',
       // A correction renews every contract whose delivery it changes (settlement 3.5a).
       'renewsChangedContracts',
       // Debts that form a cycle are set off against each other (settlement 3.2a).

@@ -457,7 +457,8 @@ export const txIdOf = (chainId: Hash, bytes: Uint8Array): Hash =>
 
 /** Identity of a boundary transaction (consensus 5a.1d). */
 export const systemTxField = record('system transaction', {
-  tag: oneOf('system'),
+  /** parked: the step hit a bug and was not executed (from rules version 6). */
+  tag: oneOf('system', 'parked'),
   chainId: hash,
   market,
   period,

@@ -9,7 +9,13 @@ import { REFUSALS } from '../src/kit/refusals.js';
 import { TRADE_REFUSALS } from '../src/kit/tradeRefusals.js';
 
 /** Who says no to what a home sends, or to what its page asks. */
-const REFUSERS = ['state/src/tx', 'state/src/markets', 'home/src', 'node/src/intake.ts'];
+const REFUSERS = [
+  'state/src/tx',
+  'state/src/parking/hold.ts',
+  'state/src/markets',
+  'home/src',
+  'node/src/intake.ts',
+];
 
 /**
  * Met by faulty programs, meters, validators, operators, and by commands that the page does not

@@ -32,5 +32,6 @@ export function degradedOf(parts: RunningParts): readonly ErrorCode[] {
   if (clockFaultOf(parts)?.isOwn === true) codes.push('CLOCK_OFF');
   if (parts.machine.why().alarmed) codes.push('SAFETY_ALARM');
   if (parts.upgrades.fault !== undefined) codes.push('UNKNOWN_VERSION');
+  if (parts.faults.blocking !== undefined) codes.push('OWN_FAULT');
   return codes;
 }

@@ -24,10 +24,18 @@ import { PLANNED } from '../../state/src/changes/tables.js';
 import { upgraded } from '../../state/src/versions/versions.js';
 import { World } from '../../state/src/world.js';
 import type { StateOfHeight } from '../../answers/src/view.js';
+import { Fault } from '../../state/src/containment/fault.js';
+import type { Due } from '../../state/src/boundary/step.js';
 
 export type Verdict =
   | { readonly valid: true }
-  | { readonly valid: false; readonly code: ErrorCode; readonly detail: string };
+  | {
+      readonly valid: false;
+      readonly code: ErrorCode;
+      readonly detail: string;
+      /** The block hit a bug here, and may be valid all the same (consensus 5b.8). */
+      readonly fault?: Fault;
+    };
 
 export interface BuildWish {
   readonly round: number;
@@ -42,6 +50,7 @@ export interface BuildWish {
 export interface BuildOutcome {
   readonly block: Block;
   readonly refused: readonly { readonly tx: Tx; readonly code: ErrorCode }[];
+  readonly faults: readonly Fault[];
 }
 
 /** Blocks of one height that are kept with their outcome. */
@@ -106,10 +115,11 @@ export class Executor {
     return new World(this.#at.base);
   }
 
+  /** Throws Fault where no block can be made (consensus 5b.9). */
   build(wish: BuildWish): BuildOutcome {
     const built = buildBlock(this.#at, { ...this.#checks, ...wish });
     this.#keep(built.block.hash, built);
-    return { block: built.block, refused: built.refused };
+    return { block: built.block, refused: built.refused, faults: built.faults };
   }
 
   /**
@@ -123,14 +133,34 @@ export class Executor {
     const at = isBacked && isOld ? this.#decided : this.#at;
     if (block.head.version !== at.chain.version || (this.isOver && !isBacked))
       return { valid: false, code: 'UNKNOWN_VERSION', detail: `${block.head.version}` };
-    const result = executeBlock(at, block, this.#checks);
-    if ('code' in result) {
-      const verdict: Verdict = { valid: false, code: result.code, detail: result.detail };
-      this.#keep(block.hash, verdict);
-      return verdict;
+    const outcome = this.#run(at, block, isBacked);
+    this.#keep(block.hash, outcome);
+    return 'valid' in outcome ? outcome : { valid: true };
+  }
+
+  #run(at: StateAt, block: Block, isBacked: boolean): Executed | Verdict {
+    try {
+      const result = executeBlock(at, block, { ...this.#checks, isFinal: isBacked });
+      return 'code' in result ? { valid: false, code: result.code, detail: result.detail } : result;
+    } catch (fault) {
+      if (!(fault instanceof Fault)) throw fault;
+      return { valid: false, code: 'OWN_FAULT', detail: fault.message, fault };
     }
-    this.#keep(block.hash, result);
-    return { valid: true };
+  }
+
+  /** The bug that a block hit when it was executed here. */
+  findFault(hash: Hash): Fault | undefined {
+    const known = this.#tried.get(toHex(hash));
+    return known !== undefined && 'valid' in known && !known.valid ? known.fault : undefined;
+  }
+
+  /** The first step that a block parks although it succeeds here (consensus 5b.3a). */
+  findNeedlessParking(hash: Hash): Due | undefined {
+    return this.outcomeOf(hash)?.parked.find(({ succeedsHere }) => succeedsHere)?.due;
+  }
+
+  get onWrite(): TxChecks['onWrite'] {
+    return this.#checks.onWrite;
   }
 
   #keep(hash: Hash, outcome: Executed | Verdict): void {

@@ -28,7 +28,9 @@ import { hasOldSignature, otherKeyOf, type Signed } from './replacedKeys.js';
 import type { SignatureMemory } from './signatures.js';
 import type { BlockStore } from './store/store.js';
 import type { SubmitResult } from '../../answers/src/view.js';
+import { attributeTo } from '../../state/src/containment/fault.js';
 import { FRAMES, txsMessage } from './wire.js';
+import type { FaultLog } from './faults/faultLog.js';
 
 export interface IntakeNeeds {
   readonly executor: Executor;
@@ -39,6 +41,7 @@ export interface IntakeNeeds {
   readonly clock: NodeClock;
   readonly beacons: Pick<SignatureMemory<Uint8Array>, 'verify'>;
   readonly counters: Counters;
+  readonly faults: Pick<FaultLog, 'contain'>;
   /** Chain ms by which a window may begin ahead of the own clock. */
   readonly driftMs: bigint;
   readonly onAdded: () => void;
@@ -203,10 +206,27 @@ export class Intake {
     const { beacons } = this.#needs;
     const { tx } = candidate;
     const refusal = this.#keyProofs.refusal(tx, () =>
-      admissionRefusal({ ...this.#times(), world, verifyBeacon: beacons.verify }, tx),
+      this.#judge(tx, () =>
+        admissionRefusal({ ...this.#times(), world, verifyBeacon: beacons.verify }, tx),
+      ),
     );
     if (refusal !== undefined) this.#refuse(candidate, refusal, tx);
     return refusal === undefined;
+  }
+
+  /** A rule that hits a bug refuses the transaction (consensus 5b.9). */
+  #judge(tx: Tx, check: () => ErrorCode | undefined): ErrorCode | undefined {
+    return this.#needs.faults.contain<ErrorCode | undefined>(
+      'transaction',
+      'EXECUTION_FAULT',
+      () => {
+        try {
+          return check();
+        } catch (cause) {
+          throw attributeTo({ kind: 'tx', tx }, cause);
+        }
+      },
+    );
   }
 
   #times(): Pick<Admission, 'chain' | 'nowMs' | 'tipMs' | 'driftMs'> {
@@ -232,11 +252,14 @@ export class Intake {
       void passing.then((status) => offer.answer?.({ id: tx.id, status }));
       return undefined;
     }
-    const refusal =
-      (offer.answer && withdrawn(world, tx)) ??
-      admissionRefusal({ world, ...this.#times() }, tx) ??
-      (offer.answer && strayCorrection(world, tx)) ??
-      mempool.refusal(tx);
+    const refusal = this.#judge(
+      tx,
+      () =>
+        (offer.answer && withdrawn(world, tx)) ??
+        admissionRefusal({ world, ...this.#times() }, tx) ??
+        (offer.answer && strayCorrection(world, tx)) ??
+        mempool.refusal(tx),
+    );
     if (refusal !== undefined) return this.#refuse(offer, refusal, tx);
     const key = world.get(ACCOUNTS, tx.sender)?.publicKey;
     if (key === undefined) return this.#refuse(offer, 'UNKNOWN_SENDER', tx);

@@ -15,7 +15,7 @@ import type { PublicKey } from '../../core/src/ids.js';
 import type { Tx } from '../../core/src/tx.js';
 import type { Certificate, VerifySignature } from '../../core/src/vote.js';
 import type { Alarm, Decide, Effect, Equivocation, Schedule } from '../../consensus/src/effect.js';
-import type { Input, SignedVote, StartHeight } from '../../consensus/src/input.js';
+import type { Input, SignedVote, StartHeight, Verdict } from '../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../consensus/src/port.js';
 import { stampOf } from '../../state/src/boundary/stamp.js';
 import type { Heralds } from './beacon/heralds.js';
@@ -32,6 +32,7 @@ import type { Counters, Log, NodeClock, Stop, Timers } from './ports.js';
 import { OtherRules } from './upgrades/otherRules.js';
 import { commitRefusal, validateBlock } from './validate.js';
 import type { SignatureMemory } from './signatures.js';
+import { createOwnFault, type FaultLog } from './faults/faultLog.js';
 
 export interface LoopNeeds {
   readonly machine: ConsensusMachine;
@@ -41,6 +42,7 @@ export interface LoopNeeds {
   readonly committer: Committer;
   readonly outbound: Outbound;
   readonly inclusion: Inclusion;
+  readonly faults: FaultLog;
   readonly signatures: SignatureMemory;
   readonly heralds: Pick<Heralds, 'opened' | 'next' | 'believe'>;
   readonly clock: NodeClock;
@@ -148,11 +150,7 @@ export class Loop {
       }
     } catch (cause) {
       void this.stop();
-      this.#needs.stop(
-        cause instanceof ProtocolError
-          ? cause
-          : new ProtocolError('STORE_DAMAGED', `the node contradicts itself: ${describe(cause)}`),
-      );
+      this.#needs.stop(cause instanceof ProtocolError ? cause : createOwnFault(cause));
     } finally {
       this.#running = false;
     }
@@ -238,12 +236,22 @@ export class Loop {
       case 'equivocation':
         return void this.#tellOfTwo(effect);
       case 'alarm':
-        this.#alarm = effect;
-        counters.misbehaviour();
-        return void log.error({ what: effect.what, height: `${effect.height}` }, 'safety alarm');
+        return void this.#raiseAlarm(effect);
       default:
         return unreachable(effect);
     }
+  }
+
+  #raiseAlarm(alarm: Alarm): void {
+    const { executor, counters, log } = this.#needs;
+    // A final block that hits a bug here is no fault of those who signed it (consensus 5b.8).
+    for (const { blockHash } of alarm.what === 'certifiedInvalid' ? alarm.certificates : []) {
+      const fault = executor.findFault(blockHash as Hash);
+      if (fault !== undefined) throw fault;
+    }
+    this.#alarm = alarm;
+    counters.misbehaviour();
+    log.error({ what: alarm.what, height: `${alarm.height}` }, 'safety alarm');
   }
 
   #tellOfTwo({ first, second }: Equivocation): void {
@@ -264,7 +272,7 @@ export class Loop {
     const stamp = { chain, parentMs: parent.timeMs, nowMs: clock.chainNowMs(), graceMs };
     const timeMs = stampOf({ ...stamp, pending: mempool.candidates() });
     const startedMs = clock.monotonicMs();
-    const { block, refused } = executor.build({
+    const wish = {
       round,
       timeMs,
       proposer: outbound.publicKey,
@@ -272,7 +280,14 @@ export class Loop {
       candidates: firstOf(mempool.candidates(), this.#pace.limit + MAX_FAILING),
       maxTxs: this.#pace.limit,
       heraldValue: heralds.next,
-    });
+    };
+    const { faults } = this.#needs;
+    // Without a block the round times out, and a proposer with a fixed program may succeed.
+    const built = faults.contain('block', undefined, () => executor.build(wish));
+    if (built === undefined) return undefined;
+    const { block, refused } = built;
+    for (const fault of built.faults)
+      faults.report(fault.unit.kind === 'tx' ? 'transaction' : 'step', fault);
     this.#needs.counters.took('build', clock.monotonicMs() - startedMs);
     this.#pace.built(height, block.txs.length);
     for (const { tx, code } of refused) mempool.failed(tx.id, code);
@@ -281,7 +296,7 @@ export class Loop {
   }
 
   #execute(hash: Hash): undefined {
-    const { blocks, log, inclusion } = this.#needs;
+    const { blocks, log, faults } = this.#needs;
     blocks.want(hash);
     const block = blocks.get(hash);
     if (block === undefined) return void this.#fetch.expect(hash);
@@ -292,17 +307,26 @@ export class Loop {
       return void this.#needs.onOtherRules(block);
     }
     blocks.done(hash);
-    if (!verdict.valid)
-      log.warn(
-        { height: `${block.head.height}`, code: verdict.code, detail: verdict.detail },
-        'block refused',
-      );
     const { height } = block.head;
-    const leavesOut = verdict.valid && this.#isGuard(block) && inclusion.isLacking(hash);
-    return this.#feed({
-      ...{ kind: 'verdict', height, blockHash: hash, ...verdict },
-      ...(leavesOut && { leavesOut }),
-    });
+    const input = { kind: 'verdict', height, blockHash: hash } as const;
+    if (verdict.valid) return this.#feed({ ...input, valid: true, ...this.#findObjections(block) });
+    const { code, detail, fault } = verdict;
+    if (fault === undefined) log.warn({ height: `${height}`, code, detail }, 'block refused');
+    else faults.report('block', fault);
+    return this.#feed({ ...input, valid: false, code });
+  }
+
+  /** Reasons not to prevote a valid block while it is fresh. */
+  #findObjections(block: Block): Pick<Verdict, 'leavesOut' | 'parksNeedlessly'> {
+    const { executor, inclusion, faults } = this.#needs;
+    for (const { fault } of executor.outcomeOf(block.hash)?.parked ?? [])
+      if (fault !== undefined && !equalBytes(block.head.proposer, this.#needs.outbound.publicKey))
+        faults.report('step', fault);
+    const needless = executor.findNeedlessParking(block.hash);
+    if (needless !== undefined && this.#votes()) faults.object(needless);
+    const leavesOut =
+      this.#isGuard(block) && faults.contain('duty', false, () => inclusion.isLacking(block.hash));
+    return { ...(leavesOut && { leavesOut }), ...(needless && { parksNeedlessly: true }) };
   }
 
   /** Whether this node would object to what a proposal of that round leaves out. */
@@ -327,6 +351,13 @@ export class Loop {
     const validation = { executor, context: this.#context, verify: signatures.verify, isBacked };
     const verdict = validateBlock(validation, block);
     counters.took('execute', clock.monotonicMs() - startedMs);
+    return verdict;
+  }
+
+  /** Throws where the block hits a bug: this node cannot follow the chain (consensus 5b.8). */
+  #validateFinal(block: Block): ReturnType<typeof validateBlock> {
+    const verdict = this.#validate(block, true);
+    if (!verdict.valid && verdict.fault !== undefined) throw verdict.fault;
     return verdict;
   }
 
@@ -383,12 +414,13 @@ export class Loop {
   async #makeFinal(block: Block, certificate: Certificate): Promise<void> {
     const { executor, committer, blocks, clock, signatures } = this.#needs;
     if (executor.outcomeOf(block.hash) === undefined)
-      assert(this.#validate(block, true).valid, 'a final block is valid here');
+      assert(this.#validateFinal(block).valid, 'a final block is valid here');
     // Intervals count from the decision, not from the end of its write.
     this.#decidedAtMs = clock.monotonicMs();
     if (this.#proposedAtMs !== undefined)
       this.#needs.counters.took('finality', this.#decidedAtMs - this.#proposedAtMs);
     this.#proposedAtMs = undefined;
+    this.#needs.faults.clearHeight();
     await committer.commit(block, certificate);
     this.#undelivered = undefined;
     this.#pace.decided(block.head.height, certificate.round);
@@ -416,7 +448,7 @@ export class Loop {
     });
     if (refusal !== undefined) return done(refusal);
     this.#needs.heralds.believe(block.head);
-    const verdict = this.#validate(block, true);
+    const verdict = this.#validateFinal(block);
     if (!verdict.valid && verdict.code === 'UNKNOWN_VERSION') this.#needs.onOtherRules(block);
     if (!verdict.valid) return done(verdict.code);
     await this.#makeFinal(block, certificate);
@@ -442,6 +474,3 @@ function* firstOf(txs: Iterable<Tx>, count: number): Iterable<Tx> {
     yield tx;
   }
 }
-
-const describe = (cause: unknown): string =>
-  cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);

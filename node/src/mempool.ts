@@ -78,8 +78,10 @@ export class Mempool {
     return this.#pending.get(keyText(id))?.tx;
   }
 
-  /** Why there is no room for it, or undefined. */
+  /** Why it is not taken: it has hit a bug before, or there is no room. Else undefined. */
   refusal(tx: Tx): ErrorCode | undefined {
+    if (this.#refused.size > 0 && this.refusedWith(tx.id) === 'EXECUTION_FAULT')
+      return 'EXECUTION_FAULT';
     if (this.#pending.size >= MEMPOOL_MAX_TXS) return 'MEMPOOL_FULL';
     if (this.#bytes + tx.bytes.length > MEMPOOL_MAX_BYTES) return 'MEMPOOL_FULL';
     const held = this.#bySender.get(keyText(tx.sender)) ?? 0;
@@ -176,7 +178,8 @@ export class Mempool {
     const pending = this.#pending.get(keyText(id));
     if (pending === undefined) return;
     pending.failures += 1;
-    if (pending.failures >= MAX_FAILURES) this.refuse(id, code);
+    // A bug does not go away while the transaction waits.
+    if (pending.failures >= MAX_FAILURES || code === 'EXECUTION_FAULT') this.refuse(id, code);
   }
 
   /** Drops what can no longer stand in a block. */

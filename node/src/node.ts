@@ -59,6 +59,8 @@ import { Sync } from './sync.js';
 import { withWayOut } from './trouble.js';
 import { Upgrades } from './upgrades/upgrades.js';
 import { FRAMES, readGossip } from './wire.js';
+import { FaultLog } from './faults/faultLog.js';
+import { createWaitingScreen } from './faults/screenWaiting.js';
 
 /** What a start does before it talks to anybody. */
 export async function layFoundation(options: FoundationOptions): Promise<Foundation> {
@@ -81,6 +83,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     verify: verifyTx,
     verifyBeacon: beacons.verify,
     known: (bytes) => mempool.known(bytes),
+    onWrite: options.onWrite,
   });
   if (stored.tip !== undefined) executor.rememberTip({ ...stored.tip, tree: stored.at.tree });
   const verify: VerifySignature = (k, m, s) => backend.verify(k, m, s);
@@ -89,6 +92,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     executor,
     upgrades: new Upgrades({ ...options, executor, verify }),
     mempool,
+    faults: new FaultLog(options),
     committer: new Committer({ executor, store, mempool, clock, counters, ...stored }),
     signer: openSigner(dataDir, options.keyPair, genesis.chainId),
     machine: createMachine(),
@@ -311,9 +315,12 @@ function endingOf(
       if (!sync.running) outbound.tellFollowers(certificate);
     }),
   );
-  listeners.push(base.committer.onFinal(conductOf(parts, peerParts)));
+  const addDuty = (duty: () => void): void =>
+    void listeners.push(base.committer.onFinal(() => base.faults.contain('duty', undefined, duty)));
+  addDuty(conductOf(parts, peerParts));
+  addDuty(createWaitingScreen(base));
   listeners.push(base.committer.onFinal(() => images.final()));
-  if (options.review !== false) listeners.push(base.committer.onFinal(() => review.look()));
+  if (options.review !== false) addDuty(() => review.look());
   return new Ending({
     ...options,
     hangUp: async () => {

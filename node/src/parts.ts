@@ -3,6 +3,7 @@ import { createMachine } from '../../consensus/src/machine.js';
 import type { BeaconKey } from '../../core/src/beaconKey.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
+import type { OnWrite } from '../../state/src/containment/supervisor.js';
 import { BlockCache } from './blocks.js';
 import { Committer } from './commit.js';
 import type { ApprovalRule } from './conduct/approvals.js';
@@ -26,6 +27,7 @@ import type { BlockStore } from './store/store.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync.js';
 import { Upgrades } from './upgrades/upgrades.js';
+import type { FaultLog } from './faults/faultLog.js';
 
 /** What the network calls; see net/. */
 export interface PeerEvents {
@@ -60,13 +62,15 @@ export interface StartOptions {
   readonly pruneAfterDays?: number | undefined;
   /** Another process answers with this node's key; asked before anything is signed. */
   readonly isKeyElsewhere?: () => Promise<boolean>;
+  /** Sees each write of the state machine; tests throw in it to play a bug. */
+  readonly onWrite?: OnWrite | undefined;
   /** Opens the network once the node knows who is admitted. */
   readonly openLinks: (admitted: readonly PublicKey[], events: PeerEvents) => Promise<OpenLinks>;
 }
 
 export type FoundationOptions = Pick<
   StartOptions,
-  'genesis' | 'dataDir' | 'keyPair' | 'backend' | 'clock' | 'counters' | 'stop' | 'log'
+  'genesis' | 'dataDir' | 'keyPair' | 'backend' | 'clock' | 'counters' | 'stop' | 'log' | 'onWrite'
 >;
 
 /** Parts that stand on the disk and on nothing else. */
@@ -74,6 +78,7 @@ export interface Foundation {
   readonly store: BlockStore;
   readonly executor: Executor;
   readonly mempool: Mempool;
+  readonly faults: FaultLog;
   readonly committer: Committer;
   readonly signer: Signer;
   readonly machine: ReturnType<typeof createMachine>;

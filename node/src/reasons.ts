@@ -7,10 +7,12 @@ import { nextBoundaryMs } from '../../state/src/boundary/stamp.js';
 import type { Executor } from './executor.js';
 import type { Mempool } from './mempool.js';
 import type { NodeClock, Timers } from './ports.js';
+import type { FaultLog } from './faults/faultLog.js';
 
 export interface ReasonNeeds {
   readonly executor: Executor;
   readonly mempool: Mempool;
+  readonly faults: Pick<FaultLog, 'contain'>;
   readonly clock: NodeClock;
   readonly timers: Timers;
   readonly rate: number;
@@ -38,14 +40,13 @@ export class Reasons {
     if (this.#stopped) return;
     this.#toldOfTxs = false;
     this.transactionsWait();
-    const { executor, clock, push } = this.#needs;
-    const now = clock.chainNowMs() as ChainMs;
+    const { executor, clock, push, faults } = this.#needs;
+    const { chain, parent } = executor.at;
+    const span = { parentMs: parent.timeMs, upTo: clock.chainNowMs() as ChainMs };
     const world = executor.world();
     if (cursorOf(world).unfinished) push({ kind: 'reason', why: 'leftover', ids: [] });
-    else if (
-      nextDue(world, executor.at.chain, { parentMs: executor.at.parent.timeMs, upTo: now }) !==
-      undefined
-    )
+    // After a bug in the search a block is tried all the same, and its failure is reported.
+    else if (faults.contain('duty', true, () => nextDue(world, chain, span) !== undefined))
       push({ kind: 'reason', why: 'boundary', ids: [] });
     this.#sleep();
   }

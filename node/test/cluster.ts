@@ -7,12 +7,13 @@ import { assert } from '../../core/src/assert.js';
 import { beaconKeyOf } from '../../core/src/beaconKey.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
 import { sign } from '../../core/src/ed25519.js';
-import type { ErrorCode } from '../../core/src/errors.js';
+import type { ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../core/src/ids.js';
 import { type BodyOf, buildTx, type TxKind, type TxOf } from '../../core/src/tx.js';
 import { type Person, person, testGenesis } from '../../state/test/harness.js';
 import { readGenesis, type Genesis } from '../../state/src/genesis/genesis.js';
 import type { World } from '../../state/src/world.js';
+import type { OnWrite } from '../../state/src/containment/supervisor.js';
 import type { ApprovalRule } from '../src/conduct/approvals.js';
 import { nodeBackend, sodiumBackend } from '../src/crypto/backend.js';
 import { createVerifier } from '../src/crypto/verifier.js';
@@ -94,6 +95,10 @@ export class Cluster {
   readonly names: readonly string[];
   readonly nodes = new Map<string, NodeParts>();
   readonly refusals: ErrorCode[] = [];
+  /** Bugs in the programs of nodes, by name; they are looked up at each write. */
+  readonly bugs = new Map<string, OnWrite>();
+  /** Why nodes with a bug have stopped. */
+  readonly stopped = new Map<string, ProtocolError>();
   readonly #network = new MemoryNetwork();
   readonly #options: ClusterOptions;
   #skippedMs = 0n;
@@ -199,7 +204,9 @@ export class Cluster {
       log: this.#options.log?.(name) ?? quietLog,
       counters: uncounted,
       approve: this.#options.approve?.[name] ?? [],
+      onWrite: (unit, write) => this.bugs.get(name)?.(unit, write),
       stop: (error) => {
+        if (this.bugs.has(name)) return void this.stopped.set(name, error);
         this.refusals.push(error.code);
         throw error;
       },

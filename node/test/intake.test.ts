@@ -11,7 +11,8 @@ import type { Executor } from '../src/executor.js';
 import type { VerifyItem } from '../src/crypto/verifier.js';
 import { Intake, type IntakeNeeds } from '../src/intake.js';
 import { Mempool } from '../src/mempool.js';
-import { uncounted } from './cluster.js';
+import { quietLog, uncounted } from './cluster.js';
+import { FaultLog } from '../src/faults/faultLog.js';
 
 interface Needs {
   readonly mempool: Mempool;
@@ -50,6 +51,7 @@ const intakeOf = (
     store: { journalTxs },
     clock: { chainNowMs: () => 1000n, monotonicMs: () => 0 },
     counters: uncounted,
+    faults: new FaultLog({ log: quietLog, clock: { monotonicMs: () => 0 } }),
     driftMs: 0n,
     onAdded: () => onAdded?.(),
     isAlone: () => true,

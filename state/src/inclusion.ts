@@ -9,9 +9,10 @@ import type { Tx } from '../../core/src/tx.js';
 import { nextDue } from './boundary/cursor.js';
 import { missedReveal } from './boundary/stamp.js';
 import { type Executed, roomIn, type StateAt } from './transition.js';
-import { checkTx } from './tx/rules.js';
-import { chainAfter } from './versions/versions.js';
 import { World } from './world.js';
+import { Fault } from './containment/fault.js';
+import { type OnWrite, Supervisor } from './containment/supervisor.js';
+import { simulateTx } from './tx/perform.js';
 
 /** A transaction that a node has, and for how long it had it when the proposal came, wall ms. */
 export interface Waiting {
@@ -31,6 +32,7 @@ export interface JudgedBlock {
   readonly ageMs: number;
   /** Chain ms for each wall ms. */
   readonly rate: number;
+  readonly onWrite?: OnWrite | undefined;
 }
 
 /** Most that are named, and most that are tried in vain: a block is judged quickly. */
@@ -79,9 +81,14 @@ function hasRoom({ at, executed }: JudgedBlock): boolean {
 
 const believed = (): boolean => true;
 
-function succeeds({ at }: JudgedBlock, tx: Tx, on: { world: World; timeMs: ChainMs }): boolean {
-  const chain = chainAfter(on.world, at.chain);
-  return checkTx({ ...on, chain, verify: believed, verifyBeacon: believed }, tx) === undefined;
+/** With its writes: a proposer rightly leaves out a transaction that hits a bug. */
+function succeeds(judged: JudgedBlock, tx: Tx, on: { world: World; timeMs: ChainMs }): boolean {
+  const { at, onWrite } = judged;
+  const options = { checksUnits: true, boundsTxs: true, onWrite };
+  const supervisor = new Supervisor({ base: at.base, chain: at.chain, world: on.world }, options);
+  const signatures = { verify: believed, verifyBeacon: believed };
+  const outcome = simulateTx({ ...on, ...signatures, chain: at.chain, supervisor }, tx);
+  return typeof outcome !== 'string' && !(outcome instanceof Fault);
 }
 
 /**

@@ -1,5 +1,5 @@
-// Always true, asserted before a block can get a root (settlement 1.3, 6): the program stops rather
-// than vote for a block that loses or makes money. Only what a block touched is looked at: what was
+// Always true, asserted before a block can get a root (settlement 1.3, 6): no node votes for a
+// block that loses or makes money. Only what a block touched is looked at: what was
 // true before stays true elsewhere.
 import { assert, present } from '../../core/src/assert.js';
 import { LABELS_PER_CERTIFICATE } from '../../core/src/limits.js';
@@ -9,9 +9,9 @@ import { CONTRACTS, QUOTES } from './markets/reputation/tables.js';
 import { POINT_OFFERS } from './points/tables.js';
 import { BALANCES, BOOK, ORDERS, POSITIONS, SUPPLY } from './schema.js';
 import { LISTINGS } from './markets/bilateral/tables.js';
-import type { World } from './world.js';
+import type { ChangeSet } from './world.js';
 
-export function assertInvariants(world: World): void {
+export function assertInvariants(world: ChangeSet): void {
   let moneyChange = 0n;
   let lockedChange = 0n;
   for (const { before, after } of world.changed(BALANCES)) {
@@ -25,7 +25,7 @@ export function assertInvariants(world: World): void {
 }
 
 /** Labels made less those in queues and in certificates: each is in exactly one place (1.12). */
-function labelsAstray(world: World): bigint {
+function labelsAstray(world: ChangeSet): bigint {
   let astray = 0n;
   for (const { before, after } of world.changed(LABEL_METERS))
     astray += (after?.minted ?? 0n) - (before?.minted ?? 0n);
@@ -36,7 +36,7 @@ function labelsAstray(world: World): bigint {
   return astray;
 }
 
-function supplyChange(world: World): bigint {
+function supplyChange(world: ChangeSet): bigint {
   let change = 0n;
   for (const { before, after } of world.changed(SUPPLY)) {
     const [old, now] = [before ?? { issued: 0n, redeemed: 0n }, present(after, 'supply stays')];
@@ -45,7 +45,7 @@ function supplyChange(world: World): bigint {
   return change;
 }
 
-function openLocksChange(world: World): bigint {
+function openLocksChange(world: ChangeSet): bigint {
   let change = 0n;
   for (const { before, after } of world.changed(ORDERS)) {
     change += (after?.bond ?? 0n) + (after?.lock ?? 0n);

@@ -18,6 +18,7 @@ import { CHANGE_TABLES } from './changes/tables.js';
 import { ENROLMENTS, METER_FACTS } from './meters/tables.js';
 import { DISPUTES, VERIFYING } from './verification/tables.js';
 import { UPGRADES } from './versions/tables.js';
+import { PARKING_TABLES } from './parking/tables.js';
 
 export * from './tables/accounts.js';
 export * from './tables/chain.js';
@@ -71,4 +72,5 @@ export const TABLES = [
   ...SET_TABLES,
   ...CENTRE_TABLES,
   ...BEACON_TABLES,
+  ...PARKING_TABLES,
 ] as const;

@@ -16,12 +16,17 @@ import type { ErrorCode } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
 import { encodeHeader, type Header, headerHash } from '../../core/src/header.js';
 import type { PublicKey } from '../../core/src/ids.js';
-import { MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
+import { MAX_FAULTS_PER_BLOCK, MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
 import { appendPeak, rootOfPeaks } from '../../core/src/merkle.js';
-import { receiptRootOf, sortLines } from '../../core/src/receipt.js';
+import { receiptRootOf } from '../../core/src/receipt.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
 import type { BaseState } from './base.js';
-import { type BoundaryRun, runBoundaries } from './boundary/run.js';
+import {
+  type BoundaryRequest,
+  type BoundaryRun,
+  type ParkedStep,
+  runBoundaries,
+} from './boundary/run.js';
 import { mayCarry, noteHerald } from './beacon/herald.js';
 import { takeUpBeaconKeys } from './beacon/keys.js';
 import { countPacked } from './certificates/clean.js';
@@ -29,17 +34,22 @@ import { moveOn } from './changes/set.js';
 import { noteTurn } from './centres/turns.js';
 import type { Chain } from './chain.js';
 import { setRootsOf } from './draw.js';
-import { assertInvariants } from './invariants.js';
-import { Ledger } from './ledger/ledger.js';
-import { payArrears } from './ledger/arrears.js';
 import { drawDuties } from './markets/bilateral/duty.js';
 import { HISTORY, KEYS } from './schema.js';
 import { rootOf, type TreeNode, updateOf, updateTree } from './tree/tree.js';
 import { BlockIds } from './tx/replay.js';
-import { judgeTx, type TxEnv, type VerifyTx } from './tx/rules.js';
+import type { VerifyTx } from './tx/rules.js';
 import { drawVerifiers } from './verification/deliveries.js';
 import { chainAfter, noteUpgrade } from './versions/versions.js';
 import { type LeafWrite, World } from './world.js';
+import { attributeTo, Fault, isBug, type Unit } from './containment/fault.js';
+import {
+  checkChanges,
+  type OnWrite,
+  type Supervision,
+  Supervisor,
+} from './containment/supervisor.js';
+import { performTx } from './tx/perform.js';
 
 /** What execution knows of the block before. */
 export interface Parent {
@@ -67,6 +77,8 @@ export interface Executed {
   readonly writes: readonly LeafWrite[];
   readonly receipts: readonly Receipt[];
   readonly txs: readonly Tx[];
+  /** The steps that the block parks. */
+  readonly parked: readonly ParkedStep[];
 }
 
 export interface BuildRequest {
@@ -81,11 +93,14 @@ export interface BuildRequest {
   readonly verifyBeacon?: VerifyBeacon | undefined;
   /** v of the height before, where its herald has told it (consensus 4.5a). */
   readonly heraldValue?: Uint8Array | undefined;
+  readonly onWrite?: OnWrite | undefined;
 }
 
 export interface Built extends Executed {
   /** Candidates that do not succeed in this place. */
   readonly refused: readonly { readonly tx: Tx; readonly code: ErrorCode }[];
+  /** Bugs that were contained: of parked steps, and of candidates refused with EXECUTION_FAULT. */
+  readonly faults: readonly Fault[];
 }
 
 /** Ordinary bytes and boundary work that a fresh block of a round may hold (consensus 5a.2b). */
@@ -102,18 +117,31 @@ function limitsOf(chain: Chain, round: number) {
 export const roomIn = (chain: Chain, round: number): number => limitsOf(chain, round).maxBytes;
 
 interface Opening {
-  readonly world: World;
+  readonly supervisor: Supervisor;
   readonly height: bigint;
   readonly run: BoundaryRun;
   readonly historyRoot: Hash;
 }
 
+const OPEN: Unit = { kind: 'block', phase: 'open' };
+const SEAL: Unit = { kind: 'block', phase: 'seal' };
+
+type OpenRequest = Pick<BuildRequest, 'round' | 'timeMs' | 'proposer'> &
+  Pick<BoundaryRequest, 'given' | 'triesMarked'>;
+
 /** Everything of a block before its first ordinary transaction. */
-function open(
-  at: StateAt,
-  { round, timeMs, proposer }: Pick<BuildRequest, 'round' | 'timeMs' | 'proposer'>,
-): Opening {
-  const world = new World(at.base);
+function open(at: StateAt, request: OpenRequest, supervision: Supervision): Opening {
+  const { round, timeMs, proposer, given, triesMarked } = request;
+  const supervisor = new Supervisor(at, supervision);
+  const historyRoot = supervisor.run(OPEN, () => beginBlock(supervisor.world, at, proposer));
+  const limits = limitsOf(at.chain, round).boundary;
+  const span = { parentMs: at.parent.timeMs, timeMs, limits, given, triesMarked };
+  const run = runBoundaries(supervisor, at.chain, span);
+  return { supervisor, height: at.parent.height + 1n, run, historyRoot };
+}
+
+/** The writes before the first step; returns the root of the header history. */
+function beginBlock(world: World, at: StateAt, proposer: PublicKey): Hash {
   const history = present(world.get(HISTORY, ''), 'history is there from genesis');
   const grown =
     at.parent.height === 0n
@@ -129,55 +157,85 @@ function open(
   const packer = at.parent.proposer && world.get(KEYS, at.parent.proposer);
   if (packer !== undefined)
     countPacked(world, at.chain, { proposer: packer.account, timeMs: at.parent.timeMs });
-  const limits = limitsOf(at.chain, round).boundary;
-  const parentMs = at.parent.timeMs;
-  const run = runBoundaries(world, at.chain, { parentMs, timeMs, limits });
-  return { world, height: at.parent.height + 1n, run, historyRoot: rootOfPeaks(grown) };
+  return rootOfPeaks(grown);
 }
 
-/** Tries one transaction in its place: its receipt, or the code that refuses it. */
-function perform(env: TxEnv & { ids: BlockIds }, tx: Tx, place: bigint): Receipt | ErrorCode {
-  const { world } = env;
-  const chain = chainAfter(world, env.chain);
-  const write = judgeTx({ ...env, chain }, tx);
-  if (typeof write === 'string') return write;
-  const { market } = tx.body;
-  const period = 'period' in tx.body ? tx.body.period : 0n;
-  const ledger = new Ledger(world, chain, { market, period, id: tx.id });
-  env.ids.add(tx);
-  write(ledger, place);
-  payArrears(ledger);
-  const lines = sortLines(ledger.lines).map((line) => line.bytes);
-  return { id: tx.id, code: 'OK', lines };
+/**
+ * Checking every unit by itself costs time in every block, and bugs are rare. So a block is made
+ * with the checks at its end, and only after a bug once more with the checks inside each unit.
+ * Throws Fault for a bug that the second pass cannot contain.
+ */
+function repeatOnBug<T>(pass: (checksUnits: boolean) => T): T {
+  try {
+    return pass(false);
+  } catch (cause) {
+    if (!isBug(cause)) throw cause;
+  }
+  try {
+    return pass(true);
+  } catch (cause) {
+    throw attributeTo(OPEN, cause);
+  }
 }
 
 const placeOf = (height: bigint, index: number): bigint => (height << 32n) | BigInt(index);
 
-/** Makes a block of what is due and of as many candidates as fit and succeed. */
+/** An iterable that can be read twice, and takes from `source` only as much as is read. */
+function makeRepeatable<T>(source: Iterable<T>): Iterable<T> {
+  const rest = source[Symbol.iterator]();
+  const seen: T[] = [];
+  return {
+    *[Symbol.iterator]() {
+      yield* seen;
+      for (let next = rest.next(); next.done !== true; next = rest.next()) {
+        seen.push(next.value);
+        yield next.value;
+      }
+    },
+  };
+}
+
+/**
+ * Makes a block of what is due and of as many candidates as fit and succeed. A candidate that hits
+ * a bug is refused, and a step that does is parked. Throws Fault where no block can be made.
+ */
 export function buildBlock(at: StateAt, request: BuildRequest): Built {
+  const candidates = makeRepeatable(request.candidates);
+  const { onWrite } = request;
+  return repeatOnBug((checksUnits) =>
+    fillBlock(at, { ...request, candidates }, { checksUnits, boundsTxs: true, onWrite }),
+  );
+}
+
+function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision): Built {
   const { round, timeMs, verify, verifyBeacon: verifies, heraldValue = NOTHING } = request;
-  const opening = open(at, request);
-  const { world, run } = opening;
+  const opening = open(at, request, supervision);
+  const { supervisor, run } = opening;
+  const { world } = supervisor;
   const ids = new BlockIds();
-  const env = { world, chain: at.chain, timeMs, verify, verifyBeacon: verifies, ids };
+  const env = { world, chain: at.chain, timeMs, verify, verifyBeacon: verifies, ids, supervisor };
   const txs: Tx[] = [];
   const receipts: Receipt[] = [...run.receipts];
   const refused: { tx: Tx; code: ErrorCode }[] = [];
+  const dropped: Fault[] = [];
   let room = run.leftOver ? 0 : limitsOf(at.chain, round).maxBytes;
   const most = Math.min(request.maxTxs ?? MAX_TXS_PER_BLOCK, MAX_TXS_PER_BLOCK);
   for (const tx of request.candidates) {
     if (tx.bytes.length > room || txs.length >= most) break;
-    const result = perform(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
-    if (typeof result === 'string') {
-      refused.push({ tx, code: result });
-      continue;
+    if (dropped.length >= MAX_FAULTS_PER_BLOCK) break;
+    const result = performTx(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
+    if (result instanceof Fault) {
+      dropped.push(result);
+      refused.push({ tx, code: 'EXECUTION_FAULT' });
+    } else if (typeof result === 'string') refused.push({ tx, code: result });
+    else {
+      txs.push(tx);
+      receipts.push(result);
+      room -= tx.bytes.length;
     }
-    txs.push(tx);
-    receipts.push(result);
-    room -= tx.bytes.length;
   }
-  ids.writeTo(world, opening.height);
-  return { ...seal(at, opening, { ...request, heraldValue, txs, receipts }), refused };
+  const faults = [...run.parked.flatMap(({ fault }) => fault ?? []), ...dropped];
+  return { ...seal(at, opening, { ...request, heraldValue, txs, receipts, ids }), refused, faults };
 }
 
 interface Sealing {
@@ -188,14 +246,19 @@ interface Sealing {
   readonly heraldValue: Uint8Array;
   readonly txs: readonly Tx[];
   readonly receipts: readonly Receipt[];
+  readonly ids: BlockIds;
 }
 
+const seal = (at: StateAt, opening: Opening, sealing: Sealing): Executed =>
+  opening.supervisor.run(SEAL, () => finishBlock(at, opening, sealing));
+
 /** Invariants, roots, header. */
-function seal(at: StateAt, opening: Opening, s: Sealing): Executed {
-  const { world, run, height } = opening;
+function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
+  const { run, height } = opening;
+  const { world } = opening.supervisor;
+  s.ids.writeTo(world, height);
   moveOn(world, at.chain, height);
-  assertInvariants(world);
-  const writes = world.leafWrites();
+  const writes = checkChanges(world, at.chain.version);
   const tree = updateTree(at.tree, writes.map(updateOf));
   const body = {
     parentCertificate: s.parentCertificate,
@@ -222,7 +285,7 @@ function seal(at: StateAt, opening: Opening, s: Sealing): Executed {
     beaconProof: s.heraldValue,
   };
   const block = encodeBlock({ ...body, header: encodeHeader(head) }, head);
-  return { block, world, tree, writes, receipts: s.receipts, txs: s.txs };
+  return { block, world, tree, writes, receipts: s.receipts, txs: s.txs, parked: run.parked };
 }
 
 /** v of a height that has no herald, or whose herald is silent. */
@@ -234,22 +297,43 @@ export interface TxChecks {
   readonly verifyBeacon?: VerifyBeacon | undefined;
   /** The transaction of these bytes, where it was decoded before. */
   readonly known?: (bytes: Uint8Array) => Tx | undefined;
+  /** The block is final, so steps that it parks are not tried. */
+  readonly isFinal?: boolean;
+  readonly onWrite?: OnWrite | undefined;
 }
 
-/** Executes somebody's block; the code says why it is not valid. */
-export function executeBlock(
+export interface Invalid {
+  readonly code: ErrorCode;
+  readonly detail: string;
+}
+
+/**
+ * Executes somebody's block; the code says why it is not valid. Throws Fault where the block hits a
+ * bug, which says nothing about its validity.
+ */
+export function executeBlock(at: StateAt, block: Block, checks: TxChecks): Executed | Invalid {
+  const { onWrite } = checks;
+  return repeatOnBug((checksUnits) =>
+    replayBlock(at, block, { ...checks, supervision: { checksUnits, boundsTxs: false, onWrite } }),
+  );
+}
+
+function replayBlock(
   at: StateAt,
   block: Block,
-  { verify, verifyBeacon: verifies = verifyBeacon, known }: TxChecks,
-): Executed | { readonly code: ErrorCode; readonly detail: string } {
+  checks: TxChecks & { readonly supervision: Supervision },
+): Executed | Invalid {
+  const { verify, verifyBeacon: verifies = verifyBeacon, known, supervision } = checks;
   const { head } = block;
   const wrong = checkHead(at, head);
   if (wrong !== undefined) return wrong;
   const { round, time: timeMs, proposer, beaconProof: heraldValue } = head;
   if (!mayCarry(at, heraldValue, verifies))
     return { code: 'BAD_BEACON', detail: 'not of the herald of the height before' };
-  const opening = open(at, { round, timeMs, proposer });
-  const { world, run } = opening;
+  const marks = { given: block.systemTxs, triesMarked: checks.isFinal !== true };
+  const opening = open(at, { round, timeMs, proposer, ...marks }, supervision);
+  const { supervisor, run } = opening;
+  const { world } = supervisor;
   const same =
     run.systemTxs.length === block.systemTxs.length &&
     run.systemTxs.every((bytes, i) => equalBytes(bytes, block.systemTxs[i] as Uint8Array));
@@ -258,27 +342,27 @@ export function executeBlock(
   const size = block.txs.reduce((sum, tx) => sum + tx.length, 0);
   if (size > limit) return { code: 'TOO_LARGE', detail: `${size} bytes of transactions` };
   const ids = new BlockIds();
-  const env = { world, chain: at.chain, timeMs: head.time, verify, verifyBeacon: verifies, ids };
+  const env = { world, chain: at.chain, timeMs, verify, verifyBeacon: verifies, ids, supervisor };
   const txs: Tx[] = [];
   const receipts: Receipt[] = [...run.receipts];
   for (const bytes of block.txs) {
     const tx = known?.(bytes) ?? decodeTx(at.chain.chainId, bytes);
     if (tx === undefined) return { code: 'BAD_ENCODING', detail: `transaction ${txs.length}` };
-    const result = perform(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
+    const result = performTx(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
+    if (result instanceof Fault) throw result;
     if (typeof result === 'string') return { code: 'TX_FAILS', detail: `${tx.kind}: ${result}` };
     txs.push(tx);
     receipts.push(result);
   }
-  ids.writeTo(world, opening.height);
   const { parentCertificate } = block;
   const made = { round, timeMs, proposer, parentCertificate, heraldValue };
-  const executed = seal(at, opening, { ...made, txs, receipts });
+  const executed = seal(at, opening, { ...made, txs, receipts, ids });
   if (!equalBytes(executed.block.hash, block.hash))
     return { code: 'BAD_ROOT', detail: differingField(executed.block.head, head) };
   return { ...executed, block };
 }
 
-function checkHead(at: StateAt, head: Header): { code: ErrorCode; detail: string } | undefined {
+function checkHead(at: StateAt, head: Header): Invalid | undefined {
   if (head.version !== at.chain.version)
     return { code: 'UNKNOWN_VERSION', detail: `${head.version}` };
   if (!equalBytes(head.chainId, at.chain.chainId)) return { code: 'WRONG_CHAIN', detail: '' };

@@ -3,7 +3,7 @@
 // D6).
 import { keyText } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
-import { assert } from '../../core/src/assert.js';
+import { assert, present } from '../../core/src/assert.js';
 import { type BaseState, byKey } from './base.js';
 import type { AnyTable, Entry, Table } from './table.js';
 
@@ -30,6 +30,33 @@ export interface LeafWrite {
   readonly value: Uint8Array | undefined;
 }
 
+/** Old and new value of a leaf; undefined where it is absent. */
+export interface ValueChange<V> {
+  readonly before: V | undefined;
+  readonly after: V | undefined;
+}
+
+/** What a block, or one attempt within it, has changed. */
+export interface ChangeSet {
+  changed<K, V>(table: Table<K, V>): readonly ValueChange<V>[];
+  leafWrites(): readonly LeafWrite[];
+}
+
+/** Watches the reads and writes of one transaction or step; it may throw to end it. */
+export interface Monitor {
+  onRead(operations: number): void;
+  onWrite(table: AnyTable): void;
+}
+
+/** Entries of a list that count as one operation: lists are mostly cached. */
+const ENTRIES_PER_OPERATION = 64;
+
+const encodeChange = ({ table, keyBytes, value }: Change): LeafWrite => ({
+  kind: table.kind,
+  key: keyBytes,
+  value: value === undefined ? undefined : encode(table.value, value),
+});
+
 function addTo(groups: Map<string, Set<string>>, group: string | undefined, text: string): void {
   if (group !== undefined) groups.set(group, (groups.get(group) ?? new Set<string>()).add(text));
 }
@@ -45,12 +72,14 @@ export class World {
   private readonly base: BaseState;
   /** Undo list while a transaction is tried. */
   private journal: { text: string; kind: number; before: Change | undefined }[] | undefined;
+  monitor: Monitor | undefined;
 
   constructor(base: BaseState) {
     this.base = base;
   }
 
   get<K, V>(table: Table<K, V>, key: NoInfer<K>): V | undefined {
+    this.monitor?.onRead(1);
     const text = keyText(table.keyBytes(key));
     const change = this.changes.get(table.kind)?.get(text);
     if (change !== undefined) return change.value as V | undefined;
@@ -71,6 +100,7 @@ export class World {
   }
 
   private write(table: AnyTable, key: unknown, value: unknown): void {
+    this.monitor?.onWrite(table);
     const keyBytes = table.keyBytes(key);
     const text = keyText(keyBytes);
     let changes = this.changes.get(table.kind);
@@ -99,6 +129,12 @@ export class World {
 
   /** All entries of a table, or of one of its groups, in ascending key bytes. */
   entries<K, V>(table: Table<K, V>, group?: string): readonly Entry<K, V>[] {
+    const entries = this.collect(table, group);
+    this.monitor?.onRead(1 + Math.floor(entries.length / ENTRIES_PER_OPERATION));
+    return entries;
+  }
+
+  private collect<K, V>(table: Table<K, V>, group: string | undefined): readonly Entry<K, V>[] {
     assert(group === undefined || table.group !== undefined, 'a table without groups');
     const changes = this.changes.get(table.kind);
     if (changes === undefined)
@@ -139,36 +175,60 @@ export class World {
   }
 
   /**
-   * Runs `action`; where it returns false, everything it wrote is undone. For a boundary step that
-   * turns out to be more work than its block has left.
+   * Runs `action`, and undoes everything it wrote where it returns false or throws: a step may be
+   * more work than its block has left, and a step or transaction may hit a bug.
    */
   attempt(action: () => boolean): boolean {
     assert(this.journal === undefined, 'attempts do not nest');
-    this.journal = [];
-    const done = action();
-    const journal = this.journal;
-    this.journal = undefined;
-    if (done) return true;
+    const journal: NonNullable<World['journal']> = [];
+    this.journal = journal;
+    let done = false;
+    try {
+      done = action();
+    } finally {
+      this.journal = undefined;
+      if (!done) this.undo(journal);
+    }
+    return done;
+  }
+
+  private undo(journal: NonNullable<World['journal']>): void {
     this.grouped = undefined;
     for (const { text, kind, before } of journal.reverse()) {
       const changes = this.changes.get(kind);
       if (before === undefined) changes?.delete(text);
       else changes?.set(text, before);
     }
-    return false;
+  }
+
+  /** What the running attempt has changed so far. */
+  collectAttempt(): ChangeSet {
+    const leaves = new Map<string, { readonly change: Change; readonly before: unknown }>();
+    for (const { text, kind, before } of present(this.journal, 'an attempt is running')) {
+      if (leaves.has(`${kind}/${text}`)) continue;
+      const change = present(this.changes.get(kind)?.get(text), 'a journalled write');
+      const old = before ?? this.base.find(change.table, text);
+      leaves.set(`${kind}/${text}`, { change, before: old?.value });
+    }
+    const all = [...leaves.values()];
+    return {
+      changed: <K, V>({ kind }: Table<K, V>): readonly ValueChange<V>[] =>
+        all
+          .filter(({ change }) => change.table.kind === kind)
+          .map(({ change, before }) => ({ before, after: change.value }) as ValueChange<V>),
+      leafWrites: () => all.map(({ change }) => encodeChange(change)),
+    };
   }
 
   /** Changed leaves with their canonical values; those that end as they began are left out. */
   leafWrites(): readonly LeafWrite[] {
     const writes: LeafWrite[] = [];
-    for (const [kind, changes] of this.changes) {
+    for (const changes of this.changes.values()) {
       for (const [text, change] of changes) {
         const old = this.base.find(change.table, text);
         if (change.value === undefined && old === undefined) continue;
         if (old !== undefined && old.value === change.value) continue;
-        const value =
-          change.value === undefined ? undefined : encode(change.table.value, change.value);
-        writes.push({ kind, key: change.keyBytes, value });
+        writes.push(encodeChange(change));
       }
     }
     return writes;

@@ -23,6 +23,7 @@ import { BALANCES } from '../src/schema.js';
 import type { VerifyTx } from '../src/tx/rules.js';
 import { upgraded } from '../src/versions/versions.js';
 import { type LeafWrite, World } from '../src/world.js';
+import type { OnWrite } from '../src/containment/supervisor.js';
 
 export interface Person {
   readonly seed: Uint8Array;
@@ -120,6 +121,8 @@ export class TestChain {
   readonly verify: VerifyTx;
   private readonly signing: Signing;
   private salt = 0n;
+  /** A bug of the program, for proposer and validator alike: it throws at some write. */
+  onWrite: OnWrite | undefined;
   /** Who makes the next blocks. */
   proposer = person('centre').key;
 
@@ -175,6 +178,7 @@ export class TestChain {
       parentCertificate: new Uint8Array(0),
       candidates,
       verify: this.verify,
+      onWrite: this.onWrite,
       ...more,
     });
   }
@@ -182,9 +186,15 @@ export class TestChain {
   /** A block at a time; refused candidates are reported, not in the block. */
   block(timeMs: bigint, candidates: readonly Tx[] = [], more: Partial<BuildRequest> = {}): Built {
     const built = this.build(timeMs, candidates, more);
+    // A contained bug must not pass unnoticed in a test that expects none.
+    if (this.onWrite === undefined && more.onWrite === undefined && built.faults[0] !== undefined)
+      throw built.faults[0];
     const received = decodeBlock(built.block.bytes);
     assert.ok(received);
-    const executed = executeBlock(this.at, received, { verify: this.verify });
+    const executed = executeBlock(this.at, received, {
+      verify: this.verify,
+      onWrite: this.onWrite,
+    });
     if ('code' in executed) assert.fail(`${executed.code}: ${executed.detail}`);
     this.store(executed.writes);
     this.at = nextAt(this.at, executed);

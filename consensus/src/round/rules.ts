@@ -105,6 +105,9 @@ function prevoteChoice(s: HeightState, rs: RoundState): Hash | NotYet {
   if (message.validRound > 0 && proven < 0) return wait('NO_PROPOSAL');
   if (lockForbids(s, key, proven)) return no('LOCKED');
   if (proven < 0 && leavesOut(s, key)) return no('LEAVES_OUT');
+  // In every round: otherwise one proposer could park any period by waiting long enough.
+  if (proven < 0 && s.blocks.get(key)?.verdict?.parksNeedlessly === true)
+    return no('STEP_SUCCEEDS');
   return gateChoice(s, rs, { proposal, proven });
 }
 

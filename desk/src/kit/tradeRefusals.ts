@@ -2,6 +2,14 @@
 // view does not need it, so it is loaded with those that do.
 
 const en = {
+  EXECUTION_FAULT:
+    'The network hit a bug with this request. Nothing was changed. Tell your operator.',
+  PERIOD_PARKED:
+    'This period is on hold because of a bug. No money is lost. Choose another time; your ' +
+    'operator knows more.',
+  MARKET_PAUSED:
+    'The market is paused until a bug is fixed. Nothing was locked, and the grid supplies you. ' +
+    'Your operator knows more.',
   PHONE_CODE: 'This code is wrong, used or over. Let your home show a new one.',
   WRONG_PHASE:
     'That came too late: the market has closed for this time. Nothing was locked. Choose a ' +
@@ -64,6 +72,9 @@ const en = {
 type Sentences = Readonly<Record<keyof typeof en, string>>;
 
 const zh: Sentences = {
+  EXECUTION_FAULT: '网络处理此请求时遇到程序错误。未作任何更改。请告知运营方。',
+  PERIOD_PARKED: '该时段因程序错误已暂挂。资金不会损失。请选择其他时段，详情请咨询运营方。',
+  MARKET_PAUSED: '市场已暂停，待程序错误修复后恢复。未锁定任何资金，由电网供电。详情请咨询运营方。',
   PHONE_CODE: '配对码有误、已使用或已过期。请让您的家显示新的配对码。',
   WRONG_PHASE: '来得太晚了：这个时段的市场已经关闭。没有锁定任何金额。请选择更晚的时段。',
   NOT_REVEALED: '出价没有及时公开，押金已失去，其他金额没有锁定。请让家庭程序保持运行。',
@@ -91,6 +102,15 @@ const zh: Sentences = {
 };
 
 const de: Sentences = {
+  EXECUTION_FAULT:
+    'Bei dieser Anfrage ist ein Programmfehler aufgetreten. Nichts wurde geändert. Bitte dem ' +
+    'Betreiber melden.',
+  PERIOD_PARKED:
+    'Dieser Zeitraum ist wegen eines Programmfehlers angehalten. Es geht kein Geld verloren. ' +
+    'Bitte eine andere Zeit wählen; der Betreiber weiß mehr.',
+  MARKET_PAUSED:
+    'Der Markt pausiert, bis ein Programmfehler behoben ist. Nichts wurde gesperrt, das Netz ' +
+    'liefert weiter. Der Betreiber weiß mehr.',
   PHONE_CODE:
     'Der Code ist falsch, verbraucht oder abgelaufen. Lassen Sie sich einen neuen zeigen.',
   WRONG_PHASE:

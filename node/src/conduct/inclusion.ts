@@ -14,7 +14,7 @@ import type { Links, Log, NodeClock } from '../ports.js';
 import { FRAMES, txsMessage } from '../wire.js';
 
 export interface InclusionNeeds {
-  readonly executor: Pick<Executor, 'at' | 'outcomeOf'>;
+  readonly executor: Pick<Executor, 'at' | 'outcomeOf' | 'onWrite'>;
   readonly mempool: Pick<Mempool, 'waiting' | 'sinceOf'>;
   readonly links: Pick<Links, 'broadcast'>;
   readonly heralds: Pick<Heralds, 'isLeftOutBy'>;
@@ -112,7 +112,7 @@ export class Inclusion {
   /** Whether a block, valid and executed here, leaves out what its proposer must have had. */
   isLacking(blockHash: Hash): boolean {
     const { executor, mempool, rate, log, heralds } = this.#needs;
-    const { at } = executor;
+    const { at, onWrite } = executor;
     const executed = executor.outcomeOf(blockHash);
     const arrival = this.#arrivals.get(toHex(blockHash));
     if (executed === undefined || arrival === undefined || this.#isOff()) return false;
@@ -127,7 +127,7 @@ export class Inclusion {
       return sinceMs === undefined ? undefined : arrival.monotonicMs - sinceMs;
     };
     const ageMs = Math.max(0, Number(arrival.chainMs - head.time) / rate);
-    const judged = { at, executed, heldMs, nowMs: arrival.chainMs, ageMs, rate };
+    const judged = { at, executed, heldMs, nowMs: arrival.chainMs, ageMs, rate, onWrite };
     const waiting = firstOf(mempool.waiting(arrival.monotonicMs), MOST_WAITING + 1);
     const { inclusionMs } = at.chain.consensus;
     if (waiting.filter((one) => one.heldMs >= inclusionMs).length > MOST_WAITING) return false;

@@ -6,6 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type Chain, marketOf } from '../chain.js';
 import {
+  CLOSED,
   CORRECTIONS,
   CURSOR,
   type CursorRecord,
@@ -25,6 +26,8 @@ import type { World } from '../world.js';
 import { receiptsDue, waitsForReceipt } from '../markets/reputation/later.js';
 import { type Due, type StepName, stepNumber, stepOf } from './step.js';
 import { periodTimes, scheduleOf } from './timing.js';
+import { isParked } from '../parking/hold.js';
+import { PARKED } from '../parking/tables.js';
 
 /** Periods back from now for which an outage moves the reading deadline (docs/decisions/0004). */
 const OUTAGE_PERIODS = 96n;
@@ -54,11 +57,17 @@ export function nextDue(
   const cursor = cursorOf(world);
   const at = asDue(cursor);
   if (cursor.unfinished) return at && { ...at, part: cursor.part + 1 };
+  const parked = world.entries(PARKED);
+  const resumed = findResumedStep(world, chain, upTo);
+  if (resumed !== undefined) return resumed;
   let first: Due | undefined;
+  const isHeld = (due: Due): boolean =>
+    parked.length > 0 &&
+    (due.step === 'expire' ? parked.some(({ key }) => key.market === '') : isParked(world, due));
   const isAhead = (due: Due): boolean =>
     due.timeMs >= cursor.timeMs && (at === undefined || compareDue(due, at) > 0);
   const consider = (due: Due | undefined): void => {
-    if (due === undefined || due.timeMs > upTo || !isAhead(due)) return;
+    if (due === undefined || due.timeMs > upTo || !isAhead(due) || isHeld(due)) return;
     if (first === undefined || compareDue(due, first) < 0) first = due;
   };
   for (const market of chain.markets) {
@@ -72,6 +81,48 @@ export function nextDue(
   consider(nextCorrection(world, parentMs));
   for (const due of verificationsDue(world)) consider(due);
   return first;
+}
+
+/** The next step of a parked period that the validators have voted on (consensus 5b.6, 5b.7). */
+function findResumedStep(world: World, chain: Chain, upTo: ChainMs): Due | undefined {
+  for (const { key, value } of world.entries(PARKED)) {
+    const { status, part, dueMs: timeMs, unwinding } = value;
+    if (status === 'retry')
+      return { ...key, ...present(stepOf(value.step), 'a parked step'), part, timeMs };
+    if (status !== 'unwind') continue;
+    // Unwinding bills the registers, so it waits for the reading deadline.
+    const market = marketOf(chain, key.market);
+    const deadlineMs =
+      world.get(PERIODS, key)?.settleAtMs ?? (market && periodTimes(market, key.period).settle);
+    if ((deadlineMs ?? 0n) <= upTo)
+      return { ...key, step: 'unwind', biddingRound: 1, part: unwinding?.part ?? 0, timeMs };
+  }
+  return undefined;
+}
+
+/** The first step of a period after `done` that the cursor passed while the period was parked. */
+export function findMissedStep(world: World, chain: Chain, done: Due): Due | undefined {
+  const key = { market: done.market, period: done.period };
+  const market = marketOf(chain, key.market);
+  const at = asDue(cursorOf(world));
+  if (market === undefined || at === undefined) return undefined;
+  const record = world.get(PERIODS, key);
+  const [missed] = [
+    ...(record === undefined ? [] : stepsOf(market, key, record)),
+    ...receiptsDue(world, market),
+    ...verificationsDue(world),
+  ]
+    .filter((due) => due.market === key.market && due.period === key.period)
+    .filter((due) => compareDue(due, done) > 0 && compareDue(due, at) <= 0)
+    .sort(compareDue);
+  if (missed !== undefined || waitsForReceipt(world, key)) return missed;
+  // Waiting corrections run now, too: `expire` may remove the period as soon as it is released.
+  const hasCorrections = world
+    .entries(CORRECTIONS)
+    .some((one) => one.key.market === key.market && one.key.period === key.period);
+  return hasCorrections && world.get(CLOSED, key) !== undefined
+    ? { ...key, step: 'correct', biddingRound: 1, part: 0, timeMs: done.timeMs }
+    : undefined;
 }
 
 function asDue(cursor: CursorRecord): Due | undefined {
@@ -130,14 +181,22 @@ function nextMark(
     const due: Due = { ...key, step: 'markReading', biddingRound: 1, timeMs, part: 0 };
     // Homes may have enrolled in a market that is still to open.
     const isOpen = marketOf(chain, market.id, key.period) !== undefined;
-    if (isOpen && span.isAhead(due) && world.get(PERIODS, key) === undefined) return due;
+    if (
+      isOpen &&
+      span.isAhead(due) &&
+      world.get(PERIODS, key) === undefined &&
+      !isParked(world, key)
+    )
+      return due;
   }
   return undefined;
 }
 
 /** correct, as soon as something waits that nothing holds (consensus 5a.1b). */
 function nextCorrection(world: World, parentMs: ChainMs): Due | undefined {
-  const first = world.entries(CORRECTIONS).find(({ key }) => !waitsForReceipt(world, key));
+  const first = world
+    .entries(CORRECTIONS)
+    .find(({ key }) => !waitsForReceipt(world, key) && !isParked(world, key));
   if (first === undefined) return undefined;
   const { market, period } = first.key;
   const timeMs = (parentMs + 1n) as ChainMs;

@@ -33,6 +33,8 @@ import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import type { StepContext, StepResult } from './step.js';
 import { keepMs, periodTimes } from './timing.js';
+import { createHeldTest, isParked } from '../parking/hold.js';
+import { UNWOUND } from '../parking/tables.js';
 
 /** Leaves that one part removes; each is far less work than an order. */
 const PART_LEAVES = 4096;
@@ -71,7 +73,7 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
     for (const { key } of world.entries(CLOSED, market.id)) {
       if (periodTimes(market, key.period).deliveryEnd + keepMs(market) > now) break;
       // A contract of it is still open, or its ratings do not count yet.
-      if (world.get(DELIVERY_PERIODS, key) !== undefined) continue;
+      if (world.get(DELIVERY_PERIODS, key) !== undefined || isParked(world, key)) continue;
       // Before the record of the period: a part that ends here must find the rest again.
       if (supports(chain.version, 'forgetsTerms')) yield* removals(world, TERMS, periodGroup(key));
       yield* periodRemovals(world, key);
@@ -85,8 +87,9 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   // The register at the start of a period is needed as long as the period.
   const keep = chain.markets.map((market) => keepMs(market) + market.periodMs);
   const longest = keep.reduce((most, ms) => (ms > most ? ms : most), 0n);
+  const isHeld = createHeldTest(world, chain);
   for (const group of world.oldGroups(REGISTERS, now - longest + 1n))
-    yield* removals(world, REGISTERS, group.toString());
+    if (!isHeld(group)) yield* removals(world, REGISTERS, group.toString());
 }
 
 function* ofOneLeaf(actions: Iterable<() => void>): Iterable<Removal> {
@@ -122,12 +125,14 @@ function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
   yield* removals(world, VERIFIED, group);
   yield* removals(world, CONTRACTS, group);
   yield* removals(world, SHARES, group);
+  if (world.get(UNWOUND, key) !== undefined) yield () => world.delete(UNWOUND, key);
   yield () => world.delete(CLOSED, key);
 }
 
 /** Periods that an outage gave a later deadline, and that no reading reached until then. */
 function* emptyPeriods(world: World, market: MarketConfig, now: bigint): Iterable<() => void> {
   for (const { key, value } of world.entries(PERIODS, market.id)) {
-    if (!hasSubstance(value) && value.settleAtMs < now) yield () => world.delete(PERIODS, key);
+    if (!hasSubstance(value) && value.settleAtMs < now && !isParked(world, key))
+      yield () => world.delete(PERIODS, key);
   }
 }

@@ -4,8 +4,9 @@ import type { ChainMs } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { Receipt } from '../../../core/src/block.js';
 import { sha256 } from '../../../core/src/hash.js';
-import { sortLines } from '../../../core/src/receipt.js';
-import { encodeSystemTx } from '../../../core/src/tx.js';
+import { encodeSystemTx, type SystemTx } from '../../../core/src/tx.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../chain.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
@@ -16,7 +17,13 @@ import { expire } from './expire.js';
 import { CHAIN } from '../markets/registry.js';
 import { AFTER_DELIVERY, beginVerifying, countVerified } from '../verification/deliveries.js';
 import { markReading } from './marks.js';
-import { type Due, type StepContext, stepNumber, type StepResult } from './step.js';
+import { type Due, periodKey, type StepContext, stepNumber, type StepResult } from './step.js';
+import { catchFault, Fault } from '../containment/fault.js';
+import { collectLines, type Supervisor } from '../containment/supervisor.js';
+import { isParked } from '../parking/hold.js';
+import { advanceRetry, computeRetryTerms, parkPeriod } from '../parking/park.js';
+import { PARKED, UNWOUND } from '../parking/tables.js';
+import { correctUnwound, unwindPeriod } from '../parking/unwind.js';
 
 export interface BoundaryRun {
   /** Canonical bytes of each system transaction, in order. */
@@ -24,6 +31,16 @@ export interface BoundaryRun {
   readonly receipts: readonly Receipt[];
   /** Steps are left over: the block carries no ordinary transactions. */
   readonly leftOver: boolean;
+  /** The steps that the block parks. */
+  readonly parked: readonly ParkedStep[];
+}
+
+export interface ParkedStep {
+  readonly due: Due;
+  /** What the step threw on this node; undefined where it succeeded here, or was not tried. */
+  readonly fault: Fault | undefined;
+  /** The step was tried on this node and did not fail. */
+  readonly succeedsHere: boolean;
 }
 
 export interface BoundaryLimits {
@@ -31,32 +48,48 @@ export interface BoundaryLimits {
   readonly maxWork: number;
 }
 
+export interface BoundaryRequest {
+  readonly parentMs: ChainMs;
+  readonly timeMs: ChainMs;
+  readonly limits: BoundaryLimits;
+  /** System transactions of a received block, whose marks are obeyed. Absent: a block is built. */
+  readonly given?: readonly Uint8Array[] | undefined;
+  /** Tries the steps that are marked as parked, to learn whether they fail on this node. */
+  readonly triesMarked?: boolean | undefined;
+}
+
+/** Work of a parked step, the same on every node however far the step got. */
+const PARKED_WORK = 1;
+
 export function runBoundaries(
-  world: World,
+  supervisor: Supervisor,
   chain: Chain,
-  at: { readonly parentMs: ChainMs; readonly timeMs: ChainMs; readonly limits: BoundaryLimits },
+  request: BoundaryRequest,
 ): BoundaryRun {
+  const { parentMs, timeMs, limits } = request;
   const systemTxs: Uint8Array[] = [];
   const receipts: Receipt[] = [];
+  const parked: ParkedStep[] = [];
   let work = 0;
   for (;;) {
-    const due = nextDue(world, chain, { parentMs: at.parentMs, upTo: at.timeMs });
-    if (due === undefined) return { systemTxs, receipts, leftOver: false };
-    if (systemTxs.length >= at.limits.maxSteps || work >= at.limits.maxWork)
-      return { systemTxs, receipts, leftOver: true };
-    const taken = tryStep(world, chain, {
-      due,
-      timeMs: at.timeMs,
-      room: systemTxs.length === 0 ? undefined : at.limits.maxWork - work,
-    });
-    if (taken === undefined) return { systemTxs, receipts, leftOver: true };
+    const due = nextDue(supervisor.world, chain, { parentMs, upTo: timeMs });
+    if (due === undefined) return { systemTxs, receipts, parked, leftOver: false };
+    const index = systemTxs.length;
+    const room = index === 0 ? undefined : limits.maxWork - work;
+    const isFull = index >= limits.maxSteps || work >= limits.maxWork;
+    const at = { supervisor, chain, due, timeMs };
+    const taken = isFull ? undefined : takeOrPark(at, request, { index, room });
+    if (taken === undefined) return { systemTxs, receipts, parked, leftOver: true };
     systemTxs.push(taken.bytes);
     work += taken.work;
     if (taken.receipt !== undefined) receipts.push(taken.receipt);
+    if (taken.parked !== undefined) parked.push(taken.parked);
   }
 }
 
-interface StepAt {
+export interface StepAt {
+  readonly supervisor: Supervisor;
+  readonly chain: Chain;
   readonly due: Due;
   readonly timeMs: ChainMs;
 }
@@ -65,44 +98,96 @@ interface Taken {
   readonly bytes: Uint8Array;
   readonly work: number;
   readonly receipt: Receipt | undefined;
+  readonly parked?: ParkedStep;
+}
+
+/** The proposer parks a step that throws; other nodes obey the block's mark (consensus 5b.3). */
+function takeOrPark(
+  at: StepAt,
+  { given, triesMarked }: BoundaryRequest,
+  { index, room }: { readonly index: number; readonly room: number | undefined },
+): Taken | undefined {
+  const mayPark = supports(at.chain.version, 'parksSteps');
+  const bytes = given?.[index];
+  if (mayPark && bytes !== undefined && equalBytes(bytes, encodeStep(at, 'parked'))) {
+    const fault = triesMarked === true ? simulateStep(at) : undefined;
+    return park(at, { fault, succeedsHere: triesMarked === true && fault === undefined });
+  }
+  try {
+    return tryStep(at, room);
+  } catch (cause) {
+    const parks = mayPark && given === undefined && at.supervisor.options.checksUnits;
+    if (parks && cause instanceof Fault) return park(at, { fault: cause, succeedsHere: false });
+    throw cause;
+  }
+}
+
+/** Runs a step with all checks and undoes it; returns its fault, if it has one. */
+export function simulateStep(at: StepAt): Fault | undefined {
+  const { supervisor, due } = at;
+  return catchFault(() =>
+    supervisor.world.attempt(() => {
+      supervisor.run({ kind: 'step', due }, () => takeStep(at), true);
+      return false;
+    }),
+  );
+}
+
+function park(at: StepAt, outcome: Omit<ParkedStep, 'due'>): Taken {
+  const { world } = at.supervisor;
+  if (!isParked(world, at.due)) moveCursor(world, at.due, false);
+  parkPeriod(world, at);
+  const bytes = encodeStep(at, 'parked');
+  const receipt = { id: sha256(bytes), code: 'PERIOD_PARKED', lines: [] };
+  return { bytes, work: PARKED_WORK, receipt, parked: { due: at.due, ...outcome } };
 }
 
 /**
  * The step, or undefined where its work would pass the room that is left: only its execution tells
  * how much it is. The first step of a block has no limit.
  */
-function tryStep(
-  world: World,
-  chain: Chain,
-  at: StepAt & { readonly room: number | undefined },
-): Taken | undefined {
+function tryStep(at: StepAt, room: number | undefined): Taken | undefined {
+  const { supervisor, due } = at;
   let taken: Taken | undefined;
-  const fits = world.attempt(() => {
-    taken = takeStep(world, chain, at);
-    return at.room === undefined || taken.work <= at.room;
+  const fits = supervisor.world.attempt(() => {
+    const { checksUnits } = supervisor.options;
+    taken = supervisor.run({ kind: 'step', due }, () => takeStep(at), checksUnits);
+    return room === undefined || taken.work <= room;
   });
   return fits ? taken : undefined;
 }
 
-function takeStep(world: World, chain: Chain, at: StepAt): Taken {
-  const { due } = at;
+function encodeStep({ chain, due }: StepAt, tag: SystemTx['tag']): Uint8Array {
   const { market, period, part } = due;
   const step = stepNumber(due.step, due.biddingRound);
-  const bytes = encodeSystemTx({
-    tag: 'system',
-    chainId: chain.chainId,
-    market,
-    period,
-    step,
-    part,
-  });
+  return encodeSystemTx({ tag, chainId: chain.chainId, market, period, step, part });
+}
+
+function moveCursor(world: World, due: Due, unfinished: boolean): void {
+  const { timeMs, market, period, part } = due;
+  const step = stepNumber(due.step, due.biddingRound);
+  world.set(CURSOR, '', { timeMs, market, period, step, part, unfinished });
+}
+
+function takeStep(at: StepAt): Taken {
+  const { supervisor, chain, due, timeMs } = at;
+  const { world } = supervisor;
+  const bytes = encodeStep(at, 'system');
   const id = sha256(bytes);
-  const ledger = new Ledger(world, chain, { market, period, id });
-  const result = perform({ world, chain, ledger, due, timeMs: at.timeMs });
-  const { timeMs } = due;
-  world.set(CURSOR, '', { timeMs, market, period, step, part, unfinished: result.unfinished });
+  const ledger = new Ledger(world, chain, { market: due.market, period: due.period, id });
+  const context: StepContext = { world, chain, ledger, due, timeMs };
+  const parked = world.get(PARKED, periodKey(context));
+  let result: StepResult;
+  if (parked === undefined) {
+    result = perform(context);
+    moveCursor(world, due, result.unfinished);
+  } else if (due.step === 'unwind') result = unwindPeriod(context, parked);
+  else {
+    result = perform({ ...context, ...computeRetryTerms(parked, due), retriedMs: timeMs });
+    advanceRetry(context, result);
+  }
   const silent = due.step === 'markReading' || due.step === 'markReveal';
-  const lines = sortLines(ledger.lines).map((line) => line.bytes);
+  const lines = collectLines(ledger);
   return { bytes, work: result.work, receipt: silent ? undefined : { id, code: 'OK', lines } };
 }
 
@@ -113,6 +198,8 @@ function perform(context: StepContext): StepResult {
   const step = { ...context, market };
   if (due.step === 'markReading') return markReading(step);
   const { steps, settle, again } = CHAIN[market.mechanism];
+  if (due.step === 'correct' && step.world.get(UNWOUND, periodKey(step)) !== undefined)
+    return correctUnwound(step);
   if (due.step === 'correct') return correctPeriod(step, again);
   if (due.step === 'reviewed' && due.biddingRound === AFTER_DELIVERY) return countVerified(step);
   if (due.step !== 'settle')

@@ -26,6 +26,7 @@ export const STEPS = {
   close: 12,
   reviewed: 14,
   begun: 15,
+  unwind: 17,
 } as const;
 export type StepName = keyof typeof STEPS;
 const NAMES = new Map<number, StepName>(
@@ -57,8 +58,12 @@ export interface StepContext {
   readonly chain: Chain;
   readonly ledger: Ledger;
   readonly due: Due;
-  /** Time of the block that executes the step. */
+  /** Time of the block that executes the step; in a retry, the time at which it would have run. */
   readonly timeMs: ChainMs;
+  /** Time of the block, where the step is retried. Deadlines that the step sets count from it. */
+  readonly retriedMs?: ChainMs;
+  /** The period was parked during the phase before this step, so nobody could act in it. */
+  readonly isExcused?: boolean;
 }
 
 export interface MarketStep extends StepContext {

@@ -21,6 +21,7 @@ import type { ChangeRule } from './rule.js';
 import { type Change, CHANGES, endOf } from './tables.js';
 import { closeMarket, terms } from './markets.js';
 import { upgrade } from './upgrade.js';
+import { retry, unwind } from '../parking/votes.js';
 
 const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   upgrade,
@@ -30,6 +31,8 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   reinstate,
   terms,
   closeMarket,
+  retry,
+  unwind,
 };
 
 const ruleOf = (kind: string): ChangeRule<ChangeKind> =>

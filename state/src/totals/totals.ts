@@ -13,6 +13,7 @@ import type { Ledger } from '../ledger/ledger.js';
 import type { OrderKey, PeriodKey, Position, Settlement } from '../schema.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import { NOTED, notedGroup, TOTALS, type TotalsKey, type TotalsRecord } from './tables.js';
+import { isParked } from '../parking/hold.js';
 
 /** By field; what is taken back is negative. */
 export type Changes = Partial<Amounts>;
@@ -66,7 +67,8 @@ export function addLate(ledger: Ledger, key: OrderKey, changes: Changes): void {
 function takeNoted({ world }: Ledger, key: OrderKey, more: Amounts): Amounts {
   let sum = more;
   for (const { key: at, value } of world.entries(NOTED, notedGroup(key))) {
-    if (at.period > key.period) continue;
+    // A parked period keeps its amounts for its own line.
+    if (at.period > key.period || (at.period < key.period && isParked(world, at))) continue;
     sum = plus(sum, value);
     world.delete(NOTED, at);
   }

@@ -36,6 +36,7 @@ import {
   SETTLEMENTS,
 } from '../schema.js';
 import { type CheckContext, isCentre, isEnrolled, type TxRule } from './context.js';
+import { isParked } from '../parking/hold.js';
 
 /** A settled period of a meter waits to be settled again; one that is not settled needs nothing. */
 export function enqueueCorrection(
@@ -46,7 +47,8 @@ export function enqueueCorrection(
   const participant = world.get(METERS, key.meter)?.participant;
   assert(participant !== undefined, 'a correction names a bound meter');
   const at = { market: key.market, period: key.period };
-  if (world.get(CLOSED, at) === undefined) return;
+  // A parked settlement may have fixed the home's energy already.
+  if (world.get(CLOSED, at) === undefined && !isParked(world, at)) return;
   if (world.get(SETTLEMENTS, { ...at, account: participant }) === undefined) return;
   world.set(CORRECTIONS, key, { reason });
 }

@@ -45,6 +45,7 @@ import { disputeIn, resolveIn } from '../verification/disputes.js';
 import { verify } from '../verification/deliveries.js';
 import { type BlockIds, isReplay } from './replay.js';
 import { unbindMeter } from './unbind.js';
+import { refuseForParking } from '../parking/hold.js';
 
 type Rules = { readonly [K in TxKind]: TxRule<K> };
 
@@ -103,6 +104,8 @@ const RULES: Rules = {
   beaconKey,
   terms: proposing('terms'),
   closeMarket: proposing('closeMarket'),
+  retry: proposing('retry'),
+  unwind: proposing('unwind'),
   verify,
   describeMeter,
   replaceMeter,
@@ -162,6 +165,8 @@ export function judgeTx(env: TxEnv, tx: Tx): ErrorCode | ((ledger: Ledger, place
   if (isReplay(world, env.ids, tx)) return 'DUPLICATE_TX';
   if (!env.verify(sender.publicKey, tx)) return 'BAD_SIGNATURE';
   if (isSuspended(sender, timeMs) && !GOES_ON.has(tx.kind)) return 'SUSPENDED';
+  const held = refuseForParking(world, tx);
+  if (held !== undefined) return held;
   const { verify, verifyBeacon: verifies = verifyBeacon } = env;
   const writes = ruleOf(tx.kind)(
     { chain, world, timeMs, sender, verify, verifyBeacon: verifies },

@@ -41,7 +41,9 @@ const answerOf = (result: Hash, validator: AccountId): Hash =>
   sha256(concatBytes(RESULT, result, validator));
 
 /** The last part of the settlement is done: there is something to verify where credit counts. */
-export function beginVerifying({ world, chain, market, due, timeMs }: MarketStep): void {
+export function beginVerifying(step: MarketStep): void {
+  const { world, chain, market, due } = step;
+  const timeMs = step.retriedMs ?? step.timeMs;
   const { period } = due;
   const key = { market: market.id, period };
   const { credit, payment } = market.params;

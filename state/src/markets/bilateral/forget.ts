@@ -7,6 +7,7 @@ import type { StepContext } from '../../boundary/step.js';
 import { periodGroup, type PeriodKey, TRADES, EXPIRE_EVERY_MS } from '../../schema.js';
 import { LISTINGS, OFFERS, rightGroup, RIGHTS } from './tables.js';
 import type { World } from '../../world.js';
+import { createHeldTest } from '../../parking/hold.js';
 
 /** Grouped by the start of their first period. */
 export function* oldListings({ world, chain, due }: StepContext): Iterable<() => void> {
@@ -19,7 +20,8 @@ export function* oldListings({ world, chain, due }: StepContext): Iterable<() =>
   const [longest] = [...spans].sort((a, b) => (a > b ? -1 : 1));
   if (longest === undefined) return;
   const before = due.period * EXPIRE_EVERY_MS - longest;
-  for (const group of world.oldGroups(LISTINGS, before))
+  const isHeld = createHeldTest(world, chain);
+  for (const group of world.oldGroups(LISTINGS, before).filter((startMs) => !isHeld(startMs)))
     for (const { key } of world.entries(LISTINGS, group.toString()))
       yield () => world.delete(LISTINGS, key);
 }

@@ -46,8 +46,10 @@ function cancel(step: MarketStep, key: PeriodKey, { terms }: TermsEntry): void {
   world.delete(TRADES, { ...key, index: terms.number });
   takeBack(step, key, { account: seller, side: 'sell', terms });
   takeBack(step, key, { account: buyer, side: 'buy', terms });
-  if (!sellerActivated) flag(world, { market: key.market, account: seller }, key.period);
-  if (!buyerActivated) flag(world, { market: key.market, account: buyer }, key.period);
+  if (!sellerActivated && !step.isExcused)
+    flag(world, { market: key.market, account: seller }, key.period);
+  if (!buyerActivated && !step.isExcused)
+    flag(world, { market: key.market, account: buyer }, key.period);
   const code = sellerActivated && buyerActivated ? 'LINE_LIMIT' : 'NOT_ACTIVATED';
   const fields = [key.market, key.period, code, energyWh];
   for (const account of [seller, buyer]) ledger.line({ kind: 'refused', account, fields });

@@ -53,7 +53,8 @@ export const closeOrders = (): StepResult => done(1);
 /** Executed in the last quarter of the reveal window or later: the bidding round is void. */
 export function markReveal(step: MarketStep): StepResult {
   const { due, market, timeMs } = step;
-  if (timeMs >= revealLateOf(market, due.period, due.biddingRound)) voidRound(step);
+  if (step.isExcused || timeMs >= revealLateOf(market, due.period, due.biddingRound))
+    voidRound(step);
   return done(1);
 }
 

@@ -82,7 +82,8 @@ function returnLock(step: MarketStep, { account, from, keep, penalty }: Returnin
 
 /** Receipt from the end of delivery, but never soon after the settlement. */
 function waitForReceipt(step: MarketStep): void {
-  const { world, market, due, timeMs } = step;
+  const { world, market, due } = step;
+  const timeMs = step.retriedMs ?? step.timeMs;
   const key = periodKey(step);
   const period = world.get(DELIVERY_PERIODS, key);
   if (period === undefined) return;

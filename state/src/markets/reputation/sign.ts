@@ -143,9 +143,10 @@ interface Returned {
 function giveBack(
   step: MarketStep,
   account: AccountId,
-  { contract, lock, hasSigned }: Returned,
+  { contract, lock, hasSigned: isSigned }: Returned,
 ): void {
   const { world, due } = step;
+  const hasSigned = isSigned || step.isExcused === true;
   const key: OrderKey = { market: due.market, period: due.period, account };
   const quote = present(world.get(QUOTES, key), 'a contract came of a quote');
   const restWh = (quote.restWh + contract.energyWh) as WattHour;

@@ -1,0 +1,59 @@
+// Only the proposer executes a transaction before it is in a block. So that the node of its sender
+// also learns that it hits a bug, every node tries those that blocks have left waiting
+// (consensus 5b.1b).
+import { MAX_FAULTS_PER_BLOCK } from '../../../core/src/limits.js';
+import type { Tx } from '../../../core/src/tx.js';
+import { nextDue } from '../../../state/src/boundary/cursor.js';
+import { Fault } from '../../../state/src/containment/fault.js';
+import { Supervisor } from '../../../state/src/containment/supervisor.js';
+import { simulateTx } from '../../../state/src/tx/perform.js';
+import type { Executor } from '../executor.js';
+import type { Mempool } from '../mempool.js';
+import type { FaultLog } from './faultLog.js';
+
+export interface ScreenDependencies {
+  readonly executor: Pick<Executor, 'at' | 'onWrite'>;
+  readonly mempool: Pick<Mempool, 'candidates' | 'refuse'>;
+  readonly faults: Pick<FaultLog, 'report'>;
+}
+
+/** The oldest transactions that are watched after each block. */
+const MAX_WATCHED = 64;
+
+/** Intake has verified the signatures. */
+const isSigned = (): boolean => true;
+
+function dropFailing({ executor, mempool, faults }: ScreenDependencies, txs: readonly Tx[]): void {
+  const { at, onWrite } = executor;
+  const { chain, parent } = at;
+  const supervisor = new Supervisor(at, { checksUnits: true, boundsTxs: true, onWrite });
+  const { world } = supervisor;
+  const { timeMs } = parent;
+  // No transaction ever runs between the parts of a step, so a failure there would prove nothing.
+  if (nextDue(world, chain, { parentMs: timeMs, upTo: timeMs }) !== undefined) return;
+  const env = { world, chain, timeMs, supervisor, verify: isSigned, verifyBeacon: isSigned };
+  let dropped = 0;
+  for (const tx of txs) {
+    const outcome = simulateTx(env, tx);
+    if (!(outcome instanceof Fault)) continue;
+    mempool.refuse(tx.id, 'EXECUTION_FAULT');
+    faults.report('transaction', outcome);
+    dropped += 1;
+    if (dropped >= MAX_FAULTS_PER_BLOCK) return;
+  }
+}
+
+/** Returns the function to call after each final block. */
+export function createWaitingScreen(dependencies: ScreenDependencies): () => void {
+  let watched: ReadonlySet<Tx> = new Set();
+  return () => {
+    const oldest = new Set<Tx>();
+    for (const tx of dependencies.mempool.candidates()) {
+      if (oldest.size >= MAX_WATCHED) break;
+      oldest.add(tx);
+    }
+    const passedOver = [...oldest].filter((tx) => watched.has(tx));
+    watched = oldest;
+    if (passedOver.length > 0) dropFailing(dependencies, passedOver);
+  };
+}

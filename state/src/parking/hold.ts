@@ -1,0 +1,71 @@
+// What waits while a period is parked: its steps, transactions that would meet it half processed,
+// and new orders in a market with several parked periods (consensus 5b.4, 5b.5).
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import type { ErrorCode } from '../../../core/src/errors.js';
+import { PAUSE_AT_PARKED_PERIODS } from '../../../core/src/limits.js';
+import type { Tx, TxKind } from '../../../core/src/tx.js';
+import { stepNumber } from '../boundary/step.js';
+import { CLOSED, type PeriodKey } from '../tables/periods.js';
+import type { World } from '../world.js';
+import { PARKED, type Parked } from './tables.js';
+import type { Chain } from '../chain.js';
+
+export const isParked = (world: Pick<World, 'get'>, { market, period }: PeriodKey): boolean =>
+  world.get(PARKED, { market, period }) !== undefined;
+
+/** Returns a test for times within a parked period, ends included: their leaves must not expire. */
+export function createHeldTest(world: World, chain: Chain): (timeMs: bigint) => boolean {
+  if (world.entries(PARKED).length === 0) return () => false;
+  return (timeMs) =>
+    chain.markets.some(({ id: market, periodMs }) =>
+      // The first period of an enrolment can begin at a register of the period before.
+      [timeMs - 1n, timeMs, timeMs + periodMs].some(
+        (ms) => ms >= 0n && isParked(world, { market, period: (ms / periodMs) as PeriodIndex }),
+      ),
+    );
+}
+
+/** Whether a market refuses new orders. */
+export const isPaused = (world: Pick<World, 'entries'>, market: string): boolean =>
+  world.entries(PARKED).filter(({ key }) => key.market === market).length >=
+  PAUSE_AT_PARKED_PERIODS;
+
+/** The steps that open a reveal window write nothing that a reveal needs, so bids can be opened. */
+export const acceptsReveals = ({ firstStep }: Parked, biddingRound: number): boolean =>
+  firstStep === stepNumber('closeOrders', biddingRound) ||
+  firstStep === stepNumber('markReveal', biddingRound);
+
+const NEW_ORDERS: ReadonlySet<TxKind> = new Set([
+  'sealBid',
+  'order',
+  'flex',
+  'offer',
+  'list',
+  'offerRight',
+]);
+
+/** Kinds that name a period and do not depend on how far its steps have come. */
+const INDEPENDENT: ReadonlySet<TxKind> = new Set([
+  'forecast',
+  'list',
+  'ballot',
+  'confirmListing',
+  'terms',
+  'closeMarket',
+]);
+
+/** Why parked periods keep a transaction out, or undefined. */
+export function refuseForParking(world: World, tx: Tx): ErrorCode | undefined {
+  if (world.entries(PARKED).length === 0) return undefined;
+  const { kind, body } = tx;
+  if (NEW_ORDERS.has(kind) && isPaused(world, body.market)) return 'MARKET_PAUSED';
+  if (!('period' in body) || INDEPENDENT.has(kind)) return undefined;
+  const key = { market: body.market, period: body.period as PeriodIndex };
+  const parked = world.get(PARKED, key);
+  if (parked === undefined) return undefined;
+  if (parked.unwinding !== undefined) return 'PERIOD_PARKED';
+  // Receipts, disputes and ratings of a settled period go on.
+  if (world.get(CLOSED, key) !== undefined) return undefined;
+  const isReveal = tx.kind === 'revealBid' && acceptsReveals(parked, tx.body.biddingRound);
+  return isReveal ? undefined : 'PERIOD_PARKED';
+}
