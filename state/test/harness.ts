@@ -106,7 +106,7 @@ export const QUICK: Signing = {
 
 /** Keys of a genesis that was read before are not checked again: it takes a millisecond each. */
 const read = new Map<string, string>();
-function readOnce(json: object): Genesis {
+export function readOnce(json: object): Genesis {
   const text = JSON.stringify(json);
   const checkedBefore = read.get(text);
   const genesis = readGenesis(json, checkedBefore === undefined ? {} : { checkedBefore });

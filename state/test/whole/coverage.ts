@@ -1,0 +1,74 @@
+// What a set of seeds has exercised. The required names come from the registries of the source, so
+// a new transaction kind, boundary step, mechanism, parameter or version has to be reached too.
+import { decode } from '../../../core/src/codec/codec.js';
+import {
+  CHAIN_MECHANISMS,
+  defaultOf,
+  MARKET_PARAMS,
+  PARAM_NAMES,
+  type Param,
+  type ParamName,
+} from '../../../core/src/markets.js';
+import { NEWEST_VERSION, VERSIONS } from '../../../core/src/rules.js';
+import { systemTxField, TX_KINDS } from '../../../core/src/tx.js';
+import { STEPS, stepOf } from '../../src/boundary/step.js';
+import { marketOf } from '../../src/chain.js';
+import type { Check, Observed } from './observed.js';
+
+/** Each mechanism permits only one value of these. */
+const FIXED_PARAMS: readonly ParamName[] = ['payment', 'balancing'];
+
+const REQUIRED: readonly string[] = [
+  ...TX_KINDS.map((kind) => `kind ${kind}`),
+  ...Object.keys(STEPS).map((step) => `step ${step}`),
+  ...CHAIN_MECHANISMS.map((mechanism) => `trade in ${mechanism}`),
+  ...PARAM_NAMES.filter(
+    (name) => !FIXED_PARAMS.includes(name) && !(MARKET_PARAMS[name] as Param).isIdle,
+  ).map((name) => `parameter ${name}`),
+  ...VERSIONS.filter((version) => version < NEWEST_VERSION).map((from) => `upgrade from ${from}`),
+  ...['registration', 'cleanKwh', 'verification', 'block'].map((cause) => `grant ${cause}`),
+  'restart',
+  'corrected bill',
+];
+
+export class Coverage implements Check {
+  readonly counts = new Map<string, number>();
+
+  count(name: string, times = 1): void {
+    this.counts.set(name, (this.counts.get(name) ?? 0) + times);
+  }
+
+  add(other: Coverage): void {
+    for (const [name, times] of other.counts) this.count(name, times);
+  }
+
+  listMissing(): readonly string[] {
+    return REQUIRED.filter((name) => !this.counts.has(name));
+  }
+
+  checkBlock({ built, chain, receipts }: Observed): void {
+    this.count('blocks');
+    for (const { kind } of built.txs) this.count(`kind ${kind}`);
+    for (const bytes of built.block.systemTxs) {
+      const { step, part } = decode(systemTxField, bytes, { maxBytes: 1024 });
+      if (part === 0) this.count(`step ${stepOf(step)?.step}`);
+    }
+    const upgrade = chain.upgrades.at(-1);
+    if (upgrade?.height === built.block.head.height) this.count(`upgrade from ${upgrade.from}`);
+    for (const { lines } of receipts) {
+      const traded = lines.find(
+        ({ kind, fields }) => kind === 'settlement' && fields.tradedWh !== 0n,
+      )?.fields;
+      const market = traded && marketOf(chain, traded.market as string, traded.period as bigint);
+      if (traded === undefined || market === undefined) continue;
+      this.count(traded.version === 1 ? `trade in ${market.mechanism}` : 'corrected bill');
+      // A parameter counts once trades are settled under a value other than its default.
+      for (const name of PARAM_NAMES) {
+        const value = market.params[name];
+        const usual = defaultOf(market.mechanism, name, chain.version);
+        const isDefault = Array.isArray(value) ? value.length === 0 : value === usual;
+        if (!isDefault) this.counts.set(`parameter ${name}`, 1);
+      }
+    }
+  }
+}

@@ -1,0 +1,165 @@
+// A random genesis file: every mechanism of its version, with the homes concentrated in a few
+// markets so that they find each other to trade with.
+import { toHex } from '../../../core/src/bytes.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
+import { supports, type Version } from '../../../core/src/rules.js';
+import { person, readOnce } from '../harness.js';
+import { type DrawnMarket, drawMarket, type MarketStyle, NODES } from './markets.js';
+import type { Random } from './random.js';
+
+export interface Setup {
+  readonly genesis: object;
+  readonly style: MarketStyle;
+  /** The markets of the file, for proposals that change them. */
+  readonly markets: readonly DrawnMarket[];
+  /** Ids of the markets in which most homes are. */
+  readonly busy: readonly string[];
+  /** Money that pays for about one hour of a full connection. */
+  readonly hourlyCost: bigint;
+}
+
+const MINUTE = 60_000;
+/** Three days before a change to summer time; every period length below divides it. */
+const RECENT_MS = 1_774_483_200_000;
+
+const keyOf = (name: string): string => toHex(person(name).key);
+
+function drawStyle(random: Random, version: Version): MarketStyle {
+  const lengths = [1, 2, 5, 7, 10, 15, 30, 60].map((minutes) => minutes * MINUTE);
+  const priceDecimals = random.pick([3, 3, 3, 3, 0, 6]);
+  const same = [random.pick([...lengths, 1440 * MINUTE])];
+  return {
+    random,
+    version,
+    priceDecimals,
+    retail: priceDecimals === 6 ? 300_000n : random.pick([300n, 300n, 30n]),
+    watts: random.pick([17_000n, 17_000n, 17_000n, 200_000n, 30_000_000n, 1_000_000_000n]),
+    variety: random.pick([0, 0.05, 0.15, 0.15, 0.3]),
+    extremes: random.pick([0, 0, 0.1, 0.4]),
+    periodsMs: random.pick([[], [], same, same, lengths.slice(2, 6), lengths]),
+  };
+}
+
+function drawMarkets(style: MarketStyle): readonly DrawnMarket[] {
+  const { random, version } = style;
+  const mechanisms = CHAIN_MECHANISMS.filter((mechanism) => supports(version, mechanism));
+  const markets = random.shuffle(mechanisms).map((one) => drawMarket(style, one, one));
+  return markets.map((market) => {
+    const { file, config } = market;
+    if (config.mechanism !== 'bilateral' || !random.chance(2 * style.variety)) return market;
+    const beside = markets
+      .filter((other) => ['two-round', 'uniform', 'continuous'].includes(other.config.mechanism))
+      .filter((other) => other.config.periodMs === config.periodMs)
+      .map((other) => other.config.id);
+    return {
+      version,
+      file: { ...file, params: { ...(file.params as object), beside } },
+      config: { ...config, params: { ...config.params, beside } },
+    };
+  });
+}
+
+function drawHome(setup: Omit<Setup, 'genesis'>, index: number, isLarge: boolean): object {
+  const { random, watts, priceDecimals } = setup.style;
+  const { busy, hourlyCost } = setup;
+  const drawKw = (): string =>
+    printMinimal(random.chance(0.93) ? watts : random.pick([0n, 1n, watts / 4n]), 3);
+  const drawRegister = (): string =>
+    printMinimal(random.pick([0n, 0n, 995_000n, random.magnitude(0n, 10n ** 12n)]), 3);
+  const usual = busy[isLarge && index < 540 ? 0 : index % busy.length];
+  const isElsewhere = !isLarge && random.chance(0.04);
+  const balance = random.chance(0.85) ? hourlyCost * 200n : random.magnitude(0n, hourlyCost);
+  return {
+    publicKey: keyOf(`home ${index}`),
+    balance: printMinimal(isLarge ? balance / 20n : balance, priceDecimals + 3),
+    pMaxImport: drawKw(),
+    pMaxExport: drawKw(),
+    green: random.chance(0.6),
+    node: random.pick(NODES),
+    meter: {
+      number: String(index).padStart(12, '0'),
+      publicKey: keyOf(`meter ${index}`),
+      market: isElsewhere ? random.pick(['', random.pick(setup.markets).config.id]) : usual,
+      import: drawRegister(),
+      export: drawRegister(),
+    },
+  };
+}
+
+function drawConsensus({ random, variety, version }: MarketStyle): object {
+  const choices = {
+    maxBoundarySteps: [1, 4, 1024],
+    maxBoundaryWork: [1000, 1_000_000],
+    maxBlockBytes: [100_000, 4_000_000],
+    readmitAfterPeriods: [1, 100_000],
+    validatorMinCredit: [60, 100],
+    ...(version >= 5 && { beaconDelay: [1, 10], greenWeightPpm: [1, 1_000_000] }),
+  };
+  const varied = random.some(Object.entries(choices), variety);
+  return Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]));
+}
+
+function drawFeeder({ random, watts }: MarketStyle): object {
+  const lines = NODES.slice(1).map((to, i) => ({
+    id: `to-${to}`,
+    from: NODES[random.below(i + 1)],
+    to,
+    capacity: printMinimal(random.pick([watts * 10n, watts, watts / 5n, 1n]), 3),
+  }));
+  return { nodes: NODES, lines };
+}
+
+function drawCandidate(style: MarketStyle, isLarge: boolean): Setup {
+  const { random, priceDecimals, version } = style;
+  const markets = drawMarkets(style);
+  const ids = markets.map(({ config }) => config.id);
+  // The first market with points pays the grants for blocks, so it is often a busy one.
+  const busy = (random.chance(0.5) ? ids : random.shuffle(ids)).slice(0, random.between(2, 3));
+  const hourlyCost = style.watts * style.retail;
+  const setup = { style, markets, busy, hourlyCost };
+  const homes = isLarge ? random.between(545, 600) : busy.length * random.between(3, 5);
+  const drawPool = (): string =>
+    printMinimal(random.pick([0n, hourlyCost / 100n, hourlyCost * 1000n]), priceDecimals + 3);
+  const hasLimit = random.chance(0.2);
+  const genesis = {
+    format: version,
+    name: 'random',
+    demo: true,
+    time: random.pick([0, RECENT_MS]),
+    money: {
+      currency: 'EUR',
+      priceDecimals,
+      ...(hasLimit && { gridCreditLimit: `${random.magnitude(0n, hourlyCost)}` }),
+    },
+    consensus: drawConsensus(style),
+    centres: ['c1', 'c2'].map((name) => ({ name, publicKey: keyOf(name) })),
+    validators: Array.from({ length: random.pick([1, 2, 4, 4, 5]) }, (_, i) => ({
+      name: `v${i}`,
+      organisation: `o${i}`,
+      publicKey: keyOf(`v${i}`),
+      ...(random.chance(0.3) && { creditOf: keyOf(`home ${i}`) }),
+    })),
+    grid: { publicKey: keyOf('grid') },
+    regulator: { publicKey: keyOf('regulator') },
+    accounts: Array.from({ length: homes }, (_, i) => drawHome(setup, i, isLarge)),
+    pools: { reward: drawPool(), grants: drawPool() },
+    markets: markets.map(({ file }) => file),
+    ...(random.chance(0.6) && { feeder: drawFeeder(style) }),
+  };
+  return { ...setup, genesis };
+}
+
+/** Draws until the genesis reader accepts the file. */
+export function drawSetup(random: Random, version: Version, isLarge: boolean): Setup {
+  for (let attempt = 1; ; attempt++) {
+    const setup = drawCandidate(drawStyle(random, version), isLarge);
+    try {
+      readOnce(setup.genesis);
+      return setup;
+    } catch (error) {
+      if (!(error instanceof ProtocolError) || attempt === 50) throw error;
+    }
+  }
+}

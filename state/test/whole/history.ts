@@ -1,0 +1,39 @@
+// What the randomised test feeds to a chain: a genesis file and the inputs of each block. A history
+// is plain data, so it can be shrunk, or replayed through another build.
+import type { PublicKey } from '../../../core/src/ids.js';
+import type { Version } from '../../../core/src/rules.js';
+import type { Tx } from '../../../core/src/tx.js';
+
+export interface BlockInput {
+  readonly timeMs: bigint;
+  readonly round: number;
+  readonly proposer: PublicKey;
+  /** Signatures are zeros: replay with a `verify` and a `verifyBeacon` that accept anything. */
+  readonly candidates: readonly Tx[];
+  /** This is the first block under that version of the rules. */
+  readonly upgradeTo?: Version | undefined;
+  /** The state is reloaded from its leaves before this block. */
+  readonly restarts?: boolean;
+  /** The block is executed a second time, as a validator would. */
+  readonly isRechecked?: boolean;
+}
+
+export interface History {
+  /** The genesis file as parsed JSON. */
+  readonly genesis: object;
+  readonly blocks: readonly BlockInput[];
+}
+
+/** A violated check. Shrinking keeps a smaller history only if the same check fails. */
+export class Violation extends Error {
+  readonly check: string;
+
+  constructor(check: string, detail: string) {
+    super(`${check}: ${detail}`);
+    this.check = check;
+  }
+}
+
+export function ensure(holds: boolean, check: string, describe: () => string): asserts holds {
+  if (!holds) throw new Violation(check, describe());
+}

@@ -1,0 +1,136 @@
+// Executes the blocks of a history on one chain and applies every check to each of them.
+import { type ChainMs, largest } from '../../../core/src/amount.js';
+import { decodeBlock } from '../../../core/src/block.js';
+import { equalBytes, keyText } from '../../../core/src/bytes.js';
+import type { Genesis } from '../../src/genesis/genesis.js';
+import { chainOf, genesisState } from '../../src/genesis/start.js';
+import { restoreState, type StoredLeaf } from '../../src/restore.js';
+import {
+  type Built,
+  buildBlock,
+  executeBlock,
+  nextAt,
+  type StateAt,
+} from '../../src/transition.js';
+import { rootOf } from '../../src/tree/tree.js';
+import { admissionRefusal } from '../../src/tx/rules.js';
+import { chainIn, upgraded } from '../../src/versions/versions.js';
+import { type LeafWrite, World } from '../../src/world.js';
+import { readOnce } from '../harness.js';
+import { BillingCheck } from './checkBilling.js';
+import { BoundsCheck } from './checkBounds.js';
+import { GrantCheck } from './checkGrants.js';
+import { MoneyCheck } from './checkMoney.js';
+import { Coverage } from './coverage.js';
+import { ACCEPT_SIGNATURES } from './fastCrypto.js';
+import { type BlockInput, ensure } from './history.js';
+import { type Check, type Observed, observe } from './observed.js';
+
+export class Run {
+  at: StateAt;
+  /** The inputs so far, including one whose execution failed. */
+  readonly blocks: BlockInput[] = [];
+  readonly coverage = new Coverage();
+  last: Observed | undefined;
+  readonly #genesis: Genesis;
+  readonly #leaves = new Map<string, StoredLeaf>();
+  readonly #billing: BillingCheck;
+  readonly #grants: GrantCheck;
+  readonly #checks: readonly Check[];
+
+  constructor(genesis: object) {
+    this.#genesis = readOnce(genesis);
+    const start = genesisState(this.#genesis);
+    this.at = start;
+    this.#store(start.writes);
+    const world = new World(start.base);
+    this.#billing = new BillingCheck(world, start.parent.timeMs);
+    this.#grants = new GrantCheck(world, start.chain);
+    this.#checks = [
+      new BoundsCheck(),
+      new MoneyCheck(world),
+      this.#billing,
+      this.#grants,
+      this.coverage,
+    ];
+  }
+
+  #store(writes: readonly LeafWrite[]): void {
+    for (const { kind, key, value } of writes) {
+      const name = `${kind}/${keyText(key)}`;
+      if (value === undefined) this.#leaves.delete(name);
+      else this.#leaves.set(name, { kind, key, value });
+    }
+  }
+
+  /** Continues from the stored leaves and the genesis file alone, as a restarted node does. */
+  #restart(): StateAt {
+    const { parent, tree } = this.at;
+    const restored = restoreState(this.#leaves.values());
+    const chain = restored && chainIn(new World(restored.base), chainOf(this.#genesis));
+    ensure(
+      restored !== undefined && chain !== undefined,
+      'restart',
+      () => 'a leaf does not decode',
+    );
+    ensure(equalBytes(rootOf(restored.tree), rootOf(tree)), 'restart', () => 'the root differs');
+    this.coverage.count('restart');
+    return { ...restored, chain, parent };
+  }
+
+  #upgrade(at: StateAt, { upgradeTo }: BlockInput): StateAt {
+    if (upgradeTo === undefined || upgradeTo <= at.chain.version) return at;
+    return { ...at, chain: upgraded(at.chain, upgradeTo, at.parent) };
+  }
+
+  /** Does what another node would: admit the transactions to its mempool and execute the block. */
+  #recheck(at: StateAt, built: Built, { candidates, timeMs }: BlockInput): void {
+    const tipMs = at.parent.timeMs;
+    const admission = {
+      world: new World(at.base),
+      chain: at.chain,
+      nowMs: largest(timeMs, tipMs),
+      tipMs,
+      driftMs: 0n,
+    };
+    for (const tx of candidates) admissionRefusal(admission, tx);
+    const received = decodeBlock(built.block.bytes);
+    ensure(received !== undefined, 'validation', () => 'the block does not decode');
+    const verdict = executeBlock(at, received, ACCEPT_SIGNATURES);
+    ensure(
+      !('code' in verdict),
+      'validation',
+      () => `a validator refuses the block: ${JSON.stringify(verdict)}`,
+    );
+  }
+
+  execute(input: BlockInput): void {
+    this.blocks.push(input);
+    const { round, proposer, candidates, restarts, isRechecked } = input;
+    const running = this.#upgrade(this.at, input);
+    const at = restarts ? this.#upgrade(this.#restart(), input) : running;
+    const request = {
+      round,
+      proposer,
+      candidates,
+      timeMs: input.timeMs as ChainMs,
+      parentCertificate: new Uint8Array(0),
+    };
+    const built = buildBlock(at, { ...request, ...ACCEPT_SIGNATURES });
+    // After a restart, a node that kept running has to arrive at the same block.
+    if (isRechecked || restarts) this.#recheck(running, built, input);
+    this.#store(built.writes);
+    this.at = nextAt(at, built);
+    this.last = observe(built, this.at);
+    for (const check of this.#checks) check.checkBlock(this.last);
+  }
+
+  /** The checks that need every period to be settled. */
+  checkEnd(): void {
+    if (this.last === undefined) return;
+    for (const check of this.#checks) check.checkEnd?.(this.last);
+    for (const cause of this.#grants.causes) this.coverage.count(`grant ${cause}`);
+    for (const [name, count] of Object.entries(this.#billing.intervals))
+      this.coverage.count(`intervals ${name}`, count);
+  }
+}

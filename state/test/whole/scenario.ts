@@ -1,0 +1,142 @@
+// Turns a seed into a history. Generators need the state, so the history is executed and checked
+// while it is drawn.
+import {
+  isVersion,
+  NEWEST_VERSION,
+  supports,
+  VERSIONS,
+  type Version,
+} from '../../../core/src/rules.js';
+import { PLANNED } from '../../src/changes/tables.js';
+import { World } from '../../src/world.js';
+import { person } from '../harness.js';
+import { drawNextTime } from './clock.js';
+import type { Coverage } from './coverage.js';
+import { drain, hasBacklog } from './drain.js';
+import { installFastCrypto } from './fastCrypto.js';
+import { drawCandidates, drawMix } from './generators.js';
+import { drawSetup, type Setup } from './genesis.js';
+import { type History, Violation } from './history.js';
+import { createRandom } from './random.js';
+import { Run } from './run.js';
+import { type Memory, Scene } from './scene.js';
+
+export interface ScenarioOptions {
+  /** The version of the genesis file. Default: the newest in most seeds, else any. */
+  readonly version?: Version | undefined;
+  /** No upgrade goes beyond this. Default: `version` if that is given, else the newest. */
+  readonly highestVersion?: Version | undefined;
+  /** More than 512 homes in one market, so that steps have several parts. */
+  readonly isLarge?: boolean | undefined;
+}
+
+export interface Failure {
+  /** The name of the check, or the message of the exception. */
+  readonly check: string;
+  readonly error: unknown;
+}
+
+export interface Outcome {
+  /** Up to and including the block that failed, if one did. */
+  readonly history: History;
+  readonly coverage: Coverage;
+  readonly failure: Failure | undefined;
+}
+
+/** The last blocks of a history start nothing new. */
+const FINISHING_BLOCKS = 20;
+
+function findUpgrade({ at }: Run, { setup, highestVersion }: Memory): Version | undefined {
+  const { random } = setup.style;
+  const { version } = at.chain;
+  if (version >= highestVersion) return undefined;
+  // Before validators could vote on the chain, they approved an upgrade in a file.
+  if (!supports(version, 'upgrade')) {
+    const newer = VERSIONS.filter((one) => one > version && one <= highestVersion);
+    return random.chance(0.02) ? random.pick([highestVersion, ...newer]) : undefined;
+  }
+  const planned = new World(at.base).get(PLANNED, '');
+  const isDue = planned?.height === at.parent.height + 1n && planned.version > version;
+  return isDue && isVersion(planned.version) ? planned.version : undefined;
+}
+
+function drawBlocks(
+  run: Run,
+  setup: Setup,
+  { highestVersion, isLarge }: { highestVersion: Version; isLarge: boolean },
+): void {
+  const { random } = setup.style;
+  const memory: Memory = {
+    setup,
+    highestVersion,
+    markets: new Map(setup.markets.map((market) => [market.config.id, market])),
+    bids: new Map(),
+    silentUntil: new Map(),
+    silenceRate: random.pick([0, 0.03, 0.1, 0.3]),
+    serial: 0,
+    salt: 0n,
+  };
+  const mix = drawMix(random);
+  const outageRate = random.pick([0, 0, 0.005, 0.02]);
+  const length = isLarge ? random.between(60, 90) : random.between(150, 260);
+  const busy = setup.markets
+    .map(({ config }) => config)
+    .filter(({ id }) => setup.busy.includes(id));
+  let markets = busy;
+  let proposer = 'c1';
+  for (let count = 0; count < length; ) {
+    const parentMs = run.at.parent.timeMs;
+    // A block with steps left over takes no transactions, so it does not count.
+    const isBehind = hasBacklog(run);
+    const timeMs = isBehind
+      ? parentMs + 1n
+      : drawNextTime({ random, markets, outageRate }, parentMs);
+    if (!isBehind) count++;
+    const scene = new Scene(run.at, memory, timeMs);
+    markets = isLarge ? busy.slice(0, 1) : [...busy, ...random.one(scene.markets)];
+    if (random.chance(proposer === 'c1' ? 0.02 : 0.15))
+      proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
+    const isSkipped = isBehind && random.chance(0.8);
+    run.execute({
+      timeMs,
+      round: random.chance(0.03) ? random.between(1, 7) : 0,
+      proposer: person(proposer).key,
+      candidates: isSkipped ? [] : drawCandidates(scene, mix, count > length - FINISHING_BLOCKS),
+      upgradeTo: findUpgrade(run, memory),
+      restarts: random.chance(0.004),
+      isRechecked: random.chance(0.04),
+    });
+  }
+}
+
+function runChecked(genesis: object, play: (run: Run) => void): Outcome {
+  const run = new Run(genesis);
+  let failure: Failure | undefined;
+  try {
+    play(run);
+    drain(run);
+    run.checkEnd();
+  } catch (error) {
+    failure = { check: error instanceof Violation ? error.check : String(error), error };
+  }
+  return { history: { genesis, blocks: run.blocks }, coverage: run.coverage, failure };
+}
+
+/** Draws the history of a seed, and checks it. The same seed and options give the same history. */
+export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
+  installFastCrypto();
+  const random = createRandom(seed);
+  const { isLarge = false, highestVersion = options.version ?? NEWEST_VERSION } = options;
+  const allowed = VERSIONS.filter((one) => one <= highestVersion);
+  const { version = random.chance(0.65) ? highestVersion : random.pick(allowed) } = options;
+  const setup = drawSetup(random, version, isLarge);
+  return runChecked(setup.genesis, (run) => drawBlocks(run, setup, { highestVersion, isLarge }));
+}
+
+/** Executes and checks a given history, and adds the blocks that it needs to settle everything. */
+export function replay({ genesis, blocks }: History): Outcome {
+  installFastCrypto();
+  return runChecked(genesis, (run) => {
+    for (const block of blocks) run.execute(block);
+  });
+}
