@@ -1,5 +1,6 @@
 // Under version 6, each grant that is due is paid, unless the pool is empty. What is due is counted
-// here from blocks, admissions, verifications and delivered clean energy.
+// here from blocks, admissions, verifications and delivered clean energy. A period that was
+// unwound earns no grants.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { keyText, toHex } from '../../../core/src/bytes.js';
 import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
@@ -7,8 +8,16 @@ import type { NamedLine } from '../../../core/src/line.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type Chain, marketOf } from '../../src/chain.js';
 import { SHARES } from '../../src/markets/metered/tables.js';
+import { PARKED, UNWOUND } from '../../src/parking/tables.js';
 import type { GrantCause } from '../../src/points/tables.js';
-import { ACCOUNTS, BALANCES, DELIVERIES, periodGroup, TRADES } from '../../src/schema.js';
+import {
+  ACCOUNTS,
+  BALANCES,
+  DELIVERIES,
+  type PeriodKey,
+  periodGroup,
+  TRADES,
+} from '../../src/schema.js';
 import { VERIFYING } from '../../src/verification/tables.js';
 import { findPeriodVersion } from '../../src/versions/versions.js';
 import type { World } from '../../src/world.js';
@@ -39,6 +48,9 @@ const findFirstMarket = (chain: Chain, timeMs: bigint): MarketConfig | undefined
     .filter(({ params }) => params.points)
     .flatMap(({ id, periodMs }) => marketOf(chain, id, timeMs / periodMs) ?? [])[0];
 
+const isUnwound = (world: World, key: PeriodKey): boolean =>
+  world.get(UNWOUND, key) !== undefined || world.get(PARKED, key)?.unwinding !== undefined;
+
 const nameGrant = (cause: GrantCause, account: Uint8Array): string =>
   `${cause} for ${toHex(account)}`;
 
@@ -54,6 +66,7 @@ export class GrantCheck implements Check {
   readonly #deliveries = new Map<string, Delivery>();
   /** Markets that settled a period without a grant for clean energy: their sums tell nothing. */
   readonly #withoutCleanGrant = new Set<string>();
+  readonly #verified: { readonly key: PeriodKey; readonly account: AccountId }[] = [];
   #pool: bigint;
 
   constructor(genesis: World, chain: Chain) {
@@ -110,7 +123,7 @@ export class GrantCheck implements Check {
       ({ validator, right }) => right && keyText(validator) === keyText(tx.sender),
     );
     if (isRight && findAmount(marketOf(chain, tx.body.market, tx.body.period), 'verification') > 0n)
-      this.#require('verification', tx.sender);
+      this.#verified.push({ key: tx.body, account: tx.sender });
   }
 
   #countSettlement({ chain, world }: Observed, { lines }: ObservedReceipt): void {
@@ -128,7 +141,8 @@ export class GrantCheck implements Check {
     const market = fields && marketOf(chain, fields.market as string, fields.period as bigint);
     if (fields === undefined || market === undefined) return;
     const key = { market: market.id, period: fields.period as PeriodIndex };
-    const isExact = findPeriodVersion(chain, market, key.period) >= EXACT_FROM_VERSION;
+    const isExact =
+      findPeriodVersion(chain, market, key.period) >= EXACT_FROM_VERSION && !isUnwound(world, key);
     if (!isExact || findAmount(market, 'cleanKwh') === 0n) this.#withoutCleanGrant.add(market.id);
     const group = periodGroup(key);
     for (const { key: at, value } of world.entries(SHARES, group))
@@ -168,6 +182,8 @@ export class GrantCheck implements Check {
 
   checkEnd({ world }: Observed): void {
     this.#countCleanEnergy(world);
+    for (const { key, account } of this.#verified)
+      if (!isUnwound(world, key)) this.#require('verification', account);
     for (const [name, due] of this.#due) {
       const granted = this.#granted.get(name) ?? 0n;
       ensure(granted >= due, 'grants', () => `${name}: ${due} were due, ${granted} were granted`);

@@ -50,8 +50,8 @@ export class Coverage implements Check {
     this.count('blocks');
     for (const { kind } of built.txs) this.count(`kind ${kind}`);
     for (const bytes of built.block.systemTxs) {
-      const { step, part } = decode(systemTxField, bytes, { maxBytes: 1024 });
-      if (part === 0) this.count(`step ${stepOf(step)?.step}`);
+      const { tag, step, part } = decode(systemTxField, bytes, { maxBytes: 1024 });
+      if (part === 0) this.count(`${tag === 'system' ? 'step' : tag} ${stepOf(step)?.step}`);
     }
     const upgrade = chain.upgrades.at(-1);
     if (upgrade?.height === built.block.head.height) this.count(`upgrade from ${upgrade.from}`);

@@ -1,9 +1,16 @@
 // Ends a history: makes blocks without new business until nothing is left to settle or unlock.
 import { largest, least } from '../../../core/src/amount.js';
+import { accountIdOf } from '../../../core/src/ids.js';
+import type { Tx } from '../../../core/src/tx.js';
 import { nextDue } from '../../src/boundary/cursor.js';
+import { periodTimes } from '../../src/boundary/timing.js';
+import { marketOf } from '../../src/chain.js';
+import { isParked } from '../../src/parking/hold.js';
+import { PARKED } from '../../src/parking/tables.js';
+import { encodeDraft } from './generators.js';
 import { receiptsDue, waitsForReceipt } from '../../src/markets/reputation/later.js';
 import { OFFER_ENDS } from '../../src/points/tables.js';
-import { CORRECTIONS, EXPIRE_EVERY_MS, hasSubstance, PERIODS } from '../../src/schema.js';
+import { CORRECTIONS, EXPIRE_EVERY_MS, hasSubstance, NETWORK, PERIODS } from '../../src/schema.js';
 import type { StateAt } from '../../src/transition.js';
 import { verificationsDue } from '../../src/verification/deliveries.js';
 import { World } from '../../src/world.js';
@@ -12,7 +19,8 @@ import { ensure } from './history.js';
 import type { Run } from './run.js';
 
 /** A chain that takes one step a block needs this many after an outage. */
-const MAX_DRAIN_BLOCKS = 20_000;
+const MAX_DRAIN_BLOCKS = 5000;
+const MAX_FRUITLESS_VOTES = 10;
 
 /** Whether the last block left steps over that were due. */
 export function hasBacklog({ at: { base, chain, parent }, last }: Run): boolean {
@@ -33,21 +41,59 @@ function listDeadlines({ base, chain, parent }: StateAt): readonly bigint[] {
     ...world
       .entries(PERIODS)
       .flatMap(({ value }) => (hasSubstance(value) ? [value.settleAtMs] : [])),
-    ...steps.map(({ timeMs }) => timeMs),
+    ...world.entries(PARKED).map(({ key, value }) => {
+      // An approved `unwind` waits for the reading deadline.
+      const market = value.status === 'unwind' ? marketOf(chain, key.market) : undefined;
+      if (market === undefined) return parent.timeMs;
+      return world.get(PERIODS, key)?.settleAtMs ?? periodTimes(market, key.period).settle;
+    }),
+    ...steps.filter((due) => !isParked(world, due)).map(({ timeMs }) => timeMs),
     ...world.entries(OFFER_ENDS).map(({ key }) => key.endMs + EXPIRE_EVERY_MS),
     ...world
       .entries(CORRECTIONS)
-      .flatMap(({ key }) => (waitsForReceipt(world, key) ? [] : [parent.timeMs])),
+      .flatMap(({ key }) =>
+        waitsForReceipt(world, key) || isParked(world, key) ? [] : [parent.timeMs],
+      ),
   ];
 }
 
+/** For one parked period: a proposal from everybody who may make one, and all approvals. */
+function voteOnParked({ base, chain, parent }: StateAt): readonly Tx[] {
+  const world = new World(base);
+  const key = world.entries(PARKED).find(({ value }) => value.status === 'parked')?.key;
+  if (key === undefined) return [];
+  const { market, period } = key;
+  const kind = market === '' || period % 2n === 0n ? 'retry' : 'unwind';
+  const { centres = [], validators = [] } = world.get(NETWORK, '') ?? {};
+  const voters = validators.map(({ id }) => id);
+  const at = { chain, timeMs: parent.timeMs + 1n, salt: 0n };
+  return [...centres.map(({ publicKey }) => accountIdOf(chain.chainId, publicKey)), ...voters]
+    .flatMap(
+      (id) =>
+        encodeDraft(at, kind, [id, { market, firstPeriod: period, lastPeriod: period }]) ?? [],
+    )
+    .flatMap((proposal) => [
+      proposal,
+      ...voters.flatMap(
+        (id) =>
+          encodeDraft(at, 'approve', [id, { market: '', change: proposal.id, yes: true }]) ?? [],
+      ),
+    ]);
+}
+
 export function drain(run: Run): void {
+  let fruitlessVotes = 0;
   for (let count = 0; ; count++) {
     const { timeMs: parentMs } = run.at.parent;
-    const deadlines = hasBacklog(run) ? [parentMs] : listDeadlines(run.at);
+    const isBehind = hasBacklog(run);
+    const candidates = isBehind ? [] : voteOnParked(run.at);
+    const deadlines = isBehind || candidates.length > 0 ? [parentMs] : listDeadlines(run.at);
     if (deadlines.length === 0) return;
-    ensure(count < MAX_DRAIN_BLOCKS, 'progress', () => `work is still waiting at ${parentMs} ms`);
+    const isStuck = count >= MAX_DRAIN_BLOCKS || fruitlessVotes >= MAX_FRUITLESS_VOTES;
+    ensure(!isStuck, 'progress', () => `work is still waiting at ${parentMs} ms`);
     const timeMs = largest(deadlines.reduce(least), parentMs + 1n);
-    run.execute({ timeMs, round: 0, proposer: person('c1').key, candidates: [] });
+    run.execute({ timeMs, round: 0, proposer: person('c1').key, candidates });
+    if (candidates.length > 0)
+      fruitlessVotes = run.last?.built.txs.length === 0 ? fruitlessVotes + 1 : 0;
   }
 }

@@ -16,6 +16,7 @@ import { DEAL_GENERATORS } from './drawDeals.js';
 import { GOVERNANCE_GENERATORS } from './drawGovernance.js';
 import { METER_GENERATORS } from './drawMeters.js';
 import { ORDER_GENERATORS } from './drawOrders.js';
+import { PARKING_GENERATORS } from './parking.js';
 import type { Random } from './random.js';
 import type { Draft, Generators, Scene } from './scene.js';
 
@@ -26,6 +27,7 @@ const GENERATORS: Generators<TxKind> = {
   ...CONTRACT_GENERATORS,
   ...DEAL_GENERATORS,
   ...GOVERNANCE_GENERATORS,
+  ...PARKING_GENERATORS,
 };
 
 /** How often one seed sends each kind, and how often it distorts a transaction. */
@@ -76,13 +78,12 @@ const SIGNATURE = new Uint8Array(64);
 
 /** Returns undefined if the draft has no canonical encoding: no node would receive it. */
 export function encodeDraft(
-  scene: Scene,
+  { chain, timeMs, salt }: Pick<Scene, 'chain' | 'timeMs'> & { readonly salt: bigint },
   kind: TxKind,
   [sender, body]: Draft<TxKind>,
 ): Tx | undefined {
-  const { chain, timeMs, memory } = scene;
   const window = { validFrom: timeMs as ChainMs, validUntil: (timeMs + 60_000n) as ChainMs };
-  const draft = { kind, sender, salt: u64be(memory.salt++), body, ...window } as TxDraft;
+  const draft = { kind, sender, salt: u64be(salt), body, ...window } as TxDraft;
   let bytes: Uint8Array;
   try {
     bytes = buildTx(chain.chainId, draft, () => SIGNATURE).bytes;
@@ -94,7 +95,7 @@ export function encodeDraft(
 
 /** The candidates of one block. Kinds come in random order; a meter's readings stay in order. */
 export function drawCandidates(scene: Scene, mix: Mix, isFinishing: boolean): readonly Tx[] {
-  const { random } = scene;
+  const { random, chain, timeMs, memory } = scene;
   const kinds = TX_KINDS.filter(
     (kind) =>
       (!isFinishing || GENERATORS[kind].finishes) && random.chance(mix.rates.get(kind) ?? 0),
@@ -103,7 +104,7 @@ export function drawCandidates(scene: Scene, mix: Mix, isFinishing: boolean): re
     const drafts: readonly Draft<TxKind>[] = GENERATORS[kind].draw(scene);
     return drafts.flatMap((draft) => {
       const sent = random.chance(mix.distortion) ? distort(scene, draft) : draft;
-      return encodeDraft(scene, kind, sent) ?? [];
+      return encodeDraft({ chain, timeMs, salt: memory.salt++ }, kind, sent) ?? [];
     });
   });
 }

@@ -4,6 +4,14 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Tx } from '../../../core/src/tx.js';
 
+/** Makes steps or transaction kinds with these names throw at one of their writes. */
+export interface Bug {
+  readonly names: readonly string[];
+  /** First part that fails, in a settlement or correction. */
+  readonly part: number;
+  readonly write: number;
+}
+
 export interface BlockInput {
   readonly timeMs: bigint;
   readonly round: number;
@@ -16,6 +24,8 @@ export interface BlockInput {
   readonly restarts?: boolean;
   /** The block is executed a second time, as a validator would. */
   readonly isRechecked?: boolean;
+  /** Only on versions that park steps. */
+  readonly bug?: Bug | undefined;
 }
 
 export interface History {

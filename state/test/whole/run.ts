@@ -2,6 +2,7 @@
 import { type ChainMs, largest } from '../../../core/src/amount.js';
 import { decodeBlock } from '../../../core/src/block.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Genesis } from '../../src/genesis/genesis.js';
 import { chainOf, genesisState } from '../../src/genesis/start.js';
 import { restoreState, type StoredLeaf } from '../../src/restore.js';
@@ -23,8 +24,9 @@ import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
 import { Coverage } from './coverage.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
-import { type BlockInput, ensure } from './history.js';
+import { type BlockInput, ensure, Violation } from './history.js';
 import { type Check, type Observed, observe } from './observed.js';
+import { InjectedBug, injectBug } from './parking.js';
 
 export class Run {
   at: StateAt;
@@ -97,11 +99,7 @@ export class Run {
     const received = decodeBlock(built.block.bytes);
     ensure(received !== undefined, 'validation', () => 'the block does not decode');
     const verdict = executeBlock(at, received, ACCEPT_SIGNATURES);
-    ensure(
-      !('code' in verdict),
-      'validation',
-      () => `a validator refuses the block: ${JSON.stringify(verdict)}`,
-    );
+    if ('code' in verdict) throw new Violation('validation', `${verdict.code}: ${verdict.detail}`);
   }
 
   execute(input: BlockInput): void {
@@ -116,7 +114,10 @@ export class Run {
       timeMs: input.timeMs as ChainMs,
       parentCertificate: new Uint8Array(0),
     };
-    const built = buildBlock(at, { ...request, ...ACCEPT_SIGNATURES });
+    const onWrite =
+      input.bug && supports(at.chain.version, 'parksSteps') ? injectBug(input.bug) : undefined;
+    const built = buildBlock(at, { ...request, ...ACCEPT_SIGNATURES, onWrite });
+    for (const { cause } of built.faults) if (!(cause instanceof InjectedBug)) throw cause;
     // After a restart, a node that kept running has to arrive at the same block.
     if (isRechecked || restarts) this.#recheck(running, built, input);
     this.#store(built.writes);

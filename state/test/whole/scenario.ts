@@ -16,7 +16,8 @@ import { drain, hasBacklog } from './drain.js';
 import { installFastCrypto } from './fastCrypto.js';
 import { drawCandidates, drawMix } from './generators.js';
 import { drawSetup, type Setup } from './genesis.js';
-import { type History, Violation } from './history.js';
+import { type Bug, type History, Violation } from './history.js';
+import { drawBug } from './parking.js';
 import { createRandom } from './random.js';
 import { Run } from './run.js';
 import { type Memory, Scene } from './scene.js';
@@ -28,6 +29,8 @@ export interface ScenarioOptions {
   readonly highestVersion?: Version | undefined;
   /** More than 512 homes in one market, so that steps have several parts. */
   readonly isLarge?: boolean | undefined;
+  /** Whether some seeds inject bugs that park periods. Default: true. */
+  readonly injectsBugs?: boolean | undefined;
 }
 
 export interface Failure {
@@ -63,7 +66,11 @@ function findUpgrade({ at }: Run, { setup, highestVersion }: Memory): Version | 
 function drawBlocks(
   run: Run,
   setup: Setup,
-  { highestVersion, isLarge }: { highestVersion: Version; isLarge: boolean },
+  {
+    highestVersion,
+    isLarge,
+    injectsBugs,
+  }: { highestVersion: Version; isLarge: boolean; injectsBugs: boolean },
 ): void {
   const { random } = setup.style;
   const memory: Memory = {
@@ -84,6 +91,8 @@ function drawBlocks(
     .filter(({ id }) => setup.busy.includes(id));
   let markets = busy;
   let proposer = 'c1';
+  const bugRate = injectsBugs ? random.pick([0, 0, 0, 0.01, 0.04]) : 0;
+  let bug: Bug | undefined;
   for (let count = 0; count < length; ) {
     const parentMs = run.at.parent.timeMs;
     // A block with steps left over takes no transactions, so it does not count.
@@ -96,6 +105,8 @@ function drawBlocks(
     markets = isLarge ? busy.slice(0, 1) : [...busy, ...random.one(scene.markets)];
     if (random.chance(proposer === 'c1' ? 0.02 : 0.15))
       proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
+    if (random.chance(bug === undefined ? bugRate : 0.06))
+      bug = bug === undefined ? drawBug(random) : undefined;
     const isSkipped = isBehind && random.chance(0.8);
     run.execute({
       timeMs,
@@ -105,6 +116,7 @@ function drawBlocks(
       upgradeTo: findUpgrade(run, memory),
       restarts: random.chance(0.004),
       isRechecked: random.chance(0.04),
+      bug,
     });
   }
 }
@@ -126,11 +138,17 @@ function runChecked(genesis: object, play: (run: Run) => void): Outcome {
 export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   installFastCrypto();
   const random = createRandom(seed);
-  const { isLarge = false, highestVersion = options.version ?? NEWEST_VERSION } = options;
+  const {
+    isLarge = false,
+    injectsBugs = true,
+    highestVersion = options.version ?? NEWEST_VERSION,
+  } = options;
   const allowed = VERSIONS.filter((one) => one <= highestVersion);
   const { version = random.chance(0.65) ? highestVersion : random.pick(allowed) } = options;
   const setup = drawSetup(random, version, isLarge);
-  return runChecked(setup.genesis, (run) => drawBlocks(run, setup, { highestVersion, isLarge }));
+  return runChecked(setup.genesis, (run) =>
+    drawBlocks(run, setup, { highestVersion, isLarge, injectsBugs }),
+  );
 }
 
 /** Executes and checks a given history, and adds the blocks that it needs to settle everything. */

@@ -58,6 +58,7 @@ export function shrink(failed: Outcome, maxBlocks = MAX_REPLAYED_BLOCKS): Outcom
       },
     );
   };
+  stillFails(failed.history.blocks.map((block) => ({ ...block, bug: undefined })));
   removeTxs((tx) => tx.kind);
   removeTxs((tx) => toHex(tx.sender));
   removeTxs((tx) => tx);
@@ -72,8 +73,13 @@ const printValue = (_: string, value: unknown): unknown => {
 };
 
 export function printHistory({ genesis, blocks }: History): string {
-  const lines = blocks.flatMap(({ timeMs, upgradeTo, restarts, candidates }) => [
-    [`block at ${timeMs} ms`, upgradeTo && `upgrade to ${upgradeTo}`, restarts && 'restart']
+  const lines = blocks.flatMap(({ timeMs, upgradeTo, restarts, bug, candidates }) => [
+    [
+      `block at ${timeMs} ms`,
+      upgradeTo && `upgrade to ${upgradeTo}`,
+      restarts && 'restart',
+      bug && `bug ${JSON.stringify(bug)}`,
+    ]
       .filter(Boolean)
       .join(', '),
     ...candidates.map(
