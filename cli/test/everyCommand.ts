@@ -54,7 +54,7 @@ writeFileSync(
   JSON.stringify({ form: 'busbar-upgrade/1', chainId, version: 9, height: '9000', approvals: [] }),
 );
 const statement = node.file('statement.csv');
-writeFileSync(statement, `date,amount,text\n2026-12-22,1,${referenceOf(parseAccount(ann))}\n`);
+writeFileSync(statement, `date,amount,text\n2025-12-22,1,${referenceOf(parseAccount(ann))}\n`);
 
 /** A sound value by the name of an argument or a mandatory option. */
 const SOUND: Readonly<Record<string, string>> = {

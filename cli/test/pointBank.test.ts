@@ -23,7 +23,7 @@ const HEAD = [
 
 test('a statement is issued once, by whatever exports it comes', async (t) => {
   const desk = await Desk.open(t, {
-    genesis: testGenesis(['ann', 'bob']),
+    genesis: testGenesis(['ann', 'bob'], { money: { currency: 'EUR', priceDecimals: 3 } }),
     modules: [account, points],
     keys: ['ann', 'centre'],
   });
@@ -32,15 +32,15 @@ test('a statement is issued once, by whatever exports it comes', async (t) => {
   const line = (day: string, text: string, amount: string, info = 'gebucht'): string =>
     `"${day}";"${day}";"Name";"${text}";"${amount}";"${info}"`;
   const monday = [
-    line('21.12.2026', `Strom ${of('ann')}`, '1.050,00'),
-    line('21.12.2026', `${of('bob')} danke`, '20,5'),
-    line('21.12.2026', 'Miete', '700,00'),
-    line('21.12.2026', of('ann'), '-30,00'),
+    line('21.12.2025', `Strom ${of('ann')}`, '1.050,00'),
+    line('21.12.2025', `${of('bob')} danke`, '20,5'),
+    line('21.12.2025', 'Miete', '700,00'),
+    line('21.12.2025', of('ann'), '-30,00'),
   ];
   const tuesday = [
-    line('22.12.26', of('bob').toLowerCase(), '20,50'),
-    line('22.12.26', `${of('bob')} noch einmal`, '20,50'),
-    line('22.12.26', of('ann'), '5,00', 'Umsatz vorgemerkt'),
+    line('22.12.25', of('bob').toLowerCase(), '20,50'),
+    line('22.12.25', `${of('bob')} noch einmal`, '20,50'),
+    line('22.12.25', of('ann'), '5,00', 'Umsatz vorgemerkt'),
   ];
   const file = node.file('statement.csv');
   const take = async (lines: readonly string[], ...more: string[]): Promise<string[]> => {
@@ -84,7 +84,7 @@ test('a payout is listed once, with its home, and its points are redeemed', asyn
   const [out, statement] = [node.file('payouts.csv'), node.file('statement.csv')];
   const [own, anns, bobs] = ['DE89370400440532013000', 'GB33BUKB20201555555555', 'x'];
   const rows = [anns, bobs].map((iban, i) => [
-    '2026-12-21',
+    '2025-12-21',
     own,
     iban,
     referenceOf(node.view.test.id(person(i === 0 ? 'ann' : 'bob'))),

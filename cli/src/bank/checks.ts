@@ -1,0 +1,90 @@
+// Whether a row of a bank statement is incoming, booked and in the currency of the chain. Each
+// check returns the reason to skip the row, or undefined if the row passes.
+import type { Row } from '../data/table.js';
+import { type AmountCell, splitAmount } from './amount.js';
+import type { Columns } from './columns.js';
+import type { BankTable } from './table.js';
+import { BOOKED, INCOMING, NOT_BOOKED, normalise, OUTGOING } from './vocabulary.js';
+
+export interface Skip {
+  readonly state:
+    | 'outgoing'
+    | 'not booked'
+    | 'filtered out'
+    | 'returned payout'
+    | 'other currency'
+    | 'not understood';
+  readonly reason: string;
+}
+
+export interface Layout {
+  readonly table: BankTable;
+  readonly columns: Columns;
+}
+
+const MAX_QUOTED_CHARS = 40;
+
+/** For a message: `Status is "CANCELLED"`. */
+export function describeCell({ header }: BankTable, { cells }: Row, index: number): string {
+  const name = header.cells[index]?.slice(0, MAX_QUOTED_CHARS) || `column ${index + 1}`;
+  return `${name} is "${(cells[index] ?? '').slice(0, MAX_QUOTED_CHARS)}"`;
+}
+
+export const rejectRow = (reason: string): Skip => ({ state: 'not understood', reason });
+
+/** Rows that are known not to be money received, whatever else is unclear about them. */
+export function checkExcluded({ table, columns }: Layout, row: Row): Skip | undefined {
+  const skip = (state: Skip['state'], index: number): Skip => ({
+    state,
+    reason: describeCell(table, row, index),
+  });
+  for (const [index, accepted] of columns.filters)
+    if (!accepted.has((row.cells[index] ?? '').toLowerCase())) return skip('filtered out', index);
+  if (splitAmount(row.cells[table.amountIndex] ?? '')?.direction === 'out')
+    return skip('outgoing', table.amountIndex);
+  const debit = columns.debit.find((index) => /[1-9]/.test(row.cells[index] ?? ''));
+  if (debit !== undefined) return skip('outgoing', debit);
+  // Banks name these columns in too many ways, so the keywords count in any column.
+  for (const [index, cell] of row.cells.entries()) {
+    if (columns.filters.has(index)) continue;
+    const word = normalise(cell);
+    if (OUTGOING.has(word) || (cell === '-' && columns.direction.includes(index)))
+      return skip('outgoing', index);
+    if (NOT_BOOKED.has(word)) return skip('not booked', index);
+  }
+  return undefined;
+}
+
+function rejectValue(table: BankTable, row: Row, unknown: { index: number; as: string }): Skip {
+  const { index, as } = unknown;
+  const filter = `${table.header.cells[index] ?? ''}=${row.cells[index] ?? ''}`;
+  const advice = `if it means ${as}, add --only "${filter.slice(0, 2 * MAX_QUOTED_CHARS)}"`;
+  return rejectRow(`${describeCell(table, row, index)}: ${advice}`);
+}
+
+export function checkIncoming(layout: Layout, row: Row, amount: AmountCell): Skip | undefined {
+  const { table, columns } = layout;
+  const saysIncoming = (index: number): boolean => {
+    const cell = row.cells[index] ?? '';
+    const parts = normalise(cell).split(' ');
+    if (parts.some((part) => OUTGOING.has(part))) return false;
+    // The last word is the noun: "SEPA-Gutschrift" is incoming, "Credit transfer" may be either.
+    return cell === '+' || INCOMING.has(parts.join(' ')) || INCOMING.has(parts.at(-1) ?? '');
+  };
+  const isSettled = amount.direction === 'in' || columns.possibleDirection.some(saysIncoming);
+  const index =
+    columns.direction.find((one) => !saysIncoming(one)) ??
+    (isSettled ? undefined : columns.possibleDirection[0]);
+  return index === undefined ? undefined : rejectValue(table, row, { index, as: 'incoming' });
+}
+
+export function checkBooked({ table, columns }: Layout, row: Row): Skip | undefined {
+  const index = columns.status.find((one) => !BOOKED.has(normalise(row.cells[one] ?? '')));
+  return index === undefined ? undefined : rejectValue(table, row, { index, as: 'booked' });
+}
+
+/** Every currency that the file states for the amount of a row. */
+export function listCurrencies({ columns }: Layout, row: Row, amount: AmountCell): string[] {
+  const inColumns = columns.currency.map((index) => row.cells[index]);
+  return [amount.currency, ...inColumns, columns.fileCurrency].flatMap((text) => text || []);
+}
