@@ -87,7 +87,7 @@ test('payments that 0.6.0 issued are recognised in any spelling', async (t) => {
 test('an issue of 0.6.0 does not stand for a payment that was made after it', () => {
   const issue = { kind: 'issue', account: 'home', amount: 5n } as const;
   const key = formatKey({ ...issue, reference: toHex(utf8ToBytes('bank 06/05/2025 1')) });
-  const history = { times: new Map([[key, BigInt(parseDay('2025-05-07'))]]), toChainTime: BigInt };
+  const history = { times: new Map([[key, BigInt(parseDay('2025-05-31'))]]), toChainTime: BigInt };
   const find = (day: string): string | undefined =>
     identifyPayments([{ ...issue, day, dateCell: day }], history)[0]?.issuedAs;
   assert.equal(find('2025-05-06'), 'bank 06/05/2025 1');

@@ -31,6 +31,17 @@ export interface IssueHistory {
 
 /** A bank may show a payment some days before its booking date, and 0.6.0 issued it then. */
 const MAX_EARLY_ISSUE_MS = 14 * DAY_MS;
+/** A payment is normally issued within this time. */
+const USUAL_DELAY_MS = 62 * DAY_MS;
+
+/** The earliest wall time at which an issue with another spelling can be for a payment of `day`. */
+function findEarliestIssue(day: string): number {
+  const [year, month, dayOfMonth] = day.split('-');
+  const gapMs = parseDay(day) - parseDay(`${year}-${dayOfMonth}-${month}`);
+  // "02/01" issued on 30 January is the payment of 2 January, not an early one of 1 February.
+  const hasLikelierDay = gapMs > 0 && gapMs < USUAL_DELAY_MS;
+  return parseDay(day) - (hasLikelierDay ? 0 : MAX_EARLY_ISSUE_MS);
+}
 
 /** The day that 0.6.0 put into the reference for a date cell that does not begin with the year. */
 function spellAsReleased(cell: string): string | undefined {
@@ -75,14 +86,14 @@ export function identifyPayments<P extends HomePayment>(
   for (const listSpellings of SPELLINGS)
     for (const entry of numbered) {
       const { payment, formatReference } = entry;
-      const earliest = history.toChainTime(parseDay(payment.day) - MAX_EARLY_ISSUE_MS);
+      const earliest = history.toChainTime(findEarliestIssue(payment.day));
+      const ownSpellings = [payment.day, spellAsReleased(payment.dateCell)];
       for (const spelling of entry.issuedAs === undefined ? listSpellings(payment) : []) {
         const text = formatReference(spelling);
         const reference = toHex(utf8ToBytes(text));
         const key = formatKey({ kind: 'issue', ...payment, reference });
         const time = unmatched.get(key);
-        // "05/06/2026" issued in May was not the payment of 5 June.
-        if (time === undefined || (spelling !== payment.day && time < earliest)) continue;
+        if (time === undefined || (!ownSpellings.includes(spelling) && time < earliest)) continue;
         unmatched.delete(key);
         entry.issuedAs = text;
         break;
