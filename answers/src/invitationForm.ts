@@ -52,6 +52,7 @@ export const invitation = z.object({
     .describe('waiting: a home has asked to join'),
   plan: homePlan,
   request: joinRequest.nullable(),
+  home: hash('public key of the home that waits or has joined; null: not known').nullable(),
 });
 
 export type InvitationView = z.output<typeof invitation>;

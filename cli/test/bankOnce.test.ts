@@ -7,7 +7,7 @@ import Papa from 'papaparse';
 import { toHex, utf8ToBytes } from '../../core/src/bytes.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { referenceOf } from '../../home/src/money/reference.js';
-import { testGenesis } from '../../state/test/harness.js';
+import { person, testGenesis } from '../../state/test/harness.js';
 import { parseDay } from '../src/bank/date.js';
 import { identifyPayments } from '../src/bank/identity.js';
 import { formatKey } from '../src/bank/submitChanges.js';
@@ -125,4 +125,22 @@ test('the payout list has the holder as text, and references that issue nothing'
   assert.notEqual(references[0], references[1]);
   const returned = references.map((reference) => `2025-12-11;${reference};4`);
   assert.deepEqual(await topUp(returned), ['returned payout', 'returned payout']);
+});
+
+test("without a payer in the statement the list has the member's name and no IBAN", async (t) => {
+  const { desk, node, file, write } = await openBank(t);
+  const { key } = person('ann');
+  const joined = { number: 1, name: 'Ann Oak', publicKey: key, expiresMs: 1n, plan: {} };
+  node.view.homes = {
+    nodes: () => [],
+    invite: () => [],
+    withdraw: () => false,
+    list: () => [{ ...joined, state: 'joined', request: null, home: key }],
+  };
+  await desk.does('ann', 'points', 'transfer', node.idOf('centre'), '4', '--memo', 'payout');
+  write(['2025-12-10;@;9;DE89370400440532013000'], 'Date;Text;Amount;IBAN');
+  const out = node.file('payouts.csv');
+  const shown = await desk.prints('centre', 'points', 'payouts', '--statement', file, '--out', out);
+  assert.match(readFileSync(out, 'utf8'), /\n"Ann Oak",,4,PAYOUT /);
+  assert.match(shown, /ask the home for its IBAN/);
 });

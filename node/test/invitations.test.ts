@@ -49,6 +49,8 @@ test('joining 3.3: the first keys have the invitation, over a restart too', () =
   again.settle(person('ann').key, (meter) => equalBytes(meter, person('ann meter').key));
   assert.equal(open().refusalOf(guest), 'INVITATION_USED');
   assert.equal(open().list()[0]?.state, 'joined');
+  assert.equal(open().list()[0]?.request, null);
+  assert.ok(equalBytes(open().list()[0]?.home ?? guest, person('ann').key), 'whose name it is');
   assert.ok(again.withdraw(1));
   assert.equal(open().refusalOf(guest), 'NOT_ADMITTED');
 });

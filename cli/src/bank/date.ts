@@ -30,6 +30,9 @@ function listMonthNames(): ReadonlyMap<string, string> {
   return numbers;
 }
 
+/** A day begins this much earlier in the first time zone than in UTC. */
+export const MAX_ZONE_OFFSET_MS = 14 * 3_600_000;
+
 /** Start of a day, UTC ms. */
 export const parseDay = (day: string): number => Date.parse(`${day}T00:00:00Z`);
 

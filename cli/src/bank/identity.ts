@@ -3,7 +3,7 @@
 // Release 0.6.0 wrote some dates as the file spelled them, such as "bank 05/06/2026 1".
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { parseDay } from './date.js';
+import { MAX_ZONE_OFFSET_MS, parseDay } from './date.js';
 import { formatKey, type PointChange } from './submitChanges.js';
 
 export interface HomePayment {
@@ -40,7 +40,7 @@ function findEarliestIssue(day: string): number {
   const gapMs = parseDay(day) - parseDay(`${year}-${dayOfMonth}-${month}`);
   // "02/01" issued on 30 January is the payment of 2 January, not an early one of 1 February.
   const hasLikelierDay = gapMs > 0 && gapMs < USUAL_DELAY_MS;
-  return parseDay(day) - (hasLikelierDay ? 0 : MAX_EARLY_ISSUE_MS);
+  return parseDay(day) - (hasLikelierDay ? MAX_ZONE_OFFSET_MS : MAX_EARLY_ISSUE_MS);
 }
 
 /** The day that 0.6.0 put into the reference for a date cell that does not begin with the year. */

@@ -104,9 +104,10 @@ function choosePayee(
 async function readMemberNames({ client, chainId }: Actor): Promise<ReadonlyMap<string, string>> {
   const names = new Map<string, string>();
   try {
-    for (const { name, request } of (await client.call('home_invitations', {})).invitations) {
-      const key = request && (bytesOf(request.home) as PublicKey);
-      if (key !== null) names.set(printAccount(accountIdOf(chainId, key)), name);
+    for (const { name, home } of (await client.call('home_invitations', {})).invitations) {
+      // Nodes of 0.6.0 do not return the key.
+      const key = home ? (bytesOf(home) as PublicKey) : undefined;
+      if (key !== undefined) names.set(printAccount(accountIdOf(chainId, key)), name);
     }
   } catch (error) {
     // The node serves no homes, or the token may not read invitations. The list shows the gaps.

@@ -16,7 +16,7 @@ import {
 } from './checks.js';
 import { classifyColumns } from './columns.js';
 import { createCurrencyTest } from './currency.js';
-import { createDateReader, type DateOrder, parseDay } from './date.js';
+import { createDateReader, type DateOrder, MAX_ZONE_OFFSET_MS, parseDay } from './date.js';
 import { hasPayoutReference } from './payoutReference.js';
 import type { BankTable, ColumnOptions } from './table.js';
 import { ID_COLUMNS } from './vocabulary.js';
@@ -60,9 +60,6 @@ export interface Statement {
   /** Rows that are incoming and booked, also those with an unclear amount or date. */
   readonly received: readonly ReferencedRow[];
 }
-
-/** A day begins this much earlier in the first time zone than in UTC. */
-const MAX_ZONE_OFFSET_MS = 14 * 3_600_000;
 
 const addReferences = ({ line, cells }: Row): ReferencedRow => ({
   line,

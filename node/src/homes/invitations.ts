@@ -75,8 +75,9 @@ export class Invitations {
     const now = this.#now();
     // Who has joined stays known: a list of members is used again when somebody is added to it.
     const joined = new Set(this.#all.filter(({ isUsed }) => isUsed).slice(-MAX_INVITATIONS));
+    const isWaiting = ({ request, isUsed }: Invitation): boolean => request !== null && !isUsed;
     const kept = this.#all.filter(
-      (one) => one.request !== null || one.expiresMs + REMEMBERED_MS > now || joined.has(one),
+      (one) => isWaiting(one) || one.expiresMs + REMEMBERED_MS > now || joined.has(one),
     );
     const count = kept.filter(({ isUsed }) => !isUsed).length + invitations.length;
     if (count > MAX_INVITATIONS)
@@ -103,7 +104,8 @@ export class Invitations {
     return this.#all.map(({ isUsed, ...one }) => {
       const unused = one.expiresMs <= now ? 'expired' : 'open';
       const state = isUsed ? 'joined' : one.request === null ? unused : 'waiting';
-      return { ...one, state };
+      const home = one.request?.home ?? null;
+      return { ...one, state, home, request: isUsed ? null : one.request };
     });
   }
 
@@ -145,15 +147,14 @@ export class Invitations {
 
   /**
    * A home has come with its own key: its one-time key is not needed any more, once its meter is on
-   * the chain too. Before that the operator has to find the request again.
+   * the chain too. Before that the operator has to find the request again. The request stays in
+   * the file, because it is the only link between the member's name and the account.
    */
   settle(home: Uint8Array, isOnChain: (meter: Uint8Array) => boolean): void {
-    const isOf = ({ request }: Invitation): boolean =>
-      request !== null && equalBytes(request.home, home) && isOnChain(request.meter);
+    const isOf = ({ request, isUsed }: Invitation): boolean =>
+      !isUsed && request !== null && equalBytes(request.home, home) && isOnChain(request.meter);
     if (this.#all.some(isOf))
-      this.#keep(
-        this.#all.map((one) => (isOf(one) ? { ...one, request: null, isUsed: true } : one)),
-      );
+      this.#keep(this.#all.map((one) => (isOf(one) ? { ...one, isUsed: true } : one)));
   }
 
   #check(invitation: PublicKey, request: JoinRequest): void {
