@@ -9,6 +9,7 @@ import type { MarketConfig } from '../../core/src/markets.js';
 import { netOf } from '../../core/src/totals.js';
 import { firstPeriodFrom, goneBy } from '../../state/src/boundary/timing.js';
 import { marketOf } from '../../state/src/chain.js';
+import { listEnrolments } from '../../state/src/meters/enrolments.js';
 import {
   OLD_SETTLEMENTS,
   POSITIONS,
@@ -70,10 +71,9 @@ export const gapMethods = {
     run(view, { account: id, from = 0n, to, cursor: next }) {
       const leaves = leavesAt(view);
       const { read, chain, timeMs, at } = leaves;
-      const { meter } = meterOf(read, id) ?? notHere('the meter');
-      const markets = [meter.previousMarket, meter.market].flatMap(
-        (of) => marketOf(chain, of) ?? [],
-      );
+      const { id: meterId, meter } = meterOf(read, id) ?? notHere('the meter');
+      const spans = listEnrolments({ chain, world: { get: read } }, meterId);
+      const markets = chain.markets.filter((one) => spans.some(({ market }) => market === one.id));
       const since = markets.reduce((ms, market) => largest(ms, keptFrom(market, timeMs)), 0n);
       const fromMs = largest(next === undefined ? from : numberIn(next), since);
       const endMs = least(to ?? timeMs, timeMs);
@@ -84,7 +84,7 @@ export const gapMethods = {
       const asked = { account: meter.participant, fromMs, toMs, readMs: meter.endMs };
       const found = markets.map((market) => gapsIn(leaves, market, asked));
       return {
-        ...{ since, at, gaps: found.flatMap(({ gaps }) => gaps) },
+        ...{ since, at, gaps: found.flatMap(({ gaps }) => gaps).sort(compareStarts) },
         measured: found.reduce((sum, { measured }) => sum + measured, 0),
         ...(toMs < endMs && { cursor: String(toMs) }),
       };
@@ -96,6 +96,8 @@ export const gapMethods = {
     hidden: 'Without `operate`: own accounts only.',
   }),
 };
+
+const compareStarts = (a: Gap, b: Gap): number => Number(a.startMs - b.startMs);
 
 const keptFrom = (market: MarketConfig, timeMs: bigint): bigint =>
   ((goneBy(market, timeMs) ?? -1n) + 1n) * market.periodMs;

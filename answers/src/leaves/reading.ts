@@ -1,9 +1,11 @@
 // Registers of a meter, and how settlement took its periods: meter_readings without a node
 // (light-clients 4.3).
-import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import { type ChainMs, largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { type AccountId, parseAccount, printAccount } from '../../../core/src/ids.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
 import { marketOf } from '../../../state/src/chain.js';
+import { listEnrolments } from '../../../state/src/meters/enrolments.js';
+import type { Enrolment } from '../../../state/src/meters/tables.js';
 import {
   ACCOUNTS,
   type Meter,
@@ -35,11 +37,13 @@ export function readingsOf(leaves: Leaves, { meter: name, ...range }: ReadingQue
   const { keyHolder: holder, heldSinceMs } = factsOf(leaves, id);
   const readings: ReadRegisters[] = [];
   const periods: ReadPeriod[] = [];
-  for (const endMs of endsOf(leaves, meter, range)) {
+  const spans = listEnrolments({ chain: leaves.chain, world: { get: read } }, id);
+  const markets = new Set(spans.map(({ market }) => market).reverse());
+  for (const endMs of endsOf(leaves, spans, range)) {
     const found = read(REGISTERS, { meter: id, endMs: endMs as ChainMs });
     const keyHolder = endMs >= heldSinceMs ? holder : 'unknown';
     if (found !== undefined) readings.push({ endMs, ...found, keyHolder });
-    const settled = settledAt(leaves, meter, endMs);
+    const settled = settledAt(leaves, { meter, markets }, endMs);
     if (settled !== undefined) periods.push(settled);
   }
   return {
@@ -51,18 +55,23 @@ export function readingsOf(leaves: Leaves, { meter: name, ...range }: ReadingQue
   };
 }
 
-/** Ends of periods, newest first. */
+/** Ends of periods, newest first, each of the market that the meter was in at the time. */
 function* endsOf(
   { chain, timeMs }: Leaves,
-  meter: Meter,
+  spans: readonly Enrolment[],
   { from = 0n, to }: Omit<ReadingQuestion, 'meter'>,
 ): Iterable<bigint> {
-  const market = marketOf(chain, meter.market) ?? marketOf(chain, meter.previousMarket);
-  if (market === undefined) return;
-  const { periodMs } = market;
-  const last = to !== undefined && to <= timeMs ? to - 1n : timeMs;
-  let endMs = (last / periodMs) * periodMs;
-  for (let i = 0; i < RPC_PAGE && endMs >= from && endMs >= 0n; i++, endMs -= periodMs) yield endMs;
+  const newestFirst = [...spans].reverse();
+  let lastMs = to !== undefined && to <= timeMs ? to - 1n : timeMs;
+  for (let i = 0; i < RPC_PAGE && lastMs >= 0n; i++) {
+    const begun = newestFirst.find(({ fromMs }) => fromMs <= lastMs);
+    const market = marketOf(chain, (begun ?? spans[0])?.market ?? '');
+    if (market === undefined) return;
+    const endMs = largest(lastMs - (lastMs % market.periodMs), begun?.fromMs ?? 0n);
+    if (endMs < from) return;
+    yield endMs;
+    lastMs = endMs - 1n;
+  }
 }
 
 /** The lines of a period that corrections replaced, oldest first. */
@@ -77,8 +86,12 @@ function replacedIn(read: ReadLeaf, meter: Meter, { market, period: of }: ReadPe
   });
 }
 
-function settledAt({ read, chain }: Leaves, meter: Meter, endMs: bigint): ReadPeriod | undefined {
-  for (const id of [meter.market, meter.previousMarket]) {
+function settledAt(
+  { read, chain }: Leaves,
+  { meter, markets }: { readonly meter: Meter; readonly markets: Iterable<string> },
+  endMs: bigint,
+): ReadPeriod | undefined {
+  for (const id of markets) {
     const market = marketOf(chain, id);
     if (market === undefined || endMs === 0n || endMs % market.periodMs !== 0n) continue;
     const of = (endMs / market.periodMs - 1n) as PeriodIndex;

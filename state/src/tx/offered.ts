@@ -3,6 +3,7 @@
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { Tx } from '../../../core/src/tx.js';
+import { ENROLMENTS } from '../meters/tables.js';
 import { METERS } from '../schema.js';
 import type { World } from '../world.js';
 
@@ -33,7 +34,8 @@ export function notOffered(tx: Offered, payeeRole: string | undefined): ErrorCod
 export function strayCorrection(world: World, tx: Tx): ErrorCode | undefined {
   if (tx.kind !== 'correct') return undefined;
   const meter = world.get(METERS, tx.body.meter);
-  return [meter?.market, meter?.previousMarket].includes(tx.body.market)
+  const earlier = world.get(ENROLMENTS, tx.body.meter)?.spans.map(({ market }) => market) ?? [];
+  return [meter?.market, meter?.previousMarket, ...earlier].includes(tx.body.market)
     ? undefined
     : 'NOT_ENROLLED';
 }
