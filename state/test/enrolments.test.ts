@@ -5,6 +5,8 @@ import { test } from 'node:test';
 import { MAX_ENROLMENTS } from '../../core/src/limits.js';
 import { VERSIONS, type Version } from '../../core/src/rules.js';
 import { ENROLMENTS } from '../src/meters/tables.js';
+import { PARKED } from '../src/parking/tables.js';
+import { PERIODS } from '../src/schema.js';
 import { assertRestores } from './audit.js';
 import { person } from './harness.js';
 import { createMarket, MovingStreet } from './movingStreet.js';
@@ -14,16 +16,18 @@ const [five, quarter] = [createMarket('spot', 5), createMarket('quarter', 15)];
 /** `ann` moves to a market that has just opened and back again. Her last reading comes late. */
 function moveThroughNewMarket(format: Version, upgradeAt?: 'reading' | 'step'): MovingStreet {
   const street = new MovingStreet([five], format);
-  street.send(1, street.open(quarter, 2n));
+  // Readings of the new market are due ten minutes after the end of a period.
+  const params = { feedIn: '0.08', retail: '0.30' };
+  street.send(1, street.open(createMarket('quarter', 15, { params }), 2n));
   street.send(2, street.enrol('quarter'));
   street.send(25, street.read(25, 500n));
   street.send(30, street.read(30, 0n, { home: 'bob' }));
   street.runUntil(32);
   street.send(32, street.enrol('spot'));
   if (upgradeAt === 'reading') street.chain.upgrade();
-  street.send(33, street.read(30, 530n));
+  street.send(32, street.read(30, 530n));
   if (upgradeAt === 'step') street.chain.upgrade();
-  street.runUntil(40);
+  street.runUntil(41);
   return street;
 }
 
@@ -31,6 +35,16 @@ test('a late reading corrects the market that the meter was in then', () => {
   for (const street of [moveThroughNewMarket(6), moveThroughNewMarket(5, 'reading')]) {
     assert.deepEqual(street.printBills().slice(-2), ['spot 25: 100', 'spot 30: 30']);
     assertRestores(street.chain);
+  }
+});
+
+test('version 5: the record of a period from before its market opened stops no chain', () => {
+  for (const street of [moveThroughNewMarket(5), moveThroughNewMarket(5, 'step')]) {
+    assert.deepEqual(street.chain.world().entries(PERIODS, 'quarter'), []);
+    assert.deepEqual(street.chain.world().entries(PARKED), []);
+    assert.deepEqual(street.printBills().slice(-2), ['spot 25: 100', 'spot 30: 100*']);
+    street.runUntil(56);
+    street.send(56, street.enrol('quarter'));
   }
 });
 

@@ -17,7 +17,15 @@ import { expire } from './expire.js';
 import { CHAIN } from '../markets/registry.js';
 import { AFTER_DELIVERY, beginVerifying, countVerified } from '../verification/deliveries.js';
 import { markReading } from './marks.js';
-import { type Due, periodKey, type StepContext, stepNumber, type StepResult } from './step.js';
+import { dropUnopenedPeriod } from '../meters/unopened.js';
+import {
+  done,
+  type Due,
+  periodKey,
+  type StepContext,
+  stepNumber,
+  type StepResult,
+} from './step.js';
 import { catchFault, Fault } from '../containment/fault.js';
 import { collectLines, type Supervisor } from '../containment/supervisor.js';
 import { isParked } from '../parking/hold.js';
@@ -194,6 +202,7 @@ function takeStep(at: StepAt): Taken {
 function perform(context: StepContext): StepResult {
   const { due, chain } = context;
   if (due.step === 'expire') return expire(context);
+  if (dropUnopenedPeriod(context)) return done(1);
   const market = present(marketOf(chain, due.market, due.period), 'a due step has its market');
   const step = { ...context, market };
   if (due.step === 'markReading') return markReading(step);
