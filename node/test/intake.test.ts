@@ -155,17 +155,23 @@ test('a correction is taken for the markets of its meter alone', async () => {
   const chain = new TestChain(testGenesis(['ann'], { markets, format: 4 }));
   const body = { meter: chain.id(person('ann meter')), endMs: 900_000n, reason: 'misread' };
   chain.block(900_001n, [readingOf(chain, 'ann', { end: 900_000n, imp: 5n, exp: 0n })]);
-  const codeIn = async (market: string) => {
+  const codeIn = async (market: string, importWh = 1n) => {
     const tx = chain.tx(person('centre'), 'correct', {
       market,
       ...body,
-      importWh: 1n,
+      importWh,
       exportWh: 0n,
     } as never);
     const result = await intakeOf(chain, { mempool: new Mempool(10) }).submit(tx.bytes);
     return result.status === 'rejected' && result.code;
   };
   assert.deepEqual([await codeIn('other'), await codeIn('spot')], ['NOT_ENROLLED', false]);
+  // After a long silence a register has no neighbour, so version 4 would accept any value.
+  body.endMs = 40n * 86_400_000n;
+  while (chain.block(body.endMs + chain.at.parent.height).block.systemTxs.length > 0);
+  const last = readingOf(chain, 'ann', { end: body.endMs, imp: 9n, exp: 0n });
+  chain.block(chain.at.parent.timeMs + 1n, [last]);
+  assert.equal(await codeIn('spot', 2n ** 62n), 'AMOUNT_RANGE');
 });
 
 test('a stop waits for what is being verified, and the rest is told to ask later', async () => {

@@ -1,8 +1,10 @@
 // What the chain still takes and clients are no longer offered. Asked where a client hands a
 // transaction in, never of a peer's or in a block: blocks of earlier releases hold such ones.
+import { largest } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { Tx } from '../../../core/src/tx.js';
+import { MAX_COUNTED_WH } from '../meters/registers.js';
 import { ENROLMENTS } from '../meters/tables.js';
 import { METERS } from '../schema.js';
 import type { World } from '../world.js';
@@ -33,6 +35,8 @@ export function notOffered(tx: Offered, payeeRole: string | undefined): ErrorCod
  */
 export function strayCorrection(world: World, tx: Tx): ErrorCode | undefined {
   if (tx.kind !== 'correct') return undefined;
+  // Those rules do not bound the registers either, and a bill for them could exceed all amounts.
+  if (largest(tx.body.importWh, tx.body.exportWh) > MAX_COUNTED_WH) return 'AMOUNT_RANGE';
   const meter = world.get(METERS, tx.body.meter);
   const earlier = world.get(ENROLMENTS, tx.body.meter)?.spans.map(({ market }) => market) ?? [];
   return [meter?.market, meter?.previousMarket, ...earlier].includes(tx.body.market)
