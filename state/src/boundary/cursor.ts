@@ -21,6 +21,7 @@ import {
 import { CHANGES } from '../changes/tables.js';
 import { verificationsDue } from '../verification/deliveries.js';
 import { OFFER_ENDS } from '../points/tables.js';
+import { listCorrections } from '../settlement/queue.js';
 import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import { receiptsDue, waitsForReceipt } from '../markets/reputation/later.js';
@@ -31,6 +32,9 @@ import { PARKED } from '../parking/tables.js';
 
 /** Periods back from now for which an outage moves the reading deadline (docs/decisions/0004). */
 const OUTAGE_PERIODS = 96n;
+
+/** Periods that `findNextInRun` tries before all records are searched. It changes no result. */
+const RUN_LOOKAHEAD_PERIODS = 96n;
 
 export const cursorOf = (world: World): CursorRecord =>
   present(world.get(CURSOR, ''), 'the cursor is there from genesis');
@@ -70,8 +74,10 @@ export function nextDue(
     if (due === undefined || due.timeMs > upTo || !isAhead(due) || isHeld(due)) return;
     if (first === undefined || compareDue(due, first) < 0) first = due;
   };
+  const inRun = at && findNextInRun(world, { chain, at }, (due) => isAhead(due) && !isHeld(due));
+  consider(inRun);
   for (const market of chain.markets) {
-    for (const { key, value } of world.entries(PERIODS, market.id)) {
+    for (const { key, value } of inRun === undefined ? world.entries(PERIODS, market.id) : []) {
       for (const due of stepsOf(market, key, value)) consider(due);
     }
     for (const due of receiptsDue(world, market)) consider(due);
@@ -81,6 +87,29 @@ export function nextDue(
   consider(nextCorrection(world, parentMs));
   for (const due of verificationsDue(world)) consider(due);
   return first;
+}
+
+/**
+ * The periods of a long silence are all settled at one late deadline. Steps of one time follow each
+ * other by market and period, so after one of them the next is found by trying the periods behind
+ * it. No other record can have an earlier step, and none needs to be read.
+ */
+function findNextInRun(
+  world: World,
+  { chain, at }: { readonly chain: Chain; readonly at: Due },
+  mayRun: (due: Due) => boolean,
+): Due | undefined {
+  const market = at.step === 'settle' ? marketOf(chain, at.market) : undefined;
+  if (market === undefined || at.timeMs <= periodTimes(market, at.period).settle) return undefined;
+  for (let period: bigint = at.period; period <= at.period + RUN_LOOKAHEAD_PERIODS; period++) {
+    const key = { market: market.id, period: period as PeriodIndex };
+    const record = world.get(PERIODS, key);
+    const [next] = (record === undefined ? [] : stepsOf(market, key, record))
+      .filter((due) => due.timeMs === at.timeMs && mayRun(due))
+      .sort(compareDue);
+    if (next !== undefined) return next;
+  }
+  return undefined;
 }
 
 /** The next step of a parked period that the validators have voted on (consensus 5b.6, 5b.7). */
@@ -194,13 +223,12 @@ function nextMark(
 
 /** correct, as soon as something waits that nothing holds (consensus 5a.1b). */
 function nextCorrection(world: World, parentMs: ChainMs): Due | undefined {
-  const first = world
-    .entries(CORRECTIONS)
-    .find(({ key }) => !waitsForReceipt(world, key) && !isParked(world, key));
-  if (first === undefined) return undefined;
-  const { market, period } = first.key;
   const timeMs = (parentMs + 1n) as ChainMs;
-  return { market, period, step: 'correct', biddingRound: 1, timeMs, part: 0 };
+  for (const { market, period } of listCorrections(world)) {
+    if (waitsForReceipt(world, { market, period }) || isParked(world, { market, period })) continue;
+    return { market, period, step: 'correct', biddingRound: 1, timeMs, part: 0 };
+  }
+  return undefined;
 }
 
 /**

@@ -9,6 +9,7 @@ import { CORRECTIONS, METERS, SETTLEMENTS } from '../schema.js';
 import { meteredOf } from '../tx/reading.js';
 import type { MeteredWh } from './again.js';
 import { type Home, orderKey } from './homes.js';
+import { peekCorrections } from './queue.js';
 import type { SettleRules } from './settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../boundary/step.js';
 import { findRegisterRange } from '../meters/periods.js';
@@ -16,15 +17,13 @@ import { findRegisterRange } from '../meters/periods.js';
 export function correctPeriod(step: MarketStep, again: SettleRules['again']): StepResult {
   const { world, due } = step;
   const key = periodKey(step);
-  const waiting = world
-    .entries(CORRECTIONS)
-    .filter((e) => e.key.market === key.market && e.key.period === key.period);
+  const waiting = peekCorrections(world, key);
   const first = present(waiting[0], 'correct is due where something waits');
-  world.delete(CORRECTIONS, first.key);
-  const { participant } = present(world.get(METERS, first.key.meter), 'a bound meter');
+  world.delete(CORRECTIONS, first);
+  const { participant } = present(world.get(METERS, first.meter), 'a bound meter');
   const at = { market: step.market, period: due.period };
-  const energy = meteredOf(step, first.key.meter, findRegisterRange(step, first.key.meter, at));
-  const home = { account: participant, meterId: first.key.meter };
+  const energy = meteredOf(step, first.meter, findRegisterRange(step, first.meter, at));
+  const home = { account: participant, meterId: first.meter };
   const work = energy === undefined ? 1 : settleAgain(step, home, { energy, again });
   endDisputes(world, key, participant);
   payArrears(step.ledger);
