@@ -1,6 +1,7 @@
 // `busbar market propose` in a metered market: a chosen price stays, and the proposer sees the
 // changes before they are sent (market-metered 5, parameters 3.2).
 import assert from 'node:assert/strict';
+import { PassThrough } from 'node:stream';
 import { type TestContext, test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { pricedAt } from '../../core/src/markets.js';
@@ -103,4 +104,22 @@ test('--dry-run shows the changes and sends nothing; a script is not asked', asy
   assert.equal(sent.code, undefined);
   assert.match(sent.said, /^Proposing:\n(.*\n)* {2}changes retail 0\.3 -> 0\.32/);
   assert.equal(marketOf(node.view.chain, 'spot')?.params.retail, 320n);
+});
+
+test('a person at a terminal is asked first, and only yes sends the proposal', async (t) => {
+  const { node, run } = await start(t, {});
+  const stdin = Object.getOwnPropertyDescriptor(process, 'stdin') ?? {};
+  t.after(() => Object.defineProperty(process, 'stdin', stdin));
+  const runTyping = (answer: string, ...settings: string[]) => {
+    const keyboard = Object.assign(new PassThrough(), { isTTY: true });
+    Object.defineProperty(process, 'stdin', { value: keyboard, configurable: true });
+    keyboard.write(`${answer}\n`);
+    return run(...settings);
+  };
+  const declined = await runTyping('no', 'retail=0.32');
+  assert.match(declined.said, /changes retail 0\.3 -> 0\.32[\s\S]*Type yes/);
+  assert.deepEqual([declined.code, node.view.chain.terms.length], ['USAGE', 0]);
+  assert.equal((await runTyping('yes', 'retail=0.32')).code, undefined);
+  assert.equal((await runTyping('no', 'retail=0.34', '--yes')).code, undefined);
+  assert.equal(marketOf(node.view.chain, 'spot')?.params.retail, 340n);
 });
