@@ -3,17 +3,17 @@
 import assert from 'node:assert/strict';
 import { toHex } from '../../core/src/bytes.js';
 import { type GrantCause, GRANTED } from '../src/points/tables.js';
-import type { TestChain } from './harness.js';
+import type { AuditedChain } from './harness.js';
 import type { ReadLine } from './trade.js';
 
 const CAUSES: readonly GrantCause[] = ['registration', 'cleanKwh', 'verification', 'block'];
 
 /** Follows the grants of a chain through its receipts. */
 export class GrantAudit {
-  private readonly chain: TestChain;
+  private readonly chain: AuditedChain;
   private readonly sums = new Map(CAUSES.map((cause) => [cause, { paid: 0n, unpaid: 0n }]));
 
-  constructor(chain: TestChain) {
+  constructor(chain: AuditedChain) {
     this.chain = chain;
   }
 

@@ -33,7 +33,7 @@ import type { Built } from '../src/transition.js';
 import { bondOf } from '../src/tx/locks.js';
 import { findPeriodVersion } from '../src/versions/versions.js';
 import { readerOf } from '../src/world.js';
-import { TestChain } from './harness.js';
+import { type AuditedChain, TestChain } from './harness.js';
 import { linesOf, type ReadLine } from './trade.js';
 
 /** Money that comes and goes without trading, or stays with its owner. */
@@ -45,7 +45,7 @@ interface Step {
 }
 
 export class TotalsAudit {
-  private readonly chain: TestChain;
+  private readonly chain: AuditedChain;
   private readonly moved = new Map<string, bigint>();
   /** Newest line by account and market. */
   private readonly lines = new Map<string, Map<string, ReadLine['fields']>>();
@@ -55,7 +55,7 @@ export class TotalsAudit {
 
   private hasOwed = false;
 
-  constructor(chain: TestChain) {
+  constructor(chain: AuditedChain) {
     this.chain = chain;
   }
 

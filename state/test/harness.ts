@@ -114,6 +114,9 @@ export function readOnce(json: object): Genesis {
   return genesis;
 }
 
+/** What an audit reads of a chain. */
+export type AuditedChain = Pick<TestChain, 'at' | 'world'>;
+
 export class TestChain {
   at: StateAt;
   /** The leaves of the state as a store would hold them. */

@@ -2,6 +2,7 @@
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from '../../../core/src/beaconBytes.js';
 import { UPGRADE_NOTICE_BLOCKS } from '../../../core/src/limits.js';
 import { CHAIN_MECHANISMS, hasParam, PARAM_NAMES } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { firstFreeMs, mayChange } from '../../src/changes/markets.js';
 import { CHANGES, PLANNED } from '../../src/changes/tables.js';
@@ -30,7 +31,7 @@ const drawOptionalBeaconKey = (scene: Scene) =>
 function drawNewMarket(scene: Scene): Body<'terms'> {
   const { random, memory } = scene;
   const style = { ...memory.setup.style, version: scene.chain.version };
-  const drawn = drawMarket(style, random.pick(CHAIN_MECHANISMS), `new-${memory.serial++}`);
+  const drawn = drawMarket(style, random.pick(CHAIN_MECHANISMS.filter((one) => supports(style.version, one))), `new-${memory.serial++}`);
   const { config } = drawn;
   memory.markets.set(config.id, drawn);
   return {

@@ -2,6 +2,7 @@
 // what they draw is distorted, so that extreme values and wrong senders meet every rule.
 import { type ChainMs, MAX_AMOUNT } from '../../../core/src/amount.js';
 import { u64be } from '../../../core/src/bytes.js';
+import { supports } from '../../../core/src/rules.js';
 import {
   buildTx,
   decodeTx,
@@ -98,7 +99,9 @@ export function drawCandidates(scene: Scene, mix: Mix, isFinishing: boolean): re
   const { random, chain, timeMs, memory } = scene;
   const kinds = TX_KINDS.filter(
     (kind) =>
-      (!isFinishing || GENERATORS[kind].finishes) && random.chance(mix.rates.get(kind) ?? 0),
+      (!isFinishing || GENERATORS[kind].finishes) && random.chance(mix.rates.get(kind) ?? 0) &&
+// A kind that the version lacks is sent now and then, and has to be refused.
+ (supports(chain.version, kind) || random.chance(0.05)),
   );
   return random.shuffle(kinds).flatMap((kind) => {
     const drafts: readonly Draft<TxKind>[] = GENERATORS[kind].draw(scene);

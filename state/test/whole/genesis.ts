@@ -90,7 +90,7 @@ function drawHome(setup: Omit<Setup, 'genesis'>, index: number, isLarge: boolean
 
 function drawConsensus({ random, variety, version }: MarketStyle): object {
   const choices = {
-    maxBoundarySteps: [1, 4, 1024],
+    maxBoundarySteps: [1, 3, 8, 1024],
     maxBoundaryWork: [1000, 1_000_000],
     maxBlockBytes: [100_000, 4_000_000],
     readmitAfterPeriods: [1, 100_000],

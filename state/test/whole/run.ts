@@ -22,6 +22,7 @@ import { BillingCheck } from './checkBilling.js';
 import { BoundsCheck } from './checkBounds.js';
 import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
+import { PaymentCheck } from './checkPayments.js';
 import { Coverage } from './coverage.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
 import { type BlockInput, ensure, Violation } from './history.js';
@@ -53,11 +54,14 @@ export class Run {
       new MoneyCheck(world),
       this.#billing,
       this.#grants,
-      this.coverage,
-    ];
+      new PaymentCheck(this), this.coverage, ];
   }
 
-  #store(writes: readonly LeafWrite[]): void {
+  world(): World {
+ return new World(this.at.base);
+}
+
+#store(writes: readonly LeafWrite[]): void {
     for (const { kind, key, value } of writes) {
       const name = `${kind}/${keyText(key)}`;
       if (value === undefined) this.#leaves.delete(name);

@@ -107,12 +107,12 @@ function drawBlocks(
       proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
     if (random.chance(bug === undefined ? bugRate : 0.06))
       bug = bug === undefined ? drawBug(random) : undefined;
-    const isSkipped = isBehind && random.chance(0.8);
+    
     run.execute({
       timeMs,
       round: random.chance(0.03) ? random.between(1, 7) : 0,
       proposer: person(proposer).key,
-      candidates: isSkipped ? [] : drawCandidates(scene, mix, count > length - FINISHING_BLOCKS),
+      candidates: isBehind && random.chance(0.97) ? [] : drawCandidates(scene, mix, count > length - FINISHING_BLOCKS),
       upgradeTo: findUpgrade(run, memory),
       restarts: random.chance(0.004),
       isRechecked: random.chance(0.04),
@@ -120,6 +120,9 @@ function drawBlocks(
     });
   }
 }
+
+/** The message of an exception without its ids and amounts, which change while a history shrinks. */
+const describeKind = (error: unknown): string => String(error).replace(/\n.*/s, '').replace(/[0-9a-f]{8,}|\d+/g, '#');
 
 function runChecked(genesis: object, play: (run: Run) => void): Outcome {
   const run = new Run(genesis);
@@ -129,7 +132,7 @@ function runChecked(genesis: object, play: (run: Run) => void): Outcome {
     drain(run);
     run.checkEnd();
   } catch (error) {
-    failure = { check: error instanceof Violation ? error.check : String(error), error };
+    failure = { check: error instanceof Violation ? error.check : describeKind(error), error };
   }
   return { history: { genesis, blocks: run.blocks }, coverage: run.coverage, failure };
 }

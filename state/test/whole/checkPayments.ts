@@ -1,0 +1,52 @@
+// Billed energy is paid for. In each period under version 6, the grid is paid for as much energy as
+// all homes together drew beyond what they fed in. The existing audits add that running totals and
+// grant records agree with the money that moved.
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { keyText } from '../../../core/src/bytes.js';
+import type { NamedLine } from '../../../core/src/line.js';
+import { marketOf } from '../../src/chain.js';
+import { findPeriodVersion } from '../../src/versions/versions.js';
+import type { AuditedChain } from '../harness.js';
+import { GrantAudit } from '../auditGrants.js';
+import { TotalsAudit } from '../auditTotals.js';
+import { EXACT_FROM_VERSION } from './checkBilling.js';
+import { ensure } from './history.js';
+import type { Check, Observed } from './observed.js';
+
+export class PaymentCheck implements Check {
+  /** By market and period, then by home: the newest settlement. */
+  readonly #periods = new Map<string, Map<string, NamedLine['fields']>>();
+  readonly #audits: readonly (GrantAudit | TotalsAudit)[];
+
+  constructor(chain: AuditedChain) {
+    this.#audits = [new GrantAudit(chain), new TotalsAudit(chain)];
+  }
+
+  checkBlock({ receipts }: Observed): void {
+    const lines = receipts.flatMap((receipt) => receipt.lines);
+    if (lines.length === 0) return;
+    for (const audit of this.#audits) audit.check(lines);
+    for (const { kind, account, fields } of lines) {
+      if (kind !== 'settlement') continue;
+      const name = `${fields.market}/${fields.period}`;
+      this.#periods.set(name, (this.#periods.get(name) ?? new Map()).set(keyText(account), fields));
+    }
+  }
+
+  checkEnd({ chain }: Observed): void {
+    for (const [name, settlements] of this.#periods) {
+      const [id = '', index = ''] = name.split('/');
+      const period = BigInt(index) as PeriodIndex;
+      const market = marketOf(chain, id, period);
+      if (market === undefined || findPeriodVersion(chain, market, period) < EXACT_FROM_VERSION) continue;
+      const sum = (field: string): bigint =>
+        [...settlements.values()].reduce((total, fields) => total + (fields[field] as bigint), 0n);
+      const { retail, feedIn } = market.params;
+      // Money says nothing about energy that is free.
+      if (feedIn === 0n) continue;
+      const paidWh = sum('gridCharge') / retail - sum('gridCredit') / feedIn;
+      const netWh = sum('importWh') - sum('exportWh');
+      ensure(paidWh === netWh, 'payment', () => `in ${name} the grid supplied ${netWh} Wh and billed ${paidWh} Wh`);
+    }
+  }
+}
