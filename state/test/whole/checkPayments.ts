@@ -38,15 +38,21 @@ export class PaymentCheck implements Check {
       const [id = '', index = ''] = name.split('/');
       const period = BigInt(index) as PeriodIndex;
       const market = marketOf(chain, id, period);
-      if (market === undefined || findPeriodVersion(chain, market, period) < EXACT_FROM_VERSION) continue;
+      if (market === undefined || findPeriodVersion(chain, market, period) < EXACT_FROM_VERSION)
+        continue;
       const sum = (field: string): bigint =>
         [...settlements.values()].reduce((total, fields) => total + (fields[field] as bigint), 0n);
       const { retail, feedIn } = market.params;
-      // Money says nothing about energy that is free.
-      if (feedIn === 0n) continue;
+      // Money says nothing about energy that is free. And with payment by contract, a buyer pays
+      // for energy that it does not use, which the grid then gets for nothing (market-call 15).
+      if (feedIn === 0n || market.params.payment === 'contract') continue;
       const paidWh = sum('gridCharge') / retail - sum('gridCredit') / feedIn;
       const netWh = sum('importWh') - sum('exportWh');
-      ensure(paidWh === netWh, 'payment', () => `in ${name} the grid supplied ${netWh} Wh and billed ${paidWh} Wh`);
+      ensure(
+        paidWh === netWh,
+        'payment',
+        () => `in ${name} the grid supplied ${netWh} Wh and billed ${paidWh} Wh`,
+      );
     }
   }
 }

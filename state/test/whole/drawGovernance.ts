@@ -31,7 +31,11 @@ const drawOptionalBeaconKey = (scene: Scene) =>
 function drawNewMarket(scene: Scene): Body<'terms'> {
   const { random, memory } = scene;
   const style = { ...memory.setup.style, version: scene.chain.version };
-  const drawn = drawMarket(style, random.pick(CHAIN_MECHANISMS.filter((one) => supports(style.version, one))), `new-${memory.serial++}`);
+  const drawn = drawMarket(
+    style,
+    random.pick(CHAIN_MECHANISMS.filter((one) => supports(style.version, one))),
+    `new-${memory.serial++}`,
+  );
   const { config } = drawn;
   memory.markets.set(config.id, drawn);
   return {

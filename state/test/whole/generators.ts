@@ -99,9 +99,10 @@ export function drawCandidates(scene: Scene, mix: Mix, isFinishing: boolean): re
   const { random, chain, timeMs, memory } = scene;
   const kinds = TX_KINDS.filter(
     (kind) =>
-      (!isFinishing || GENERATORS[kind].finishes) && random.chance(mix.rates.get(kind) ?? 0) &&
-// A kind that the version lacks is sent now and then, and has to be refused.
- (supports(chain.version, kind) || random.chance(0.05)),
+      (!isFinishing || GENERATORS[kind].finishes) &&
+      random.chance(mix.rates.get(kind) ?? 0) &&
+      // A kind that the version lacks is sent now and then, and has to be refused.
+      (supports(chain.version, kind) || random.chance(0.05)),
   );
   return random.shuffle(kinds).flatMap((kind) => {
     const drafts: readonly Draft<TxKind>[] = GENERATORS[kind].draw(scene);

@@ -54,14 +54,16 @@ export class Run {
       new MoneyCheck(world),
       this.#billing,
       this.#grants,
-      new PaymentCheck(this), this.coverage, ];
+      new PaymentCheck(this),
+      this.coverage,
+    ];
   }
 
   world(): World {
- return new World(this.at.base);
-}
+    return new World(this.at.base);
+  }
 
-#store(writes: readonly LeafWrite[]): void {
+  #store(writes: readonly LeafWrite[]): void {
     for (const { kind, key, value } of writes) {
       const name = `${kind}/${keyText(key)}`;
       if (value === undefined) this.#leaves.delete(name);

@@ -107,12 +107,15 @@ function drawBlocks(
       proposer = random.pick(['c1', 'c1', 'c2', 'v0']);
     if (random.chance(bug === undefined ? bugRate : 0.06))
       bug = bug === undefined ? drawBug(random) : undefined;
-    
+
     run.execute({
       timeMs,
       round: random.chance(0.03) ? random.between(1, 7) : 0,
       proposer: person(proposer).key,
-      candidates: isBehind && random.chance(0.97) ? [] : drawCandidates(scene, mix, count > length - FINISHING_BLOCKS),
+      candidates:
+        isBehind && random.chance(0.97)
+          ? []
+          : drawCandidates(scene, mix, count > length - FINISHING_BLOCKS),
       upgradeTo: findUpgrade(run, memory),
       restarts: random.chance(0.004),
       isRechecked: random.chance(0.04),
@@ -122,7 +125,10 @@ function drawBlocks(
 }
 
 /** The message of an exception without its ids and amounts, which change while a history shrinks. */
-const describeKind = (error: unknown): string => String(error).replace(/\n.*/s, '').replace(/[0-9a-f]{8,}|\d+/g, '#');
+const describeKind = (error: unknown): string =>
+  String(error)
+    .replace(/\n.*/s, '')
+    .replace(/[0-9a-f]{8,}|\d+/g, '#');
 
 function runChecked(genesis: object, play: (run: Run) => void): Outcome {
   const run = new Run(genesis);
