@@ -8,6 +8,7 @@ import { MUTANTS, type Mutant } from '../mutants.js';
 import { runSeeds } from '../seeds.js';
 import { CODE_BUGS, type CodeBug } from './code.js';
 import { environmentOf } from './plant.js';
+import { STATE_FAULTS, type StateFault } from './stateFaults.js';
 
 const { values } = parseArgs({
   options: { only: { type: 'string' }, seeds: { type: 'string', default: '200' } },
@@ -58,6 +59,23 @@ function findByTests(bug: CodeBug): string | undefined {
   return undefined;
 }
 
+/** The first seed of the state machine's randomised test that fails with the fault alone. */
+function findByStateTest(fault: StateFault): string | undefined {
+  const runSeedsWith = (env: NodeJS.ProcessEnv, flags: readonly string[]) =>
+    spawnSync(process.execPath, [join(DIST, 'state/test/whole/main.js'), ...flags], {
+      env,
+      encoding: 'utf8',
+    });
+  const { stdout } = runSeedsWith(environmentOf(fault), ['--seeds', values.seeds, '--first']);
+  const [, seed, message] = /^FAILED seed (\d+): (.*)$/m.exec(stdout) ?? [];
+  if (
+    seed === undefined ||
+    runSeedsWith(process.env, ['--from', seed, '--seeds', '1']).status !== 0
+  )
+    return undefined;
+  return `the test of the whole state machine, seed ${seed}: ${message}`;
+}
+
 interface Planted {
   readonly name: string;
   readonly room: string;
@@ -68,6 +86,7 @@ interface Planted {
 const all: readonly Planted[] = [
   ...MUTANTS.map((m) => ({ ...m, room: 'consensus', find: () => findBySeeds(m) })),
   ...CODE_BUGS.map((bug) => ({ ...bug, find: () => findByTests(bug) })),
+  ...STATE_FAULTS.map((one) => ({ ...one, room: 'state', find: () => findByStateTest(one) })),
 ];
 const chosen = all.filter(
   ({ name, room }) => values.only === undefined || [name, room].includes(values.only),
