@@ -162,7 +162,8 @@ function asDue(cursor: CursorRecord): Due | undefined {
 /** Steps that a period with a record still has before it. */
 function stepsOf(market: MarketConfig, key: PeriodKey, p: PeriodRecord): readonly Due[] {
   const due = (step: StepName, timeMs: bigint, biddingRound = 1): Due => ({
-    ...key,
+    market: key.market,
+    period: key.period,
     step,
     biddingRound,
     timeMs: timeMs as ChainMs,
@@ -207,16 +208,10 @@ function nextMark(
   for (let period = largest(largest(oldest, afterCursor), 0n); period <= newest; period++) {
     const key = { market: market.id, period: period as PeriodIndex };
     const timeMs = periodTimes(market, key.period).markReading as ChainMs;
-    const due: Due = { ...key, step: 'markReading', biddingRound: 1, timeMs, part: 0 };
+    const due: Due = { step: 'markReading', biddingRound: 1, timeMs, part: 0, ...key };
+    if (!span.isAhead(due) || world.get(PERIODS, key) !== undefined) continue;
     // Homes may have enrolled in a market that is still to open.
-    const isOpen = marketOf(chain, market.id, key.period) !== undefined;
-    if (
-      isOpen &&
-      span.isAhead(due) &&
-      world.get(PERIODS, key) === undefined &&
-      !isParked(world, key)
-    )
-      return due;
+    if (marketOf(chain, market.id, key.period) !== undefined && !isParked(world, key)) return due;
   }
   return undefined;
 }

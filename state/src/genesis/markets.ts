@@ -113,10 +113,12 @@ function readParams(source: Source): MarketParams {
 
 /** Fields of an object among the parameters ("wheeling"), with every name that it may have. */
 function partOf(given: Fields, top: string, parts: Map<string, Fields>): Fields {
+  const read = parts.get(top);
+  if (read !== undefined) return read;
   const known = PARAM_NAMES.map((name) => MARKET_PARAMS[name].file)
-    .filter((file) => topOf(file) === top)
+    .filter((file) => file.startsWith(`${top}.`))
     .map((file) => file.split('.')[1] as string);
-  const part = parts.get(top) ?? given.object_(top, known);
+  const part = given.object_(top, known);
   parts.set(top, part);
   return part;
 }
