@@ -7,6 +7,7 @@ import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { MAX_BILL_PERIODS } from '../../core/src/limits.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import { type Amounts, amountsBy, TOTAL_FIELDS, TOTAL_NAMES } from '../../core/src/totals.js';
+import { splitTraded } from '../../core/src/traded.js';
 import { firstPeriodFrom } from '../../state/src/boundary/timing.js';
 import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../state/src/schema.js';
 import { billOf } from '../../state/src/totals/totals.js';
@@ -83,8 +84,7 @@ function withPeriod(sum: Bill, read: ReadLeaf, { market, period, account: of }: 
   const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
   const more: Amounts = {
     ...billOf(market, line, position),
-    soldWh: line.side === 'sell' ? line.tradedWh : 0n,
-    boughtWh: line.side === 'buy' ? line.tradedWh : 0n,
+    ...splitTraded(line),
     forfeited: isForfeited ? bondOf(owner, market, position.side) : 0n,
   };
   const until = (period + 1n) * market.periodMs;

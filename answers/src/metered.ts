@@ -2,11 +2,13 @@
 // settled period, and the limits of the account that is asked for.
 import { z } from 'zod';
 import type { PeriodIndex } from '../../core/src/amount.js';
+import { applyNetting } from '../../core/src/gridOnly.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
 import type { MarketConfig } from '../../core/src/markets.js';
+import { splitTraded } from '../../core/src/traded.js';
 import { limitsAt } from '../../state/src/markets/metered/limits.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';
-import { periodGroup, type PeriodKey, SETTLEMENTS } from '../../state/src/schema.js';
+import { periodGroup, SETTLEMENTS } from '../../state/src/schema.js';
 import type { ReadLeaf, World } from '../../state/src/world.js';
 import { accountText, flag, integer } from './forms.js';
 import type { Sight } from './sight.js';
@@ -50,7 +52,7 @@ export function meteredView(asked: Asked): Metered {
     account && !isForgotten(asked) ? limitsAt(read, market, { account, period }) : undefined;
   return {
     price: market.params.price,
-    community: asked.isSettled ? communityOf(world, { market: market.id, period }) : null,
+    community: asked.isSettled ? communityOf(world, market, period) : null,
     ...(account &&
       terms && {
         limits: {
@@ -70,14 +72,18 @@ function isForgotten({ read, market, period, account, isSettled }: Asked): boole
 }
 
 /** Sums of a settled period. */
-export function communityOf(world: World, key: PeriodKey): NonNullable<Metered['community']> {
+export function communityOf(
+  world: World,
+  market: MarketConfig,
+  period: PeriodIndex,
+): NonNullable<Metered['community']> {
   const sums = { surplusWh: 0n, needWh: 0n, sharedWh: 0n };
-  const lines = world.entries(SETTLEMENTS, periodGroup(key));
+  const lines = world.entries(SETTLEMENTS, periodGroup({ market: market.id, period }));
   for (const { value } of lines) {
-    const net = value.exportWh - value.importWh;
-    if (net > 0n) sums.surplusWh += net;
-    else sums.needWh -= net;
-    if (value.side === 'sell') sums.sharedWh += value.tradedWh;
+    const { importWh, exportWh } = applyNetting(value, market.params.netting);
+    sums.surplusWh += exportWh;
+    sums.needWh += importWh;
+    sums.sharedWh += splitTraded(value).soldWh;
   }
   return sums;
 }

@@ -43,7 +43,7 @@ const GONE: ReadonlySet<string> = new Set(['PROPOSED', 'CANCELLED', 'REFUNDED'])
 
 function pricedOf(world: World, market: MarketConfig, key: PeriodKey): Priced {
   if (market.mechanism === 'metered') {
-    const { sharedWh } = communityOf(world, key);
+    const { sharedWh } = communityOf(world, market, key.period);
     const price = sharedWh > 0n ? market.params.price : undefined;
     return { price, energyWh: sharedWh, trades: 1 };
   }

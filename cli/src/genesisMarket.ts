@@ -48,7 +48,7 @@ export const withMarket = (command: Command): Command =>
     .option('--offset <name=ms>', 'end of a phase, chain ms; can be repeated', setting('--offset'));
 
 /** The market as the file has it. Throws USAGE. */
-export function marketJson(id: string, o: MarketOptions): object {
+export function marketJson(id: string, o: MarketOptions): { readonly params: object } {
   const mechanism = known('--mechanism', o.mechanism ?? 'call', CHAIN_MECHANISMS) as Mechanism;
   const offsets = OFFSETS[mechanism].map(({ name }) => name);
   const params: Record<string, unknown> = { feedIn: o.feedIn, retail: o.retail };
@@ -61,7 +61,7 @@ export function marketJson(id: string, o: MarketOptions): object {
     known('--offset', name, offsets),
     integerIn(`--offset ${name}`, value),
   ]);
-  return {
+  const json = {
     id,
     mechanism,
     ...(o.periodMs !== undefined && { periodMs: integerIn('--period-ms', o.periodMs) }),
@@ -69,10 +69,25 @@ export function marketJson(id: string, o: MarketOptions): object {
     params,
     ...(modules.length > 0 && { modules: Object.fromEntries(modules) as object }),
   };
+  return json;
+}
+
+/** Parameters that a new market gets where they differ from those of a file that omits them. */
+export const listNewMarketParams = (mechanism: string | undefined, version: number): object =>
+  mechanism === 'metered' && version >= MARKET_PARAMS.netting.broughtBy ? { netting: false } : {};
+
+/** Creates the JSON of a new market for a rules version. Throws USAGE and NOT_SUPPORTED. */
+export function createMarketJson(id: string, options: MarketOptions, version: number): object {
+  refuseIgnoredPrice(options, version);
+  const json = marketJson(id, options);
+  return {
+    ...json,
+    params: { ...listNewMarketParams(options.mechanism, version), ...json.params },
+  };
 }
 
 /** Throws NOT_SUPPORTED if that version of the rules would ignore `price` because of `tariffs`. */
-export function refuseIgnoredPrice({ param = [] }: MarketOptions, version: number): void {
+function refuseIgnoredPrice({ param = [] }: MarketOptions, version: number): void {
   const { broughtBy } = MARKET_PARAMS.fixedPrice;
   const isGiven = (wanted: string): boolean => param.some(([name]) => name === wanted);
   if (version >= broughtBy || !isGiven('price') || !isGiven('tariffs')) return;

@@ -5,7 +5,7 @@ import type { InternalPriceReport } from '../../market/src/internalPrice/file.js
 import type { NeighbourhoodReport } from '../../market/src/neighbourhood/file.js';
 import type { OneReport } from '../../market/src/file/settle.js';
 import type { PaperAccount } from '../../market/src/file/settlePrint.js';
-import type { MeteredReport } from '../../market/src/metered/file.js';
+import type { MeteredReport, MeteredRow } from '../../market/src/metered/file.js';
 import { type Column, printLine, printTable } from './print.js';
 
 /** A column that shows the field of its name. */
@@ -160,12 +160,21 @@ export function printComparison(report: CompareReport): void {
   );
 }
 
+/** Columns that a metered file has with `netting` off. */
+const DIRECTIONS = ['sold', 'bought'] as const;
+
 /** A metered period: what was shared, and each home beside the grid alone. */
 function printMetered({ price, shared, accounts, summary }: MeteredReport): void {
+  const directions = accounts.some(({ sold }) => sold !== undefined) ? DIRECTIONS : [];
   printTable('Homes (kWh, given positive; money, income positive)', accounts, [
     field('id'),
     field('import', true),
     field('export', true),
+    ...directions.map((name) => ({
+      title: name,
+      of: (row: MeteredRow) => row[name] ?? '',
+      right: true,
+    })),
     field('matched', true),
     field('grid', true),
     field('net', true),

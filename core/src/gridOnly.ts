@@ -1,6 +1,7 @@
 // "With the grid alone": what the energy that a meter counted in one delivery period would have
 // come to without trade between neighbours. Totals, statements, homes, the page and the reports all
 // compare against this one calculation (settlement 9).
+import { least } from './amount.js';
 
 /** The market parameters of one delivery period that the comparison depends on. */
 export interface GridTerms {
@@ -8,12 +9,38 @@ export interface GridTerms {
   readonly retail: bigint;
   /** Price per kWh that the grid pays. */
   readonly feedIn: bigint;
+  /** The grid bills only the difference of import and export. Absent: each direction in full. */
+  readonly isNetted?: boolean;
 }
+
+interface Market {
+  readonly mechanism: string;
+  readonly params: { readonly retail: bigint; readonly feedIn: bigint; readonly netting: boolean };
+}
+
+/** Whether a market nets import against export. Only `metered` has the parameter. */
+export const hasNetting = (market: {
+  readonly mechanism: string;
+  readonly params: { readonly netting?: unknown };
+}): boolean => market.mechanism === 'metered' && market.params.netting !== false;
+
+/** Extracts the grid's terms from a market that has the parameters of one delivery period. */
+export const extractGridTerms = (market: Market): GridTerms => ({
+  retail: market.params.retail,
+  feedIn: market.params.feedIn,
+  isNetted: hasNetting(market),
+});
 
 /** What a meter counted in one delivery period. */
 export interface PeriodEnergy {
   readonly importWh: bigint;
   readonly exportWh: bigint;
+}
+
+/** Returns the energy that is shared and billed: with netting, the difference alone. */
+export function applyNetting(energy: PeriodEnergy, isNetted: boolean): PeriodEnergy {
+  const offsetWh = isNetted ? least(energy.importWh, energy.exportWh) : 0n;
+  return { importWh: energy.importWh - offsetWh, exportWh: energy.exportWh - offsetWh };
 }
 
 /** Amounts in base units of money. */
@@ -31,8 +58,9 @@ export interface GridOnly {
  * longer span is the sum of its periods: prices differ between periods.
  */
 export function computeGridOnly(terms: GridTerms, energy: PeriodEnergy): GridOnly {
-  const charge = energy.importWh * terms.retail;
-  const credit = energy.exportWh * terms.feedIn;
+  const { importWh, exportWh } = applyNetting(energy, terms.isNetted === true);
+  const charge = importWh * terms.retail;
+  const credit = exportWh * terms.feedIn;
   return { charge, credit, income: credit - charge };
 }
 

@@ -309,6 +309,8 @@ export const MARKET_PARAMS = {
   ...assignVersion(6, {
     // With `tariffs`: `price` applies in every band, in place of the middle of each.
     fixedPrice: param('flag', 'fixedPrice', false, { of: ['metered'] }),
+    // A home's import and export of one period offset each other (market-metered 4).
+    netting: param('flag', 'netting', true, { of: ['metered'] }),
   }),
 } as const satisfies Record<string, Param>;
 
@@ -428,6 +430,7 @@ const METERED_NAMES: ReadonlySet<ParamName> = new Set([
   'grantBlock',
   'price',
   'fixedPrice',
+  'netting',
   'tariffs',
   'utcOffset',
   'summerTime',

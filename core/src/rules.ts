@@ -78,6 +78,8 @@ const FEATURES = {
   6: {
     kinds: ['withdrawProposal', 'retry', 'unwind'],
     rules: [
+      // Running totals compare a netted period with a grid that nets too (settlement 9.3).
+      'netsGridOnly',
       // Contracts that overload a line after a cancellation are cancelled too.
       'rechecksLines',
       // A meter's enrolments are kept as time spans, so each Wh is billed once (settlement 1.5).

@@ -8,12 +8,17 @@ import { findGridTerms } from '../src/views/trade/gridTerms.js';
 
 test('a trace never explains a forgotten period by prices that have varied', () => {
   const params = { retail: '320', feedIn: '70', tariffs: [] };
-  const then = { params: { retail: '300', feedIn: '80' } };
-  assert.deepEqual(findGridTerms({ params, since: '9' }, then), { retail: 300n, feedIn: 80n });
-  assert.deepEqual(findGridTerms({ params }, undefined), { retail: 320n, feedIn: 70n });
-  assert.equal(findGridTerms({ params, since: '9' }, undefined), undefined);
+  const today = { mechanism: 'metered', params };
+  const then = { mechanism: 'metered', params: { retail: '300', feedIn: '80', netting: false } };
+  assert.deepEqual(findGridTerms({ ...today, since: '9' }, then), {
+    retail: 300n,
+    feedIn: 80n,
+    isNetted: false,
+  });
+  assert.deepEqual(findGridTerms(today, undefined), { retail: 320n, feedIn: 70n, isNetted: true });
+  assert.equal(findGridTerms({ ...today, since: '9' }, undefined), undefined);
   const tariffs = [['101', '0', '340', '80']];
-  assert.equal(findGridTerms({ params: { ...params, tariffs } }, undefined), undefined);
+  assert.equal(findGridTerms({ ...today, params: { ...params, tariffs } }, undefined), undefined);
 });
 
 test('the neighbours have the share of the flow that they had in the last settled period', () => {

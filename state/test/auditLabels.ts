@@ -15,6 +15,7 @@ import {
   QUEUES,
   type Range,
 } from '../src/certificates/tables.js';
+import { SHARES } from '../src/markets/metered/tables.js';
 import { CONTRACTS } from '../src/markets/reputation/tables.js';
 import {
   ACCOUNTS,
@@ -205,6 +206,12 @@ export class LabelAudit {
 
   private followTrades(market: string): void {
     const world = this.chain.world();
+    for (const { key } of world.entries(CLOSED, market))
+      for (const { key: at, value } of world.entries(SHARES, periodGroup(key))) {
+        const { seller, buyer, energyWh: wh } = value;
+        if (toHex(seller) !== toHex(buyer))
+          this.note(`${market}/${at.period}/${at.index}`, seller, { buyer, wh });
+      }
     for (const { key } of world.entries(CLOSED, market))
       for (const { key: at, value } of world.entries(TRADES, periodGroup(key))) {
         const wh = world.get(DELIVERIES, at)?.deliveredWh ?? 0n;

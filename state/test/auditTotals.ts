@@ -5,6 +5,7 @@ import type { PeriodIndex } from '../../core/src/amount.js';
 import { supports } from '../../core/src/rules.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
+import { computeGridOnly, hasNetting } from '../../core/src/gridOnly.js';
 import type { AccountId } from '../../core/src/ids.js';
 import {
   between,
@@ -120,7 +121,11 @@ export class TotalsAudit {
     const isLost = owner !== undefined && position?.outcome === 'NOT_REVEALED';
     const lost = isLost ? bondOf(owner, market, position.side) : 0n;
     assert.equal(netOf(came) + came.forfeited - lost, billed.money);
-    assert.equal(gridOnlyOf(came), billed.gridOnly);
+    // Totals before version 6 do not net what the grid alone would have billed.
+    const isGross =
+      hasNetting(market) && !supports(findPeriodVersion(chain, market, period), 'netsGridOnly');
+    const gross = computeGridOnly({ ...market.params, isNetted: false }, line).income;
+    assert.equal(gridOnlyOf(came), isGross ? gross : billed.gridOnly);
   }
 
   /** What a period came to that opened under rules without totals is in none. */

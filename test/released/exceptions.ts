@@ -12,10 +12,21 @@ export interface Broken {
 export const BROKEN: readonly Broken[] = [];
 
 const halfTicks = 'it refused contracts at the mean of two quotes, which may be half a tick';
+const nettedGridOnly =
+  'it netted the bill but not the comparison, and so showed too large a saving';
 
 /** What commands printed about the examples of a release, and was wrong. */
-export const CORRECTED: readonly Broken[] = ['table1-printed', 'table1'].map((file) => ({
-  release: 'acc54ab',
-  name: `market compare DIR/call/${file}.json .mechanisms.2.code`,
-  reason: halfTicks,
-}));
+export const CORRECTED: readonly Broken[] = [
+  ...['table1-printed', 'table1'].map((file) => ({
+    release: 'acc54ab',
+    name: `market compare DIR/call/${file}.json .mechanisms.2.code`,
+    reason: halfTicks,
+  })),
+  ...['3a3c839', '0b7e97b', 'fbb737e'].flatMap((release) =>
+    ['accounts.0', 'summary'].map((part) => ({
+      release,
+      name: `market settle DIR/guide/metered.json .${part}.gridOnly`,
+      reason: nettedGridOnly,
+    })),
+  ),
+];

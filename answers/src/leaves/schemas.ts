@@ -208,6 +208,9 @@ export const settlementLine = z.object({
   side: side.describe('null: no order').nullable(),
   declaredWh: integer('what was ordered'),
   tradedWh: integer('what was traded'),
+  otherSideWh: integer(
+    'traded on the other side too; only in `metered` with `netting` off',
+  ).optional(),
   importWh: integer('what the meter counted'),
   exportWh: integer('what the meter counted'),
   quality: text('metered, substitute or corrected'),

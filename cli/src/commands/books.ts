@@ -11,6 +11,7 @@ import { energyIn, moneyIn, moneyPointed } from '../arguments.js';
 import { booksCsv, booksJson, type BooksJson } from '../books/export.js';
 import { BILL_ITEMS, type BillItem, type Compared, compareBill } from '../books/gridBill.js';
 import { writeInvoices } from '../books/invoices.js';
+import { explainNetting, listNettedMarkets } from '../books/netting.js';
 import {
   type BooksOptions,
   openBooks,
@@ -124,7 +125,7 @@ function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJ
 
 async function compareWithGrid(options: GridOptions): Promise<void> {
   const ppm = toleranceIn(options.tolerance);
-  const { books, parameters } = await openBooks(options);
+  const { client, books, parameters } = await openBooks(options);
   const scale = scaleOf(parameters);
   const bill: Partial<Record<BillItem, bigint>> = {};
   for (const item of Object.keys(BILL_ITEMS) as BillItem[]) {
@@ -158,7 +159,10 @@ async function compareWithGrid(options: GridOptions): Promise<void> {
     ? 'busbar meter compare finds the meters'
     : 'compare the energy too (--import, --export); if it agrees, the prices do not';
   const what = wrong.map(({ title }) => title).join(', ');
-  throw new ReportedFailure('CHECK_FAILED', `the bill differs in ${what}: ${next}`);
+  const isFeesOnly = wrong.every((item) => item === BILL_ITEMS.fees);
+  const netted = isFeesOnly ? [] : await listNettedMarkets(client, books, parameters);
+  const advice = netted.length === 0 ? next : `${explainNetting(netted)}. Otherwise ${next}`;
+  throw new ReportedFailure('CHECK_FAILED', `the bill differs in ${what}: ${advice}`);
 }
 
 function textsOf({ item, chain, bill, differs }: Compared, moneyDecimals: number) {

@@ -12,8 +12,7 @@ import { type GenesisJson, publicKeyHex, readGenesisJson, say, withFile } from '
 import {
   consensusJson,
   integerIn,
-  marketJson,
-  refuseIgnoredPrice,
+  createMarketJson,
   type MarketOptions,
   setting,
   type Settings,
@@ -152,9 +151,8 @@ function create(file: string, o: NewOptions): void {
     peers: [],
     accounts: [],
     pools: { reward: o.reward, grants: o.grants },
-    markets: [marketJson(o.market, o)],
+    markets: [createMarketJson(o.market, o, NEWEST_VERSION)],
   };
-  refuseIgnoredPrice(o, Number(json.format));
   addPeer(json, centre, o.centreAddress);
   if (standby !== undefined) addPeer(json, standby, o.standbyAddress);
   writeSound(file, json, true);

@@ -13,12 +13,7 @@ import {
   say,
   withFile,
 } from '../genesisFile.js';
-import {
-  type MarketOptions,
-  marketJson,
-  refuseIgnoredPrice,
-  withMarket,
-} from '../genesisMarket.js';
+import { type MarketOptions, createMarketJson, withMarket } from '../genesisMarket.js';
 import { readKeyInfo } from '../keyInfo.js';
 import type { JsonOption } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
@@ -84,8 +79,7 @@ export function registerParts(genesis: Command): void {
     .requiredOption('--id <id>', 'market id: a-z, 0-9, -')
     .action((file: string, o: MarketOptions & JsonOption & { readonly id: string }) =>
       change(file, o, (json) => {
-        refuseIgnoredPrice(o, Number(json.format));
-        add(json, 'markets', marketJson(o.id, o));
+        add(json, 'markets', createMarketJson(o.id, o, Number(json.format)));
       }),
     );
   withFile(genesis.command('add-line'))

@@ -14,7 +14,7 @@ import type { ResultOf } from '../../../answers/src/client.js';
 import { differencesOf } from '../../../state/src/changes/differences.js';
 import { timeText } from '../changeList.js';
 import { isDated } from '../data/stamp.js';
-import { marketJson, type MarketOptions, refuseIgnoredPrice, setting } from '../genesisMarket.js';
+import { createMarketJson, marketJson, type MarketOptions, setting } from '../genesisMarket.js';
 import { configOf } from '../marketConfig.js';
 import type { MarketView } from '../marketNow.js';
 import { choosePrice, MIDDLE } from '../neighbourPrice.js';
@@ -138,8 +138,8 @@ function opened(actor: Actor, id: string, options: ProposeOptions): MarketConfig
       'USAGE',
       `the chain has no market ${id}; a new one needs --feed-in and --retail`,
     );
-  refuseIgnoredPrice({ ...options, feedIn, retail }, Number(actor.parameters.version));
-  return readAs(actor, marketJson(id, { ...options, feedIn, retail }));
+  const version = Number(actor.parameters.version);
+  return readAs(actor, createMarketJson(id, { ...options, feedIn, retail }, version));
 }
 
 /** The market with the given parameters in place of its own. */

@@ -10,7 +10,8 @@ import type { NodePool } from './pool.js';
 export interface SettledLine {
   readonly account: string;
   readonly tradedWh: bigint;
-  readonly side: string | null;
+  readonly otherSideWh?: bigint;
+  readonly side: 'buy' | 'sell' | null;
   readonly importWh: bigint;
   readonly exportWh: bigint;
   readonly quality: string;
@@ -180,6 +181,7 @@ async function linesOf(
         side: line.side,
         quality: line.quality,
         tradedWh: BigInt(line.tradedWh),
+        otherSideWh: BigInt(line.otherSideWh ?? 0),
         importWh: BigInt(line.importWh),
         exportWh: BigInt(line.exportWh),
         gridCharge: BigInt(line.gridCharge),

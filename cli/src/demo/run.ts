@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
+import { hasNetting } from '../../../core/src/gridOnly.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
 import { MARKET_ID } from '../network/genesis.js';
 import { auctioneersOf } from './auctioneers.js';
@@ -194,6 +195,7 @@ async function finish(run: Run): Promise<Summary> {
     feedIn,
     payment: market.params.payment,
     mechanism: market.mechanism,
+    isNetted: hasNetting(market),
     startBalances: genesis.accounts.map(({ balance }) => balance),
     bonds: genesis.accounts.map(
       ({ pMaxImportW }) => mostWh(pMaxImportW, market.periodMs) * (retail - feedIn),

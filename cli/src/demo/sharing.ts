@@ -47,19 +47,19 @@ export function shareDay(profiles: Profiles, tariffs: Tariffs): SharedDay {
   };
 }
 
-/** The same in a metered market with the terms of homes that never set any (market-metered 1). */
+/** The same in a new metered market: no netting, and default limits (market-metered 1, 4). */
 export function shareMetered(
   profiles: Profiles,
   tariffs: Tariffs & { readonly price: bigint },
 ): { readonly bills: readonly bigint[]; readonly usedWh: bigint } {
   const { feedIn, retail, price } = tariffs;
   const terms = defaultTerms({ feedIn: feedIn as Price, retail: retail as Price });
-  const prices = { price: price as Price, wheeling: 0n as Price };
+  const prices = { price: price as Price, wheeling: 0n as Price, isNetted: false };
   return shareAll(profiles, tariffs, (members) => {
     const homes = members.map(({ importWh, exportWh }) => ({
-      ...{ netWh: exportWh - importWh, terms, green: false, available: MAX_AMOUNT as Money },
+      ...{ importWh, exportWh, terms, green: false, available: MAX_AMOUNT as Money },
     }));
-    return sharesOf(share(homes, prices).matchedWh);
+    return sharesOf(share(homes, prices).traded);
   });
 }
 

@@ -2,6 +2,7 @@
 // and what the chain did; and the checks that say whether the run was right. Pure.
 import { sumOf } from '../../../core/src/amount.js';
 import { sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
+import { splitTraded, type Traded, type TradedLine } from '../../../core/src/traded.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
@@ -121,6 +122,8 @@ export interface SummaryInput extends OfPlaces {
   /** How the energy of a trade is paid (settlement 4.1). */
   readonly payment: string;
   readonly mechanism: string;
+  /** The market nets import against export (market-metered 4). */
+  readonly isNetted?: boolean;
   /** What each home had at the start, base units of money. */
   readonly startBalances: readonly bigint[];
   /** Bond of a bid of either side, of each home. */
@@ -221,6 +224,9 @@ function openedOf(mechanism: string, news: PeriodNews | undefined): number {
   return (SEALED.has(mechanism) ? news?.revealed : news?.sealed) ?? 0;
 }
 
+const sumTraded = (lines: readonly TradedLine[], direction: keyof Traded): bigint =>
+  sumOf(lines.map((line) => splitTraded(line)[direction]));
+
 function homeLine(
   input: SummaryInput,
   index: number,
@@ -246,8 +252,6 @@ function homeLine(
       : -sumOf(lines.map((line) => line.energyMoney));
   const grid = sumOf(lines.map((line) => line.gridCharge - line.gridCredit));
   const isMetered = input.mechanism === 'metered';
-  const settledWh = (side: 'buy' | 'sell'): bigint =>
-    sumOf(lines.filter((line) => line.side === side).map((line) => line.tradedWh));
   const importWh = sumOf(profile?.importWh ?? []);
   const exportWh = sumOf(profile?.exportWh ?? []);
   return {
@@ -257,8 +261,8 @@ function homeLine(
     importWh,
     exportWh,
     // Where nobody bids, settlement alone says who shared how much.
-    boughtWh: isMetered ? settledWh('buy') : energyOf(bought),
-    soldWh: isMetered ? settledWh('sell') : energyOf(sold),
+    boughtWh: isMetered ? sumTraded(lines, 'boughtWh') : energyOf(bought),
+    soldWh: isMetered ? sumTraded(lines, 'soldWh') : energyOf(sold),
     bestPeriod: bestOf(collected.settled, account),
     bill: energyBill + grid - reward - conduct + forfeited,
     gridOnly: profile === undefined ? 0n : -sumGridOnlyIncome(profile, () => input),
@@ -341,15 +345,13 @@ function reachesBound({ periods }: Lines): Check {
 function energyConserved({ collected, profiles, periods, accounts }: SummaryInput): Check {
   const wrong = periods.filter((period, i) => {
     const lines = collected.settled.get(period) ?? [];
-    const of = (side: string): bigint =>
-      sumOf(lines.filter((line) => line.side === side).map((line) => line.tradedWh));
     const metered = lines.filter(({ quality }) => quality === 'metered');
     const asMetered = metered.every((line) => {
       const home = profiles.homes[accounts.indexOf(line.account)];
       if (home === undefined) return true;
       return home.importWh[i] === line.importWh && home.exportWh[i] === line.exportWh;
     });
-    return of('sell') !== of('buy') || !asMetered;
+    return sumTraded(lines, 'soldWh') !== sumTraded(lines, 'boughtWh') || !asMetered;
   });
   const unsettled = periods.filter((period) => collected.settled.get(period)?.length === 0);
   const substitutes = [...collected.settled.values()]

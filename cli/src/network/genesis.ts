@@ -13,6 +13,7 @@ import {
 } from '../../../core/src/markets.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import type { BeaconJson } from '../beaconClaim.js';
+import { listNewMarketParams } from '../genesisMarket.js';
 import { priceDecimalsFor } from '../prices.js';
 import { feederJson, type Layout } from './layout.js';
 
@@ -235,6 +236,7 @@ function marketOf(options: GenesisOptions): object {
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(mechanism === 'call' && { creditOnly: true }),
+      ...listNewMarketParams(mechanism, NEWEST_VERSION),
       ...placeParams(options),
       ...params,
     },

@@ -49,6 +49,8 @@ export type Happening =
       readonly what: 'shared';
       readonly side: Side;
       readonly energyWh: bigint;
+      /** What a seller also bought in the period; only without netting. */
+      readonly boughtWh?: bigint;
       readonly price: bigint;
       /** More than with the grid alone. */
       readonly gain: bigint;

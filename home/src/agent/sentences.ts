@@ -71,7 +71,8 @@ function said(event: AgentEvent, writing: Writing): string {
         : `nobody sold the ${kWh(event.energyWh)} asked for; the grid delivers them`;
     case 'shared': {
       if (event.energyWh === 0n) return 'shared nothing with neighbours';
-      const did = event.side === 'sell' ? ['sold', 'to'] : ['bought', 'from'];
+      const to = event.boughtWh === undefined ? 'to' : `to and bought ${kWh(event.boughtWh)} from`;
+      const did = event.side === 'sell' ? ['sold', to] : ['bought', 'from'];
       const isLoss = event.gain < 0n;
       const gain = moneyText(isLoss ? -event.gain : event.gain, writing);
       return (

@@ -1,13 +1,14 @@
 // What each settled period came to for the home, and what it would have been with the grid alone.
 // The lines are proven; sums of days are made here.
 import type { Leaves } from '../../../answers/src/read.js';
-import { computeGridOnly } from '../../../core/src/gridOnly.js';
+import { computeGridOnly, extractGridTerms } from '../../../core/src/gridOnly.js';
 import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { netOf } from '../../../core/src/totals.js';
+import { splitTraded } from '../../../core/src/traded.js';
 import { ACCOUNTS, OLD_SETTLEMENTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
 import { billOf } from '../../../state/src/totals/totals.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
@@ -55,9 +56,8 @@ export function billedIn(
   return {
     startMs: Number(period * market.periodMs),
     money: moneyOf(line) - bond,
-    gridOnly: computeGridOnly(market.params, line).income,
-    soldWh: line.side === 'sell' ? line.tradedWh : 0n,
-    boughtWh: line.side === 'buy' ? line.tradedWh : 0n,
+    gridOnly: computeGridOnly(extractGridTerms(market), line).income,
+    ...splitTraded(line),
     importWh: line.importWh,
     exportWh: line.exportWh,
     isGuess: line.quality === 'substitute',
@@ -74,7 +74,8 @@ export function sharedIn(
   return {
     ...{ what: 'shared', atMs, startMs, market: id },
     side: soldWh > 0n ? 'sell' : 'buy',
-    energyWh: soldWh + boughtWh,
+    energyWh: soldWh > 0n ? soldWh : boughtWh,
+    ...(soldWh > 0n && boughtWh > 0n && { boughtWh }),
     price: params.price,
     gain: money - gridOnly,
   };

@@ -8,6 +8,7 @@ import {
   type Price,
   type WattHour,
 } from '../../../core/src/amount.js';
+import { applyNetting } from '../../../core/src/gridOnly.js';
 import { type Community, type FileMember, sumsOf } from '../baseline/file.js';
 import { type FileHome, readHomes, sharePricesOf } from './file.js';
 import type { FileBook } from '../file/book.js';
@@ -26,17 +27,17 @@ export function meteredSums(
   const { given, params } = book;
   // Wheeling is left out, as with the other rows.
   const free = new Fields({ ...given.values, wheelingOn: false }, given.path);
-  const { price } = sharePricesOf(free, params);
+  const { price, isNetted } = sharePricesOf(free, params);
   const homes =
     accounts === undefined
       ? community.members.map((member, place) => homeOf(member, { place, community }))
       : readHomes(new Fields({ accounts }, '').list('accounts'), params);
   const sorted = sortedById(homes);
-  const { matchedWh, pairs } = share(sorted, { price, wheeling: 0n as Price });
-  const members = sorted.map((home) => memberOf(home, community));
+  const { traded, pairs } = share(sorted, { price, wheeling: 0n as Price, isNetted });
+  const members = sorted.map((home) => memberOf(home, community, isNetted));
   const tariffs = { ...community.tariffs, sharePrice: price };
   return {
-    ...sumsOf({ ...community, members, tariffs }, sharesOf(matchedWh)),
+    ...sumsOf({ ...community, members, tariffs }, sharesOf(traded)),
     pairs: pairs.length,
   };
 }
@@ -51,7 +52,8 @@ export function ordersOf(document: Fields): readonly object[] {
   const homes = [...readHomes(document.list('accounts'), params)];
   return homes
     .sort((a, b) => a.place - b.place)
-    .flatMap(({ id, netWh, green, terms = defaultTerms(params) }) => {
+    .flatMap(({ id, importWh, exportWh, green, terms = defaultTerms(params) }) => {
+      const netWh = exportWh - importWh;
       const limit = netWh > 0n ? terms.sellFrom : terms.buyUpTo;
       if (netWh === 0n || limit === undefined) return [];
       const price = priceText(largest(feedIn, least(limit, retail)), scale);
@@ -66,18 +68,18 @@ function homeOf(
 ): FileHome {
   return {
     ...{ id: account, place, importWh, exportWh, green: false },
-    netWh: exportWh - importWh,
     terms: defaultTerms(community.params),
     available: MAX_AMOUNT as Money,
   };
 }
 
-/** What is left after its own use, with the orders that say what energy is worth to it. */
-function memberOf({ id, netWh }: FileHome, { members }: Community): FileMember {
+/** The energy that it offers and needs, with the orders that say what energy is worth to it. */
+function memberOf(home: FileHome, { members }: Community, isNetted: boolean): FileMember {
+  const { importWh, exportWh } = applyNetting(home, isNetted);
   return {
-    account: id,
-    orders: members.find(({ account }) => account === id)?.orders ?? [],
-    importWh: (netWh < 0n ? -netWh : 0n) as WattHour,
-    exportWh: (netWh > 0n ? netWh : 0n) as WattHour,
+    account: home.id,
+    orders: members.find(({ account }) => account === home.id)?.orders ?? [],
+    importWh: importWh as WattHour,
+    exportWh: exportWh as WattHour,
   };
 }

@@ -1,16 +1,11 @@
 // A metered market in files (interfaces "Market clear", "Market settle"): what the meters of homes
 // counted in a period, with the limits they set, in place of orders. `clear` says who shares with
 // whom, `settle` what each home pays.
-import {
-  magnitude,
-  MAX_AMOUNT,
-  type Money,
-  type Price,
-  type WattHour,
-} from '../../../core/src/amount.js';
-import { computeGridOnly } from '../../../core/src/gridOnly.js';
+import { MAX_AMOUNT, type Money, type Price, type WattHour } from '../../../core/src/amount.js';
+import { applyNetting, computeGridOnly } from '../../../core/src/gridOnly.js';
 import { assert, present } from '../../../core/src/assert.js';
 import { middlePrice } from '../../../core/src/markets.js';
+import type { Side } from '../../../core/src/tx.js';
 import type { FileOrder } from '../file/clearOrders.js';
 import {
   type ClearReport,
@@ -27,16 +22,17 @@ import {
   type MarketParams,
   marketParams,
   paramFields,
+  paramIn,
   priceOf,
   wheelingIn,
 } from '../file/params.js';
 import {
   defaultTerms,
   type MeteredHome,
-  type Pair,
   restWithGrid,
   share,
-  type SharePrices,
+  type Shared,
+  type ShareRules,
   type Terms,
 } from './share.js';
 
@@ -55,19 +51,16 @@ export interface FileHome extends MeteredHome {
   readonly exportWh: WattHour;
 }
 
-interface SharedFile {
+interface SharedFile extends Shared {
   readonly given: Fields;
   readonly params: MarketParams;
-  readonly prices: SharePrices;
+  readonly prices: ShareRules;
   /** In ascending id. */
   readonly homes: readonly FileHome[];
-  /** Per home: above 0 what neighbours took. */
-  readonly matchedWh: readonly bigint[];
-  readonly pairs: readonly Pair[];
 }
 
 /** Half way between the tariffs where the file says nothing (market-metered 5). */
-export function sharePricesOf(given: Fields, params: MarketParams): SharePrices {
+export function sharePricesOf(given: Fields, params: MarketParams): ShareRules {
   const { feedIn, retail, scale } = params;
   const wheeling = wheelingIn(given);
   const fees = { wheelingOn: true, wheelingC1: wheeling, wheelingC2: 0n, wheelingC3: 0n };
@@ -76,7 +69,7 @@ export function sharePricesOf(given: Fields, params: MarketParams): SharePrices 
     : (middlePrice({ feedIn, retail, tick: scale.tick, ...fees }) as Price);
   if (price < feedIn || price + wheeling > retail)
     refuse('PARAM_RANGE', given.at('price'), 'must lie between feedIn and retail less wheeling');
-  return { price, wheeling };
+  return { price, wheeling, isNetted: paramIn(given, 'netting') };
 }
 
 /** Homes of a list as a file has them, in ascending id. */
@@ -124,7 +117,6 @@ function readHome(value: unknown, { path, i, params }: HomeAt): FileHome {
     place: i,
     importWh,
     exportWh,
-    netWh: exportWh - importWh,
     terms,
     green: fields.flag('green', false),
     available: available as Money,
@@ -143,34 +135,59 @@ function shareFile(document: Fields): SharedFile {
   return { given, params, prices, homes, ...share(homes, prices) };
 }
 
-/** A home as the common report knows it: what is left after its own use is its order. */
-const orderOf = ({ id, place, netWh, green }: FileHome): FileOrder => ({
-  ...{ id, account: id, node: id, place, seq: place, green, adjust: false },
-  side: netWh > 0n ? 'sell' : 'buy',
-  energyWh: magnitude(netWh) as WattHour,
-  price: 0n as Price,
-  reserve: 0n as Price,
-});
+/** One side of a home as the common report knows it: an order for what it offers or needs. */
+interface HomeOrder {
+  readonly home: number;
+  readonly order: FileOrder;
+  readonly tradedWh: bigint;
+}
+
+/** Lists an order per home, and two where it has both an offer and a need. */
+function listOrders({ homes, traded, prices }: SharedFile): readonly HomeOrder[] {
+  return homes.flatMap((home, index) => {
+    const { id, place, green } = home;
+    const { importWh, exportWh } = applyNetting(home, prices.isNetted);
+    const { soldWh, boughtWh } = present(traded[index], 'a part per home');
+    const createOrder = (side: Side, energyWh: bigint, tradedWh: bigint): HomeOrder => ({
+      home: index,
+      order: {
+        ...{ id, account: id, node: id, place, seq: place, green, adjust: false, side },
+        ...{ energyWh: energyWh as WattHour, price: 0n as Price, reserve: 0n as Price },
+      },
+      tradedWh,
+    });
+    const [offer, need] = [
+      createOrder('sell', exportWh, soldWh),
+      createOrder('buy', importWh, boughtWh),
+    ];
+    if (exportWh === 0n) return [need];
+    return importWh === 0n ? [offer] : [offer, need];
+  });
+}
 
 /** Clears a document whose mechanism is "metered". */
 export function clearMeteredDocument(document: Fields): ClearReport {
-  const { given, params, prices, homes, matchedWh, pairs } = shareFile(document);
-  const { price, wheeling } = prices;
+  const file = shareFile(document);
+  const { given, params, pairs } = file;
+  const { price, wheeling } = file.prices;
+  const orders = listOrders(file);
+  const indices = new Map(orders.map(({ home, order }, i) => [`${order.side} ${home}`, i]));
+  const findOrder = (side: Side, home: number): number =>
+    present(indices.get(`${side} ${home}`), 'each side of a pair has its order');
   return clearReport({
     params,
     cep: cepParams(given),
-    orders: homes.map(orderOf),
+    orders: orders.map(({ order }) => order),
     trades: pairs.map(({ seller, buyer, energyWh }) => ({
-      ...{ sell: seller, buy: buyer, energyWh, price, biddingRound: 1 },
+      ...{ sell: findOrder('sell', seller), buy: findOrder('buy', buyer) },
+      ...{ energyWh, price, biddingRound: 1 },
       paid: {
         price: priceText(price, params.scale),
         buyer: (energyWh * (price + wheeling)) as Money,
         seller: (energyWh * price) as Money,
       },
     })),
-    remainingWh: homes.map(
-      ({ netWh }, i) => (magnitude(netWh) - magnitude(matchedWh[i] ?? 0n)) as WattHour,
-    ),
+    remainingWh: orders.map(({ order, tradedWh }) => (order.energyWh - tradedWh) as WattHour),
     rejected: [],
   });
 }
@@ -180,6 +197,9 @@ export interface MeteredRow {
   readonly id: string;
   readonly import: string;
   readonly export: string;
+  /** With `netting` off: the two directions of which `matched` is the difference. */
+  readonly sold?: string;
+  readonly bought?: string;
   readonly matched: string;
   readonly grid: string;
   readonly energyMoney: string;
@@ -200,16 +220,19 @@ export interface MeteredReport {
 
 /** Settles a document whose mechanism is "metered". */
 export function settleMeteredDocument(document: Fields): MeteredReport {
-  const { params, prices, homes, matchedWh, pairs } = shareFile(document);
-  const { scale } = params;
+  const { params, prices, homes, traded, pairs } = shareFile(document);
+  const { scale, retail, feedIn } = params;
+  const { isNetted } = prices;
+  const gridTerms = { retail, feedIn, isNetted };
   const lines = homes.map((home, i) => {
-    const matched = present(matchedWh[i], 'a part per home');
-    const { charge, credit } = restWithGrid({ netWh: home.netWh, matchedWh: matched }, params);
-    const fees = matched < 0n ? -matched * prices.wheeling : 0n;
+    const part = present(traded[i], 'a part per home');
+    const matched = part.soldWh - part.boughtWh;
+    const { charge, credit } = restWithGrid(home, part, gridTerms);
+    const fees = part.boughtWh * prices.wheeling;
     const energyMoney = matched * prices.price;
     const gridMoney = credit - charge;
-    const gridOnly = computeGridOnly(params, home).income;
-    return { home, matched, energyMoney, fees, gridMoney, gridOnly };
+    const gridOnly = computeGridOnly(gridTerms, home).income;
+    return { home, part, matched, energyMoney, fees, gridMoney, gridOnly };
   });
   const sum = (of: (line: (typeof lines)[number]) => bigint): bigint =>
     lines.reduce((total, line) => total + of(line), 0n);
@@ -222,12 +245,13 @@ export function settleMeteredDocument(document: Fields): MeteredReport {
     shared: energyText(pairs.reduce((total, { energyWh }) => total + energyWh, 0n)),
     accounts: [...lines]
       .sort((a, b) => a.home.place - b.home.place)
-      .map(({ home, matched, energyMoney, fees, gridMoney, gridOnly }) => ({
+      .map(({ home, part, matched, energyMoney, fees, gridMoney, gridOnly }) => ({
         id: home.id,
         import: energyText(home.importWh),
         export: energyText(home.exportWh),
+        ...(!isNetted && { sold: energyText(part.soldWh), bought: energyText(part.boughtWh) }),
         matched: energyText(matched),
-        grid: energyText(home.netWh - matched),
+        grid: energyText(home.exportWh - home.importWh - matched),
         energyMoney: money(energyMoney),
         fees: money(fees),
         gridMoney: money(gridMoney),

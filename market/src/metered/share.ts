@@ -2,8 +2,22 @@
 // to neighbours, which part of each need comes from them, and who is billed with whom. The price is
 // known before and moves nobody's quantity. Knows no account, no time, no storage; the chain and
 // `busbar market` call the same function.
-import { least, type Money, type Price, sumOf, type WattHour } from '../../../core/src/amount.js';
+import {
+  largest,
+  least,
+  type Money,
+  type Price,
+  sumOf,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import {
+  applyNetting,
+  computeGridOnly,
+  type GridTerms,
+  type PeriodEnergy,
+} from '../../../core/src/gridOnly.js';
+import type { Traded } from '../../../core/src/traded.js';
 import type { MemberShare } from '../baseline/sharing.js';
 import { largestRemainder } from '../shares.js';
 
@@ -15,9 +29,7 @@ export interface Terms {
 }
 
 /** Homes stand in ascending id: ties go to the earlier one. */
-export interface MeteredHome {
-  /** Export less import of the period: a home's own use comes first. */
-  readonly netWh: bigint;
+export interface MeteredHome extends PeriodEnergy {
   /** undefined: it shares nothing in this period. */
   readonly terms: Terms | undefined;
   readonly green: boolean;
@@ -33,7 +45,12 @@ export interface SharePrices {
   readonly wheeling: Price;
 }
 
-/** Energy of one home that another one is billed for. */
+export interface ShareRules extends SharePrices {
+  /** A home's export covers its own import first (market-metered 4). */
+  readonly isNetted: boolean;
+}
+
+/** Energy of one home that another one is billed for. Without netting both can be the same home. */
 export interface Pair {
   readonly seller: number;
   readonly buyer: number;
@@ -41,8 +58,8 @@ export interface Pair {
 }
 
 export interface Shared {
-  /** Per home: above 0 what neighbours took, below 0 what came from them. */
-  readonly matchedWh: readonly bigint[];
+  /** Per home. With netting, a home only sells or only buys. */
+  readonly traded: readonly Traded[];
   readonly pairs: readonly Pair[];
 }
 
@@ -56,29 +73,32 @@ export const defaultTerms = (tariffs: {
   preferGreen: false,
 });
 
-function offerOf({ netWh, terms }: MeteredHome, { price }: SharePrices): bigint {
-  const sellFrom = terms?.sellFrom;
-  return netWh > 0n && sellFrom !== undefined && sellFrom <= price ? netWh : 0n;
+function offerOf(home: MeteredHome, { price, isNetted }: ShareRules): bigint {
+  const sellFrom = home.terms?.sellFrom;
+  return sellFrom !== undefined && sellFrom <= price ? applyNetting(home, isNetted).exportWh : 0n;
 }
 
 /** At most what it can pay for: neighbours are paid in full. */
-function needOf({ netWh, terms, available }: MeteredHome, prices: SharePrices): bigint {
-  const cost = prices.price + prices.wheeling;
-  const buyUpTo = terms?.buyUpTo;
-  if (netWh >= 0n || buyUpTo === undefined || buyUpTo < cost) return 0n;
-  const covered = available > 0n ? available : 0n;
-  return cost === 0n ? -netWh : least(-netWh, covered / cost);
+function needOf(home: MeteredHome, { price, wheeling, isNetted }: ShareRules): bigint {
+  const cost = price + wheeling;
+  const buyUpTo = home.terms?.buyUpTo;
+  if (buyUpTo === undefined || buyUpTo < cost) return 0n;
+  const { importWh } = applyNetting(home, isNetted);
+  const covered = home.available > 0n ? home.available : 0n;
+  return cost === 0n ? importWh : least(importWh, covered / cost);
 }
 
 /** The short side is served in full, the long one pro rata. */
-export function share(homes: readonly MeteredHome[], prices: SharePrices): Shared {
-  const offers = homes.map((home) => offerOf(home, prices));
-  const needs = homes.map((home) => needOf(home, prices));
-  const sharedWh = least(sumOf(offers), sumOf(needs));
+export function share(homes: readonly MeteredHome[], rules: ShareRules): Shared {
+  const offers = homes.map((home) => offerOf(home, rules));
+  const needs = homes.map((home) => needOf(home, rules));
+  // A home on its own shares nothing: that would be netting by another name (market-metered 8).
+  const hasNeighbours = offers.filter((wh, i) => wh > 0n || needs[i] !== 0n).length > 1;
+  const sharedWh = hasNeighbours ? least(sumOf(offers), sumOf(needs)) : 0n;
   const sold = largestRemainder(sharedWh, offers);
   const bought = largestRemainder(sharedWh, needs);
   return {
-    matchedWh: sold.map((wh, i) => wh - present(bought[i], 'a need per home')),
+    traded: sold.map((soldWh, i) => ({ soldWh, boughtWh: present(bought[i], 'a need per home') })),
     pairs: pair(homes, sold, bought),
   };
 }
@@ -115,11 +135,11 @@ function queueOf(
 }
 
 /** As sharing by coefficients tells it, to set the bills of both side by side. */
-export const sharesOf = (matchedWh: readonly bigint[]): readonly MemberShare[] =>
-  matchedWh.map((wh) => ({
+export const sharesOf = (traded: readonly Traded[]): readonly MemberShare[] =>
+  traded.map(({ soldWh, boughtWh }) => ({
     shareWh: 0n as WattHour,
-    usedWh: (wh < 0n ? -wh : 0n) as WattHour,
-    soldWh: (wh > 0n ? wh : 0n) as WattHour,
+    usedWh: boughtWh as WattHour,
+    soldWh: soldWh as WattHour,
   }));
 
 export interface GridRest {
@@ -133,13 +153,12 @@ export interface GridRest {
  * What neighbours did not take or bring is the grid's (market-metered 9). A corrected reading moves
  * this alone: what was matched stands (11).
  */
-export function restWithGrid(
-  energy: { readonly netWh: bigint; readonly matchedWh: bigint },
-  tariffs: { readonly feedIn: Price; readonly retail: Price },
-): GridRest {
-  const restWh = energy.netWh - energy.matchedWh;
-  return {
-    charge: (restWh < 0n ? -restWh * tariffs.retail : 0n) as Money,
-    credit: (restWh > 0n ? restWh * tariffs.feedIn : 0n) as Money,
-  };
+export function restWithGrid(energy: PeriodEnergy, traded: Traded, terms: GridTerms): GridRest {
+  const [importWh, exportWh] = [energy.importWh - traded.boughtWh, energy.exportWh - traded.soldWh];
+  // After a correction a home can have sold more than it fed in, or bought more than it drew.
+  const { charge, credit } = computeGridOnly(terms, {
+    importWh: largest(importWh, 0n) + largest(-exportWh, 0n),
+    exportWh: largest(exportWh, 0n) + largest(-importWh, 0n),
+  });
+  return { charge: charge as Money, credit: credit as Money };
 }

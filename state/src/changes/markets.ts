@@ -45,6 +45,7 @@ const CHANGING: readonly ParamName[] = [
   'utcOffset',
   'summerTime',
   'fixedPrice',
+  'netting',
   'compensationPeriods',
   'deductionMax',
   'suspendBelow',

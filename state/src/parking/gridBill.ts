@@ -11,6 +11,7 @@ import {
 } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
+import { hasNetting } from '../../../core/src/gridOnly.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
@@ -101,7 +102,7 @@ function computeGridBill(
   { importWh, exportWh }: Energy,
   { soldWh, boughtWh }: Sums,
 ): Pick<Settlement, 'gridCharge' | 'gridCredit'> {
-  const nettedWh = market.mechanism === 'metered' ? least(importWh, exportWh) : 0n;
+  const nettedWh = hasNetting(market) ? least(importWh, exportWh) : 0n;
   const [restInWh, restOutWh] = [importWh - nettedWh - boughtWh, exportWh - nettedWh - soldWh];
   const drawnWh = largest(restInWh, 0n) + largest(-restOutWh, 0n);
   const fedWh = largest(restOutWh, 0n) + largest(-restInWh, 0n);
@@ -130,7 +131,10 @@ function draftLine(
   const { world } = step;
   const key = orderKey(step, account);
   const position = world.get(POSITIONS, key);
-  const tradedWh = (sums.soldWh + sums.boughtWh) as WattHour;
+  const tradedWh = largest(sums.soldWh, sums.boughtWh) as WattHour;
+  // Without netting a home can be on both sides (market-metered 12).
+  const otherSideWh = least(sums.soldWh, sums.boughtWh) as WattHour;
+  const side = tradedWh === 0n ? undefined : sums.boughtWh > sums.soldWh ? 'buy' : 'sell';
   const amount = largest(sums.energyMoney, -sums.energyMoney) as Money;
   if (position !== undefined && position.tradedWh > tradedWh && billed === undefined) {
     const outcome = tradedWh === 0n ? 'VOID' : 'PARTLY';
@@ -138,9 +142,10 @@ function draftLine(
   }
   const fine = least(billed?.rewardDue ?? 0n, 0n);
   return {
-    side: billed?.side ?? position?.side,
+    side: billed?.side ?? position?.side ?? side,
     declaredWh: position?.declaredWh ?? NO_ENERGY,
     tradedWh: billed?.tradedWh ?? tradedWh,
+    ...(otherSideWh > 0n && { otherSideWh }),
     importWh: NO_ENERGY,
     exportWh: NO_ENERGY,
     quality: 'substitute',

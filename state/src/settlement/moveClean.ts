@@ -1,6 +1,7 @@
 // The part of a settlement that moves labels and pays grants (settlement 5.8): the trades of a
 // period by their index, in parts; the blocks that wait for their grant with the first of them.
 import { present } from '../../../core/src/assert.js';
+import { equalBytes } from '../../../core/src/bytes.js';
 import { deliverClean, grantBlocks } from '../certificates/clean.js';
 import { payArrears } from '../ledger/arrears.js';
 import { SHARES } from '../markets/metered/tables.js';
@@ -22,6 +23,8 @@ export function moveClean(step: MarketStep, progress: Settling, then: number): S
   const part = rest.slice(0, PART_ACCOUNTS);
   for (const { key, value } of part) {
     const { seller, buyer } = value;
+    // A home's share of its own export moves no label and earns no grant (market-metered 12).
+    if (equalBytes(seller, buyer)) continue;
     // What was shared is what the meters counted; of a trade less may have been delivered.
     const wh = shares.length > 0 ? value.energyWh : world.get(DELIVERIES, key)?.deliveredWh;
     deliverClean(step, { seller, buyer, period, wh: wh ?? 0n });

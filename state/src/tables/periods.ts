@@ -1,7 +1,10 @@
 // Leaves of delivery periods in all markets: orders, trades, and what was settled of them.
+import type { WattHour } from '../../../core/src/amount.js';
 import {
   bool,
+  type Field,
   i64,
+  MISFIT,
   list,
   oneOf,
   optional,
@@ -117,35 +120,61 @@ export const POSITIONS = table({
 });
 export type Position = ValueOf<typeof POSITIONS.value>;
 
+const SETTLEMENT_FIELDS = {
+  side: optional(side),
+  declaredWh: energyWh,
+  tradedWh: energyWh,
+  importWh: energyWh,
+  exportWh: energyWh,
+  /** metered; substitute for a missing register; corrected, with registers that came later. */
+  quality: oneOf('metered', 'substitute', 'corrected'),
+  gridCharge: money,
+  gridCredit: money,
+  /** Of its contracts, signed with income positive; payment "contract": 0, it moved at `pay`. */
+  energyMoney: i64,
+  shortfallWh: energyWh,
+  penalty: money,
+  penaltyShare: money,
+  fees: money,
+  credit: u32,
+  /** 1 as it was settled first; each correction makes a new one (settlement 3.5). */
+  version: u32,
+  /** Before scaling; negative is a fine. */
+  rewardDue: i64,
+  reward: i64,
+};
+const oneSidedSettlement = record('settlement', SETTLEMENT_FIELDS);
+const twoSidedSettlement = record('settlement', { ...SETTLEMENT_FIELDS, otherSideWh: energyWh });
+
+/**
+ * Without netting a home can sell and buy in one period (market-metered 4). `side` and `tradedWh`
+ * are then those of the larger part, and `otherSideWh` is the smaller one. Every other settlement
+ * omits that field, and so keeps the bytes of earlier versions.
+ */
+const settlementField: Field<
+  ValueOf<typeof oneSidedSettlement> & { readonly otherSideWh?: WattHour }
+> = {
+  ...twoSidedSettlement,
+  toWire: (line) =>
+    line.otherSideWh === undefined
+      ? oneSidedSettlement.toWire(line)
+      : twoSidedSettlement.toWire({ ...line, otherSideWh: line.otherSideWh }),
+  fromWire(wire) {
+    const line = twoSidedSettlement.fromWire(wire);
+    if (line === MISFIT) return oneSidedSettlement.fromWire(wire);
+    return line.otherSideWh > 0n ? line : MISFIT;
+  },
+};
+
 export const SETTLEMENTS = table({
   kind: 19,
   broughtBy: 1,
   key: accountKey,
-  value: record('settlement', {
-    side: optional(side),
-    declaredWh: energyWh,
-    tradedWh: energyWh,
-    importWh: energyWh,
-    exportWh: energyWh,
-    /** metered; substitute for a missing register; corrected, with registers that came later. */
-    quality: oneOf('metered', 'substitute', 'corrected'),
-    gridCharge: money,
-    gridCredit: money,
-    /** Of its contracts, signed with income positive; payment "contract": 0, it moved at `pay`. */
-    energyMoney: i64,
-    shortfallWh: energyWh,
-    penalty: money,
-    penaltyShare: money,
-    fees: money,
-    credit: u32,
-    /** 1 as it was settled first; each correction makes a new one (settlement 3.5). */
-    version: u32,
-    /** Before scaling; negative is a fine. */
-    rewardDue: i64,
-    reward: i64,
-  }),
+  value: settlementField,
   group: periodGroup,
-  about: 'key: market, period, account. The settled period of a meter.',
+  about:
+    'key: market, period, account. The settled period of a meter. `otherSideWh` is present only ' +
+    'where a home both sold and bought (market-metered 4).',
 });
 export type Settlement = ValueOf<typeof SETTLEMENTS.value>;
 

@@ -4,7 +4,7 @@
 // differ by the whole bill of one period.
 import { largest, least, MAX_AMOUNT } from '../../../core/src/amount.js';
 import { supports } from '../../../core/src/rules.js';
-import { computeGridOnly } from '../../../core/src/gridOnly.js';
+import { computeGridOnly, extractGridTerms } from '../../../core/src/gridOnly.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
 import { type Amounts, amountsBy, TOTAL_NAMES } from '../../../core/src/totals.js';
@@ -47,7 +47,12 @@ export interface Settled {
 /** After the settlement line of a home: what is new in it, and what was noted up to its period. */
 export function addSettled(ledger: Ledger, key: OrderKey, settled: Settled): void {
   if (!keeps(ledger, key)) return;
-  const { market, line, old, position } = settled;
+  const { line, old, position } = settled;
+  const version = findPeriodVersion(ledger.chain, settled.market, key.period);
+  // Totals of older versions compare with a grid that bills both directions in full.
+  const market = supports(version, 'netsGridOnly')
+    ? settled.market
+    : { ...settled.market, params: { ...settled.market.params, netting: false } };
   const bill = billOf(market, line, position);
   const before = old && billOf(market, old, position);
   const changes = takeNoted(
@@ -78,20 +83,23 @@ function takeNoted({ world }: Ledger, key: OrderKey, more: Amounts): Amounts {
 const positive = (amount: bigint): bigint => largest(amount, 0n);
 
 /** What a settlement line comes to. What contracts delivered is noted where they are judged. */
-export function billOf({ params }: MarketConfig, line: Settlement, position?: Position): Amounts {
+export function billOf(market: MarketConfig, line: Settlement, position?: Position): Amounts {
+  const { params } = market;
   const isSold = position?.side === 'sell';
   // Paid before delivery, for what was traded (market-call 12).
   const paid = params.payment === 'contract' ? position : undefined;
   const traded = paid?.tradedWh ?? 0n;
   const trades = (isSold ? 1n : -1n) * (paid?.amount ?? 0n) + line.energyMoney;
-  const gridOnly = computeGridOnly(params, line);
+  // `energyMoney` is the difference of both sides where a home has sold and bought.
+  const offset = (line.otherSideWh ?? 0n) * params.price;
+  const gridOnly = computeGridOnly(extractGridTerms(market), line);
   return {
     importWh: line.importWh,
     exportWh: line.exportWh,
     soldWh: isSold ? traded : 0n,
     boughtWh: isSold ? 0n : traded,
-    soldMoney: positive(trades),
-    boughtMoney: positive(-trades),
+    soldMoney: positive(trades) + offset,
+    boughtMoney: positive(-trades) + offset,
     gridCharge: line.gridCharge,
     gridCredit: line.gridCredit,
     reward: positive(line.reward),

@@ -1,4 +1,5 @@
 // A metered market: nobody bids. What the community shared last, and the reader's part in it.
+import { splitTraded } from '../../../../core/src/traded.js';
 import { Section } from '../../kit/section.js';
 import { Seal } from '../../kit/seal.js';
 import { wordsOf } from '../../show/language.js';
@@ -93,10 +94,18 @@ function Own(asked: OwnProps) {
   const line = told?.value.lines[0];
   const { sold, bought, noPart } = words();
   if (told === undefined || line === undefined) return null;
-  const wh = energy(line.tradedWh, 2);
+  const { soldWh, boughtWh } = splitTraded({
+    side: line.side,
+    tradedWh: BigInt(line.tradedWh),
+    otherSideWh: BigInt(line.otherSideWh ?? 0),
+  });
+  const parts = [
+    ...(soldWh > 0n ? [sold(energy(Number(soldWh), 2))] : []),
+    ...(boughtWh > 0n ? [bought(energy(Number(boughtWh), 2))] : []),
+  ];
   return (
     <p>
-      {line.tradedWh === '0' ? noPart : line.side === 'sell' ? sold(wh) : bought(wh)}
+      {parts.join(' ') || noPart}
       <Seal seal={told.seal} />
     </p>
   );

@@ -1,8 +1,8 @@
 // Chooses the grid prices by which the trace of a delivery period explains its bill.
 import type { ResultOf } from '../../../../answers/src/client.js';
-import type { GridTerms } from '../../../../core/src/gridOnly.js';
+import { type GridTerms, hasNetting } from '../../../../core/src/gridOnly.js';
 
-type Market = Pick<ResultOf<'market_period'>['parameters'], 'params' | 'since'>;
+type Market = Pick<ResultOf<'market_period'>['parameters'], 'mechanism' | 'params' | 'since'>;
 
 /**
  * Returns the prices of the period itself. If the node has forgotten the period, today's prices
@@ -12,6 +12,8 @@ export function findGridTerms(today: Market, ofPeriod: Market | undefined): Grid
   const { tariffs } = today.params;
   const varies = today.since !== undefined || (Array.isArray(tariffs) && tariffs.length > 0);
   if (ofPeriod === undefined && varies) return undefined;
-  const { retail, feedIn } = (ofPeriod ?? today).params;
-  return { retail: BigInt(String(retail)), feedIn: BigInt(String(feedIn)) };
+  const market = ofPeriod ?? today;
+  const { retail, feedIn } = market.params;
+  const isNetted = hasNetting(market);
+  return { retail: BigInt(String(retail)), feedIn: BigInt(String(feedIn)), isNetted };
 }

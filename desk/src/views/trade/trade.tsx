@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Lead } from '../../kit/lead.js';
-import { computeGridOnly, type GridTerms } from '../../../../core/src/gridOnly.js';
+import { applyNetting, computeGridOnly, type GridTerms } from '../../../../core/src/gridOnly.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
@@ -264,9 +264,11 @@ function Settlement({ line, steps, params }: SettlementProps) {
     [say.penaltyShare, '', of('penaltyShare')],
     [say.fees, '', -of('fees')],
   ];
+  const counted = { importWh: BigInt(of('importWh')), exportWh: BigInt(of('exportWh')) };
+  const billed = applyNetting(counted, params.grid?.isNetted === true);
   const only =
-    `${energy(of('exportWh'), 3)} × ${price(feedIn)} − ` +
-    `${energy(of('importWh'), 3)} × ${price(retail)}`;
+    `${energy(Number(billed.exportWh), 3)} × ${price(feedIn)} − ` +
+    `${energy(Number(billed.importWh), 3)} × ${price(retail)}`;
   return (
     <>
       {rows

@@ -2,6 +2,8 @@
 // those of every market (settlement/settle.ts); what differs is where the contracts would be: what
 // the meters counted is shared at the price of the market.
 import {
+  largest,
+  least,
   type Money,
   NO_ENERGY,
   NO_MONEY,
@@ -9,14 +11,17 @@ import {
   type WattHour,
 } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
+import { equalBytes } from '../../../../core/src/bytes.js';
+import { extractGridTerms } from '../../../../core/src/gridOnly.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { wheelingOf } from '../../../../core/src/markets.js';
+import { splitTraded, type Traded } from '../../../../core/src/traded.js';
 import {
   type MeteredHome,
   restWithGrid,
   share,
   type Shared,
-  type SharePrices,
+  type ShareRules,
 } from '../../../../market/src/metered/share.js';
 import { keep } from '../../settlement/again.js';
 import { charge, type Energy, energyOf, homesOf, orderKey } from '../../settlement/homes.js';
@@ -35,9 +40,10 @@ import { nextItems } from '../../boundary/lists.js';
 export const settle = (step: MarketStep): StepResult =>
   settleContracts(step, { judge: shareAll, unpaid });
 
-const pricesOf = ({ market }: MarketStep): SharePrices => ({
+const pricesOf = ({ market }: MarketStep): ShareRules => ({
   price: market.params.price as Price,
   wheeling: wheelingOf(market) as Price,
+  isNetted: market.params.netting,
 });
 
 interface MeteredAccount {
@@ -56,10 +62,10 @@ function shareAll(step: MarketStep): number {
     pricesOf(step),
   );
   homes.forEach(({ account, energy }, i) => {
-    const matchedWh = present(shared.matchedWh[i], 'a part per home');
+    const traded = present(shared.traded[i], 'a part per home');
     const at = orderKey(step, account);
-    world.set(SETTLEMENTS, at, lineOf(step, account, { energy, matchedWh }));
-    note(step.ledger, at, matchedWh < 0n ? { boughtWh: -matchedWh } : { soldWh: matchedWh });
+    world.set(SETTLEMENTS, at, lineOf(step, account, { energy, traded }));
+    note(step.ledger, at, traded);
   });
   writeShares(step, homes, shared);
   return homes.length + shared.pairs.length;
@@ -71,7 +77,8 @@ function sharerOf(step: MarketStep, { account, energy }: MeteredAccount): Metere
   const owner = present(world.get(ACCOUNTS, account), 'a home has its account');
   const isOut = energy.quality === 'substitute' || isSuspended(owner, timeMs);
   return {
-    netWh: energy.exportWh - energy.importWh,
+    importWh: energy.importWh,
+    exportWh: energy.exportWh,
     terms: isOut ? undefined : limitsAt(readerOf(world), market, { account, period: due.period }),
     green: owner.green,
     available: freeOf(world, account) as Money,
@@ -80,24 +87,26 @@ function sharerOf(step: MarketStep, { account, energy }: MeteredAccount): Metere
 
 interface Matched {
   readonly energy: Energy;
-  readonly matchedWh: bigint;
+  readonly traded: Traded;
 }
 
-function lineOf(step: MarketStep, account: AccountId, { energy, matchedWh }: Matched): Settlement {
+function lineOf(step: MarketStep, account: AccountId, { energy, traded }: Matched): Settlement {
   const { price, wheeling } = pricesOf(step);
-  const isBought = matchedWh < 0n;
-  const tradedWh = (isBought ? -matchedWh : matchedWh) as WattHour;
+  const { soldWh, boughtWh } = traded;
+  const tradedWh = largest(soldWh, boughtWh) as WattHour;
+  const otherSideWh = least(soldWh, boughtWh) as WattHour;
   return {
-    side: matchedWh === 0n ? undefined : isBought ? 'buy' : 'sell',
+    side: tradedWh === 0n ? undefined : boughtWh > soldWh ? 'buy' : 'sell',
     declaredWh: NO_ENERGY,
     tradedWh,
+    ...(otherSideWh > 0n && { otherSideWh }),
     ...energy,
-    ...gridBill(step, energy, matchedWh),
-    energyMoney: matchedWh * price,
+    ...gridBill(step, energy, traded),
+    energyMoney: (soldWh - boughtWh) * price,
     shortfallWh: NO_ENERGY,
     penalty: NO_MONEY,
     penaltyShare: NO_MONEY,
-    fees: (isBought ? tradedWh * wheeling : 0n) as Money,
+    fees: (boughtWh * wheeling) as Money,
     credit: present(step.world.get(ACCOUNTS, account), 'a home has its account').credit,
     version: 1,
     rewardDue: 0n,
@@ -107,12 +116,10 @@ function lineOf(step: MarketStep, account: AccountId, { energy, matchedWh }: Mat
 
 function gridBill(
   { market }: MarketStep,
-  { importWh, exportWh }: Pick<Energy, 'importWh' | 'exportWh'>,
-  matchedWh: bigint,
+  energy: Pick<Energy, 'importWh' | 'exportWh'>,
+  traded: Traded,
 ): Pick<Settlement, 'gridCharge' | 'gridCredit'> {
-  const { feedIn, retail } = market.params;
-  const tariffs = { feedIn: feedIn as Price, retail: retail as Price };
-  const rest = restWithGrid({ netWh: exportWh - importWh, matchedWh }, tariffs);
+  const rest = restWithGrid(energy, traded, extractGridTerms(market));
   return { gridCharge: rest.charge, gridCredit: rest.credit };
 }
 
@@ -136,14 +143,15 @@ const unpaid = (step: MarketStep, from: bigint): readonly Unpaid[] =>
 function payShare(step: MarketStep, { seller, buyer: account, energyWh }: Share): void {
   const { price, wheeling } = pricesOf(step);
   const energy = (energyWh * price) as Money;
-  charge(step, { account, creditor: seller, amount: energy, type: 'energy' });
+  // A home that gets a part of its own export back pays only the grid's fee for it.
+  if (!equalBytes(seller, account))
+    charge(step, { account, creditor: seller, amount: energy, type: 'energy' });
   const fee = (energyWh * wheeling) as Money;
   charge(step, { account, creditor: step.chain.system.grid, amount: fee, type: 'wheeling' });
 }
 
 /** A late or corrected reading: what was shared stands, the home squares the rest (11). */
 export function again(step: MarketStep, account: AccountId, line: Settlement): number {
-  const matchedWh = line.side === 'buy' ? -line.tradedWh : line.tradedWh;
-  keep(step, account, { ...line, ...gridBill(step, line, matchedWh) });
+  keep(step, account, { ...line, ...gridBill(step, line, splitTraded(line)) });
   return 1;
 }
