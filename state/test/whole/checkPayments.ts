@@ -23,7 +23,10 @@ export class PaymentCheck implements Check {
   }
 
   checkBlock({ receipts }: Observed): void {
-    const lines = receipts.flatMap((receipt) => receipt.lines);
+    // The audit would take a transfer that names a market for the sale of a right.
+    const lines = receipts.flatMap(({ tx, lines }) =>
+      tx?.kind === 'transfer' ? lines.filter(({ fields }) => fields.type !== 'transfer') : lines,
+    );
     if (lines.length === 0) return;
     for (const audit of this.#audits) audit.check(lines);
     for (const { kind, account, fields } of lines) {

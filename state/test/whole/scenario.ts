@@ -124,7 +124,7 @@ function drawBlocks(
   }
 }
 
-/** The message of an exception without its ids and amounts, which change while a history shrinks. */
+/** An exception's message without its ids and amounts, which change while a history shrinks. */
 const describeKind = (error: unknown): string =>
   String(error)
     .replace(/\n.*/s, '')
