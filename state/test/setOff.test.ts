@@ -3,16 +3,18 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { MAX_AMOUNT, type Money, sumOf } from '../../core/src/amount.js';
-import { toHex } from '../../core/src/bytes.js';
+import { compareBytes, toHex } from '../../core/src/bytes.js';
 import { sha256 } from '../../core/src/hash.js';
 import type { AccountId } from '../../core/src/ids.js';
+import { MAX_RECEIPT_LINES } from '../../core/src/limits.js';
 import type { Version } from '../../core/src/rules.js';
 import { payArrears, payOrOwe } from '../src/ledger/arrears.js';
 import { available, Ledger } from '../src/ledger/ledger.js';
+import { countRoundLines } from '../src/ledger/rounds.js';
 import { ARREARS } from '../src/schema.js';
 import { PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
 import { ann, MeterStreet } from './meterStreet.js';
-import { readLine, redeemFrom, transferOf } from './trade.js';
+import { readingOf, readLine, redeemFrom, transferOf } from './trade.js';
 
 type Debt = readonly [debtor: number, creditor: number, amount: bigint];
 type Gain = readonly [account: number, amount: bigint];
@@ -27,8 +29,8 @@ const findAccount = (index: number): AccountId =>
     ? base.at.chain.system.grid
     : (sha256(Uint8Array.of(index >> 8, index & 255)).slice(0, 20) as AccountId);
 
-/** Records the debts with the grid at its limit, then pays arrears from the gains. */
-function pay(version: Version, debts: readonly Debt[], gains: readonly Gain[]): Ledger {
+/** Records the debts with the grid at its limit, and books the gains. */
+function prepare(version: Version, debts: readonly Debt[], gains: readonly Gain[]): Ledger {
   const cause = { market: '', period: 0n, id: new Uint8Array(32) };
   const ledger = new Ledger(base.world(), { ...base.at.chain, version }, cause);
   ledger.post({ type: 'redeem', from: available(findAccount(0)), to: undefined, amount: LIMIT });
@@ -41,6 +43,11 @@ function pay(version: Version, debts: readonly Debt[], gains: readonly Gain[]): 
     ledger.post({ type: 'issue', from: undefined, to, amount: amount as Money });
   }
   ledger.lines.length = 0;
+  return ledger;
+}
+
+function pay(version: Version, debts: readonly Debt[], gains: readonly Gain[]): Ledger {
+  const ledger = prepare(version, debts, gains);
   payArrears(ledger);
   return ledger;
 }
@@ -94,13 +101,44 @@ test('settlement 3.2: gains along a chain of debtors pay each debt in one entry'
   assert.equal(ledger.balance(findAccount(size)).available, BigInt(size));
 });
 
-test('version 5 still sends a gain round the cycle', () => {
-  const cycle: Debt[] = [
-    [0, 1, 70n],
-    [1, 0, 50n],
-  ];
-  assert.equal(pay(5, cycle, [[1, 1n]]).lines.length, 200);
+test('version 5 sends a gain round the cycle as long as the receipt can be stored', () => {
+  const countLines = (linesAfter: number): number => {
+    const cycle: Debt[] = [
+      [0, 1, 70n],
+      [1, 0, 50n],
+    ];
+    const ledger = prepare(5, cycle, [[1, 1n]]);
+    payArrears(ledger, linesAfter);
+    assert.equal(ledger.balance(findAccount(0)).arrears, 20n);
+    return ledger.lines.length;
+  };
+  assert.equal(countLines(MAX_RECEIPT_LINES - 200), 200);
+  assert.equal(countLines(MAX_RECEIPT_LINES - 199), 4);
 });
+
+for (const format of [1, 5])
+  test(`version ${format}: a settlement sets off debts that would go round without end`, () => {
+    const street = new MeterStreet(
+      'uniform',
+      {},
+      { money: { ...money, gridCreditLimit: '1' }, format },
+    );
+    const { chain } = street;
+    const settle = (periodCount: bigint, importWh: bigint, neighbourWh: bigint): void => {
+      const end = periodCount * PERIOD;
+      const neighbour = readingOf(chain, 'ben', { end, imp: neighbourWh, exp: 0n });
+      street.take([street.reads(periodCount, importWh, 4000n), neighbour], end + 1n);
+      for (const afterMs of [300_000n, 600_000n]) street.take([], end + afterMs);
+    };
+    settle(1n, 0n, 0n);
+    const drain = (account: AccountId, rest: bigint) =>
+      redeemFrom(chain, account, chain.balance(account).available - rest);
+    street.take([drain(chain.id(ann), 0n), drain(chain.id(person('ben')), 1n)]);
+    settle(2n, 4000n, 1n);
+    // The unit that `ben` pays to the grid would go to `ann` and back 319,999 times.
+    assert.equal(chain.balance(chain.at.chain.system.grid).arrears, 0n);
+    assert.equal(chain.balance(ann).arrears, 1_200_000n - 319_999n);
+  });
 
 const ACCOUNTS = [0, 1, 2, 3, 4, 5, 6];
 const anyAccount = fc.constantFrom(...ACCOUNTS);
@@ -158,6 +196,16 @@ test('settlement 3.2: without a cycle, version 6 pays what version 5 pays', () =
       assert.deepEqual(listDebts(now), listDebts(old));
       for (const account of ACCOUNTS.map(findAccount))
         assert.deepEqual(now.balance(account), old.balance(account));
+    }),
+  );
+});
+
+test('the count of lines is what version 5 writes', () => {
+  fc.assert(
+    fc.property(anyDebts, anyGains, (debts, gains) => {
+      const gainers = [...new Set(gains.map(([account]) => account))].map(findAccount);
+      const counted = countRoundLines(prepare(5, debts, gains), gainers.sort(compareBytes), 1e6);
+      assert.equal(counted, pay(5, debts, gains).lines.length);
     }),
   );
 });

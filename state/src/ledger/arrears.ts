@@ -11,9 +11,11 @@ import {
 import { assert, present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { MAX_RECEIPT_LINES } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { ARREARS, arrearGroup, BALANCES, SUPPLY } from '../schema.js';
 import { available, type EntryType, type Ledger } from './ledger.js';
+import { countRoundLines } from './rounds.js';
 import { setOffCycles } from './setOff.js';
 
 interface Debt {
@@ -60,16 +62,24 @@ export function payOrOwe(
   recordArrears(ledger, { debtor: of.from, creditor: of.to, amount });
 }
 
-/** At the end of a step: gains go to old debts, and the gains of creditors to theirs. */
-export function payArrears(ledger: Ledger): void {
-  if (supports(ledger.chain.version, 'setsOffDebts')) payInOnePass(ledger);
-  else payInRounds(ledger);
+/**
+ * At the end of a step: gains go to old debts, and the gains of creditors to theirs. `linesAfter`
+ * is the number of lines that the caller will still add to the receipt.
+ */
+export function payArrears(ledger: Ledger, linesAfter = 0): void {
+  const gainers = ledger.takeGainers();
+  if (gainers.every((account) => ledger.balance(account).arrears === 0n)) return;
+  // Older versions could not store a receipt with more lines, so no chain holds such a result.
+  const maxLines = MAX_RECEIPT_LINES - ledger.lines.length - linesAfter;
+  const isInRounds =
+    !supports(ledger.chain.version, 'setsOffDebts') &&
+    countRoundLines(ledger, gainers, maxLines) <= maxLines;
+  if (isInRounds) payInRounds(ledger, gainers);
+  else payInOnePass(ledger, gainers);
 }
 
 /** Without cycles, each debtor can pay after all who owe it: no debt is paid in instalments. */
-function payInOnePass(ledger: Ledger): void {
-  const gainers = ledger.takeGainers().filter((account) => ledger.balance(account).arrears > 0n);
-  if (gainers.length === 0) return;
+function payInOnePass(ledger: Ledger, gainers: readonly AccountId[]): void {
   const gained = new Set(gainers.map(keyText));
   for (const debtor of setOffCycles(ledger, gainers)) {
     if (!gained.has(keyText(debtor))) continue;
@@ -79,8 +89,8 @@ function payInOnePass(ledger: Ledger): void {
 }
 
 /** Before version 6, money goes round a cycle of debts until the smallest of them is paid. */
-function payInRounds(ledger: Ledger): void {
-  for (let gainers = ledger.takeGainers(); gainers.length > 0; gainers = ledger.takeGainers()) {
+function payInRounds(ledger: Ledger, first: readonly AccountId[]): void {
+  for (let gainers = first; gainers.length > 0; gainers = ledger.takeGainers()) {
     for (const debtor of gainers) payDebtsOf(ledger, debtor);
   }
 }

@@ -10,11 +10,13 @@
 // rest in pool:reserve between 1 and 2; what nobody may share stays there (G7).
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { supports } from '../../../core/src/rules.js';
 import { finishPart, settlingOf } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, periodKey, type StepResult } from '../boundary/step.js';
 import { hasCleanStep, produce } from '../certificates/clean.js';
 import { payArrears, payOrOwe } from '../ledger/arrears.js';
 import { CLOSED, PERIODS, type Settlement, SETTLEMENTS, type Settling } from '../schema.js';
+import { findPeriodVersion } from '../versions/versions.js';
 import { charge, type Home, lineOf, nextHomes, orderKey, releasePosition } from './homes.js';
 import { moveClean } from './moveClean.js';
 import { chargeFine, countDue, payReward, poolAtBarrier } from './rewards.js';
@@ -133,7 +135,9 @@ function closeHomes(step: MarketStep, part: readonly Home[], progress: Settling)
   }
   ledger.noteGain(chain.system.grid);
   if (market.params.payment === 'delivered') ledger.noteGain(chain.system.reserve);
-  payArrears(ledger);
+  // Each home still gets its settlement line, and a line of totals where the period keeps them.
+  const hasTotals = supports(findPeriodVersion(chain, market, step.due.period), 'keepsTotals');
+  payArrears(ledger, part.length * (hasTotals ? 2 : 1));
   part.forEach(({ account }, i) => {
     lineOf(step, account, { before: present(before[i], 'a balance per home') });
   });
