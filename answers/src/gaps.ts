@@ -20,6 +20,7 @@ import { billOf } from '../../state/src/totals/totals.js';
 import { account, count, cursor, flag, integer, list, marketId, paged, signed } from './forms.js';
 import { refused } from './hide.js';
 import { meterOf } from './leaves/account.js';
+import { listStalls, stallForm } from './meterStalls.js';
 import { method } from './method.js';
 import { type Leaves, leavesAt, notHere, numberIn } from './read.js';
 
@@ -65,8 +66,13 @@ export const gapMethods = {
     }),
     result: paged({
       since: integer('periods that begin before may be forgotten, chain ms'),
-      measured: count('periods of this page that were settled by their own readings'),
+      measured: count(
+        'periods of this page that were settled by their own readings, stalls excluded',
+      ),
       gaps: list(gap),
+      stalls: list(stallForm)
+        .optional()
+        .describe('where all registers stood still and then leapt; absent: nowhere'),
     }),
     run(view, { account: id, from = 0n, to, cursor: next }) {
       const leaves = leavesAt(view);
@@ -83,8 +89,10 @@ export const gapMethods = {
       );
       const asked = { account: meter.participant, fromMs, toMs, readMs: meter.endMs };
       const found = markets.map((market) => gapsIn(leaves, market, asked));
+      const stalls = found.flatMap((one) => one.stalls);
       return {
         ...{ since, at, gaps: found.flatMap(({ gaps }) => gaps).sort(compareStarts) },
+        ...(stalls.length > 0 && { stalls }),
         measured: found.reduce((sum, { measured }) => sum + measured, 0),
         ...(toMs < endMs && { cursor: String(toMs) }),
       };
@@ -114,7 +122,8 @@ function gapsIn(leaves: Leaves, market: MarketConfig, asked: Asked) {
   const gaps: Gap[] = [];
   let measured = 0;
   const end = firstPeriodFrom(market, asked.toMs);
-  for (let period: bigint = firstPeriodFrom(market, asked.fromMs); period < end; period++) {
+  const first = firstPeriodFrom(market, asked.fromMs);
+  for (let period: bigint = first; period < end; period++) {
     const one = gapAt(leaves, marketOf(leaves.chain, market.id, period) ?? market, {
       period,
       asked,
@@ -126,7 +135,9 @@ function gapsIn(leaves: Leaves, market: MarketConfig, asked: Asked) {
     if (goesOn) gaps[gaps.length - 1] = joined(last, one);
     else gaps.push(one);
   }
-  return { gaps, measured };
+  const stalls = listStalls(leaves, market, { account: asked.account, first, end });
+  for (const { periods } of stalls) measured -= periods;
+  return { gaps, stalls, measured };
 }
 
 /** undefined: the period is not settled for the home. */

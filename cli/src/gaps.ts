@@ -6,7 +6,10 @@ import type { AccountAt } from './accountPage.js';
 import { timeOf } from './chainTime.js';
 import { ENERGY_DECIMALS } from './client.js';
 
-export type Gaps = Pick<ResultOf<'meter_gaps'>, 'since' | 'measured' | 'gaps'>;
+export type Gaps = Pick<ResultOf<'meter_gaps'>, 'since' | 'measured' | 'gaps'> & {
+  readonly stalls: readonly Stall[];
+};
+export type Stall = NonNullable<ResultOf<'meter_gaps'>['stalls']>[number];
 type Gap = Gaps['gaps'][number];
 
 /** Of all pages; chain ms. */
@@ -20,28 +23,45 @@ export async function gapsOf(
   let page = await client.call('meter_gaps', { account, ...span });
   const { since } = page;
   const gaps = [...page.gaps];
+  const stalls = [...(page.stalls ?? [])];
   let measured = Number(page.measured);
   while (page.cursor !== undefined) {
     page = await client.call('meter_gaps', { account, ...span, cursor: page.cursor });
     gaps.push(...page.gaps);
+    stalls.push(...(page.stalls ?? []));
     measured += Number(page.measured);
   }
-  return { since, measured: String(measured), gaps };
+  return { since, measured: String(measured), gaps, stalls };
 }
 
-export const QUALITIES = ['measured', 'substituted', 'corrected'] as const;
+export const QUALITIES = ['measured', 'substituted', 'corrected', 'stalled'] as const;
 export type Quality = Readonly<Record<(typeof QUALITIES)[number], number>>;
 
 /** How many periods have which quality. */
-export function qualityOf({ measured, gaps }: Gaps): Quality {
+export function qualityOf({ measured, gaps, stalls }: Gaps): Quality {
   const count = (waits: boolean): number =>
     gaps.reduce((sum, gap) => sum + (gap.waits === waits ? Number(gap.periods) : 0), 0);
-  return { measured: Number(measured), substituted: count(true), corrected: count(false) };
+  const stalled = stalls.reduce((sum, { periods }) => sum + Number(periods), 0);
+  return { measured: Number(measured), substituted: count(true), corrected: count(false), stalled };
 }
 
 export function qualityText(gaps: Gaps): string {
-  const { measured, substituted, corrected } = qualityOf(gaps);
-  return `${measured} periods measured, ${substituted} substituted, ${corrected} corrected`;
+  const { measured, substituted, corrected, stalled } = qualityOf(gaps);
+  const more = stalled > 0 ? `, ${stalled} stalled` : '';
+  return `${measured} periods measured, ${substituted} substituted, ${corrected} corrected${more}`;
+}
+
+export const STALL_ADVICE =
+  'check the meter adapter; the operator can enter the true registers with busbar correct';
+
+export function describeStall(at: Pick<AccountAt, 'parameters'>, stall: Stall): readonly string[] {
+  const leap = printMinimal(BigInt(stall.leapWh), ENERGY_DECIMALS);
+  return [
+    `${timeOf(at, stall.startMs)} to ${timeOf(at, stall.endMs)}: the registers stood still, and ` +
+      `then leapt by ${leap} kWh`,
+    '  the total is right, but it may be billed in the wrong periods',
+    `  ${STALL_ADVICE}`,
+  ];
 }
 
 const WHY = {

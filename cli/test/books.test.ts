@@ -41,7 +41,12 @@ test('settlement 6.2: the books are what the balances of all accounts moved by',
     const own = told.homes.find(({ name }) => name === NAMES[i]);
     assert.equal(digitsOf(own?.total ?? ''), run.available(home) - (homes[i] ?? 0n), home);
   }
-  assert.deepEqual(told.homes[0]?.quality, { measured: 3, substituted: 0, corrected: 1 });
+  assert.deepEqual(told.homes[0]?.quality, {
+    measured: 3,
+    substituted: 0,
+    corrected: 1,
+    stalled: 0,
+  });
   const { grid, fees, rewards, reserve } = told.counterparts;
   assert.deepEqual(
     [digitsOf(grid) + digitsOf(fees), digitsOf(rewards), digitsOf(reserve)],

@@ -114,6 +114,17 @@ test('each period says how it was counted, and a gap is one', () => {
   );
 });
 
+test('periods in which the meter stood still and then leapt are not shown as counted', () => {
+  const periods = [500, 500, 0, 0, 0, 2000, 500].map((wh, i) => ({
+    ...{ market: 'spot', period: String(i), endMs: String((i + 1) * PERIOD_MS) },
+    ...{ quality: 'metered', importWh: String(wh), exportWh: '0' },
+  }));
+  const all = qualitiesOf({ readings: [], periods }, { periodMs: PERIOD_MS, readUntilMs: 0 });
+  assert.deepEqual(exceptionsIn(all, PERIOD_MS), [
+    { startMs: PERIOD_MS, endMs: 6 * PERIOD_MS, quality: 'stalled' },
+  ]);
+});
+
 test('a forecast is measured by what was counted, not by an estimate', () => {
   const periods = [
     period(0, 'settled', { exportWh: '100' }),

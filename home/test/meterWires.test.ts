@@ -309,7 +309,10 @@ test('a home that starts without a node goes on keeping the ends of its periods'
   const { port } = await simulated(t, {});
   const keep = new MemoryKeep();
   const clock = chainClock({ wallStartMs: BigInt(Date.now()), chainStartMs: 0n, rate: 9000 });
-  for (const market of [{ periodMs: 900_000n }, undefined]) {
+  for (const market of [
+    { periodMs: 900_000n, params: { readingDeadlineMs: 600_000n } },
+    undefined,
+  ]) {
     const past = new MeterPast(keep);
     const before = past.since(0).length;
     const gauge = new Gauge({

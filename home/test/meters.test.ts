@@ -35,7 +35,7 @@ function counted() {
     onEnd: (registers) => ends.push(registers),
     now: () => 0,
     chainNow: () => clock.nowMs,
-    onClockBack: () => ends.splice(0),
+    onRetract: () => ends.splice(0),
   });
   const show = (atMs: number, importWh: bigint): void =>
     counter.take({ atMs, importWh, exportWh: 5n });
@@ -47,6 +47,7 @@ test('a meter that shows 0 while it starts has counted all the same', () => {
   show(PERIOD_MS - 100_000, 1000n);
   show(PERIOD_MS - 50_000, 0n);
   show(PERIOD_MS + 100_000, 1200n);
+  show(PERIOD_MS + 150_000, 1250n);
   assert.deepEqual(ends, [{ atMs: PERIOD_MS, importWh: 1100n, exportWh: 5n }]);
 });
 
@@ -56,6 +57,7 @@ test('a meter counts on after a clock that was a year ahead', () => {
   clock.nowMs = 3 * PERIOD_MS;
   show(PERIOD_MS - 100_000, 1000n);
   show(PERIOD_MS + 100_000, 1200n);
+  show(PERIOD_MS + 150_000, 1250n);
   assert.deepEqual(
     ends.map(({ importWh }) => importWh),
     [1100n],
@@ -64,10 +66,12 @@ test('a meter counts on after a clock that was a year ahead', () => {
 
 test('registers at the end of a period lie between what the meter showed around it', () => {
   const { ends, show } = counted();
-  show(PERIOD_MS - 100_000, 1000n);
+  show(PERIOD_MS - 100_000, 1050n);
   show(PERIOD_MS - 50_000, 1100n);
   assert.deepEqual(ends, []);
   show(PERIOD_MS + 50_000, 1300n);
+  assert.deepEqual(ends, [], 'the value after the end is not confirmed yet');
+  show(PERIOD_MS + 100_000, 1350n);
   assert.deepEqual(ends, [{ atMs: PERIOD_MS, importWh: 1200n, exportWh: 5n }]);
   // A new meter counts from its own beginning.
   show(2 * PERIOD_MS + 50_000, 7n);
@@ -101,7 +105,7 @@ test('what the connection cannot have carried is left out; the next value counts
   const gauge = new Gauge({
     ...{ dir: '.', settings: { kind: 'post' }, home: { clock }, events, keep },
     past: new MeterPast(keep),
-    market: () => ({ periodMs: BigInt(PERIOD_MS) }),
+    market: () => ({ periodMs: BigInt(PERIOD_MS), params: { readingDeadlineMs: 600_000n } }),
     onChain: () => ({ known, connection: { pMaxImportW: 17_000n, pMaxExportW: 0n } }),
   } as unknown as GaugeOptions);
   await gauge.open(known);
@@ -112,7 +116,7 @@ test('what the connection cannot have carried is left out; the next value counts
   assert.equal(said.length, 1);
   clock.nowMs = 2.5 * PERIOD_MS;
   post(10_235);
-  assert.deepEqual([gauge.wrong, gauge.counter.last?.importWh], [undefined, 10_235_000n]);
+  assert.deepEqual([gauge.wrong, gauge.counter.newest?.importWh], [undefined, 10_235_000n]);
 });
 
 test('a device that shows JSON is asked; what is wrong with its answer is told', async (t) => {
@@ -153,7 +157,7 @@ test('meters of roof and battery tell where energy came from', async () => {
   const post = (text: string) => behind.postOf('battery')?.(text, undefined);
   assert.throws(() => post('{"importKwh": 1}'), /exportKwh is missing/);
   assert.equal(behind.postOf('roof'), undefined);
-  for (const [i, exportKwh] of [5, 5.1, 5.3, 5.4, 5.7].entries()) {
+  for (const [i, exportKwh] of [5, 5.1, 5.3, 5.4, 5.7, 5.8].entries()) {
     clock.nowMs = (1 + i / 2) * PERIOD_MS;
     post(JSON.stringify({ exportKwh, importWh: 40 * i }));
   }

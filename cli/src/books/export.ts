@@ -43,11 +43,13 @@ type Word =
 const WORDS: Readonly<Record<Language, Readonly<Record<Word, string>>>> = {
   en: {
     ...{ measured: 'measured periods', substituted: 'substituted', corrected: 'corrected' },
+    stalled: 'stalled',
     ...{ name: 'name', account: 'account', meter: 'meter', arrears: 'owes now' },
     ...{ homes: 'all homes', ...COUNTERPARTS, residue: 'residue' },
   },
   de: {
     ...{ measured: 'gemessene Perioden', substituted: 'geschätzt', corrected: 'berichtigt' },
+    stalled: 'Zähler stand still',
     ...{ name: 'Name', account: 'Konto', meter: 'Zähler', arrears: 'Rückstand heute' },
     ...{ homes: 'alle Haushalte', grid: 'das Netz, für Energie', residue: 'Rest' },
     ...{ fees: 'Gebühren von Netz und Markt', reserve: 'die Rücklage' },
@@ -55,6 +57,7 @@ const WORDS: Readonly<Record<Language, Readonly<Record<Word, string>>>> = {
   },
   zh: {
     ...{ measured: '实测周期', substituted: '估算', corrected: '已更正' },
+    stalled: '读数停滞',
     ...{ name: '名称', account: '账户', meter: '电表', arrears: '当前欠款', homes: '所有住户' },
     ...{ grid: '电网电费', fees: '电网和市场费用', rewards: '奖励、罚款和没收的保证金' },
     ...{ reserve: '储备金', residue: '差额' },

@@ -7,6 +7,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { energyIn, wholeOf } from '../arguments.js';
 import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
+import { STALL_ADVICE } from '../gaps.js';
+import { fetchStalls } from '../meterChecks/meters.js';
 import { SIGNERS } from '../meters/words.js';
 import { printJson, printLine, printFound, printTable } from '../print.js';
 import { sends, type Typed } from '../sends.js';
@@ -130,6 +132,9 @@ async function lastEnd(actor: Actor, market: string): Promise<bigint> {
   return ((await chainNow(actor)) / periodMs) * periodMs;
 }
 
+const startOfPeriod = ({ period, endMs }: { readonly period: string; readonly endMs: string }) =>
+  (BigInt(endMs) / (BigInt(period) + 1n)) * BigInt(period);
+
 async function show(meter: string, options: ShowOptions): Promise<void> {
   const { from, to } = options;
   const client = openClient(options);
@@ -155,11 +160,19 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
     { title: 'sequence', of: (r) => r.sequence, right: true },
     { title: 'from', of: (r) => (r.spread ? 'a gap, spread' : (SIGNERS[r.keyHolder] ?? '')) },
   ]);
+  const [first, last] = [found.periods[0], found.periods.at(-1)];
+  const span = first && last && { from: String(startOfPeriod(first)), to: last.endMs };
+  const stalls = span ? await fetchStalls(client, found.participant, span) : [];
+  const isStalled = ({ endMs, quality }: (typeof found.periods)[number]): boolean =>
+    quality === 'metered' &&
+    stalls.some((one) => BigInt(one.startMs) < BigInt(endMs) && BigInt(endMs) <= BigInt(one.endMs));
   printTable('Settled periods', found.periods, [
     { title: 'market', of: (p) => p.market },
     { title: 'period', of: (p) => p.period, right: true },
     { title: 'in kWh', of: (p) => energy(p.importWh), right: true },
     { title: 'out kWh', of: (p) => energy(p.exportWh), right: true },
-    { title: 'quality', of: (p) => p.quality },
+    { title: 'quality', of: (p) => (isStalled(p) ? 'stalled' : p.quality) },
   ]);
+  if (stalls.length > 0)
+    printLine(`stalled: the registers stood still, then leapt; ${STALL_ADVICE}`);
 }

@@ -5,6 +5,7 @@ import { added } from '../../../answers/src/statement/compose.js';
 import type { Sum } from '../../../answers/src/statement/figures.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Member } from '../books/collect.js';
 import { BILLED_WH, isBeyond } from '../books/gridBill.js';
 import {
@@ -17,8 +18,9 @@ import {
 } from '../books/open.js';
 import { timeOf } from '../chainTime.js';
 import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
+import { STALL_ADVICE } from '../gaps.js';
 import { type CompanyCount, readCompanyFile } from '../meterChecks/companyFile.js';
-import { metersOf, missedBy, type NamedMeter } from '../meterChecks/meters.js';
+import { fetchStalls, metersOf, missedBy, type NamedMeter } from '../meterChecks/meters.js';
 import { SIGNERS } from '../meters/words.js';
 import { type JsonOption, printFound, printJson, printLine, ReportedFailure } from '../print.js';
 
@@ -39,7 +41,7 @@ Example:
 
 export function registerChecks(meter: Command): void {
   withNode(meter.command('list'))
-    .description('all meters, the silent ones first')
+    .description('all meters, the silent ones first, and which have stalled in the last week')
     .option('--silent', 'only those without which a period was settled')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar meter list --silent --dir ./net')
@@ -53,6 +55,8 @@ export function registerChecks(meter: Command): void {
 
 const kWh = (wh: bigint): string => printFixed(wh, ENERGY_DECIMALS);
 
+const STALL_DAYS = 7;
+
 async function list(options: ListOptions): Promise<void> {
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
@@ -61,7 +65,14 @@ async function list(options: ListOptions): Promise<void> {
     .map((meter) => ({ ...meter, missed: String(missedBy(meter, parameters, nowMs)) }))
     .sort((a, b) => Number(b.missed) - Number(a.missed));
   const silent = all.filter(({ missed }) => missed !== '0');
-  const meters = options.silent === true ? silent : all;
+  const from = String(largest(nowMs - BigInt(STALL_DAYS * DAY_MS), 0n));
+  const meters = [];
+  for (const meter of options.silent === true ? silent : all) {
+    const stalls = await fetchStalls(client, meter.participant, { from });
+    const stalled = stalls.reduce((sum, { periods }) => sum + Number(periods), 0);
+    meters.push({ ...meter, stalled: String(stalled) });
+  }
+  const stalledCount = meters.filter(({ stalled }) => stalled !== '0').length;
   if (options.json === true) return printJson({ meters });
   printFound(options.silent === true ? 'Silent meters' : 'Meters', meters, [
     { title: 'home', of: ({ home }) => home },
@@ -70,10 +81,18 @@ async function list(options: ListOptions): Promise<void> {
     { title: 'signed by', of: ({ keyHolder }) => SIGNERS[keyHolder] },
     { title: 'read until', of: ({ endMs }) => timeOf({ parameters }, endMs) },
     { title: 'periods missed', of: ({ missed }) => (missed === '0' ? '' : missed), right: true },
+    { title: 'stalled', of: ({ stalled }) => (stalled === '0' ? '' : stalled), right: true },
   ]);
+  if (stalledCount > 0)
+    printLine(
+      `${stalledCount} of ${all.length} stood still and then leapt in the last ${STALL_DAYS} ` +
+        `days (busbar meter gaps says when): ${STALL_ADVICE}`,
+    );
   if (silent.length > 0)
     printLine(
-      `${silent.length} of ${all.length} are silent, and billed by substitutes until heard`,
+      `${silent.length} of ${all.length} are silent, and billed by substitutes until heard. ` +
+        'A meter that shows 0, or less than its newest reading, is silent too: the log of its ' +
+        'home or gateway names the remedy',
     );
 }
 

@@ -4,8 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import type { ParamsOf, RpcClient } from '../../../answers/src/client.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { describeFinding } from '../../../home/src/meters/advice.js';
 import { Counter } from '../../../home/src/meters/counter.js';
-import type { MeterShows } from '../../../home/src/meters/meter.js';
+import type { Meter, MeterShows } from '../../../home/src/meters/meter.js';
 import { openMeter } from '../../../home/src/meters/open.js';
 import { wholeNumber } from '../arguments.js';
 import { toleranceIn } from '../books/open.js';
@@ -69,6 +70,33 @@ async function tellNode(client: RpcClient, report: ParamsOf<'meter_report'>): Pr
   });
 }
 
+interface Counting {
+  readonly periodMs: number;
+  readonly deadlineMs: number;
+  /** Chain ms. */
+  readonly now: () => number;
+  readonly readAgain: () => void;
+}
+
+/** `waiting` gets both ends of each whole period that the feeder's meter has counted. */
+function countPeriods({ periodMs, deadlineMs, now, readAgain }: Counting) {
+  const waiting: Ends[] = [];
+  let last: MeterShows | undefined;
+  const counter = new Counter({
+    ...{ periodMs: () => periodMs, deadlineMs: () => deadlineMs, readAgain },
+    ...{ last: undefined, now: Date.now, chainNow: now },
+    onEnd: (end) => {
+      if (last !== undefined && end.atMs - last.atMs === periodMs) waiting.push([last, end]);
+      last = end;
+    },
+    onRetract: () => {
+      last = undefined;
+    },
+    onFinding: (finding) => printDiagnostic(`the feeder's meter: ${describeFinding(finding)}`),
+  });
+  return { counter, waiting };
+}
+
 async function watchFeeder(file: string, options: FeederOptions): Promise<void> {
   const stepWh = wholeNumber('--resolution', options.resolution);
   const check = new FeederCheck(toleranceIn(options.tolerance), stepWh);
@@ -82,32 +110,24 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
   const now = (): number => chainAt(Date.now());
   const { periodMs, deadlineMs } = await behindFeeder(client, parameters, options.gridNode);
 
-  /** As soon as all are read; who is not by half the deadline is named while there is time. */
+  /** As soon as all are read; slow sources send at half the deadline, so wait a little longer. */
   const readUntil = async (endMs: number): Promise<readonly NamedMeter[]> => {
     for (;;) {
       const { meters } = await behindFeeder(client, parameters, options.gridNode);
       const isRead = meters.every((one) => Number(one.endMs) >= endMs);
-      if (isRead || now() > endMs + deadlineMs / 2) return meters;
+      if (isRead || now() > endMs + (deadlineMs * 3) / 4) return meters;
       await sleep(deadlineMs / rate / LOOKS_UNTIL_DEADLINE);
     }
   };
 
-  const waiting: Ends[] = [];
-  let last: MeterShows | undefined;
-  const onEnd = (end: MeterShows): void => {
-    if (last !== undefined && end.atMs - last.atMs === periodMs) waiting.push([last, end]);
-    last = end;
-  };
-  const counter = new Counter({
-    ...{ periodMs: () => periodMs, last: undefined, onEnd, now: Date.now, chainNow: now },
-    onClockBack: () => undefined,
-  });
+  const readAgain = (): void => meter.readAgain?.();
+  const { counter, waiting } = countPeriods({ periodMs, deadlineMs, now, readAgain });
   let told = '';
   const trouble = (why: string): void => {
     if (why !== told) printDiagnostic(why);
     told = why;
   };
-  const meter = await openMeter(settings, {
+  const meter: Meter = await openMeter(settings, {
     ...{ now, chainAt, dir, everyMs: LOOK_MS, take: counter.take, trouble },
     began: { atMs: now(), importWh: 0n, exportWh: 0n },
   });
@@ -117,6 +137,7 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
   let misfits = 0;
   try {
     for (let judged = 0n; judged !== most; await sleep(LOOK_MS)) {
+      counter.tick();
       const ends = waiting.shift();
       if (ends === undefined) continue;
       try {

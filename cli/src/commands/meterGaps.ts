@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { openAccount, type PageOptions, withAccount } from '../accountPage.js';
 import { momentIn, timeOf } from '../chainTime.js';
 import { moneyOf } from '../client.js';
-import { gapLines, gapsOf, qualityText } from '../gaps.js';
+import { describeStall, gapLines, gapsOf, qualityText } from '../gaps.js';
 import { printJson, printLine } from '../print.js';
 
 interface GapsOptions extends PageOptions {
@@ -20,7 +20,7 @@ Examples:
 
 export function registerGaps(meter: Command): void {
   withAccount(meter.command('gaps'))
-    .description('when a meter was not read, what that cost, and what came back')
+    .description('when a meter was not read or had stalled, what that cost, and what came back')
     .option('--from <time>', 'from this time on, as 2026-12-22T00:00+01:00 or in chain ms')
     .option('--to <time>', 'before this time')
     .addHelpText('after', HELP)
@@ -39,4 +39,5 @@ async function gaps(given: string | undefined, options: GapsOptions): Promise<vo
   const since = found.since === '0' ? '' : `; known from ${timeOf(at, found.since)} on`;
   printLine(`${qualityText(found)}${since}`);
   for (const gap of found.gaps) for (const line of gapLines(at, gap)) printLine(line);
+  for (const stall of found.stalls) for (const line of describeStall(at, stall)) printLine(line);
 }

@@ -113,6 +113,6 @@ async function printQuality(account: AccountAt, { span, community }: Statement):
   });
   if (found === undefined || BigInt(found.since) >= BigInt(to)) return;
   const since = BigInt(found.since) > BigInt(from) ? ` since ${timeOf(account, found.since)}` : '';
-  const more = found.gaps.length > 0 ? '; see busbar meter gaps' : '';
+  const more = found.gaps.length + found.stalls.length > 0 ? '; see busbar meter gaps' : '';
   printLine(`readings     ${qualityText(found)}${since}, as the node tells${more}`);
 }

@@ -3,8 +3,10 @@
 import type { ResultOf } from '../../../answers/src/client.js';
 import type { Caller } from '../../../answers/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { accountsOf, nameOfHome, pagesOf } from '../allPages.js';
 import type { Parameters } from '../client.js';
+import { gapsOf, type Stall } from '../gaps.js';
 
 export type NamedMeter = ResultOf<'meter_list'>['meters'][number] & {
   /** Of its home, or its account where it has none. */
@@ -20,6 +22,20 @@ export async function metersOf(node: Caller): Promise<readonly NamedMeter[]> {
     .filter(({ bound }) => bound)
     .map((meter) => ({ ...meter, home: names.get(meter.participant) || meter.participant }))
     .sort((a, b) => Number(a.number) - Number(b.number));
+}
+
+/** The stalls of a home's meter in a span of chain ms. An earlier release's node reports none. */
+export async function fetchStalls(
+  client: Caller,
+  account: string,
+  span: { readonly from: string; readonly to?: string },
+): Promise<readonly Stall[]> {
+  try {
+    return (await gapsOf({ client, page: { account } }, span)).stalls;
+  } catch (error) {
+    if (error instanceof ProtocolError && error.data?.isUnknownMethod === true) return [];
+    throw error;
+  }
 }
 
 export function timesOf({ markets }: Pick<Parameters, 'markets'>, id: string) {

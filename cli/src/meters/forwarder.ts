@@ -119,7 +119,8 @@ export class Forwarder {
   async #turn(): Promise<void> {
     const { clock } = this.#options;
     const doneMs = Math.max(Number(this.#binding?.known.endMs ?? 0), this.#refusedMs);
-    const isIdle = this.#past.since(doneMs).length === 0 && this.#gauge.wrong === undefined;
+    const isInDoubt = this.#gauge.wrong !== undefined || this.#gauge.isFallen;
+    const isIdle = this.#past.since(doneMs).length === 0 && !isInDoubt;
     if (this.#binding !== undefined && isIdle) return;
     const binding = await this.#look();
     this.#binding = binding;

@@ -80,7 +80,7 @@ export class MeterPast implements Past {
     this.#cut &&= movedOn(this.#cut, this.#registers);
   }
 
-  /** What was noted while the clock was ahead. */
+  /** Drops what was noted while the clock was ahead, or while the meter had stalled. */
   forgetAfter(atMs: number): void {
     const wrong = this.#registers.filter(({ endMs }) => endMs > atMs);
     this.#keep.drop(wrong.map(({ endMs }) => `${this.#name}${endMs}`));

@@ -12,6 +12,8 @@ export interface ChainMeter {
     readonly endMs: bigint;
     readonly importWh: bigint;
     readonly exportWh: bigint;
+    /** Where its registers roll over; absent or 0: nowhere. */
+    readonly wrapWh?: bigint;
   };
   readonly connection: { readonly pMaxImportW: bigint; readonly pMaxExportW: bigint };
 }
@@ -38,6 +40,7 @@ export function whyNotCarried(
   return (
     `the meter cannot show ${shown} kWh ${did}: your community has ${had} kWh of it, and a ` +
     `connection of ${kW} kW carries less than the difference. This value is left out, and the ` +
-    'next right one counts. If it is right, ask your operator to correct the other'
+    'next right one counts. If the display of the meter agrees with it, ask your operator to ' +
+    'correct the earlier readings (busbar correct), or to enter an exchange of the meter'
   );
 }

@@ -24,7 +24,8 @@ export function registersAtEnd(
   const atMs = Math.floor(after.atMs / periodMs) * periodMs;
   if (atMs <= before.atMs || hasFallen(before, after)) return undefined;
   const part = BigInt(Math.floor(((atMs - before.atMs) / (after.atMs - before.atMs)) * PARTS));
-  const between = (from: bigint, to: bigint): bigint => from + ((to - from) * part) / BigInt(PARTS);
+  const between = (from: bigint, to: bigint): bigint =>
+    from + ((to - from) * part + BigInt(PARTS / 2)) / BigInt(PARTS);
   return {
     atMs,
     importWh: between(before.importWh, after.importWh),

@@ -55,6 +55,8 @@ export interface Meter {
   readonly counts?: Readonly<WireCounts>;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */
   readonly post?: (text: string, signature: string | undefined) => MeterShows;
+  /** For meters that are asked: asks now, ahead of the schedule, to confirm the newest value. */
+  readonly readAgain?: () => void;
   close(): void;
 }
 

@@ -96,5 +96,5 @@ export function openPolled(settings: PollSettings, context: MeterContext): Meter
   const timer = setInterval(turn, everySeconds * 1000);
   turn();
   const { url = '' } = forward ?? reverse ?? {};
-  return { about: `asked at ${shownUrl(url)}`, close: () => clearInterval(timer) };
+  return { about: `asked at ${shownUrl(url)}`, readAgain: turn, close: () => clearInterval(timer) };
 }

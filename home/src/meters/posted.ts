@@ -79,7 +79,7 @@ export const hasTime = (text: string): boolean => parsed(text).time !== undefine
 export function openPosted(
   { signedBy }: Pick<PostSettings, 'signedBy'>,
   context: MeterContext,
-): Required<Omit<Meter, 'counts'>> {
+): Required<Omit<Meter, 'counts' | 'readAgain'>> {
   const { needs: needed = 'import' } = context;
   return {
     about: `posted by another program${signedBy === undefined ? '' : ', signed'}`,

@@ -4,7 +4,9 @@ import { DAY_MS } from '../../../core/src/time.js';
 import type { Keep } from '../agent/keep.js';
 import { type Counted, MeterPast } from '../agent/past.js';
 import type { HomeEvents } from '../events.js';
-import { Counter } from '../meters/counter.js';
+import { describeFinding } from '../meters/advice.js';
+import { Counter, type Finding } from '../meters/counter.js';
+import { openCounterStore } from '../meters/counterState.js';
 import type { Meter, MeterContext, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { BehindSettings } from '../meters/settings.js';
@@ -23,6 +25,8 @@ export interface BehindOptions {
   readonly periodMs: () => number | undefined;
   /** Chain ms. */
   readonly now: () => number;
+  /** Takes chain ms. */
+  readonly printTime?: (chainMs: number) => string;
 }
 
 /** Days whose mean tells what the roof will probably make. */
@@ -64,8 +68,12 @@ export class BehindMeters {
   }
 
   note(name: Behind, shown: MeterShows): void {
-    this.#options.flows[name].note({ ...shown, endMs: shown.atMs });
     this.#counterOf(name).take(shown);
+  }
+
+  /** Counts values that are due. Throws STORE_WRITE. */
+  tick(): void {
+    for (const counter of this.#counters.values()) counter.tick();
   }
 
   /** undefined: nobody measures them. */
@@ -83,6 +91,14 @@ export class BehindMeters {
 
   close(): void {
     for (const meter of this.#meters.values()) meter.close();
+    for (const counter of this.#counters.values()) counter.close();
+  }
+
+  /** Many inverters show 0 every night, so a discarded value is no warning here. */
+  #logFinding(name: Behind, finding: Finding): void {
+    const { events, printTime } = this.#options;
+    const text = `the meter of the ${name}: ${describeFinding(finding, printTime)}`;
+    events.tell(finding.kind === 'stall' ? 'warning' : 'detail', 'meter', text);
   }
 
   #countedBy(name: Behind): ReadonlyMap<number, Counted> | undefined {
@@ -93,14 +109,18 @@ export class BehindMeters {
   #counterOf(name: Behind): Counter {
     const known = this.#counters.get(name);
     if (known !== undefined) return known;
-    const { keep, periodMs, now } = this.#options;
+    const { keep, flows, periodMs, now } = this.#options;
     const past = new MeterPast(keep, `${name}/`);
     const last = past.since(0).at(-1);
     const counter = new Counter({
       ...{ periodMs, now: Date.now, chainNow: now },
       last: last && { ...last, atMs: last.endMs },
       onEnd: ({ atMs: endMs, importWh, exportWh }) => past.add({ endMs, importWh, exportWh }),
-      onClockBack: () => past.forgetAfter(now()),
+      store: openCounterStore(keep, name),
+      readAgain: () => this.#meters.get(name)?.readAgain?.(),
+      onValue: (value) => flows[name].note({ ...value, endMs: value.atMs }),
+      onRetract: (afterMs) => past.forgetAfter(afterMs),
+      onFinding: (finding) => this.#logFinding(name, finding),
     });
     this.#pasts.set(name, past);
     this.#counters.set(name, counter);

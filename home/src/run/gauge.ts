@@ -3,18 +3,21 @@
 // silent.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Keep } from '../agent/keep.js';
 import type { MeterPast } from '../agent/past.js';
 import type { HomeChain } from '../chain.js';
 import { type HomeEvents, timeText } from '../events.js';
+import { describeFall, describeFinding, STALL_REMEDY } from '../meters/advice.js';
 import { type ChainMeter, whyNotCarried } from '../meters/carried.js';
-import { Counter } from '../meters/counter.js';
+import { Counter, type Finding } from '../meters/counter.js';
+import { openCounterStore } from '../meters/counterState.js';
 import type { Meter, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { Flows } from '../my/flows.js';
 import { BehindMeters, type BehindOptions } from './behind.js';
-import type { ChainRegisters } from './readings.js';
+import { canFollow, type ChainRegisters } from './readings.js';
 
 export interface GaugeOptions {
   readonly dir: string;
@@ -34,6 +37,10 @@ export interface GaugeOptions {
 
 /** Some devices tell every quarter of an hour. */
 const SILENT_MS = 40 * 60_000;
+/** A fall is reported once it has lasted this part of a period. */
+const FALL_PART = 1 / 3;
+/** An adapter that is often wrong is logged once in this time, wall ms. */
+const DISCARD_LOG_MS = 3_600_000;
 const LOOKS_PER_PERIOD = 20;
 const MOST_MS = 1000;
 const LEAST_MS = 50;
@@ -48,9 +55,11 @@ export class Gauge {
   readonly #options: GaugeOptions;
   #meter: Meter | undefined;
   #isClosed = false;
+  #isFallen = false;
   #wrong: string | undefined;
   #trouble = UNHEARD;
   #keptPeriodMs: number | undefined;
+  #discardLoggedAt = Number.NEGATIVE_INFINITY;
   readonly #openedAt = Date.now();
 
   constructor(options: GaugeOptions) {
@@ -62,11 +71,24 @@ export class Gauge {
     this.behind = new BehindMeters({
       ...{ settings: behind, keep, events, periodMs, flows: this.flows },
       now: () => home.clock.now(),
+      printTime: this.#printTime,
     });
     const last = past.since(0).at(-1);
     this.counter = new Counter({
       periodMs,
       last: last && { ...last, atMs: last.endMs },
+      deadlineMs: () => {
+        const market = options.market();
+        return market && Number(market.params.readingDeadlineMs);
+      },
+      store: openCounterStore(keep, 'meter'),
+      followsChain: (value) => this.#followsChain(value),
+      readAgain: () => this.#meter?.readAgain?.(),
+      onFinding: (finding) => this.#logFinding(finding),
+      onValue: (value) => {
+        this.flows.home.note({ ...value, endMs: value.atMs });
+        onCounted?.('shown', value);
+      },
       onEnd: (end) => {
         past.add({ endMs: end.atMs, importWh: end.importWh, exportWh: end.exportWh });
         this.#keepPeriod();
@@ -74,7 +96,7 @@ export class Gauge {
       },
       now: Date.now,
       chainNow: () => home.clock.now(),
-      onClockBack: () => past.forgetAfter(home.clock.now()),
+      onRetract: (afterMs) => past.forgetAfter(afterMs),
     });
   }
 
@@ -134,6 +156,37 @@ export class Gauge {
     return this.#wrong;
   }
 
+  /** The meter keeps showing less than before, or than the chain has. */
+  get isFallen(): boolean {
+    return this.#isFallen;
+  }
+
+  /** Describes a stall of the last day; undefined: there was none. */
+  get stalled(): string | undefined {
+    const { stall } = this.counter;
+    if (stall === undefined || this.#options.home.clock.now() - stall.untilMs > DAY_MS)
+      return undefined;
+    return `${describeFinding({ kind: 'stall', stall }, this.#printTime)}. ${STALL_REMEDY}`;
+  }
+
+  readonly #printTime = (chainMs: number): string =>
+    timeText(this.#options.home.clock.wallAt(chainMs));
+
+  #logFinding(finding: Finding): void {
+    const { events } = this.#options;
+    const text = describeFinding(finding, this.#printTime);
+    if (finding.kind === 'stall') events.tell('warning', 'meter', `${text}. ${STALL_REMEDY}`);
+    else if (Date.now() - this.#discardLoggedAt >= DISCARD_LOG_MS) {
+      this.#discardLoggedAt = Date.now();
+      events.tell('warning', 'meter', text);
+    }
+  }
+
+  #followsChain(value: MeterShows): boolean {
+    const chain = this.#options.onChain();
+    return chain !== undefined && canFollow(chain.known, value);
+  }
+
   /** One wrong value would be refused by the chain, and keep back right ones for a period. */
   readonly #take = (shown: MeterShows): void => {
     const known = this.#options.onChain();
@@ -141,33 +194,61 @@ export class Gauge {
     if (why !== undefined && this.#wrong === undefined)
       this.#options.events.tell('warning', 'meter', why);
     this.#wrong = why;
-    if (why === undefined) {
-      this.flows.home.note({ ...shown, endMs: shown.atMs });
-      this.#options.onCounted?.('shown', shown);
-      return this.counter.take(shown);
-    }
+    if (why === undefined) return this.counter.take(shown);
     this.#trouble = why;
     throw new ProtocolError('READING_IMPLAUSIBLE', why);
   };
 
-  /** Tells whether the meter is silent, or shows less than the chain has. */
-  check(hasFallen: boolean): void {
+  /**
+   * Call at every turn. Counts values that are due, and reports a meter that is silent or keeps
+   * showing less than before. `isBelowChain`: the readings that wait are below the chain's newest.
+   */
+  check(isBelowChain: boolean): void {
+    const { events, onChain } = this.#options;
+    this.#countDue();
     const { heardAt } = this.counter;
     const since = heardAt ?? this.#openedAt;
     const isSilent = Date.now() - since > SILENT_MS;
+    const fallen = this.#findFallen(isBelowChain);
     // After a start nobody knows yet: what stood before stands on.
-    if (heardAt === undefined && !isSilent && !hasFallen) return;
-    const at = timeText(since);
-    const text = hasFallen
-      ? 'the meter shows less than the community has of it. If it was replaced, ask your ' +
-        'operator to enter the new one (busbar meter replace)'
-      : `the meter has told nothing since ${at}: ${this.#trouble}`;
-    this.#options.events.condition('meterSilent', isSilent || hasFallen, text);
+    if (heardAt === undefined && !isSilent && fallen === undefined) return;
+    const text =
+      fallen === undefined || isSilent
+        ? `the meter has told nothing since ${timeText(since)}: ${this.#trouble}`
+        : describeFall(fallen, onChain());
+    events.condition('meterSilent', isSilent || fallen !== undefined, text);
+  }
+
+  #countDue(): void {
+    try {
+      this.counter.tick();
+      this.behind.tick();
+    } catch (error) {
+      // A full disk must not end the program: the next turn tries again.
+      if (!(error instanceof ProtocolError)) throw error;
+      this.#trouble = error.message;
+    }
+  }
+
+  /**
+   * The newest value, if the meter keeps showing less than before and the chain would refuse it.
+   */
+  #findFallen(isBelowChain: boolean): MeterShows | undefined {
+    const { fall, newest } = this.counter;
+    const lastedMs = fall === undefined ? -1 : fall.newest.atMs - fall.first.atMs;
+    const isLasting = isBelowChain || lastedMs >= (this.#periodMs ?? 0) * FALL_PART;
+    // Counting starts anew a period before the next reading waits: the report stands meanwhile.
+    this.#isFallen =
+      newest !== undefined &&
+      !this.#followsChain(newest) &&
+      (isLasting || (this.#isFallen && this.#options.onChain() !== undefined));
+    return this.#isFallen ? newest : undefined;
   }
 
   close(): void {
     this.#isClosed = true;
     this.#meter?.close();
+    this.counter.close();
     this.behind.close();
   }
 

@@ -32,13 +32,16 @@ export interface Reading extends Parcel {
   readonly endMs: number;
 }
 
-const canFollow = ({ wrapWh = 0n, ...known }: ChainRegisters, end: Registers): boolean =>
+export const canFollow = (
+  { wrapWh = 0n, ...known }: ChainRegisters,
+  end: Omit<Registers, 'endMs'>,
+): boolean =>
   advanceOf(known.importWh, end.importWh, wrapWh) !== undefined &&
   advanceOf(known.exportWh, end.exportWh, wrapWh) !== undefined;
 
 /**
- * 'fallen': the meter shows less than the chain has: it was replaced, or counts anew. Once the
- * centre has said so, the chain has its first registers, and what waited is sent.
+ * 'fallen': the meter shows less than the chain has: it was exchanged, or the chain's reading is
+ * wrong. Once the centre has entered the exchange or the correction, what waited is sent.
  */
 export function nextReading(
   { past, wallet, market, maxTxWindowMs, refusedMs }: ReadingsOptions,

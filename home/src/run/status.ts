@@ -18,9 +18,11 @@ export interface StatusOptions {
   readonly trading: Pick<Trading, 'known' | 'market' | 'bill'>;
   readonly meter: {
     readonly about: string;
-    readonly counter: Pick<Counter, 'last' | 'heardAt'>;
+    readonly counter: Pick<Counter, 'newest' | 'heardAt'>;
     /** Why its newest value was left out. */
     readonly wrong: string | undefined;
+    /** Describes a recent stall. */
+    readonly stalled: string | undefined;
     readonly post: unknown;
   };
   readonly devices?: Pick<RunningDevices, 'attention' | 'status'> | undefined;
@@ -89,7 +91,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
     ...{ name, account, chain: home.name, isPaused },
     attention: [
       ...events.standing.values(),
-      ...(meter.wrong === undefined ? [] : [meter.wrong]),
+      ...[meter.wrong, meter.stalled].filter((text) => text !== undefined),
       ...(devices?.attention ?? []),
     ],
     money: known === undefined ? null : moneyOf(home, known),
@@ -133,7 +135,7 @@ function todayOf({ home, trading }: StatusOptions): HomeStatus['today'] {
 }
 
 function meterOf({ meter: { about, counter, post }, url }: StatusOptions): HomeStatus['meter'] {
-  const { last, heardAt } = counter;
+  const { newest: last, heardAt } = counter;
   return {
     about,
     ...(last && { import: printMinimal(last.importWh, 3), export: printMinimal(last.exportWh, 3) }),

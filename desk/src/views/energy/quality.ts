@@ -1,6 +1,7 @@
 // How each of the newest periods of a meter was counted: by a reading of its own, or by something
 // in its place.
 import type { ResultOf } from '../../../../answers/src/client.js';
+import { findStalls } from '../../../../answers/src/stalls.js';
 
 type Readings = ResultOf<'meter_readings'>;
 
@@ -9,6 +10,8 @@ export type Quality =
   /** The sum of a gap, spread over its periods. */
   | 'spread'
   | 'corrected'
+  /** The registers stood still and then leapt. */
+  | 'stalled'
   /** Settled without a reading. */
   | 'substitute'
   /** Over, neither read nor settled. */
@@ -51,7 +54,22 @@ export function qualitiesOf(
               : 'counted';
     counted.push({ endMs, quality });
   }
-  return counted;
+  return markStalls(counted, periods);
+}
+
+function markStalls(counted: readonly Counted[], periods: Known['periods']): readonly Counted[] {
+  const energies = new Map(
+    periods.map(({ endMs, quality, importWh, exportWh }) => [
+      Number(endMs),
+      { quality, importWh: BigInt(importWh), exportWh: BigInt(exportWh) },
+    ]),
+  );
+  const stalls = findStalls(counted.map(({ endMs }) => energies.get(endMs)));
+  return counted.map((one, index) =>
+    one.quality === 'counted' && stalls.some(({ first, last }) => first <= index && index <= last)
+      ? { ...one, quality: 'stalled' }
+      : one,
+  );
 }
 
 export interface Span extends Counted {

@@ -110,6 +110,9 @@ export const energyWords = wordsOf<EnergyWords>({
       substitute:
         'The meter was silent: an estimate counts, never to your favour. It is settled again ' +
         'when the reading comes.',
+      stalled:
+        'The meter stood still and then leapt: the total is right, but perhaps not its times. ' +
+        'Check the meter adapter, and tell your operator.',
       missing: 'No reading yet.',
     },
     to: (time) => `to ${time}`,
@@ -175,6 +178,8 @@ export const energyWords = wordsOf<EnergyWords>({
       spread: '平均分摊：电表有一段时间没有信号，但总量已知。',
       corrected: '读数迟到或经过更正，已重新结算。',
       substitute: '电表没有信号：暂按估计值计算，不会对您有利。读数到达后会重新结算。',
+      stalled:
+        '电表读数停滞后突然跳变：总量正确，但所属时段可能不准。请检查电表适配器并告知运营者。',
       missing: '还没有读数。',
     },
     to: (time) => `至 ${time}`,
@@ -244,6 +249,9 @@ export const energyWords = wordsOf<EnergyWords>({
       substitute:
         'Der Zähler schwieg: Es gilt eine Schätzung, nie zu Ihren Gunsten. Kommt der Stand, wird ' +
         'neu abgerechnet.',
+      stalled:
+        'Der Zähler stand still und sprang dann: Die Summe stimmt, die Zeiten vielleicht nicht. ' +
+        'Prüfen Sie den Lesekopf und sagen Sie es Ihrem Betreiber.',
       missing: 'Noch kein Stand.',
     },
     to: (time) => `bis ${time}`,

@@ -47,6 +47,8 @@ export function openAsked(
     throw meterFault(`${port}: the values of the meter do not fit together: look at the cable`);
   };
   const turn = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
     const dueMs = performance.now() + everySeconds * 1000;
     const ended = (turns.get(port) ?? Promise.resolve())
       .then(untilItCounts)
@@ -64,6 +66,10 @@ export function openAsked(
       return kind.about();
     },
     counts: witness.counts,
+    readAgain() {
+      // Without a timer a turn is under way.
+      if (timer !== undefined && !isClosed) turn();
+    },
     close() {
       isClosed = true;
       clearTimeout(timer);
