@@ -162,7 +162,8 @@ function* eventsOfTx(
   const { market, period } = body;
   if (typeof market === 'string' && market !== '') {
     const step = kind === 'system' ? { step: body.step } : {};
-    const data = { type: kind, ...step, market, period: period ?? null, id, height };
+    const mark = body.parked === true && { parked: true };
+    const data = { type: kind, ...step, ...mark, market, period: period ?? null, id, height };
     yield { topic: 'market', about: market, data };
   }
   const code = receipt?.code ?? 'OK';

@@ -133,6 +133,9 @@ export const nodeMethods = {
       causes: list(
         z.object({ code: text('of the cause: errors.md'), detail: text('in words, for people') }),
       ),
+      notes: list(z.object({ code: text('its subject'), detail: text('in words, for people') }))
+        .describe('advice that is no fault; absent where there is none')
+        .optional(),
     }),
     isVital: true,
     run: (view) => ({ ...view.why(), at: atTip(view) }),

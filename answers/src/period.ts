@@ -47,6 +47,7 @@ import { metered, meteredView, ownLimits } from './metered.js';
 import { method } from './method.js';
 import { order } from './order.js';
 import { pageFrom } from './page.js';
+import { findParking, parking } from './parked.js';
 import { meanPrice } from './prices.js';
 import { checkKept, knownMarket, leavesAt } from './read.js';
 import { type PeriodAt, reputation, reputationView } from './reputation.js';
@@ -125,6 +126,12 @@ export const periodMethods = {
         readings: count('of meters'),
       }),
       void: flag('whether the period is void'),
+      parked: parking.describe('only while the period is parked').optional(),
+      unwound: z
+        .object({ height: integer('of the block that finished it') })
+        .describe('only if the period was unwound: billed at grid prices after a bug')
+        .optional(),
+      paused: flag('only while the market refuses new orders').optional(),
       order: order.describe('of the account').optional(),
       tokens: count('neighbourhood: information tokens that the account has left today').optional(),
       contracts: list(waitingContract)
@@ -187,6 +194,7 @@ function periodView(view: NodeView, query: Question) {
     steps: stepsOf(state),
     counts: { sealed, revealed, live, readings },
     void: record?.void ?? false,
+    ...findParking(world, key),
     ...(of && { order: orderNow(read, { ...key, account: of }), ...neighbourhoodView(at, of) }),
     clearing: hasCleared(state) ? clearingView(at, query) : null,
     ...(record?.status === 'adjust' && { references: referencesView(at) }),

@@ -39,7 +39,7 @@ export const transaction = z.object({
   id: hash('its id'),
   kind: text('its kind, or `system` for a boundary step'),
   sender: accountText('null: a boundary step').nullable(),
-  body: named<ShownValue>('by kind: transactions.md'),
+  body: named<ShownValue>('by kind: transactions.md; a step that was not executed has `parked`'),
 });
 
 export type ReceiptView = z.output<typeof receipt>;
@@ -78,7 +78,8 @@ export function showSystemTx(bytes: Uint8Array): TransactionView {
   const tx = present(tryDecode(systemTxField, bytes, STEP_LIMITS), 'a stored step decodes');
   const { market, period, step, part } = tx;
   const body = { market, period, step: stepOf(step)?.step ?? String(step), part };
-  return { id: sha256(bytes), kind: 'system', sender: null, body };
+  const mark = tx.tag === 'parked' && { parked: true };
+  return { id: sha256(bytes), kind: 'system', sender: null, body: { ...body, ...mark } };
 }
 
 const shownValue = (name: string, value: ShownValue): ShownValue =>

@@ -110,6 +110,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[108, 109, 110, 111],
   // Heralds and their keys; terms of markets; who verifies deliveries.
   ...[105, 106, 112, 113],
+  // Parked and unwound periods.
+  ...[120, 121],
 ]);
 /** Accounts, balances, orders, positions, arrears, deliveries, contracts. */
 const HOME_LEAVES: ReadonlySet<number> = new Set([

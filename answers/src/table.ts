@@ -28,6 +28,7 @@ import { nodeMethods } from './node.js';
 import { offerMethods } from './offer.js';
 import { openRpc } from './openrpc.js';
 import { orderMethods } from './order.js';
+import { parkedMethods } from './parked.js';
 import { periodMethods } from './period.js';
 import { periodLineMethods } from './periodLines.js';
 import { pointsMethods } from './points.js';
@@ -62,6 +63,7 @@ const called = {
   ...marketMethods,
   ...congestionMethods,
   ...periodMethods,
+  ...parkedMethods,
   ...periodLineMethods,
   ...communityMethods,
   ...priceMethods,

@@ -67,6 +67,8 @@ export interface CommitteeView {
 export interface WhyView {
   readonly blocked: boolean;
   readonly causes: readonly { readonly code: string; readonly detail: string }[];
+  /** Advice that is no fault. */
+  readonly notes?: WhyView['causes'];
 }
 
 /** A block that has just become final, with what it did. */

@@ -164,6 +164,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     market_list: [{}],
     market_period: ofAccounts,
     market_book: periods,
+    market_parked: [{}],
     market_prices: [{ market: 'spot' }],
     market_quotes: ofAccounts,
     market_auctions: periods,

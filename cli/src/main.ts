@@ -39,6 +39,7 @@ const COMMANDS = {
   offer: () => import('./commands/offer.js'),
   order: () => import('./commands/order.js'),
   page: () => import('./commands/page.js'),
+  parked: () => import('./commands/parked.js'),
   points: () => import('./commands/points.js'),
   reinstate: () => import('./commands/reinstate.js'),
   prune: () => import('./commands/prune.js'),

@@ -91,6 +91,39 @@ groups:
           description: >-
             Delete nothing. `busbar why` on each node says what it saw; agree with the other operators
             before any of them does something.
+      - alert: BusbarPeriodParked
+        expr: busbar_parked_periods > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "Market {{ $labels.market }} has parked periods, as {{ $labels.node }} sees it"
+          description: >-
+            A step hit a bug. Blocks go on and no money is lost. `busbar parked` lists the periods;
+            docs/operate/parked-periods.md says how to update and vote. Delete nothing.
+      - alert: BusbarMarketPaused
+        expr: busbar_market_paused == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "Market {{ $labels.market }} takes no new orders, as {{ $labels.node }} sees it"
+          description: >-
+            Three or more of its periods are parked. It takes orders again once the validators have
+            voted on `busbar parked retry` or `busbar parked unwind`.
+      - alert: BusbarOwnFault
+        expr: busbar_degraded{code="OWN_FAULT"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "A bug keeps {{ $labels.node }} from making or accepting the next block"
+          description: >-
+            Its data is intact: delete nothing. `busbar why` names the step, and `busbar parked export`
+            saves the case for a bug report. Install a version that fixes the bug.
+      - alert: BusbarBugContained
+        expr: increase(busbar_faults_total[10m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} hit a bug ({{ $labels.site }}) and keeps running"
+          description: >-
+            Its log has the stack trace, under the code OWN_FAULT or EXECUTION_FAULT. Report that line,
+            and run `busbar why` to see whether anything waits. Delete nothing.
       - alert: BusbarMisbehaviour
         expr: increase(busbar_evidence_total[10m]) > 0
         labels: { severity: warning }

@@ -7,6 +7,7 @@ import { Attention } from './kit/attention.js';
 import { Doubts } from './belief/doubts.js';
 import { HomeChoice } from './homeChoice.js';
 import { Away, Trouble } from './kit/trouble.js';
+import { Parked } from './kit/parked.js';
 import { KeyLink } from './keyLink.js';
 import { wordsOf } from './show/language.js';
 import { keptKey } from './source/ownKey.js';
@@ -129,6 +130,7 @@ export function App() {
         {!isFirstKey && <Trouble of={whoTrouble.value} />}
         {known !== undefined && <Doubts />}
         {known?.home !== undefined && <Attention />}
+        {known !== undefined && view !== 'operate' && <Parked />}
         {keptKey.value !== null && !isOthers && <View name="keyNotice" />}
         {(known !== undefined || isFirstKey) && <View key={known?.home?.account} name={view} />}
       </main>

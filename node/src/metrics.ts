@@ -77,6 +77,15 @@ export const METRICS = {
     'days',
   ),
   busbar_votes_wanted: gauge('Changes of the chain that wait for the vote of this validator.'),
+  busbar_parked_periods: gauge(
+    'Delivery periods that are parked after a bug, by market; "(expire)" for the step expire.',
+    'market',
+  ),
+  busbar_market_paused: gauge('1 while parked periods keep a market from taking orders.', 'market'),
+  busbar_faults_total: counter(
+    'Bugs that this node met and survived, by site: transaction, step, block, duty.',
+    'site',
+  ),
 
   // Transactions
   busbar_mempool_txs: gauge('Pending transactions.'),

@@ -60,6 +60,8 @@ import { withWayOut } from './trouble.js';
 import { Upgrades } from './upgrades/upgrades.js';
 import { FRAMES, readGossip } from './wire.js';
 import { FaultLog } from './faults/faultLog.js';
+import { startParkingLog } from './faults/logParking.js';
+import { adviseUpgrade } from './upgrades/advice.js';
 import { createWaitingScreen } from './faults/screenWaiting.js';
 
 /** What a start does before it talks to anybody. */
@@ -268,7 +270,13 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
     loop.rulesChanged();
     sync.request(standing.toldHeight(), undefined);
   });
+  logUpgradeAdvice(parts);
   return { ...parts, close: () => ending.close() };
+}
+
+function logUpgradeAdvice({ executor, upgrades, options }: RunningParts): void {
+  const advice = adviseUpgrade(executor.at.chain.version, upgrades.next?.version);
+  if (advice !== undefined) options.log.info({ advice }, 'newer rules are available');
 }
 
 /** What a node does after each block about how it and others behave. */
@@ -319,6 +327,7 @@ function endingOf(
     void listeners.push(base.committer.onFinal(() => base.faults.contain('duty', undefined, duty)));
   addDuty(conductOf(parts, peerParts));
   addDuty(createWaitingScreen(base));
+  addDuty(startParkingLog(base.executor, options.log));
   listeners.push(base.committer.onFinal(() => images.final()));
   if (options.review !== false) addDuty(() => review.look());
   return new Ending({

@@ -1,8 +1,11 @@
 // Binds what the parts count to the table of metrics, and the parts' log to the logger.
 import { statfsSync } from 'node:fs';
 import { centresOf } from '../../state/src/centres/turns.js';
+import { isPaused } from '../../state/src/parking/hold.js';
+import { PARKED } from '../../state/src/parking/tables.js';
 import { degradedOf } from './degraded.js';
 import { endingSoon, NOTICE_DAYS } from './expiry.js';
+import { FAULT_SITES } from './faults/faultLog.js';
 import type { LogFields, Logger } from './log.js';
 import { type Labels, type Metrics, type TimeName, watchLoopLag } from './metrics.js';
 import type { NetCounter } from './net/transport.js';
@@ -77,8 +80,12 @@ export function countersOf(metrics: Metrics): Counters {
 /** Gauges that are read at each scrape; gives what stops the watch on the event loop. */
 export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
   const codes = new Set<string>();
+  // Prometheus sees the first increase of a counter only if it has seen the 0 before.
+  for (const site of FAULT_SITES) metrics.count('busbar_faults_total', 0, { site });
+  parts.faults.onReport((site) => metrics.count('busbar_faults_total', 1, { site }));
   metrics.beforeScrape(() => {
     setHealth(metrics, parts, codes);
+    setParking(metrics, parts);
     const leastDays = Math.min(...endingSoon(parts).map(({ days }) => days));
     for (const days of NOTICE_DAYS)
       metrics.set('busbar_admission_ends', leastDays < days ? 1 : 0, { days: String(days) });
@@ -93,6 +100,16 @@ export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
     metrics.set('busbar_rss_bytes', process.memoryUsage.rss());
   });
   return watchLoopLag((lagMs) => metrics.took('busbar_loop_lag_seconds', lagMs));
+}
+
+function setParking(metrics: Metrics, { executor }: NodeParts): void {
+  const world = executor.world();
+  const count = (id: string) => world.entries(PARKED).filter(({ key }) => key.market === id).length;
+  metrics.set('busbar_parked_periods', count(''), { market: '(expire)' });
+  for (const { id: market } of executor.at.chain.markets) {
+    metrics.set('busbar_parked_periods', count(market), { market });
+    metrics.set('busbar_market_paused', isPaused(world, market) ? 1 : 0, { market });
+  }
 }
 
 /** `codes`: those that were told before; what is over goes back to 0. */

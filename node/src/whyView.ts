@@ -14,11 +14,13 @@ import type { Role } from './config.js';
 import { clockFaultOf } from './degraded.js';
 import { shortChain } from './otherChains.js';
 import { expiryText } from './expiry.js';
+import { explainDisagreement, explainOwnFault, explainParking } from './faults/explainFaults.js';
 import { unvotedText } from './ownVote.js';
 import type { NodeParts } from './parts.js';
 import { peerNames } from './peerNames.js';
 import type { ClockFault } from './peerClocks.js';
 import { otherRole } from './roles.js';
+import { adviseUpgrade } from './upgrades/advice.js';
 import type { WhyView } from '../../answers/src/view.js';
 
 type Cause = WhyView['causes'][number];
@@ -136,6 +138,7 @@ function meaningOf(parts: NodeParts, code: ErrorCode): string {
   const clock = code === 'CLOCK_OFF' ? clockFaultOf(parts) : undefined;
   if (clock !== undefined) return clockText(parts, clock);
   if (code === 'SAFETY_ALARM') return alarmText(parts);
+  if (code === 'OWN_FAULT') return explainOwnFault(parts);
   if (code === 'UNKNOWN_VERSION') return rulesText(parts);
   const way = code === 'SIGN_STATE' && standing.isSilent() ? wayOut(parts) : undefined;
   return way ?? MEANS[code] ?? 'see docs/reference/errors.md';
@@ -251,6 +254,7 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
   const causes: Cause[] = [...others, ...roleFault(options), ...admission(parts)];
   for (const code of options.degraded)
     if (code !== 'SIGN_STATE' || !isLost) causes.push({ code, detail: meaningOf(parts, code) });
+  causes.push(...explainDisagreement(parts, blocked), ...explainParking(parts));
   const clock = clockFaultOf(parts);
   if (clock !== undefined && !clock.isOwn)
     causes.push({ code: 'clock', detail: clockText(parts, clock) });
@@ -276,5 +280,6 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
         : `height ${why.height}, round ${why.round}, ${why.step}: ` +
           `${why.votes} of ${why.quorum} votes`,
   });
-  return { blocked, causes };
+  const advice = adviseUpgrade(executor.at.chain.version, parts.upgrades.next?.version);
+  return { blocked, causes, ...(advice && { notes: [{ code: 'rules', detail: advice }] }) };
 }

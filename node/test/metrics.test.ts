@@ -13,6 +13,7 @@ import { sign } from '../../core/src/ed25519.js';
 import type { Tx } from '../../core/src/tx.js';
 import { PREVOTE, voteBytes } from '../../core/src/vote.js';
 import { openLinks } from '../../home/src/link/link.js';
+import { isPaused } from '../../state/src/parking/hold.js';
 import { person } from '../../state/test/harness.js';
 import { createMetrics, METRICS, type Metrics } from '../src/metrics.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
@@ -38,11 +39,14 @@ class Seen {
   }
 
   async look(): Promise<void> {
-    for (const metrics of this.#all)
-      for (const line of (await metrics.expose()).split('\n')) {
-        const [, name = '', value] = /^(\w+?)(?:_count)?\{.*\} (\S+)$/.exec(line) ?? [];
-        if (name in METRICS && Number(value) !== 0) this.names.add(name);
-      }
+    for (const metrics of this.#all) this.read(await metrics.expose());
+  }
+
+  read(text: string): void {
+    for (const line of text.split('\n')) {
+      const [, name = '', value] = /^(\w+?)(?:_count)?\{.*\} (\S+)$/.exec(line) ?? [];
+      if (name in METRICS && Number(value) !== 0) this.names.add(name);
+    }
   }
 
   get missing(): readonly string[] {
@@ -159,6 +163,26 @@ async function submit({ rpcUrl }: Service, tx: Tx): Promise<void> {
   await (await fetch(rpcUrl, { method: 'POST', headers, body: call })).text();
 }
 
+/** Runs a second network, in which a bug parks periods until its market is paused. */
+async function parkPeriods(seen: Seen): Promise<void> {
+  const cluster = new Cluster({ validators: 1 });
+  for (const name of cluster.names)
+    cluster.bugs.set(name, (unit) => assert.notEqual(unit.kind, 'step'));
+  await cluster.startAll();
+  const [node] = cluster.nodes.values();
+  assert.ok(node);
+  const metrics = createMetrics('buggy');
+  const stopWatching = watchGauges(metrics, node);
+  try {
+    cluster.skip(4n * 15_000n);
+    assert.ok(await cluster.until(({ executor }) => isPaused(executor.world(), 'spot')));
+    seen.read(await metrics.expose());
+  } finally {
+    stopWatching();
+    await cluster.close();
+  }
+}
+
 test('every metric moves in a network with traffic and faults', async () => {
   const network = new Network();
   const { seen } = network;
@@ -189,6 +213,7 @@ test('every metric moves in a network with traffic and faults', async () => {
     await until('blocks', () => first.parts.executor.at.parent.height >= 3n);
     await network.start('standby', 5000);
     await network.start('oak');
+    await parkPeriods(seen);
     await until('all metrics', () => seen.missing.length === 0);
   } finally {
     await network.close();

@@ -68,7 +68,7 @@ async function doctor(genesis: string | undefined, options: DoctorOptions): Prom
   if (!isWell) throw new ReportedFailure('CHECK_FAILED', `${examined.name}: see above`);
 }
 
-function print({ name, isRunning, findings, lines }: Examined, isWell: boolean): void {
+function print({ name, isRunning, findings, lines, notes }: Examined, isWell: boolean): void {
   const state = isRunning ? 'runs' : 'can start';
   const rest = findings.length === 0 ? 'nothing is wrong' : 'but look at this';
   printLine(isWell ? `${name} ${state}: ${rest}` : `${name}: something is wrong`);
@@ -77,13 +77,15 @@ function print({ name, isRunning, findings, lines }: Examined, isWell: boolean):
     printLine(`          ${next}`);
   }
   for (const line of lines) printLine(line);
+  for (const note of notes ?? []) printLine(`note     ${note}`);
 }
 
-function documentOf({ name, isRunning, findings, facts }: Examined, isWell: boolean) {
+function documentOf({ name, isRunning, findings, facts, notes = [] }: Examined, isWell: boolean) {
   const { committee, ...rest } = facts ?? {};
   const odds = committee?.odds && [committee.odds.part, committee.odds.whole].map(String).join('/');
   return {
     ...{ name, ok: isWell, running: isRunning, findings },
+    ...(notes.length > 0 && { notes }),
     ...rest,
     ...(committee && {
       committee: {

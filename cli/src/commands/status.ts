@@ -56,4 +56,5 @@ async function why(options: StatusOptions): Promise<void> {
   const made = `blocks are being made${isShort ? ', though some validators are away' : ''}`;
   printLine(blocked ? 'no block is being made' : made);
   for (const { code, detail } of causes) printLine(`  ${code}: ${detail}`);
+  for (const { detail } of rest.notes ?? []) printLine(`note: ${detail}`);
 }

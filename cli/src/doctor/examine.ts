@@ -6,6 +6,8 @@ import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
+import { chainOf } from '../../../state/src/genesis/start.js';
+import { adviseUpgrade } from '../../../node/src/upgrades/advice.js';
 import { readGenesisJson } from '../genesisFile.js';
 import {
   committeeOf,
@@ -46,6 +48,8 @@ export interface Examined {
   readonly findings: readonly Finding[];
   /** What holds, for people. */
   readonly lines: readonly string[];
+  /** Advice that is neither a fault nor a warning. */
+  readonly notes?: readonly string[];
   /** The same for programs; undefined where the files do not tell. */
   readonly facts: Facts | undefined;
 }
@@ -158,6 +162,7 @@ function chainAndMachine(subject: Subject): Examined {
     name: options?.name ?? genesis.name,
     isRunning: running !== undefined,
     findings: worstFirst(findings),
+    notes: listNotes(subject),
     lines: [
       `chain    ${communityLine(seats, consensus)}`,
       `machine  ${machine.join('; ')}`,
@@ -168,6 +173,14 @@ function chainAndMachine(subject: Subject): Examined {
       ...{ speed, disk, memoryBytes: memoryBytes(), clock },
     },
   };
+}
+
+/** Only a running node knows whether its chain was upgraded since the genesis file. */
+function listNotes({ genesis, options, running }: Subject): readonly string[] {
+  if (running !== undefined) return (running.why.notes ?? []).map(({ detail }) => detail);
+  const advice = adviseUpgrade(chainOf(genesis).version);
+  if (advice === undefined) return [];
+  return [options === undefined ? advice : `unless it has been upgraded since genesis, ${advice}`];
 }
 
 const rateLine = ({ rate }: Genesis): string =>

@@ -51,6 +51,9 @@ async function ask(client: RpcClient): Promise<Running> {
 /** These say what the node waits for, and what is ahead: nothing is wrong with either. */
 const QUIET: ReadonlySet<string> = new Set(['upgrade', 'work']);
 
+const BUGS = new Set(['PERIOD_PARKED', 'MARKET_PAUSED', 'OWN_FAULT', 'STEP_SUCCEEDS']);
+const BUG_NEXT = 'delete nothing; see docs/operate/parked-periods.md';
+
 export function runningFindings({ status, why }: Running): readonly Finding[] {
   const isWell = !why.blocked && status.degraded.length === 0 && status.trouble === undefined;
   // The last cause is what the node waits for now.
@@ -59,5 +62,7 @@ export function runningFindings({ status, why }: Running): readonly Finding[] {
   const weigh = why.blocked ? fault : warning;
   const next = 'see docs/operate/trouble.md';
   if (causes.length === 0) return [weigh('running', 'no block is being made', next)];
-  return causes.map(({ code, detail }) => weigh('running', `${code}: ${detail}`, next));
+  return causes.map(({ code, detail }) =>
+    weigh('running', `${code}: ${detail}`, BUGS.has(code) ? BUG_NEXT : next),
+  );
 }

@@ -11,7 +11,8 @@ export interface FaultLogDependencies {
 }
 
 /** Where a bug was met: the label of the metric `busbar_faults_total`. */
-export type FaultSite = 'transaction' | 'step' | 'block' | 'duty';
+export const FAULT_SITES = ['transaction', 'step', 'block', 'duty'] as const;
+export type FaultSite = (typeof FAULT_SITES)[number];
 
 const MESSAGES: Readonly<Record<FaultSite, string>> = {
   transaction: 'a transaction hit a bug and was dropped',
@@ -25,7 +26,7 @@ const ADVICE = 'Delete nothing. Report this line, and install a version that fix
 const REPEAT_MS = 60_000;
 const MAX_REMEMBERED = 256;
 
-function describeCause(cause: unknown): string {
+export function describeCause(cause: unknown): string {
   const thrown = cause instanceof Fault ? cause.cause : cause;
   return thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown);
 }
@@ -46,6 +47,8 @@ export class FaultLog {
   readonly #listeners = new Set<(site: FaultSite) => void>();
   /** The bug that a block of the current height hit. */
   blocking: Fault | undefined;
+  /** The bug of a step that a proposal of the current height parks. */
+  failedStep: Fault | undefined;
   /** A step that a proposal of the current height parks, and that succeeds on this node. */
   objection: Due | undefined;
 
@@ -61,6 +64,7 @@ export class FaultLog {
     for (const listener of this.#listeners) listener(site);
     const fault = cause instanceof Fault ? cause : undefined;
     if (site === 'block') this.blocking = fault;
+    if (site === 'step') this.failedStep = fault;
     const error = describeCause(cause);
     const where = fault && describeUnit(fault.unit);
     // Anybody can send many transactions that hit one bug, but each parked step is news.
@@ -101,6 +105,7 @@ export class FaultLog {
   /** A block has become final. */
   clearHeight(): void {
     this.blocking = undefined;
+    this.failedStep = undefined;
     this.objection = undefined;
   }
 }

@@ -43,9 +43,11 @@ export interface Base {
 export class SnapshotReader {
   readonly #file: string;
   readonly #fd: number;
+  readonly #bytes: number | undefined;
 
-  /** Throws NOT_FOUND, FILE_FORMAT. */
-  constructor(file: string) {
+  /** `bytes`: where the snapshot ends, if not with the file. Throws NOT_FOUND, FILE_FORMAT. */
+  constructor(file: string, bytes?: number) {
+    this.#bytes = bytes;
     this.#file = file;
     this.#fd = this.#asked(() => openSync(file, 'r'));
   }
@@ -84,7 +86,7 @@ export class SnapshotReader {
   }
 
   #head(): SnapshotHead | undefined {
-    const end = fstatSync(this.#fd).size - 4;
+    const end = (this.#bytes ?? fstatSync(this.#fd).size) - 4;
     if (end < 0) return undefined;
     const length = new DataView(this.#take(end, 4).buffer).getUint32(0);
     if (length > MAX_HEAD_BYTES || length > end) return undefined;

@@ -9,6 +9,7 @@ import { useTold } from '../../source/live.js';
 import { Blocks } from './blocks.js';
 import { Joining, useInvitations } from './joining.js';
 import { Meters } from './meters.js';
+import { ParkedSteps } from './parked.js';
 import { operateWords } from './words.js';
 
 const SLOWLY_MS = 10_000;
@@ -38,10 +39,11 @@ export function OperateView() {
       {causes.length > 0 && (
         <Section title={ofWhy}>
           {causes.map((cause) => (
-            <Cause key={cause.code} cause={cause} />
+            <Cause key={cause.detail} cause={cause} />
           ))}
         </Section>
       )}
+      <ParkedSteps />
       <Joining invitations={invitations} again={again} />
       <Meters />
       <Nodes height={Number(node.height.final)} />

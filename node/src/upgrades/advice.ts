@@ -1,0 +1,13 @@
+// The advice that nodes of chains with older rules give in `why`, `doctor` and the log.
+import { supports, type Version } from '../../../core/src/rules.js';
+
+/** Returns undefined where the chain has the corrected rules, or has approved the upgrade. */
+export function adviseUpgrade(version: Version, planned?: number): string | undefined {
+  if (supports(version, 'parksSteps') || (planned ?? 0) >= 6) return undefined;
+  return (
+    `this chain follows version ${version} of the rules; upgrade it to version 6. That version ` +
+    'corrects bills after a move to another market, a meter exchange or a late reading, and a ' +
+    'bug in a market then holds one period instead of stopping the chain. ' +
+    'See docs/operate/upgrade.md'
+  );
+}
