@@ -26,6 +26,20 @@ const REASONS: { readonly [W in QuietReason]: string } = {
   late: 'the network is too slow: a sealed bid might be opened too late',
 };
 
+/** Explains refusals that a bug in the network's program causes, and not the home. */
+const REFUSALS: Readonly<Record<string, string>> = {
+  PERIOD_PARKED:
+    ': a software fault has put this period on hold until the operator resolves it; ' +
+    'no money is lost',
+  MARKET_PAUSED:
+    ': the market takes no new orders until the operator has resolved a software fault; no money ' +
+    'is lost',
+  EXECUTION_FAULT: ': it hit a software fault and had no effect; tell the operator',
+};
+
+export const describeRefusal = (kind: string, code: string): string =>
+  `the chain refused the ${kind} (${code})${REFUSALS[code] ?? ''}`;
+
 export const QUIET_REASONS = Object.keys(REASONS) as readonly QuietReason[];
 
 export function sentenceOf(event: AgentEvent, writing: Writing): string {
@@ -112,7 +126,7 @@ function said(event: AgentEvent, writing: Writing): string {
         'published nothing; if that happens again, tell the operator'
       );
     case 'refused':
-      return `the chain refused the ${event.kind} (${event.code})`;
+      return describeRefusal(event.kind, event.code);
     case 'ownFile':
       return `your ${event.which} failed (${event.why}); the built-in one decided`;
   }

@@ -12,7 +12,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Chain } from '../../../state/src/chain.js';
 import type { ChainClock } from '../agent/clock.js';
 import { MemoryKeep } from '../agent/keep.js';
-import { Bill, type Billed, billedIn } from '../run/bill.js';
+import { Bill, type Billed, billedIn, findParked } from '../run/bill.js';
 
 export interface AskedBillsOptions {
   readonly chain: Chain;
@@ -70,6 +70,7 @@ export class AskedBills {
     return proven(
       (leaves) =>
         due.flatMap((period) => {
+          if (findParked(leaves, market.id, [period]).length > 0) return [];
           const billed = billedIn(leaves, marketOf(chain, market.id, period) ?? market, {
             period,
             account,

@@ -6,10 +6,12 @@ import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { netOf } from '../../../core/src/totals.js';
 import { splitTraded } from '../../../core/src/traded.js';
 import { ACCOUNTS, OLD_SETTLEMENTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
+import { PARKED } from '../../../state/src/parking/tables.js';
 import { billOf } from '../../../state/src/totals/totals.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
 import type { AgentEvent } from '../agent/events.js';
@@ -32,6 +34,7 @@ export interface Billed {
 }
 
 const NAME = 'bill/';
+const HELD = 'parked/';
 const KEPT_MS = 40 * DAY_MS;
 /** A period that nobody settled by then had no reading and no order. */
 const PATIENCE_MS = DAY_MS;
@@ -63,6 +66,16 @@ export function billedIn(
     isGuess: line.quality === 'substitute',
     ...(isCorrected && { cameBack: moneyOf(line) - moneyOf(first ?? line) }),
   };
+}
+
+/** Returns those of `periods` that are parked: their lines may be missing or half written. */
+export function findParked(
+  { read, chain }: Pick<Leaves, 'read' | 'chain'>,
+  market: string,
+  periods: readonly bigint[],
+): readonly bigint[] {
+  if (!supports(chain.version, 'parksSteps')) return [];
+  return periods.filter((one) => read(PARKED, { market, period: one as PeriodIndex }));
 }
 
 /** Where nobody bids, the bill alone tells what came of a period. Takes that period's terms. */
@@ -112,11 +125,14 @@ export class Bill {
   readonly #awaited = new Map<bigint, number>();
   /** Starts of older periods with a substitute, and how often they were asked for again. */
   readonly #askedAgain = new Map<number, number>();
+  /** Periods that were parked when they were last asked for; they are awaited without a limit. */
+  readonly #parked = new Set<bigint>();
   #newest: bigint | undefined;
 
   constructor(keep: Keep) {
     this.#keep = keep;
     for (const [name, value] of keep.entries()) {
+      if (name.startsWith(HELD)) this.#parked.add(BigInt(name.slice(HELD.length)));
       if (!name.startsWith(NAME)) continue;
       const startMs = Number(name.slice(NAME.length));
       this.#billed.set(startMs, read(startMs, value));
@@ -134,8 +150,10 @@ export class Bill {
       if (this.#billed.get(Number(period * periodMs))?.isGuess ?? true)
         this.#awaited.set(period, 0);
     this.#newest = settled;
+    for (const period of this.#parked) if (!this.#awaited.has(period)) this.#awaited.set(period, 0);
     for (const period of this.#awaited.keys())
-      if (Number(period * periodMs) < nowMs - PATIENCE_MS) this.#awaited.delete(period);
+      if (Number(period * periodMs) < nowMs - PATIENCE_MS && !this.#parked.has(period))
+        this.#awaited.delete(period);
     // Of the time before it joined a home has no bills: they are no reason to wait for the newest.
     const next = [...this.#awaited]
       .sort(([a, asked], [b, other]) => asked - other || Number(b - a))
@@ -157,6 +175,21 @@ export class Bill {
       .slice(0, MOST);
     for (const startMs of starts) this.#askedAgain.set(startMs, askedOf(startMs) + 1);
     return starts.map((startMs) => BigInt(startMs) / periodMs);
+  }
+
+  /** Records which of the periods that were asked for are parked, also across a restart. */
+  trackParked(asked: readonly bigint[], parked: readonly bigint[]): void {
+    const added = parked.filter((period) => !this.#parked.has(period));
+    const released = asked.filter((period) => this.#parked.has(period) && !parked.includes(period));
+    for (const period of added) this.#parked.add(period);
+    for (const period of released) this.#parked.delete(period);
+    try {
+      for (const period of added) this.#keep.put(`${HELD}${period}`, '1');
+      if (released.length > 0) this.#keep.drop(released.map((period) => `${HELD}${period}`));
+    } catch (error) {
+      // A full disk must not stop trading.
+      if (!(error instanceof ProtocolError)) throw error;
+    }
   }
 
   /** False: it was known. */

@@ -12,7 +12,7 @@ import { termsIn } from '../../../state/src/versions/versions.js';
 import type { Watched } from '../agent/agent.js';
 import type { OwnAccount, StoredLimits } from '../agent/chain.js';
 import { periodOf, type ProvenPeriod } from '../belief/period.js';
-import { type Billed, billedIn } from './bill.js';
+import { type Billed, billedIn, findParked } from './bill.js';
 import { Outbound, type ToldPlace } from './outbound.js';
 
 export type Profile = ReturnType<typeof profileOf>;
@@ -34,6 +34,8 @@ export interface Seen {
   /** Transactions that are in the chain. */
   readonly arrived: readonly string[];
   readonly bills: readonly { readonly period: bigint; readonly billed: Billed }[];
+  /** The periods whose bills were wanted, and those of them that are parked. */
+  readonly parking?: { readonly asked: readonly bigint[]; readonly parked: readonly bigint[] };
 }
 
 export function lookAt(given: Leaves, { account, watched, places, bills }: Wanted): Seen {
@@ -54,9 +56,12 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
   const own = marketOf(chain, profile.market ?? '');
   const isMetered = own?.mechanism === 'metered';
   const limits = isMetered ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
+  const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
   return {
+    parking: { asked: bills, parked },
     ...{ profile, limits, periods, arrived, terms: chain.terms },
     bills: bills.flatMap((period) => {
+      if (parked.includes(period)) return [];
       const market = own && (marketOf(chain, own.id, period) ?? own);
       const billed = market && billedIn(leaves, market, { period, account });
       return billed === undefined ? [] : [{ period, billed }];

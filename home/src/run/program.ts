@@ -12,7 +12,7 @@ import { type RunningAlerts, startAlerts } from '../alerts/alerts.js';
 import type { Balance } from '../money/lasts.js';
 import { Pace } from '../agent/pace.js';
 import { MeterPast } from '../agent/past.js';
-import { sentenceOf } from '../agent/sentences.js';
+import { describeRefusal, sentenceOf } from '../agent/sentences.js';
 import { type Secret, type Wallet, walletOf } from '../agent/wallet.js';
 import type { Belief } from '../belief/belief.js';
 import { openBelief } from '../belief/open.js';
@@ -263,7 +263,7 @@ export class Program {
       now: monotonic,
       patienceMs: Math.max(LEAST_PATIENCE_MS, periodMs / home.clock.rate / PATIENCE_PARTS),
       onRefused: ({ kind, about }, code) => {
-        events.tell('warning', 'market', `the chain refused the ${kind} (${code})`);
+        events.tell('warning', 'market', describeRefusal(kind, code));
         if (about !== undefined)
           this.#news.note({ what: 'refused', kind, code, atMs: home.clock.now(), ...about });
       },

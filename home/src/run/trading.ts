@@ -240,7 +240,7 @@ export class Trading {
     return Math.max(this.#options.home.startMs, nowMs - 86_400_000);
   }
 
-  #take({ profile, arrived, bills, terms }: Seen): void {
+  #take({ profile, arrived, bills, terms, parking }: Seen): void {
     const { home, outbound, events } = this.#options;
     this.#learn(terms);
     const market = marketOf(home.chain, profile.market ?? '');
@@ -249,6 +249,7 @@ export class Trading {
     if (market !== undefined && market !== this.#market) this.#begin(market);
     for (const id of arrived) outbound.end(id);
     if (profile.keyChange?.objected === false) this.#object(profile.keyChange);
+    if (parking !== undefined) this.#bill.trackParked(parking.asked, parking.parked);
     for (const { period, billed } of bills) {
       const isNews = this.#bill.take(period, billed);
       if (!isNews || market?.mechanism !== 'metered') continue;
