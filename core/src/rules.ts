@@ -86,6 +86,8 @@ const FEATURES = {
       'keepsEnrolments',
       // A boundary step that throws parks its period; work and leaves are bounded (consensus 5b).
       'parksSteps',
+      // A reveal window in which no bid was revealed is void (consensus 5a.6g).
+      'voidsMissedReveal',
       // A correction renews every contract whose delivery it changes (settlement 3.5a).
       'renewsChangedContracts',
       // Debts that form a cycle are set off against each other (settlement 3.2a).

@@ -421,8 +421,12 @@ test('consensus 8.6: new rules in the middle of trading lose nobody anything', (
     ...([worldArb, blocksArb, fc.constantFrom(2 as const, 3 as const), fc.nat(60)] as const),
     (spec, list, format, after) => {
       const town = new Town(spec, format);
+      town.model.upgradedAtMs = undefined;
       for (const [i, block] of list.entries()) {
-        if (i === after) town.chain.upgrade();
+        if (i === after) {
+          town.chain.upgrade();
+          town.model.upgradedAtMs = town.chain.at.parent.timeMs;
+        }
         town.model.settlesLate = i >= after;
         town.block(block);
       }

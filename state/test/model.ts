@@ -31,6 +31,8 @@ export class Model {
   redeemed = 0n;
   /** As the rules of the chain have it now. */
   settlesLate = true;
+  /** Periods that open after this time follow the newest rules; undefined: none does yet. */
+  upgradedAtMs: bigint | undefined = -1n;
   private readonly rules: ModelRules;
   private readonly homes: readonly ModelHome[];
   private readonly meters = new Map<string, Meter>();
@@ -170,7 +172,9 @@ export class Model {
   }
 
   private clear(p: Period, ms: bigint): void {
-    const isVoid = p.isVoid || ms >= this.start(p.index);
+    const isNew = this.upgradedAtMs !== undefined && this.start(p.index - 1n) > this.upgradedAtMs;
+    const isMissed = isNew && p.live.length >= 2 && !p.live.some((o) => o.revealed);
+    const isVoid = p.isVoid || ms >= this.start(p.index) || isMissed;
     for (const o of p.live) {
       p.held.set(o.who, { side: o.side, declared: o.wh, traded: 0n, amount: 0n, lock: 0n });
       if (isVoid) this.release(o.who, o.bond * (o.revealed ? 0n : 1n) + o.lock);

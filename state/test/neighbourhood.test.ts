@@ -234,12 +234,12 @@ test('outside the rules: an opening beyond connection or tariffs ends in a forfe
   const s = street();
   const big: Request = { ...BUY3, wh: 8334n };
   const dear: Request = { ...BUY5, price: 801n };
-  s.block(Street.at(1n, 10), [s.seal(big), s.seal(dear)]);
+  s.block(Street.at(1n, 10), [s.seal(big), s.seal(dear), s.seal(SELL)]);
   s.block(Street.at(1n, 60));
   assertRefused(s.chain, { timeMs: Street.at(1n, 65), tx: s.reveal(big), code: 'QUANTITY_LIMIT' });
   assertRefused(s.chain, { timeMs: Street.at(1n, 65), tx: s.reveal(dear), code: 'PRICE_BOUNDS' });
   const before = pool(s);
-  s.block(Street.at(1n, 70));
+  s.block(Street.at(1n, 70), [s.reveal(SELL)]);
   s.block(Street.at(1n, 90));
   assert.equal(pool(s), before + 2n * BOND);
 });

@@ -13,6 +13,7 @@ import { keyText } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { wheelingOf } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import type { Side } from '../../../core/src/tx.js';
 import { done, type MarketStep, periodKey, type StepResult } from '../boundary/step.js';
 import { revealLateOf } from '../boundary/timing.js';
@@ -21,6 +22,7 @@ import { type OrderKey, PERIODS, POSITIONS, TRADES } from '../schema.js';
 import { orderKey } from '../settlement/homes.js';
 import { note } from '../totals/totals.js';
 import { releaseLock } from '../tx/locks.js';
+import { findPeriodVersion } from '../versions/versions.js';
 import { saleLines } from './deals.js';
 
 export function closeOrders(step: MarketStep): StepResult {
@@ -37,6 +39,19 @@ export function markReveal(step: MarketStep): StepResult {
   const late = step.timeMs >= revealLateOf(step.market, key.period);
   if (period !== undefined && late) step.world.set(PERIODS, key, { ...period, void: true });
   return done(1);
+}
+
+/**
+ * Whether the reveal window failed for everyone: two or more bids were sealed and none was revealed
+ * (consensus 5a.6g). Withholding gains nothing here, because no bid had a counterparty to trade
+ * with, and a single reveal by anyone else makes the withholder forfeit.
+ */
+export function isRevealMissed(
+  { chain, market, due }: MarketStep,
+  bids: { readonly sealed: number; readonly revealed: number },
+): boolean {
+  const version = findPeriodVersion(chain, market, due.period);
+  return bids.sealed >= 2 && bids.revealed === 0 && supports(version, 'voidsMissedReveal');
 }
 
 /** Not opened in the window: the bond goes to the reward pool. */

@@ -8,7 +8,15 @@ import { periodTimes } from '../../boundary/timing.js';
 import { payArrears } from '../../ledger/arrears.js';
 import { ACCOUNTS, type Order, ORDERS, periodGroup, PERIODS } from '../../schema.js';
 import { collateralOf, releaseLock, returnBond } from '../../tx/locks.js';
-import { type Bid, type Deal, forfeit, keepBid, keepLocks, storeDeals } from '../sealed.js';
+import {
+  type Bid,
+  type Deal,
+  forfeit,
+  isRevealMissed,
+  keepBid,
+  keepLocks,
+  storeDeals,
+} from '../sealed.js';
 
 type OpenedBid = Bid & Order;
 
@@ -17,7 +25,8 @@ export function clear(step: MarketStep): StepResult {
   const key = periodKey(step);
   const period = present(world.get(PERIODS, key), 'clear is due where a record is');
   const orders = world.entries(ORDERS, periodGroup(key));
-  const isVoid = period.void || step.timeMs >= periodTimes(market, due.period).deliveryStart;
+  const isLate = step.timeMs >= periodTimes(market, due.period).deliveryStart;
+  const isVoid = period.void || isLate || isRevealMissed(step, period);
   const opened: OpenedBid[] = [];
   for (const { key: at, value } of orders) {
     world.delete(ORDERS, at);

@@ -13,7 +13,7 @@ import { changePeriod } from '../../tx/orders.js';
 import { payArrears } from '../../ledger/arrears.js';
 import { ACCOUNTS, type OrderKey, periodGroup, PERIODS } from '../../schema.js';
 import { returnBond, sellerLockOf } from '../../tx/locks.js';
-import { type Bid, forfeit, keepLocks, returnBids, storeDeals } from '../sealed.js';
+import { type Bid, forfeit, isRevealMissed, keepLocks, returnBids, storeDeals } from '../sealed.js';
 import { runAuctions } from './auctions.js';
 import { type AuctionDeal, contractId } from './contracts.js';
 import { sellerPerWh } from './flex.js';
@@ -30,8 +30,8 @@ function isLate({ market, due, timeMs }: MarketStep): boolean {
 export function clear(step: MarketStep): StepResult {
   const { world, market } = step;
   const period = present(world.get(PERIODS, periodKey(step)), 'clear is due where a record is');
-  const isVoid = period.void || isLate(step);
   const isInternal = market.params.pricing === 'internal';
+  const isVoid = period.void || isLate(step) || (!isInternal && isRevealMissed(step, period));
   const { deals, orders } = isInternal ? clearGame(step, isVoid) : clearRequests(step, isVoid);
   const trades = deals.length;
   changePeriod(world, step.due, () => ({ status: 'cleared', void: isVoid, trades }));

@@ -19,7 +19,7 @@ import { revealLateOf } from '../../boundary/timing.js';
 import type { OrderKey } from '../../schema.js';
 import { orderKey } from '../../settlement/homes.js';
 import { returnBond } from '../../tx/locks.js';
-import { forfeit } from '../sealed.js';
+import { forfeit, isRevealMissed } from '../sealed.js';
 import { checkedGrid, flowsSoFar, gridDataOf, onGrid } from './network.js';
 import { gradesNow } from './nodes.js';
 import { dropQuote, type QuoteEntry, quotesOf, sealsOf, stands } from './quotes.js';
@@ -60,8 +60,12 @@ export function markReveal(step: MarketStep): StepResult {
 
 export function board(step: MarketStep): StepResult {
   const { world, ledger, due } = step;
-  const isVoid = biddingOf(step).void;
   const seals = world.entries(SEALS, sealGroup(roundKey(step)));
+  const revealed = seals.filter(({ value }) => value.revealed).length;
+  // In later rounds earlier quotes stand, so a withheld bid would have had counterparties.
+  if (due.biddingRound === 1 && isRevealMissed(step, { sealed: seals.length, revealed }))
+    voidRound(step);
+  const isVoid = biddingOf(step).void;
   for (const { key, value } of seals) {
     world.delete(SEALS, key);
     if (!value.revealed) endUnopened(step, key.account, isVoid);
