@@ -13,7 +13,7 @@ test('typical waits of which 1.5 do not fit into the window are too long', () =>
   assert.equal(paceOf(many(555)).isLate, false);
   assert.equal(paceOf(many(556)).isLate, true);
   // A few slow ones are not typical, and old ones are not of now.
-  assert.equal(paceOf([...many(200, 7), ...many(900, 5)]).isLate, false);
+  assert.equal(paceOf([...many(200, 7), ...many(800, 5)]).isLate, false);
   assert.equal(paceOf([...many(900, 99), ...many(200)]).isLate, false);
   assert.equal(paceOf([...many(200, 99), ...many(900)]).isLate, true);
 });
@@ -39,5 +39,27 @@ test('after one lost bond a home sits out until some waits were short', () => {
     pace.lost();
     for (let i = 0; i < calm; i++) assert.equal(pace.isLate, true, `${i} of ${waits.push(200)}`);
   }
+  assert.equal(pace.isLate, false);
+});
+
+test('stalls longer than the window count even if the median wait is short', () => {
+  assert.equal(paceOf([...many(200, 11), 5000]).isLate, false, 'a single outlier');
+  const stalled = [900, 900, ...many(200, 10)];
+  assert.equal(paceOf(stalled).isLate, true);
+  assert.equal(paceOf(stalled).slower(360), 180);
+  assert.equal(paceOf([...stalled, 200]).isLate, false);
+});
+
+test('homes that share an outbox remember stalls and losses as long as a single home', () => {
+  const waits = [...many(900, 40), ...many(200, 200)];
+  const pace = new Pace({ windowMs: WINDOW, waits: () => waits, finalityMs: 50, homes: 20 });
+  assert.equal(pace.isLate, true);
+  waits.push(...many(200, 20));
+  assert.equal(pace.isLate, false);
+  pace.lost();
+  waits.push(...many(200, 79));
+  pace.forget(waits.splice(0, 200).length);
+  assert.equal(pace.isLate, true);
+  waits.push(200);
   assert.equal(pace.isLate, false);
 });

@@ -13,6 +13,8 @@ export interface PaceOptions {
   readonly waits: () => readonly number[];
   /** What an empty block took before the clock started; undefined: not measured. */
   readonly finalityMs: number | undefined;
+  /** How many homes contribute to `waits`; 1 if absent. */
+  readonly homes?: number;
 }
 
 /** About the readings or bids of a period of a few homes: an old one says nothing about now. */
@@ -23,6 +25,12 @@ const RECENT = 12;
  * bids with a typical wait of 482 ms; where they opened none, what was given up had waited longer.
  */
 const WAITS_PER_WINDOW = 1.5;
+
+/**
+ * A bond is worth the gain of many periods, so occasional stalls count too: this quantile of the
+ * recent waits must fit into the window. Of twelve waits it is the second longest.
+ */
+const STALL_QUANTILE = 0.9;
 
 /** Waits of other moments may be so many times as long. */
 const ROOM = 1.5;
@@ -49,9 +57,19 @@ export class Pace {
     return finalityMs && (finalityMs * BLOCKS_PER_PHASE) / WAITS_PER_WINDOW;
   }
 
+  /** The shortest window, in wall ms, that both typical waits and recent stalls fit into. */
+  get #neededMs(): number {
+    const { waits, homes = 1 } = this.#options;
+    const all = waits();
+    const recent = all.slice(Math.max(this.#from, all.length - RECENT * homes));
+    // With fewer waits the quantile is a single outlier, such as the first block after a start.
+    const stallMs = recent.length < RECENT * homes ? 0 : quantile(recent, STALL_QUANTILE);
+    return Math.max((this.waitMs ?? 0) * WAITS_PER_WINDOW, stallMs);
+  }
+
   /** A rate at which bids could be opened with room to spare; `rate` is that of the window. */
   slower(rate: number): number {
-    const room = this.#options.windowMs / ((this.waitMs ?? 0) * WAITS_PER_WINDOW * ROOM);
+    const room = this.#options.windowMs / (this.#neededMs * ROOM);
     return RATES.find((one) => one < rate && one <= rate * room) ?? 1;
   }
 
@@ -61,9 +79,14 @@ export class Pace {
     this.#calm = Math.min(LONGEST_CALM, Math.max(CALM, 2 * this.#calm));
   }
 
+  /** Notes that the oldest `count` entries were removed from `waits`. */
+  forget(count: number): void {
+    this.#from = Math.max(0, this.#from - count);
+  }
+
   /** A bid that is sealed now would probably be opened too late. */
   get isLate(): boolean {
-    if (this.#options.waits().length < this.#from + this.#calm) return true;
-    return (this.waitMs ?? 0) * WAITS_PER_WINDOW > this.#options.windowMs;
+    const { waits, windowMs, homes = 1 } = this.#options;
+    return waits().length < this.#from + this.#calm * homes || this.#neededMs > windowMs;
   }
 }
