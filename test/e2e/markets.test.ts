@@ -43,7 +43,7 @@ interface Part {
 const USUAL: Part = { from: 45, periods: 3 };
 const PARTS: Readonly<Record<string, Part>> = {
   // Until what validators said of its first deliveries is counted.
-  uniform: { ...USUAL, periods: 12 },
+  uniform: { ...USUAL, periods: 12, rate: 360 },
   continuous: USUAL,
   'two-round': { ...USUAL, rate: 180 },
   // Its listings are approved by the validators' own nodes.

@@ -9,6 +9,7 @@ import { profilesOfDay, profilesSince } from '../data/day.js';
 import { readData } from '../data/folder.js';
 import { addDataOptions, type DataOptions } from '../data/options.js';
 import { understoodLines, understoodOf } from '../data/understood.js';
+import { measureCpuShare } from '../demo/cpuShare.js';
 import { equip } from '../demo/equip.js';
 import { withReversed } from '../demo/feederMeter.js';
 import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
@@ -124,7 +125,7 @@ export function register(program: Command): void {
     )
     .option(
       '--rate <n>',
-      'speed of chain time (default by market: 360, 120 or 30 times real time)',
+      'speed of chain time (default by market: 360, 120 or 30 times real time; less if busy)',
       wholeOption('--rate', { min: 1, max: 100_000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
@@ -184,11 +185,13 @@ async function demo(options: Options): Promise<void> {
   const clock = { rate: rateOf(wantedOf(options, profiles)), wallStartMs: Date.now() };
   await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
   const dir = await dirOf(options, (text) => progress.say(text));
+  // Measure before the browser starts: its start is no lasting load.
+  const cpuShare = options.rate === undefined ? await measureCpuShare() : 1;
   const desk = await openDesk(profiles.homes);
   progress.say(`The page of a home: ${desk.url}`);
   await showPage(desk.url, { open: options.open && options.json !== true });
   try {
-    await run({ dir, options, profiles, progress, stop: stop.signal, desk });
+    await run({ dir, options, profiles, progress, stop: stop.signal, desk, cpuShare });
   } finally {
     await desk.close();
   }
@@ -217,6 +220,7 @@ interface Setting {
   readonly progress: Progress;
   readonly stop: AbortSignal;
   readonly desk: Desk;
+  readonly cpuShare: number;
 }
 
 const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
@@ -230,7 +234,8 @@ const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
 });
 
 /** A network that is found goes on as it is; a new one is fitted to the machine. */
-async function bringUp({ dir, options, profiles, progress, stop }: Setting): Promise<Prepared> {
+async function bringUp(setting: Setting): Promise<Prepared> {
+  const { dir, options, profiles, progress, stop, cpuShare } = setting;
   const { market, rate, validators, restart } = options;
   const wanted = wantedOf(options, profiles);
   const say = (text: string): void => progress.say(text);
@@ -253,6 +258,7 @@ async function bringUp({ dir, options, profiles, progress, stop }: Setting): Pro
     phaseMs: shortestPhaseMs(mechanismOf(market)),
     rate: rateOf(wanted),
     mayLower: rate === undefined,
+    cpuShare,
     make: (clock) => makeNetwork(dir, wanted, { ...genesisFor(options, profiles), ...clock }),
     run,
     say,

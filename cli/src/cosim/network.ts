@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { OFFSETS } from '../../../core/src/markets.js';
+import { measureCpuShare } from '../demo/cpuShare.js';
 import type { Homes } from '../demo/homes.js';
 import { shortestPhaseMs } from '../demo/measure.js';
 import { genesisFor, prepareNetwork, READY_MS } from '../demo/prepare.js';
@@ -57,6 +58,7 @@ export async function tradeOnNetwork(profiles: Profiles, options: NetworkOptions
     const { running, finalityMs } = await prepareNetwork({
       ...{ processes: DEFAULT_VALIDATORS, phaseMs, rate, say, stop },
       mayLower: options.rate === undefined,
+      cpuShare: options.rate === undefined ? await measureCpuShare() : 1,
       make: (clock) => makeNetwork(dir, wanted, { ...fresh, ...clock }),
       run: (network) =>
         runNetwork(network, { restart: true, logLevel: 'info', note: say, readyMs: READY_MS }),

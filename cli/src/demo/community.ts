@@ -62,6 +62,7 @@ const SILENCE_MS = 1000;
 /** Wall ms between two looks at periods that do not hurry. */
 const LOOK_BACK_MS = 500;
 
+/** For each home. */
 const KEPT_WAITS = 100;
 const MAX_LOG_BYTES = 10 << 20;
 
@@ -83,6 +84,7 @@ export class Community {
   readonly feeder: FeederWatch | undefined;
   readonly #log: string;
   readonly #notes: Notes;
+  readonly #pace: Pace | undefined;
   readonly #standings: Standings | undefined;
   readonly #newBlocks: NewBlocks;
   readonly #onNews: (news: PeriodNews) => void;
@@ -109,7 +111,9 @@ export class Community {
     this.grid = signs ? company : undefined;
     this.#log = join(dir, 'homes.log');
     this.#notes = new Notes(join(dir, 'homes.notes'));
-    const { isLate, tell } = sittingOut(options, this.market, this.outbox);
+    const { pace, tell } = sittingOut(options, this.market, this.outbox);
+    this.#pace = pace;
+    const isLate = pace && (() => pace.isLate);
     const writing = { ...genesis, timeZone: 'UTC' };
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0 } = options;
@@ -166,8 +170,11 @@ export class Community {
   /** Leaves behind what only an old day needs: for a community that never ends. */
   tidyUp(): void {
     this.#notes.compact();
-    for (const waits of [this.outbox.waitsMs, this.outbox.counts.latenciesMs])
-      waits.splice(0, waits.length - KEPT_WAITS);
+    const { waitsMs, counts } = this.outbox;
+    const kept = KEPT_WAITS * this.wallets.length;
+    counts.latenciesMs.splice(0, counts.latenciesMs.length - kept);
+    const dropped = waitsMs.splice(0, waitsMs.length - kept);
+    this.#pace?.forget(dropped.length);
     const size = statSync(this.#log, { throwIfNoEntry: false })?.size ?? 0;
     if (size > MAX_LOG_BYTES) renameSync(this.#log, `${this.#log}.1`);
   }
@@ -208,12 +215,13 @@ export class Community {
   }
 
   async #lookAt(period: bigint): Promise<void> {
-    const news = await this.watch.poll(period);
-    if (news === undefined) return;
-    const now = this.clock.now();
-    this.homes.see(news, now);
-    for (const parcel of this.grid?.sign(news, now) ?? []) this.outbox.add(parcel);
-    this.#onNews(news);
+    const news = await this.watch.poll(period, (fetched) => {
+      const now = this.clock.now();
+      this.homes.see(fetched, now);
+      for (const parcel of this.grid?.sign(fetched, now) ?? []) this.outbox.add(parcel);
+      void this.outbox.flush(this.clock.now());
+    });
+    if (news !== undefined) this.#onNews(news);
   }
 }
 
@@ -222,16 +230,23 @@ function sittingOut(
   { finalityMs, say, network }: CommunityOptions,
   market: MarketConfig,
   outbox: Outbox,
-): { readonly isLate?: () => boolean; readonly tell?: (event: AgentEvent) => void } {
+): { readonly pace?: Pace; readonly tell?: (event: AgentEvent) => void } {
   const window = windowOf(market, 1n as PeriodIndex, 'reveal');
   if (window === undefined) return {};
   const { rate } = network.genesis;
   const windowMs = Number(window.endMs - window.startMs) / rate;
-  const pace = new Pace({ windowMs, waits: () => outbox.waitsMs, finalityMs });
+  const homes = network.homes.length;
+  const pace = new Pace({ windowMs, waits: () => outbox.waitsMs, finalityMs, homes });
   let isSaid = false;
+  let lostStartMs: number | undefined;
   return {
-    isLate: () => pace.isLate,
+    pace,
     tell(event) {
+      // Several homes may report the same period, which counts as one loss.
+      if (event.what === 'forfeited' && event.startMs !== lostStartMs) {
+        lostStartMs = event.startMs;
+        pace.lost();
+      }
       if (isSaid || event.what !== 'quiet' || event.why !== 'late') return;
       isSaid = true;
       const from = dayTime(event.startMs);

@@ -4,6 +4,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { connectionKw, DEMO_CONSENSUS, leadMsOf, periodMsOf } from '../network/genesis.js';
 import { type Network, type RunningNetwork, removeNetwork } from '../network/network.js';
+import { computeSlowdown } from './cpuShare.js';
 import { fastestRate, measureFinality, measureLoad, untilConnected } from './measure.js';
 import type { Profiles } from './profiles.js';
 
@@ -15,7 +16,10 @@ export interface PrepareOptions {
   readonly rate: number;
   /** Whether the rate may be lowered. */
   readonly mayLower: boolean;
+  /** The result of `measureCpuShare`. */
+  readonly cpuShare: number;
   readonly make: (clock: {
+    readonly timeoutFactor: number;
     readonly rate: number;
     readonly wallStartMs: number;
   }) => Promise<Network>;
@@ -32,6 +36,7 @@ const TIMED_BLOCKS = 3;
 /** Measuring ends so long before the clock starts. */
 const MARGIN_MS = 300;
 const ATTEMPTS = 3;
+const BUSY_MARGIN = 1.5;
 
 export interface Prepared {
   readonly running: RunningNetwork;
@@ -42,13 +47,20 @@ export interface Prepared {
 /** Running, connected, and with the start of its clock ahead. Throws NOT_READY. */
 export async function prepareNetwork(options: PrepareOptions): Promise<Prepared> {
   const { say, stop } = options;
-  let { rate } = options;
+  const slowdown = options.mayLower ? computeSlowdown(options.cpuShare) : 1;
+  let rate = Math.max(1, Math.floor(options.rate / slowdown));
+  if (rate < options.rate)
+    say(
+      `This machine is busy: other programs leave ${Math.round(100 * options.cpuShare)} % of the ` +
+        `processor time that the nodes ask for. The clock runs at rate ${rate} instead of ` +
+        `${options.rate}, so that bids arrive in time; --rate overrides this.`,
+    );
   let startMs = START_FACTOR * (await measureLoad(options.processes));
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const began = Date.now();
     const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * DEMO_CONSENSUS.maxIdleMs);
     const wallStartMs = Math.ceil(began + leadMs);
-    const network = await options.make({ rate, wallStartMs });
+    const network = await options.make({ rate, wallStartMs, timeoutFactor: slowdown });
     const running = await options.run(network);
     const isLast = attempt === ATTEMPTS;
     const verdict = await judge(running, { ...options, rate, wallStartMs }).catch(async (error) => {
@@ -113,8 +125,11 @@ async function judge(
     );
     return { ok: true, finalityMs };
   }
-  const why = `This machine is too slow for rate ${rate}: ${words}; it can hold ${fastest}.`;
-  return { ok: false, usable: true, rate: fastest, finalityMs, why };
+  // On a busy machine the next measurement may be worse: leave a margin for it.
+  const margin = computeSlowdown(options.cpuShare) > 1 ? BUSY_MARGIN : 1;
+  const lower = fastestRate(finalityMs * margin, options.phaseMs);
+  const why = `This machine is too slow for rate ${rate}: ${words}; it can hold ${lower}.`;
+  return { ok: false, usable: true, rate: lower, finalityMs, why };
 }
 
 export const READY_MS = 60_000;

@@ -102,22 +102,31 @@ export class Watch {
     return this.#height ?? 0n;
   }
 
-  /** Asks once about a period; undefined where no answer came or the last call is under way. */
-  async poll(period: bigint): Promise<PeriodNews | undefined> {
+  /**
+   * Asks once about a period; undefined where no answer came or the last call is under way.
+   * `onFetched` gets the result before the new blocks are downloaded, which a reveal cannot await.
+   */
+  async poll(
+    period: bigint,
+    onFetched?: (news: PeriodNews) => void,
+  ): Promise<PeriodNews | undefined> {
     if (this.#busy) return undefined;
     this.#busy = true;
     const { pool, clock, market, signer } = this.#options;
     const client = pool.reader();
-    try {
-      const news = await fetchPeriod(client, { market, period, account: signer });
-      await this.#follow(client, news.height);
-      if ((clock.now() - Number(news.timeMs)) / clock.rate > BEHIND_MS) pool.nextReader();
-      return news;
-    } catch (error) {
+    const leaveNode = (error: unknown): undefined => {
       if (!(error instanceof ProtocolError)) throw error;
       pool.failed(client);
       pool.nextReader();
-      return undefined;
+    };
+    try {
+      const news = await fetchPeriod(client, { market, period, account: signer }).catch(leaveNode);
+      if (news === undefined) return undefined;
+      onFetched?.(news);
+      const followed = await this.#follow(client, news.height).then(() => news, leaveNode);
+      const isBehind = (clock.now() - Number(news.timeMs)) / clock.rate > BEHIND_MS;
+      if (followed !== undefined && isBehind) pool.nextReader();
+      return followed;
     } finally {
       this.#busy = false;
     }

@@ -98,6 +98,8 @@ export interface GenesisOptions {
   readonly name: string;
   readonly mechanism: string;
   readonly rate: number;
+  /** Multiplies the consensus timeouts on a busy machine; 1 if absent. */
+  readonly timeoutFactor?: number;
   /** UTC ms at which chain time is `chainStartMs`. */
   readonly wallStartMs: number;
   /** Start of a period, chain ms. */
@@ -131,7 +133,7 @@ export function makeGenesis(options: GenesisOptions): object {
     clock: { wallStartMs, chainStartMs, rate },
     money: { currency: options.currency, priceDecimals: priceDecimalsFor(prices) },
     consensus: {
-      ...consensusOf(validators.length),
+      ...consensusOf(validators.length, options.timeoutFactor),
       ...(options.mechanism === 'reputation' && GREEN_WEIGHTS),
     },
     centres: centres.map((c) => ({ name: c.name, publicKey: toHex(c.publicKey) })),
@@ -152,8 +154,18 @@ export function makeGenesis(options: GenesisOptions): object {
   };
 }
 
-const consensusOf = (validators: number) =>
-  isCrowd(validators) ? CROWD_CONSENSUS : DEMO_CONSENSUS;
+/**
+ * A timeout that a busy machine misses costs a whole round. The propose timeout also limits how
+ * long after its window a waiting reveal is still included (consensus 5.2a).
+ */
+function consensusOf(validators: number, timeoutFactor = 1): object {
+  if (isCrowd(validators)) return CROWD_CONSENSUS;
+  return {
+    ...DEMO_CONSENSUS,
+    proposeTimeoutMs: DEMO_CONSENSUS.proposeTimeoutMs * timeoutFactor,
+    voteTimeoutMs: DEMO_CONSENSUS.voteTimeoutMs * timeoutFactor,
+  };
+}
 
 /** A centre that validates stands in both lists. */
 function peersOf(nodes: readonly GenesisPeer[]): readonly object[] {

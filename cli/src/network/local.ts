@@ -40,6 +40,7 @@ export interface NewGenesis {
   readonly params?: object | undefined;
   readonly wallStartMs: number;
   readonly chainStartMs: number;
+  readonly timeoutFactor?: number;
   /** In place of the default of the market. */
   readonly rate: number;
 }
