@@ -365,3 +365,19 @@ test('consensus 6.3: a fresh block that leaves something out has no vote at firs
   for (const by of [0, 2, 3]) later.give(precommit(by, 'nil'));
   assert.deepEqual(gives(later, proposal('B', fromStandby), lacking('B')), ['prevote 1 B']);
 });
+
+test('consensus 5b.3a: a fresh block that parks a working step never gets a prevote', () => {
+  const needless = (name: string): Input => ({ ...verdict(name), parksNeedlessly: true }) as Input;
+  const first = createScript({ own: 1 });
+  first.start();
+  const objection = gives(first, proposal('A'), needless('A'));
+  assert.deepEqual(objection, ['no STEP_SUCCEEDS', 'prevote 0 nil']);
+  const outvoted = gives(first, prevote(0, 'A'), prevote(2, 'A'), prevote(3, 'A'));
+  assert.deepEqual(outvoted.slice(-2), ['lock 0 A', 'precommit 0 A']);
+
+  const later = createScript({ own: 1 });
+  later.start();
+  for (const by of [0, 2, 3]) later.give(precommit(by, 'nil'));
+  const again = gives(later, proposal('B', fromStandby), needless('B'));
+  assert.deepEqual(again, ['no STEP_SUCCEEDS', 'prevote 1 nil']);
+});

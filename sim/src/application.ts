@@ -68,6 +68,10 @@ export interface Application {
   takes(id: Hash): boolean;
   /** Is told who has proposed two blocks, where the state judges that (consensus 6.2). */
   readonly witness?: (evidence: Evidence) => void;
+  /** Whether executing the block hits a bug of this node's program (consensus 5b.8). */
+  readonly hitsBug?: (block: ToyBlock) => boolean;
+  /** Whether a valid block parks a step that succeeds on this node (consensus 5b.3a). */
+  readonly parksNeedlessly?: (block: ToyBlock) => boolean;
 }
 
 export const TOY: Application = {

@@ -137,6 +137,10 @@ function nodeNeeds(p: Parts, index: number, network: Network): NodeNeeds {
       coverage.count(`death ${name}`);
       throw new Death(name);
     },
+    exit() {
+      coverage.count('ownFault');
+      throw new Death('own fault');
+    },
     guard: (run) => guard(p, index, run),
     trace: (line) => trace?.(`${queue.now()} n${index} ${line()}`),
   };

@@ -5,9 +5,11 @@ import { locksOfTwoRounds } from './locks.js';
 import { SET_ENDINGS } from './set.js';
 import { lostSignState, lyingCentre } from './signing.js';
 import { clocks, idle } from './time.js';
+import { BUG_SCENARIOS } from './bugs.js';
 
 export const ENDINGS: readonly Ending[] = [
   ...SET_ENDINGS,
+  ...BUG_SCENARIOS,
   ...[clocks, idle, locksOfTwoRounds, lostSignState, lyingCentre],
 ];
 

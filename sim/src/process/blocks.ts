@@ -52,7 +52,9 @@ function giveVerdict(life: Life, block: ToyBlock): void {
   watch.executed(index, hash, valid);
   coverage.count(valid ? 'executedValid' : 'executedInvalid');
   const verdict = { kind: 'verdict', height, blockHash: hash } as const;
-  if (valid) life.feed({ ...verdict, valid, leavesOut: leavesOut(life, block) });
+  const parksNeedlessly = valid && application.parksNeedlessly?.(block) === true;
+  const objection = parksNeedlessly && { parksNeedlessly };
+  if (valid) life.feed({ ...verdict, valid, leavesOut: leavesOut(life, block), ...objection });
   else life.feed({ ...verdict, valid, code: 'BAD_ROOT' });
 }
 

@@ -78,6 +78,7 @@ export function append(life: Life, entries: readonly ChainEntry[]): void {
 
 function appendOne(life: Life, entry: ChainEntry): void {
   const { disk, platter, watch, index, crashPoint, application } = life.needs;
+  if (application.hitsBug?.(entry.block) === true) life.needs.exit();
   crashPoint('beforeAppend');
   platter.length = tipOf(life);
   platter.push(entry);

@@ -1,8 +1,15 @@
 // Executes one effect of the machine. The order among the effects of an input is the caller's.
 import { present, unreachable } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
-import type { Decide, Effect, Resend, Schedule } from '../../../consensus/src/effect.js';
+import {
+  type Alarm,
+  type Decide,
+  type Effect,
+  type Resend,
+  type Schedule,
+} from '../../../consensus/src/effect.js';
 import type { SignedVote } from '../../../consensus/src/input.js';
+import type { Hash } from '../../../core/src/hash.js';
 import type { Message } from '../messages.js';
 import { build, execute, fetchBlock } from './blocks.js';
 import { askForChain, decide } from './chain.js';
@@ -44,10 +51,20 @@ export function perform(life: Life, e: Effect): void {
     case 'equivocation':
       return watch.equivocation(index, signerOf(life, e.first));
     case 'alarm':
-      return watch.alarm(index, e.what);
+      return raiseAlarm(life, e);
     default:
       return unreachable(e);
   }
+}
+
+/** A final block that hits a bug ends the process, and is no alarm (consensus 5b.8). */
+function raiseAlarm(life: Life, { what, certificates }: Alarm): void {
+  const { application, watch, index, exit } = life.needs;
+  const blocks = certificates.flatMap(
+    ({ blockHash }) => pooledBlock(life, blockHash as Hash) ?? [],
+  );
+  if (what === 'certifiedInvalid' && blocks.some((block) => application.hitsBug?.(block))) exit();
+  watch.alarm(index, what);
 }
 
 /** The node that has cast a vote. */

@@ -72,6 +72,8 @@ export interface NodeNeeds {
   readonly send: (to: number, message: Message) => void;
   /** A place where the process may die: throws if it does. */
   readonly crashPoint: (name: string) => void;
+  /** The process exits after a bug of its own, and is started again: throws. */
+  readonly exit: () => never;
   /** Runs an event of this node and buries it if it dies. */
   readonly guard: (run: () => void) => void;
   readonly trace: (line: () => string) => void;

@@ -15,6 +15,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { checkTx, type VerifyTx } from '../../../state/src/tx/rules.js';
+import type { OnWrite } from '../../../state/src/containment/supervisor.js';
 import { type Application, type BlockFields, isBlockValid } from '../application.js';
 import type { ChainEntry, ToyBlock } from '../messages.js';
 import type { Standing } from '../standing.js';
@@ -49,7 +50,7 @@ export class Books implements Application {
   readonly #letters: Letters;
   readonly #duties: Duties;
   readonly #witness = new Witness();
-  readonly #executor: Executor;
+  #executor: Executor;
   #context: HeightContext;
   /** Of the newest block. */
   #certificate: Uint8Array = new Uint8Array(0);
@@ -63,6 +64,21 @@ export class Books implements Application {
 
   get at(): StateAt {
     return this.#executor.at;
+  }
+
+  /** Installs a program with a bug, or without one, and forgets the old program's results. */
+  install(onWrite: OnWrite | undefined): void {
+    this.#executor = new Executor(this.at, { verify, onWrite });
+  }
+
+  hitsBug(block: ToyBlock): boolean {
+    const { hash } = block.header;
+    if (this.#executor.outcomeOf(hash) === undefined) this.#isRight(block);
+    return this.#executor.findFault(hash) !== undefined;
+  }
+
+  parksNeedlessly({ header }: ToyBlock): boolean {
+    return this.#executor.findNeedlessParking(header.hash) !== undefined;
   }
 
   /** Of the next height. */

@@ -16,6 +16,7 @@ import type { OwnTxs } from '../../../node/src/conduct/ownTx.js';
 import type { Executor } from '../../../node/src/executor.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { World as StateWorld } from '../../../state/src/world.js';
+import type { OnWrite } from '../../../state/src/containment/supervisor.js';
 import { type Cluster, createCluster } from '../cluster.js';
 import type { Layout } from '../layout.js';
 import type { ToyBlock } from '../messages.js';
@@ -34,6 +35,8 @@ export interface TownOptions {
   /** Nodes that may come to validate. */
   readonly others?: number;
   readonly consensus?: Partial<ConsensusParams>;
+  /** Homes and markets, as a genesis file has them; default: none. */
+  readonly trade?: { readonly accounts: readonly object[]; readonly markets: readonly object[] };
   /** Nodes that lie. */
   readonly liars?: readonly number[];
   readonly trace?: (line: string) => void;
@@ -45,7 +48,7 @@ const GRID = 1_000_000;
 
 const nameOf = (node: number): string => `n${node}`;
 
-function genesisOf({ validators, consensus = {} }: TownOptions, layout: Layout): Genesis {
+function genesisOf({ validators, consensus = {}, trade }: TownOptions, layout: Layout): Genesis {
   const keyOf = (person: number): string => toHex(keyOfPerson(person));
   const listed = (nodes: readonly number[]) =>
     nodes.map((node) => ({ name: nameOf(node), publicKey: keyOf(node) }));
@@ -61,8 +64,8 @@ function genesisOf({ validators, consensus = {} }: TownOptions, layout: Layout):
     centres: listed(all.slice(layout.validators)),
     validators: voters.map((one) => ({ ...one, organisation: one.name })),
     grid: { publicKey: keyOf(GRID) },
-    accounts: [],
-    markets: [],
+    accounts: trade?.accounts ?? [],
+    markets: trade?.markets ?? [],
   });
 }
 
@@ -233,6 +236,16 @@ export class Town {
     const isThere = (node: SimNode): boolean => !node.isUp() || node.tip() >= from + count;
     this.until(`${count} blocks`, () => this.nodes.every(isThere), limitMs);
     return this.chain.slice(from);
+  }
+
+  /** Restarts nodes with a program that has a bug, or has none. */
+  install(nodes: readonly number[], bug: OnWrite | undefined): void {
+    for (const index of nodes) {
+      const application = present(this.#world.applications.get(index), 'a node of the town');
+      this.restart(present(this.nodes[index], 'a node of the town'), () =>
+        application.install(bug),
+      );
+    }
   }
 
   /** It is off for a moment, in which `change` happens to it. */

@@ -18,6 +18,8 @@ import { keyOfPerson, sealWith } from './people.js';
 export interface TownWorld extends World {
   /** As the final blocks have left them. */
   readonly application: Books;
+  /** The state machine of each node. */
+  readonly applications: ReadonlyMap<number, Books>;
 }
 
 function bytesOf(chainId: Hash, { kind, height, round, validRound, hash }: Statement): Uint8Array {
@@ -53,6 +55,7 @@ export interface TownFacts {
 
 export function createTownWorld({ genesis, layout, letters, dutiesOf }: TownFacts): TownWorld {
   const books = new Books(genesis, letters);
+  const applications = new Map<number, Books>();
   const nodeOf = nodesByKey(layout);
   const nodesOf = (set: readonly Validator[]): readonly number[] =>
     set.map(({ publicKey }) => present(nodeOf.get(toHex(publicKey)), 'a validator has a node'));
@@ -64,6 +67,7 @@ export function createTownWorld({ genesis, layout, letters, dutiesOf }: TownFact
   return {
     ...{ layout, chainId, keyOf, wishes: [] },
     application: books,
+    applications,
     nodes: layout.validators + layout.centres,
     genesis: { hash: chainId, timeMs: genesis.time },
     timing: timingOf(books.at, genesis.rate),
@@ -78,7 +82,11 @@ export function createTownWorld({ genesis, layout, letters, dutiesOf }: TownFact
       standings.push(standingAfter(books, nodesOf(set)));
     },
     prove() {},
-    newApplication: (node) => new Books(genesis, letters, dutiesOf(node)),
+    newApplication(node) {
+      const own = new Books(genesis, letters, dutiesOf(node));
+      applications.set(node, own);
+      return own;
+    },
     seal: (statement) => sealWith(statement.signer, bytesOf(chainId, statement)),
   };
 }
