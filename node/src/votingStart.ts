@@ -145,7 +145,10 @@ export class VotingStart {
     loop.startHeight();
     loop.push({ kind: 'resume', ...resumeOf(signer, blocks, this.#listener) });
     reasons.look();
-    await this.#offerJournal();
+    await this.#offerJournal().catch((cause: unknown) => {
+      // A node that stops at its first block closes the store while the journal is being read.
+      if (!this.#stopped) throw cause;
+    });
     if (!fresh && state !== 'good') await this.#waitForSafeHeight();
   }
 

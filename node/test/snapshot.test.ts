@@ -18,6 +18,7 @@ import { CLOSED } from '../../state/src/schema.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 import { rootOf } from '../../state/src/tree/tree.js';
 import { HOUR, person } from '../../state/test/harness.js';
+import { PARKED } from '../../state/src/parking/tables.js';
 import { decodeHead, encodeHead, type SnapshotHead } from '../src/snapshot/form.js';
 import { loadSnapshot, type LoadOptions } from '../src/snapshot/load.js';
 import { saveSnapshot } from '../src/snapshot/save.js';
@@ -180,4 +181,30 @@ test('each altered byte is found, and nothing is written', async () => {
     codeIs('STORE_WRITE', /cannot write file \(ENOENT\)/),
   );
   await refused(concatBytes(Uint8Array.of(0), good), 'FILE_FORMAT', /no snapshot/);
+});
+
+test('consensus 5b.6: a snapshot with a half-settled, parked period can be retried', async () => {
+  const both = new Both();
+  const { chain } = both;
+  await both.period(1n);
+  chain.onWrite = (unit) => {
+    const isHit = unit.kind === 'step' && unit.due.step === 'settle' && unit.due.period === 1n;
+    if (isHit && unit.due.part === 1) throw new TypeError('injected');
+  };
+  await both.period(2n);
+  await both.period(3n);
+  chain.onWrite = undefined;
+  const key = { market: 'spot', period: 1n as PeriodIndex };
+  assert.equal(chain.world().get(PARKED, key)?.part, 1);
+  await both.join(join(dir, 'parked'));
+  const { whole, late } = both;
+  assert.ok(late);
+  const { at } = await openStoredState(GENESIS, late.store, { log: { info: () => undefined } });
+  // From here on the chain runs on the state that came from the snapshot.
+  chain.at = at;
+  const range = { market: 'spot', firstPeriod: key.period, lastPeriod: key.period };
+  await both.block(at.parent.timeMs + 1n, [], [chain.tx(person('v1'), 'retry', range)]);
+  await both.period(4n);
+  assert.ok(chain.world().get(CLOSED, key));
+  assert.deepEqual(await stateOf(late), await stateOf(whole));
 });

@@ -32,10 +32,18 @@ function openError(path: string, cause: unknown): ProtocolError {
   return refusedBy(path, text) ?? new ProtocolError('STORE_DAMAGED', `${path}: ${text}`, { path });
 }
 
+/** The node closed the store while a read was under way, which says nothing about the data. */
+const isClosed = (cause: unknown): boolean =>
+  /^LEVEL_\w+_NOT_OPEN$/.test((cause as { code?: string }).code ?? '');
+
 /** LevelDB notices some damage itself, now and then. */
 const readError = (path: string, cause: unknown): ProtocolError =>
   refusedBy(path, cause) ??
-  new ProtocolError('STORE_DAMAGED', `${path}: ${(cause as Error).message}`, { path });
+  new ProtocolError(
+    isClosed(cause) ? 'NOT_READY' : 'STORE_DAMAGED',
+    `${path}: ${(cause as Error).message}`,
+    { path },
+  );
 
 const hasTables = (path: string): boolean =>
   existsSync(path) && readdirSync(path).some((name) => name.endsWith('.ldb'));

@@ -6,8 +6,6 @@ import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type Chain, marketOf } from '../chain.js';
 import {
-  CLOSED,
-  CORRECTIONS,
   CURSOR,
   type CursorRecord,
   ENROLLED,
@@ -144,14 +142,7 @@ export function findMissedStep(world: World, chain: Chain, done: Due): Due | und
     .filter((due) => due.market === key.market && due.period === key.period)
     .filter((due) => compareDue(due, done) > 0 && compareDue(due, at) <= 0)
     .sort(compareDue);
-  if (missed !== undefined || waitsForReceipt(world, key)) return missed;
-  // Waiting corrections run now, too: `expire` may remove the period as soon as it is released.
-  const hasCorrections = world
-    .entries(CORRECTIONS)
-    .some((one) => one.key.market === key.market && one.key.period === key.period);
-  return hasCorrections && world.get(CLOSED, key) !== undefined
-    ? { ...key, step: 'correct', biddingRound: 1, part: 0, timeMs: done.timeMs }
-    : undefined;
+  return missed;
 }
 
 function asDue(cursor: CursorRecord): Due | undefined {

@@ -33,7 +33,7 @@ import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import type { StepContext, StepResult } from './step.js';
 import { keepMs, periodTimes } from './timing.js';
-import { createHeldTest, isParked } from '../parking/hold.js';
+import { findRetention, isParked } from '../parking/hold.js';
 import { UNWOUND } from '../parking/tables.js';
 
 /** Leaves that one part removes; each is far less work than an order. */
@@ -69,11 +69,12 @@ function* outdated(step: StepContext): Iterable<Removal> {
 function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   const { world, chain, due } = step;
   const now = due.period * EXPIRE_EVERY_MS;
+  const retention = findRetention(world, chain);
   for (const market of chain.markets) {
     for (const { key } of world.entries(CLOSED, market.id)) {
       if (periodTimes(market, key.period).deliveryEnd + keepMs(market) > now) break;
       // A contract of it is still open, or its ratings do not count yet.
-      if (world.get(DELIVERY_PERIODS, key) !== undefined || isParked(world, key)) continue;
+      if (world.get(DELIVERY_PERIODS, key) !== undefined || retention.keepsPeriod(key)) continue;
       // Before the record of the period: a part that ends here must find the rest again.
       if (supports(chain.version, 'forgetsTerms')) yield* removals(world, TERMS, periodGroup(key));
       yield* periodRemovals(world, key);
@@ -82,14 +83,13 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   }
   yield* endedOffers(step, { group: due.period, timeMs: now });
   yield* endedChanges(world, due.period);
-  yield* oldListings(step);
+  yield* oldListings(step, retention);
   yield* lapsedOffers(step);
   // The register at the start of a period is needed as long as the period.
   const keep = chain.markets.map((market) => keepMs(market) + market.periodMs);
   const longest = keep.reduce((most, ms) => (ms > most ? ms : most), 0n);
-  const isHeld = createHeldTest(world, chain);
   for (const group of world.oldGroups(REGISTERS, now - longest + 1n))
-    if (!isHeld(group)) yield* removals(world, REGISTERS, group.toString());
+    if (!retention.keepsTime(group)) yield* removals(world, REGISTERS, group.toString());
 }
 
 function* ofOneLeaf(actions: Iterable<() => void>): Iterable<Removal> {

@@ -4,8 +4,9 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { PAUSE_AT_PARKED_PERIODS } from '../../../core/src/limits.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
+import { supports } from '../../../core/src/rules.js';
 import { stepNumber } from '../boundary/step.js';
-import { CLOSED, type PeriodKey } from '../tables/periods.js';
+import { CLOSED, CORRECTIONS, periodGroup, type PeriodKey } from '../tables/periods.js';
 import type { World } from '../world.js';
 import { PARKED, type Parked } from './tables.js';
 import type { Chain } from '../chain.js';
@@ -13,16 +14,28 @@ import type { Chain } from '../chain.js';
 export const isParked = (world: Pick<World, 'get'>, { market, period }: PeriodKey): boolean =>
   world.get(PARKED, { market, period }) !== undefined;
 
-/** Returns a test for times within a parked period, ends included: their leaves must not expire. */
-export function createHeldTest(world: World, chain: Chain): (timeMs: bigint) => boolean {
-  if (world.entries(PARKED).length === 0) return () => false;
-  return (timeMs) =>
+/** The periods whose leaves must not expire yet. */
+export interface Retention {
+  readonly keepsPeriod: (key: PeriodKey) => boolean;
+  /** Whether a time lies within such a period, its ends included. */
+  readonly keepsTime: (timeMs: bigint) => boolean;
+}
+
+/** Parked periods are kept, and so are those that were retried late and still await corrections. */
+export function findRetention(world: World, chain: Chain): Retention {
+  const waiting = supports(chain.version, 'parksSteps')
+    ? [...world.entries(PARKED), ...world.entries(CORRECTIONS)]
+    : [];
+  const groups = new Set(waiting.map(({ key }) => periodGroup(key)));
+  const keepsPeriod = (key: PeriodKey): boolean => groups.has(periodGroup(key));
+  const keepsTime = (timeMs: bigint): boolean =>
     chain.markets.some(({ id: market, periodMs }) =>
       // The first period of an enrolment can begin at a register of the period before.
-      [timeMs - 1n, timeMs, timeMs + periodMs].some(
-        (ms) => ms >= 0n && isParked(world, { market, period: (ms / periodMs) as PeriodIndex }),
+      [timeMs - 1n, timeMs, timeMs + periodMs].some((ms) =>
+        keepsPeriod({ market, period: (ms / periodMs) as PeriodIndex }),
       ),
     );
+  return { keepsPeriod, keepsTime };
 }
 
 /** Whether a market refuses new orders. */

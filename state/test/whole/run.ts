@@ -28,6 +28,7 @@ import { ACCEPT_SIGNATURES } from './fastCrypto.js';
 import { type BlockInput, ensure, Violation } from './history.js';
 import { type Check, type Observed, observe } from './observed.js';
 import { InjectedBug, injectBug } from './parking.js';
+import { checkContainment } from './checkContainment.js';
 
 export class Run {
   at: StateAt;
@@ -124,6 +125,17 @@ export class Run {
       input.bug && supports(at.chain.version, 'parksSteps') ? injectBug(input.bug) : undefined;
     const built = buildBlock(at, { ...request, ...ACCEPT_SIGNATURES, onWrite });
     for (const { cause } of built.faults) if (!(cause instanceof InjectedBug)) throw cause;
+    checkContainment(built, (txs, more) =>
+      buildBlock(at, {
+        ...request,
+        ...ACCEPT_SIGNATURES,
+        candidates: txs,
+        onWrite(unit, write) {
+          onWrite?.(unit, write);
+          more?.(unit, write);
+        },
+      }),
+    );
     // After a restart, a node that kept running has to arrive at the same block.
     if (isRechecked || restarts) this.#recheck(running, built, input);
     this.#store(built.writes);

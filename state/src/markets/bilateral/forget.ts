@@ -7,10 +7,13 @@ import type { StepContext } from '../../boundary/step.js';
 import { periodGroup, type PeriodKey, TRADES, EXPIRE_EVERY_MS } from '../../schema.js';
 import { LISTINGS, OFFERS, rightGroup, RIGHTS } from './tables.js';
 import type { World } from '../../world.js';
-import { createHeldTest } from '../../parking/hold.js';
+import type { Retention } from '../../parking/hold.js';
 
 /** Grouped by the start of their first period. */
-export function* oldListings({ world, chain, due }: StepContext): Iterable<() => void> {
+export function* oldListings(
+  { world, chain, due }: StepContext,
+  { keepsTime }: Retention,
+): Iterable<() => void> {
   const spans = chain.markets
     .filter(({ mechanism }) => mechanism === 'bilateral')
     .map(({ params, periodMs }) => {
@@ -20,8 +23,7 @@ export function* oldListings({ world, chain, due }: StepContext): Iterable<() =>
   const [longest] = [...spans].sort((a, b) => (a > b ? -1 : 1));
   if (longest === undefined) return;
   const before = due.period * EXPIRE_EVERY_MS - longest;
-  const isHeld = createHeldTest(world, chain);
-  for (const group of world.oldGroups(LISTINGS, before).filter((startMs) => !isHeld(startMs)))
+  for (const group of world.oldGroups(LISTINGS, before).filter((startMs) => !keepsTime(startMs)))
     for (const { key } of world.entries(LISTINGS, group.toString()))
       yield () => world.delete(LISTINGS, key);
 }
