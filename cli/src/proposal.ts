@@ -38,18 +38,15 @@ export async function propose<K extends TxKind>(
 
 export interface PreviewOptions extends SubmitOptions {
   readonly dryRun?: boolean;
-  readonly yes?: boolean;
+  readonly ask?: boolean;
 }
 
 export const withPreview = (command: Command): Command =>
   withSubmit(command)
     .option('--dry-run', 'show what would change, and send nothing')
-    .option('--yes', 'do not ask before sending');
+    .option('--ask', 'show what changes, and send it only after you have typed yes');
 
-/**
- * Shows a proposal for a market before it is sent. Only a person at a terminal is asked: a script
- * without one, or with --json or --yes, sends it at once.
- */
+/** Shows a proposal for a market before it is sent. It asks only with --ask. */
 export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
   actor: Actor,
   tx: NewTx<K>,
@@ -62,12 +59,15 @@ export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
     for (const line of ['not sent', ...lines]) printLine(line);
     return;
   }
-  if (options.json !== true) {
+  if (options.json !== true || options.ask === true) {
     printDiagnostic('Proposing:');
     for (const line of lines) printDiagnostic(`  ${line}`);
-    if (options.yes !== true && (await confirmed('Type yes to send it: ')) === false)
-      throw new ProtocolError('USAGE', 'nothing was sent: answer yes, or use --yes');
   }
+  if (options.ask === true && (await confirmed('Type yes to send it: ')) !== true)
+    throw new ProtocolError(
+      'USAGE',
+      'nothing was sent: type yes at a terminal, or leave out --ask',
+    );
   await propose(actor, tx, options);
 }
 

@@ -106,7 +106,7 @@ test('--dry-run shows the changes and sends nothing; a script is not asked', asy
   assert.equal(marketOf(node.view.chain, 'spot')?.params.retail, 320n);
 });
 
-test('a person at a terminal is asked first, and only yes sends the proposal', async (t) => {
+test('with --ask only yes sends the proposal; without it a terminal is not asked', async (t) => {
   const { node, run } = await start(t, {});
   const stdin = Object.getOwnPropertyDescriptor(process, 'stdin') ?? {};
   t.after(() => Object.defineProperty(process, 'stdin', stdin));
@@ -116,10 +116,10 @@ test('a person at a terminal is asked first, and only yes sends the proposal', a
     keyboard.write(`${answer}\n`);
     return run(...settings);
   };
-  const declined = await runTyping('no', 'retail=0.32');
+  const declined = await runTyping('no', 'retail=0.32', '--ask');
   assert.match(declined.said, /changes retail 0\.3 -> 0\.32[\s\S]*Type yes/);
   assert.deepEqual([declined.code, node.view.chain.terms.length], ['USAGE', 0]);
-  assert.equal((await runTyping('yes', 'retail=0.32')).code, undefined);
-  assert.equal((await runTyping('no', 'retail=0.34', '--yes')).code, undefined);
+  assert.equal((await runTyping('yes', 'retail=0.32', '--ask')).code, undefined);
+  assert.equal((await runTyping('no', 'retail=0.34')).code, undefined);
   assert.equal(marketOf(node.view.chain, 'spot')?.params.retail, 340n);
 });

@@ -20,6 +20,7 @@ import {
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { person } from '../../state/test/harness.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { VERSIONS } from '../../core/src/rules.js';
 import * as genesis from '../src/commands/genesis.js';
 import { runCommand } from './run.js';
 
@@ -160,4 +161,21 @@ test('what is wrong is refused by its option, and nothing is written', async () 
   ])
     await refuses('expected an address like', '--centre-address', address);
   await refuses('--standby', '--standby-address', '/dns4/a.example/tcp/9000');
+});
+
+test('--rules makes a file of an older version, to which validators can be added', async () => {
+  const keyFile = join(dir, 'old-validator.json');
+  const { seed: secret, key: publicKey } = person('old validator');
+  writeKeyFile(keyFile, { kind: 'ed25519', secret, publicKey }, 'plain');
+  for (const version of VERSIONS) {
+    const file = join(dir, `rules-${version}.json`);
+    const mechanism = version < 3 ? 'call' : 'metered';
+    await run('new', file, ...base, ...prices, '--mechanism', mechanism, '--rules', `${version}`);
+    const names = ['--name', 'v1', '--organisation', 'o1'];
+    const added = await run('add-validator', file, ...names, '--public-key', keyFile);
+    assert.equal(added.code, undefined, added.message);
+    assert.equal(read(file).format, version);
+  }
+  const refused = await run('new', join(dir, 'rules-0.json'), ...base, ...prices, '--rules', '0');
+  assert.equal(refused.code, 'USAGE');
 });

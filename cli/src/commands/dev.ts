@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
+import type { Version } from '../../../core/src/rules.js';
 import type { Community } from '../demo/community.js';
 import { openDesk } from '../demo/desk.js';
 import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
@@ -23,6 +24,7 @@ import { slownessOf } from '../network/pace.js';
 import { isValidator } from '../network/plan.js';
 import { untilSignal } from '../network/signals.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../print.js';
+import { createRulesOption } from '../rulesOption.js';
 
 const EXAMPLES = `
 The directory holds keys, genesis file, logs and data; run the command again with the same --dir to
@@ -49,6 +51,7 @@ interface Options {
   readonly centresValidate?: boolean;
   readonly homes?: number;
   readonly market?: string;
+  readonly rules?: Version;
   readonly feeder?: string;
   readonly live?: boolean;
   readonly restart: boolean;
@@ -89,6 +92,7 @@ export function register(program: Command): void {
       wholeOption('--homes', { min: 1, max: 1000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
+    .addOption(createRulesOption())
     .option('--feeder <file>', FEEDER_HELP)
     .option('--live', 'all homes but home-1 trade, day after day; the days of invented homes')
     .option('--no-restart', 'do not restart processes that stop')
@@ -158,8 +162,8 @@ async function live(
 }
 
 async function networkOf(dir: string, options: Options): Promise<Network> {
-  const { rate: given, validators, centresValidate, homes, market } = options;
-  const network = { validators, centresValidate, homes, market };
+  const { rate: given, validators, centresValidate, homes, market, rules } = options;
+  const network = { validators, centresValidate, homes, market, rules };
   const wanted: LocalOptions = { kind: 'dev', rate: given, ...network };
   const found = findNetwork(dir, wanted);
   const count = found?.plan.homes ?? homes ?? DEFAULT_HOMES;

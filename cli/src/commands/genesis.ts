@@ -5,7 +5,7 @@ import { isOwnBeaconKey } from '../../../core/src/beaconKey.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { toleranceOf } from '../doctor/community.js';
 import { type GenesisJson, publicKeyHex, readGenesisJson, say, withFile } from '../genesisFile.js';
@@ -22,9 +22,11 @@ import { priceDecimalsFor } from '../prices.js';
 import { type JsonOption, printJson, printLine } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
+import { createRulesOption } from '../rulesOption.js';
 
 interface NewOptions extends JsonOption, MarketOptions {
   readonly name: string;
+  readonly rules?: Version;
   readonly demo?: boolean;
   readonly rate: string;
   readonly wallStart: string;
@@ -89,6 +91,7 @@ function registerNew(genesis: Command): void {
     .option('--standby <hex>', 'public key of the node that can replace the centre')
     .option('--standby-address <multiaddr>', 'address where the standby node listens')
     .option('--regulator <hex>', 'public key of the regulator')
+    .addOption(createRulesOption())
     .option('--demo', 'demo chain: allows a rate above 1, and one person to hold all keys')
     .option('--rate <n>', 'chain time per real time, as a factor', '1')
     .option('--wall-start <ms>', 'real time that corresponds to --chain-start, ms since 1970', '0')
@@ -120,8 +123,9 @@ function create(file: string, o: NewOptions): void {
   const standby = o.standby && publicKeyHex(o.standby, '--standby');
   if (standby === undefined && o.standbyAddress !== undefined)
     throw new ProtocolError('USAGE', '--standby-address also needs --standby HEX');
+  const { rules: format = NEWEST_VERSION } = o;
   const json: GenesisJson = {
-    format: NEWEST_VERSION,
+    format,
     name: o.name,
     demo: o.demo === true,
     time: integerIn('--time', o.time),
@@ -151,7 +155,7 @@ function create(file: string, o: NewOptions): void {
     peers: [],
     accounts: [],
     pools: { reward: o.reward, grants: o.grants },
-    markets: [createMarketJson(o.market, o, NEWEST_VERSION)],
+    markets: [createMarketJson(o.market, o, format)],
   };
   addPeer(json, centre, o.centreAddress);
   if (standby !== undefined) addPeer(json, standby, o.standbyAddress);

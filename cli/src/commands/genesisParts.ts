@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { supports } from '../../../core/src/rules.js';
 import { beaconJsonIn, type BeaconJson } from '../beaconClaim.js';
 import {
   addressWord,
@@ -152,7 +153,9 @@ const addValidator = (file: string, o: ValidatorOptions): void =>
       name: o.name,
       organisation: o.organisation,
       publicKey: keyOf(o),
-      ...(existsSync(o.publicKey) && beaconOf(o.publicKey)),
+      ...(supports(Number(json.format), 'hasHeralds') &&
+        existsSync(o.publicKey) &&
+        beaconOf(o.publicKey)),
       ...(creditOf !== undefined && { creditOf }),
     });
     addPeer(json, keyOf(o), o.address);

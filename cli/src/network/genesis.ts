@@ -11,7 +11,8 @@ import {
   type Mechanism,
   OFFSETS,
 } from '../../../core/src/markets.js';
-import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.js';
+import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import type { BeaconJson } from '../beaconClaim.js';
 import { listNewMarketParams } from '../genesisMarket.js';
 import { priceDecimalsFor } from '../prices.js';
@@ -96,6 +97,8 @@ export interface GenesisValidator extends GenesisPeer {
 
 export interface GenesisOptions {
   readonly name: string;
+  /** Rules version; absent: the newest. */
+  readonly format?: Version | undefined;
   readonly mechanism: string;
   readonly rate: number;
   /** Multiplies the consensus timeouts on a busy machine; 1 if absent. */
@@ -125,8 +128,10 @@ export interface GenesisOptions {
 export function makeGenesis(options: GenesisOptions): object {
   const { name, rate, wallStartMs, chainStartMs, centres, validators, homes, grid } = options;
   const prices = { '--retail': options.retail, '--feed-in': options.feedIn };
+  const { format = NEWEST_VERSION } = options;
+  const hasGreenWeights = format >= CONSENSUS_RANGES.greenWeightPpm.broughtBy;
   return {
-    format: NEWEST_VERSION,
+    format,
     name,
     demo: true,
     time: chainStartMs,
@@ -134,14 +139,14 @@ export function makeGenesis(options: GenesisOptions): object {
     money: { currency: options.currency, priceDecimals: priceDecimalsFor(prices) },
     consensus: {
       ...consensusOf(validators.length, options.timeoutFactor),
-      ...(options.mechanism === 'reputation' && GREEN_WEIGHTS),
+      ...(options.mechanism === 'reputation' && hasGreenWeights && GREEN_WEIGHTS),
     },
     centres: centres.map((c) => ({ name: c.name, publicKey: toHex(c.publicKey) })),
     validators: validators.map((v) => ({
       name: v.name,
       organisation: v.name,
       publicKey: toHex(v.publicKey),
-      ...v.beacon,
+      ...(supports(format, 'hasHeralds') && v.beacon),
       ...(v.creditOf && { creditOf: toHex(v.creditOf) }),
     })),
     grid: { publicKey: toHex(grid) },
@@ -248,7 +253,7 @@ function marketOf(options: GenesisOptions): object {
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(mechanism === 'call' && { creditOnly: true }),
-      ...listNewMarketParams(mechanism, NEWEST_VERSION),
+      ...listNewMarketParams(mechanism, options.format ?? NEWEST_VERSION),
       ...placeParams(options),
       ...params,
     },

@@ -3,6 +3,7 @@
 // refused.
 import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { Version } from '../../../core/src/rules.js';
 import { beaconJsonOf } from '../beaconClaim.js';
 import { CONNECTION_KW, type GenesisHome, isCrowd, makeGenesis } from './genesis.js';
 import { type HomeKeys, newHomes, newToken } from './keys.js';
@@ -18,6 +19,8 @@ export interface LocalOptions {
   readonly homes: number | undefined;
   /** Centre and standby are validators, too: two machines less. */
   readonly centresValidate?: boolean | undefined;
+  /** Rules version of the genesis file; absent: the newest. */
+  readonly rules?: Version | undefined;
   /** A feeder; absent: lines that carry anything, or the streets of a neighbourhood. */
   readonly layout?: Layout | undefined;
 }
@@ -51,8 +54,8 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
   if (found === undefined) return undefined;
   const { plan } = found;
   const validators = plan.nodes.filter(isValidator).length;
-  const has = { ...plan, validators };
-  for (const name of ['kind', 'market', 'rate', 'validators', 'homes'] as const)
+  const has = { ...plan, validators, rules: found.genesis.format };
+  for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules'] as const)
     if (wanted[name] !== undefined && wanted[name] !== has[name])
       throw new ProtocolError('CONFIG', `${dir} was created with ${name} ${has[name]}`, { name });
   // A demo goes on with the machines that it has.
@@ -115,6 +118,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         ...fresh,
         name: kind,
         mechanism: market,
+        format: wanted.rules,
         layout,
         centres: peers.filter(({ node }) => node.role !== 'validator'),
         // Each on the credit of a home that trades, as long as there are some.
