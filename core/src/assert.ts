@@ -1,7 +1,7 @@
-// Assertions stay on in production: a false one means that we are wrong, so the process stops
-// before it signs or writes anything (reliability D8). Bad input never ends here.
+// Assertions stay on in production. In the state machine a false one undoes its transaction or step
+// (consensus 5b); elsewhere the process stops before it signs or writes (reliability D8).
 
-/** Thrown when the program contradicts itself. Never caught on purpose. */
+/** Thrown when the program contradicts itself. */
 export class AssertionFailure extends Error {
   override name = 'AssertionFailure';
 }
