@@ -101,7 +101,9 @@ export class TotalsAudit {
     for (const of of names) assert.ok((fields[of] as bigint) >= ((before?.[of] as bigint) ?? 0n));
     this.lines.set(account, markets.set(String(fields.market), fields));
     // After an outage periods may be settled in another order: the line names the newest one.
-    const isNext = fields.period !== before?.period && !this.untold.has(account);
+    // A ranking reward can be a home's first line, with no period in it.
+    const isNext =
+      fields.period !== before?.period && fields.periods !== 0n && !this.untold.has(account);
     if (isNext) this.holdToBill(id, { fields, before });
   }
 

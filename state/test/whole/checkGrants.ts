@@ -2,7 +2,7 @@
 // here from blocks, admissions, verifications and delivered clean energy. A period that was
 // unwound earns no grants.
 import type { PeriodIndex } from '../../../core/src/amount.js';
-import { keyText, toHex } from '../../../core/src/bytes.js';
+import { equalBytes, keyText, toHex } from '../../../core/src/bytes.js';
 import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
 import type { NamedLine } from '../../../core/src/line.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -168,7 +168,7 @@ export class GrantCheck implements Check {
     this.#waiting = this.#waiting.filter(({ timeMs }) => timeMs >= endMs);
   }
 
-  /** Seller and buyer each get a grant for every whole clean kWh between the two. */
+  /** Seller and buyer each get a grant for every whole clean kWh between two homes. */
   #countCleanEnergy(world: World): void {
     const pairs = new Map<string, Delivery>();
     for (const delivery of this.#deliveries.values()) {
@@ -176,7 +176,7 @@ export class GrantCheck implements Check {
       pairs.set(name, { ...delivery, wh: delivery.wh + (pairs.get(name)?.wh ?? 0n) });
     }
     for (const { market, seller, buyer, wh } of pairs.values())
-      if (world.get(ACCOUNTS, seller)?.green && !this.#withoutCleanGrant.has(market))
+      if (world.get(ACCOUNTS, seller)?.green && !equalBytes(seller, buyer) && !this.#withoutCleanGrant.has(market))
         for (const party of [seller, buyer]) this.#require('cleanKwh', party, wh / 1000n);
   }
 

@@ -40,7 +40,7 @@ function listDeadlines({ base, chain, parent }: StateAt): readonly bigint[] {
   return [
     ...world
       .entries(PERIODS)
-      .flatMap(({ value }) => (hasSubstance(value) ? [value.settleAtMs] : [])),
+      .flatMap(({ value }) => (hasSubstance(value) || value.live > 0 ? [value.settleAtMs] : [])),
     ...world.entries(PARKED).map(({ key, value }) => {
       // An approved `unwind` waits for the reading deadline.
       const market = value.status === 'unwind' ? marketOf(chain, key.market) : undefined;
@@ -48,7 +48,7 @@ function listDeadlines({ base, chain, parent }: StateAt): readonly bigint[] {
       return world.get(PERIODS, key)?.settleAtMs ?? periodTimes(market, key.period).settle;
     }),
     ...steps.filter((due) => !isParked(world, due)).map(({ timeMs }) => timeMs),
-    ...world.entries(OFFER_ENDS).map(({ key }) => key.endMs + EXPIRE_EVERY_MS),
+    ...world.entries(OFFER_ENDS).map(({ key }) => (largest(key.endMs, parent.timeMs) / EXPIRE_EVERY_MS + 1n) * EXPIRE_EVERY_MS),
     ...world
       .entries(CORRECTIONS)
       .flatMap(({ key }) =>

@@ -74,6 +74,11 @@ function listUnread(scene: Scene, { meter }: MeteredHome): readonly bigint[] {
   return [...new Set([...before, ...after])];
 }
 
+function fallSilent(scene: Scene, { meter }: MeteredHome, mostPeriods: bigint): void {
+  const mostMs = (findPeriodMs(scene, meter.market) ?? 1n) * mostPeriods;
+  scene.memory.silentUntil.set(keyText(meter.id), scene.timeMs + scene.random.amount(0n, mostMs));
+}
+
 function drawReadings(scene: Scene, home: MeteredHome): readonly Draft<'reading'>[] {
   const { random, memory, timeMs } = scene;
   const { meter } = home;
@@ -82,8 +87,7 @@ function drawReadings(scene: Scene, home: MeteredHome): readonly Draft<'reading'
   const unread = listUnread(scene, home);
   if (unread.length === 0) return [];
   if (random.chance(memory.silenceRate)) {
-    const periodMs = findPeriodMs(scene, meter.market) ?? 1n;
-    memory.silentUntil.set(name, timeMs + random.amount(0n, periodMs * random.pick([1n, 2n, 6n])));
+    fallSilent(scene, home, random.pick([1n, 2n, 6n]));
     return [];
   }
   // A gateway sends its backlog, only the newest reading, or a part of the backlog.
@@ -189,10 +193,12 @@ export const METER_GENERATORS = {
   enrol: {
     rate: 0.06,
     draw: (scene) =>
-      pickMover(scene).map(({ id }) => [
-        id,
-        { market: scene.pickMarket(), node: scene.random.pick([...NODES, ...NODES, '']) },
-      ]),
+      pickMover(scene).map((home) => {
+        // Whoever changes market often changes the gateway's settings too, which interrupts it.
+        if (scene.random.chance(0.3)) fallSilent(scene, home, 10n);
+        const node = scene.random.pick([...NODES, ...NODES, '']);
+        return [home.id, { market: scene.pickMarket(), node }];
+      }),
   },
   unbindMeter: {
     rate: 0.015,

@@ -18,6 +18,8 @@ export interface Setup {
   readonly busy: readonly string[];
   /** Money that pays for about one hour of a full connection. */
   readonly hourlyCost: bigint;
+  /** Homes and the grid start with next to no money, so most bills become debts. */
+  readonly isPoor: boolean;
 }
 
 const MINUTE = 60_000;
@@ -73,7 +75,7 @@ function drawHome(setup: Omit<Setup, 'genesis'>, index: number, isLarge: boolean
   const balance = random.chance(0.85) ? hourlyCost * 200n : random.magnitude(0n, hourlyCost);
   return {
     publicKey: keyOf(`home ${index}`),
-    balance: printMinimal(isLarge ? balance / 20n : balance, priceDecimals + 3),
+    balance: printMinimal(setup.isPoor ? 0n : isLarge ? balance / 20n : balance, priceDecimals + 3),
     pMaxImport: drawKw(),
     pMaxExport: drawKw(),
     green: random.chance(0.6),
@@ -118,11 +120,13 @@ function drawCandidate(style: MarketStyle, isLarge: boolean): Setup {
   // The first market with points pays the grants for blocks, so it is often a busy one.
   const busy = (random.chance(0.5) ? ids : random.shuffle(ids)).slice(0, random.between(2, 3));
   const hourlyCost = style.watts * style.retail;
-  const setup = { style, markets, busy, hourlyCost };
+  // Under older rules, debts that form a cycle can take a million receipt lines to pay.
+  const isPoor = random.chance(0.08) && supports(version, 'setsOffDebts') && !isLarge;
+  const setup = { style, markets, busy, hourlyCost, isPoor };
   const homes = isLarge ? random.between(545, 600) : busy.length * random.between(3, 5);
   const drawPool = (): string =>
     printMinimal(random.pick([0n, hourlyCost / 100n, hourlyCost * 1000n]), priceDecimals + 3);
-  const hasLimit = random.chance(0.2);
+  const hasLimit = isPoor || random.chance(0.15);
   const genesis = {
     format: version,
     name: 'random',
