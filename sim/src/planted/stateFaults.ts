@@ -41,7 +41,7 @@ export const STATE_FAULTS: readonly StateFault[] = [
   {
     name: 'halt-debts-go-round',
     breaks: 'settlement 3.2a: debts that form a cycle are set off',
-    files: [edit('ledger/arrears', 'payInOnePass(ledger);', 'payInRounds(ledger);')],
+    files: [edit('ledger/arrears', 'if (isInRounds)', 'if (true)')],
   },
   {
     name: 'halt-unbind-last-sequence',

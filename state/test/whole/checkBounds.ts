@@ -29,7 +29,10 @@ export class BoundsCheck implements Check {
     const setsOffDebts = supports(chain.version, 'setsOffDebts');
     for (const { tx, lines } of receipts) {
       // Each 1,000 kWh of clean energy become a certificate with a line of its own.
-      const count = lines.filter(({ kind, fields }) => kind !== 'certificate' && (setsOffDebts || fields.type !== 'arrears-paid')).length;
+      const count = lines.filter(
+        ({ kind, fields }) =>
+          kind !== 'certificate' && (setsOffDebts || fields.type !== 'arrears-paid'),
+      ).length;
       ensure(
         count <= most,
         'bounds',

@@ -176,7 +176,11 @@ export class GrantCheck implements Check {
       pairs.set(name, { ...delivery, wh: delivery.wh + (pairs.get(name)?.wh ?? 0n) });
     }
     for (const { market, seller, buyer, wh } of pairs.values())
-      if (world.get(ACCOUNTS, seller)?.green && !equalBytes(seller, buyer) && !this.#withoutCleanGrant.has(market))
+      if (
+        world.get(ACCOUNTS, seller)?.green &&
+        !equalBytes(seller, buyer) &&
+        !this.#withoutCleanGrant.has(market)
+      )
         for (const party of [seller, buyer]) this.#require('cleanKwh', party, wh / 1000n);
   }
 

@@ -48,7 +48,11 @@ function listDeadlines({ base, chain, parent }: StateAt): readonly bigint[] {
       return world.get(PERIODS, key)?.settleAtMs ?? periodTimes(market, key.period).settle;
     }),
     ...steps.filter((due) => !isParked(world, due)).map(({ timeMs }) => timeMs),
-    ...world.entries(OFFER_ENDS).map(({ key }) => (largest(key.endMs, parent.timeMs) / EXPIRE_EVERY_MS + 1n) * EXPIRE_EVERY_MS),
+    ...world
+      .entries(OFFER_ENDS)
+      .map(
+        ({ key }) => (largest(key.endMs, parent.timeMs) / EXPIRE_EVERY_MS + 1n) * EXPIRE_EVERY_MS,
+      ),
     ...world
       .entries(CORRECTIONS)
       .flatMap(({ key }) =>

@@ -133,7 +133,7 @@ export const ACCOUNT_GENERATORS = {
         ]),
   },
   transferCertificate: {
-    rate: 0.05,
+    rate: 0.15,
     finishes: true,
     draw: (scene) =>
       scene.random

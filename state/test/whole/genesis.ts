@@ -38,7 +38,7 @@ function drawStyle(random: Random, version: Version): MarketStyle {
     priceDecimals,
     retail: priceDecimals === 6 ? 300_000n : random.pick([300n, 300n, 30n]),
     watts: random.pick([17_000n, 17_000n, 17_000n, 200_000n, 30_000_000n, 1_000_000_000n]),
-    variety: random.pick([0, 0.05, 0.15, 0.15, 0.3]),
+    variety: random.pick([0, 0.05, 0.15, 0.15, 0.3, 0.8]),
     extremes: random.pick([0, 0, 0.1, 0.4]),
     periodsMs: random.pick([[], [], same, same, lengths.slice(2, 6), lengths]),
   };
@@ -99,7 +99,7 @@ function drawConsensus({ random, variety, version }: MarketStyle): object {
     validatorMinCredit: [60, 100],
     ...(version >= 5 && { beaconDelay: [1, 10], greenWeightPpm: [1, 1_000_000] }),
   };
-  const varied = random.some(Object.entries(choices), variety);
+  const varied = random.some(Object.entries(choices), Math.min(variety, 0.15));
   return Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]));
 }
 

@@ -150,8 +150,8 @@ export function varyMarket(
     varied = next ?? varied;
     return next !== undefined;
   };
-  // A second attempt, since one change can make another legal: `bounds` off needs `penalty` off.
-  for (const name of names.filter((name) => !change(name))) change(name);
+  // More attempts, since one change can make another legal: `bounds` off needs `penalty` off.
+  for (const name of names.filter((name) => !change(name))) if (!change(name)) change(name);
   return varied;
 }
 
