@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { compareBytes, toHex } from '../../core/src/bytes.js';
 import type { Money, PeriodIndex } from '../../core/src/amount.js';
-import { NEWEST_VERSION, type Version } from '../../core/src/rules.js';
+import { NEWEST_VERSION, supports, type Version } from '../../core/src/rules.js';
 import type { Tx } from '../../core/src/tx.js';
 import { ACCOUNTS, CREDITS } from '../src/schema.js';
 import { assertRestores, assertTamperProof, Audit } from './audit.js';
@@ -19,6 +19,7 @@ import {
   type ModelTx,
   type Side,
 } from './modelMarket.js';
+import { hasCycle } from './modelSetOff.js';
 import {
   type Bid,
   issueTo,
@@ -159,6 +160,7 @@ class Town {
     const pool = BigInt(Math.round(Number(spec.pool) * 1_000_000));
     const start = BigInt(spec.start);
     this.model = new Model(rules, this.homes, { ms: start, pool });
+    this.model.setOff = supports(format, 'setsOffDebts') ? 'on' : 'off';
     this.audit = new Audit(this.chain);
     for (const name of names) this.meters.set(name, { end: start, imp: 0n, exp: 0n, seq: 0n });
   }
@@ -189,6 +191,8 @@ class Town {
       ms,
       all.map(({ model }) => model),
     );
+    this.audit.check(built);
+    if (this.model.setOff === 'unknown') return;
     const refused = new Map(built.refused.map(({ tx, code }) => [tx, code]));
     all.forEach(({ tx, model }, i) => {
       const said = JSON.stringify(model, (_, v) => (typeof v === 'bigint' ? String(v) : v));
@@ -200,7 +204,6 @@ class Town {
       if (stands[i]) this.note(tx, model);
     });
     this.compare();
-    this.audit.check(built);
     if (roll(16) === 0) assertRestores(this.chain);
   }
 
@@ -426,6 +429,8 @@ test('consensus 8.6: new rules in the middle of trading lose nobody anything', (
         if (i === after) {
           town.chain.upgrade();
           town.model.upgradedAtMs = town.chain.at.parent.timeMs;
+          // The chain sets off an older cycle only when a gain reaches it.
+          town.model.setOff = hasCycle(town.model.purses, 2) ? 'unknown' : 'on';
         }
         town.model.settlesLate = i >= after;
         town.block(block);

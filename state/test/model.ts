@@ -22,6 +22,7 @@ import {
   type Step,
   stepTime,
 } from './modelMarket.js';
+import { setOffPairs } from './modelSetOff.js';
 
 export class Model {
   readonly purses = new Map<string, Purse>();
@@ -33,6 +34,7 @@ export class Model {
   settlesLate = true;
   /** Periods that open after this time follow the newest rules; undefined: none does yet. */
   upgradedAtMs: bigint | undefined = -1n;
+  setOff: 'off' | 'on' | 'unknown' = 'on'; // unknown: a cycle came up that it does not cover.
   private readonly rules: ModelRules;
   private readonly homes: readonly ModelHome[];
   private readonly meters = new Map<string, Meter>();
@@ -361,6 +363,7 @@ export class Model {
 
   /** What one owes, oldest first, and then those who were paid what they owe. */
   private payFrom(first: string): void {
+    if (this.setOff === 'on' && !setOffPairs(this.purses)) this.setOff = 'unknown';
     // Between two who owe each other a small sum goes round more often than calls can nest.
     const waiting = [first];
     for (let name = waiting.pop(); name !== undefined; name = waiting.pop())
@@ -389,7 +392,6 @@ export class Model {
   }
 
   // Transactions
-
   private apply(tx: ModelTx, ms: bigint): boolean {
     switch (tx.kind) {
       case 'again':
