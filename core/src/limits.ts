@@ -153,8 +153,8 @@ export const BASE_STATE_OPERATIONS = 200_000;
 export const STATE_OPERATIONS_PER_ITEM = 1000;
 /** Further reads and writes for each recorded debt, and for each period that a reading can span. */
 export const STATE_OPERATIONS_PER_RECORD = 32;
-/** Transactions that may hit a bug while one block is built; the other candidates then wait. */
-export const MAX_FAULTS_PER_BLOCK = 8;
+/** Reads and writes that a node spends on transactions that hit a bug, for one block. */
+export const MAX_WASTED_OPERATIONS = 1_600_000;
 /** Parked periods at which a market stops taking new orders. */
 export const PAUSE_AT_PARKED_PERIODS = 3;
 /** One line of a receipt. */

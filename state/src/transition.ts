@@ -16,7 +16,7 @@ import type { ErrorCode } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
 import { encodeHeader, type Header, headerHash } from '../../core/src/header.js';
 import type { PublicKey } from '../../core/src/ids.js';
-import { MAX_FAULTS_PER_BLOCK, MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
+import { MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
 import { appendPeak, rootOfPeaks } from '../../core/src/merkle.js';
 import { receiptRootOf } from '../../core/src/receipt.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
@@ -222,7 +222,7 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
   const most = Math.min(request.maxTxs ?? MAX_TXS_PER_BLOCK, MAX_TXS_PER_BLOCK);
   for (const tx of request.candidates) {
     if (tx.bytes.length > room || txs.length >= most) break;
-    if (dropped.length >= MAX_FAULTS_PER_BLOCK) break;
+    if (supervisor.isExhausted) break;
     const result = performTx(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
     if (result instanceof Fault) {
       dropped.push(result);

@@ -4,8 +4,10 @@ import { test } from 'node:test';
 import type { Money, PeriodIndex } from '../../core/src/amount.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { MAX_FAULTS_PER_BLOCK } from '../../core/src/limits.js';
 import { VERSIONS } from '../../core/src/rules.js';
+import type { Mechanism } from '../../core/src/markets.js';
+import { contractIdOf } from '../../core/src/listing.js';
+import { CHANGE_OPEN_MS, MAX_OPEN_CHANGES } from '../../core/src/limits.js';
 import { Fault, type Unit } from '../src/containment/fault.js';
 import type { OnWrite } from '../src/containment/supervisor.js';
 import { PARKED } from '../src/parking/tables.js';
@@ -15,6 +17,9 @@ import { World } from '../src/world.js';
 import { HOUR, PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
 import { readingOf, sealOf, transferOf } from './trade.js';
 import { HOMES, KEY, TradedPeriod } from './tradedPeriod.js';
+import { scheduleOf } from '../src/boundary/timing.js';
+import { QUOTES } from '../src/markets/reputation/tables.js';
+import { DISPUTES } from '../src/verification/tables.js';
 
 const createChain = (format?: number): TestChain =>
   new TestChain(testGenesis(['ann', 'bob'], format ? { format } : {}), QUICK);
@@ -86,11 +91,16 @@ test('consensus 5b.8: executing a block that hits a bug throws a fault that name
   );
 });
 
-test('consensus 5b.1b: a block takes no more candidates after eight bugs', () => {
+test('consensus 5b.1b: many failing transactions keep no other out, unless they run away', () => {
   const chain = createChain();
-  const txs = Array.from({ length: 20 }, () => pay(chain, 1n));
-  const built = chain.build(1000n, txs, { onWrite: throwIn(({ kind }) => kind === 'tx') });
-  assert.equal(built.refused.length, MAX_FAULTS_PER_BLOCK);
+  const txs = [...Array.from({ length: 500 }, () => pay(chain, CURSED)), pay(chain, 1n)];
+  const [losing, endless] = ['loses money', 'never ends'].map((what) => {
+    const [bug] = SILENT_BUGS[what] ?? assert.fail(what);
+    const built = patchTransfer(bug, () => chain.build(1000n, txs));
+    return [built.refused.length, built.txs.length];
+  });
+  assert.deepEqual(losing, [500, 1]);
+  assert.deepEqual(endless, [4, 0]);
 });
 
 test('consensus 5b.1: errors of the store and failed allocations are not contained', () => {
@@ -246,4 +256,81 @@ test('consensus 5b.7c: an unwind of 600 homes resumes at the part that failed', 
   assert.equal(world.get(PARKED, KEY), undefined);
   assert.equal(world.entries(SETTLEMENTS, `${KEY.market}/${KEY.period}`).length, 603);
   assert.ok(world.entries(BALANCES).every(({ value }) => value.locked === 0n));
+});
+
+/** Plays a period with a bug in one step, and retries it in the first block at or after a time. */
+function retryAt(mechanism: Mechanism, step: string, getTimeMs: (run: TradedPeriod) => bigint) {
+  const run = new TradedPeriod(mechanism);
+  run.chain.onWrite = throwIn(
+    (unit) => isStep(step)(unit) && unit.kind === 'step' && unit.due.period === KEY.period,
+  );
+  let unsigned: readonly number[] = [];
+  run.afterBlock = () => {
+    if (run.chain.onWrite === undefined || run.nowMs < getTimeMs(run)) return;
+    run.chain.onWrite = undefined;
+    run.vote('retry');
+    unsigned = run.chain
+      .world()
+      .entries(QUOTES)
+      .map(({ value }) => value.unsigned);
+  };
+  return { balances: run.play().listBalances(), unsigned };
+}
+
+const findStepMs = (name: string) => (run: TradedPeriod) =>
+  scheduleOf(run.market, KEY.period).steps.find(({ step }) => step === name)?.timeMs ?? 0n;
+
+test('consensus 5b.6b: a retry just after a missed phase blames nobody and voids nothing', () => {
+  assert.deepEqual(retryAt('reputation', 'clear', findStepMs('signed')).unsigned, [0, 0, 0]);
+  const { balances } = retryAt('call', 'closeOrders', findStepMs('clear'));
+  assert.deepEqual(balances, new TradedPeriod('call').play().listBalances());
+});
+
+test('consensus 5b.6c: a parked metered period keeps the limits that the homes had in it', () => {
+  const play = (hasBug: boolean) => {
+    const run = new TradedPeriod('metered');
+    const optOut = () => run.block(0n, [run.sign('bob', 'limits', { preferGreen: false })]);
+    optOut();
+    if (hasBug) run.chain.onWrite = throwIn(isStep('settle'));
+    run.play(false);
+    for (let count = 0; count < 12; count++) {
+      run.advance(run.nowMs + PERIOD);
+      assert.deepEqual(optOut().refused, []);
+    }
+    run.chain.onWrite = undefined;
+    if (hasBug) run.vote('retry');
+    return run.listBalances();
+  };
+  assert.deepEqual(play(true), play(false));
+});
+
+test('consensus 5b.7c: a correction of an unwound period ends its disputes', () => {
+  const run = new TradedPeriod('uniform');
+  run.chain.onWrite = throwIn(isStep('correct'));
+  run.play();
+  const { chainId } = run.chain.at.chain;
+  const contracts = [contractIdOf(chainId, { ...KEY, index: 0n })];
+  run.chain.onWrite = undefined;
+  run.vote('unwind');
+  assert.deepEqual(run.block(0n, [run.sign('ann', 'dispute', { contracts })]).refused, []);
+  const registers = { endMs: (KEY.period + 1n) * PERIOD, importWh: 50n, exportWh: 800n };
+  const meter = run.chain.id(person('ann meter'));
+  run.block(0n, [run.sign('centre', 'correct', { meter, ...registers, reason: 'misread' })]);
+  run.advance(0n);
+  assert.deepEqual(run.chain.world().entries(DISPUTES), []);
+});
+
+test('consensus 5b.4a: lapsed proposals do not keep a validator from retrying expire', () => {
+  const chain = createChain();
+  chain.onWrite = throwIn(isStep('expire'));
+  const propose = (timeMs: bigint) => {
+    const body = { market: '', version: 99, height: 10_000n };
+    chain.block(timeMs);
+    while (chain.block(chain.at.parent.timeMs + 1n).block.systemTxs.length > 0);
+    const tx = chain.tx(person('centre'), 'upgrade', body);
+    return chain.block(chain.at.parent.timeMs + 1n, [tx]).refused[0]?.code;
+  };
+  for (let count = 1; count <= MAX_OPEN_CHANGES; count++) propose(BigInt(count) * 1000n);
+  assert.equal(propose(HOUR), 'QUOTA');
+  assert.equal(propose(CHANGE_OPEN_MS + HOUR), undefined);
 });

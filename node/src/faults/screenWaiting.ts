@@ -1,8 +1,7 @@
 // Only the proposer executes a transaction before it is in a block. So that the node of its sender
 // also learns that it hits a bug, every node tries those that blocks have left waiting
 // (consensus 5b.1b).
-import { MAX_FAULTS_PER_BLOCK } from '../../../core/src/limits.js';
-import type { Tx } from '../../../core/src/tx.js';
+import type { Tx, TxKind } from '../../../core/src/tx.js';
 import { nextDue } from '../../../state/src/boundary/cursor.js';
 import { Fault } from '../../../state/src/containment/fault.js';
 import { Supervisor } from '../../../state/src/containment/supervisor.js';
@@ -20,6 +19,9 @@ export interface ScreenDependencies {
 /** The oldest transactions that are watched after each block. */
 const MAX_WATCHED = 64;
 
+/** Further transactions of a kind that has just failed, tried after the same block. */
+const MAX_SUSPECTS = 1000;
+
 /** Intake has verified the signatures. */
 const isSigned = (): boolean => true;
 
@@ -32,15 +34,19 @@ function dropFailing({ executor, mempool, faults }: ScreenDependencies, txs: rea
   // No transaction ever runs between the parts of a step, so a failure there would prove nothing.
   if (nextDue(world, chain, { parentMs: timeMs, upTo: timeMs }) !== undefined) return;
   const env = { world, chain, timeMs, supervisor, verify: isSigned, verifyBeacon: isSigned };
-  let dropped = 0;
-  for (const tx of txs) {
-    const outcome = simulateTx(env, tx);
-    if (!(outcome instanceof Fault)) continue;
+  const failedKinds = new Set<TxKind>();
+  const screen = (tx: Tx): void => {
+    const outcome = supervisor.isExhausted ? undefined : simulateTx(env, tx);
+    if (!(outcome instanceof Fault)) return;
     mempool.refuse(tx.id, 'EXECUTION_FAULT');
     faults.report('transaction', outcome);
-    dropped += 1;
-    if (dropped >= MAX_FAULTS_PER_BLOCK) return;
-  }
+    failedKinds.add(tx.kind);
+  };
+  for (const tx of txs) screen(tx);
+  if (failedKinds.size === 0) return;
+  // A bug in a common kind, such as readings, would otherwise fill the mempool.
+  const suspects = [...mempool.candidates()].filter(({ kind }) => failedKinds.has(kind));
+  for (const tx of suspects.slice(0, MAX_SUSPECTS)) screen(tx);
 }
 
 /** Returns the function to call after each final block. */

@@ -3,7 +3,7 @@ import { supports, type Version } from '../../../core/src/rules.js';
 
 /** Returns undefined where the chain has the corrected rules, or has approved the upgrade. */
 export function adviseUpgrade(version: Version, planned?: number): string | undefined {
-  if (supports(version, 'parksSteps') || (planned ?? 0) >= 6) return undefined;
+  if (supports(Math.max(version, planned ?? 0), 'parksSteps')) return undefined;
   return (
     `this chain follows version ${version} of the rules; upgrade it to version 6. That version ` +
     'corrects bills after a move to another market, a meter exchange or a late reading, and a ' +

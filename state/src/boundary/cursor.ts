@@ -60,8 +60,6 @@ export function nextDue(
   const at = asDue(cursor);
   if (cursor.unfinished) return at && { ...at, part: cursor.part + 1 };
   const parked = world.entries(PARKED);
-  const resumed = findResumedStep(world, chain, upTo);
-  if (resumed !== undefined) return resumed;
   let first: Due | undefined;
   const isHeld = (due: Due): boolean =>
     parked.length > 0 &&
@@ -76,6 +74,7 @@ export function nextDue(
   consider(inRun);
   for (const market of chain.markets) {
     for (const { key, value } of inRun === undefined ? world.entries(PERIODS, market.id) : []) {
+      if (parked.length > 0 && isParked(world, key)) continue;
       for (const due of stepsOf(market, key, value)) consider(due);
     }
     for (const due of receiptsDue(world, market)) consider(due);
@@ -84,7 +83,8 @@ export function nextDue(
   consider(nextExpire(world, cursor.timeMs, upTo));
   consider(nextCorrection(world, parentMs));
   for (const due of verificationsDue(world)) consider(due);
-  return first;
+  // Resumed steps come last, so that they can move the cursor without skipping another step.
+  return first ?? findResumedStep(world, chain, upTo);
 }
 
 /**
@@ -127,12 +127,18 @@ function findResumedStep(world: World, chain: Chain, upTo: ChainMs): Due | undef
   return undefined;
 }
 
-/** The first step of a period after `done` that the cursor passed while the period was parked. */
-export function findMissedStep(world: World, chain: Chain, done: Due): Due | undefined {
+/** The first step of a parked period after `done` that is overdue at the time of a block. */
+export function findMissedStep(
+  {
+    world,
+    chain,
+    timeMs,
+  }: { readonly world: World; readonly chain: Chain; readonly timeMs: ChainMs },
+  done: Due,
+): Due | undefined {
   const key = { market: done.market, period: done.period };
   const market = marketOf(chain, key.market);
-  const at = asDue(cursorOf(world));
-  if (market === undefined || at === undefined) return undefined;
+  if (market === undefined) return undefined;
   const record = world.get(PERIODS, key);
   const [missed] = [
     ...(record === undefined ? [] : stepsOf(market, key, record)),
@@ -140,7 +146,7 @@ export function findMissedStep(world: World, chain: Chain, done: Due): Due | und
     ...verificationsDue(world),
   ]
     .filter((due) => due.market === key.market && due.period === key.period)
-    .filter((due) => compareDue(due, done) > 0 && compareDue(due, at) <= 0)
+    .filter((due) => compareDue(due, done) > 0 && due.timeMs <= timeMs)
     .sort(compareDue);
   return missed;
 }

@@ -12,7 +12,7 @@ import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
 import { correctPeriod } from '../settlement/correct.js';
 import type { World } from '../world.js';
-import { nextDue } from './cursor.js';
+import { hasPassed, nextDue } from './cursor.js';
 import { expire } from './expire.js';
 import { CHAIN } from '../markets/registry.js';
 import { AFTER_DELIVERY, beginVerifying, countVerified } from '../verification/deliveries.js';
@@ -193,6 +193,8 @@ function takeStep(at: StepAt): Taken {
   else {
     result = perform({ ...context, ...computeRetryTerms(parked, due), retriedMs: timeMs });
     advanceRetry(context, result);
+    // Otherwise the step would be due once more after the period is released.
+    if (!hasPassed(world, due)) moveCursor(world, due, false);
   }
   const silent = due.step === 'markReading' || due.step === 'markReveal';
   const lines = collectLines(ledger);

@@ -9,6 +9,7 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { MAX_OPEN_CHANGES, MAX_TX_BYTES } from '../../../core/src/limits.js';
 import { BODIES, type BodyOf } from '../../../core/src/tx.js';
 import { quorumOf } from '../../../core/src/validators.js';
+import { supports } from '../../../core/src/rules.js';
 import { NETWORK } from '../schema.js';
 import { type ApplyContext, type CheckContext, isCentre, type TxRule } from '../tx/context.js';
 import type { World } from '../world.js';
@@ -100,7 +101,11 @@ export function proposing<K extends ChangeKind>(kind: K): TxRule<K> {
       return 'NOT_ALLOWED';
     const own = world
       .entries(CHANGES)
-      .filter(({ value }) => value.status === 'open' && equalBytes(value.proposer, sender));
+      .filter(({ value }) => value.status === 'open' && equalBytes(value.proposer, sender))
+      // A parked `expire` leaves lapsed proposals in the state; they must not block its retry.
+      .filter(
+        ({ value }) => timeMs < endOf(value) || !supports(context.chain.version, 'parksSteps'),
+      );
     if (own.length >= MAX_OPEN_CHANGES) return 'QUOTA';
     const refusal = rule.check(context, body, sender) ?? rule.checkProposal?.(context, tx);
     if (refusal !== undefined) return refusal;

@@ -6,6 +6,7 @@ import {
   MAX_LEAF_BYTES,
   MAX_LINE_BYTES,
   MAX_RECEIPT_LINES,
+  MAX_WASTED_OPERATIONS,
 } from '../../../core/src/limits.js';
 import { sortLines } from '../../../core/src/receipt.js';
 import { supports, type Version } from '../../../core/src/rules.js';
@@ -71,6 +72,8 @@ export function findCause(unit: Unit): Pick<Cause, 'market' | 'period'> {
 export class Supervisor implements Monitor {
   readonly world: World;
   readonly options: Supervision;
+  /** Reads and writes of the transactions that have failed. */
+  private wasted = 0;
   private readonly base: BaseState;
   private readonly chain: Chain;
   private unit: Unit = { kind: 'block', phase: 'open' };
@@ -98,10 +101,16 @@ export class Supervisor implements Monitor {
       if (isChecked) checkChanges(this.world.collectAttempt(), this.chain.version);
       return result;
     } catch (cause) {
+      if (unit.kind === 'tx') this.wasted += this.operations;
       throw attributeTo(unit, cause);
     } finally {
       this.world.monitor = undefined;
     }
+  }
+
+  /** Failed transactions have cost so much that no more are tried for this block. */
+  get isExhausted(): boolean {
+    return this.wasted >= MAX_WASTED_OPERATIONS;
   }
 
   onRead(operations: number): void {

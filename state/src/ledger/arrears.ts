@@ -69,7 +69,7 @@ export function payOrOwe(
 export function payArrears(ledger: Ledger, linesAfter = 0): void {
   const gainers = ledger.takeGainers();
   if (gainers.every((account) => ledger.balance(account).arrears === 0n)) return;
-  // Older versions could not store a receipt with more lines, so no chain holds such a result.
+  // Older versions could not store a receipt with more lines, so no stored block has such a result.
   const maxLines = MAX_RECEIPT_LINES - ledger.lines.length - linesAfter;
   const isInRounds =
     !supports(ledger.chain.version, 'setsOffDebts') &&
@@ -97,9 +97,12 @@ function payInRounds(ledger: Ledger, first: readonly AccountId[]): void {
 
 function payDebtsOf(ledger: Ledger, debtor: AccountId): void {
   if (ledger.balance(debtor).arrears === 0n) return;
+  // The debts that a receipt has no room for wait for the debtor's next gain (settlement 3.2).
+  const isBounded = supports(ledger.chain.version, 'setsOffDebts');
+  const maxLines = isBounded ? MAX_RECEIPT_LINES / 2 : Number.POSITIVE_INFINITY;
   for (const { key, value } of ledger.world.entries(ARREARS, arrearGroup(debtor))) {
     const paid = least(value.amount, ledger.spendable(debtor));
-    if (paid === 0n) return;
+    if (paid === 0n || ledger.lines.length >= maxLines) return;
     const balance = ledger.balance(debtor);
     ledger.world.set(BALANCES, debtor, {
       ...balance,

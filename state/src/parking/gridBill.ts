@@ -11,7 +11,7 @@ import {
 } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
-import { hasNetting } from '../../../core/src/gridOnly.js';
+import { applyNetting, hasNetting } from '../../../core/src/gridOnly.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
@@ -99,11 +99,11 @@ export function sumPaidContracts(step: MarketStep): PaidContracts {
 /** The grid buys energy that was paid for and not used, and sells what was not delivered. */
 function computeGridBill(
   market: MarketConfig,
-  { importWh, exportWh }: Energy,
+  energy: Energy,
   { soldWh, boughtWh }: Sums,
 ): Pick<Settlement, 'gridCharge' | 'gridCredit'> {
-  const nettedWh = hasNetting(market) ? least(importWh, exportWh) : 0n;
-  const [restInWh, restOutWh] = [importWh - nettedWh - boughtWh, exportWh - nettedWh - soldWh];
+  const { importWh, exportWh } = applyNetting(energy, hasNetting(market));
+  const [restInWh, restOutWh] = [importWh - boughtWh, exportWh - soldWh];
   const drawnWh = largest(restInWh, 0n) + largest(-restOutWh, 0n);
   const fedWh = largest(restOutWh, 0n) + largest(-restInWh, 0n);
   const { retail, feedIn } = market.params;

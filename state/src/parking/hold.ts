@@ -38,10 +38,15 @@ export function findRetention(world: World, chain: Chain): Retention {
   return { keepsPeriod, keepsTime };
 }
 
+export const listParkedPeriods = (
+  world: Pick<World, 'entries'>,
+  market: string,
+): readonly PeriodIndex[] =>
+  world.entries(PARKED).flatMap(({ key }) => (key.market === market ? [key.period] : []));
+
 /** Whether a market refuses new orders. */
 export const isPaused = (world: Pick<World, 'entries'>, market: string): boolean =>
-  world.entries(PARKED).filter(({ key }) => key.market === market).length >=
-  PAUSE_AT_PARKED_PERIODS;
+  listParkedPeriods(world, market).length >= PAUSE_AT_PARKED_PERIODS;
 
 /** The steps that open a reveal window write nothing that a reveal needs, so bids can be opened. */
 export const acceptsReveals = ({ firstStep }: Parked, biddingRound: number): boolean =>
@@ -69,7 +74,6 @@ const INDEPENDENT: ReadonlySet<TxKind> = new Set([
 
 /** Why parked periods keep a transaction out, or undefined. */
 export function refuseForParking(world: World, tx: Tx): ErrorCode | undefined {
-  if (world.entries(PARKED).length === 0) return undefined;
   const { kind, body } = tx;
   if (NEW_ORDERS.has(kind) && isPaused(world, body.market)) return 'MARKET_PAUSED';
   if (!('period' in body) || INDEPENDENT.has(kind)) return undefined;

@@ -1,5 +1,5 @@
 // Parks a period, and keeps its place while it catches up after a retry (consensus 5b.3, 5b.6). The
-// PARKED leaf serves as the period's own cursor until the period has reached the chain's cursor.
+// PARKED leaf serves as the period's own cursor until none of its steps is overdue.
 import { largest } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { findMissedStep } from '../boundary/cursor.js';
@@ -51,10 +51,10 @@ export function computeRetryTerms(
 
 /** Moves a retried period on to its next part or step, and releases it when none is overdue. */
 export function advanceRetry(step: StepContext, { unfinished }: StepResult): void {
-  const { world, chain, due } = step;
+  const { world, due } = step;
   const key = periodKey(step);
   const parked = present(world.get(PARKED, key), 'a retried period is parked');
-  const next = unfinished ? { ...due, part: due.part + 1 } : findMissedStep(world, chain, due);
+  const next = unfinished ? { ...due, part: due.part + 1 } : findMissedStep(step, due);
   if (next === undefined) world.delete(PARKED, key);
   else world.set(PARKED, key, { ...parked, ...locate(next) });
 }

@@ -19,16 +19,18 @@ import {
   BOOK,
   CORRECTIONS,
   DELIVERIES,
+  METERS,
   ORDERS,
-  POSITIONS,
   periodGroup,
+  POSITIONS,
   REFERENCES,
-  TRADES,
   type TradeKey,
+  TRADES,
 } from '../schema.js';
 import type { Table } from '../table.js';
 import { note } from '../totals/totals.js';
 import type { Paid } from './paid.js';
+import { endDisputes } from '../verification/disputes.js';
 
 /** One small change of the state. What one part of the step has done, the next no longer finds. */
 type Action = () => void;
@@ -168,5 +170,9 @@ function* dropRecords(step: MarketStep): Iterable<Action> {
   // The bills that follow read the newest registers, which is all that a correction would do.
   for (const { key } of world.entries(CORRECTIONS))
     if (key.market === due.market && key.period === due.period)
-      yield () => world.delete(CORRECTIONS, key);
+      yield () => {
+        const meter = world.get(METERS, key.meter);
+        if (meter !== undefined) endDisputes(world, periodKey(step), meter.participant);
+        world.delete(CORRECTIONS, key);
+      };
 }

@@ -33,6 +33,8 @@ import { findPaid, PAID_IN_FULL } from './paid.js';
 import { listReleases } from './release.js';
 import { PARKED, type Parked, UNWOUND } from './tables.js';
 import type { Table } from '../table.js';
+import { peekCorrections } from '../settlement/queue.js';
+import { endDisputes } from '../verification/disputes.js';
 
 export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   const { world, chain, ledger, due } = context;
@@ -84,15 +86,14 @@ function closePeriod(step: MarketStep): void {
 /** The step `correct` for a period that was unwound: one meter a part, at grid prices. */
 export function correctUnwound(step: MarketStep): StepResult {
   const { world, ledger, due } = step;
-  const waiting = world
-    .entries(CORRECTIONS)
-    .filter(({ key }) => key.market === due.market && key.period === due.period);
-  const { key } = present(waiting[0], 'a correction is queued');
+  const waiting = peekCorrections(world, due);
+  const key = present(waiting[0], 'a correction is queued');
   world.delete(CORRECTIONS, key);
   const { participant } = present(world.get(METERS, key.meter), 'a bound meter');
   const contracts = sumPaidContracts(step);
   const home = { account: participant, meterId: key.meter };
   billAtGridPrices(step, home, { paid: PAID_IN_FULL, contracts });
+  endDisputes(world, periodKey(step), participant);
   payArrears(ledger);
   return { work: 1 + contracts.size, unfinished: waiting.length > 1 };
 }

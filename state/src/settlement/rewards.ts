@@ -99,7 +99,10 @@ export function payReward(step: MarketStep, account: AccountId, progress: Settli
     return progress;
   }
   const rewardsSoFar = addCapped(progress.rewardsSoFar, line.rewardDue);
-  const reward = subMoney(scaled(rewardsSoFar, progress), progress.paidSoFar);
+  const share = subMoney(scaled(rewardsSoFar, progress), progress.paidSoFar);
+  // Later periods may have drawn on the pool while this one was parked (consensus 5b.6c).
+  const isRetried = step.retriedMs !== undefined;
+  const reward = isRetried ? least(share, ledger.spendable(chain.system.reward)) : share;
   const from = available(chain.system.reward);
   ledger.post({ type: 'reward', from, to: available(account), amount: reward });
   world.set(SETTLEMENTS, key, { ...line, reward });

@@ -13,6 +13,7 @@ import { marketWith } from '../../chain.js';
 import { PERIODS } from '../../schema.js';
 import { meterOf, type TxRule } from '../../tx/context.js';
 import type { ReadLeaf, World } from '../../world.js';
+import { listParkedPeriods } from '../../parking/hold.js';
 import { type DatedTerms, LIMITS, type LimitsKey, MAX_TERMS } from './tables.js';
 
 export const limits: TxRule<'limits'> = ({ world, chain, sender: home, timeMs }, tx) => {
@@ -22,27 +23,32 @@ export const limits: TxRule<'limits'> = ({ world, chain, sender: home, timeMs },
   if (home.role !== 'prosumer') return 'NOT_ALLOWED';
   // Where it is enrolled from a later period on, its terms may be there before.
   if (meterOf(world, home)?.market !== market.id) return 'NOT_ENROLLED';
-  return () => {
-    const fromPeriod = (timeMs / market.periodMs + 1n) as PeriodIndex;
-    const key = { market: market.id, account: tx.sender };
-    const before = stillNeeded(world, market, { key, timeMs });
-    const others = before.filter((one) => one.fromPeriod < fromPeriod);
-    const terms = [...others, { fromPeriod, sellFrom, buyUpTo, preferGreen }];
-    world.set(LIMITS, key, { terms: terms.slice(-MAX_TERMS) });
-  };
+  const fromPeriod = (timeMs / market.periodMs + 1n) as PeriodIndex;
+  const key = { market: market.id, account: tx.sender };
+  const parked = listParkedPeriods(world, market.id);
+  const before = stillNeeded(world, market, { key, timeMs, parked });
+  const others = before.filter((one) => one.fromPeriod < fromPeriod);
+  if (parked.length > 0 && others.length >= MAX_TERMS) return 'PERIOD_PARKED';
+  const terms = [...others, { fromPeriod, sellFrom, buyUpTo, preferGreen }];
+  return () => world.set(LIMITS, key, { terms: terms.slice(-MAX_TERMS) });
 };
 
 /** Terms that a period which is not settled yet may have. */
 function stillNeeded(
   world: World,
   market: MarketConfig,
-  { key, timeMs }: { readonly key: LimitsKey; readonly timeMs: ChainMs },
+  {
+    key,
+    timeMs,
+    parked,
+  }: { readonly key: LimitsKey; readonly timeMs: ChainMs; readonly parked: readonly bigint[] },
 ): readonly DatedTerms[] {
   const terms = world.get(LIMITS, key)?.terms ?? [];
   const oldest = oldestOpen(world, market, timeMs);
-  return terms.filter((_, i) => {
+  return terms.filter(({ fromPeriod }, i) => {
     const next = terms[i + 1];
-    return next === undefined || next.fromPeriod > oldest;
+    if (next === undefined || next.fromPeriod > oldest) return true;
+    return parked.some((period) => period >= fromPeriod && period < next.fromPeriod);
   });
 }
 
