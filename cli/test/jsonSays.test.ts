@@ -90,6 +90,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   'sim opendss install',
   'approve',
   'withdraw',
+  ...['parked retry', 'parked unwind', 'parked export', 'parked replay'],
   'sim market',
   'account replace-key',
 ]);

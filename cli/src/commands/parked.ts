@@ -66,13 +66,13 @@ export function register(program: Command): void {
     .option('--expire', 'retry the parked step expire, which belongs to no market')
     .addHelpText('after', RETRY_HELP)
     .action((market: string | undefined, options: RemedyOptions) =>
-      proposeRemedy('retry', market, options),
+      proposeRemedy({ kind: 'retry' }, market, options),
     );
   addRange(parked.command('unwind'))
     .description('propose that parked periods end without trading and are billed at grid prices')
     .addHelpText('after', UNWIND_HELP)
     .action((market: string | undefined, options: RemedyOptions) =>
-      proposeRemedy('unwind', market, options),
+      proposeRemedy({ kind: 'unwind' }, market, options),
     );
   withNode(parked.command('export'))
     .description('write one file that replays the steps that fail')

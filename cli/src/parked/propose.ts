@@ -24,7 +24,7 @@ function findOnlyMarket({ periods, markets }: Parked): string {
 }
 
 export async function proposeRemedy(
-  kind: 'retry' | 'unwind',
+  { kind }: { readonly kind: 'retry' | 'unwind' },
   named: string | undefined,
   options: RemedyOptions,
 ): Promise<void> {
