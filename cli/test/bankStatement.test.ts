@@ -178,3 +178,9 @@ test("a payer's IBAN is never one that may be the community's own", () => {
   assert.equal(findPayer([head('IBAN'), row(PAYER)], { ownIban: OWN }), found);
   assert.equal(findPayer([head('Tili'), row(PAYER)], { ibanColumn: 'Tili' }), found);
 });
+
+test('a remark in brackets after a known status or direction is not ignored', () => {
+  const statuses = ['Completed (refunded)', 'Gebucht (storniert)', 'Booked (04.03.2025)'];
+  assert.deepEqual(readWith('Status', statuses), [UNCLEAR, UNCLEAR, '500']);
+  assert.deepEqual(readWith('Direction', ['Credit (reversed)', 'Credit (CR)']), [UNCLEAR, '500']);
+});

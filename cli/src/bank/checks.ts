@@ -62,12 +62,18 @@ function rejectValue(table: BankTable, row: Row, unknown: { index: number; as: s
   return rejectRow(`${describeCell(table, row, index)}: ${advice}`);
 }
 
+/** `normalise` drops what stands in brackets, but "Completed (refunded)" is not "Completed". */
+function hasUnknownRemark(cell: string, known: ReadonlySet<string>): boolean {
+  const remarks = [...cell.normalize('NFKC').matchAll(/\(([^()]*)\)/g)];
+  return remarks.some(([, remark = '']) => /\p{L}/u.test(remark) && !known.has(normalise(remark)));
+}
+
 export function checkIncoming(layout: Layout, row: Row, amount: AmountCell): Skip | undefined {
   const { table, columns } = layout;
   const saysIncoming = (index: number): boolean => {
     const cell = row.cells[index] ?? '';
     const parts = normalise(cell).split(' ');
-    if (parts.some((part) => OUTGOING.has(part))) return false;
+    if (parts.some((part) => OUTGOING.has(part)) || hasUnknownRemark(cell, INCOMING)) return false;
     // The last word is the noun: "SEPA-Gutschrift" is incoming, "Credit transfer" may be either.
     return cell === '+' || INCOMING.has(parts.join(' ')) || INCOMING.has(parts.at(-1) ?? '');
   };
@@ -79,7 +85,9 @@ export function checkIncoming(layout: Layout, row: Row, amount: AmountCell): Ski
 }
 
 export function checkBooked({ table, columns }: Layout, row: Row): Skip | undefined {
-  const index = columns.status.find((one) => !BOOKED.has(normalise(row.cells[one] ?? '')));
+  const saysBooked = (cell = ''): boolean =>
+    BOOKED.has(normalise(cell)) && !hasUnknownRemark(cell, BOOKED);
+  const index = columns.status.find((one) => !saysBooked(row.cells[one]));
   return index === undefined ? undefined : rejectValue(table, row, { index, as: 'booked' });
 }
 
