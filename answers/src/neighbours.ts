@@ -55,7 +55,7 @@ export const neighbourMethods = {
       const { entries: _, ...page } = scanLines(view, query, (bytes) => {
         // Lines come newest first, so a settlement comes before the payments that it sums up.
         if (view.chain.terms.length > 0 && isLineOf(bytes, 'settlement', of))
-          notePaidPrice(paidPrices, readLine(bytes));
+          notePaidPrice(view.chain, paidPrices, readLine(bytes));
         if (!KINDS.some((kind) => isLineOf(bytes, kind, of))) return undefined;
         const deal = dealIn(view.chain, readLine(bytes), { from, to, paidPrices });
         if (deal === undefined) return undefined;
@@ -102,9 +102,13 @@ interface Times {
 /** The price per kWh at which the home's energy was settled, by market and period. */
 type PaidPrices = Map<string, bigint>;
 
-function notePaidPrice(prices: PaidPrices, line: NamedLine | undefined): void {
-  const { market, period, energyMoney, tradedWh } = line?.fields ?? {};
+function notePaidPrice(chain: Chain, prices: PaidPrices, line: NamedLine | undefined): void {
+  const { market, period, energyMoney, tradedWh, importWh, exportWh } = line?.fields ?? {};
   if (typeof energyMoney !== 'bigint' || typeof tradedWh !== 'bigint' || tradedWh === 0n) return;
+  // Without netting a home can buy and sell in one period. The line then has the net money and the
+  // larger of the two energies, and their ratio is not the price.
+  const isNetted = termsOf(chain.terms, String(market)).every((one) => one.market.params.netting);
+  if (!isNetted && importWh !== 0n && exportWh !== 0n) return;
   prices.set(`${market}/${period}`, (energyMoney < 0n ? -energyMoney : energyMoney) / tradedWh);
 }
 

@@ -71,3 +71,17 @@ test('account_neighbours has the shared energy, also once the old terms are forg
   Object.defineProperty(view, 'chain', { value: { ...view.chain, terms } });
   assert.deepEqual(findBought(view), [[4000n, 790_000n]]);
 });
+
+test('account_neighbours infers no price from a period in which the home bought and sold', () => {
+  const view = new FakeView(createGenesis({ netting: false }));
+  approveTerms(view, 2n, { netting: false, price: '0.17' });
+  view.block(PERIOD + 1000n, [
+    readingOf(view.test, 'sun', { end: PERIOD, imp: 0n, exp: 500n }),
+    readingOf(view.test, 'shade', { end: PERIOD, imp: 1000n, exp: 500n }),
+  ]);
+  for (const afterMs of [300_000n, 700_000n]) view.block(PERIOD + afterMs);
+  assert.deepEqual(findBought(view), [[500n, 95_000n]]);
+  const terms = view.chain.terms.filter(({ fromMs }) => fromMs >= 2n * PERIOD);
+  Object.defineProperty(view, 'chain', { value: { ...view.chain, terms } });
+  assert.deepEqual(findBought(view), [[0n, 95_000n]]);
+});
