@@ -29,7 +29,7 @@ What is not named stays as it is. In a metered market, a price that was half way
 prices stays half way; --param price=middle returns to that from a chosen price. Periods that are
 open for trade keep their terms.
 
-The command shows the changes first, and on a terminal asks before it sends them. A centre or a
+The command shows the changes first; with --ask it waits for your yes to send them. A centre or a
 validator proposes; on its machine --config or --dir finds its key. The validators decide: busbar
 changes shows their votes, busbar approve is one, and busbar withdraw takes the proposal back.
 
