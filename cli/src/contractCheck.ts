@@ -11,6 +11,7 @@ import { refuseOwnSide, refuseTime } from '../../home/src/agent/listing.js';
 import { checkAmounts, refuseParty } from '../../state/src/markets/bilateral/terms.js';
 import { limitsIn } from './bidCheck.js';
 import { configOf } from './marketConfig.js';
+import { fetchMarketFor } from './marketNow.js';
 import { accountAt, chainNow, type Actor } from './submit.js';
 
 /** The token of a home is not told the connection and the money of others. */
@@ -24,17 +25,18 @@ const standingOf = (found: AccountView | undefined) =>
   };
 
 /** The own side: what the connection carries and what is free for the locks of all periods. */
-function refuseOwn(
-  { parameters }: Actor,
+async function refuseOwn(
+  actor: Actor,
   market: MarketConfig,
   { terms, side, own }: { terms: ListingTerms; side: Side; own: AccountView },
-): ErrorCode | undefined {
+): Promise<ErrorCode | undefined> {
   const { connection, available, market: enrolled } = own;
   if (!connection || available === undefined) return undefined;
   const names = [market.id, ...market.params.beside];
-  const settler = parameters.markets.find(({ id }) => id === enrolled && names.includes(id));
+  const id = names.find((one) => one === enrolled);
   // It may be enrolled by the time of the delivery.
-  if (settler === undefined) return undefined;
+  if (id === undefined) return undefined;
+  const settler = await fetchMarketFor(actor, { market: id, period: terms.period });
   return refuseOwnSide(market, terms, {
     ...{ side, connection: limitsIn(connection), free: BigInt(available) },
     settler: configOf(settler),
@@ -57,7 +59,7 @@ export async function checkProposal(
     refuseParty(standingOf(await accountAt(actor.client, other))) ??
     checkAmounts(market, terms) ??
     refuseTime(market, terms, await chainNow(actor)) ??
-    (own && refuseOwn(actor, market, { terms, side: isSeller ? 'sell' : 'buy', own }));
+    (own && (await refuseOwn(actor, market, { terms, side: isSeller ? 'sell' : 'buy', own })));
   if (code !== undefined)
     throw new ProtocolError(
       code,

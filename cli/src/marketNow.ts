@@ -23,12 +23,21 @@ export function marketThatIs(
   throw new ProtocolError('WRONG_MECHANISM', `${market} is a ${found.mechanism} market`);
 }
 
-/** Requests a market's parameters for one delivery period; `marketOf` has those of the present. */
+/**
+ * Requests a market's parameters for one delivery period. For a period that the node has forgotten
+ * it returns those of the present, so that the caller refuses it like any period that is over.
+ */
 export async function fetchMarketFor(
-  { client }: Pick<Actor, 'client'>,
+  actor: Pick<Actor, 'client' | 'parameters'>,
   { market, period }: { readonly market: string; readonly period: bigint },
 ): Promise<MarketView> {
-  return (await client.call('market_period', { market, period: String(period) })).parameters;
+  try {
+    const asked = { market, period: String(period) };
+    return (await actor.client.call('market_period', asked)).parameters;
+  } catch (error) {
+    if (!(error instanceof ProtocolError) || error.code !== 'HISTORY_PRUNED') throw error;
+    return marketOf(actor, market);
+  }
 }
 
 /** The period that is traded now; by the clock, since transactions are refused by it. */

@@ -1,9 +1,10 @@
 // `busbar home ...`: the program of a household (home/src), and what its owner says to it. The
 // commands work on the folder of the home; a running program notices at once.
 import type { Command } from 'commander';
-import { remarkSentences } from '../../../home/src/agent/remarks.js';
+import { listPricesAhead, remarkSentences } from '../../../home/src/agent/remarks.js';
 import { parseTerms as checkTerms } from '../../../home/src/agent/terms.js';
 import { readDiary } from '../../../home/src/folder/diary.js';
+import { loadMarketTerms } from '../../../home/src/folder/marketTerms.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readJsonIfThere } from '../../../home/src/folder/durable.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
@@ -113,9 +114,11 @@ function terms(options: TermsOptions): void {
 function remarksFor({ dir }: HomeOptions, found: WrittenTerms): readonly string[] {
   const json = readJsonIfThere(homePaths(dir).genesis);
   if (json === undefined) return [];
-  const { priceDecimals, markets } = readGenesis(json);
+  const { priceDecimals, markets, chainStartMs, wallStartMs, rate } = readGenesis(json);
+  const nowMs = chainStartMs + (BigInt(Date.now()) - wallStartMs) * BigInt(rate);
+  const ahead = listPricesAhead(markets, loadMarketTerms(dir), nowMs);
   const price = (value: bigint): string => printMinimal(value, priceDecimals);
-  return remarkSentences(checkTerms(found, priceDecimals), markets, price);
+  return remarkSentences(checkTerms(found, priceDecimals), ahead, price);
 }
 
 function show({ json }: HomeOptions, found: WrittenTerms): void {

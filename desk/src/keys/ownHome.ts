@@ -126,6 +126,7 @@ function keeperOf(options: OwnHomeOptions, { trading, news, terms }: Living): Ke
     },
     tellAll: (message) => nodes.tellAll(message),
     market: () => trading.market,
+    marketTerms: () => home.chain.terms,
     aside: () => undefined,
     shown: () => undefined,
     flows: { now: () => undefined },

@@ -1,6 +1,8 @@
 // What follows from the terms of an owner where they limit nothing, or leave nothing to trade.
 // Such terms are taken, since tariffs change; but often a price was meant in cents.
-import type { MarketConfig } from '../../../core/src/markets.js';
+import { largest, least } from '../../../core/src/amount.js';
+import { everyPrice, type MarketConfig } from '../../../core/src/markets.js';
+import { type MarketTerms, termsOf, withTerms } from '../../../core/src/marketTerms.js';
 import { limitsOf } from './limits.js';
 import type { Terms } from './terms.js';
 
@@ -18,6 +20,25 @@ interface Grid {
   readonly wheeling: bigint;
 }
 
+/**
+ * Lists each market at every price that a limit can meet from `nowMs` (chain ms) on: in each tariff
+ * band of its present terms and of those that are approved for later.
+ */
+export function listPricesAhead(
+  markets: readonly MarketConfig[],
+  terms: readonly MarketTerms[],
+  nowMs: bigint,
+): readonly MarketConfig[] {
+  return withTerms(markets, terms).flatMap((market) => {
+    const own = termsOf(terms, market.id);
+    if (own.length === 0) return everyPrice(market);
+    return own
+      .filter(({ closed }, index) => !closed && (own[index + 1]?.fromMs ?? nowMs + 1n) > nowMs)
+      .flatMap((one) => everyPrice(one.market));
+  });
+}
+
+/** `markets`: the result of `listPricesAhead`. A remark has to hold in all of them. */
 export function remarksOn(
   { sellFrom, buyUpTo }: Prices,
   markets: readonly MarketConfig[],
@@ -47,8 +68,16 @@ export function remarkSentences(
   price: (value: bigint) => string,
 ): readonly string[] {
   const { sellFrom = 0n, buyUpTo = 0n } = prices;
-  const { feedIn = 0n, retail = 0n } = markets[0]?.params ?? {};
-  const [sell, buy, pays, charges] = [sellFrom, buyUpTo, feedIn, retail].map(price);
+  if (markets.length === 0) return [];
+  const describe = (name: 'feedIn' | 'retail'): string => {
+    const values: readonly bigint[] = markets.map(({ params }) => params[name]);
+    const low = values.reduce((a, b) => least(a, b));
+    const high = values.reduce((a, b) => largest(a, b));
+    if (low === high) return price(low);
+    return name === 'feedIn' ? `at least ${price(low)}` : `at most ${price(high)}`;
+  };
+  const [sell, buy] = [sellFrom, buyUpTo].map(price);
+  const [pays, charges] = [describe('feedIn'), describe('retail')];
   const sentences: Readonly<Record<Remark, string>> = {
     nobodyBuys: `Nobody will buy from ${sell}: the grid charges ${charges}.`,
     sellNeverLimits: `Selling from ${sell} never limits: the grid pays ${pays}.`,

@@ -33,6 +33,8 @@ export const homePaths = (dir: string) => ({
   kept: join(dir, 'state', 'kept.jsonl'),
   /** What the agent did, for pages and programs. */
   news: join(dir, 'state', 'news.jsonl'),
+  /** Market terms that were approved after genesis (marketTerms.ts). */
+  marketTerms: join(dir, 'state', 'market-terms.hex'),
   /** Who was told of what (alerts). */
   alerts: join(dir, 'state', 'alerts.json'),
   /** For programs on this machine that ask the home. */

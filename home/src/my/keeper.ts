@@ -5,13 +5,14 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { CODES, ProtocolError } from '../../../core/src/errors.js';
 import { MY_MAX_NEWS } from '../../../core/src/limits.js';
+import type { MarketTerms } from '../../../core/src/marketTerms.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Agent } from '../agent/agent.js';
 import type { Bid } from '../agent/bid.js';
 import type { Outlook, Plan } from '../agent/outlook.js';
 import type { Past, Registers } from '../agent/past.js';
-import { remarksOn } from '../agent/remarks.js';
+import { listPricesAhead, remarksOn } from '../agent/remarks.js';
 import type { Terms } from '../agent/terms.js';
 import type { Billed } from '../run/bill.js';
 import type { Flows } from './flows.js';
@@ -35,6 +36,8 @@ export interface KeeperOptions
     readonly read: () => Terms;
     readonly change: (changes: Partial<Terms>) => void;
   };
+  /** The market terms that were approved after genesis; absent: the keeper does not follow them. */
+  readonly marketTerms?: () => readonly MarketTerms[];
   readonly news: Pick<NewsBook, 'newest'>;
   readonly attention: () => MyHomeAnswer['attention'];
   readonly nodes: () => MyHomeAnswer['nodes'];
@@ -114,14 +117,15 @@ export class Keeper implements MyKeeper {
   };
 
   readonly my_terms: MyKeeper['my_terms'] = ({ sellFrom, buyUpTo, ...others }) => {
-    const { terms, markets } = this.#options;
+    const { terms, markets, marketTerms, clock } = this.#options;
     terms.change({
       ...others,
       ...(sellFrom !== undefined && { sellFrom: sellFrom ?? undefined }),
       ...(buyUpTo !== undefined && { buyUpTo: buyUpTo ?? undefined }),
     });
     const now = terms.read();
-    return { terms: shownTerms(now), remarks: remarksOn(now, markets) };
+    const ahead = listPricesAhead(markets, marketTerms?.() ?? [], BigInt(Math.floor(clock.now())));
+    return { terms: shownTerms(now), remarks: remarksOn(now, ahead) };
   };
 
   readonly my_wish: MyKeeper['my_wish'] = async ({ start, market: id, side, energyWh, price }) => {

@@ -51,6 +51,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
     },
     tellAll: (message) => nodes.tellAll(message),
     market: () => trading.market,
+    marketTerms: () => home.chain.terms,
     aside: () => gauge.behind.aside,
     shown: () => gauge.flows.home.newest,
     billed: (fromMs, toMs) => trading.bill.between(fromMs, toMs),

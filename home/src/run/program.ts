@@ -23,6 +23,7 @@ import { HomeEvents } from '../events.js';
 import { Diary, type DiaryLine } from '../folder/diary.js';
 import { makeFolder } from '../folder/durable.js';
 import { type HomeKeys, readAccounts, readKeys } from '../folder/keys.js';
+import { saveMarketTerms } from '../folder/marketTerms.js';
 import { NewsFile } from '../folder/newsFile.js';
 import { Notebook } from '../folder/notebook.js';
 import { type HomePaths, homePaths } from '../folder/paths.js';
@@ -277,6 +278,7 @@ export class Program {
     return new Trading({
       ...{ home, state, outbound, keep, past, events, now: monotonic, nodes: this.#nodes },
       account: wallet.id,
+      onMarketTerms: (terms) => saveMarketTerms(dir, terms),
       agent: {
         wallet,
         forecast: own.forecast,

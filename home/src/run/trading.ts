@@ -45,6 +45,8 @@ export interface TradingOptions {
   >;
   /** Monotonic ms. */
   readonly now: () => number;
+  /** Gets all market terms of the chain whenever one of them is new. */
+  readonly onMarketTerms?: (terms: readonly MarketTerms[]) => void;
 }
 
 /** What was proven last. */
@@ -275,6 +277,7 @@ export class Trading {
     const last = terms.findLast((one) => !isKnown(one));
     if (last === undefined) return;
     home.chain = { ...chain, terms, markets: withTerms(chain.markets, terms) };
+    this.#options.onMarketTerms?.(terms);
     const from = timeText(home.clock.wallAt(Number(last.fromMs)));
     events.tell('news', 'market', `${last.market.id} ${newsOf(home.chain, last)} from ${from} on`);
   }
