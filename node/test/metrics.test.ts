@@ -186,6 +186,7 @@ async function parkPeriods(seen: Seen): Promise<void> {
 test('every metric moves in a network with traffic and faults', async () => {
   const network = new Network();
   const { seen } = network;
+  await parkPeriods(seen);
   const until = async (what: string, holds: () => boolean): Promise<void> => {
     for (const end = performance.now() + 30_000; !holds(); ) {
       assert.ok(performance.now() < end, `${what}; never moved: ${seen.missing.join(', ')}`);
@@ -213,7 +214,6 @@ test('every metric moves in a network with traffic and faults', async () => {
     await until('blocks', () => first.parts.executor.at.parent.height >= 3n);
     await network.start('standby', 5000);
     await network.start('oak');
-    await parkPeriods(seen);
     await until('all metrics', () => seen.missing.length === 0);
   } finally {
     await network.close();
