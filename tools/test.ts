@@ -45,7 +45,7 @@ const unitFiles = (): readonly string[] =>
   );
 
 /** Many cases of pure rules: a quarter of the time, and the same on every engine. */
-const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test/;
+const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test|parking|whole/;
 
 /** What runs in a browser, or is no part of the program. */
 const NOT_ON_NODE = /^dist.(desk|sim|tools)./;

@@ -10,7 +10,7 @@ import { assertRestores } from './audit.js';
 import { person, QUICK, TestChain, testGenesis } from './harness.js';
 import { assertRefused } from './refused.js';
 
-const NEXT = 6;
+const NEXT = 7;
 const VALIDATORS = ['v1', 'v2', 'v3', 'v4'].map((name) => ({
   ...{ name, organisation: name },
   publicKey: toHex(person(name).key),
