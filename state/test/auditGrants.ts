@@ -1,6 +1,7 @@
 // Grants looked at from outside (market-reputation 1.11): what lines tell is what the journal moved
 // out of pool:grants, and what the state says was paid and was not.
 import assert from 'node:assert/strict';
+import { least, MAX_AMOUNT } from '../../core/src/amount.js';
 import { toHex } from '../../core/src/bytes.js';
 import { type GrantCause, GRANTED } from '../src/points/tables.js';
 import type { AuditedChain } from './harness.js';
@@ -27,7 +28,10 @@ export class GrantAudit {
       const sum = this.sums.get(fields.cause as GrantCause);
       const [due, paid] = [fields.due as bigint, fields.paid as bigint];
       assert.ok(sum !== undefined && 0n <= paid && paid <= due);
-      Object.assign(sum, { paid: sum.paid + paid, unpaid: sum.unpaid + due - paid });
+      Object.assign(sum, {
+        paid: sum.paid + paid,
+        unpaid: least(sum.unpaid + due - paid, MAX_AMOUNT),
+      });
       told += paid;
     }
     assert.equal(told, moved, 'a line for each grant of the journal');

@@ -68,7 +68,7 @@ export const ACCOUNT_GENERATORS = {
     ],
   },
   readmit: {
-    rate: 0.1,
+    rate: 0.2,
     draw: (scene) =>
       scene.world
         .entries(ACCOUNTS)

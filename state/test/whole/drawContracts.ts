@@ -51,7 +51,11 @@ function drawReplacement(scene: Scene, config: MarketConfig): readonly Draft<'li
   const { random } = scene;
   const period = (scene.timeMs / config.periodMs) as PeriodIndex;
   const market = pickSettler(scene, config);
-  return random.one(listTrades(scene, { market, period })).flatMap(({ id, trade }) =>
+  // A party whose meter is silent seems to fail, which is the usual reason for a replacement.
+  const failing = listTrades(scene, { market, period }).filter(({ trade }) =>
+    random.chance(scene.isSilent(trade.seller) || scene.isSilent(trade.buyer) ? 0.9 : 0.25),
+  );
+  return failing.slice(0, 3).flatMap(({ id, trade }) =>
     random.one(scene.listHomes(market)).map((home): Draft<'list'> => {
       const [seller, buyer] =
         home.side === 'sell' ? [home.id, trade.buyer] : [trade.seller, home.id];
@@ -109,7 +113,8 @@ const offerRight: Generator<'offerRight'> = {
     scene.world.entries(PERIODS).flatMap(({ key, value }) => {
       const { random } = scene;
       const config = value.trades > 0 ? marketOf(scene.chain, key.market, key.period) : undefined;
-      if (config === undefined || key.period * config.periodMs <= scene.timeMs) return [];
+      const ahead = config === undefined ? 0n : key.period - scene.timeMs / config.periodMs;
+      if (config === undefined || ahead <= 0n || ahead > 5n) return [];
       return random
         .some(random.one(listTrades(scene, key)), 0.6)
         .map(({ id, trade }): Draft<'offerRight'> => {
@@ -162,9 +167,7 @@ export const CONTRACT_GENERATORS = {
       ...scene.random
         .some(scene.listSlots('listing').slice(0, 2), 0.4)
         .flatMap((slot) => drawListing(scene, slot)),
-      ...scene.random
-        .some(listBilateral(scene), 0.4)
-        .flatMap((config) => drawReplacement(scene, config)),
+      ...listBilateral(scene).flatMap((config) => drawReplacement(scene, config)),
     ],
   },
   verify: {

@@ -46,7 +46,9 @@ function advanceMeter(
     const most = mostWh(watts, least(endMs - from.endMs, 86_400_000n));
     const isIdle = random.chance(isOwnSide ? 0.15 : 0.6);
     const usual = isIdle ? 0n : random.pick([most, most / 2n, most / 2n, most / 20n]);
-    const traded = isOwnSide ? least(position?.tradedWh ?? 0n, most) : 0n;
+    const traded = isOwnSide
+      ? least(position?.tradedWh ?? 0n, most) / random.pick([1n, 1n, 1n, 2n])
+      : 0n;
     const next = shown + (isExact ? traded : random.amount(0n, usual));
     return shown < wrapWh ? next % wrapWh : next;
   };
@@ -174,11 +176,12 @@ const bindMeter: Generator<'bindMeter'> = {
     }),
 };
 
-/** One home, which is as likely to be one that moved before as any other. */
+/** Any home, one that has moved before, or the one whose last reading is the oldest. */
 function pickMover(scene: Scene): readonly MeteredHome[] {
   const homes = listMetered(scene);
   const moved = homes.filter(({ meter }) => meter.previousMarket !== '' || meter.market === '');
-  return scene.random.one(moved.length > 0 && scene.random.chance(0.5) ? moved : homes);
+  const stale = homes.toSorted((a, b) => Number(a.meter.endMs - b.meter.endMs)).slice(0, 1);
+  return scene.random.one(scene.random.pick([homes, moved.length > 0 ? moved : homes, stale]));
 }
 
 export const METER_GENERATORS = {

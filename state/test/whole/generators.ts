@@ -46,14 +46,15 @@ export function drawMix(random: Random): Mix {
   return { rates: new Map(rates), distortion: random.pick([0, 0.01, 0.03, 0.08]) };
 }
 
-const EXTREMES = [0n, 1n, 10n ** 12n, 10n ** 15n, MAX_AMOUNT / 2n, MAX_AMOUNT, 2n ** 64n - 1n];
+const MAX_FIELD = 2n ** 64n - 1n;
+const EXTREMES = [0n, 1n, 10n ** 12n, 10n ** 15n, MAX_AMOUNT / 2n, MAX_AMOUNT, MAX_FIELD];
 
 function distortValue(scene: Scene, name: string, value: unknown): unknown {
   const { random } = scene;
   if (name === 'market') return random.pick(['', ...scene.chain.markets.map(({ id }) => id)]);
   if (typeof value === 'bigint')
     return random.chance(0.6)
-      ? random.pick(EXTREMES)
+      ? random.pick([...EXTREMES, MAX_FIELD])
       : random.pick([value + 1n, value - 1n, value * 2n, -value]);
   if (typeof value === 'number') return random.pick([0, value + 1, 2 ** 32 - 1]);
   if (typeof value === 'boolean') return !value;

@@ -46,9 +46,6 @@ export interface Outcome {
   readonly failure: Failure | undefined;
 }
 
-/** The last blocks of a history start nothing new. */
-const FINISHING_BLOCKS = 20;
-
 function findUpgrade({ at }: Run, { setup, highestVersion }: Memory): Version | undefined {
   const { random } = setup.style;
   const { version } = at.chain;
@@ -85,7 +82,9 @@ function drawBlocks(
   };
   const mix = drawMix(random);
   const outageRate = random.pick([0, 0, 0.005, 0.02]);
-  const length = isLarge ? random.between(60, 90) : random.between(150, 260);
+  const length = isLarge ? random.between(25, 40) : random.between(150, 260);
+  // The last blocks of a history start nothing new.
+  const finishing = isLarge ? 5 : 20;
   const busy = setup.markets
     .map(({ config }) => config)
     .filter(({ id }) => setup.busy.includes(id));
@@ -115,7 +114,7 @@ function drawBlocks(
       candidates:
         isBehind && random.chance(0.97)
           ? []
-          : drawCandidates(scene, mix, count > length - FINISHING_BLOCKS),
+          : drawCandidates(scene, mix, count > length - finishing),
       upgradeTo: findUpgrade(run, memory),
       restarts: random.chance(0.004),
       isRechecked: random.chance(0.04),

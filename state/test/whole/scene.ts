@@ -1,6 +1,6 @@
 // What a transaction generator sees: the state before a block, the time of that block, and what
 // the participants remember. Generators aim at valid transactions; the chain decides.
-import type { PeriodIndex } from '../../../core/src/amount.js';
+import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { keyText } from '../../../core/src/bytes.js';
 import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -180,13 +180,18 @@ export class Scene {
   }
 
   /** Sellers tend to ask less than buyers bid. Without bounds, prices also exceed retail. */
-  drawPrice({ params }: MarketConfig, side?: Side): bigint {
+  drawPrice({ params, periodMs }: MarketConfig, side?: Side): bigint {
     const { random } = this;
     const { feedIn, retail, tick, bounds } = params;
     const [low, high] = bounds ? [feedIn, retail] : [0n, retail * random.pick([1n, 2n, 3n])];
     const [a, b] = [random.amount(low, high), random.amount(low, high)];
     const usual = a < b === (side === 'sell') || side === undefined ? a : b;
-    const price = random.chance(0.1) ? random.pick([feedIn, retail]) : usual;
+    // In every other period, all quote close to one price, as homes do that watch the market.
+    const period = this.timeMs / periodMs;
+    const going = low + ((bounds ? retail - low : retail * 3n) * (1n + (period % 5n))) / 6n;
+    const near = going + random.amount(0n, retail / 8n) - retail / 16n;
+    const drawn = period % 2n === 0n ? usual : largest(low, bounds ? least(near, high) : near);
+    const price = random.chance(0.1) ? random.pick([feedIn, retail]) : drawn;
     const onTick = (price / tick) * tick;
     return onTick < low ? onTick + tick : onTick;
   }
@@ -208,8 +213,8 @@ export class Scene {
     return `9${String(this.memory.serial++).padStart(11, '0')}`;
   }
 
-  findHome(id: AccountId): Home | undefined {
-    const text = keyText(id);
-    return this.homes.find((home) => keyText(home.id) === text);
+  isSilent(home: AccountId): boolean {
+    const meter = this.world.get(ACCOUNTS, home)?.partner;
+    return meter !== undefined && this.timeMs < (this.memory.silentUntil.get(keyText(meter)) ?? 0n);
   }
 }

@@ -1,0 +1,50 @@
+// The randomised test of the whole state machine, with as many seeds as CI has time for. main.ts
+// runs any others.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Coverage } from './coverage.js';
+import { ensure } from './history.js';
+import { describeFailure } from './report.js';
+import { replay, runSeed, type ScenarioOptions } from './scenario.js';
+import { shrink } from './shrink.js';
+
+const SEEDS = 60;
+/** A change of the rules changes what each seed draws, so rare cases may need further seeds. */
+const MAX_SEEDS = 500;
+
+function assertPasses(seed: number, options: ScenarioOptions = {}): Coverage {
+  const outcome = runSeed(seed, options);
+  if (outcome.failure !== undefined) assert.fail(describeFailure(seed, options, outcome));
+  return outcome.coverage;
+}
+
+test('random histories pass every check, and exercise every kind, step and parameter', (t) => {
+  const coverage = new Coverage();
+  let seeds = 0;
+  while (seeds < SEEDS || (seeds < MAX_SEEDS && coverage.listMissing().length > 0))
+    coverage.add(assertPasses(++seeds));
+  t.diagnostic(`seeds 1 to ${seeds}, ${coverage.counts.get('blocks')} blocks`);
+  assert.deepEqual(coverage.listMissing(), [], 'Extend the generators in state/test/whole.');
+});
+
+test('a history with more than 512 homes passes every check', () => {
+  assertPasses(3, { isLarge: true });
+});
+
+test('a failing history shrinks to the transaction that causes the failure', () => {
+  const { genesis, blocks } = runSeed(1, { injectsBugs: false }).history;
+  const start = blocks.slice(0, 40);
+  const culprit = start.flatMap(({ candidates }) => candidates).at(-1);
+  assert.ok(culprit);
+  const { bytes } = culprit;
+  // The proposer reads the bytes of every candidate, so this one throws wherever it stands.
+  Object.defineProperty(culprit, 'bytes', {
+    get: () => ensure(false, 'planted', () => `${bytes.length} bytes`),
+  });
+  const { history, failure } = shrink(replay({ genesis, blocks: start }));
+  assert.match(String(failure?.error), /planted/);
+  assert.deepEqual(
+    history.blocks.map(({ candidates }) => candidates.map(({ id }) => id)),
+    [[culprit.id]],
+  );
+});
