@@ -3,7 +3,7 @@
 // D16); whoever watches the process starts it again.
 import { ProtocolError } from '../../core/src/errors.js';
 import type { Log } from './ports.js';
-import { createOwnFault } from './faults/faultLog.js';
+import { ADVICE, createOwnFault } from './faults/faultLog.js';
 
 /** Exit status after a write that failed: recover from disk, do not retry (EX_IOERR). */
 export const EXIT_WRITE_FAILED = 74;
@@ -22,7 +22,7 @@ export function catchTheRest(log: Log): void {
     const what = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
     const error = cause instanceof ProtocolError ? cause : createOwnFault(cause);
     log.error(
-      { code: error.code, error: what, advice: 'Delete nothing; report this line' },
+      { code: error.code, error: what, advice: ADVICE },
       'the node stops at once: nobody caught this',
     );
     process.exit(exitStatusOf(error));

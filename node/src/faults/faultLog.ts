@@ -20,7 +20,7 @@ const MESSAGES: Readonly<Record<FaultSite, string>> = {
   block: 'a block hit a bug: this node cannot propose it or vote for it',
   duty: 'a duty of this node hit a bug and was skipped',
 };
-const ADVICE = 'Delete nothing. Report this line, and install a version that fixes the bug';
+export const ADVICE = 'Delete nothing. Report this line, and install a version that fixes the bug';
 
 /** The same bug is logged once in this time, wall ms: rounds and senders repeat it. */
 const REPEAT_MS = 60_000;
