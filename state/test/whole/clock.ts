@@ -22,9 +22,12 @@ export interface Clock {
   readonly markets: readonly MarketConfig[];
   /** Probability that the chain stands still before a block. */
   readonly outageRate: number;
+  /** A market cleared in one of the last two blocks, and homes are about to react. */
+  readonly isLively: boolean;
 }
 
-export function drawNextTime({ random, markets, outageRate }: Clock, parentMs: bigint): bigint {
+export function drawNextTime(clock: Clock, parentMs: bigint): bigint {
+  const { random, markets, outageRate, isLively } = clock;
   const periods = markets.map(({ periodMs }) => periodMs);
   const [shortest, longest] = [periods.reduce(least), periods.reduce(largest)];
   if (random.chance(outageRate)) {
@@ -33,7 +36,7 @@ export function drawNextTime({ random, markets, outageRate }: Clock, parentMs: b
     return parentMs + random.amount(shortest / 2n, mostMs);
   }
   // Generators see a step's result one block later, so many blocks follow their parent closely.
-  if (random.chance(0.3)) return parentMs + random.magnitude(1n, shortest / 30n);
+  if (random.chance(isLively ? 0.8 : 0.2)) return parentMs + random.magnitude(1n, shortest / 30n);
   if (random.chance(0.1)) return parentMs + random.amount(1n, shortest);
   const boundary = markets.map((market) => findNextBoundary(market, parentMs)).reduce(least);
   const shift = random.pick([0n, 0n, 0n, 1n, -1n, random.amount(0n, shortest / 50n)]);

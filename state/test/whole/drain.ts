@@ -97,7 +97,8 @@ export function drain(run: Run): void {
     ensure(!isStuck, 'progress', () => `work is still waiting at ${parentMs} ms`);
     const timeMs = largest(deadlines.reduce(least), parentMs + 1n);
     run.execute({ timeMs, round: 0, proposer: person('c1').key, candidates });
-    if (candidates.length > 0)
-      fruitlessVotes = run.last?.built.txs.length === 0 ? fruitlessVotes + 1 : 0;
+    // A block with steps left over does not try the votes.
+    const { txs = [], refused = [] } = run.last?.built ?? {};
+    if (refused.length > 0) fruitlessVotes = txs.length === 0 ? fruitlessVotes + 1 : 0;
   }
 }

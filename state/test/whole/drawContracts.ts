@@ -108,7 +108,7 @@ const confirmListing: Generator<'confirmListing'> = {
 };
 
 const offerRight: Generator<'offerRight'> = {
-  rate: 0.3,
+  rate: 0.6,
   draw: (scene) =>
     scene.world.entries(PERIODS).flatMap(({ key, value }) => {
       const { random } = scene;
@@ -116,9 +116,14 @@ const offerRight: Generator<'offerRight'> = {
       const ahead = config === undefined ? 0n : key.period - scene.timeMs / config.periodMs;
       if (config === undefined || ahead <= 0n || ahead > 5n) return [];
       return random
-        .some(random.one(listTrades(scene, key)), 0.6)
+        .some(
+          listTrades(scene, key)
+            .filter(({ trade }) => trade.energyWh > 0n)
+            .slice(-2),
+          ahead === 1n ? 0.6 : 0.1,
+        )
         .map(({ id, trade }): Draft<'offerRight'> => {
-          const energyWh = random.pick([trade.energyWh, random.amount(1n, trade.energyWh)]);
+          const energyWh = random.chance(0.7) ? trade.energyWh : random.amount(1n, trade.energyWh);
           const terms = { energyWh, price: scene.drawPrice(config), until: scene.drawDeadline() };
           return [trade.buyer, { ...key, contract: id, ...terms }];
         });
@@ -126,13 +131,14 @@ const offerRight: Generator<'offerRight'> = {
 };
 
 const takeRight: Generator<'takeRight'> = {
-  rate: 0.6,
+  rate: 0.9,
   draw: (scene) =>
     scene.world.entries(RIGHTS).flatMap(({ key, value: { market, period, until } }) => {
       const startMs = period * (marketOf(scene.chain, market)?.periodMs ?? 0n);
       if (least(until, startMs) < scene.timeMs) return [];
       return scene.random
-        .one(scene.listHomes(market))
+        .shuffle(scene.listHomes(market))
+        .slice(0, 2)
         .map(({ id }): Draft<'takeRight'> => [id, { market, period, offer: key.id }]);
     }),
 };

@@ -66,14 +66,14 @@ const drawResale = (scene: Scene, { config, key }: Slot): readonly Draft<'order'
   });
 
 const order: Generator<'order'> = {
-  rate: 0.6,
+  rate: 0.8,
   draw: (scene) =>
     scene.listSlots('orders').flatMap((slot) => {
       const { random, world } = scene;
       const isContinuous = slot.config.mechanism === 'continuous';
       const homes = scene.listHomes(slot.key.market).filter(({ id: account }) => {
         const hasOrder = world.get(BOOK, { ...slot.key, account }) !== undefined;
-        return random.chance(hasOrder ? 0.05 : isContinuous ? 0.15 : 0.7);
+        return random.chance(hasOrder ? 0.05 : isContinuous ? 0.15 : 0.9);
       });
       const resales = isContinuous && random.chance(0.2) ? drawResale(scene, slot) : [];
       return [...homes.map((home) => drawOrder(scene, slot, home)), ...resales];
@@ -88,7 +88,7 @@ const adjust: Generator<'adjust'> = {
   draw: (scene) =>
     scene.listSlots('adjust').flatMap(({ config: { params }, key }) =>
       scene.world.entries(BOOK, periodGroup(key)).flatMap(({ key: { account }, value }) =>
-        scene.random.some(value.orders, 0.7).map(({ side, price, type }): Draft<'adjust'> => {
+        scene.random.some(value.orders, 0.9).map(({ side, price, type }): Draft<'adjust'> => {
           const unit = quotesPerPrice(scene.chain.priceDecimals);
           const references = scene.world.get(REFERENCES, { ...key, type });
           const reference = side === 'sell' ? references?.askMax : references?.bidMin;

@@ -123,7 +123,7 @@ function drawCandidate(style: MarketStyle, isLarge: boolean): Setup {
   // Under older rules, debts that form a cycle can take a million receipt lines to pay.
   const isPoor = random.chance(0.08) && supports(version, 'setsOffDebts') && !isLarge;
   const setup = { style, markets, busy, hourlyCost, isPoor };
-  const homes = isLarge ? random.between(545, 600) : busy.length * random.between(3, 5);
+  const homes = isLarge ? random.between(545, 600) : busy.length * random.between(3, 6);
   const drawPool = (): string =>
     printMinimal(random.pick([0n, hourlyCost / 100n, hourlyCost * 1000n]), priceDecimals + 3);
   const hasLimit = isPoor || random.chance(0.15);

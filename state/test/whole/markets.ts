@@ -1,6 +1,7 @@
 // Random markets in the form of a genesis file. Parameters are drawn from MARKET_PARAMS by their
 // kind and range, so a new parameter is varied without a change here. The genesis reader decides
 // which combinations are legal.
+import { PPM } from '../../../core/src/amount.js';
 import { checkMarket } from '../../../core/src/checkMarket.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -106,6 +107,8 @@ function drawNumber(style: MarketStyle, param: Param, usual: bigint): bigint {
   if (random.chance(style.extremes)) return random.pick([min, max, random.magnitude(min, max)]);
   if (param.kind === 'price') return random.amount(min, usual === 0n ? retail / 6n : usual * 2n);
   if (param.kind === 'money') return random.magnitude(1n, retail * 200n);
+  // Ratios of at most 1 have no scale of their own: any of them is an ordinary value.
+  if (param.kind === 'ratio' && max <= PPM) return random.amount(min, max);
   return random.amount(min, usual * 2n < max ? usual * 2n : max);
 }
 

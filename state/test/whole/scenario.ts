@@ -60,6 +60,10 @@ function findUpgrade({ at }: Run, { setup, highestVersion }: Memory): Version | 
   return isDue && isVersion(planned.version) ? planned.version : undefined;
 }
 
+const hasCleared = ({ last }: Run): boolean =>
+  last?.receipts.some(({ tx, lines }) => !tx && lines.some(({ kind }) => kind === 'trade')) ??
+  false;
+
 function drawBlocks(
   run: Run,
   setup: Setup,
@@ -90,15 +94,17 @@ function drawBlocks(
     .filter(({ id }) => setup.busy.includes(id));
   let markets = busy;
   let proposer = 'c1';
+  let lastCleared = 0;
   const bugRate = injectsBugs ? random.pick([0, 0, 0, 0.01, 0.04]) : 0;
   let bug: Bug | undefined;
   for (let count = 0; count < length; ) {
     const parentMs = run.at.parent.timeMs;
     // A block with steps left over takes no transactions, so it does not count.
     const isBehind = hasBacklog(run);
+    if (hasCleared(run)) lastCleared = count;
     const timeMs = isBehind
       ? parentMs + 1n
-      : drawNextTime({ random, markets, outageRate }, parentMs);
+      : drawNextTime({ random, markets, outageRate, isLively: count - lastCleared < 2 }, parentMs);
     if (!isBehind) count++;
     const scene = new Scene(run.at, memory, timeMs);
     markets = isLarge ? busy.slice(0, 1) : [...busy, ...random.one(scene.markets)];

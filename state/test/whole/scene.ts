@@ -183,7 +183,7 @@ export class Scene {
   drawPrice({ params, periodMs }: MarketConfig, side?: Side): bigint {
     const { random } = this;
     const { feedIn, retail, tick, bounds } = params;
-    const [low, high] = bounds ? [feedIn, retail] : [0n, retail * random.pick([1n, 2n, 3n])];
+    const [low, high] = bounds ? [feedIn, retail] : [0n, retail * random.pick([1n, 3n, 10n])];
     const [a, b] = [random.amount(low, high), random.amount(low, high)];
     const usual = a < b === (side === 'sell') || side === undefined ? a : b;
     // In every other period, all quote close to one price, as homes do that watch the market.
@@ -191,7 +191,8 @@ export class Scene {
     const going = low + ((bounds ? retail - low : retail * 3n) * (1n + (period % 5n))) / 6n;
     const near = going + random.amount(0n, retail / 8n) - retail / 16n;
     const drawn = period % 2n === 0n ? usual : largest(low, bounds ? least(near, high) : near);
-    const price = random.chance(0.1) ? random.pick([feedIn, retail]) : drawn;
+    const limit = side === 'buy' ? high : low;
+    const price = random.chance(0.25) ? random.pick([feedIn, retail, limit, limit]) : drawn;
     const onTick = (price / tick) * tick;
     return onTick < low ? onTick + tick : onTick;
   }
