@@ -56,13 +56,14 @@ export class Coverage implements Check {
     const upgrade = chain.upgrades.at(-1);
     if (upgrade?.height === built.block.head.height) this.count(`upgrade from ${upgrade.from}`);
     for (const { lines } of receipts) {
-      const traded = lines.find(
-        ({ kind, fields }) => kind === 'settlement' && fields.tradedWh !== 0n,
-      )?.fields;
-      const market = traded && marketOf(chain, traded.market as string, traded.period as bigint);
-      if (traded === undefined || market === undefined) continue;
-      this.count(traded.version === 1 ? `trade in ${market.mechanism}` : 'corrected bill');
-      // A parameter counts once trades are settled under a value other than its default.
+      const bills = lines.filter(({ kind }) => kind === 'settlement').map(({ fields }) => fields);
+      const traded = bills.find(({ tradedWh }) => tradedWh !== 0n);
+      const bill = traded ?? bills.find(({ declaredWh }) => declaredWh !== 0n);
+      const market = bill && marketOf(chain, bill.market as string, bill.period as bigint);
+      if (market === undefined) continue;
+      if (traded !== undefined)
+        this.count(traded.version === 1 ? `trade in ${market.mechanism}` : 'corrected bill');
+      // A parameter counts once orders are settled under a value other than its default.
       for (const name of PARAM_NAMES) {
         const value = market.params[name];
         const usual = defaultOf(market.mechanism, name, chain.version);
