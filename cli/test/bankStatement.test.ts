@@ -184,3 +184,23 @@ test('a remark in brackets after a known status or direction is not ignored', ()
   assert.deepEqual(readWith('Status', statuses), [UNCLEAR, UNCLEAR, '500']);
   assert.deepEqual(readWith('Direction', ['Credit (reversed)', 'Credit (CR)']), [UNCLEAR, '500']);
 });
+
+test("words for a cancelled or returned booking count in the bank's columns only", () => {
+  const reversed = [
+    ...['Umsatz storniert', 'Gutschrift storniert', 'Storno Gutschrift', 'nicht gebucht'],
+    ...['RUECKLASTSCHRIFT', 'RUECKUEBERWEISUNG', 'Rücküberweisung', 'Gutschrift (Storno)'],
+    ...['Returned credit', 'Payment declined'],
+  ];
+  const usual = ['Umsatz gebucht', 'GUTSCHR. UEBERWEISUNG', 'Dauerauftrag', ''];
+  const fill = (cells: readonly string[], state: string) => cells.map(() => state);
+  for (const name of ['Info', 'Buchungstext']) {
+    assert.deepEqual(readWith(name, reversed), fill(reversed, 'not booked'), name);
+    assert.deepEqual(readWith(name, usual), fill(usual, '500'), name);
+  }
+  for (const name of ['Umsatzart', 'Status', 'Richtung'])
+    assert.ok(!readWith(name, reversed).includes('500'), name);
+  for (const name of ['Name', 'Verwendungszweck'])
+    assert.deepEqual(readWith(name, reversed), fill(reversed, '500'), name);
+  const mixed = ['Gutschrift Storni @ nicht vergessen', 'Storno Gutschrift @'];
+  assert.deepEqual(readWith('Buchungstext', mixed), ['500', UNCLEAR]);
+});

@@ -1,10 +1,11 @@
 // Whether a row of a bank statement is incoming, booked and in the currency of the chain. Each
 // check returns the reason to skip the row, or undefined if the row passes.
+import { referencesIn } from '../../../home/src/money/reference.js';
 import type { Row } from '../data/table.js';
 import { type AmountCell, splitAmount } from './amount.js';
 import type { Columns } from './columns.js';
 import type { BankTable } from './table.js';
-import { BOOKED, INCOMING, NOT_BOOKED, normalise, OUTGOING } from './vocabulary.js';
+import { BOOKED, INCOMING, NOT_BOOKED, normalise, OUTGOING, REVERSAL_STEMS } from './vocabulary.js';
 
 export interface Skip {
   readonly state:
@@ -89,6 +90,29 @@ export function checkBooked({ table, columns }: Layout, row: Row): Skip | undefi
     BOOKED.has(normalise(cell)) && !hasUnknownRemark(cell, BOOKED);
   const index = columns.status.find((one) => !saysBooked(row.cells[one]));
   return index === undefined ? undefined : rejectValue(table, row, { index, as: 'booked' });
+}
+
+/** The position of the first word that marks a booking as cancelled or returned; -1: none does. */
+function findReversal(cell: string): number {
+  const parts = normalise(cell.normalize('NFKC').replace(/[()/]/g, ' ')).split(' ');
+  return parts.findIndex((part, at) => {
+    const pair = parts.slice(at, at + 2).join(' ');
+    if (NOT_BOOKED.has(part) || NOT_BOOKED.has(pair)) return true;
+    return REVERSAL_STEMS.some((stem) => pair.startsWith(stem));
+  });
+}
+
+export function checkReversed({ table, columns }: Layout, row: Row): Skip | undefined {
+  for (const index of columns.remarks) {
+    const cell = row.cells[index] ?? '';
+    const at = findReversal(cell);
+    if (at < 0) continue;
+    const quoted = describeCell(table, row, index);
+    if (referencesIn(cell).length === 0) return { state: 'not booked', reason: quoted };
+    // Some banks put the payer's name and text in the same cell, after a word of their own.
+    if (at === 0) return rejectRow(`${quoted}: the payment may have been cancelled or returned`);
+  }
+  return undefined;
 }
 
 /** Every currency that the file states for the amount of a row. */

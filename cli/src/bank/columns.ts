@@ -14,6 +14,7 @@ import {
   normalise,
   OUTGOING,
   PAYER_NAME_COLUMNS,
+  REMARK_COLUMNS,
   STATUS_COLUMNS,
   TYPE_COLUMNS,
 } from './vocabulary.js';
@@ -27,6 +28,8 @@ export interface Columns {
   readonly possibleDirection: readonly number[];
   readonly debit: readonly number[];
   readonly status: readonly number[];
+  /** The bank's own words for the kind of a booking. */
+  readonly remarks: readonly number[];
   readonly currency: readonly number[];
   /** What the name of the amount column, or else the preamble, states for all rows. */
   readonly fileCurrency: string | undefined;
@@ -80,10 +83,14 @@ export function classifyColumns(table: BankTable, only: readonly string[]): Colu
     possibleDirection: hasDirection ? [] : select(mayBeDirection).filter(isUndecided),
     debit,
     status: select((name) => STATUS_COLUMNS.has(name)).filter(isUndecided),
+    remarks: select(isRemarkColumn).filter(isUndecided),
     currency: keepCurrenciesOfAmount(table, currency),
     fileCurrency: findFileCurrency(table),
   };
 }
+
+const isRemarkColumn = (name: string): boolean =>
+  REMARK_COLUMNS.has(name) || TYPE_COLUMNS.has(name) || DIRECTION_COLUMNS.has(name);
 
 /** A column of types, of one- or two-letter flags, or of single words under a name like "A/B". */
 function mayBeDirection(name: string, cells: readonly string[]): boolean {

@@ -8,6 +8,7 @@ import {
   checkBooked,
   checkExcluded,
   checkIncoming,
+  checkReversed,
   describeCell,
   type Layout,
   listCurrencies,
@@ -111,6 +112,8 @@ function createReceivedCheck(layout: Layout): (row: Row) => Skip | undefined {
     if (unclear !== undefined) return unclear;
     if (cells.some(hasPayoutReference))
       return { state: 'returned payout', reason: 'check the bank details and pay it again' };
+    const reversed = checkReversed(layout, row);
+    if (reversed !== undefined) return reversed;
     if (!cells[idIndex]) return undefined;
     const key = JSON.stringify(cells);
     const first = firstLines.get(key);

@@ -64,6 +64,15 @@ export const NOT_BOOKED = collectNames(`pending, pdng, scheduled, processing, ca
   reverted, reversed, refunded, declined, rejected, failed, vorgemerkt, umsatz vorgemerkt,
   ausstehend, storno, storniert, abgelehnt, geannuleerd, in behandeling, en attente, annulé,
   rejeté, pendiente, 处理中, 失败, 交易失败, 交易关闭, 已撤销, 已退款, 已全额退款`);
+/** Columns in which the bank describes a booking in its own words. */
+export const REMARK_COLUMNS = collectNames(`info, buchungsinfo, buchungstext, umsatztext, vorgang,
+  vorgangsart, transaktionsart, geschäftsvorfall, booking text, booking type, payment type,
+  mutatiesoort, transactietype`);
+/** Beginnings of words that mark a booking as cancelled or returned, besides NOT_BOOKED. */
+export const REVERSAL_STEMS = listNames(`storn, gutschriftstorn, gutschriftsstorn, rücklast,
+  ruecklast, rücküberw, rueckueberw, rückbuch, rueckbuch, rückgabe, rueckgabe, rückruf, rueckruf,
+  zurück, zurueck, retour, widerruf, ungebucht, nicht, not booked, not completed, not executed,
+  unpaid, return, revers, refund, recall, cancel, chargeback, terugboek, annul, rejet`);
 
 export const CURRENCY_COLUMN =
   /(^| )(currency|ccy|wae?hrung|devise|munt|muntsoort|moneda|divisa|waluta|币种|货币)$/;
