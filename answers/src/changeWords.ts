@@ -1,10 +1,11 @@
 // What a change of the chain does (consensus 8.5), in a sentence for people. A new kind needs one.
+import { least } from '../../core/src/amount.js';
 import type { ChangeKind } from '../../core/src/changes.js';
 import type { Hash } from '../../core/src/hash.js';
 import { type AccountId, accountIdOf, printAccount } from '../../core/src/ids.js';
 import type { BodyOf } from '../../core/src/tx.js';
 import { bodyOf } from '../../state/src/changes/change.js';
-import type { Change } from '../../state/src/changes/tables.js';
+import { type Change, CHANGES } from '../../state/src/changes/tables.js';
 import { networkOf } from '../../state/src/draw.js';
 import { type Chain, marketOf } from '../../state/src/chain.js';
 import type { World } from '../../state/src/world.js';
@@ -42,6 +43,8 @@ interface About<K extends ChangeKind> {
   /** An account as people know it. */
   readonly name: (id: AccountId) => string;
   readonly chain: Chain;
+  /** Terms that were approved only after this change had ended. */
+  readonly laterTerms: readonly BodyOf<'terms'>[];
 }
 
 const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
@@ -59,10 +62,20 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
   reinstate: ({ body, name }) =>
     `the centre ${name(body.centre)}, which signed twice, has its office again`,
   newKey: ({ proposer, name }) => `${name(proposer)} validates with a new key from then on`,
-  terms({ body: { market, period, config }, chain }) {
+  terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;
-    const before = heldBefore(chain, market, fromMs);
+    const laterStarts = laterTerms
+      .filter((one) => one.market === market)
+      .map((one) => one.period * one.config.periodMs);
+    const before = heldBefore(
+      chain,
+      market,
+      laterStarts.reduce((a, b) => least(a, b), fromMs),
+    );
     const at = `from ${timeOf(fromMs)} UTC on`;
+    // The chain may have forgotten the terms that this proposal would have replaced.
+    if (before === undefined && laterStarts.length > 0)
+      return `new terms for the market ${market} ${at}`;
     if (before === undefined) return `the market ${market} (${config.mechanism}) opens ${at}`;
     const changes = differencesOf(before, config, chain.priceDecimals).join('; ');
     return `in the market ${market} ${at}: ${changes || 'nothing changes'}`;
@@ -84,11 +97,26 @@ function describeParked({ body, chain }: About<'retry' | 'unwind'>): string {
   return `settle the parked periods of the market ${market} (${periods})`;
 }
 
-export function changeWords(
-  change: Change,
-  { nameOf, chain }: { readonly nameOf: NameOf; readonly chain: Chain },
-): string {
+/** For a proposal of terms that ended without approval: the terms approved since. */
+export function listLaterTerms(world: World, change: Change): readonly BodyOf<'terms'>[] {
+  if (change.kind !== 'terms' || change.status === 'open' || change.status === 'accepted')
+    return [];
+  return world
+    .entries(CHANGES)
+    .map(({ value }) => value)
+    .filter((one) => one.kind === 'terms' && one.status === 'accepted')
+    .filter((one) => one.height >= change.height)
+    .map((one) => bodyOf(one) as BodyOf<'terms'>);
+}
+
+interface Context {
+  readonly nameOf: NameOf;
+  readonly chain: Chain;
+  readonly laterTerms?: readonly BodyOf<'terms'>[];
+}
+
+export function changeWords(change: Change, { nameOf, chain, laterTerms = [] }: Context): string {
   const say = WORDS[change.kind as ChangeKind] as (about: About<ChangeKind>) => string;
   const name = (id: AccountId): string => nameOf(id) ?? printAccount(id);
-  return say({ body: bodyOf(change), proposer: change.proposer, name, chain });
+  return say({ body: bodyOf(change), proposer: change.proposer, name, chain, laterTerms });
 }

@@ -6,7 +6,7 @@ import { bodyOf, countVotes } from '../../state/src/changes/change.js';
 import { rivalsOf } from '../../state/src/changes/rivals.js';
 import { CHANGES, endOf } from '../../state/src/changes/tables.js';
 import { networkOf } from '../../state/src/draw.js';
-import { changeWords, namesIn } from './changeWords.js';
+import { changeWords, listLaterTerms, namesIn } from './changeWords.js';
 import {
   accountText,
   count,
@@ -86,7 +86,11 @@ export const changeMethods = {
         return {
           id: key.id,
           kind,
-          about: changeWords(value, { nameOf, chain: view.chain }),
+          about: changeWords(value, {
+            nameOf,
+            chain: view.chain,
+            laterTerms: listLaterTerms(world, value),
+          }),
           body: showBody(bodyOf(value)),
           proposer: shown(value.proposer),
           proposed: value.proposedMs,

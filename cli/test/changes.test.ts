@@ -6,6 +6,7 @@ import { person, testGenesis } from '../../state/test/harness.js';
 import { allNamesIn } from '../../answers/src/changeWords.js';
 import * as approve from '../src/commands/approve.js';
 import * as changes from '../src/commands/changes.js';
+import * as market from '../src/commands/market.js';
 import * as withdraw from '../src/commands/withdraw.js';
 import { TestNode } from './testNode.js';
 
@@ -88,4 +89,20 @@ test('a proposer withdraws a proposal by command, and the list says so', async (
   const { out } = await node.run(['changes', '--all', '--dir', node.dir]);
   assert.match(out, /withdrawn in block \d+/);
   assert.equal(await node.refused('approve', ...signed('v2'), '--yes'), 'UNKNOWN_CHANGE');
+});
+
+test('a withdrawn proposal is shown against the terms of its own time', async (t) => {
+  const genesis = testGenesis(['ann'], { validators: VALIDATORS });
+  const modules = [changes, approve, withdraw, market];
+  const node = await TestNode.start({ genesis, modules, keys: ['v1', 'v2', 'v3'] });
+  t.after(() => node.stop());
+  node.view.block(1000n);
+  const key = (name: string) => ['--key', node.file(`${name}.json`)];
+  const propose = async (...more: string[]) =>
+    String((await node.json('market', 'propose', 'spot', ...more, ...key('v1'))).id);
+  await node.json('withdraw', await propose('--retail', '4'), ...key('v1'));
+  const id = await propose('--retail', '0.4', '--from', '1970-01-03');
+  for (const name of ['v2', 'v3']) await node.json('approve', id, '--yes', ...key(name));
+  const { out } = await node.run(['changes', '--all', '--dir', node.dir]);
+  assert.match(out, /retail 0.3 -> 0.4\n.*accepted.*retail 0.3 -> 4\n.*withdrawn/s);
 });
