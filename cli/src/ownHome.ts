@@ -69,6 +69,11 @@ export async function askOwnHome<M extends keyof MyMethods>(
   return present(result, 'an answer is a result or an error');
 }
 
+/** For a command that reports by itself what is proved. */
+export function omitWhoTold(options: object): void {
+  told.delete(options);
+}
+
 /** Says at the end of a command whose word its answer is. */
 export function sayWhoTold(command: Command): void {
   const options = command.opts<{ readonly json?: boolean; readonly proof?: boolean }>();

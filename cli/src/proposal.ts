@@ -46,6 +46,16 @@ export const withPreview = (command: Command): Command =>
     .option('--dry-run', 'show what would change, and send nothing')
     .option('--ask', 'show what changes, and send it only after you have typed yes');
 
+/** The output of --dry-run. */
+export function printUnsent(
+  preview: Readonly<Record<string, string>>,
+  options: PreviewOptions,
+): void {
+  if (options.json === true) return printJson({ status: 'not sent', ...preview });
+  printLine('not sent');
+  for (const [name, value] of Object.entries(preview)) printLine(`${name} ${value}`);
+}
+
 /** Shows a proposal for a market before it is sent. It asks only with --ask. */
 export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
   actor: Actor,
@@ -54,11 +64,7 @@ export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
 ): Promise<void> {
   const preview = { market: tx.body.market, period: String(tx.body.period), ...tx.about };
   const lines = Object.entries(preview).map(([name, value]) => `${name} ${value}`);
-  if (options.dryRun === true) {
-    if (options.json === true) return printJson({ status: 'not sent', ...preview });
-    for (const line of ['not sent', ...lines]) printLine(line);
-    return;
-  }
+  if (options.dryRun === true) return printUnsent(preview, options);
   if (options.json !== true || options.ask === true) {
     printDiagnostic('Proposing:');
     for (const line of lines) printDiagnostic(`  ${line}`);

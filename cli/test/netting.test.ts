@@ -1,14 +1,20 @@
 // `netting` on the command line: new markets have it off, and the books name it where it is on.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
+import { hopsOf, readStatement } from '../../answers/src/statement/form.js';
+import { embeddedIn } from '../../answers/src/statement/markup.js';
 import { toHex } from '../../core/src/bytes.js';
+import { headerHash } from '../../core/src/header.js';
+import { printAccount } from '../../core/src/ids.js';
 import { marketOf } from '../../state/src/chain.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import * as books from '../src/commands/books.js';
 import * as genesis from '../src/commands/genesis.js';
 import * as market from '../src/commands/market.js';
+import * as statement from '../src/commands/statement.js';
+import * as verify from '../src/commands/verify.js';
 import { DAY } from './community.js';
 import { TestNode } from './testNode.js';
 
@@ -20,7 +26,7 @@ async function start(t: TestContext, params: object, format = 6): Promise<TestNo
   ];
   const node = await TestNode.start({
     genesis: testGenesis(['ann', 'ben'], { format, markets }),
-    modules: [books, genesis, market],
+    modules: [books, genesis, market, statement, verify],
     keys: ['v1'],
   });
   t.after(() => node.stop());
@@ -119,4 +125,50 @@ test('genesis new and add-market write netting as off', async (t) => {
     markets.map(({ params }) => params.netting),
     [false, false],
   );
+});
+
+test("without netting a statement and the books mention a home's share with itself", async (t) => {
+  const node = await start(t, { netting: false });
+  settle(node, 4000n);
+  node.view.block(2n * PERIOD);
+  const runText = async (...args: string[]): Promise<string> => {
+    const { code, message, out } = await node.run([...args, '--dir', node.dir]);
+    assert.equal(code, undefined, message);
+    return out;
+  };
+  const file = node.file('statement.html');
+  const write = (name: string) =>
+    runText(
+      'statement',
+      printAccount(node.view.test.id(person(name))),
+      ...DAY,
+      '--language',
+      'en',
+      '--out',
+      file,
+    );
+  assert.match(await write('ben'), /2.0 kWh from neighbours/);
+  assert.doesNotMatch(readFileSync(file, 'utf8'), /own feed-in/);
+  assert.match(await write('ann'), /2.0 kWh from the community/);
+  assert.match(readFileSync(file, 'utf8'), /part of your own feed-in.*Others and your own/s);
+  const made = readStatement(JSON.parse(embeddedIn(readFileSync(file, 'utf8')) ?? ''));
+  const [header = ''] = hopsOf(made.proof.hops).map((hop) => toHex(headerHash(hop.header)));
+  await runText('verify', file, '--header', header);
+  const renamed = node.file('renamed.json');
+  writeFileSync(renamed, JSON.stringify({ ...made, name: 'Other' }));
+  const verified = await runText('verify', renamed, '--header', header);
+  assert.match(verified, /named Other; the name is not proved/);
+  assert.match(await runText('books', 'export', ...DAY), /can include a home's own feed-in/);
+});
+
+test('netting on version 5 names the upgrade; a dry run of close checks for homes', async (t) => {
+  const node = await start(t, {}, 5);
+  const at = ['--key', node.file('v1.json'), '--dir', node.dir];
+  const early = await node.run(['market', 'propose', 'spot', '--param', 'netting=off', ...at]);
+  assert.match(early.message, /requires version 6 .* busbar upgrade propose/);
+  for (const more of [[], ['--dry-run']])
+    assert.equal(
+      (await node.run(['market', 'close', 'spot', ...more, ...at])).code,
+      'MARKET_NOT_EMPTY',
+    );
 });

@@ -123,6 +123,8 @@ async function checkReplay(buggy: string, period: bigint): Promise<void> {
   const { status, err } = await run(buggy, 'parked', 'export', file, '--dir', net.dir);
   assert.deepEqual([status, statSync(file).mode & 0o777], [0, 0o600], err);
   assert.match(err, /readings, bills and meter numbers of all homes/);
+  const lost = await run(buggy, 'parked', 'export', join(dir, 'none', 'case'), '--dir', net.dir);
+  assert.match(lost.err, /the folder .*none does not exist/);
   const failing = await run(buggy, 'parked', 'replay', file);
   assert.equal(failing.status, 1);
   assert.match(failing.out, RegExp(`period ${period}: FAILS\n.*\n.*${BUG}\n.*at .*settleHomes`));
@@ -133,6 +135,12 @@ async function checkReplay(buggy: string, period: bigint): Promise<void> {
 async function voteForRetry(): Promise<void> {
   const [proposer = '', ...others] = net.names;
   const at = (name: string) => ['--config', nodePaths(net.dir, name).config, '--wait', '--json'];
+  for (const kind of ['retry', 'unwind']) {
+    const preview = JSON.parse(await runOk(PROGRAM, 'parked', kind, '--dry-run', ...at(proposer)));
+    assert.deepEqual([preview.status, preview.kind, preview.market], ['not sent', kind, 'spot']);
+  }
+  const mistyped = await run(PROGRAM, 'parked', 'retry', 'sopt', ...at(proposer));
+  assert.match(mistyped.out + mistyped.err, /there is no market sopt/);
   const { id } = JSON.parse(await runOk(PROGRAM, 'parked', 'retry', 'spot', ...at(proposer)));
   const { periods } = await net.client(proposer).call('market_parked', {});
   assert.deepEqual(periods[0]?.proposals, [{ id, kind: 'retry' }]);

@@ -53,7 +53,14 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const neighbours = wish.withNeighbours
     ? await neighboursOf(node, { facts, edges, sum: sums.all })
     : [];
-  return { ...compose({ ...facts, neighbours }, sums), proof };
+  const mayShareWithItself =
+    sums.all.boughtWh > 0n &&
+    sums.all.soldWh > 0n &&
+    parameters.markets.some(
+      ({ id, params }) => sums.markets.includes(id) && params.netting === false,
+    );
+  const netting = mayShareWithItself && { netting: 'off' };
+  return { ...compose({ ...facts, neighbours }, sums), ...netting, proof };
 }
 
 interface Figured extends Pick<Statement, 'proof'> {

@@ -35,6 +35,8 @@ const SHAPE = {
   span: { from: 'text', to: 'text', zone: 'text' },
   /** End of the last period that is in it, local time; empty: there is none. */
   settledUntil: 'text',
+  /** "off": the figures for neighbours can include a share of the home's own export. Unproved. */
+  netting: ['maybe', 'text'],
   sum: figures,
   rows: ['list', { of: 'text', ...figures }],
   /** The last row has what no other one does; it makes the sums those above. */

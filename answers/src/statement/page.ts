@@ -104,7 +104,7 @@ function amount(view: View, time: string): string {
   );
 }
 
-function energies({ statement: { sum }, words, language }: View): string {
+function energies({ statement: { sum, netting }, words, language }: View): string {
   const said = (is: string, word: string, [all, near]: readonly [string, string]): string =>
     filled(word, {
       all: figure(`${is}.all`, written(all, 1, language)),
@@ -112,7 +112,8 @@ function energies({ statement: { sum }, words, language }: View): string {
     });
   const used = said('used', words.usedAll, [sum.importKwh, sum.boughtKwh]);
   const sold = said('sold', words.soldAll, [sum.exportKwh, sum.soldKwh]);
-  return isZero(sum.exportKwh) ? used : `${used} ${sold}`;
+  const note = netting === 'off' ? ` ${escaped(words.ownShare)}` : '';
+  return isZero(sum.exportKwh) ? used : `${used} ${sold}${note}`;
 }
 
 /** Nobody has to be paid: money moves when a period is settled. */
@@ -235,8 +236,9 @@ function neighbours(view: View): string {
   const { statement, words, language } = view;
   const { neighbours: all, community } = statement;
   if (all.length === 0) return '';
+  const others = statement.netting === 'off' ? words.othersAndOwn : words.others;
   const nameOf = ({ account, name }: Neighbour): string =>
-    account === '' ? escaped(words.others) : name === '' ? escaped(shortId(account)) : typed(name);
+    account === '' ? escaped(others) : name === '' ? escaped(shortId(account)) : typed(name);
   const shown = (one: Neighbour, place: number): string => {
     const cell = (is: keyof Neighbour, decimals: number): string =>
       isZero(one[is])

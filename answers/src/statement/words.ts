@@ -45,6 +45,10 @@ const en = {
   paid: 'Paid',
   got: 'Got',
   others: 'Others',
+  othersAndOwn: 'Others and your own feed-in',
+  ownShare:
+    'What is shown for neighbours is shared within the whole community, and can include a part ' +
+    'of your own feed-in.',
   hours: 'Hour by hour',
   days: 'Day by day',
   months: 'Month by month',
@@ -106,6 +110,10 @@ const de: Words = {
   paid: 'Gezahlt',
   got: 'Erhalten',
   others: 'Andere',
+  othersAndOwn: 'Andere und eigene Einspeisung',
+  ownShare:
+    'Was bei Nachbarn steht, wird in der ganzen Gemeinschaft geteilt und kann einen Teil Ihrer ' +
+    'eigenen Einspeisung enthalten.',
   hours: 'Stunde für Stunde',
   days: 'Tag für Tag',
   months: 'Monat für Monat',
@@ -166,6 +174,8 @@ const zh: Words = {
   paid: '付款',
   got: '收款',
   others: '其他',
+  othersAndOwn: '其他及自家上网电量',
+  ownShare: '与邻居的电量在整个社区内分配，其中可能包含您自家的部分上网电量。',
   hours: '每小时明细',
   days: '每日明细',
   months: '每月明细',

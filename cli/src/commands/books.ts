@@ -84,6 +84,8 @@ async function exportBooks(options: ExportOptions): Promise<void> {
     writeText(file, isCsv(file) ? booksCsv(json, language) : `${JSON.stringify(json, null, 1)}\n`);
   if (options.json === true) printJson(json);
   else printBooks(`Books of ${titleOf(books)}, in ${books.community.currency}`, json);
+  if (options.json !== true && parameters.markets.some(({ params }) => params.netting === false))
+    printLine("Netting is off: the figures for neighbours can include a home's own feed-in.");
   if (reconciled.residue === 0n && reconciled.residueWh === 0n) return;
   const next = books.isClosed
     ? 'ask another node; if it says the same, see "A residue" in docs/operate/books.md'
@@ -157,7 +159,9 @@ async function compareWithGrid(options: GridOptions): Promise<void> {
   if (wrong.length === 0) return;
   const next = wrong.some(({ isEnergy }) => isEnergy)
     ? 'busbar meter compare finds the meters'
-    : 'compare the energy too (--import, --export); if it agrees, the prices do not';
+    : options.import !== undefined && options.export !== undefined
+      ? 'the energy agrees, so compare the prices and fees of the bill with those of the market'
+      : 'compare the energy too (--import, --export); if it agrees, the prices do not';
   const what = wrong.map(({ title }) => title).join(', ');
   const isFeesOnly = wrong.every((item) => item === BILL_ITEMS.fees);
   const netted = isFeesOnly ? [] : await listNettedMarkets(client, books, parameters);

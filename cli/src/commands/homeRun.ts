@@ -127,7 +127,7 @@ async function status({ dir, json }: HomeOptions): Promise<void> {
   const found = await statusIn(dir);
   if (json === true) return printJson(found);
   for (const text of found.attention) printLine(`!  ${text}`);
-  for (const [name, text] of linesOf(found)) printLine(`${name.padEnd(NAME_WIDTH)}${text}`);
+  for (const [name, text] of linesOf(found)) printLine(`${name.padEnd(NAME_WIDTH - 1)} ${text}`);
 }
 
 const NAME_WIDTH = 10;

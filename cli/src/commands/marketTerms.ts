@@ -27,7 +27,8 @@ const NOTICE_MS = 7n * CHAIN_DAY_MS;
 const PROPOSE_HELP = `
 What is not named stays as it is. In a metered market, a price that was half way between the grid's
 prices stays half way; --param price=middle returns to that from a chosen price. Periods that are
-open for trade keep their terms.
+open for trade keep their terms. A bilateral market is open about 32 days ahead by default, so new
+terms cannot begin sooner.
 
 The command shows the changes first; with --ask it waits for your yes to send them. A centre or a
 validator proposes; on its machine --config or --dir finds its key. The validators decide: busbar
@@ -56,7 +57,10 @@ export function registerTerms(market: Command): void {
     .description('propose other terms for a market, or a new market, to the validators')
     .argument('<market>', 'id of the market; one that the chain does not have is opened')
     .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
-    .option('--from <time>', 'first delivery period begins then; default: in seven days')
+    .option(
+      '--from <time>',
+      'first delivery period begins then; default: in seven days, or the first possible',
+    )
     .option('--mechanism <name>', 'mechanism of a new market')
     .option('--feed-in <price>', 'price that the grid pays for energy, currency/kWh')
     .option('--retail <price>', 'price that the grid charges, currency/kWh')
@@ -68,7 +72,10 @@ export function registerTerms(market: Command): void {
   withPreview(market.command('close'))
     .description('propose to the validators to close an empty market')
     .argument('<market>', 'id of the market')
-    .option('--from <time>', 'first delivery period without it; default: in seven days')
+    .option(
+      '--from <time>',
+      'first delivery period without it; default: in seven days, or the first possible',
+    )
     .addHelpText('after', CLOSE_HELP)
     .action(close);
 }
@@ -77,6 +84,7 @@ async function propose(id: string, options: ProposeOptions): Promise<void> {
   const actor = await openNode(options);
   const { markets } = await actor.client.call('market_list', {});
   const before = newestOf(markets.find((one) => one.id === id));
+  checkParamsSupported(actor, options);
   const config =
     before === undefined ? opened(actor, id, options) : changed(actor, before, options);
   const period = await firstPeriod(actor, config, { after: before?.newestMs, from: options.from });
@@ -89,11 +97,26 @@ async function propose(id: string, options: ProposeOptions): Promise<void> {
   await previewAndPropose(actor, { kind: 'terms', body, about }, options);
 }
 
+function checkParamsSupported({ parameters }: Actor, { param = [] }: ProposeOptions): void {
+  for (const { file, broughtBy } of Object.values(MARKET_PARAMS))
+    if (broughtBy > Number(parameters.version) && param.some(([name]) => name === file))
+      throw new ProtocolError(
+        'GENESIS',
+        `${file} requires version ${broughtBy} of the rules, and the chain follows version ` +
+          `${parameters.version}: upgrade it first with busbar upgrade propose`,
+      );
+}
+
 async function close(id: string, options: PreviewOptions & { from?: string }): Promise<void> {
   const actor = await openNode(options);
   const { markets } = await actor.client.call('market_list', {});
   const found = newestOf(markets.find((one) => one.id === id));
   if (found === undefined) throw new ProtocolError('UNKNOWN_MARKET', `unknown market ${id}`);
+  if (options.dryRun === true && found.homes !== '0')
+    throw new ProtocolError(
+      'MARKET_NOT_EMPTY',
+      `the market ${id} still has homes (${found.homes}): move them first with busbar meter enrol`,
+    );
   const period = await firstPeriod(actor, configOf(found), {
     after: found.newestMs,
     from: options.from,

@@ -49,7 +49,8 @@ const JSON_OPTION = ['--json', 'one JSON document on stdout'] as const;
 const addRange = (command: Command): Command =>
   withSubmit(command)
     .argument('[market]', 'id of the market; default: the only one with parked periods')
-    .option('--period <number>', 'only this period; default: all parked periods of the market');
+    .option('--period <number>', 'only this period; default: all parked periods of the market')
+    .option('--dry-run', 'show which periods the proposal would cover, and send nothing');
 
 export function register(program: Command): void {
   const parked = program

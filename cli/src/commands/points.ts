@@ -113,6 +113,9 @@ interface AuditOptions extends NodeOptions {
   readonly json?: boolean;
 }
 
+/** As many as the reference of a payout has at the bank. */
+const REFERENCE_DIGITS = 16;
+
 async function audit(options: AuditOptions): Promise<void> {
   const client = openClient(options);
   const { from, to, cursor } = options;
@@ -144,6 +147,12 @@ async function audit(options: AuditOptions): Promise<void> {
     { title: 'type', of: (e) => e.type },
     { title: 'amount', of: (e) => money(e.amount), right: true },
     { title: 'account', of: (e) => e.account },
+    { title: 'reference', of: (e) => e.reference.slice(0, REFERENCE_DIGITS).toUpperCase() },
   ]);
+  printLine('Issued includes the balances of the genesis file, which have no entries.');
+  if (page.entries.some(({ type }) => type === 'redeem'))
+    printLine(
+      "A payout is redeemed from the centre's account: busbar points payouts names the home.",
+    );
   if (page.cursor !== undefined) printLine(`more results: --cursor ${page.cursor}`);
 }

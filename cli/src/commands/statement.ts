@@ -17,6 +17,7 @@ import { homeOf } from '../client.js';
 import { timeOf } from '../chainTime.js';
 import { gapsOf, qualityText } from '../gaps.js';
 import { ownGenesisIfThere } from '../ownGenesis.js';
+import { omitWhoTold } from '../ownHome.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import {
   type LanguageOption,
@@ -69,6 +70,7 @@ async function statement(given: string | undefined, options: StatementOptions): 
   if (json === true) return printJson(built);
   printStatement(built);
   await printQuality(account, built);
+  omitWhoTold(options);
   if (built.proof.marks.length === 0)
     return printDiagnostic('told by the node, not proved: the chain kept no running totals then');
   if (seal === undefined)
@@ -88,7 +90,7 @@ function sealFor(built: Statement, options: StatementOptions) {
   throw new ProtocolError('BAD_PROOF', `the node tells ${field} ${says}, and proves ${proved}`);
 }
 
-function printStatement({ span, sum, community }: Statement): void {
+function printStatement({ span, sum, community, netting }: Statement): void {
   const { currency } = community;
   const money = (text: string): string => `${written(text.replace('-', ''), 2, 'en')} ${currency}`;
   const kwh = (text: string): string => `${written(text, 1, 'en')} kWh`;
@@ -98,8 +100,11 @@ function printStatement({ span, sum, community }: Statement): void {
   printLine(
     `${word}      ${money(sum.total)}, ${money(sum.saved)} ${than} than with the grid alone`,
   );
-  printLine(`used         ${kwh(sum.importKwh)}, of it ${kwh(sum.boughtKwh)} from neighbours`);
-  printLine(`fed in       ${kwh(sum.exportKwh)}, of it ${kwh(sum.soldKwh)} to neighbours`);
+  const whom = netting === 'off' ? 'the community' : 'neighbours';
+  printLine(`used         ${kwh(sum.importKwh)}, of it ${kwh(sum.boughtKwh)} from ${whom}`);
+  printLine(`fed in       ${kwh(sum.exportKwh)}, of it ${kwh(sum.soldKwh)} to ${whom}`);
+  if (netting === 'off')
+    printLine('             the community includes your own home: netting is off');
 }
 
 /** Running totals do not say it: it is the word of the node, for the periods that it still has. */

@@ -27,13 +27,19 @@ export function register(program: Command): void {
   withSubmit(upgrade.command('propose'))
     .description('propose newer rules, on which the validators then vote (from version 5 on)')
     .option('--to <version>', `version of the rules; default: ${NEWEST_VERSION}, the newest`)
-    .option('--height <n>', 'first block by the new rules; default: in three days')
+    .option(
+      '--height <n>',
+      'first block by the new rules; default: in three days; on a dev chain, in about a minute',
+    )
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
   withNode(upgrade.command('prepare'))
     .description('write a file of approvals, which the validators then sign (before version 5)')
     .option('--to <version>', `version of the rules; default: ${NEWEST_VERSION}, the newest`)
-    .option('--height <n>', 'first block by the new rules; default: in three days')
+    .option(
+      '--height <n>',
+      'first block by the new rules; default: in three days; on a dev chain, in about a minute',
+    )
     .option('--out <file>', 'new file for the approvals', 'upgrade.json')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar upgrade prepare --config centre/node.toml')

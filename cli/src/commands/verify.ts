@@ -96,7 +96,7 @@ function verifyStatement(
     printJson({ faults, statement: proved, proved: { ...at, signed: String(signers) } });
   else {
     const { name, span, sum, community, account, settledUntil } = proved;
-    const who = name === '' ? account : `${name} (${account})`;
+    const who = name === '' ? account : `${account} (named ${name}; the name is not proved)`;
     printLine(`Statement of ${who}, ${span.from} to ${span.to}`);
     for (const { row, field, says, proved: is } of faults) {
       const where = row === undefined ? field : `${row} ${field}`;

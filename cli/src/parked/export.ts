@@ -1,7 +1,7 @@
 // `busbar parked export`: writes a node's newest state and its genesis file into one file, which
 // `busbar parked replay` runs anywhere.
-import { appendFileSync, chmodSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, chmodSync, existsSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { encodeTrailer } from '../../../node/src/faults/replayFile.js';
@@ -30,6 +30,11 @@ async function fetchGenesis(options: NodeOptions): Promise<string> {
 }
 
 export async function exportCase(file: string, options: NodeOptions & JsonOption): Promise<void> {
+  if (!existsSync(dirname(file)))
+    throw new ProtocolError(
+      'USAGE',
+      `the folder ${dirname(file)} does not exist: create it, or name another file`,
+    );
   checkReplaceable(file, 'replay');
   const genesis = await fetchGenesis(options);
   const { chainStartMs, wallStartMs, rate } = readGenesis(parseJson(genesis, 'genesis', 'GENESIS'));

@@ -3,13 +3,14 @@
 import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { periodIn } from '../arguments.js';
-import { openNode, propose } from '../proposal.js';
+import { openNode, printUnsent, propose } from '../proposal.js';
 import type { SubmitOptions } from '../submit.js';
 import { fetchParked, type Parked } from './list.js';
 
 export interface RemedyOptions extends SubmitOptions {
   readonly period?: string;
   readonly expire?: boolean;
+  readonly dryRun?: boolean;
 }
 
 /** Throws NOT_PARKED, USAGE. */
@@ -32,6 +33,14 @@ export async function proposeRemedy(
     throw new ProtocolError('USAGE', 'give a market or --expire, not both');
   const only = options.period === undefined ? undefined : periodIn(options.period);
   const actor = await openNode(options);
+  if (named !== undefined) {
+    const ids = (await actor.client.call('market_list', {})).markets.map(({ id }) => id);
+    if (!ids.includes(named))
+      throw new ProtocolError(
+        'UNKNOWN_MARKET',
+        `there is no market ${named}; the chain has ${ids.join(', ')}`,
+      );
+  }
   const parked = await fetchParked(actor.client);
   const market = options.expire === true ? '' : (named ?? findOnlyMarket(parked));
   const periods = parked.periods
@@ -46,5 +55,6 @@ export async function proposeRemedy(
   const firstPeriod = periods.reduce((a, b) => least(a, b));
   const lastPeriod = periods.reduce((a, b) => largest(a, b));
   const about = { firstPeriod: `${firstPeriod}`, lastPeriod: `${lastPeriod}` };
+  if (options.dryRun === true) return printUnsent({ kind, market, ...about }, options);
   await propose(actor, { kind, body: { market, firstPeriod, lastPeriod }, about }, options);
 }
