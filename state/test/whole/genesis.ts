@@ -3,10 +3,10 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
+import { CHAIN_MECHANISMS, hasParam } from '../../../core/src/markets.js';
 import { supports, type Version } from '../../../core/src/rules.js';
 import { person, readOnce } from '../harness.js';
-import { type DrawnMarket, drawMarket, type MarketStyle, NODES } from './markets.js';
+import { drawMarket, type DrawnMarket, type MarketStyle, NODES, varyMarket } from './markets.js';
 import type { Random } from './random.js';
 
 export interface Setup {
@@ -113,12 +113,37 @@ function drawFeeder({ random, watts }: MarketStyle): object {
   return { nodes: NODES, lines };
 }
 
-function drawCandidate(style: MarketStyle, isLarge: boolean): Setup {
+/** Which kind of community a seed draws. */
+export interface Profile {
+  readonly isLarge: boolean;
+  /** Sets the parameters that are legal only together with another, which chance rarely draws. */
+  readonly hasDependentParams: boolean;
+}
+
+/** `bounds` off needs `penalty` off, and `cDown` must not exceed `cUp`. */
+function varyDependentParams(style: MarketStyle, market: DrawnMarket): DrawnMarket {
+  const { mechanism, params } = market.config;
+  const switches = (['penalty', 'bounds'] as const).filter((name) => params[name]);
+  const names = [...switches, 'cUp', 'cDown'] as const;
+  return varyMarket(
+    style,
+    market,
+    names.filter((name) => hasParam(mechanism, name)),
+  );
+}
+
+function drawCandidate(style: MarketStyle, { isLarge, hasDependentParams }: Profile): Setup {
   const { random, priceDecimals, version } = style;
-  const markets = drawMarkets(style);
+  const markets = drawMarkets(style).map((one) =>
+    hasDependentParams ? varyDependentParams(style, one) : one,
+  );
   const ids = markets.map(({ config }) => config.id);
   // The first market with points pays the grants for blocks, so it is often a busy one.
-  const busy = (random.chance(0.5) ? ids : random.shuffle(ids)).slice(0, random.between(2, 3));
+  const usual = (random.chance(0.5) ? ids : random.shuffle(ids)).slice(0, random.between(2, 3));
+  // Prices can move after the lock is taken only where there is more than one round.
+  const busy = hasDependentParams
+    ? ['two-round', random.pick(['reputation', 'continuous'])]
+    : usual;
   const hourlyCost = style.watts * style.retail;
   // Under older rules, debts that form a cycle can take a million receipt lines to pay.
   const isPoor = random.chance(0.08) && supports(version, 'setsOffDebts') && !isLarge;
@@ -156,9 +181,9 @@ function drawCandidate(style: MarketStyle, isLarge: boolean): Setup {
 }
 
 /** Draws until the genesis reader accepts the file. */
-export function drawSetup(random: Random, version: Version, isLarge: boolean): Setup {
+export function drawSetup(random: Random, version: Version, profile: Profile): Setup {
   for (let attempt = 1; ; attempt++) {
-    const setup = drawCandidate(drawStyle(random, version), isLarge);
+    const setup = drawCandidate(drawStyle(random, version), profile);
     try {
       readOnce(setup.genesis);
       return setup;

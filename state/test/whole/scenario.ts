@@ -159,7 +159,7 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   } = options;
   const allowed = VERSIONS.filter((one) => one <= highestVersion);
   const { version = random.chance(0.65) ? highestVersion : random.pick(allowed) } = options;
-  const setup = drawSetup(random, version, isLarge);
+  const setup = drawSetup(random, version, { isLarge, hasDependentParams: seed % 8 === 0 });
   return runChecked(setup.genesis, (run) =>
     drawBlocks(run, setup, { highestVersion, isLarge, injectsBugs }),
   );
