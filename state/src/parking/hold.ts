@@ -6,7 +6,7 @@ import { PAUSE_AT_PARKED_PERIODS } from '../../../core/src/limits.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
 import { supports } from '../../../core/src/rules.js';
 import { stepNumber } from '../boundary/step.js';
-import { CLOSED, CORRECTIONS, periodGroup, type PeriodKey } from '../tables/periods.js';
+import { CLOSED, CORRECTIONS, periodGroup, type PeriodKey, PERIODS } from '../tables/periods.js';
 import type { World } from '../world.js';
 import { PARKED, type Parked } from './tables.js';
 import type { Chain } from '../chain.js';
@@ -21,10 +21,10 @@ export interface Retention {
   readonly keepsTime: (timeMs: bigint) => boolean;
 }
 
-/** Parked periods are kept, and so are those that were retried late and still await corrections. */
+/** Keeps periods that are parked, still open after a long outage, or waiting for corrections. */
 export function findRetention(world: World, chain: Chain): Retention {
   const waiting = supports(chain.version, 'parksSteps')
-    ? [...world.entries(PARKED), ...world.entries(CORRECTIONS)]
+    ? [...world.entries(PARKED), ...world.entries(PERIODS), ...world.entries(CORRECTIONS)]
     : [];
   const groups = new Set(waiting.map(({ key }) => periodGroup(key)));
   const keepsPeriod = (key: PeriodKey): boolean => groups.has(periodGroup(key));
