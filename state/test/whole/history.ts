@@ -44,6 +44,9 @@ export class Violation extends Error {
   }
 }
 
+/** Ends a history early without a failure: the test cannot follow it any further. */
+export class Abandoned extends Error {}
+
 export function ensure(holds: boolean, check: string, describe: () => string): asserts holds {
   if (!holds) throw new Violation(check, describe());
 }

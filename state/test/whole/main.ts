@@ -72,6 +72,9 @@ while (done < count && !(values.first && failed > 0)) {
   if (done % PROGRESS_EVERY === 0 && done < count) printProgress();
 }
 printProgress();
+const abandoned = coverage.counts.get('abandoned');
+if (abandoned !== undefined)
+  console.log(`${abandoned} ended early at a cycle of debts before version 6`);
 if (values.counts)
   for (const [name, times] of [...coverage.counts].sort()) console.log(`${name}: ${times}`);
 const missing = isSingle ? [] : coverage.listMissing();

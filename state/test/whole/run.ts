@@ -25,10 +25,13 @@ import { MoneyCheck } from './checkMoney.js';
 import { PaymentCheck } from './checkPayments.js';
 import { Coverage } from './coverage.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
-import { type BlockInput, ensure, Violation } from './history.js';
+import { Abandoned, type BlockInput, ensure, Violation } from './history.js';
 import { type Check, type Observed, observe } from './observed.js';
 import { InjectedBug, injectBug } from './parking.js';
 import { checkContainment } from './checkContainment.js';
+
+/** Before version 6, a cycle of debts can write so many lines that the checks run out of memory. */
+const MAX_OLD_LINES = 200_000;
 
 export class Run {
   at: StateAt;
@@ -125,6 +128,8 @@ export class Run {
       input.bug && supports(at.chain.version, 'parksSteps') ? injectBug(input.bug) : undefined;
     const built = buildBlock(at, { ...request, ...ACCEPT_SIGNATURES, onWrite });
     for (const { cause } of built.faults) if (!(cause instanceof InjectedBug)) throw cause;
+    const lines = built.receipts.reduce((sum, receipt) => sum + receipt.lines.length, 0);
+    if (lines > MAX_OLD_LINES && !supports(at.chain.version, 'setsOffDebts')) throw new Abandoned();
     checkContainment(built, (txs, more) =>
       buildBlock(at, {
         ...request,

@@ -16,7 +16,7 @@ import { drain, hasBacklog } from './drain.js';
 import { installFastCrypto } from './fastCrypto.js';
 import { drawCandidates, drawMix } from './generators.js';
 import { drawSetup, type Setup } from './genesis.js';
-import { type Bug, type History, Violation } from './history.js';
+import { Abandoned, type Bug, type History, Violation } from './history.js';
 import { drawBug } from './parking.js';
 import { createRandom } from './random.js';
 import { Run } from './run.js';
@@ -143,7 +143,8 @@ function runChecked(genesis: object, play: (run: Run) => void): Outcome {
     drain(run);
     run.checkEnd();
   } catch (error) {
-    failure = { check: error instanceof Violation ? error.check : describeKind(error), error };
+    if (error instanceof Abandoned) run.coverage.count('abandoned');
+    else failure = { check: error instanceof Violation ? error.check : describeKind(error), error };
   }
   return { history: { genesis, blocks: run.blocks }, coverage: run.coverage, failure };
 }
