@@ -90,9 +90,8 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
 
 function describeParked({ body, chain }: About<'retry' | 'unwind'>): string {
   const { market, firstPeriod, lastPeriod } = body;
-  const periodMs = marketOf(chain, market)?.periodMs;
-  if (periodMs === undefined) return 'run the parked step expire';
-  // The last period is any number that the proposer chose, which need not be a date.
+  if (marketOf(chain, market) === undefined) return 'run the parked step expire';
+  // Periods are shown as numbers: the proposer may choose a last one that no date can express.
   const periods = firstPeriod === lastPeriod ? firstPeriod : `${firstPeriod} to ${lastPeriod}`;
   return `settle the parked periods of the market ${market} (${periods})`;
 }

@@ -287,7 +287,7 @@ export const LABEL_RANGES_PER_LEAF = 64;
 export const MAX_POINT_OFFER_MS = 604_800_000n;
 /** How long points that were taken wait for the seller to release them, chain ms. */
 export const POINT_RESERVATION_MS = 86_400_000n;
-/** Size of a bank statement that `busbar points` reads, bytes: some 50,000 rows. */
+/** Size of a bank statement that `busbar points` reads, bytes. */
 export const MAX_BANK_STATEMENT_BYTES = 16 * 1024 * 1024;
 /** Live offers of points of one account. */
 export const MAX_POINT_OFFERS = 64;

@@ -148,7 +148,8 @@ export class Invitations {
   /**
    * A home has come with its own key: its one-time key is not needed any more, once its meter is on
    * the chain too. Before that the operator has to find the request again. The request stays in
-   * the file, because it is the only link between the member's name and the account.
+   * the file, because it is the only link between the member's name and the account. `invite`
+   * drops expired ones beyond the newest MAX_INVITATIONS.
    */
   settle(home: Uint8Array, isOnChain: (meter: Uint8Array) => boolean): void {
     const isOf = ({ request, isUsed }: Invitation): boolean =>

@@ -95,7 +95,7 @@ export function runBoundaries(
   }
 }
 
-export interface StepAt {
+interface StepAt {
   readonly supervisor: Supervisor;
   readonly chain: Chain;
   readonly due: Due;
@@ -131,7 +131,7 @@ function takeOrPark(
 }
 
 /** Runs a step with all checks and undoes it; returns its fault, if it has one. */
-export function simulateStep(at: StepAt): Fault | undefined {
+function simulateStep(at: StepAt): Fault | undefined {
   const { supervisor, due } = at;
   return catchFault(() =>
     supervisor.world.attempt(() => {

@@ -1,5 +1,5 @@
 // The most reads and writes that one transaction or step may make (consensus 5b.2). The bound ends
-// runaway loops; it is not a fee, and legal load stays far below it.
+// runaway loops; it is not a fee.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import {
   BASE_STATE_OPERATIONS,
