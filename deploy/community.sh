@@ -16,7 +16,7 @@ fail() {
   exit 1
 }
 command -v busbar >/dev/null ||
-  fail 'there is no command busbar: install it first (docs/guide/install.md)'
+  fail 'there is no command busbar: install it first (docs/install.md)'
 for file in genesis.json grid.json centre/node.toml; do
   [ ! -e "$dir/$file" ] ||
     fail "$dir has nodes already: start them with start.sh, or name another folder"

@@ -1,5 +1,5 @@
 # A community on one machine: a centre, a standby and four validators, each in a container with an
-# address, a folder and a key of its own. docs/guide/deploy.md says how to start it.
+# address, a folder and a key of its own. docs/operators/deploy.md says how to start it.
 name: busbar
 
 x-node: &node
@@ -42,7 +42,7 @@ services:
     <<: *node
     command: [/community/centre]
     volumes: ["./community/centre:/community/centre"]
-    # For homes, from anywhere (docs/operate/homes.md).
+    # For homes, from anywhere (docs/operators/members.md).
     ports: ["${BUSBAR_HOMES_PORT:-9200}:9200"]
     networks: { community: { ipv4_address: 172.30.84.11 } }
   standby:

@@ -76,6 +76,6 @@ for (const machine of [...Object.keys(PACKED), HERE])
   if (!built.includes(machine)) rmSync(join(OUT, `${machine}.node`), { force: true });
 const missing = Object.keys(PACKED).filter((machine) => !built.includes(machine));
 if (process.argv.includes('--all') && missing.length > 0) {
-  console.error(`Not built: ${missing.join(', ')}. docs/guide/install.md says what that needs.`);
+  console.error(`Not built: ${missing.join(', ')}. docs/install.md says what that needs.`);
   process.exitCode = 1;
 }

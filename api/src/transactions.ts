@@ -1,5 +1,6 @@
 // `busbar/transactions`: builds, signs and encodes transactions, for programs outside this
-// repository. Kinds and bodies: docs/reference/transactions.md; the bytes: docs/guide/bytes.md.
+// repository. Kinds and bodies: docs/reference/transactions.md; the bytes:
+// docs/developers/transaction-bytes.md.
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { publicKeyOf, sign } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';

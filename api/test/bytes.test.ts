@@ -1,4 +1,5 @@
-// docs/guide/bytes.md is what other languages are written from: its bytes are those of the program.
+// docs/developers/transaction-bytes.md is what other languages are written from: its bytes are
+// those of the program.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -12,7 +13,7 @@ import {
   toHex,
 } from '../src/transactions.js';
 
-const page = readFileSync('docs/guide/bytes.md', 'utf8');
+const page = readFileSync('docs/developers/transaction-bytes.md', 'utf8');
 /** Hex of the page, without the words beside it. */
 const hexOf = (title: string): string => {
   const block =

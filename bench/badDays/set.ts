@@ -1,5 +1,5 @@
-// Validators that come and go, as docs/operate/validators.md has it: proposed on the machine of the
-// node, approved on those of the others.
+// Validators that come and go, as docs/operators/validators.md has it: proposed on the machine of
+// the node, approved on those of the others.
 import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { finalTime } from '../../test/e2e/desk.js';
 import { until } from '../../test/e2e/devNetwork.js';

@@ -1,4 +1,4 @@
-// The worked examples of docs/guide: every `console` block is run, and prints what stands there.
+// The worked examples of the manual: every `console` block is run, and prints what stands there.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
 
-const GUIDE = join('docs', 'guide');
+const GUIDE = 'docs';
 const BLOCK = /```console\n\$ npx busbar (.*)\n([\s\S]*?)```/g;
 
 const lines = (text: string): readonly string[] =>
@@ -16,7 +16,9 @@ const lines = (text: string): readonly string[] =>
     .map((line) => line.trimEnd());
 
 let examples = 0;
-for (const page of readdirSync(GUIDE).filter((name) => name.endsWith('.md')))
+for (const page of readdirSync(GUIDE, { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('.md'),
+))
   for (const [, command = '', expected = ''] of readFileSync(join(GUIDE, page), 'utf8').matchAll(
     BLOCK,
   )) {
@@ -32,6 +34,6 @@ for (const page of readdirSync(GUIDE).filter((name) => name.endsWith('.md')))
 
 test('each market that a chain runs has a page with an example', () => {
   for (const name of CHAIN_MECHANISMS)
-    assert.match(readFileSync(join(GUIDE, `${name}.md`), 'utf8'), /```console/, name);
+    assert.match(readFileSync(join(GUIDE, 'markets', `${name}.md`), 'utf8'), /```console/, name);
   assert.ok(examples >= 6);
 });

@@ -91,7 +91,7 @@ test('the IEEE feeder with the stand-in day: steps and totals', { skip: NO_EULV 
         if (name !== '') near(name === 'source_kwh' ? -ours : ours, wanted, `${name} ${i}`);
       }
   assert.ok(result.notes.some((note) => note.includes('at most 0.766 % of rated, at 17:05')));
-  const guide = readFileSync(join('docs', 'guide', 'grid.md'), 'utf8').replaceAll('| +', '| ');
+  const guide = readFileSync('docs/research/grid.md', 'utf8').replaceAll('| +', '| ');
   const { columns, rows: all } = result.tables[0] ?? assert.fail();
   for (const row of all) {
     const line = `| ${columns.map((one, i) => shownValue(row[i] ?? null, one)).join(' | ')} |`;

@@ -134,7 +134,7 @@ test('the example gives the table of the guide', async () => {
   const file = resolve('examples', 'experiments', 'shading.toml');
   const { out } = await runCommand([sim], ['sim', 'market', file, '--out', join(dir, 'example')]);
   const table = out.slice(out.indexOf('Runs'), out.indexOf('\n\n', out.indexOf('Runs')));
-  assert.ok(readFileSync(join('docs', 'guide', 'experiments.md'), 'utf8').includes(table), table);
+  assert.ok(readFileSync('docs/research/experiments.md', 'utf8').includes(table), table);
 });
 
 test('a strategy that reckons in cents trades nothing, and is told why', async () => {

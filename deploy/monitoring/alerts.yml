@@ -1,5 +1,5 @@
 # What an operator wants to be woken for, with what to do. Prometheus reads it by `rule_files`;
-# docs/guide/monitoring.md says how. `busbar why` on the node in question always has the details.
+# docs/operators/monitoring.md says how. `busbar why` on the node in question always has the details.
 groups:
   - name: busbar
     rules:
@@ -98,7 +98,7 @@ groups:
           summary: "Market {{ $labels.market }} has parked periods, as {{ $labels.node }} sees it"
           description: >-
             A step hit a bug. Blocks go on and no money is lost. `busbar parked` lists the periods;
-            docs/operate/parked-periods.md says how to update and vote. Delete nothing.
+            docs/operators/parked-periods.md says how to update and vote. Delete nothing.
       - alert: BusbarMarketPaused
         expr: busbar_market_paused == 1
         labels: { severity: critical }

@@ -1,4 +1,4 @@
-// The desk: a page where people trade, watch and check (docs/guide/desk.md).
+// The desk: a page where people trade, watch and check (docs/households/web-ui.md).
 import { render } from 'preact';
 import { App } from './app.js';
 import { findOut } from './source/who.js';

@@ -2,7 +2,7 @@
 
 Needs Python 3.9 and the package `cryptography`. With `busbar dev --dir my-net` running:
     python3 transfer.py my-net
-The bytes are explained in docs/guide/bytes.md.
+The bytes are explained in docs/developers/transaction-bytes.md.
 """
 import hashlib
 import json

@@ -1,5 +1,5 @@
-// What somebody may try, and what it comes to (docs/guide/abuse.md): the rows that have no test of
-// their own elsewhere.
+// What somebody may try, and what it comes to (docs/markets/abuse.md): the rows that have no test
+// of their own elsewhere.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PeriodIndex, Price, WattHour } from '../../core/src/amount.js';

@@ -56,7 +56,11 @@ test.after(async () => {
   rmSync(dir, { recursive: true, force: true });
 });
 
-const [start = '', ...home] = commandsOf('docs/guide/prosumer.md', 'To try this page', 2);
+const [start = '', ...home] = commandsOf(
+  'docs/households/trading-by-hand.md',
+  'To try this page',
+  2,
+);
 
 test('the network starts as the page says, and names an account', async () => {
   network = spawn('sh', ['-c', `exec ${start}`], shell);
@@ -115,7 +119,7 @@ const MINUTES_MS = 180_000;
 
 test('a stranger is admitted and trades within three minutes, by the page alone', async () => {
   const began = performance.now();
-  const lines = commandsOf('docs/guide/home.md', '## Try it without a community', 5);
+  const lines = commandsOf('docs/households/home.md', '## Try it without a community', 5);
   // The network is the one that runs already.
   const [, invite = '', join_ = '', admit = '', begin = '', look = ''] = lines;
   const invited = await run(invite);

@@ -1,6 +1,6 @@
 // A validator that has lost its disk, as processes: another node writes a snapshot while it runs,
 // the lost one begins with it, follows and votes, and comes back out of its own backup. Commands
-// and codes are those that docs/operate/save.md names.
+// and codes are those that docs/operators/backup.md names.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// docs/operate: what the node warns of is on the page of the log, with what to do, and each field
+// docs/operators: what the node warns of is on the page of the log, with what to do, and each field
 // of the genesis file on its own page.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -26,12 +26,12 @@ function messages(): readonly string[] {
 }
 
 test('every warning and error of a node is on the page of the log', () => {
-  const page = readFileSync(join('docs', 'operate', 'log.md'), 'utf8');
+  const page = readFileSync(join('docs', 'operators', 'log.md'), 'utf8');
   const all = messages();
   assert.ok(all.length >= 15, `${all.length} found`);
   assert.ok(all.includes('the chain stands still'));
   const missing = all.filter((message) => message.includes(' ') && !page.includes(message));
-  assert.deepEqual(missing, [], 'docs/operate/log.md: say what an operator does');
+  assert.deepEqual(missing, [], 'docs/operators/log.md: say what an operator does');
 });
 
 const GENESIS = join('state', 'src', 'genesis');
@@ -40,7 +40,7 @@ const NAMES = /(?:object_\('\w+', |Fields\(value, path, |const [A-Z_]+ = )\[([^\
 const EMPTY = ['role', 'subsidy'];
 
 test('every field of the genesis file is on its page', () => {
-  const page = readFileSync(join('docs', 'operate', 'genesis.md'), 'utf8');
+  const page = readFileSync(join('docs', 'operators', 'genesis.md'), 'utf8');
   const sources = readdirSync(GENESIS).map((name) => readFileSync(join(GENESIS, name), 'utf8'));
   const names = sources.flatMap((text) =>
     [...text.matchAll(NAMES)].flatMap(([, list = '']) =>
@@ -49,5 +49,5 @@ test('every field of the genesis file is on its page', () => {
   );
   assert.ok(names.includes('gridCreditLimit') && names.includes('pMaxImport'));
   const missing = names.filter((name) => !EMPTY.includes(name) && !page.includes(name));
-  assert.deepEqual(missing, [], 'docs/operate/genesis.md');
+  assert.deepEqual(missing, [], 'docs/operators/genesis.md');
 });

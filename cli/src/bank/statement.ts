@@ -1,5 +1,5 @@
 // Sorts the rows of a bank statement into payments that arrived and rows to skip, each with its
-// reason. No row is dropped and nothing is guessed. The rules: docs/operate/money.md.
+// reason. No row is dropped and nothing is guessed. The rules: docs/operators/money.md.
 import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { referencesIn } from '../../../home/src/money/reference.js';
 import type { Row } from '../data/table.js';

@@ -1,5 +1,5 @@
-// The template of invoices, a TOML file (docs/operate/books.md): who sends them, their words, and
-// which lines they have. Each kind of money that the chain settles has to be in it, so that no
+// The template of invoices, a TOML file (docs/operators/billing.md): who sends them, their words,
+// and which lines they have. Each kind of money that the chain settles has to be in it, so that no
 // invoice leaves out what a member paid.
 import { z } from 'zod';
 import { LANGUAGES } from '../../../answers/src/statement/words.js';

@@ -88,7 +88,7 @@ async function exportBooks(options: ExportOptions): Promise<void> {
     printLine("Netting is off: the figures for neighbours can include a home's own feed-in.");
   if (reconciled.residue === 0n && reconciled.residueWh === 0n) return;
   const next = books.isClosed
-    ? 'ask another node; if it says the same, see "A residue" in docs/operate/books.md'
+    ? 'ask another node; if it says the same, see "A residue" in docs/operators/billing.md'
     : 'a period is being settled: try again in a moment';
   const left = `${json.residue} ${books.community.currency} and ${json.residueKwh} kWh`;
   throw new ReportedFailure('CHECK_FAILED', `neighbours got ${left} more than they gave: ${next}`);

@@ -12,7 +12,7 @@ import { kWhMinimal, moneyWords } from '../demo/show.js';
 import { printJson, printLine, printTable } from '../print.js';
 
 const HELP = `
-Reads the same files as "busbar demo --data"; see docs/guide/data.md.
+Reads the same files as "busbar demo --data"; see docs/research/data.md.
 
 Examples:
   $ busbar data check profiles.csv
@@ -21,8 +21,8 @@ Examples:
 
 const BILLS_HELP = `
 Over all whole days of the data, in periods of 15 minutes:
-  metered   a metered market with the usual price and terms (docs/guide/metered.md)
-  static, dynamic   energy sharing by coefficients (docs/guide/choosing.md)
+  metered   a metered market with the usual price and terms (docs/markets/metered.md)
+  static, dynamic   energy sharing by coefficients (docs/markets/README.md)
 
 Examples:
   $ busbar data bills profiles.csv

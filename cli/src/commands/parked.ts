@@ -8,7 +8,7 @@ import { withSubmit } from '../submit.js';
 
 const HELP = `
 A period is parked when one of its steps hits a bug. Blocks go on, and its money stays locked until
-the validators vote. See docs/operate/parked-periods.md.
+the validators vote. See docs/operators/parked-periods.md.
 
 Example:
   $ busbar parked --config /etc/busbar/node.toml`;

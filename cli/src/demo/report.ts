@@ -35,7 +35,7 @@ export function reportOf(summary: Summary): string {
   return page(title, body);
 }
 
-/** docs/guide/choosing.md, "Without a market". */
+/** docs/markets/README.md, "Without a market". */
 const WHY_TRADE =
   'Why trade, where sharing comes out cheaper? It shares what the meters counted, with no ' +
   'forecast to go wrong, but at the price that the grid pays: a home that feeds in gains nothing ' +

@@ -16,12 +16,12 @@ export function programFindings(version = process.versions.node): readonly Findi
   const needed = neededNode();
   if (!isOlder(version, needed)) return [];
   const what = `Node.js ${version} runs here, and busbar needs ${needed} or later`;
-  return [fault('program', what, 'install a newer Node.js: docs/guide/install.md')];
+  return [fault('program', what, 'install a newer Node.js: docs/install.md')];
 }
 
 const GB = 1e9;
 const gb = (bytes: number): string => `${(bytes / GB).toFixed(1)} GB`;
-/** A node, and the last 30 days of each home (docs/operate/README.md). */
+/** A node, and the last 30 days of each home (docs/operators/README.md). */
 const NODE_BYTES = 1 * GB;
 const HOME_BYTES = 0.003 * GB;
 /** A machine of 1 GB has a little less. */

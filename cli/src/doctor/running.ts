@@ -52,7 +52,7 @@ async function ask(client: RpcClient): Promise<Running> {
 const QUIET: ReadonlySet<string> = new Set(['upgrade', 'work']);
 
 const BUGS = new Set(['PERIOD_PARKED', 'MARKET_PAUSED', 'OWN_FAULT', 'STEP_SUCCEEDS']);
-const BUG_NEXT = 'delete nothing; see docs/operate/parked-periods.md';
+const BUG_NEXT = 'delete nothing; see docs/operators/parked-periods.md';
 
 export function runningFindings({ status, why }: Running): readonly Finding[] {
   const isWell = !why.blocked && status.degraded.length === 0 && status.trouble === undefined;
@@ -60,7 +60,7 @@ export function runningFindings({ status, why }: Running): readonly Finding[] {
   const causes = why.causes.slice(0, -1).filter(({ code }) => !QUIET.has(code));
   if (isWell && causes.length === 0) return [];
   const weigh = why.blocked ? fault : warning;
-  const next = 'see docs/operate/trouble.md';
+  const next = 'see docs/operators/troubleshooting.md';
   if (causes.length === 0) return [weigh('running', 'no block is being made', next)];
   return causes.map(({ code, detail }) =>
     weigh('running', `${code}: ${detail}`, BUGS.has(code) ? BUG_NEXT : next),

@@ -1,5 +1,5 @@
-// The file of an experiment (docs/guide/experiments.md): the seed, the data, and the runs that are
-// compared, each a market with a strategy. Paths in it count from its folder.
+// The file of an experiment (docs/research/experiments.md): the seed, the data, and the runs that
+// are compared, each a market with a strategy. Paths in it count from its folder.
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';

@@ -1,7 +1,7 @@
 // Turns the values of a meter, from any kind of source, into registers at the ends of periods. A
 // value counts once later ones confirm it (unconfirmed.ts), or when its reading is due and its rise
-// is usual for this meter. Falls and leaps are recognised here. See docs/guide/meters.md, "When a
-// value counts".
+// is usual for this meter. Falls and leaps are recognised here. See docs/households/meters.md,
+// "When a value counts".
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { CounterStore } from './counterState.js';
 import { hasFallen, registersAtEnd } from './ends.js';

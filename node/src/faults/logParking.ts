@@ -10,7 +10,7 @@ import { UNWOUND } from '../../../state/src/parking/tables.js';
 import type { Executor } from '../executor.js';
 import type { Log } from '../ports.js';
 
-const ADVICE = 'No money is lost. Run busbar why; see docs/operate/parked-periods.md';
+const ADVICE = 'No money is lost. Run busbar why; see docs/operators/parked-periods.md';
 
 const identify = ({ market, period }: ParkedPeriod): string => `${market}/${period}`;
 

@@ -8,6 +8,6 @@ export function adviseUpgrade(version: Version, planned?: number): string | unde
     `this chain follows version ${version} of the rules; upgrade it to version 6. That version ` +
     'corrects bills after a move to another market, a meter exchange or a late reading, and a ' +
     'bug in a market then holds one period instead of stopping the chain. ' +
-    'See docs/operate/upgrade.md'
+    'See docs/operators/upgrade.md'
   );
 }
