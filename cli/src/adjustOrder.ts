@@ -20,7 +20,9 @@ interface AdjustOptions extends SubmitOptions {
 
 const HELP = `
 After round 1, each step moves your quote for the remaining energy part of the way towards the
-reference price, but never past your reserve. If you send no quotes, the price of the order stays:
+reference price, but never past your reserve. If you send no quotes, the price of the order stays.
+
+Examples:
   $ busbar order adjust --market spot --reserve 0.12 --key home.json --dir ./net`;
 
 export const registerAdjust = (command: Command): Command =>

@@ -2,6 +2,8 @@
 // Ends with 0 ok, 1 refused or failed with a code of core/errors.ts, 2 usage.
 import { Command, CommanderError } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
+import { configureHelp } from './help/programHelp.js';
+import { rejectRedirectedWord } from './help/redirects.js';
 import { programVersion } from './installation.js';
 import { printDiagnostic, printJson, ReportedFailure } from './print.js';
 
@@ -72,9 +74,9 @@ async function programOf(word: string | undefined): Promise<Command> {
   const program = new Command('busbar')
     .description('A self-hosted, permissioned ledger on which neighbours trade electricity')
     .version(programVersion())
-    .exitOverride()
-    .configureHelp({ sortSubcommands: true });
+    .exitOverride();
   for (const { register } of await filesFor(word)) register(program);
+  configureHelp(program);
   inheritExit(program);
   return program;
 }
@@ -101,6 +103,7 @@ function report(error: unknown, json: boolean): number {
 async function main(args: readonly string[]): Promise<number> {
   try {
     const program = await programOf(args[0]);
+    rejectRedirectedWord(program, args[0] ?? '');
     await program.parseAsync(args, { from: 'user' });
     return 0;
   } catch (error) {

@@ -85,6 +85,18 @@ test('what is taken away is found; better words and more of everything are not',
   assert.deepEqual(broken(factsOf('rpc.md', rpc), factsOf('rpc.md', more)), []);
 });
 
+test('a shared option that is removed or changed is found for each command that took it', () => {
+  const text = readFileSync(new URL('cli.md', TODAY), 'utf8');
+  const compare = (from: string | RegExp, to: string): readonly string[] =>
+    broken(factsOf('cli.md', text), factsOf('cli.md', text.replace(from, to)));
+  assert.deepEqual(compare(/(## busbar status\n.*?)--token, /s, '$1'), [
+    'busbar status --token: gone',
+  ]);
+  const undescribed = compare(/^ {2}--wait .*\n/m, '');
+  assert.ok(undescribed.length > 50 && undescribed.includes('busbar order submit --wait: gone'));
+  assert.ok(compare('  --rpc <url>', '  --rpc [url]').includes('busbar why --rpc: < became ['));
+});
+
 for (const release of releases())
   test(`commands print about the examples of ${release} what they printed then`, async () => {
     const dir = mkdtempSync(join(tmpdir(), 'busbar-examples-'));

@@ -72,16 +72,33 @@ type Read = (out: Reader, sections: readonly Section[]) => void;
 /** Options in the help of a command; what follows a name on the next lines is its description. */
 const OPTION = /^ {2}(?:-\w, )?(--[\w-]+)(?: ([<[][^ ]+[>\]]))?/;
 
+/** The section that describes the options which the help of a command only names. */
+const SHARED_SECTION = 'Shared options';
+
+const splitHelpLines = (text: string): readonly string[] =>
+  text.replaceAll(/\n {10,}/g, ' ').split('\n');
+
+/** Returns a command's help lines, with each shared option that it names replaced by its entry. */
+function expandSharedOptions(text: string, sharedText: string): readonly string[] {
+  const [list = '', names = ''] = /^Shared options.*:\n((?: {2}.*\n)+)/m.exec(text) ?? [];
+  const taken = names.trim().split(/,\s+/);
+  const shared = splitHelpLines(sharedText).filter((line) =>
+    taken.includes(OPTION.exec(line)?.[1] ?? 'no option'),
+  );
+  return [...splitHelpLines(text.replace(list, '')), ...shared];
+}
+
 const commands: Read = (out, sections) => {
+  const sharedText = sections.find(({ title }) => title === SHARED_SECTION)?.text ?? '';
   for (const { title, text } of sections.slice(1)) {
+    if (title === SHARED_SECTION) continue;
     out.add(title);
     const usage = /^Usage: .*$/m.exec(text)?.[0] ?? '';
     const places = usage.match(/[<[][^ ]+[>\]]/g)?.filter((word) => word !== '[options]') ?? [];
     out.add(`${title}: arguments`, places.map(formOfPlace).join(', '), 'begins');
     for (const place of places.filter((word) => word.startsWith('<')))
       out.demand(`an argument ${place} of ${title}`, title);
-    const help = text.replaceAll(/\n {10,}/g, ' ');
-    for (const line of help.split('\n')) {
+    for (const line of expandSharedOptions(text, sharedText)) {
       const [, name, value = ''] = OPTION.exec(line) ?? [];
       if (name === undefined) continue;
       out.add(`${title} ${name}`, value.slice(0, 1));

@@ -1,6 +1,9 @@
 // The reference page of the commands: their own help, of every file in cli/src/commands.
 import { readdirSync } from 'node:fs';
-import { Command } from 'commander';
+import { Command, Help } from 'commander';
+import { configureCommandHelp } from '../../cli/src/help/commandHelp.js';
+import { ALL_GROUPS } from '../../cli/src/help/groups.js';
+import { formatSharedOptions } from '../../cli/src/help/sharedOptions.js';
 import type { Page } from './markdown.js';
 
 const COMMANDS = new URL('../../cli/src/commands/', import.meta.url);
@@ -11,7 +14,7 @@ interface CommandFile {
 }
 
 async function programOf(): Promise<Command> {
-  const program = new Command('busbar').configureHelp({ sortSubcommands: true });
+  const program = new Command('busbar');
   const files = readdirSync(COMMANDS)
     .filter((name) => name.endsWith('.js'))
     .sort();
@@ -19,6 +22,7 @@ async function programOf(): Promise<Command> {
     const { register } = (await import(new URL(name, COMMANDS).href)) as CommandFile;
     register?.(program);
   }
+  configureCommandHelp(program);
   return program;
 }
 
@@ -42,13 +46,31 @@ function sectionsOf(command: Command, path: string): readonly string[] {
   return [...own, ...children.flatMap((child) => sectionsOf(child, `${path} ${child.name()}`))];
 }
 
+function listCommandsByAudience(): readonly string[] {
+  return ALL_GROUPS.flatMap(({ heading, commands }) => [
+    `- **${heading}**`,
+    ...commands.map(
+      (name, i) => `  [${name}](#busbar-${name})${i < commands.length - 1 ? ',' : ''}`,
+    ),
+  ]);
+}
+
+function describeSharedOptions(): readonly string[] {
+  const helper = new Help();
+  helper.prepareContext({ helpWidth: COLUMNS });
+  return ['## Shared options', '', '```', formatSharedOptions(helper).trim(), '```', ''];
+}
+
 export async function cli(): Promise<Page> {
   const program = await programOf();
   const children = [...program.commands].sort((a, b) => (a.name() < b.name() ? -1 : 1));
   const body = [
-    'Every command takes `--help` and, where it prints, `--json` (one document on stdout,',
-    'diagnostics on stderr). Status: 0 ok, 1 refused or failed with a code of errors.md, 2 usage.',
+    'This page contains the help of every command. A command exits with status 0 on success, 1 if',
+    'it was refused or failed with one of the [error codes](errors.md), and 2 on wrong usage.',
     '',
+    ...listCommandsByAudience(),
+    '',
+    ...describeSharedOptions(),
     ...children.flatMap((child) => sectionsOf(child, `busbar ${child.name()}`)),
   ];
   return { file: 'cli.md', title: 'Commands', source: 'cli/src/commands/', body };

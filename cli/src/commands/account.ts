@@ -51,7 +51,9 @@ Example:
   $ busbar account replace-key bb1... --key-of new.json --key centre.json --dir ./net`;
 
 export function register(program: Command): void {
-  const account = program.command('account').description('an account and its journal');
+  const account = program
+    .command('account')
+    .description('show an account and its journal, rename it or replace its key');
   withAccount(account.command('show'))
     .description('balance, credit, meter and market of an account')
     .option('--proof', 'believe only what the validators have signed; --json: print proofs, too')

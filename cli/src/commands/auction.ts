@@ -34,7 +34,9 @@ interface AuctionOptions extends SubmitOptions {
 
 const HELP = `
 Compute the trades yourself, with account ids (bb1...) in the input. Only the trades of your own
-auction in that round are used; an auction without trades is a valid result too:
+auction in that round are used; an auction without trades is a valid result too.
+
+Examples:
   $ busbar market clear requests.json --json > trades.json
   $ busbar auction --market street --round 1 --trades trades.json --key home.json --dir ./net`;
 

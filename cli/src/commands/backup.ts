@@ -29,7 +29,7 @@ Example:
 
 export function register(program: Command): void {
   withPassword(withNode(program.command('backup')))
-    .description('save what a lost node needs to come back')
+    .description('save the files needed to restore a node')
     .argument('<file>', 'where to write it; only you can read it')
     .option('--state', 'with the newest state of the chain')
     .option('--json', 'one JSON document on stdout')

@@ -40,7 +40,7 @@ const example = (line: string): string => `\nExample:\n  $ busbar books ${line} 
 export function register(program: Command): void {
   const books = program
     .command('books')
-    .description('what all homes used, got and paid: export, bill of the grid, invoices');
+    .description("billing: export accounts, check the DSO's bill, write invoices");
   withBooks(books.command('export'))
     .description('all homes and their counterparts, added up to zero')
     .option('--out <files...>', 'write new .csv or .json files')

@@ -21,7 +21,9 @@ interface ChooseOptions extends SubmitOptions {
 const HELP = `
 Possible after the board of a bidding round is published and before it is matched. The
 board, with the range of each quote, is in the answer of \`rpc market_period\`. The last choice
-counts; without one, any partner is accepted:
+counts; without one, any partner is accepted.
+
+Examples:
   $ busbar choose --market spot --round 1 --partners bb1...,bb1... --key home.json --dir ./net
   $ busbar choose --market spot --round 1 --decline --key home.json --dir ./net`;
 

@@ -46,7 +46,9 @@ interface ProposeOptions extends SubmitOptions {
 }
 
 const HELP = `
-One party writes and signs the terms, the other checks and submits them; then both confirm:
+One party writes and signs the terms, the other checks and submits them; then both confirm.
+
+Examples:
   $ busbar contract propose --market pairs --period 500 --side sell --with bb1... \\
       --energy 80 --price 0.64 --out deal.json --key seller.json --dir ./net
   $ busbar contract submit deal.json --key buyer.json --dir ./net --wait

@@ -97,7 +97,7 @@ const ENDED = 'The page of the homes closes now. Started on a terminal, it stays
 export function register(program: Command): void {
   const command = program
     .command('demo')
-    .description('run a whole community on this machine, for one accelerated day')
+    .description('run a whole community on this machine for one accelerated day')
     .option('--dir <dir>', 'directory of the network; an existing one is continued')
     .option('--data <dir>', 'load profiles: a directory of CSV files, or one file')
     .option('--season <name>', 'only files with this text in their name')

@@ -70,7 +70,7 @@ const LEAD_MS = 3000;
 export function register(program: Command): void {
   program
     .command('dev')
-    .description('run a network on this machine, to write programs against')
+    .description('run a local test network to develop programs against')
     .option('--dir <dir>', 'directory of the network', 'dev-data')
     .option(
       '--rate <n>',

@@ -26,7 +26,7 @@ interface DoctorOptions extends NodeFolders {
 export function register(program: Command): void {
   program
     .command('doctor')
-    .description('say what would go wrong with a node on this machine, and what to do')
+    .description("check this machine and a node's configuration for problems")
     .argument('[genesis]', 'a genesis file, to look at a chain without a node')
     .addOption(
       new Option('--dir <dir>', 'directory of a node, or of a dev or demo network').env(

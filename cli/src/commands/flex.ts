@@ -22,7 +22,9 @@ interface FlexOptions extends SubmitOptions {
 const HELP = `
 A seller with energy g consumes between emin and emax of it itself, depending on the resulting
 price; k is the value of its own consumption. --usual computes k from the energy that the seller
-would consume at the feed-in price:
+would consume at the feed-in price.
+
+Examples:
   $ busbar flex --market street --g 2.5 --usual 0.8 --emin 0.3 --emax 1.5 --key sun.json --dir ./net
   $ busbar flex --market street --demand 1.2 --key home.json --dir ./net`;
 

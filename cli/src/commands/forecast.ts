@@ -14,7 +14,9 @@ interface ForecastOptions extends SubmitOptions {
 const HELP = `
 Possible from the time when bids are final until delivery begins. The last forecast counts, and each
 costs one information token. Without a forecast the revealed bid counts. Import is positive, export
-negative:
+negative.
+
+Examples:
   $ busbar forecast --market street --net -0.35 --key home.json --dir ./net`;
 
 export function register(program: Command): void {

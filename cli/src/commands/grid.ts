@@ -19,7 +19,9 @@ const PRICES = ['c1', 'c2', 'c3', 'up', 'down', 'subsidy'] as const;
 type PriceOption = (typeof PRICES)[number];
 
 const DATA_HELP = `
-Values that are not given stay as last published (\`rpc market_grid\` shows it):
+Values that are not given stay as last published (\`rpc market_grid\` shows it).
+
+Examples:
   $ busbar grid data --market street --base 5,-2.5 --c1 0.01 --key grid.json --dir ./net
   $ busbar grid data --market street --base L2=-3 --key grid.json --dir ./net`;
 

@@ -47,7 +47,9 @@ export const withHome = (command: Command): Command =>
     .option('--json', 'one JSON document on stdout');
 
 export function register(program: Command): void {
-  const home = program.command('home').description('run a home that trades by itself');
+  const home = program
+    .command('home')
+    .description('join a community and run the home program, which trades for you');
   registerJoin(home);
   registerRun(home, withHome);
   registerBill(home, withHome);

@@ -41,7 +41,7 @@ interface InitOptions extends KeyOptions {
 
 export function register(program: Command): void {
   withPassword(program.command('init'))
-    .description('create the directory of a node with key, options and access token')
+    .description("create a node's directory with its key, configuration and token")
     .argument('<dir>', 'directory; must not contain a node yet')
     .requiredOption('--name <name>', 'name of the node in logs and status')
     .option('--role <role>', `${ROLES.join(', ')}`, 'full')

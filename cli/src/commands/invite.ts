@@ -51,7 +51,7 @@ interface InviteOptions extends NodeOptions {
 
 export function register(program: Command): void {
   withNode(program.command('invite'))
-    .description('invite homes to join the chain')
+    .description('invite households to join the community')
     .argument('[name]', 'for whom the invitation is')
     .option('--csv <file>', 'invite all people of a spreadsheet, saved as CSV')
     .option('--again', 'with --csv: invite those anew who are invited already')

@@ -46,7 +46,7 @@ interface ClearOptions {
 export function register(program: Command): void {
   const market = program
     .command('market')
-    .description('clear and settle offline; change the markets of a chain');
+    .description("change a chain's markets; clear and settle example files offline");
   market
     .command('clear')
     .description('clear the orders in a file')

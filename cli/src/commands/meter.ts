@@ -44,7 +44,7 @@ interface ShowOptions extends NodeOptions {
 export function register(program: Command): void {
   const meter = program
     .command('meter')
-    .description('send and show meter readings, enrol a meter, and end its binding');
+    .description('enrol, check and replace meters; submit and show their readings');
   for (const registerBelow of [registerTry, registerSimulate, registerGateway])
     registerBelow(meter);
   withSubmit(meter.command('read'))

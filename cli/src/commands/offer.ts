@@ -23,7 +23,9 @@ interface OfferOptions extends SubmitOptions {
 
 const HELP = `
 An offer is not binding. Interested parties contact you; to make the contract, use
-\`busbar contract\`:
+\`busbar contract\`.
+
+Examples:
   $ busbar offer --market pairs --side sell --energy 5 --price 0.6 --first 500 --last 520 \\
       --key home.json --dir ./net`;
 

@@ -37,7 +37,9 @@ const SUBMIT_HELP = `
 In two-round, uniform and continuous markets an order is public immediately. In the others it is
 sealed (in call markets only its price): the chain sees a commitment until you reveal the order. The
 data to reveal it is kept in FILE.bids.json beside your key file. Reveal it in the same period, or
-you lose the bond:
+you lose the bond.
+
+Examples:
   $ busbar order submit --market spot --side sell --energy 1.5 --price 0.15 \\
       --key home.json --dir ./net
   $ busbar order reveal --market spot --key home.json --dir ./net --wait`;

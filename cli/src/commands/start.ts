@@ -1,6 +1,9 @@
 // `busbar start`: runs one node from its option file until a signal.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { programVersion } from '../installation.js';
 import { type KeyOptions, passwordGiven, withPassword } from '../keystore.js';
 
@@ -14,20 +17,38 @@ first line of the file that BUSBAR_PASSWORD_FILE names.
 Exit status: 0 stopped by a signal; 1 could not start or go on, see log or stderr; 2 wrong usage;
 70 bug in the program, can be restarted; 74 write error, check the disk before restarting.
 
-Example:
+Examples:
+  $ busbar start --dir v1
   $ busbar start --config v1/node.toml --password-file secret.txt`;
 
 interface StartOptions extends KeyOptions {
-  readonly config: readonly string[];
+  readonly config?: readonly string[];
+  readonly dir?: string;
+}
+
+/** As with other commands, --config overrides --dir. Throws USAGE, NOT_FOUND. */
+function findConfigFiles({ config, dir }: StartOptions): readonly string[] {
+  if (config !== undefined) return config;
+  if (dir === undefined)
+    throw new ProtocolError('USAGE', 'name the node to start with --dir DIR or --config FILE');
+  const path = join(dir, 'node.toml');
+  if (existsSync(path)) return [path];
+  throw new ProtocolError(
+    'NOT_FOUND',
+    `${path} does not exist: --dir must be a node's directory, as created by busbar init`,
+    { path },
+  );
 }
 
 export function register(program: Command): void {
   withPassword(program.command('start'))
-    .description('run a node (centre, standby, validator, full)')
-    .requiredOption('--config <file...>', 'options file of the node (TOML)')
+    .description('run a node: trading centre, standby, validator or full node')
+    .addOption(new Option('--dir <dir>', "the node's directory, with node.toml").env('BUSBAR_DIR'))
+    .option('--config <file...>', "the node's configuration file (TOML); overrides --dir")
     .option('--json', 'has no effect: logs are JSON anyway')
     .addHelpText('after', EXAMPLES)
-    .action(async ({ config, ...options }: StartOptions) => {
+    .action(async (options: StartOptions) => {
+      const config = findConfigFiles(options);
       // The other commands start in a fraction of the time without the node.
       const [{ loadOptions }, { runProcess }] = await Promise.all([
         import('../../../node/src/config.js'),

@@ -45,7 +45,7 @@ Examples:
 
 export function register(program: Command): void {
   withSpan(withAccount(program.command('statement')))
-    .description('what a household used, sold and paid in a time, to print and to verify')
+    .description("make a household's verifiable bill for a range of days")
     .option('--language <language>', `${LANGUAGES.join(', ')}; default: that of this machine`)
     .option('--no-neighbours', 'leave out with whom it traded, which takes longest')
     .option('--genesis <file>', 'genesis file that proves it; default: the one beside node or home')

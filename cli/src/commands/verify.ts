@@ -34,7 +34,7 @@ Examples:
 export function register(program: Command): void {
   program
     .command('verify')
-    .description('check proofs in a file, offline')
+    .description('verify the proofs in a statement or other file, offline')
     .argument('<file>', 'proofs (JSON), or a statement (JSON, HTML)')
     .option('--genesis <file>', 'genesis file of the chain')
     .option('--header <hash>', 'of a statement, without a genesis file: a header that you trust')

@@ -15,13 +15,14 @@ interface WatchOptions extends NodeOptions {
 
 const HELP = `
 Topics: headers, blocks, market, market:ID, account, account:bb1...
+
 Examples:
   $ busbar watch headers --dir ./net
   $ busbar watch market:spot account:bb1... --cursor 120:3 --dir ./net`;
 
 export function register(program: Command): void {
   withNode(program.command('watch'))
-    .description('print events of final blocks, one JSON document per line')
+    .description('print the events of final blocks, one JSON document per line')
     .argument('[topics...]', 'what to watch; default: headers')
     .option('--cursor <cursor>', 'continue after this event; default: start at the next block')
     .option('--count <n>', 'stop after this many events')

@@ -1,0 +1,60 @@
+// Assigns every top-level command to an audience. A test fails if a command is in no group.
+
+export interface CommandGroup {
+  readonly heading: string;
+  /** Command names, in the order in which the help lists them. */
+  readonly commands: readonly string[];
+}
+
+/** A group that `busbar --help` only points to; `busbar help NAME` lists its commands. */
+export interface HelpTopic extends CommandGroup {
+  readonly name: string;
+  readonly summary: string;
+}
+
+/** The groups that `busbar --help` lists. It must fit 40 lines of 80 columns. */
+export const MAIN_GROUPS: readonly CommandGroup[] = [
+  { heading: 'Try it:', commands: ['demo', 'dev'] },
+  { heading: 'Your home:', commands: ['home', 'statement', 'verify'] },
+  {
+    heading: 'Your community:',
+    commands: ['genesis', 'invite', 'account', 'meter', 'points', 'market', 'books'],
+  },
+  { heading: 'Your node:', commands: ['init', 'doctor', 'start', 'status', 'backup'] },
+  { heading: 'Programs:', commands: ['rpc', 'watch'] },
+];
+
+export const TOPICS: readonly HelpTopic[] = [
+  {
+    name: 'governance',
+    summary: 'admit and suspend members, vote on proposals, upgrade',
+    heading: 'Members and governance:',
+    commands: [
+      ...['admit', 'suspend', 'readmit', 'correct', 'changes', 'approve', 'withdraw'],
+      ...['reinstate', 'validator', 'upgrade'],
+    ],
+  },
+  {
+    name: 'trading',
+    summary: 'trade by hand: orders, offers and contracts',
+    heading: 'Trading by hand:',
+    commands: [
+      ...['order', 'limits', 'offer', 'contract', 'right', 'choose', 'flex', 'forecast'],
+      ...['certificate', 'auction', 'grid'],
+    ],
+  },
+  {
+    name: 'maintenance',
+    summary: 'diagnose, restore and prune a node; manage keys',
+    heading: 'Node maintenance:',
+    commands: ['why', 'page', 'keys', 'restore', 'snapshot', 'prune', 'parked', 'committee'],
+  },
+  {
+    name: 'research',
+    summary: 'simulate markets and feeders, analyse your own data',
+    heading: 'Research:',
+    commands: ['data', 'sim', 'figures', 'conformance'],
+  },
+];
+
+export const ALL_GROUPS: readonly CommandGroup[] = [...MAIN_GROUPS, ...TOPICS];

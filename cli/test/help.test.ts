@@ -1,0 +1,139 @@
+// The help: grouped by audience, short, and complete.
+import assert from 'node:assert/strict';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { Command } from 'commander';
+import { ALL_GROUPS, MAIN_GROUPS, TOPICS } from '../src/help/groups.js';
+import { HELP_PAGES } from '../src/help/programHelp.js';
+import { REDIRECTS } from '../src/help/redirects.js';
+import { isSharedOption } from '../src/help/sharedOptions.js';
+import { withSubmit } from '../src/submit.js';
+import type { CommandModule } from './run.js';
+
+const FOLDER = join(import.meta.dirname, '..', 'src', 'commands');
+const program = new Command('busbar');
+for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.js')))
+  ((await import(join(FOLDER, file))) as Partial<CommandModule>).register?.(program);
+const NAMES = program.commands.map((command) => command.name()).sort();
+
+function runBusbar(args: readonly string[], env: object = {}): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, ['bin/busbar.js', ...args], {
+    encoding: 'utf8',
+    env: { ...process.env, BUSBAR_DIR: undefined, ...env },
+  });
+}
+
+function readHelp(...args: readonly string[]): string {
+  const { status, stdout, stderr } = runBusbar(args);
+  assert.equal(status, 0, stderr);
+  return stdout;
+}
+
+const findListedCommands = (help: string): readonly string[] =>
+  [...help.matchAll(/^ {2}([a-z]+) {2}/gm)].map(([, name = '']) => name);
+
+test('every command is in exactly one group, and "help all" lists it', () => {
+  assert.deepEqual(ALL_GROUPS.flatMap(({ commands }) => commands).sort(), NAMES);
+  assert.deepEqual([...findListedCommands(readHelp('help', 'all'))].sort(), NAMES);
+});
+
+test('no topic or redirected word hides a command', () => {
+  const words = [...HELP_PAGES.keys(), ...REDIRECTS.keys(), ...NAMES, 'help'];
+  assert.equal(new Set(words).size, words.length);
+});
+
+test('the main help fits 40 lines of 80 columns and points to every topic', () => {
+  const help = readHelp('--help');
+  const lines = help.trimEnd().split('\n');
+  assert.ok(lines.length <= 40, `${lines.length} lines`);
+  for (const line of lines) assert.ok(line.length <= 80, line);
+  assert.deepEqual(
+    lines.filter((line) => /^\S.*:$/.test(line)),
+    ['Try it:', 'Your home:', 'Your community:', 'Your node:', 'Programs:', 'More commands:'],
+  );
+  assert.deepEqual(
+    findListedCommands(help),
+    MAIN_GROUPS.flatMap(({ commands }) => commands),
+  );
+  for (const name of HELP_PAGES.keys()) assert.ok(help.includes(`busbar help ${name} `), name);
+  assert.equal(readHelp('help'), help);
+});
+
+test('a topic lists its commands', () => {
+  for (const { name, commands } of TOPICS)
+    assert.deepEqual(findListedCommands(readHelp('help', name)), commands);
+});
+
+test('a command shows its examples and own options first, and only names shared options', () => {
+  const help = readHelp('order', 'submit', '--help');
+  assert.match(help, /^Usage: busbar order submit .*\nExamples?:\n.*\nOptions:\n.*\nShared opt/s);
+  assert.match(help, /^ {2}--rpc, --token, --dir, --config, --node, --key, --password-file,/m);
+  assert.doesNotMatch(help, /--rpc <url>/);
+  assert.equal(help.match(/^Example/gm)?.length, 1);
+  assert.equal(readHelp('help', 'order', 'submit'), help);
+  assert.equal(readHelp('help', 'order'), readHelp('order', '--help'));
+});
+
+test('an option with a meaning of its own is described even if a shared one has its name', () => {
+  assert.match(readHelp('home', 'status', '--help'), /^ {2}--dir <dir> .*\(default: "home"\)/m);
+});
+
+test('"help options" describes the ten shared options as commands declare them', () => {
+  const help = readHelp('help', 'options');
+  assert.equal(help.match(/^ {2}-/gm)?.length, 10);
+  for (const option of withSubmit(new Command()).options) {
+    assert.ok(isSharedOption(option), option.flags);
+    assert.equal(option.defaultValue, undefined);
+    assert.ok(help.includes(`  ${option.flags} `), option.flags);
+    assert.ok(help.includes(option.envVar ?? ''), option.flags);
+  }
+});
+
+test('a guessed word fails like any unknown command and names the right one', () => {
+  const unknown = runBusbar(['nonsense', '--json']);
+  assert.deepEqual([unknown.status, unknown.stdout], [2, '']);
+  assert.equal(runBusbar(['help', 'nonsense']).status, 2);
+  const expected = {
+    ...{ join: 'home join', bill: 'home bill', invoice: 'books invoices' },
+    ...{ tariff: 'market propose', members: 'invite' },
+  };
+  for (const [word, command] of Object.entries(expected))
+    for (const args of [
+      [word, '--json'],
+      ['help', word],
+    ]) {
+      const { status, stdout, stderr } = runBusbar(args);
+      assert.deepEqual([status, stdout], [2, '']);
+      assert.match(
+        stderr,
+        new RegExp(`^error: unknown command '${word}'.*busbar ${command} `, 's'),
+      );
+    }
+  assert.match(runBusbar(['ordre']).stderr, /Did you mean order\?/);
+});
+
+test('every suggested command line exists', () => {
+  for (const [line] of [...REDIRECTS.values()].flat()) {
+    let command: Command | undefined = program;
+    for (const word of line.split(' '))
+      if (word.startsWith('--')) assert.ok(command?.options.some(({ long }) => long === word));
+      else command = command?.commands.find((child) => child.name() === word);
+    assert.ok(command, line);
+  }
+});
+
+test('start finds node.toml by --dir or BUSBAR_DIR, and --config overrides both', (t) => {
+  const dir = mkdtempSync(join(tmpdir(), 'busbar-help-'));
+  t.after(() => rmSync(dir, { recursive: true }));
+  assert.equal(runBusbar(['start']).status, 2);
+  assert.match(runBusbar(['start', '--dir', dir]).stderr, /NOT_FOUND: .*node\.toml does not exist/);
+  // The error for a malformed file shows which file was read.
+  for (const name of ['node.toml', 'other.toml']) writeFileSync(join(dir, name), '=');
+  assert.match(runBusbar(['start', '--dir', dir]).stderr, /CONFIG: .*node\.toml/);
+  assert.match(runBusbar(['start'], { BUSBAR_DIR: dir }).stderr, /CONFIG: .*node\.toml/);
+  const both = runBusbar(['start', '--dir', dir, '--config', join(dir, 'other.toml')]);
+  assert.match(both.stderr, /CONFIG: .*other\.toml/);
+});
