@@ -1,4 +1,4 @@
-// What a newcomer types first: the commands of README's tour and of the page for homes, read from
+// What a newcomer types first: the commands of docs/tour.md and of the page for homes, read from
 // the pages and run word for word by a shell, against a network that `busbar dev` made as it stands
 // there.
 import assert from 'node:assert/strict';
@@ -71,9 +71,9 @@ test('the network starts as the page says, and names an account', async () => {
   assert.match(printed, /^Account bb1\w+ belongs to home-1/m);
 });
 
-test('the tour of README', async () => {
+test('the five-minute tour', async () => {
   const account = /bb1\w+/.exec(printed)?.[0] ?? '';
-  const lines = commandsOf('README.md', '## A five-minute tour', 1);
+  const lines = commandsOf('docs/tour.md', '## A five-minute tour', 1);
   assert.ok(lines.length > 5);
   for (const line of lines) {
     const { failed, out, said } = await run(line.replace(' ACCOUNT ', ` ${account} `));
