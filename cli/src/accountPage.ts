@@ -1,6 +1,5 @@
 // What commands have in common that list things of an account: which account is meant, the scale of
 // its chain, and how a list goes on.
-import type { Command } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash } from '../../core/src/hash.js';
 import { parseAccount, printAccount } from '../../core/src/ids.js';
@@ -12,7 +11,6 @@ import {
   type Parameters,
   type Scale,
   scaleOf,
-  withNode,
 } from './client.js';
 import { accountOfHome, publicKeyIn } from './keyInfo.js';
 import { printLine } from './print.js';
@@ -23,17 +21,6 @@ export interface PageOptions extends NodeOptions {
   readonly cursor?: string;
   readonly json?: boolean;
 }
-
-/** A subcommand over an account that is named, or whose key file is. */
-export const withAccount = (command: Command): Command =>
-  withNode(command)
-    .argument('[account]', 'account id (bb1...); default: that of --key, or of the home')
-    .option('--key <file>', 'key file of the account')
-    .option('--json', 'one JSON document on stdout');
-
-/** ... whose answer comes in pages. */
-export const withPages = (command: Command): Command =>
-  withAccount(command).option('--cursor <cursor>', 'continue after the previous page');
 
 export interface AccountAt {
   readonly client: RpcClient;

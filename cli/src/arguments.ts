@@ -75,3 +75,15 @@ export const sideOf = (text: string | undefined): Side => {
   if (text === 'sell' || text === 'buy') return text;
   throw new ProtocolError('USAGE', '--side: expected sell or buy');
 };
+
+/** A whole number of the command line. Throws USAGE. */
+export function wholeOption(name: string, range: { min: number; max: number }) {
+  return (text: string): number => {
+    const value = Number(text);
+    if (/^[0-9]{1,9}$/.test(text) && value >= range.min && value <= range.max) return value;
+    throw new ProtocolError(
+      'USAGE',
+      `${name}: expected a whole number from ${range.min} to ${range.max}`,
+    );
+  };
+}

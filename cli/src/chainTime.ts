@@ -33,3 +33,5 @@ export function momentIn(chain: OnChain, text: string, option: string): ChainMs 
     `--${option}: expected a time with its offset from UTC, as 2026-12-22T10:40+01:00`,
   );
 }
+
+export const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 16);

@@ -3,15 +3,14 @@
 // token may also come from the environment, where `ps` does not show it.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Command, Option } from 'commander';
 import { z } from 'zod';
 import { ProtocolError } from '../../core/src/errors.js';
 import { createClient, type ResultOf, type RpcClient } from '../../answers/src/client.js';
 import { loadOptions } from '../../node/src/config.js';
 import { readTokens } from '../../node/src/tokens.js';
-import { networkPaths, readJson } from './network/files.js';
-import { clientOfHome, isHome, sayWhoTold } from './ownHome.js';
+import { clientOfHome, isHome } from './ownHome.js';
 import { readText } from './read.js';
+import { networkPaths, readJson } from './networkPaths.js';
 
 export interface NodeOptions {
   readonly rpc?: string;
@@ -19,34 +18,6 @@ export interface NodeOptions {
   readonly config?: string;
   readonly dir?: string;
   readonly node?: string;
-}
-
-/** Adds the options by which a node is named. */
-export function withNode(command: Command): Command {
-  return command
-    .addOption(new Option('--rpc <url>', 'URL of the node').env('BUSBAR_RPC'))
-    .addOption(new Option('--token <token>', 'access token of the node').env('BUSBAR_TOKEN'))
-    .addOption(
-      new Option('--dir <dir>', 'directory of a node, a home, or a dev or demo network').env(
-        'BUSBAR_DIR',
-      ),
-    )
-    .option('--config <file>', 'node.toml of a node on this machine; contains address and token')
-    .option('--node <name>', 'name of a node in the --dir network; default: the first')
-    .hook('preAction', (_, action) => preferTyped(action))
-    .hook('postAction', (_, action) => sayWhoTold(action));
-}
-
-/** Who types --dir or --config means it, whatever address and token the environment has. */
-function preferTyped(command: Command): void {
-  const above: Command[] = [];
-  for (let one: Command | null = command; one !== null; one = one.parent) above.push(one);
-  const isTyped = (name: string): boolean =>
-    above.some((one) => one.getOptionValueSource(name) === 'cli');
-  if (!isTyped('dir') && !isTyped('config')) return;
-  for (const one of above)
-    for (const name of ['rpc', 'token'])
-      if (one.getOptionValueSource(name) === 'env') one.setOptionValue(name, undefined);
 }
 
 const endpointsForm = z.array(

@@ -1,7 +1,8 @@
 // `busbar contract disputes`: what the regulator or a centre has to judge (market-bilateral V4d).
 import type { Command } from 'commander';
-import { type NodeOptions, openClient, withNode } from './client.js';
+import { type NodeOptions, openClient } from './client.js';
 import { printJson, printLine, printTable } from './print.js';
+import { withNode } from './options/node.js';
 
 const HELP = `
 What was delivered stands: busbar contract resolve ID. The meter was read wrong: busbar correct.

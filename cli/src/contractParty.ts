@@ -7,7 +7,8 @@ import type { Hash } from '../../core/src/hash.js';
 import { MAX_CONTRACTS_PER_TX } from '../../core/src/limits.js';
 import type { ResultOf } from '../../answers/src/client.js';
 import { idOf, periodIn } from './arguments.js';
-import { type Actor, openActor, submitAndPrint, type SubmitOptions, withSubmit } from './submit.js';
+import { type Actor, openActor, submitAndPrint, type SubmitOptions } from './submit.js';
+import { withSubmit } from './options/signing.js';
 
 interface AtOptions extends SubmitOptions {
   readonly market: string;

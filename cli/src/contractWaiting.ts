@@ -6,10 +6,11 @@ import { printMinimal } from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { type AccountAt, openAccount, type PageOptions } from './accountPage.js';
 import { periodIn } from './arguments.js';
-import { ENERGY_DECIMALS, withNode } from './client.js';
+import { ENERGY_DECIMALS } from './client.js';
 import type { MarketView } from './marketNow.js';
 import { type PeriodView, timeOf } from './phaseText.js';
 import { printJson, printLine, printTable } from './print.js';
+import { withNode } from './options/node.js';
 
 interface WaitingOptions extends PageOptions {
   readonly account?: string;

@@ -1,7 +1,6 @@
 // The genesis file as JSON that a person edits step by step: written only where the whole is read
 // without fault, except for the parts that are still to come.
 import { existsSync } from 'node:fs';
-import type { Command } from 'commander';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../core/src/peerAddress.js';
@@ -46,9 +45,6 @@ export function addressWord(text: string, option: string): string {
   if (isPeerAddress(text)) return text;
   throw new ProtocolError('USAGE', `${option}: ${ADDRESS_LOOKS_LIKE}`);
 }
-
-export const withFile = (command: Command): Command =>
-  command.argument('<file>', 'the genesis file').option('--json', 'one JSON document on stdout');
 
 /** What the file holds by now. */
 export function say(file: string, { json }: { readonly json?: boolean }): void {

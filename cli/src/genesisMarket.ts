@@ -1,7 +1,6 @@
 // A market, consensus parameters and lines of the genesis file from words of the command line
 // (parameters 1 to 3). What each value means and whether it may stand there, readGenesis decides;
 // here a word only becomes the kind of JSON that its parameter has.
-import type { Command } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
 import {
   CHAIN_MECHANISMS,
@@ -36,16 +35,6 @@ export const setting =
       throw new ProtocolError('USAGE', `${option}: ${name} is given twice`);
     return [...before, [name, text.slice(at + 1)]];
   };
-
-export const withMarket = (command: Command): Command =>
-  command
-    .requiredOption('--feed-in <price>', 'price that the grid pays for energy, currency/kWh')
-    .requiredOption('--retail <price>', 'price that the grid charges, currency/kWh')
-    .option('--mechanism <name>', 'market mechanism (default: call)')
-    .option('--period-ms <ms>', 'length of a delivery period, chain ms')
-    .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
-    .option('--module <name=on>', 'switch a module on or off; can be repeated', setting('--module'))
-    .option('--offset <name=ms>', 'end of a phase, chain ms; can be repeated', setting('--offset'));
 
 /** The market as the file has it. Throws USAGE. */
 export function marketJson(id: string, o: MarketOptions): { readonly params: object } {

@@ -1,7 +1,6 @@
 // Keys of the person at the keyboard. They are read here, sign here, and never go to a node.
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import { type Command, Option } from 'commander';
 import { publicKeyOf, sign } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { KeyPair } from '../../node/src/crypto/backend.js';
@@ -14,15 +13,6 @@ export interface KeyOptions {
   readonly key?: string;
   readonly passwordFile?: string;
 }
-
-export function withKey(command: Command): Command {
-  return withPassword(
-    command.addOption(new Option('--key <file>', 'key file used to sign').env('BUSBAR_KEY')),
-  );
-}
-
-export const withPassword = (command: Command): Command =>
-  command.option('--password-file <file>', 'file whose first line is the password of the key file');
 
 const MAX_PASSWORD_BYTES = 4096;
 

@@ -1,6 +1,5 @@
 // Binds a meter to a home, and tells the chain what it is: who holds its key, in which steps it
 // counts, where it rolls over (meters-and-grid "Who vouches").
-import { type Command, Option } from 'commander';
 import type { WattHour } from '../../core/src/amount.js';
 import { printMinimal } from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
@@ -42,19 +41,6 @@ export function makeOf(meter: { readonly resolutionWh: string; readonly wrapWh?:
   const [resolutionWh, wrapWh] = [meter.resolutionWh, meter.wrapWh].map((wh) => BigInt(wh ?? 0));
   return resolutionWh === 0n ? USUAL_MAKE : ({ resolutionWh, wrapWh } as Make);
 }
-
-export const withMake = (command: Command, unless: string): Command =>
-  command
-    .option('--resolution <Wh>', `step in which the meter counts; default: ${unless || '10'}`)
-    .option(
-      '--rolls-over <kWh>',
-      `where its registers begin again, 0 for never; default: ${unless || '1000000'}`,
-    );
-
-export const withFacts = (command: Command, unless = ''): Command =>
-  withMake(command, unless).addOption(
-    new Option('--key-holder <who>', 'who signs its readings').choices(['operator', 'home']),
-  );
 
 /** Throws USAGE, AMOUNT_GRAMMAR. */
 export function makeIn({ resolution, rollsOver }: MakeOptions, unless: Make): Make {

@@ -1,9 +1,10 @@
 // What `busbar offer list` and `busbar right list` have in common: by what they are filtered.
 import type { Command } from 'commander';
-import { type NodeOptions, openClient, type Scale, scaleOf, withNode } from './client.js';
+import { type NodeOptions, openClient, type Scale, scaleOf } from './client.js';
 import type { RpcClient } from '../../answers/src/client.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { periodIn } from './arguments.js';
+import { withNode } from './options/node.js';
 
 export interface FilterOptions extends NodeOptions {
   readonly market?: string;

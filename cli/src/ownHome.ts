@@ -1,7 +1,6 @@
 // Where the home of a household answers, by its folder: the running program passes questions on and
 // checks what can be proven, so its owner needs no node, no token and no key file.
 import { existsSync } from 'node:fs';
-import type { Command } from 'commander';
 import { createClient, type RpcClient } from '../../answers/src/client.js';
 import { present } from '../../core/src/assert.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
@@ -75,8 +74,7 @@ export function omitWhoTold(options: object): void {
 }
 
 /** Says at the end of a command whose word its answer is. */
-export function sayWhoTold(command: Command): void {
-  const options = command.opts<{ readonly json?: boolean; readonly proof?: boolean }>();
+export function sayWhoTold(options: { readonly json?: boolean; readonly proof?: boolean }): void {
   const by = told.get(options);
   // Who asks for proofs is told of them by the command itself.
   if (by === undefined || by.size === 0 || options.json === true || options.proof === true) return;

@@ -1,6 +1,5 @@
 // What all proposals to the validators have in common (consensus 8.5): the key of the node that the
 // options name signs, and who proposes learns what has to happen next.
-import type { Command } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
 import { printAccount } from '../../core/src/ids.js';
 import type { TxKind } from '../../core/src/tx.js';
@@ -8,14 +7,7 @@ import { SHOWN_DIGITS } from './changeList.js';
 import { confirmed } from './keystore.js';
 import { centreKeyIn, ownNode } from './ownNode.js';
 import { printDiagnostic, printJson, printLine } from './print.js';
-import {
-  type Actor,
-  type NewTx,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from './submit.js';
+import { type Actor, type NewTx, openActor, submitAndPrint, type SubmitOptions } from './submit.js';
 
 /** To act as the node that the options name; in the folder of a network, as its centre. */
 export function openNode(options: SubmitOptions): Promise<Actor> {
@@ -40,11 +32,6 @@ export interface PreviewOptions extends SubmitOptions {
   readonly dryRun?: boolean;
   readonly ask?: boolean;
 }
-
-export const withPreview = (command: Command): Command =>
-  withSubmit(command)
-    .option('--dry-run', 'show what would change, and send nothing')
-    .option('--ask', 'show what changes, and send it only after you have typed yes');
 
 /** The output of --dry-run. */
 export function printUnsent(

@@ -11,11 +11,11 @@ import { sealBody, type SealedBid } from '../../core/src/seal.js';
 import { bondOf, sealedBondOf } from '../../state/src/tx/locks.js';
 import { bidFileOf, keepBid, openingOf, type StoredBid } from './bidFile.js';
 import { checkBid, connectionOf } from './bidCheck.js';
-import { timeOfDay } from './demo/show.js';
 import { configOf } from './marketConfig.js';
 import { type PeriodView, phaseText } from './phaseText.js';
 import { printDiagnostic } from './print.js';
 import { bytesOf, type Actor, submitAndPrint, type SubmitOptions } from './submit.js';
+import { timeOfDay } from './chainTime.js';
 
 export interface SealedOptions extends SubmitOptions {
   readonly market: string;

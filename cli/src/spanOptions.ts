@@ -1,6 +1,5 @@
 // The days that a statement or the books are about, and the language of their reader, as commands
 // take them.
-import type { Command } from 'commander';
 import { localText, monthOf, type Span } from '../../answers/src/statement/span.js';
 import { type Language, LANGUAGES } from '../../answers/src/statement/words.js';
 import { ProtocolError } from '../../core/src/errors.js';
@@ -17,17 +16,6 @@ export interface SpanOptions {
 export interface LanguageOption {
   readonly language?: string | undefined;
 }
-
-export const withSpan = (command: Command): Command =>
-  command
-    .option('--month <month>', 'as 2026-12; default: this month')
-    .option('--day <day>', 'as 2026-12-22')
-    .option('--from <day>', 'first day')
-    .option('--to <day>', 'last day; default: today')
-    .option(
-      '--zone <zone>',
-      'time zone of its days, as Europe/Berlin; default: that of this machine',
-    );
 
 /** Throws USAGE. */
 export function languageOf({ language }: LanguageOption): Language {

@@ -1,7 +1,6 @@
 // Builds, signs and hands in one transaction, and says what became of it. Sending the same bytes
 // again is safe, so an unclear answer is asked for again.
 import { randomBytes } from 'node:crypto';
-import type { Command } from 'commander';
 import type { ChainMs } from '../../core/src/amount.js';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { type Field, MISFIT } from '../../core/src/codec/codec.js';
@@ -19,15 +18,8 @@ import { BODIES, type BodyOf, buildTx, type Tx, type TxKind } from '../../core/s
 import type { ResultOf, RpcClient } from '../../answers/src/client.js';
 import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { notOffered, payeeOf } from '../../state/src/tx/offered.js';
-import {
-  type NodeOptions,
-  openClient,
-  type Parameters,
-  type Scale,
-  scaleOf,
-  withNode,
-} from './client.js';
-import { type KeyOptions, openSigner, withKey } from './keystore.js';
+import { type NodeOptions, openClient, type Parameters, type Scale, scaleOf } from './client.js';
+import { type KeyOptions, openSigner } from './keystore.js';
 import { centreKeyIn } from './ownNode.js';
 import { askPhase, type PhaseQuestion } from './phaseText.js';
 import { printJson, printLine } from './print.js';
@@ -37,11 +29,6 @@ export interface SubmitOptions extends NodeOptions, KeyOptions {
   readonly wait?: boolean;
   readonly json?: boolean;
 }
-
-export const withSubmit = (command: Command): Command =>
-  withKey(withNode(command))
-    .option('--wait', 'wait until it is in a final block')
-    .option('--json', 'one JSON document on stdout');
 
 /** A chain to act on, with somebody to act as. */
 export interface Actor {

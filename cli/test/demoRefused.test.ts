@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import * as demo from '../src/commands/demo.js';
-import { networkPaths, writeJson } from '../src/network/files.js';
+import { writeJson } from '../src/network/files.js';
 import { runCommand } from './run.js';
+import { networkPaths } from '../src/networkPaths.js';
 
 test('a wrong price or market leaves the last demo where it is', async () => {
   const cwd = process.cwd();

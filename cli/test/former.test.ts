@@ -7,8 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type TestContext, test } from 'node:test';
-import { networkPaths, nodePaths, writeJson } from '../src/network/files.js';
+import { nodePaths, writeJson } from '../src/network/files.js';
 import { endFormerRun, removeFormer } from '../src/network/former.js';
+import { networkPaths } from '../src/networkPaths.js';
 
 const silent = (text: string): void => assert.fail(text);
 

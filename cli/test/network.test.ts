@@ -9,13 +9,14 @@ import { baseCommittee } from '../../core/src/select.js';
 import { loadOptions } from '../../node/src/config.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
-import { networkPaths, nodePaths, publicKeyIn, writeNodeFiles } from '../src/network/files.js';
+import { nodePaths, publicKeyIn, writeNodeFiles } from '../src/network/files.js';
 import { removeFormer } from '../src/network/former.js';
 import { periodMsOf } from '../src/network/genesis.js';
 import { findNetwork, type LocalOptions, makeNetwork } from '../src/network/local.js';
 import { type Network, openNetwork, removeNetwork } from '../src/network/network.js';
 import { defaultRateOf, processesOf, withFreePorts } from '../src/network/plan.js';
 import { freePorts } from '../src/network/ports.js';
+import { networkPaths } from '../src/networkPaths.js';
 
 const directory = (t: TestContext): string => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-network-'));

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs, PeriodIndex } from '../../core/src/amount.js';
-import { periodTimes, scheduleOf, tradingPeriod } from '../src/boundary/timing.js';
+import { periodTimes, tradingPeriod } from '../src/boundary/timing.js';
 import { chainOf, MARKET } from './bilateral.js';
 import { PERIOD } from './harness.js';
+import { scheduleOf } from '../src/schedules.js';
 
 const marketOf = (offsets: object = {}, format = 2) => {
   const change = (genesis: object): object => ({ ...genesis, format });

@@ -17,9 +17,9 @@ import { World } from '../src/world.js';
 import { HOUR, PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
 import { readingOf, sealOf, transferOf } from './trade.js';
 import { HOMES, KEY, TradedPeriod } from './tradedPeriod.js';
-import { scheduleOf } from '../src/boundary/timing.js';
 import { QUOTES } from '../src/markets/reputation/tables.js';
 import { DISPUTES } from '../src/verification/tables.js';
+import { scheduleOf } from '../src/schedules.js';
 
 const createChain = (format?: number): TestChain =>
   new TestChain(testGenesis(['ann', 'bob'], format ? { format } : {}), QUICK);

@@ -8,7 +8,7 @@ import type { Mechanism } from '../../core/src/markets.js';
 import { sealedBidHash } from '../../core/src/seal.js';
 import type { Tx, TxKind } from '../../core/src/tx.js';
 import { nextDue } from '../src/boundary/cursor.js';
-import { periodTimes, scheduleOf } from '../src/boundary/timing.js';
+import { periodTimes } from '../src/boundary/timing.js';
 import { LISTINGS } from '../src/markets/bilateral/tables.js';
 import { CONTRACTS } from '../src/markets/reputation/tables.js';
 import { BALANCES } from '../src/schema.js';
@@ -16,6 +16,7 @@ import type { Built } from '../src/transition.js';
 import { Audit } from './audit.js';
 import { HOUR, person, QUICK, TestChain, testGenesis } from './harness.js';
 import { NONCE, readingOf } from './trade.js';
+import { scheduleOf } from '../src/schedules.js';
 
 export const KEY = { market: 'spot', period: 5n as PeriodIndex };
 export const HOMES = ['ann', 'bob', 'cid'] as const;

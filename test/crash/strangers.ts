@@ -2,7 +2,8 @@
 // options say where the other one listens. They find each other through the rest, and note where.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { toHex } from '../../core/src/bytes.js';
-import { networkPaths, nodePaths, publicKeyIn } from '../../cli/src/network/files.js';
+import { nodePaths, publicKeyIn } from '../../cli/src/network/files.js';
+import { networkPaths } from '../../cli/src/networkPaths.js';
 
 interface GenesisText {
   readonly peers: readonly { readonly publicKey: string }[];

@@ -6,12 +6,12 @@ import { decodeBlock } from '../../core/src/block.js';
 import { equalBytes, fromHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { RpcClient } from '../../cli/src/network/client.js';
-import { networkPaths } from '../../cli/src/network/files.js';
 import { nodeBackend } from '../../node/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
 import { rootOf } from '../../state/src/tree/tree.js';
 import { executeBlock, nextAt, type StateAt } from '../../state/src/transition.js';
+import { networkPaths } from '../../cli/src/networkPaths.js';
 
 export const genesisOf = (networkDir: string): Genesis =>
   readGenesis(JSON.parse(readFileSync(networkPaths(networkDir).genesis, 'utf8')));

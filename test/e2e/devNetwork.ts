@@ -9,14 +9,10 @@ import type { TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../core/src/errors.js';
 import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import {
-  type EndpointFile,
-  networkPaths,
-  nodePaths,
-  readJson,
-} from '../../cli/src/network/files.js';
+import { type EndpointFile, nodePaths } from '../../cli/src/network/files.js';
 import { type HomeKeys, loadHomes } from '../../cli/src/network/keys.js';
 import { PROGRAM } from '../../cli/src/installation.js';
+import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
 
 export interface DevOptions {
   readonly rate: number;

@@ -7,7 +7,7 @@ import type { ChainMs } from '../../core/src/amount.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { toHex } from '../../core/src/bytes.js';
 import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { networkPaths, publicKeyIn, readJson, writeJson } from '../../cli/src/network/files.js';
+import { publicKeyIn, writeJson } from '../../cli/src/network/files.js';
 import type { Secret } from '../../home/src/agent/wallet.js';
 import { newSecret } from '../../cli/src/network/keys.js';
 import { PROGRAM } from '../../cli/src/installation.js';
@@ -16,6 +16,7 @@ import { freePorts } from '../../cli/src/network/ports.js';
 import type { BodyOf, TxOf } from '../../core/src/tx.js';
 import type { Signer, Window } from './hand.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
+import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
 
 export class Outsider {
   readonly dir: string;

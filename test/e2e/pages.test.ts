@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { PROGRAM } from '../../cli/src/installation.js';
-import { networkPaths, readJson } from '../../cli/src/network/files.js';
 import { until } from './devNetwork.js';
+import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-pages-'));
 for (const name of ['examples', 'test']) symlinkSync(resolve(name), join(dir, name));

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { ChainMs } from '../../core/src/amount.js';
 import type { BodyOf } from '../../core/src/tx.js';
-import { nodePaths, readJson, removeTree } from '../../cli/src/network/files.js';
+import { nodePaths, removeTree } from '../../cli/src/network/files.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { byCommands, lacking } from '../released/commands.js';
 import { homeGoesOn } from '../released/home.js';
@@ -26,6 +26,7 @@ import {
 import { chainIdOf, finalTime, settle } from './desk.js';
 import { until } from './devNetwork.js';
 import { Signer, windowFrom } from './hand.js';
+import { readJson } from '../../cli/src/networkPaths.js';
 
 async function reaches({ name, client }: Opened, height: bigint): Promise<void> {
   await until(`height ${height} at ${name}`, async () => {

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import * as status from '../../cli/src/commands/status.js';
 import * as upgrade from '../../cli/src/commands/upgrade.js';
-import { nodePaths, readJson } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../cli/src/network/files.js';
 import { loadHomes } from '../../cli/src/network/keys.js';
 import { runCommand } from '../../cli/test/run.js';
 import { BALANCES } from '../../state/src/schema.js';
@@ -17,6 +17,7 @@ import { releases, unpackNetwork } from '../released/stored.js';
 import { chainIdOf, finalTime, settle } from './desk.js';
 import { until } from './devNetwork.js';
 import { Signer, windowFrom } from './hand.js';
+import { readJson } from '../../cli/src/networkPaths.js';
 
 async function run(...args: readonly string[]): Promise<Record<string, unknown>> {
   const { code, out, message } = await runCommand([status, upgrade], [...args, '--json']);

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { readJson } from '../../cli/src/network/files.js';
 import { toHex } from '../../core/src/bytes.js';
 import { dayBill } from '../../home/src/dayBill.js';
 import { readSettings, writeSettings } from '../../home/src/folder/settings.js';
@@ -11,6 +10,7 @@ import { startHome } from '../../home/src/run/program.js';
 import { until } from '../e2e/devNetwork.js';
 import type { StoredNetwork } from './opened.js';
 import { HOME } from './stored.js';
+import { readJson } from '../../cli/src/networkPaths.js';
 
 /** Nodes listen for homes elsewhere than that day. */
 function moveNodes(net: StoredNetwork, dir: string): void {

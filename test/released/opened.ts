@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { nodePaths, readJson } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../cli/src/network/files.js';
 import type { Secret } from '../../home/src/agent/wallet.js';
 import { newSecret, secretOf } from '../../cli/src/network/keys.js';
 import { freePorts } from '../../cli/src/network/ports.js';
@@ -18,6 +18,7 @@ import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import type { TokenEntry } from '../../rpc/src/access.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
+import { readJson } from '../../cli/src/networkPaths.js';
 
 /** Wall ms from the end of the stored run until today's. */
 const PAUSE_MS = 30_000;

@@ -6,11 +6,12 @@ import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { networkPaths, nodePaths, readJson, removeTree } from '../../cli/src/network/files.js';
+import { nodePaths, removeTree } from '../../cli/src/network/files.js';
 import { type HomeKeys, loadHomes } from '../../cli/src/network/keys.js';
 import type { NetworkPlan } from '../../cli/src/network/plan.js';
 import { freePorts } from '../../cli/src/network/ports.js';
 import { until } from '../e2e/devNetwork.js';
+import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
 
 const CALL_MS = 3000;
 /** Chain ms per wall ms: a transaction may take a minute on a busy machine. */

@@ -1,17 +1,13 @@
 // The books of the days and the node that the options of a command name.
-import type { Command } from 'commander';
 import { spanWritten } from '../../../answers/src/statement/dates.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { pointed } from '../arguments.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { type JsonOption, printDiagnostic } from '../print.js';
-import { spanOf, type SpanOptions, withSpan } from '../spanOptions.js';
+import { spanOf, type SpanOptions } from '../spanOptions.js';
 import { type Books, collectBooks } from './collect.js';
 
 export interface BooksOptions extends NodeOptions, SpanOptions, JsonOption {}
-
-export const withBooks = (command: Command): Command =>
-  withSpan(withNode(command)).option('--json', 'one JSON document on stdout');
 
 const PROGRESS_MS = 2000;
 
@@ -36,9 +32,6 @@ export function titleOf({ span, isClosed }: Books): string {
   const open = isClosed ? '' : ', as far as it is settled';
   return `${spanWritten('en', span.from, span.to)} (${span.zone})${open}`;
 }
-
-export const withTolerance = (command: Command): Command =>
-  command.option('--tolerance <percent>', 'difference that is let pass', '1');
 
 /** Parts of a million. Throws AMOUNT_GRAMMAR. */
 export const toleranceIn = (text: string): bigint =>

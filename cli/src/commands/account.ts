@@ -4,14 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
 import { lastHeader } from '../../../answers/src/evidence.js';
-import {
-  type AccountAt,
-  openAccount,
-  type PageOptions,
-  printMore,
-  withAccount,
-  withPages,
-} from '../accountPage.js';
+import { type AccountAt, openAccount, type PageOptions, printMore } from '../accountPage.js';
 import { ENERGY_DECIMALS, moneyOf, type Parameters, scaleOf } from '../client.js';
 import {
   askProven,
@@ -26,12 +19,14 @@ import {
 import { ownGenesisIfThere, ownGenesisOf } from '../ownGenesis.js';
 import { printDiagnostic, printFound, printJson, printLine } from '../print.js';
 import { sends } from '../sends.js';
-import { openCentre, type SubmitOptions, withSubmit } from '../submit.js';
+import { openCentre, type SubmitOptions } from '../submit.js';
 import { timeOf } from '../chainTime.js';
 import { accountNamed, type GivenKey, givenKey } from '../keyInfo.js';
 import { replacedText, replaceKey } from '../replaceKey.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/encode.js';
+import { withSubmit } from '../options/signing.js';
+import { withAccount, withPages } from '../options/account.js';
 
 interface AccountOptions extends PageOptions {
   readonly proof?: boolean;

@@ -8,21 +8,16 @@ import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { admitAgain, admitHome, listRequests } from '../admitHome.js';
-import { energyIn, moneyPointed, pointed, wholeOf } from '../arguments.js';
+import { energyIn, moneyPointed, pointed, wholeOf, wholeOption } from '../arguments.js';
 import { openClient } from '../client.js';
 import { warnOfNode } from '../feeder.js';
 import { givenKey } from '../keyInfo.js';
-import { bindMeter, type FactOptions, withFacts } from '../meterBinding.js';
-import { wholeOption } from '../network/local.js';
+import { bindMeter, type FactOptions } from '../meterBinding.js';
 import { printDiagnostic } from '../print.js';
 import { sends, type Typed } from '../sends.js';
-import {
-  type Actor,
-  openCentre,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from '../submit.js';
+import { type Actor, openCentre, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
+import { withFacts } from '../options/meter.js';
 
 interface AdmitOptions extends SubmitOptions, FactOptions {
   readonly publicKey?: string;

@@ -7,7 +7,8 @@ import { idOf } from '../arguments.js';
 import { changesOf, changeThatIs, printChange } from '../changeList.js';
 import { confirmed } from '../keystore.js';
 import { openNode } from '../proposal.js';
-import { type Actor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { type Actor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface ApproveOptions extends SubmitOptions {
   readonly against?: boolean;

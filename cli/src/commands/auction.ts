@@ -16,13 +16,8 @@ import type { Scale } from '../client.js';
 import { marketThatIs, periodNow } from '../marketNow.js';
 import { readText } from '../read.js';
 import { roundOf } from '../sealedOrder.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from '../submit.js';
+import { type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface AuctionOptions extends SubmitOptions {
   readonly market: string;

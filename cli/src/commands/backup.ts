@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
-import { type NodeOptions, withNode } from '../client.js';
-import { firstLineOf, type KeyOptions, withPassword } from '../keystore.js';
+import type { NodeOptions } from '../client.js';
+import { firstLineOf, type KeyOptions } from '../keystore.js';
 import { checkReplaceable } from '../overwrite.js';
 import { printJson, printLine } from '../print.js';
 import { exportSnapshot } from '../snapshotFile.js';
+import { withNode } from '../options/node.js';
+import { withPassword } from '../options/signing.js';
 
 interface BackupOptions extends NodeOptions, KeyOptions {
   readonly state?: boolean;

@@ -12,20 +12,14 @@ import { booksCsv, booksJson, type BooksJson } from '../books/export.js';
 import { BILL_ITEMS, type BillItem, type Compared, compareBill } from '../books/gridBill.js';
 import { writeInvoices } from '../books/invoices.js';
 import { explainNetting, listNettedMarkets } from '../books/netting.js';
-import {
-  type BooksOptions,
-  openBooks,
-  titleOf,
-  toleranceIn,
-  withBooks,
-  withTolerance,
-} from '../books/open.js';
+import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../books/open.js';
 import { type Counterpart, COUNTERPARTS, reconcile } from '../books/reconcile.js';
 import { ENERGY_DECIMALS, scaleOf } from '../client.js';
 import type { Quality } from '../gaps.js';
 import { printJson, printLine, printTable, ReportedFailure } from '../print.js';
 import { languageOf, type LanguageOption } from '../spanOptions.js';
 import { writeText } from '../write.js';
+import { withBooks, withTolerance } from '../options/billing.js';
 
 interface ExportOptions extends BooksOptions, LanguageOption {
   readonly out?: readonly string[];

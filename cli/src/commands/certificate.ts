@@ -6,10 +6,11 @@ import { parseAccount } from '../../../core/src/ids.js';
 import type { ResultOf } from '../../../answers/src/client.js';
 import { accountOfKey } from '../accountPage.js';
 import { wholeOf } from '../arguments.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { printFound, printJson, printLine, printTable } from '../print.js';
 import { sends } from '../sends.js';
-import { withSubmit } from '../submit.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
 
 interface ListOptions extends NodeOptions {
   readonly key?: string;

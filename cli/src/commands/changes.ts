@@ -1,8 +1,9 @@
 // `busbar changes`: what is proposed to change on the chain, and who has voted how (consensus 8.5).
 import type { Command } from 'commander';
 import { changesOf, printChange } from '../changeList.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine } from '../print.js';
+import { withNode } from '../options/node.js';
 
 interface ChangesOptions extends NodeOptions {
   readonly all?: boolean;

@@ -7,7 +7,8 @@ import { MAX_PARTNERS } from '../../../core/src/limits.js';
 import { energyIn, periodIn } from '../arguments.js';
 import { marketOf, periodNow } from '../marketNow.js';
 import { roundOf } from '../sealedOrder.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface ChooseOptions extends SubmitOptions {
   readonly market: string;

@@ -3,8 +3,9 @@
 import type { Command } from 'commander';
 import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
 import { wholeNumber } from '../arguments.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine, printTable } from '../print.js';
+import { withNode } from '../options/node.js';
 
 interface CommitteeOptions extends NodeOptions {
   readonly round?: string;

@@ -10,9 +10,9 @@ import { asHash, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { listingBytes, type ListingTerms } from '../../../core/src/listing.js';
 import type { ResultOf } from '../../../answers/src/client.js';
-import { openAccount, type PageOptions, printMore, withPages } from '../accountPage.js';
+import { openAccount, type PageOptions, printMore } from '../accountPage.js';
 import { countIn, energyIn, idOf, periodIn, priceIn } from '../arguments.js';
-import { ENERGY_DECIMALS, openClient, type Scale, scaleOf, withNode } from '../client.js';
+import { ENERGY_DECIMALS, openClient, type Scale, scaleOf } from '../client.js';
 import { checkProposal } from '../contractCheck.js';
 import { confirmReceipt, type Found, registerParty } from '../contractParty.js';
 import { registerDisputes } from '../contractDisputes.js';
@@ -23,14 +23,10 @@ import { printTerms, readTerms } from '../listingFile.js';
 import { printJson, printLine, printTable } from '../print.js';
 import { readBytes } from '../read.js';
 import { writeText } from '../write.js';
-import {
-  bytesOf,
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from '../submit.js';
+import { bytesOf, type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
+import { withPages } from '../options/account.js';
 
 interface ProposeOptions extends SubmitOptions {
   readonly market: string;

@@ -2,7 +2,8 @@
 // settles the periods on both sides again (settlement 3.5).
 import type { Command } from 'commander';
 import { sends } from '../sends.js';
-import { openCentre, withSubmit } from '../submit.js';
+import { openCentre } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 const HELP = `
 Registers are those that busbar meter show lists: they count on over rollovers and exchanges.

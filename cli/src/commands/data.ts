@@ -6,10 +6,11 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { pointed } from '../arguments.js';
 import { type Bills, compareBills, WAYS } from '../data/bills.js';
 import { readData } from '../data/folder.js';
-import { addDataOptions, type DataOptions } from '../data/options.js';
+import type { DataOptions } from '../data/options.js';
 import { type Understood, understoodLines, understoodOf } from '../data/understood.js';
 import { kWhMinimal, moneyWords } from '../demo/show.js';
 import { printJson, printLine, printTable } from '../print.js';
+import { addDataOptions } from '../options/data.js';
 
 const HELP = `
 Reads the same files as "busbar demo --data"; see docs/research/data.md.

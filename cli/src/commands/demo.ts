@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { ownForecast } from '../../../home/src/agent/forecast.js';
 import { profilesOfDay, profilesSince } from '../data/day.js';
 import { readData } from '../data/folder.js';
-import { addDataOptions, type DataOptions } from '../data/options.js';
+import type { DataOptions } from '../data/options.js';
 import { understoodLines, understoodOf } from '../data/understood.js';
 import { measureCpuShare } from '../demo/cpuShare.js';
 import { equip } from '../demo/equip.js';
@@ -23,7 +23,6 @@ import { Progress } from '../demo/progress.js';
 import { type Desk, openDesk } from '../demo/desk.js';
 import { reportOf } from '../demo/report.js';
 import { runDemo } from '../demo/run.js';
-import { timeOfDay } from '../demo/show.js';
 import type { Summary } from '../demo/summary.js';
 import { isAtTerminal, showPage } from '../showPage.js';
 import { type Note, removeFormer } from '../network/former.js';
@@ -36,11 +35,13 @@ import {
   type LocalOptions,
   makeNetwork,
   rateOf,
-  wholeOption,
 } from '../network/local.js';
 import { type Network, type RunningNetwork, runNetwork } from '../network/network.js';
 import { untilSignal } from '../network/signals.js';
 import { printJson, printLine, ReportedFailure } from '../print.js';
+import { addDataOptions } from '../options/data.js';
+import { wholeOption } from '../arguments.js';
+import { timeOfDay } from '../chainTime.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.

@@ -15,16 +15,17 @@ import {
   type LocalOptions,
   makeNetwork,
   rateOf,
-  wholeOption,
 } from '../network/local.js';
 import { clientOf, type NodeEndpoint } from '../network/client.js';
-import { homeKeyPath, networkPaths, writeHomeKeys } from '../network/files.js';
+import { homeKeyPath, writeHomeKeys } from '../network/files.js';
 import { type Network, type RunningNetwork, runNetwork } from '../network/network.js';
 import { slownessOf } from '../network/pace.js';
 import { isValidator } from '../network/plan.js';
 import { untilSignal } from '../network/signals.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../print.js';
 import { createRulesOption } from '../rulesOption.js';
+import { wholeOption } from '../arguments.js';
+import { networkPaths } from '../networkPaths.js';
 
 const EXAMPLES = `
 The directory holds keys, genesis file, logs and data; run the command again with the same --dir to

@@ -6,14 +6,9 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Figure } from '../figures/figure.js';
 import { printJson, printLine, printTable } from '../print.js';
 import { PAGE } from '../results/claim.js';
-import {
-  addResultOptions,
-  documentOf,
-  prepareFolder,
-  printResult,
-  type ResultOptions,
-} from '../results/show.js';
+import { documentOf, prepareFolder, printResult, type ResultOptions } from '../results/show.js';
 import { Working } from '../results/working.js';
+import { addResultOptions } from '../options/results.js';
 
 const HELP = `
 Without a figure it lists them, with their parameters. A figure is named by its paper and its

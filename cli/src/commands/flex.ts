@@ -6,7 +6,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { energyIn, moneyIn, periodIn } from '../arguments.js';
 import type { Scale } from '../client.js';
 import { type MarketView, fetchMarketFor, marketThatIs, periodNow } from '../marketNow.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface FlexOptions extends SubmitOptions {
   readonly market: string;

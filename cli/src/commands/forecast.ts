@@ -3,7 +3,8 @@
 import type { Command } from 'commander';
 import { flowIn, periodIn } from '../arguments.js';
 import { marketOf, periodNow } from '../marketNow.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface ForecastOptions extends SubmitOptions {
   readonly market: string;

@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { toleranceOf } from '../doctor/community.js';
-import { type GenesisJson, publicKeyHex, readGenesisJson, say, withFile } from '../genesisFile.js';
+import { type GenesisJson, publicKeyHex, readGenesisJson, say } from '../genesisFile.js';
 import {
   consensusJson,
   integerIn,
@@ -16,13 +16,13 @@ import {
   type MarketOptions,
   setting,
   type Settings,
-  withMarket,
 } from '../genesisMarket.js';
 import { priceDecimalsFor } from '../prices.js';
 import { type JsonOption, printJson, printLine } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
 import { createRulesOption } from '../rulesOption.js';
+import { withFile, withMarket } from '../options/genesis.js';
 
 interface NewOptions extends JsonOption, MarketOptions {
   readonly name: string;

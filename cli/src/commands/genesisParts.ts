@@ -12,12 +12,12 @@ import {
   publicKeyHex,
   readGenesisJson,
   say,
-  withFile,
 } from '../genesisFile.js';
-import { type MarketOptions, createMarketJson, withMarket } from '../genesisMarket.js';
+import { type MarketOptions, createMarketJson } from '../genesisMarket.js';
 import { readKeyInfo } from '../keyInfo.js';
 import type { JsonOption } from '../print.js';
 import { writeSound } from '../soundGenesis.js';
+import { withFile, withMarket } from '../options/genesis.js';
 
 interface NodeOfChain extends JsonOption {
   readonly name: string;

@@ -8,7 +8,8 @@ import { flowIn, moneyIn, priceIn } from '../arguments.js';
 import { type Published, publishedBy } from '../feeder.js';
 import { marketOf } from '../marketNow.js';
 import { sends } from '../sends.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface DataOptions extends SubmitOptions, Partial<Readonly<Record<PriceOption, string>>> {
   readonly market: string;

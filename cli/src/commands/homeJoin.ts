@@ -22,10 +22,11 @@ import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { simulatedHome } from '../../../home/src/meters/simulated.js';
 import { energyIn, pointed } from '../arguments.js';
 import { askLine } from '../askLine.js';
-import { type KeyOptions, passwordOf, withPassword } from '../keystore.js';
+import { type KeyOptions, passwordOf } from '../keystore.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import { readText } from '../read.js';
 import { writeText } from '../write.js';
+import { withPassword } from '../options/signing.js';
 
 const HELP = `
 FILE is the invitation from your operator, or the text of its QR code. You read six digits to the

@@ -24,11 +24,12 @@ import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js
 import { moneyIn, moneyPointed } from '../arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../client.js';
 import { accountOfHome } from '../keyInfo.js';
-import { type KeyOptions, passwordOf, withPassword } from '../keystore.js';
+import { type KeyOptions, passwordOf } from '../keystore.js';
 import { marketOf, periodNow } from '../marketNow.js';
 import { printJson, printLine } from '../print.js';
 import { isSealed, periodOf } from '../sealedOrder.js';
 import { accountAt, type Actor, submitAndPrint } from '../submit.js';
+import { withPassword } from '../options/signing.js';
 
 interface MoneyOptions extends KeyOptions {
   readonly dir: string;

@@ -12,11 +12,12 @@ import { checkOptions } from '../../../node/src/config.js';
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson, writeGenesisJson } from '../genesisFile.js';
-import { type KeyOptions, withPassword } from '../keystore.js';
-import { wholeOption } from '../network/local.js';
+import type { KeyOptions } from '../keystore.js';
 import { printJson, printLine } from '../print.js';
 import { makeFolder, writeText } from '../write.js';
 import { newPassword } from './keys.js';
+import { withPassword } from '../options/signing.js';
+import { wholeOption } from '../arguments.js';
 
 const ROLES: readonly string[] = ['centre', 'standby', 'validator', 'full'];
 

@@ -14,12 +14,12 @@ import {
   invite as inviteAll,
 } from '../../../answers/src/inviting.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { energyIn, moneyIn, moneyPointed, pointed } from '../arguments.js';
-import { type NodeOptions, openClient, type Parameters, scaleOf, withNode } from '../client.js';
+import { energyIn, moneyIn, moneyPointed, pointed, wholeOption } from '../arguments.js';
+import { type NodeOptions, openClient, type Parameters, scaleOf } from '../client.js';
 import { isName, type Member, readMembers } from '../memberFile.js';
-import { wholeOption } from '../network/local.js';
 import { printFound, printJson, printLine, printPicture } from '../print.js';
 import { makeFolder, writeText } from '../write.js';
+import { withNode } from '../options/node.js';
 
 const HELP = `
 The household runs: busbar home join FILE. It gets six digits and reads them to you. Then

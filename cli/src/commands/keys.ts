@@ -9,14 +9,9 @@ import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount, type PublicKey } from '../../../core/src/ids.js';
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { type KeyInfo, readKeyInfo } from '../keyInfo.js';
-import {
-  confirmed,
-  type KeyOptions,
-  passwordGiven,
-  passwordOf,
-  withPassword,
-} from '../keystore.js';
+import { confirmed, type KeyOptions, passwordGiven, passwordOf } from '../keystore.js';
 import { printJson, printLine } from '../print.js';
+import { withPassword } from '../options/signing.js';
 
 interface KeysOptions extends KeyOptions {
   readonly plain?: boolean;

@@ -9,13 +9,8 @@ import { pointed, priceIn } from '../arguments.js';
 import type { Scale } from '../client.js';
 import { type MarketView, marketThatIs, periodNow } from '../marketNow.js';
 import { printJson, printLine } from '../print.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from '../submit.js';
+import { type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface LimitsOptions extends SubmitOptions {
   readonly market?: string;

@@ -18,8 +18,9 @@ import { createMarketJson, marketJson, type MarketOptions, setting } from '../ge
 import { configOf } from '../marketConfig.js';
 import type { MarketView } from '../marketNow.js';
 import { choosePrice, MIDDLE } from '../neighbourPrice.js';
-import { openNode, previewAndPropose, type PreviewOptions, withPreview } from '../proposal.js';
+import { openNode, previewAndPropose, type PreviewOptions } from '../proposal.js';
 import { chainNow, type Actor } from '../submit.js';
+import { withPreview } from '../options/signing.js';
 
 /** Validators vote by hand, and people want to know before it happens. */
 const NOTICE_MS = 7n * CHAIN_DAY_MS;

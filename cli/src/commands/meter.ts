@@ -6,20 +6,13 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { energyIn, wholeOf } from '../arguments.js';
-import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
+import { ENERGY_DECIMALS, type NodeOptions, openClient } from '../client.js';
 import { STALL_ADVICE } from '../gaps.js';
 import { fetchStalls } from '../meterChecks/meters.js';
 import { SIGNERS } from '../meters/words.js';
 import { printJson, printLine, printFound, printTable } from '../print.js';
 import { sends, type Typed } from '../sends.js';
-import {
-  chainNow,
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from '../submit.js';
+import { chainNow, type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
 import { registerOfCentre } from './meterCentre.js';
 import { registerChecks } from './meterChecks.js';
 import { registerFeeder } from './meterFeeder.js';
@@ -27,6 +20,8 @@ import { registerGateway } from './meterGateway.js';
 import { registerSimulate } from './meterSimulate.js';
 import { registerTry } from './meterTry.js';
 import { registerGaps } from './meterGaps.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
 
 interface ReadOptions extends SubmitOptions {
   readonly import: string;

@@ -18,8 +18,6 @@ import {
   makeOf,
   type MakeOptions,
   meterNumberIn,
-  withFacts,
-  withMake,
 } from '../meterBinding.js';
 import { needKind } from '../rulesOfChain.js';
 import {
@@ -28,8 +26,9 @@ import {
   openCentre,
   submitAndPrint,
   type SubmitOptions,
-  withSubmit,
 } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
+import { withFacts, withMake } from '../options/meter.js';
 
 interface EndOptions extends SubmitOptions {
   readonly import?: string;

@@ -8,21 +8,16 @@ import { printFixed } from '../../../core/src/decimal.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Member } from '../books/collect.js';
 import { BILLED_WH, isBeyond } from '../books/gridBill.js';
-import {
-  type BooksOptions,
-  openBooks,
-  titleOf,
-  toleranceIn,
-  withBooks,
-  withTolerance,
-} from '../books/open.js';
+import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../books/open.js';
 import { timeOf } from '../chainTime.js';
-import { ENERGY_DECIMALS, type NodeOptions, openClient, withNode } from '../client.js';
+import { ENERGY_DECIMALS, type NodeOptions, openClient } from '../client.js';
 import { STALL_ADVICE } from '../gaps.js';
 import { type CompanyCount, readCompanyFile } from '../meterChecks/companyFile.js';
 import { fetchStalls, metersOf, missedBy, type NamedMeter } from '../meterChecks/meters.js';
 import { SIGNERS } from '../meters/words.js';
 import { type JsonOption, printFound, printJson, printLine, ReportedFailure } from '../print.js';
+import { withNode } from '../options/node.js';
+import { withBooks, withTolerance } from '../options/billing.js';
 
 interface ListOptions extends NodeOptions, JsonOption {
   readonly silent?: boolean;

@@ -11,11 +11,12 @@ import { openMeter } from '../../../home/src/meters/open.js';
 import { wholeNumber } from '../arguments.js';
 import { toleranceIn } from '../books/open.js';
 import { timeOf } from '../chainTime.js';
-import { type NodeOptions, openClient, type Parameters, withNode } from '../client.js';
+import { type NodeOptions, openClient, type Parameters } from '../client.js';
 import { type Ends, FeederCheck, findingText, reportOf } from '../meterChecks/feeder.js';
 import { metersOf, type NamedMeter, timesOf } from '../meterChecks/meters.js';
 import { readMeterFile } from '../meters/file.js';
 import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
+import { withNode } from '../options/node.js';
 
 interface FeederOptions extends NodeOptions, JsonOption {
   readonly gridNode?: readonly string[];

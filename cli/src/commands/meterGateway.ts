@@ -2,10 +2,12 @@
 // (cli/src/meters/gateway.ts).
 import type { Command } from 'commander';
 import { timeText } from '../../../home/src/events.js';
-import { type NodeOptions, withNode } from '../client.js';
-import { type KeyOptions, withPassword } from '../keystore.js';
+import type { NodeOptions } from '../client.js';
+import type { KeyOptions } from '../keystore.js';
 import { untilSignal } from '../network/signals.js';
 import { printLine } from '../print.js';
+import { withNode } from '../options/node.js';
+import { withPassword } from '../options/signing.js';
 
 interface GatewayFlags extends NodeOptions, KeyOptions {
   readonly details?: boolean;

@@ -6,10 +6,11 @@ import type { WiredSettings } from '../../../home/src/meters/settings.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
 import { countIn, energyIn, flowIn } from '../arguments.js';
 import { BadWire, type Damage, FAULT_NAMES } from '../meters/faults.js';
-import { settingsOfFlags, type WireFlags, wireFields, withWire } from '../meters/flags.js';
+import { settingsOfFlags, type WireFlags, wireFields } from '../meters/flags.js';
 import type { SimulatedKind } from '../meters/simulator.js';
 import { untilSignal } from '../network/signals.js';
 import { printLine } from '../print.js';
+import { withWire } from '../options/meter.js';
 
 interface SimulateOptions extends WireFlags {
   readonly address: string;

@@ -14,10 +14,10 @@ import {
   type WireFlags,
   wireFields,
   withoutMissing,
-  withWire,
 } from '../meters/flags.js';
 import { countsText, kWhText } from '../meters/words.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
+import { withWire } from '../options/meter.js';
 
 interface TryOptions extends WireFlags {
   readonly address?: string;

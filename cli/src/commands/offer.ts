@@ -10,7 +10,8 @@ import { ENERGY_DECIMALS } from '../client.js';
 import { marketOf } from '../marketNow.js';
 import { type FilterOptions, openList, withFilter } from '../offerList.js';
 import { printJson, printFound } from '../print.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface OfferOptions extends SubmitOptions {
   readonly market?: string;

@@ -5,7 +5,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
-import { openAccount, type PageOptions, printMore, withPages } from '../accountPage.js';
+import { openAccount, type PageOptions, printMore } from '../accountPage.js';
 import { energyIn, idOf, periodIn, priceIn, sideOf } from '../arguments.js';
 import { checkBid } from '../bidCheck.js';
 import { registerAdjust } from '../adjustOrder.js';
@@ -21,7 +21,9 @@ import {
   type SealedOptions,
   sealOrder,
 } from '../sealedOrder.js';
-import { bytesOf, openActor, submitAndPrint, withSubmit } from '../submit.js';
+import { bytesOf, openActor, submitAndPrint } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
+import { withPages } from '../options/account.js';
 
 interface OrderOptions extends SealedOptions {
   readonly side?: string;

@@ -4,12 +4,13 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { createClient } from '../../../answers/src/client.js';
-import { addressOf, homeOf, type NodeAddress, type NodeOptions, withNode } from '../client.js';
-import { networkPaths, readJson } from '../network/files.js';
+import { addressOf, homeOf, type NodeAddress, type NodeOptions } from '../client.js';
 import type { NetworkPlan } from '../network/plan.js';
 import { printJson, printLine } from '../print.js';
 import { linkTo, showPage } from '../showPage.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { withNode } from '../options/node.js';
+import { networkPaths, readJson } from '../networkPaths.js';
 
 interface PageOptions extends NodeOptions {
   readonly open: boolean;

@@ -1,10 +1,10 @@
 // `busbar parked`: lists the periods that a bug has parked, saves and replays the case, and
 // proposes to retry or unwind them (consensus 5b).
 import type { Command } from 'commander';
-import { withNode } from '../client.js';
 import { listParked } from '../parked/list.js';
 import { type RemedyOptions, proposeRemedy } from '../parked/propose.js';
-import { withSubmit } from '../submit.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
 
 const HELP = `
 A period is parked when one of its steps hits a bug. Blocks go on, and its money stays locked until

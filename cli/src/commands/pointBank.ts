@@ -5,8 +5,8 @@ import { DECIMAL_MARKS } from '../bank/amount.js';
 import { DATE_ORDERS } from '../bank/date.js';
 import { redeemPayouts } from '../bank/payouts.js';
 import { issueTopups } from '../bank/topups.js';
-import { wholeOption } from '../network/local.js';
-import { withSubmit } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
+import { wholeOption } from '../arguments.js';
 
 const TOPUPS_HELP = `
 FILE is the statement of the community's bank account, as the bank exports it to CSV. Payments are

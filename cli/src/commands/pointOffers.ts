@@ -8,11 +8,13 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { CHAIN_HOUR_MS } from '../../../core/src/time.js';
 import { moneyIn, wholeOf } from '../arguments.js';
-import { type NodeOptions, openClient, scaleOf, withNode } from '../client.js';
+import { type NodeOptions, openClient, scaleOf } from '../client.js';
 import { printJson, printLine, printFound } from '../print.js';
 import { sends } from '../sends.js';
 import { checkSpending } from '../spending.js';
-import { chainNow, openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { chainNow, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
 
 interface OfferOptions extends SubmitOptions {
   readonly terms: string;

@@ -7,20 +7,16 @@ import { type AccountId, printAccount, systemAccountId } from '../../../core/src
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { moneyIn } from '../arguments.js';
-import { moneyOf, type NodeOptions, openClient, scaleOf, withNode } from '../client.js';
+import { moneyOf, type NodeOptions, openClient, scaleOf } from '../client.js';
 import { accountNamed } from '../keyInfo.js';
 import { printJson, printLine, printTable } from '../print.js';
 import { sends, type Typed } from '../sends.js';
 import { checkSpending } from '../spending.js';
 import { registerBank } from './pointBank.js';
 import { registerOffers } from './pointOffers.js';
-import {
-  type Actor,
-  openActor,
-  submitAndPrint,
-  type SubmitOptions,
-  withSubmit,
-} from '../submit.js';
+import { type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withNode } from '../options/node.js';
+import { withSubmit } from '../options/signing.js';
 
 interface PointsOptions extends SubmitOptions {
   readonly memo?: string;

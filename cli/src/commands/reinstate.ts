@@ -4,7 +4,8 @@ import type { Command } from 'commander';
 import { printAccount } from '../../../core/src/ids.js';
 import { accountNamed } from '../keyInfo.js';
 import { openNode, propose } from '../proposal.js';
-import { type SubmitOptions, withSubmit } from '../submit.js';
+import type { SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 export function register(program: Command): void {
   withSubmit(program.command('reinstate'))

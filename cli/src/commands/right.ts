@@ -9,7 +9,8 @@ import { ENERGY_DECIMALS } from '../client.js';
 import { type FilterOptions, openList, withFilter } from '../offerList.js';
 import { printJson, printFound } from '../print.js';
 import { sends } from '../sends.js';
-import { openActor, submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 interface RightOptions extends SubmitOptions {
   readonly energy: string;

@@ -3,8 +3,9 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { wordsOf } from '../../../answers/src/openrpc.js';
 import { METHODS } from '../../../answers/src/table.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine, printTable } from '../print.js';
+import { withNode } from '../options/node.js';
 
 const HELP = `
 Examples:

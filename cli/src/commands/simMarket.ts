@@ -1,12 +1,8 @@
 // `busbar sim market FILE`: markets and strategies over the same homes, in this process alone.
 import type { Command } from 'commander';
-import {
-  addResultOptions,
-  prepareFolder,
-  type ResultOptions,
-  showResult,
-} from '../results/show.js';
+import { prepareFolder, type ResultOptions, showResult } from '../results/show.js';
 import { Working } from '../results/working.js';
+import { addResultOptions } from '../options/results.js';
 
 const HELP = `
 The file is TOML: a seed, the data, and a [[run]] for each market or strategy. The same file gives

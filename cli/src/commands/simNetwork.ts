@@ -9,16 +9,12 @@ import {
   type Setting,
 } from '../../../sim/src/sizing/setting.js';
 import type { Result } from '../results/result.js';
-import {
-  addResultOptions,
-  prepareFolder,
-  type ResultOptions,
-  showResult,
-} from '../results/show.js';
+import { prepareFolder, type ResultOptions, showResult } from '../results/show.js';
 import { Working } from '../results/working.js';
 import type { Progress } from '../sizing/columns.js';
 import type { Lists } from '../sizing/sweep.js';
 import { WISH_BOUNDS } from '../sizing/wanted.js';
+import { addResultOptions } from '../options/results.js';
 
 /** Each takes a list. */
 const INPUTS: { readonly [Name in keyof Setting]: readonly [flags: string, help: string] } = {

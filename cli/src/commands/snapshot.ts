@@ -3,8 +3,8 @@
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { NodeOptions as NodeFile } from '../../../node/src/config.js';
-import { type NodeOptions, withNode } from '../client.js';
-import { type KeyOptions, withPassword } from '../keystore.js';
+import type { NodeOptions } from '../client.js';
+import type { KeyOptions } from '../keystore.js';
 import { checkReplaceable } from '../overwrite.js';
 import { printJson, printLine } from '../print.js';
 import {
@@ -14,6 +14,8 @@ import {
   importSnapshot,
   optionsIn,
 } from '../snapshotFile.js';
+import { withNode } from '../options/node.js';
+import { withPassword } from '../options/signing.js';
 
 interface ExportOptions extends NodeOptions {
   readonly json?: boolean;

@@ -5,7 +5,8 @@ import { setFlagsFromString } from 'node:v8';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { programVersion } from '../installation.js';
-import { type KeyOptions, passwordGiven, withPassword } from '../keystore.js';
+import { type KeyOptions, passwordGiven } from '../keystore.js';
+import { withPassword } from '../options/signing.js';
 
 const EXAMPLES = `
 Several option files run their nodes in one process, and what ends one of them ends all: for trying

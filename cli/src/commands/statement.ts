@@ -12,21 +12,17 @@ import { localText, rowsOf } from '../../../answers/src/statement/span.js';
 import { LANGUAGES } from '../../../answers/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
-import { type AccountAt, openAccount, type PageOptions, withAccount } from '../accountPage.js';
+import { type AccountAt, openAccount, type PageOptions } from '../accountPage.js';
 import { homeOf } from '../client.js';
 import { timeOf } from '../chainTime.js';
 import { gapsOf, qualityText } from '../gaps.js';
 import { ownGenesisIfThere } from '../ownGenesis.js';
 import { omitWhoTold } from '../ownHome.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
-import {
-  type LanguageOption,
-  languageOf,
-  spanOf,
-  type SpanOptions,
-  withSpan,
-} from '../spanOptions.js';
+import { type LanguageOption, languageOf, spanOf, type SpanOptions } from '../spanOptions.js';
 import { formOf, writeStatement } from '../statementFile.js';
+import { withAccount } from '../options/account.js';
+import { withSpan } from '../options/billing.js';
 
 interface StatementOptions extends PageOptions, SpanOptions, LanguageOption {
   readonly neighbours: boolean;

@@ -1,8 +1,9 @@
 // `busbar status`, `busbar why`: what a node says of itself.
 import type { Command } from 'commander';
 import type { ResultOf } from '../../../answers/src/client.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine } from '../print.js';
+import { withNode } from '../options/node.js';
 
 interface StatusOptions extends NodeOptions {
   readonly json?: boolean;

@@ -10,15 +10,17 @@ import { upgradeBytes } from '../../../core/src/upgrade.js';
 import type { RpcClient } from '../../../answers/src/client.js';
 import { upgradeText } from '../../../node/src/upgrades/file.js';
 import { wholeNumber } from '../arguments.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
-import { type KeyOptions, openSigner, withKey } from '../keystore.js';
+import { type NodeOptions, openClient } from '../client.js';
+import { type KeyOptions, openSigner } from '../keystore.js';
 import { type JsonOption, printJson, printLine } from '../print.js';
 import { openNode, propose as proposeTo } from '../proposal.js';
-import { type SubmitOptions, withSubmit } from '../submit.js';
+import type { SubmitOptions } from '../submit.js';
 import { blocksIn, paceOf } from '../upgrade/height.js';
 import { installIn, type NodeFolders, readAll } from '../upgrade/install.js';
 import { targetOf } from '../upgrade/target.js';
 import { writeText } from '../write.js';
+import { withNode } from '../options/node.js';
+import { withKey, withSubmit } from '../options/signing.js';
 
 export function register(program: Command): void {
   const upgrade = program

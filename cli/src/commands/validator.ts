@@ -5,14 +5,16 @@ import type { ResultOf } from '../../../answers/src/client.js';
 import { consentBytes } from '../../../core/src/changes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, type AccountId, parseAccount, printAccount } from '../../../core/src/ids.js';
-import { type NodeOptions, openClient, withNode } from '../client.js';
+import { type NodeOptions, openClient } from '../client.js';
 import { consentIn, consentText, openHousehold } from '../credit.js';
 import { accountNamed } from '../keyInfo.js';
-import { type KeyOptions, openSigner, withKey } from '../keystore.js';
+import { type KeyOptions, openSigner } from '../keystore.js';
 import { ownNode } from '../ownNode.js';
 import { printJson, printLine, printTable } from '../print.js';
 import { openNode, propose } from '../proposal.js';
-import { accountAt, type Actor, type SubmitOptions, withSubmit } from '../submit.js';
+import { accountAt, type Actor, type SubmitOptions } from '../submit.js';
+import { withNode } from '../options/node.js';
+import { withKey, withSubmit } from '../options/signing.js';
 
 const APPLY_HELP = `
 Run it on the machine of the node: --config or --dir finds the key. A centre has admitted the node

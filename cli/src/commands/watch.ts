@@ -4,9 +4,10 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { followEvents } from '../../../rpc/src/follow.js';
 import { countIn } from '../arguments.js';
-import { addressOf, type NodeAddress, type NodeOptions, openClient, withNode } from '../client.js';
+import { addressOf, type NodeAddress, type NodeOptions, openClient } from '../client.js';
 import { printDiagnostic, printJson } from '../print.js';
 import { openSocket } from '../socket.js';
+import { withNode } from '../options/node.js';
 
 interface WatchOptions extends NodeOptions {
   readonly cursor?: string;

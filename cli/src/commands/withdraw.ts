@@ -7,7 +7,8 @@ import { idOf } from '../arguments.js';
 import { changesOf, changeThatIs } from '../changeList.js';
 import { openNode } from '../proposal.js';
 import { needKind } from '../rulesOfChain.js';
-import { submitAndPrint, type SubmitOptions, withSubmit } from '../submit.js';
+import { submitAndPrint, type SubmitOptions } from '../submit.js';
+import { withSubmit } from '../options/signing.js';
 
 const HELP = `
 The key that made the proposal signs; on the machine of its node --config or --dir finds it. The

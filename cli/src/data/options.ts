@@ -1,6 +1,5 @@
 // What people can say about a data file where it does not say it itself: the same options for `data
 // check` and `demo --data`.
-import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { zoneOf } from './calendar.js';
 import type { Columns, Kind } from './layout.js';
@@ -34,7 +33,7 @@ export function columnsOption(text: string): Columns {
   return new Map<'time' | 'home' | Kind, string>(pairs);
 }
 
-const oneOf =
+export const oneOf =
   <T extends string>(option: string, words: readonly T[]) =>
   (text: string): T => {
     const word = words.find((one) => one === text);
@@ -50,37 +49,3 @@ export function unitOption(text: string): Unit {
   if (unit !== undefined) return unit;
   throw new ProtocolError('USAGE', `--unit: expected one of ${UNITS.join(', ')}`);
 }
-
-export const addDataOptions = (command: Command): Command =>
-  command
-    .option(
-      '--columns <pairs>',
-      'which columns to use: time=, home=, load=, pv=, net=',
-      columnsOption,
-    )
-    .option(
-      '--timezone <zone>',
-      'time zone of local times in the data, such as Europe/Vienna',
-      zoneOption,
-    )
-    .option(
-      '--unit <unit>',
-      'unit of the numbers: kWh, Wh, MWh, kW, W (default: from the column name, or kWh)',
-      unitOption,
-    )
-    .option(
-      '--stamps <where>',
-      'whether times mark the start or the end of an interval',
-      oneOf('--stamps', ['start', 'end'] as const),
-    )
-    .option('--registers', 'numbers are meter registers: use their differences')
-    .option(
-      '--dates <order>',
-      'order of day and month in 6/12 and 6-12: dmy or mdy',
-      oneOf('--dates', ['dmy', 'mdy'] as const),
-    )
-    .option(
-      '--fill <how>',
-      'fill gaps of up to a day with zero, or with the last value before them',
-      oneOf('--fill', ['zero', 'last'] as const),
-    );

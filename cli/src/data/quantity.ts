@@ -3,7 +3,6 @@
 // that can be read in two ways is refused (STYLE "Amounts are bigint").
 import { divHalfAway } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { RAW_DECIMALS } from '../demo/profiles.js';
 
 const PLAIN = /^([+-]?)([0-9]*)(?:([.,])([0-9]*))?(?:[eE]([+-]?[0-9]{1,2}))?$/;
 const GROUPED = /^([+-]?)([0-9]{1,3}(?:([.,])[0-9]{3})(?:\3[0-9]{3})*)(?:([.,])([0-9]+))?$/;
@@ -110,3 +109,6 @@ function scaled(digits: string, power: number): bigint {
   const value = BigInt(digits);
   return power >= 0 ? value * 10n ** BigInt(power) : divHalfAway(value, 10n ** BigInt(-power));
 }
+
+/** Decimals of kWh in which raw energies are counted. */
+export const RAW_DECIMALS = 9;

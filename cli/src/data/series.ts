@@ -4,13 +4,13 @@ import { divHalfAway } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
 import { HOUR_MS } from '../../../core/src/time.js';
-import { RAW_DECIMALS } from '../demo/profiles.js';
 import type { Calendar } from './calendar.js';
 import type { Kind } from './layout.js';
 import type { Unit } from './names.js';
 import type { DataOptions } from './options.js';
 import { type FileRows, type HomeRows, refuse } from './rows.js';
 import { checkOnce, readTimes } from './times.js';
+import { RAW_DECIMALS } from './quantity.js';
 
 /** Energies in 10^-9 kWh per interval, in order of time; undefined: the file has no value. */
 export interface HomeSeries {

@@ -3,10 +3,10 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
-import { RAW_DECIMALS } from '../demo/profiles.js';
 import type { Calendar } from './calendar.js';
 import type { Data } from './folder.js';
 import { gapsOf, spanOf } from './gaps.js';
+import { RAW_DECIMALS } from './quantity.js';
 
 /** Gaps that are listed; the notes say how many there are. */
 const LISTED = 100;

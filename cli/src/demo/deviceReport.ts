@@ -5,8 +5,8 @@ import { type DeviceLine, deviceColumns } from './deviceLines.js';
 import type { DevicePeriod } from './devices.js';
 import { BLUE, GREEN, GREY, ORANGE, table } from './page.js';
 import { type PlotSeries, plot } from './plot.js';
-import { timeOfDay } from './show.js';
 import type { Summary } from './summary.js';
+import { timeOfDay } from '../chainTime.js';
 
 const [PURPLE, RED, BROWN] = ['#8456b5', '#c8452f', '#8a6a4a'];
 const BATTERY_COLOURS: Partial<Record<BatteryReason, string>> = {

@@ -10,7 +10,7 @@ import { type Finding, findingText } from '../meterChecks/feeder.js';
 import { ControlRoom, type ControlRoomOptions } from './controlRoom.js';
 import { FeederMeter, type FeederMeterOptions } from './feederMeter.js';
 import { LineWords } from './lineWords.js';
-import { timeOfDay } from './show.js';
+import { timeOfDay } from '../chainTime.js';
 
 export interface FeederWatchOptions
   extends Omit<ControlRoomOptions, 'grid' | 'indexOf' | 'onLines' | 'onCut'>,

@@ -2,14 +2,8 @@
 // now and then an appliance, and on about three homes of five a roof with PV under passing clouds.
 // Invented, not measured: for trying the product without anybody's data.
 import { bell, between, chance } from '../../../home/src/agent/draw.js';
-import {
-  cutProfiles,
-  meterHome,
-  PROFILE_MS,
-  type Profiles,
-  type RawHome,
-  RAW_DECIMALS,
-} from './profiles.js';
+import { cutProfiles, meterHome, PROFILE_MS, type Profiles, type RawHome } from './profiles.js';
+import { RAW_DECIMALS } from '../data/quantity.js';
 
 export interface GenerateOptions {
   readonly seed: number;

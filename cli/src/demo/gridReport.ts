@@ -14,8 +14,9 @@ import {
 import { counted } from './lineWords.js';
 import { BLUE, GREEN, GREY, ORANGE, RED, table } from './page.js';
 import { escapeHtml, type PlotSeries, plot } from './plot.js';
-import { kWh, moneyWords, timeOfDay } from './show.js';
+import { kWh, moneyWords } from './show.js';
 import { type Branch, treePicture } from './treePicture.js';
+import { timeOfDay } from '../chainTime.js';
 
 /** A larger tree is no picture any more. */
 const MOST_DRAWN = 120;

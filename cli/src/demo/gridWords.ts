@@ -10,7 +10,8 @@ import {
   lineRows,
 } from './feederSummary.js';
 import { counted } from './lineWords.js';
-import { kWh, kWhMinimal, moneyWords, timeOfDay } from './show.js';
+import { kWh, kWhMinimal, moneyWords } from './show.js';
+import { timeOfDay } from '../chainTime.js';
 
 const figure = <T>(title: string, of: (row: T) => string): Column<T> => ({
   title,

@@ -2,7 +2,8 @@
 import { magnitude } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Cut, PeriodLines } from './controlRoom.js';
-import { kWh, moneyWords, timeOfDay } from './show.js';
+import { kWh, moneyWords } from './show.js';
+import { timeOfDay } from '../chainTime.js';
 
 export interface LineWordsOptions {
   readonly market: MarketConfig;

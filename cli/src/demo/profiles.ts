@@ -4,6 +4,7 @@
 // (meters-and-grid "Meters").
 import { sumOf } from '../../../core/src/amount.js';
 import type { Described } from '../../../home/src/devices/equipment.js';
+import { RAW_DECIMALS } from '../data/quantity.js';
 
 /** What the registers of a meter count in each period, Wh. */
 export interface Flows {
@@ -49,8 +50,6 @@ export interface RawHome {
   readonly pv: readonly bigint[];
 }
 
-/** Decimals of kWh in which raw energies are counted. */
-export const RAW_DECIMALS = 9;
 const RAW_PER_WH = 10n ** BigInt(RAW_DECIMALS - 3);
 
 /** Whole Wh as differences of the rounded cumulative sum, half up. */

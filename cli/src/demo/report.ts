@@ -6,8 +6,9 @@ import { auctioneerParts, feederParts } from './gridReport.js';
 import { BILLS_UNKNOWN, lostWords, totalsOf } from './printSummary.js';
 import { BLUE, GREEN, GREY, ORANGE, page, table } from './page.js';
 import { escapeHtml, plot } from './plot.js';
-import { dayTime, kWh, moneyWords, percent, timeOfDay, whole } from './show.js';
+import { dayTime, kWh, moneyWords, percent, whole } from './show.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
+import { timeOfDay } from '../chainTime.js';
 
 const KWH = 1000;
 

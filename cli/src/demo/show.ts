@@ -20,7 +20,6 @@ export function moneyWords(priceDecimals: number) {
 /** Chain ms as date and time of day. */
 export const dayTime = (ms: number): string =>
   new Date(ms).toISOString().slice(0, 16).replace('T', ' ');
-export const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 16);
 
 export const percent = (part: bigint, whole: bigint): string =>
   whole === 0n ? '100.00' : printFixed((part * 10_000n) / whole, 2);

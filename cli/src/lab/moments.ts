@@ -4,7 +4,8 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { meetsMs } from '../../../home/src/agent/meeting.js';
-import { periodTimes, scheduleOf } from '../../../state/src/boundary/timing.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
+import { scheduleOf } from '../../../state/src/schedules.js';
 
 /** Any period will do: all have the same schedule. */
 const SOME = 1000n as PeriodIndex;

@@ -1,6 +1,5 @@
 // The settings of a meter from the flags of a command: each flag is the field of home.json that has
 // its name, and the same form checks both.
-import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
 import { issueText } from './words.js';
@@ -10,12 +9,6 @@ export interface WireFlags {
   readonly baud?: string;
   readonly bits?: string;
 }
-
-export const withWire = (command: Command): Command =>
-  command
-    .option('--port <port>', 'serial device (/dev/ttyUSB0, COM3) or tcp://HOST:PORT')
-    .option('--baud <n>', 'speed of the serial device; default: what is usual for the kind')
-    .option('--bits <bits>', 'data bits, parity and stop bits, as 8N1; default: likewise');
 
 /** Other text stays as it is, for the form to refuse. */
 export const numberIn = (text: string | undefined): number | string | undefined =>

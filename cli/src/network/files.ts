@@ -4,24 +4,16 @@
 //   keys/  HOME.json  HOME-meter.json   the same keys as files, for commands (--key); `dev` only
 //   NAME/  node.toml  node.json (key)  tokens.json  node.log[.1]  data/     of each node
 // Everything but the plan, genesis and keys is written again at each start.
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'smol-toml';
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import type { Secret } from '../../../home/src/agent/wallet.js';
 import { type HomeKeys, secretOf } from './keys.js';
 import { homesAddress, listenAddress, type NetworkPlan, type PlannedNode, rpcUrl } from './plan.js';
+import { networkPaths } from '../networkPaths.js';
 
 export interface NodePaths {
   readonly dir: string;
@@ -44,16 +36,6 @@ export function nodePaths(dir: string, name: string): NodePaths {
   };
 }
 
-export const networkPaths = (dir: string) => ({
-  plan: join(dir, 'network.json'),
-  genesis: join(dir, 'genesis.json'),
-  homes: join(dir, 'homes.json'),
-  endpoints: join(dir, 'endpoints.json'),
-  keys: join(dir, 'keys'),
-  /** Of the grid company; its signer runs beside the centre. */
-  gridKey: join(dir, 'centre', 'grid.json'),
-});
-
 const PRIVATE = 0o600;
 
 /** Written beside and renamed, so that a reader sees the old file or the new one. */
@@ -61,22 +43,6 @@ export function writeJson(path: string, value: unknown): void {
   const next = `${path}.next`;
   writeFileSync(next, `${JSON.stringify(value, null, 2)}\n`, { mode: PRIVATE });
   renameSync(next, path);
-}
-
-/** The parsed file; undefined where there is none. Throws FILE_FORMAT where it is no JSON. */
-export function readJson(path: string): unknown {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw new ProtocolError('FILE_FORMAT', `${path}: ${(error as Error).message}`, { path });
-  }
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    throw new ProtocolError('FILE_FORMAT', `${path}: invalid JSON`, { path });
-  }
 }
 
 export const removeFile = (path: string): void => rmSync(path, { force: true });

@@ -5,17 +5,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
-import {
-  isUnfinished,
-  networkPaths,
-  nodePaths,
-  readJson,
-  removeFile,
-  removeTree,
-  writeJson,
-} from './files.js';
+import { isUnfinished, nodePaths, removeFile, removeTree, writeJson } from './files.js';
 import type { NetworkKind, NetworkPlan } from './plan.js';
 import { commandOf, endNode, nodesWith } from './processes.js';
+import { networkPaths, readJson } from '../networkPaths.js';
 
 const STEP_MS = 100;
 /** As long as a stop may take. */

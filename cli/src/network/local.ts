@@ -141,15 +141,3 @@ const genesisHome = (home: HomeKeys, green: boolean): Omit<GenesisHome, 'connect
   meterNumber: home.meterNumber,
   meterPublicKey: home.meter.publicKey,
 });
-
-/** A whole number of the command line. Throws USAGE. */
-export function wholeOption(name: string, range: { min: number; max: number }) {
-  return (text: string): number => {
-    const value = Number(text);
-    if (/^[0-9]{1,9}$/.test(text) && value >= range.min && value <= range.max) return value;
-    throw new ProtocolError(
-      'USAGE',
-      `${name}: expected a whole number from ${range.min} to ${range.max}`,
-    );
-  };
-}

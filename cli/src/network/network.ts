@@ -11,9 +11,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { clientOf, type NodeEndpoint } from './client.js';
 import {
   type EndpointFile,
-  networkPaths,
   nodePaths,
-  readJson,
   removeFile,
   removeTree,
   writeJson,
@@ -25,6 +23,7 @@ import type { Secret } from '../../../home/src/agent/wallet.js';
 import { type HomeKeys, loadHomes, newSecret, newToken, storeHomes } from './keys.js';
 import { type NetworkPlan, type PlannedNode, processesOf, rpcUrl, withFreePorts } from './plan.js';
 import { type Program, Supervisor } from './supervisor.js';
+import { networkPaths, readJson } from '../networkPaths.js';
 
 export interface Network {
   /** Absolute. */

@@ -1,6 +1,5 @@
 // How every experiment ends: its tables on the terminal or as JSON, and all of it in a folder.
 import { join, resolve } from 'node:path';
-import type { Command } from 'commander';
 import { printJson, printLine, printTable } from '../print.js';
 import { claimFolder, PAGE } from './claim.js';
 import { type Result, type ResultTable, rowsOf, shownValue, type Value } from './result.js';
@@ -9,12 +8,6 @@ export interface ResultOptions {
   readonly out: string;
   readonly json?: boolean;
 }
-
-/** `folder`: where the files go unless --out says otherwise. */
-export const addResultOptions = (command: Command, folder: string): Command =>
-  command
-    .option('--out <dir>', 'folder for the plots, the CSV files and a page with both', folder)
-    .option('--json', 'one JSON document on stdout');
 
 /** Before long work: a folder that cannot be used is told at once. Throws USAGE, FILE_FORMAT. */
 export const prepareFolder = ({ out }: ResultOptions): void => claimFolder(resolve(out));

@@ -7,13 +7,14 @@ import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import type { PhaseName, Window as PhaseWindow } from '../../../state/src/boundary/schedule.js';
-import { scheduleOf, windowOf } from '../../../state/src/boundary/timing.js';
+import { windowOf } from '../../../state/src/boundary/timing.js';
 import type { Happening, QuietReason } from './events.js';
 import type { Guess } from './forecast.js';
 import type { HomeOptions } from './home.js';
 import type { Kind } from './outbox.js';
 import type { Promised, Promises } from './promises.js';
 import type { Draft, Signed, Window } from './wallet.js';
+import { scheduleOf } from '../../../state/src/schedules.js';
 
 /** Transactions are handed in this long after a boundary at the earliest, chain ms. */
 const AFTER_MS = 1;

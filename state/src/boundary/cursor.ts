@@ -24,9 +24,10 @@ import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import { receiptsDue, waitsForReceipt } from '../markets/reputation/later.js';
 import { type Due, type StepName, stepNumber, stepOf } from './step.js';
-import { periodTimes, scheduleOf } from './timing.js';
+import { periodTimes } from './timing.js';
 import { isParked } from '../parking/hold.js';
 import { PARKED } from '../parking/tables.js';
+import { scheduleOf } from '../schedules.js';
 
 /** Periods back from now for which an outage moves the reading deadline (docs/decisions/0004). */
 const OUTAGE_PERIODS = 96n;

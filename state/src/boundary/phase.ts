@@ -6,7 +6,8 @@ import { tradesAtOnce } from '../markets/openBook/schedule.js';
 import type { PeriodRecord } from '../schema.js';
 import type { StepTime } from './schedule.js';
 import type { StepName } from './step.js';
-import { periodTimes, scheduleOf } from './timing.js';
+import { periodTimes } from './timing.js';
+import { scheduleOf } from '../schedules.js';
 
 /**
  * `closing` and `clearing`: the time of the final state is past the boundary, but the step is not

@@ -4,7 +4,8 @@
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import type { Tx } from '../../../core/src/tx.js';
 import { type Chain, marketOf } from '../chain.js';
-import { periodTimes, scheduleOf, windowOf } from './timing.js';
+import { periodTimes, windowOf } from './timing.js';
+import { scheduleOf } from '../schedules.js';
 
 export interface StampData {
   readonly chain: Chain;

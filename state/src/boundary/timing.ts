@@ -2,32 +2,9 @@
 // ms, by delivery period m. What every market has is in PeriodTimes, the rest in its schedule.
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
-import { bilateralSchedule } from '../markets/bilateral/schedule.js';
-import { callSchedule } from '../markets/call/schedule.js';
-import { neighbourhoodSchedule } from '../markets/neighbourhood/schedule.js';
-import {
-  continuousSchedule,
-  twoRoundSchedule,
-  uniformSchedule,
-} from '../markets/openBook/schedule.js';
-import { reputationSchedule } from '../markets/reputation/schedule.js';
-import { type PhaseName, type Schedule, type Scheduler, startOf, type Window } from './schedule.js';
-
-const SCHEDULES: { readonly [M in Mechanism]: Scheduler } = {
-  call: callSchedule,
-  'two-round': twoRoundSchedule,
-  uniform: uniformSchedule,
-  continuous: continuousSchedule,
-  neighbourhood: neighbourhoodSchedule,
-  reputation: reputationSchedule,
-  bilateral: bilateralSchedule,
-  // Homes say nothing for a period, and it has no step but settle (market-metered 3).
-  metered: () => ({ windows: [], steps: [] }),
-};
-
-export const scheduleOf = (market: MarketConfig, period: PeriodIndex): Schedule =>
-  SCHEDULES[market.mechanism](market, period);
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { type PhaseName, startOf, type Window } from './schedule.js';
+import { scheduleOf } from '../schedules.js';
 
 /** What every market has. */
 export interface PeriodTimes {

@@ -2,8 +2,9 @@
 // sometimes anywhere, and sometimes after an outage.
 import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { periodTimes, scheduleOf } from '../../src/boundary/timing.js';
+import { periodTimes } from '../../src/boundary/timing.js';
 import type { Random } from './random.js';
+import { scheduleOf } from '../../src/schedules.js';
 
 /** Each period of an outage is settled once readings come, so this bounds the time of a seed. */
 const LONGEST_OUTAGE_PERIODS = 150n;

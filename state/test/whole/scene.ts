@@ -7,7 +7,6 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { BodyOf, Role, Side, TxKind } from '../../../core/src/tx.js';
 import type { PhaseName } from '../../src/boundary/schedule.js';
-import { scheduleOf } from '../../src/boundary/timing.js';
 import { type Chain, marketOf } from '../../src/chain.js';
 import { ACCOUNTS, type Account, METERS, type Meter, NETWORK } from '../../src/schema.js';
 import type { StateAt } from '../../src/transition.js';
@@ -17,6 +16,7 @@ import { person } from '../harness.js';
 import type { Setup } from './genesis.js';
 import type { DrawnMarket } from './markets.js';
 import type { Random } from './random.js';
+import { scheduleOf } from '../../src/schedules.js';
 
 /** A type without the brands of its amounts and ids. */
 type Unbranded<T> = T extends bigint

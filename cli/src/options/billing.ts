@@ -1,0 +1,20 @@
+// The options of commands that report on a range of days: statements, billing and meter checks.
+import type { Command } from 'commander';
+import { withNode } from './node.js';
+
+export const withSpan = (command: Command): Command =>
+  command
+    .option('--month <month>', 'as 2026-12; default: this month')
+    .option('--day <day>', 'as 2026-12-22')
+    .option('--from <day>', 'first day')
+    .option('--to <day>', 'last day; default: today')
+    .option(
+      '--zone <zone>',
+      'time zone of its days, as Europe/Berlin; default: that of this machine',
+    );
+
+export const withBooks = (command: Command): Command =>
+  withSpan(withNode(command)).option('--json', 'one JSON document on stdout');
+
+export const withTolerance = (command: Command): Command =>
+  command.option('--tolerance <percent>', 'difference that is let pass', '1');

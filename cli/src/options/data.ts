@@ -1,0 +1,37 @@
+// The options that describe the format of a load and PV data file.
+import type { Command } from 'commander';
+import { columnsOption, oneOf, zoneOption, unitOption } from '../data/options.js';
+
+export const addDataOptions = (command: Command): Command =>
+  command
+    .option(
+      '--columns <pairs>',
+      'which columns to use: time=, home=, load=, pv=, net=',
+      columnsOption,
+    )
+    .option(
+      '--timezone <zone>',
+      'time zone of local times in the data, such as Europe/Vienna',
+      zoneOption,
+    )
+    .option(
+      '--unit <unit>',
+      'unit of the numbers: kWh, Wh, MWh, kW, W (default: from the column name, or kWh)',
+      unitOption,
+    )
+    .option(
+      '--stamps <where>',
+      'whether times mark the start or the end of an interval',
+      oneOf('--stamps', ['start', 'end'] as const),
+    )
+    .option('--registers', 'numbers are meter registers: use their differences')
+    .option(
+      '--dates <order>',
+      'order of day and month in 6/12 and 6-12: dmy or mdy',
+      oneOf('--dates', ['dmy', 'mdy'] as const),
+    )
+    .option(
+      '--fill <how>',
+      'fill gaps of up to a day with zero, or with the last value before them',
+      oneOf('--fill', ['zero', 'last'] as const),
+    );

@@ -1,0 +1,16 @@
+// The options of commands that edit a genesis file or define a market.
+import type { Command } from 'commander';
+import { setting } from '../genesisMarket.js';
+
+export const withFile = (command: Command): Command =>
+  command.argument('<file>', 'the genesis file').option('--json', 'one JSON document on stdout');
+
+export const withMarket = (command: Command): Command =>
+  command
+    .requiredOption('--feed-in <price>', 'price that the grid pays for energy, currency/kWh')
+    .requiredOption('--retail <price>', 'price that the grid charges, currency/kWh')
+    .option('--mechanism <name>', 'market mechanism (default: call)')
+    .option('--period-ms <ms>', 'length of a delivery period, chain ms')
+    .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
+    .option('--module <name=on>', 'switch a module on or off; can be repeated', setting('--module'))
+    .option('--offset <name=ms>', 'end of a phase, chain ms; can be repeated', setting('--offset'));

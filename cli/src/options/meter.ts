@@ -1,0 +1,21 @@
+// The options that describe a meter and its connection.
+import { type Command, Option } from 'commander';
+
+export const withWire = (command: Command): Command =>
+  command
+    .option('--port <port>', 'serial device (/dev/ttyUSB0, COM3) or tcp://HOST:PORT')
+    .option('--baud <n>', 'speed of the serial device; default: what is usual for the kind')
+    .option('--bits <bits>', 'data bits, parity and stop bits, as 8N1; default: likewise');
+
+export const withMake = (command: Command, unless: string): Command =>
+  command
+    .option('--resolution <Wh>', `step in which the meter counts; default: ${unless || '10'}`)
+    .option(
+      '--rolls-over <kWh>',
+      `where its registers begin again, 0 for never; default: ${unless || '1000000'}`,
+    );
+
+export const withFacts = (command: Command, unless = ''): Command =>
+  withMake(command, unless).addOption(
+    new Option('--key-holder <who>', 'who signs its readings').choices(['operator', 'home']),
+  );

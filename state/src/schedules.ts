@@ -1,0 +1,28 @@
+// The registry of schedules: the phases and boundary steps of each mechanism.
+import type { PeriodIndex } from '../../core/src/amount.js';
+import type { MarketConfig, Mechanism } from '../../core/src/markets.js';
+import { bilateralSchedule } from './markets/bilateral/schedule.js';
+import { callSchedule } from './markets/call/schedule.js';
+import { neighbourhoodSchedule } from './markets/neighbourhood/schedule.js';
+import {
+  continuousSchedule,
+  twoRoundSchedule,
+  uniformSchedule,
+} from './markets/openBook/schedule.js';
+import { reputationSchedule } from './markets/reputation/schedule.js';
+import type { Schedule, Scheduler } from './boundary/schedule.js';
+
+const SCHEDULES: { readonly [M in Mechanism]: Scheduler } = {
+  call: callSchedule,
+  'two-round': twoRoundSchedule,
+  uniform: uniformSchedule,
+  continuous: continuousSchedule,
+  neighbourhood: neighbourhoodSchedule,
+  reputation: reputationSchedule,
+  bilateral: bilateralSchedule,
+  // Homes say nothing for a period, and it has no step but settle (market-metered 3).
+  metered: () => ({ windows: [], steps: [] }),
+};
+
+export const scheduleOf = (market: MarketConfig, period: PeriodIndex): Schedule =>
+  SCHEDULES[market.mechanism](market, period);
