@@ -18,7 +18,7 @@ import { nativeSha256 } from '../node/src/crypto/sha256.js';
 import { Executor } from '../node/src/executor.js';
 import { Mempool } from '../node/src/mempool.js';
 import { openStore } from '../node/src/store/open.js';
-import { admissionRefusal } from '../state/src/tx/rules.js';
+import { admissionRefusal } from '../state/src/kinds.js';
 import { ACCOUNTS } from '../state/src/schema.js';
 import { NEWEST_VERSION } from '../core/src/rules.js';
 import { readGenesis } from '../state/src/genesis/genesis.js';

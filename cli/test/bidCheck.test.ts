@@ -12,7 +12,7 @@ import type { Mechanism } from '../../core/src/markets.js';
 import { sealBody } from '../../core/src/seal.js';
 import type { Side, Tx } from '../../core/src/tx.js';
 import { windowOf } from '../../state/src/boundary/timing.js';
-import { CHAIN } from '../../state/src/markets/registry.js';
+import { CHAIN } from '../../state/src/mechanisms.js';
 import { PRICES, QUOTES } from '../../state/src/markets/reputation/tables.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';

@@ -14,7 +14,7 @@ import { decodeTx, overBytes, type Tx } from '../../core/src/tx.js';
 import { consentIn } from '../../state/src/changes/consent.js';
 import { countersignatureOf } from '../../state/src/markets/bilateral/list.js';
 import { notOffered, payeeOf, strayCorrection } from '../../state/src/tx/offered.js';
-import { type Admission, admissionRefusal } from '../../state/src/tx/rules.js';
+import { type Admission, admissionRefusal } from '../../state/src/kinds.js';
 import { isInChain } from '../../state/src/tx/replay.js';
 import { ACCOUNTS } from '../../state/src/schema.js';
 import type { World } from '../../state/src/world.js';

@@ -17,7 +17,7 @@ import { type ValidatorView, validatorsOf } from '../../state/src/draw.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { rootOf } from '../../state/src/tree/tree.js';
 import type { Built } from '../../state/src/transition.js';
-import { checkTx } from '../../state/src/tx/rules.js';
+import { checkTx } from '../../state/src/kinds.js';
 import { person, type Signing, TestChain } from '../../state/test/harness.js';
 import { committeeView } from '../src/committee.js';
 import { Forgotten } from '../src/forgotten.js';

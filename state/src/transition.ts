@@ -38,7 +38,7 @@ import { drawDuties } from './markets/bilateral/duty.js';
 import { HISTORY, KEYS } from './schema.js';
 import { rootOf, type TreeNode, updateOf, updateTree } from './tree/tree.js';
 import { BlockIds } from './tx/replay.js';
-import type { VerifyTx } from './tx/rules.js';
+import type { VerifyTx } from './kinds.js';
 import { drawVerifiers } from './verification/deliveries.js';
 import { chainAfter, noteUpgrade } from './versions/versions.js';
 import { type LeafWrite, World } from './world.js';

@@ -20,7 +20,7 @@ import {
   type StateAt,
 } from '../src/transition.js';
 import { BALANCES } from '../src/schema.js';
-import type { VerifyTx } from '../src/tx/rules.js';
+import type { VerifyTx } from '../src/kinds.js';
 import { upgraded } from '../src/versions/versions.js';
 import { type LeafWrite, World } from '../src/world.js';
 import type { OnWrite } from '../src/containment/supervisor.js';

@@ -8,7 +8,7 @@ import type { AccountId, PublicKey } from '../../core/src/ids.js';
 import { sign } from '../../core/src/ed25519.js';
 import { type BodyOf, buildTx, decodeTx, type Tx } from '../../core/src/tx.js';
 import { ACCOUNTS } from '../src/schema.js';
-import { admissionRefusal } from '../src/tx/rules.js';
+import { admissionRefusal } from '../src/kinds.js';
 import { HOUR, PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
 import { assertRefused } from './refused.js';
 import { issueTo, readingOf, redeemFrom, transferOf } from './trade.js';

@@ -7,7 +7,7 @@ import { toHex } from '../../core/src/bytes.js';
 import type { ErrorCode } from '../../core/src/errors.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
 import { executeBlock } from '../src/transition.js';
-import { checkTx } from '../src/tx/rules.js';
+import { checkTx } from '../src/kinds.js';
 import { World } from '../src/world.js';
 import type { TestChain } from './harness.js';
 

@@ -16,7 +16,7 @@ import {
 } from '../../core/src/rules.js';
 import { TX_KINDS, type Tx } from '../../core/src/tx.js';
 import { TABLES } from '../src/schema.js';
-import { checkTx } from '../src/tx/rules.js';
+import { checkTx } from '../src/kinds.js';
 import { person, QUICK, TestChain, testGenesis } from './harness.js';
 
 const FROZEN: Record<string, object> = JSON.parse(

@@ -14,7 +14,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import { buildBlock, type Built, nextAt, type StateAt } from '../../../state/src/transition.js';
 import { rootOf } from '../../../state/src/tree/tree.js';
-import { checkTx } from '../../../state/src/tx/rules.js';
+import { checkTx } from '../../../state/src/kinds.js';
 import { World } from '../../../state/src/world.js';
 
 /** What the questions of agents read of a node. */

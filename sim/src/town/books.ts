@@ -14,7 +14,7 @@ import { validateBlock } from '../../../node/src/validate.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import type { StateAt } from '../../../state/src/transition.js';
-import { checkTx, type VerifyTx } from '../../../state/src/tx/rules.js';
+import { checkTx, type VerifyTx } from '../../../state/src/kinds.js';
 import type { OnWrite } from '../../../state/src/containment/supervisor.js';
 import { type Application, type BlockFields, isBlockValid } from '../application.js';
 import type { ChainEntry, ToyBlock } from '../messages.js';

@@ -14,7 +14,7 @@ import { correctPeriod } from '../settlement/correct.js';
 import type { World } from '../world.js';
 import { hasPassed, nextDue } from './cursor.js';
 import { expire } from './expire.js';
-import { CHAIN } from '../markets/registry.js';
+import { CHAIN } from '../mechanisms.js';
 import { AFTER_DELIVERY, beginVerifying, countVerified } from '../verification/deliveries.js';
 import { markReading } from './marks.js';
 import { dropUnopenedPeriod } from '../meters/unopened.js';

@@ -5,7 +5,7 @@ import { marketOf } from '../chain.js';
 import { reveal } from '../markets/call/reveal.js';
 import { seal } from '../markets/call/seal.js';
 import type { BidRules, MarketRule } from '../markets/mechanism.js';
-import { CHAIN } from '../markets/registry.js';
+import { CHAIN } from '../mechanisms.js';
 import type { TxRule } from './context.js';
 import type { TermsRule } from './terms.js';
 

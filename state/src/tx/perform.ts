@@ -8,7 +8,7 @@ import { collectLines, findCause, type Supervisor } from '../containment/supervi
 import { payArrears } from '../ledger/arrears.js';
 import { Ledger } from '../ledger/ledger.js';
 import { chainAfter } from '../versions/versions.js';
-import { judgeTx, type TxEnv } from './rules.js';
+import { judgeTx, type TxEnv } from '../kinds.js';
 
 export interface SupervisedEnv extends TxEnv {
   readonly supervisor: Supervisor;

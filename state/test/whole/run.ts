@@ -14,7 +14,7 @@ import {
   type StateAt,
 } from '../../src/transition.js';
 import { rootOf } from '../../src/tree/tree.js';
-import { admissionRefusal } from '../../src/tx/rules.js';
+import { admissionRefusal } from '../../src/kinds.js';
 import { chainIn, upgraded } from '../../src/versions/versions.js';
 import { type LeafWrite, World } from '../../src/world.js';
 import { readOnce } from '../harness.js';
