@@ -13,10 +13,10 @@ import { type AccountId, accountIdOf, type PublicKey } from '../core/src/ids.js'
 import { sealedBidHash } from '../core/src/seal.js';
 import { type BodyOf, buildTx, decodeTx, type Tx, type TxKind } from '../core/src/tx.js';
 import { encodeCertificate, packCertificate, PRECOMMIT, PREVOTE } from '../core/src/vote.js';
-import { type CommitNeeds, Committer } from '../node/src/commit.js';
+import { type CommitNeeds, Committer } from '../node/src/engine/commit.js';
 import { nodeBackend, sodiumBackend } from '../node/src/crypto/backend.js';
-import { Executor } from '../node/src/executor.js';
-import { Mempool } from '../node/src/mempool.js';
+import { Executor } from '../node/src/engine/executor.js';
+import { Mempool } from '../node/src/mempool/mempool.js';
 import { openLevel } from '../node/src/store/level.js';
 import { STORE_DIR } from '../node/src/store/open.js';
 import { BlockStore } from '../node/src/store/store.js';

@@ -19,11 +19,11 @@ import { TYPED_METHODS } from '../answers/src/table.js';
 import type { NodeView } from '../answers/src/view.js';
 import { verifyEventProof } from '../light/src/event.js';
 import { openCrypto } from '../node/src/crypto/backend.js';
-import { headerBytesAt } from '../node/src/headers.js';
-import { HeaderHistory } from '../node/src/history.js';
+import { headerBytesAt } from '../node/src/query/headers.js';
+import { HeaderHistory } from '../node/src/query/history.js';
 import { openLevel } from '../node/src/store/level.js';
 import { BlockStore } from '../node/src/store/store.js';
-import { TotalLines } from '../node/src/totalLines.js';
+import { TotalLines } from '../node/src/query/totalLines.js';
 import { MadeChain } from '../sim/src/light/chain.js';
 
 const MOST_MS = 300;

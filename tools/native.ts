@@ -1,5 +1,5 @@
-// Builds native/ into dist/native where Rust is installed: for this machine, and for each kind of
-// Linux whose standard library Rust has here. Without it the program works, and is slower.
+// Builds node/native into dist/native where Rust is installed: for this machine, and for each kind
+// of Linux whose standard library Rust has here. Without it the program works, and is slower.
 //   node dist/tools/native.js [--all]
 // `--all`, for a package that others install: ends with 1 unless both kinds of Linux are built.
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -11,7 +11,7 @@ import { termsText } from './licences.js';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const OUT = join(ROOT, 'dist', 'native');
 const CACHE = join(ROOT, '.cache', 'native');
-const CRATE = ['--locked', '--manifest-path', join(ROOT, 'native', 'Cargo.toml')];
+const CRATE = ['--locked', '--manifest-path', join(ROOT, 'node', 'native', 'Cargo.toml')];
 const HERE = `${process.platform}-${process.arch}`;
 /** Rust's names of the machines that a package is for. */
 const PACKED = {

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../core/src/errors.js';
 import { createClient, type ResultOf, type RpcClient } from '../../answers/src/client.js';
 import { loadOptions } from '../../node/src/config.js';
-import { readTokens } from '../../node/src/tokens.js';
+import { readTokens } from '../../node/src/query/tokens.js';
 import { clientOfHome, isHome } from './ownHome.js';
 import { readText } from './read.js';
 import { networkPaths, readJson } from './networkPaths.js';

@@ -14,7 +14,7 @@ const REFUSERS = [
   'state/src/parking/hold.ts',
   'state/src/markets',
   'home/src',
-  'node/src/intake.ts',
+  'node/src/mempool/intake.ts',
 ];
 
 /**

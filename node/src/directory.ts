@@ -2,7 +2,7 @@
 // is synced (reliability D15).
 import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { writeFailed } from './trouble.js';
+import { writeFailed } from './health/trouble.js';
 
 /** Returns when the names in it are on the disk. */
 export function syncDirectory(path: string): void {

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { keyText } from '../../core/src/bytes.js';
 import { CHANGES } from '../../state/src/changes/tables.js';
 import { person } from '../../state/test/harness.js';
-import { unvotedText } from '../src/ownVote.js';
+import { unvotedText } from '../src/engine/ownVote.js';
 import { assertKeyUnused } from '../src/signer/assertUnused.js';
 import { Cluster } from './cluster.js';
 

@@ -12,10 +12,10 @@ import { person } from '../../state/test/harness.js';
 import { encode } from '../../core/src/codec/codec.js';
 import type { BodyOf, TxKind } from '../../core/src/tx.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import type { NodeParts, OpenLinks } from '../src/parts.js';
 import { LAST_ROUND } from '../src/signer/signState.js';
-import { FRAMES, pulseMessage, readMessage, statusMessage } from '../src/wire.js';
+import { FRAMES, pulseMessage, readMessage, statusMessage } from '../src/net/wire.js';
 import { Cluster, type ClusterOptions } from './cluster.js';
 
 const NO_KEY = { beaconKey: new Uint8Array(0), beaconProof: new Uint8Array(0) };

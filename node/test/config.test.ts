@@ -7,8 +7,8 @@ import { after, test } from 'node:test';
 import { ProtocolError } from '../../core/src/errors.js';
 import { createChainClock } from '../src/clock.js';
 import { checkOptions, loadOptions } from '../src/config.js';
-import { createLogger } from '../src/log.js';
-import { createMetrics, METRICS, watchLoopLag } from '../src/metrics.js';
+import { createLogger } from '../src/health/log.js';
+import { createMetrics, METRICS, watchLoopLag } from '../src/health/metrics.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-config-'));
 after(() => rmSync(dir, { recursive: true }));

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encode } from '../../core/src/codec/codec.js';
 import { person } from '../../state/test/harness.js';
-import { FRAMES, statusMessage } from '../src/wire.js';
+import { FRAMES, statusMessage } from '../src/net/wire.js';
 import { Cluster } from './cluster.js';
 
 test('what peers say before the node is complete is heard', async () => {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { PLANNED } from '../../state/src/changes/tables.js';
 import { QUICK, TestChain, testGenesis } from '../../state/test/harness.js';
-import { Executor } from '../src/executor.js';
+import { Executor } from '../src/engine/executor.js';
 
 test('a node that starts just before the height of an upgrade follows the new rules', () => {
   const chain = new TestChain(testGenesis([], { format: NEWEST_VERSION - 1 }), QUICK);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs } from '../../core/src/amount.js';
 import { person, TestChain, testGenesis } from '../../state/test/harness.js';
-import { endingSoon, expiryText } from '../src/expiry.js';
+import { endingSoon, expiryText } from '../src/health/expiry.js';
 
 const DAY_MS = 86_400_000n;
 

@@ -19,11 +19,11 @@ import { rootOf } from '../../state/src/tree/tree.js';
 import type { Built } from '../../state/src/transition.js';
 import { checkTx } from '../../state/src/kinds.js';
 import { person, type Signing, TestChain } from '../../state/test/harness.js';
-import { committeeView } from '../src/committee.js';
-import { Forgotten } from '../src/forgotten.js';
+import { committeeView } from '../src/engine/committee.js';
+import { Forgotten } from '../src/query/forgotten.js';
 import { MemoryKv } from './memoryStore.js';
 import { BlockStore } from '../src/store/store.js';
-import { TotalLines } from '../src/totalLines.js';
+import { TotalLines } from '../src/query/totalLines.js';
 import type {
   FinalBlock,
   NodeView,

@@ -14,7 +14,7 @@ import { PARKED } from '../../state/src/parking/tables.js';
 import { person } from '../../state/test/harness.js';
 import { replayNextBlocks, replayParked } from '../src/faults/replay.js';
 import { encodeTrailer, loadState, readTrailer } from '../src/faults/replayFile.js';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import { Cluster, type ClusterOptions, quietLog } from './cluster.js';
 
 const failMark: OnWrite = (unit) => {

@@ -8,8 +8,8 @@ import { PARKED } from '../../state/src/parking/tables.js';
 import { isInChain } from '../../state/src/tx/replay.js';
 import { World } from '../../state/src/world.js';
 import { person } from '../../state/test/harness.js';
-import { degradedOf } from '../src/degraded.js';
-import { exitStatusOf } from '../src/lastResort.js';
+import { degradedOf } from '../src/health/degraded.js';
+import { exitStatusOf } from '../src/process/lastResort.js';
 import { Cluster, type ClusterOptions } from './cluster.js';
 
 const CURSED = 777n;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sha256 } from '../../core/src/hash.js';
-import { BlockFetch } from '../src/fetch.js';
+import { BlockFetch } from '../src/engine/fetch.js';
 
 const hash = sha256(Uint8Array.of(1));
 

@@ -10,14 +10,14 @@ import { encode } from '../../core/src/codec/codec.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { optionsSchema } from '../src/config.js';
-import { openLinks } from '../src/links.js';
+import { openLinks } from '../src/net/links.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import type { PeerEvents } from '../src/parts.js';
 import { writeKeyFile } from '../src/signer/keyfile.js';
 import { fetchFromPeers } from '../src/snapshot/fetch.js';
 import { SharedSnapshot } from '../src/snapshot/share.js';
 import type { BlockStore } from '../src/store/store.js';
-import { readMessage, snapshotAnswer, snapshotRequest } from '../src/wire.js';
+import { readMessage, snapshotAnswer, snapshotRequest } from '../src/net/wire.js';
 import { quietLog } from './cluster.js';
 
 const listen = '/ip4/127.0.0.1/tcp/0';

@@ -10,8 +10,8 @@ import type { PublicKey } from '../../core/src/ids.js';
 import { networkOf } from '../../state/src/draw.js';
 import { type Person, person, QUICK, TestChain, testGenesis } from '../../state/test/harness.js';
 import { Heralds } from '../src/beacon/heralds.js';
-import { SignatureMemory } from '../src/signatures.js';
-import { beaconMessage, type BeaconWire } from '../src/wire.js';
+import { SignatureMemory } from '../src/engine/signatures.js';
+import { beaconMessage, type BeaconWire } from '../src/net/wire.js';
 import { Cluster, keepBusy } from './cluster.js';
 
 const EVERY = 2;

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { inclusionPath } from '../../core/src/merkle.js';
 import { TestChain, testGenesis } from '../../state/test/harness.js';
-import { HeaderHistory } from '../src/history.js';
+import { HeaderHistory } from '../src/query/history.js';
 import { MemoryKv } from './memoryStore.js';
 import { BlockStore } from '../src/store/store.js';
 

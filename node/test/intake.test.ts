@@ -7,10 +7,10 @@ import type { Tx } from '../../core/src/tx.js';
 import { Pairs } from '../../state/test/bilateral.js';
 import { PERIOD, person, REAL, TestChain, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
-import type { Executor } from '../src/executor.js';
+import type { Executor } from '../src/engine/executor.js';
 import type { VerifyItem } from '../src/crypto/verifier.js';
-import { Intake, type IntakeNeeds } from '../src/intake.js';
-import { Mempool } from '../src/mempool.js';
+import { Intake, type IntakeNeeds } from '../src/mempool/intake.js';
+import { Mempool } from '../src/mempool/mempool.js';
 import { quietLog, uncounted } from './cluster.js';
 import { FaultLog } from '../src/faults/faultLog.js';
 

@@ -9,13 +9,13 @@ import { readGenesis } from '../../state/src/genesis/genesis.js';
 import type { Built } from '../../state/src/transition.js';
 import { PERIOD, QUICK, TestChain, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
-import { Forgotten } from '../src/forgotten.js';
-import { HeaderHistory } from '../src/history.js';
+import { Forgotten } from '../src/query/forgotten.js';
+import { HeaderHistory } from '../src/query/history.js';
 import { loadSnapshot, type LoadOptions } from '../src/snapshot/load.js';
 import { saveSnapshot } from '../src/snapshot/save.js';
 import { MemoryKv } from './memoryStore.js';
 import { BlockStore } from '../src/store/store.js';
-import { TotalLines } from '../src/totalLines.js';
+import { TotalLines } from '../src/query/totalLines.js';
 
 const HOMES = ['ann', 'bob', 'cat'];
 const SPOT = {

@@ -7,7 +7,7 @@ import type { Hash } from '../../core/src/hash.js';
 import { decodeHeader, encodeHeader, headerHash } from '../../core/src/header.js';
 import { NIL, proposalBytes, voteBytes, type VoteStep } from '../../core/src/vote.js';
 import type { OpenLinks } from '../src/parts.js';
-import { FRAMES, proposalMessage, voteMessage } from '../src/wire.js';
+import { FRAMES, proposalMessage, voteMessage } from '../src/net/wire.js';
 
 export interface Liar {
   readonly chainId: Hash;

@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { person, testGenesis } from '../../state/test/harness.js';
-import { LinkLog } from '../src/linkLog.js';
+import { LinkLog } from '../src/health/linkLog.js';
 import { DUPLICATE, REPLACED } from '../src/net/libp2p/link.js';
-import { peerNames } from '../src/peerNames.js';
+import { peerNames } from '../src/health/peerNames.js';
 import type { Log } from '../src/ports.js';
 import { quietLog } from './cluster.js';
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { LISTEN_MS } from '../src/listen.js';
+import { LISTEN_MS } from '../src/engine/listen.js';
 import { LAST_ROUND } from '../src/signer/signState.js';
 import { Cluster } from './cluster.js';
 

@@ -8,7 +8,7 @@ import type { Hash } from '../../core/src/hash.js';
 import { accountIdOf } from '../../core/src/ids.js';
 import { buildTx, decodeTx, overBytes, type Tx } from '../../core/src/tx.js';
 import { person } from '../../state/test/harness.js';
-import { Mempool } from '../src/mempool.js';
+import { Mempool } from '../src/mempool/mempool.js';
 
 const CHAIN = new Uint8Array(32).fill(7) as Hash;
 const ann = person('ann');

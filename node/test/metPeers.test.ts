@@ -4,7 +4,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { MetPeers } from '../src/metPeers.js';
+import { MetPeers } from '../src/net/metPeers.js';
 
 test('whom nobody names is found again after a restart, at the newest place', (t) => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-met-'));

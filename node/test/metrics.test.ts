@@ -15,12 +15,12 @@ import { PREVOTE, voteBytes } from '../../core/src/vote.js';
 import { openLinks } from '../../home/src/link/link.js';
 import { isPaused } from '../../state/src/parking/hold.js';
 import { person } from '../../state/test/harness.js';
-import { createMetrics, METRICS, type Metrics } from '../src/metrics.js';
+import { createMetrics, METRICS, type Metrics } from '../src/health/metrics.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import type { PeerAddress, Transport } from '../src/net/transport.js';
-import { countersOf, watchGauges } from '../src/observe.js';
-import { type Service, startService } from '../src/service.js';
-import { FRAMES, voteMessage } from '../src/wire.js';
+import { countersOf, watchGauges } from '../src/health/observe.js';
+import { type Service, startService } from '../src/process/service.js';
+import { FRAMES, voteMessage } from '../src/net/wire.js';
 import { Cluster, quietLog } from './cluster.js';
 
 const LISTEN = '/ip4/127.0.0.1/tcp/0';

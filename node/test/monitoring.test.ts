@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { z } from 'zod';
 import { CODES } from '../../core/src/errors.js';
-import { METRICS, type MetricRow } from '../src/metrics.js';
-import { TROUBLES } from '../src/standing.js';
+import { METRICS, type MetricRow } from '../src/health/metrics.js';
+import { TROUBLES } from '../src/health/standing.js';
 
 const read = (name: string): string => readFileSync(`deploy/monitoring/${name}`, 'utf8');
 const ROWS: Readonly<Record<string, MetricRow>> = METRICS;

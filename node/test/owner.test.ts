@@ -5,7 +5,7 @@ import { chownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { giveTo, ownerOf } from '../src/owner.js';
+import { giveTo, ownerOf } from '../src/process/owner.js';
 import { assertKeyUnused } from '../src/signer/assertUnused.js';
 import { exportFrom } from '../src/snapshot/folder.js';
 import { openStore } from '../src/store/open.js';

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { person } from '../../state/test/harness.js';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import type { NodeParts } from '../src/parts.js';
 import { INDEX, rangeOf, SPACE } from '../src/store/keys.js';
 import { openLevel } from '../src/store/level.js';

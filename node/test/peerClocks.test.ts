@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { person } from '../../state/test/harness.js';
-import { PeerClocks } from '../src/peerClocks.js';
+import { PeerClocks } from '../src/health/peerClocks.js';
 
 test('the median of the connected peers, in wall ms', () => {
   const clocks = new PeerClocks();

@@ -13,7 +13,7 @@ import {
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import { FEW_LINKS, MAX_LINKS } from '../src/net/limits.js';
 import { Places } from '../src/net/places.js';
-import { seekNews } from '../src/seekNews.js';
+import { seekNews } from '../src/sync/seekNews.js';
 
 const MEMBERS = ['centre', 'v1', 'v2', 'v3', 'v4', 'v5'];
 

@@ -7,14 +7,14 @@ import { present } from '../../core/src/assert.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 import { person } from '../../state/test/harness.js';
-import { FirstBlocks } from '../src/firstBlocks.js';
-import { headerBytesAt } from '../src/headers.js';
+import { FirstBlocks } from '../src/sync/firstBlocks.js';
+import { headerBytesAt } from '../src/query/headers.js';
 import { linksOf } from '../src/start.js';
 import { checkStore, descend } from '../src/store/check.js';
 import { heightKey, SPACE } from '../src/store/keys.js';
 import { DAY_MS, pruneSome } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
-import { syncAnswer } from '../src/wire.js';
+import { syncAnswer } from '../src/net/wire.js';
 import { Both, GENESIS } from './kept.js';
 
 const fatal = (error: Error): void => assert.fail(error.message);

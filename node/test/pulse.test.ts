@@ -1,7 +1,7 @@
 // What neighbours tell of themselves stays true while they stay connected.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import { Cluster } from './cluster.js';
 
 test('the tips of connected peers follow the chain', async () => {

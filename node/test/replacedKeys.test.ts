@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { person } from '../../state/test/harness.js';
 import { ann, centre, MeterStreet } from '../../state/test/meterStreet.js';
-import { Mempool } from '../src/mempool.js';
-import { dropOldSignatures } from '../src/replacedKeys.js';
+import { Mempool } from '../src/mempool/mempool.js';
+import { dropOldSignatures } from '../src/mempool/replacedKeys.js';
 
 test('a reading of the old key is given up; an objection to a key that is announced stays', () => {
   const street = new MeterStreet();

@@ -9,7 +9,7 @@ import { listingOf } from '../../state/src/markets/bilateral/listing.js';
 import { Pairs } from '../../state/test/bilateral.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { transferOf } from '../../state/test/trade.js';
-import { ReviewDuty } from '../src/review.js';
+import { ReviewDuty } from '../src/engine/review.js';
 import { quietLog } from './cluster.js';
 
 const FRESH_MS = 10_000n;

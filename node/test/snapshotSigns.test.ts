@@ -11,7 +11,7 @@ import { rootOf } from '../../state/src/tree/tree.js';
 import { LAST_ROUND } from '../src/signer/signState.js';
 import { SIGN_STATE_FILE } from '../src/signer/signer.js';
 import { importInto } from '../src/snapshot/folder.js';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import { Cluster } from './cluster.js';
 
 const OPTIONS = { name: 'v2', roles: [], version: '0', addressOf: () => '' };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
 import { linksOf, refusedAs, toyBatch } from '../../test/compliance/store.js';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import type { Timers } from '../src/ports.js';
 import { checkStore } from '../src/store/check.js';
 import { heightKey, SPACE } from '../src/store/keys.js';

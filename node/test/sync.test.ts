@@ -16,8 +16,8 @@ import {
   signersOf,
 } from '../../core/src/vote.js';
 import { person } from '../../state/test/harness.js';
-import { Sync, type SyncNeeds } from '../src/sync.js';
-import { syncAnswer } from '../src/wire.js';
+import { Sync, type SyncNeeds } from '../src/sync/sync.js';
+import { syncAnswer } from '../src/net/wire.js';
 import { Cluster, quietLog } from './cluster.js';
 
 const BLOCK = { block: new Uint8Array(1), certificate: new Uint8Array(1) };

@@ -7,7 +7,7 @@ import { peerIdOf } from '../src/net/libp2p/keys.js';
 import { knock } from '../src/net/libp2p/knock.js';
 import { OWN_KEY_SEEN } from '../src/net/libp2p/ownKey.js';
 import type { Transport, TransportHandlers } from '../src/net/transport.js';
-import { Twin } from '../src/twin.js';
+import { Twin } from '../src/engine/twin.js';
 
 const [SEED, OTHER] = [new Uint8Array(32).fill(7), new Uint8Array(32).fill(8)];
 const ANY = '/ip4/127.0.0.1/tcp/0';

@@ -11,8 +11,8 @@ import { person } from '../../state/test/harness.js';
 import { UPGRADES } from '../../state/src/versions/tables.js';
 import { decodeBlock } from '../../core/src/block.js';
 import { installUpgrade } from '../src/upgrades/install.js';
-import { degradedOf } from '../src/degraded.js';
-import { whyView } from '../src/whyView.js';
+import { degradedOf } from '../src/health/degraded.js';
+import { whyView } from '../src/health/whyView.js';
 import { Cluster } from './cluster.js';
 
 const SIGNERS = ['v1', 'v2', 'v3'];

@@ -6,12 +6,12 @@ import { sign } from '../../core/src/ed25519.js';
 import type { Hash } from '../../core/src/hash.js';
 import { packCertificate, PRECOMMIT, voteBytes } from '../../core/src/vote.js';
 import { person } from '../../state/test/harness.js';
-import { viewOf } from '../src/nodeView.js';
+import { viewOf } from '../src/query/nodeView.js';
 import { served } from '../../answers/src/serve.js';
 import { asksOf } from '../../answers/test/asks.js';
 import type { NodeParts } from '../src/parts.js';
 import type { Log } from '../src/ports.js';
-import { Standing } from '../src/standing.js';
+import { Standing } from '../src/health/standing.js';
 import type { NodeView } from '../../answers/src/view.js';
 import { Cluster, type ClusterOptions, quietLog } from './cluster.js';
 

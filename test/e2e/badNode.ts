@@ -5,12 +5,12 @@ import { parseArgs } from 'node:util';
 import { present } from '../../core/src/assert.js';
 import { createChainClock, systemClock } from '../../node/src/clock.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
-import { createLogger } from '../../node/src/log.js';
-import { portLog } from '../../node/src/observe.js';
-import { openGenesis } from '../../node/src/process.js';
-import { startService } from '../../node/src/service.js';
+import { createLogger } from '../../node/src/health/log.js';
+import { portLog } from '../../node/src/health/observe.js';
+import { openGenesis } from '../../node/src/process/process.js';
+import { startService } from '../../node/src/process/service.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
-import { readTokens } from '../../node/src/tokens.js';
+import { readTokens } from '../../node/src/query/tokens.js';
 import { uncounted } from '../../node/test/cluster.js';
 import { losesVotes, twoBlocks } from '../../node/test/liars.js';
 

@@ -1,6 +1,6 @@
 // Reference pages from state, node and rpc: kinds of leaves, metrics, JSON-RPC methods.
 import type { Field } from '../../core/src/codec/codec.js';
-import { METRICS, type MetricRow } from '../../node/src/metrics.js';
+import { METRICS, type MetricRow } from '../../node/src/health/metrics.js';
 import { METHODS } from '../../answers/src/table.js';
 import {
   type Described,
@@ -39,7 +39,7 @@ export function state(): Page {
 }
 
 export function metrics(): Page {
-  const file = 'node/src/metrics.ts';
+  const file = 'node/src/health/metrics.ts';
   const groups = headings(file, 'export const METRICS = {');
   const rows = Object.entries(METRICS) as [string, MetricRow][];
   const body = [...new Set(groups.values())].flatMap((group) => [

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { bin, list, optional, record, u32 } from '../../core/src/codec/codec.js';
 import { CODES } from '../../core/src/errors.js';
 import { TX_KINDS } from '../../core/src/tx.js';
-import { METRICS } from '../../node/src/metrics.js';
+import { METRICS } from '../../node/src/health/metrics.js';
 import { METHODS } from '../../answers/src/table.js';
 import { TABLES } from '../../state/src/schema.js';
 import { docstrings, headings } from '../docs/docstrings.js';

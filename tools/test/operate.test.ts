@@ -18,7 +18,7 @@ function messages(): readonly string[] {
     .flatMap((name) => {
       const text = readFileSync(join(SOURCE, name), 'utf8');
       const calls = [...text.matchAll(CALL)].map(([, inside = '']) => inside);
-      const table = name === 'standing.ts' ? (TABLE.exec(text)?.[0] ?? '') : '';
+      const table = name.endsWith('standing.ts') ? (TABLE.exec(text)?.[0] ?? '') : '';
       return [...calls, table.replace("'cut off'", '')].flatMap((part) =>
         [...part.matchAll(TEXT)].map(([, message = '']) => message),
       );

@@ -25,5 +25,9 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('number', 'state/src/certificates/share.ts', 'a share in ppm, at most 10^6'),
   exception('number', 'market/src/settle/sharing.ts', 'units below a sum of credits, exact'),
   exception('function length', 'node/src/node.ts', 'makePeerParts: parts that call each other'),
-  exception('function length', 'node/src/service.ts', 'startService: what is opened, in order'),
+  exception(
+    'function length',
+    'node/src/process/service.ts',
+    'startService: what is opened, in order',
+  ),
 ];

@@ -53,7 +53,7 @@ export function register(program: Command): void {
       // The other commands start in a fraction of the time without the node.
       const [{ loadOptions }, { runProcess }] = await Promise.all([
         import('../../../node/src/config.js'),
-        import('../../../node/src/process.js'),
+        import('../../../node/src/process/process.js'),
       ]);
       // On a large machine V8 lets garbage grow to three times what is alive.
       setFlagsFromString('--heap-growing-percent=100');

@@ -10,7 +10,7 @@ import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../../core/src/peerAddress
 import { keyFileOf, type NodeOptions } from '../../../node/src/config.js';
 import { otherRole, rolesIn } from '../../../node/src/roles.js';
 import { hasStore } from '../../../node/src/store/stopped.js';
-import { readTokens } from '../../../node/src/tokens.js';
+import { readTokens } from '../../../node/src/query/tokens.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { readKeyInfo } from '../keyInfo.js';
 import { firstStartOf } from './disk.js';

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { noteChecked } from '../../../node/src/checkedGenesis.js';
+import { noteChecked } from '../../../node/src/process/checkedGenesis.js';
 import { PROGRAM } from '../installation.js';
 import { makeFolder } from '../write.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';

@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeDirectory, syncDirectory } from '../directory.js';
-import { giveTo, ownerOf } from '../owner.js';
-import { writeFailed } from '../trouble.js';
+import { giveTo, ownerOf } from '../process/owner.js';
+import { writeFailed } from '../health/trouble.js';
 import { DATA, isOfNode, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
 import { readPack, removeHalf, writeWhole } from './pack.js';
 

@@ -9,11 +9,11 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import { heraldAfter, isValueOf } from '../../../state/src/beacon/herald.js';
 import { HERALD, type Herald } from '../../../state/src/beacon/tables.js';
-import type { Executor } from '../executor.js';
+import type { Executor } from '../engine/executor.js';
 import type { Links, NodeClock, Timers } from '../ports.js';
-import type { Pulse } from '../pulse.js';
-import type { SignatureMemory } from '../signatures.js';
-import { beaconMessage, type BeaconWire, FRAMES } from '../wire.js';
+import type { Pulse } from '../sync/pulse.js';
+import type { SignatureMemory } from '../engine/signatures.js';
+import { beaconMessage, type BeaconWire, FRAMES } from '../net/wire.js';
 
 export interface HeraldNeeds {
   readonly executor: Pick<Executor, 'at' | 'world'>;

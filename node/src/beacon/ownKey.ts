@@ -13,7 +13,7 @@ import { NEXT_KEYS } from '../../../state/src/beacon/tables.js';
 import { newestValidators } from '../../../state/src/changes/set.js';
 import type { OwnTxs } from '../conduct/ownTx.js';
 import { nativeBls } from '../crypto/bls.js';
-import type { Executor } from '../executor.js';
+import type { Executor } from '../engine/executor.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type { Signer } from '../signer/signer.js';
 

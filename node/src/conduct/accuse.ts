@@ -4,8 +4,8 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import type { Evidence } from '../../../core/src/conduct.js';
 import { supports } from '../../../core/src/rules.js';
 import { refuseSubject } from '../../../state/src/centres/evidence.js';
-import type { Executor } from '../executor.js';
-import type { Mempool } from '../mempool.js';
+import type { Executor } from '../engine/executor.js';
+import type { Mempool } from '../mempool/mempool.js';
 import type { OwnTxs } from './ownTx.js';
 import type { Witness } from './witness.js';
 

@@ -4,7 +4,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import type { ChangeKind } from '../../../core/src/changes.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { allNamesIn } from '../../../answers/src/changeWords.js';
-import { ownUnvoted, type VoterNeeds } from '../ownVote.js';
+import { ownUnvoted, type VoterNeeds } from '../engine/ownVote.js';
 import type { OwnTxs } from './ownTx.js';
 
 /** A part that is missing allows every kind, or every proposer. */

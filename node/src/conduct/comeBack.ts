@@ -2,7 +2,7 @@
 // (consensus 3.8). Why it was away does not matter: it follows the chain, and may sign.
 import { RECLAIM_EVERY_MS } from '../../../core/src/limits.js';
 import { standInOf } from '../../../state/src/centres/turns.js';
-import type { Executor } from '../executor.js';
+import type { Executor } from '../engine/executor.js';
 import type { NodeClock } from '../ports.js';
 import type { Signer } from '../signer/signer.js';
 import type { OwnTxs } from './ownTx.js';

@@ -1,7 +1,7 @@
 // A validator that was drawn to verify deliveries says what they came to by the state that it has
 // computed itself (market-bilateral V4). One period after each block: the others wait that long.
 import { unanswered } from '../../../state/src/verification/deliveries.js';
-import { ownValidator, type VoterNeeds } from '../ownVote.js';
+import { ownValidator, type VoterNeeds } from '../engine/ownVote.js';
 import type { OwnTxs } from './ownTx.js';
 
 interface Needs extends VoterNeeds {

@@ -8,10 +8,10 @@ import { CONSENSUS_RANGES, isIdleIn } from '../../../core/src/params.js';
 import type { Tx } from '../../../core/src/tx.js';
 import { leftOutOf } from '../../../state/src/inclusion.js';
 import type { Heralds } from '../beacon/heralds.js';
-import type { Executor } from '../executor.js';
-import type { Mempool } from '../mempool.js';
+import type { Executor } from '../engine/executor.js';
+import type { Mempool } from '../mempool/mempool.js';
 import type { Links, Log, NodeClock } from '../ports.js';
-import { FRAMES, txsMessage } from '../wire.js';
+import { FRAMES, txsMessage } from '../net/wire.js';
 
 export interface InclusionNeeds {
   readonly executor: Pick<Executor, 'at' | 'outcomeOf' | 'onWrite'>;

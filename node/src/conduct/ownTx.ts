@@ -7,8 +7,8 @@ import { sha256 } from '../../../core/src/hash.js';
 import { BODIES, type BodyOf, buildTx, type TxKind } from '../../../core/src/tx.js';
 import { KEYS } from '../../../state/src/schema.js';
 import type { SubmitResult } from '../../../answers/src/view.js';
-import type { Executor } from '../executor.js';
-import type { Mempool } from '../mempool.js';
+import type { Executor } from '../engine/executor.js';
+import type { Mempool } from '../mempool/mempool.js';
 import type { Log } from '../ports.js';
 import type { Signer } from '../signer/signer.js';
 

@@ -9,8 +9,8 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import { PREVOTE, proposalBytes } from '../../../core/src/vote.js';
 import type { SignedVote } from '../../../consensus/src/input.js';
 import type { Counters, Links, Log } from '../ports.js';
-import type { SignatureMemory } from '../signatures.js';
-import { FRAMES, proposalMessage, type ProposalWire } from '../wire.js';
+import type { SignatureMemory } from '../engine/signatures.js';
+import { FRAMES, proposalMessage, type ProposalWire } from '../net/wire.js';
 
 export interface WitnessNeeds {
   readonly chainId: Hash;

@@ -7,7 +7,7 @@ import {
 } from '../../../answers/src/parked.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { UNWOUND } from '../../../state/src/parking/tables.js';
-import type { Executor } from '../executor.js';
+import type { Executor } from '../engine/executor.js';
 import type { Log } from '../ports.js';
 
 const ADVICE = 'No money is lost. Run busbar why; see docs/operators/parked-periods.md';

@@ -6,8 +6,8 @@ import { nextDue } from '../../../state/src/boundary/cursor.js';
 import { Fault } from '../../../state/src/containment/fault.js';
 import { Supervisor } from '../../../state/src/containment/supervisor.js';
 import { simulateTx } from '../../../state/src/tx/perform.js';
-import type { Executor } from '../executor.js';
-import type { Mempool } from '../mempool.js';
+import type { Executor } from '../engine/executor.js';
+import type { Mempool } from '../mempool/mempool.js';
 import type { FaultLog } from './faultLog.js';
 
 export interface ScreenDependencies {

@@ -7,7 +7,7 @@ import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type { PeerEvents } from '../parts.js';
 import type { Links } from '../ports.js';
-import { homesAnswer, homesRequest, readMessage } from '../wire.js';
+import { homesAnswer, homesRequest, readMessage } from '../net/wire.js';
 
 const FIRST_MS = 1000;
 const AGAIN_MS = 15_000;

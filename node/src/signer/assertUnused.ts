@@ -2,7 +2,7 @@
 // key of this data directory, and no validator a final block above `height`.
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { giveTo, ownerOf } from '../owner.js';
+import { giveTo, ownerOf } from '../process/owner.js';
 import { openStore } from '../store/open.js';
 import { openFileDevice } from './device.js';
 import { LockFile } from './lockFile.js';

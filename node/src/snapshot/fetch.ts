@@ -8,16 +8,16 @@ import { encode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import { peersOf } from '../answering.js';
+import { peersOf } from '../query/answering.js';
 import { keyFileOf, type NodeOptions } from '../config.js';
 import { makeDirectory } from '../directory.js';
-import { openLinks } from '../links.js';
+import { openLinks } from '../net/links.js';
 import { createLibp2pTransport } from '../net/libp2p/adapter.js';
-import { peerNames } from '../peerNames.js';
+import { peerNames } from '../health/peerNames.js';
 import type { Links } from '../ports.js';
 import { readKeyFile } from '../signer/keyfile.js';
 import { checkWithoutBlocks } from './folder.js';
-import { readMessage, snapshotAnswer, snapshotRequest } from '../wire.js';
+import { readMessage, snapshotAnswer, snapshotRequest } from '../net/wire.js';
 
 export interface FetchNeeds<T> {
   readonly options: NodeOptions;

@@ -12,10 +12,10 @@ import { GRID_DATA } from '../../../state/src/markets/reputation/tables.js';
 import { HISTORY } from '../../../state/src/schema.js';
 import { termsIn } from '../../../state/src/versions/versions.js';
 import { World } from '../../../state/src/world.js';
-import { notesFrom } from '../forgotten.js';
-import { peaksIn } from '../history.js';
+import { notesFrom } from '../query/forgotten.js';
+import { peaksIn } from '../query/history.js';
 import type { BlockStore } from '../store/store.js';
-import { TotalLines } from '../totalLines.js';
+import { TotalLines } from '../query/totalLines.js';
 import type { SnapshotLeaf } from './form.js';
 import { type Base, type SignedBlock, SnapshotReader } from './read.js';
 

@@ -7,7 +7,7 @@ import { SNAPSHOT_PIECE_BYTES } from '../../../core/src/limits.js';
 import type { PeerEvents } from '../parts.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
-import { readMessage, snapshotAnswer, snapshotRequest } from '../wire.js';
+import { readMessage, snapshotAnswer, snapshotRequest } from '../net/wire.js';
 import { saveSnapshot } from './save.js';
 
 const FILE = 'shared-snapshot';

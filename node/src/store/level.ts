@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { Level } from 'level';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { syncDirectory } from '../directory.js';
-import { refusedBy, writeFailed } from '../trouble.js';
+import { refusedBy, writeFailed } from '../health/trouble.js';
 import type { Kv, KvEntry, KvRange, KvWrite } from './kv.js';
 
 type Bytes = Uint8Array;

@@ -6,7 +6,7 @@ import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader } from '../../../core/src/header.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { txIdOf } from '../../../core/src/tx.js';
-import { headerBytesAt } from '../headers.js';
+import { headerBytesAt } from '../query/headers.js';
 import type { BlockStore, PrunedBlock } from './store.js';
 
 export const DAY_MS = 86_400_000n;

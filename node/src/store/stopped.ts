@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Hash, installSha256 } from '../../../core/src/hash.js';
 import { nativeSha256 } from '../crypto/sha256.js';
-import { giveTo, ownerOf } from '../owner.js';
+import { giveTo, ownerOf } from '../process/owner.js';
 import { openStore, STORE_DIR } from './open.js';
 import { DAY_MS, pruneSome } from './prune.js';
 import type { BlockStore } from './store.js';

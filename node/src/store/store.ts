@@ -6,7 +6,7 @@ import { assert } from '../../../core/src/assert.js';
 import { concatBytes, keyText, u32be } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { writeFailed } from '../trouble.js';
+import { writeFailed } from '../health/trouble.js';
 import { Archive, headerOf, type TxLocation } from './archive.js';
 import { type BlockParts, PART_NAMES } from './bundle.js';
 import { Changes } from './changes.js';

@@ -2,7 +2,7 @@
 // height that it provably has not signed, or until an operator has given his word.
 import { NIL } from '../../../core/src/vote.js';
 import type { SignMark } from '../../../consensus/src/input.js';
-import { LISTEN_MS, Listener } from '../../../node/src/listen.js';
+import { LISTEN_MS, Listener } from '../../../node/src/engine/listen.js';
 import { LAST_ROUND } from '../../../node/src/signer/signState.js';
 import type { Disk } from '../disk.js';
 import type { SignStateRecord } from '../watch.js';

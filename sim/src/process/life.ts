@@ -5,7 +5,7 @@ import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import type { Input, Own } from '../../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../../consensus/src/port.js';
-import type { Listener } from '../../../node/src/listen.js';
+import type { Listener } from '../../../node/src/engine/listen.js';
 import type { OtherRules } from '../../../node/src/upgrades/otherRules.js';
 import type { Application } from '../application.js';
 import type { Coverage } from '../coverage.js';

@@ -1,5 +1,5 @@
 // A simulated node that is behind asks one peer after the other for final blocks, as
-// node/src/sync.ts does (consensus 8.1).
+// node/src/sync/sync.ts does (consensus 8.1).
 import { SYNC_MAX_BLOCKS, SYNC_MAX_BYTES } from '../../../core/src/limits.js';
 import type { FinalBlock } from './chain.js';
 import type { Station } from './station.js';

@@ -19,9 +19,9 @@ import {
 import type { DrawData, HeaderSummary } from '../../../consensus/src/input.js';
 import { proposerList } from '../../../consensus/src/proposer.js';
 import { fastestBackend, type KeyPair } from '../../../node/src/crypto/backend.js';
-import { summaryOf } from '../../../node/src/outbound.js';
-import { SignatureMemory } from '../../../node/src/signatures.js';
-import { blockMessage } from '../../../node/src/wire.js';
+import { summaryOf } from '../../../node/src/engine/outbound.js';
+import { SignatureMemory } from '../../../node/src/engine/signatures.js';
+import { blockMessage } from '../../../node/src/net/wire.js';
 import { TX_BYTES } from './costs.js';
 import { paramsOf, type Setting } from './setting.js';
 

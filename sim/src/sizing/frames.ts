@@ -25,7 +25,7 @@ import {
   statusMessage,
   syncRequest,
   voteMessage,
-} from '../../../node/src/wire.js';
+} from '../../../node/src/net/wire.js';
 import type { Chain, FinalBlock, SizedBlock } from './chain.js';
 import type { Sized } from './lines.js';
 

@@ -1,6 +1,6 @@
-// A simulated node around the consensus machine that ships: what node/src/loop.ts and inbound.ts
-// do, with time in place of execution and disk. It never fails or lies; sim/src/process has the
-// node that does, with disks and checkers that a thousand of them cannot afford.
+// A simulated node around the consensus machine that ships: what node/src/engine/loop.ts and
+// inbound.ts do, with time in place of execution and disk. It never fails or lies; sim/src/process
+// has the node that does, with disks and checkers that a thousand of them cannot afford.
 import { present, unreachable } from '../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
@@ -8,8 +8,8 @@ import type { Certificate } from '../../../core/src/vote.js';
 import type { Build, Effect, Schedule } from '../../../consensus/src/effect.js';
 import type { Input, Timing } from '../../../consensus/src/input.js';
 import type { ConsensusMachine } from '../../../consensus/src/port.js';
-import { BlockFetch } from '../../../node/src/fetch.js';
-import { Pace } from '../../../node/src/pace.js';
+import { BlockFetch } from '../../../node/src/engine/fetch.js';
+import { Pace } from '../../../node/src/engine/pace.js';
 import { CatchUp } from './catchUp.js';
 import type { FinalBlock, SizedBlock } from './chain.js';
 import { BLOCK_MS, DISK_MS, FRAME_MS, SIGNATURE_MS, TX_BYTES, TX_MS } from './costs.js';

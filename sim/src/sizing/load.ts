@@ -5,7 +5,7 @@ import { u32be } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { MAX_OPEN_IDS } from '../../../core/src/limits.js';
-import { txsMessage } from '../../../node/src/wire.js';
+import { txsMessage } from '../../../node/src/net/wire.js';
 import { FRAME_MS, SIGNATURE_MS, TX_BYTES } from './costs.js';
 import { type Traffic, wireBytesOf } from './lines.js';
 import type { Setting } from './setting.js';

@@ -7,7 +7,7 @@ import { SIZING_MAX_FRAMES, SIZING_PATIENCE_MS } from '../../../core/src/limits.
 import { createMachine } from '../../../consensus/src/machine.js';
 import type { ConsensusMachine } from '../../../consensus/src/port.js';
 import { nativeSha256 } from '../../../node/src/crypto/sha256.js';
-import { pulseMessage } from '../../../node/src/wire.js';
+import { pulseMessage } from '../../../node/src/net/wire.js';
 import { createPrng } from '../prng.js';
 import { createQueue } from '../queue.js';
 import { CENTRES, Chain } from './chain.js';
@@ -69,7 +69,7 @@ export interface RunOptions {
 }
 
 const DAY_MS = 86_400_000;
-/** As in node/src/pulse.ts. */
+/** As in node/src/sync/pulse.ts. */
 const PULSE_MS = 5000;
 const PULSE_BYTES = encode(pulseMessage, { tipHeight: 1n, clockMs: WALL_CLOCK_MS }).length;
 

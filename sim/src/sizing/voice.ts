@@ -1,5 +1,5 @@
-// Signs and sends what the machine of a simulated node asks for, as node/src/outbound.ts does:
-// every message goes from its signer to each peer, and nobody passes on that of another.
+// Signs and sends what the machine of a simulated node asks for, as node/src/engine/outbound.ts
+// does: every message goes from its signer to each peer, and nobody passes on that of another.
 import { voteBytes } from '../../../core/src/vote.js';
 import type { Resend, SignOpen, SignProposal, SignVote } from '../../../consensus/src/effect.js';
 import type { Input } from '../../../consensus/src/input.js';

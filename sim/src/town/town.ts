@@ -13,7 +13,7 @@ import { type BodyOf, buildTx, type Tx, type TxKind } from '../../../core/src/tx
 import { accuse } from '../../../node/src/conduct/accuse.js';
 import { comeBack } from '../../../node/src/conduct/comeBack.js';
 import type { OwnTxs } from '../../../node/src/conduct/ownTx.js';
-import type { Executor } from '../../../node/src/executor.js';
+import type { Executor } from '../../../node/src/engine/executor.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { World as StateWorld } from '../../../state/src/world.js';
 import type { OnWrite } from '../../../state/src/containment/supervisor.js';

@@ -5,7 +5,7 @@ import { present } from '../../../core/src/assert.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { quorumOf, type Validator } from '../../../core/src/validators.js';
 import { PREVOTE, PRECOMMIT, proposalBytes, voteBytes } from '../../../core/src/vote.js';
-import { timingOf } from '../../../node/src/height.js';
+import { timingOf } from '../../../node/src/engine/height.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { Statement } from '../keys.js';

@@ -1,0 +1,100 @@
+// Who the validators of a past height were, with the credit and the record that they had then. The
+// state forgets that with the next change, so each change is kept, and read back for the heights
+// that follow. What an older version stored has none of it: the header of the height decides
+// whether an answer is right, and otherwise the refusal names the first height that has one.
+import { label } from '../../../core/src/codec/text.js';
+import { concatBytes, keyText, u64be } from '../../../core/src/bytes.js';
+import {
+  bin,
+  bool,
+  decode,
+  encode,
+  list,
+  record,
+  tryDecode,
+  u32,
+} from '../../../core/src/codec/codec.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { account, publicKey } from '../../../core/src/fields.js';
+import { decodeHeader } from '../../../core/src/header.js';
+import { MAX_VALIDATORS } from '../../../core/src/limits.js';
+import { isSetOf, type ValidatorView, validatorsOf } from '../../../state/src/draw.js';
+import type { StateAt } from '../../../state/src/transition.js';
+import { World } from '../../../state/src/world.js';
+import { headerBytesAt } from '../query/headers.js';
+import { INDEX } from '../store/keys.js';
+import type { KvWrite } from '../store/kv.js';
+import type { BlockStore } from '../store/store.js';
+
+const FIELDS = {
+  id: account,
+  publicKey,
+  beaconKey: bin({ maxLength: 48 }),
+  name: label(64),
+  organisation: label(64),
+  credit: u32,
+  correct: u32,
+  wrong: u32,
+  suspended: bool,
+  eligible: bool,
+};
+const validatorsField = list(record('validator of a height', FIELDS), MAX_VALIDATORS);
+/** Where green energy raises weights (consensus 4.3a); others keep the form of earlier releases. */
+const greenField = list(
+  record('validator of a height', { ...FIELDS, greenPpm: u32 }),
+  MAX_VALIDATORS,
+);
+const LIMITS = { maxBytes: MAX_VALIDATORS * 512 };
+
+const bytesOf = (validators: readonly ValidatorView[]): Uint8Array =>
+  validators.some(({ greenPpm }) => greenPpm > 0)
+    ? encode(greenField, validators)
+    : encode(validatorsField, validators);
+
+const read = (bytes: Uint8Array): readonly ValidatorView[] =>
+  tryDecode(greenField, bytes, LIMITS) ??
+  decode(validatorsField, bytes, LIMITS).map((one) => ({ ...one, greenPpm: 0 }));
+
+const PREFIX = Uint8Array.of(INDEX.validators);
+const keyOf = (height: bigint): Uint8Array => concatBytes(PREFIX, u64be(height));
+
+export class PastSets {
+  readonly #store: BlockStore;
+  /** What was written last, as text; the first block of a process writes it again. */
+  #last: string | undefined;
+
+  constructor(store: BlockStore) {
+    this.#store = store;
+  }
+
+  /** For the block after a state: the validators that decide it, unless they are as before. */
+  writesAfter({ base, chain, parent }: StateAt): readonly KvWrite[] {
+    const validators = validatorsOf(new World(base), chain, parent.timeMs);
+    const value = bytesOf(validators);
+    const text = keyText(value);
+    if (text === this.#last) return [];
+    this.#last = text;
+    return [{ key: keyOf(parent.height + 1n), value }];
+  }
+
+  /** Of a stored block. Throws HISTORY_PRUNED with the next height of which they are known. */
+  async of(height: bigint): Promise<readonly ValidatorView[]> {
+    const below = { prefix: PREFIX, after: keyOf(height + 1n), limit: 1, reverse: true };
+    const [found] = (await this.#store.scanIndex(below)).items;
+    const validators = found && read(found.value);
+    const bytes = headerBytesAt(this.#store, height);
+    const head = bytes && decodeHeader(bytes);
+    if (validators && head && isSetOf(head, validators)) return validators;
+    const above = { prefix: PREFIX, after: keyOf(height), limit: 1 };
+    const [next] = (await this.#store.scanIndex(above)).items;
+    const from = next?.height ?? (this.#store.tip()?.height ?? 0n) + 1n;
+    throw new ProtocolError(
+      'HISTORY_PRUNED',
+      `this node keeps validator sets only from height ${from} on`,
+      {
+        height: String(height),
+        from: String(from),
+      },
+    );
+  }
+}

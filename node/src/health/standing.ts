@@ -1,0 +1,154 @@
+// Whether blocks come to this node, and if not, in which of three ways: it is cut off, behind the
+// others, or the chain stands still. `why`, readiness, metrics and the log all take it from here.
+import { equalBytes } from '../../../core/src/bytes.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import { faultyOf, quorumOf } from '../../../core/src/validators.js';
+import type { ConsensusMachine } from '../../../consensus/src/port.js';
+import { networkOf } from '../../../state/src/draw.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import type { Committer } from '../engine/commit.js';
+import type { Executor } from '../engine/executor.js';
+import type { OtherChains } from './otherChains.js';
+import type { PeerClocks } from './peerClocks.js';
+import type { Links, Log, NodeClock, Timers } from '../ports.js';
+import type { Pulse } from '../sync/pulse.js';
+import type { Signer } from '../signer/signer.js';
+import type { Sync } from '../sync/sync.js';
+
+export interface StandingNeeds {
+  readonly genesis: Genesis;
+  readonly signer: Pick<Signer, 'publicKey'>;
+  readonly executor: Pick<Executor, 'at' | 'world'>;
+  readonly committer: Pick<Committer, 'onFinal'>;
+  readonly machine: Pick<ConsensusMachine, 'why'>;
+  readonly links: Pick<Links, 'connected'>;
+  readonly clock: NodeClock;
+  readonly timers: Timers;
+  readonly log: Log;
+  readonly pulse: Pick<Pulse, 'tipOf'>;
+  readonly peerClocks: PeerClocks;
+  readonly otherChains: Pick<OtherChains, 'chainOf'>;
+  readonly sync: Pick<Sync, 'running'>;
+}
+
+export const TROUBLES = ['cut off', 'behind', 'halted'] as const;
+export type Trouble = (typeof TROUBLES)[number];
+
+/** An idle chain makes a block every maxIdleMs; after twice that without one it stands still. */
+const IDLE_TIMES = 2n;
+/** A quorum can finish a block that was nearly there when the last link ended, ms. */
+const LAST_BLOCK_MS = 2000;
+/** Peers tell their tips as they were a moment ago: so many blocks behind them is behind. */
+const BEHIND_BLOCKS = 2n;
+const LOOK_MS = 1000;
+/** So many looks in a row find the same trouble before the log has it: starts are no trouble. */
+const LOOKS = 5;
+
+export class Standing {
+  readonly #needs: StandingNeeds;
+  #lastFinalMs = Number.NEGATIVE_INFINITY;
+  #quorumGoneMs: number | undefined;
+  #looks = 0;
+  #told: Trouble | undefined;
+  #cancel: (() => void) | undefined;
+  readonly #stopListening: () => void;
+
+  constructor(needs: StandingNeeds) {
+    this.#needs = needs;
+    this.#stopListening = needs.committer.onFinal(() => {
+      this.#lastFinalMs = needs.clock.monotonicMs();
+    });
+  }
+
+  #isOwn(one: { readonly publicKey: PublicKey }): boolean {
+    return equalBytes(one.publicKey, this.#needs.signer.publicKey);
+  }
+
+  /** Peers of this chain. */
+  peers(): readonly PublicKey[] {
+    const { links, otherChains } = this.#needs;
+    return links.connected().filter((key) => otherChains.chainOf(key) === undefined);
+  }
+
+  /** Validators that no link leads to, by name; none where this node keeps few links on purpose. */
+  away(): readonly string[] {
+    const { centres, validators } = networkOf(this.#needs.executor.world());
+    if (![...centres, ...validators].some((one) => this.#isOwn(one))) return [];
+    const here = this.peers();
+    return validators
+      .filter((v) => !this.#isOwn(v) && !here.some((key) => equalBytes(key, v.publicKey)))
+      .map(({ name }) => name);
+  }
+
+  /** More validators are away than the chain can do without, and no block has come since. */
+  isQuorumGone(): boolean {
+    const { executor, clock } = this.#needs;
+    const count = networkOf(executor.world()).validators.length;
+    if (count - this.away().length >= quorumOf(count)) this.#quorumGoneMs = undefined;
+    else this.#quorumGoneMs ??= clock.monotonicMs();
+    const since = this.#quorumGoneMs;
+    return since !== undefined && this.#lastFinalMs < since + LAST_BLOCK_MS;
+  }
+
+  /** Wall ms since the newest block, by the clock of most; negative before the chain begins. */
+  silenceMs(): bigint {
+    const { clock, executor, genesis, peerClocks } = this.#needs;
+    const rate = BigInt(genesis.rate);
+    const ownMs = (clock.chainNowMs() - executor.at.parent.timeMs) / rate;
+    return ownMs - (peerClocks.offsetMs(this.peers(), genesis.rate) ?? 0n);
+  }
+
+  /** No block for longer than an idle chain takes. */
+  isSilent(): boolean {
+    return this.silenceMs() > IDLE_TIMES * BigInt(this.#needs.genesis.consensus.maxIdleMs);
+  }
+
+  /** Highest block that f+1 validators have told of, one of them honest. */
+  toldHeight(): bigint {
+    const { executor, pulse } = this.#needs;
+    const { validators } = networkOf(executor.world());
+    const tips = validators.map(({ publicKey }) => pulse.tipOf(publicKey));
+    return tips.sort((a, b) => (a < b ? 1 : -1))[faultyOf(validators.length)] ?? 0n;
+  }
+
+  trouble(): Trouble | undefined {
+    const { executor, sync, machine } = this.#needs;
+    const { centres, validators } = networkOf(executor.world());
+    const hasOthers = ![...centres, ...validators].every((m) => this.#isOwn(m));
+    if (hasOthers && this.peers().length === 0) return 'cut off';
+    const { height } = executor.at.parent;
+    if (sync.running || this.toldHeight() > height + BEHIND_BLOCKS) return 'behind';
+    const isHalted = this.isQuorumGone() || this.isSilent() || machine.why().alarmed;
+    return isHalted ? 'halted' : undefined;
+  }
+
+  /** Looks every second; tells the log once when blocks stop coming, and when they come again. */
+  start(): void {
+    this.#cancel = this.#needs.timers.after(LOOK_MS, () => {
+      this.#look(this.trouble());
+      this.start();
+    });
+  }
+
+  #look(trouble: Trouble | undefined): void {
+    this.#looks = trouble === this.#told ? 0 : this.#looks + 1;
+    if (this.#looks < LOOKS) return;
+    this.#looks = 0;
+    this.#told = trouble;
+    const height = `${this.#needs.executor.at.parent.height}`;
+    const away = this.away().join(', ') || undefined;
+    if (trouble === undefined) this.#needs.log.warn({ height }, 'blocks come again');
+    else this.#needs.log.warn({ height, away }, `${TEXTS[trouble]}: busbar why has the cause`);
+  }
+
+  stop(): void {
+    this.#cancel?.();
+    this.#stopListening();
+  }
+}
+
+const TEXTS: { readonly [trouble in Trouble]: string } = {
+  'cut off': 'no other node of the chain is connected',
+  behind: 'this node is behind the others',
+  halted: 'the chain stands still',
+};

@@ -1,0 +1,285 @@
+// Why no block is made (`why`), in words an operator can act on. What is wrong comes first, with
+// what to do; then who is away; last what the machine waits for. Nobody is named who only has no
+// vote to give: a chain that idles waits for nobody.
+import { present } from '../../../core/src/assert.js';
+import { equalBytes, toHex } from '../../../core/src/bytes.js';
+import type { ErrorCode } from '../../../core/src/errors.js';
+import { accountIdOf, printAccount } from '../../../core/src/ids.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { faultyOf, quorumOf } from '../../../core/src/validators.js';
+import { centresOf, standInOf } from '../../../state/src/centres/turns.js';
+import { networkOf } from '../../../state/src/draw.js';
+import { admittedNow } from '../net/admitted.js';
+import type { Role } from '../config.js';
+import { clockFaultOf } from './degraded.js';
+import { shortChain } from './otherChains.js';
+import { expiryText } from './expiry.js';
+import { explainDisagreement, explainOwnFault, explainParking } from '../faults/explainFaults.js';
+import { unvotedText } from '../engine/ownVote.js';
+import type { NodeParts } from '../parts.js';
+import { peerNames } from './peerNames.js';
+import type { ClockFault } from './peerClocks.js';
+import { otherRole } from '../roles.js';
+import { adviseUpgrade } from '../upgrades/advice.js';
+import type { WhyView } from '../../../answers/src/view.js';
+
+type Cause = WhyView['causes'][number];
+
+const MEANS: { readonly [code in ErrorCode]?: string } = {
+  SIGN_STATE:
+    'the sign-state is lost, damaged or older than the chain: this node follows without voting ' +
+    'and votes again a few blocks above the height that the other validators have reported',
+  SIGN_STATE_ASSERTED: 'an operator asserted that no copy of the key of this node is running',
+};
+
+/**
+ * consensus 8.4: a chain that stands still does not get to the height from which this node votes
+ * again by itself. Where its vote is all that lacks, the operator has to speak for it: up to the
+ * highest block that any validator has. undefined: others are missing too, who may know more.
+ */
+function wayOut({ signer, executor, pulse, standing }: NodeParts): string | undefined {
+  const { validators } = networkOf(executor.world());
+  const others = validators.filter(({ publicKey }) => !equalBytes(publicKey, signer.publicKey));
+  const here = new Set(standing.peers().map(toHex));
+  const isHeard = ({ publicKey }: (typeof others)[number]): boolean =>
+    here.has(toHex(publicKey)) && pulse.tipOf(publicKey) > 0n;
+  if (others.filter(isHeard).length < quorumOf(validators.length) - 1) return undefined;
+  const tips = others.map(({ publicKey }) => pulse.tipOf(publicKey));
+  const height = tips.reduce((a, b) => (a > b ? a : b), executor.at.parent.height);
+  const away = others.filter((other) => !isHeard(other)).map(({ name }) => name);
+  return (
+    'the sign-state is lost or damaged, and the chain cannot go on without this node: ' +
+    'stop it, make sure that no copy of its key runs, then run ' +
+    `busbar keys assert-unused --config FILE --height ${height}` +
+    (away.length === 0 ? '' : ` (or the last height of ${away.join(', ')}, if that is higher)`)
+  );
+}
+
+/** consensus 8.6: what a node lacks to go on where the others do. */
+function rulesText({ upgrades }: NodeParts): string {
+  const { what, upgrade } = present(upgrades.fault, 'told of where there is one');
+  const { height, version } = upgrade;
+  const from = `from height ${height} on the chain follows version ${version} of its rules`;
+  return what === 'program'
+    ? `${from}, and this program knows them up to ${NEWEST_VERSION}: install a newer busbar and ` +
+        'restart this node. Until then it stops there'
+    : `${from}, and this node has no approvals of that upgrade: copy the file of approvals from ` +
+        'another node, and run busbar upgrade install on it. The node then goes on by itself';
+}
+
+/** An upgrade that is ahead is no fault, and nobody should be surprised by it. */
+function upgradeAhead({ upgrades, executor }: NodeParts): readonly Cause[] {
+  const { next } = upgrades;
+  if (next === undefined || upgrades.fault !== undefined) return [];
+  const blocks = next.height - executor.at.parent.height;
+  const detail = `version ${next.version} of the rules holds from height ${next.height} on`;
+  return [{ code: 'upgrade', detail: `${detail}, in ${blocks} blocks` }];
+}
+
+/** consensus 8.2e: blocks that no node has any more, here or anywhere. */
+function oldBlocks({ sync, firstBlocks, executor }: NodeParts): readonly Cause[] {
+  const next = executor.at.parent.height + 1n;
+  if (sync.lacking === next)
+    return [
+      {
+        code: 'HISTORY_PRUNED',
+        detail:
+          `no connected node has block ${next} any more: begin with the newest state instead, ` +
+          'with busbar snapshot export on another node and busbar snapshot import here',
+      },
+    ];
+  if (firstBlocks.lackedBy === undefined) return [];
+  const detail =
+    `neither this node nor the ${firstBlocks.lackedBy} connected ones have the first blocks: new ` +
+    'nodes begin with a snapshot. Transactions of that time are gone, bills and proofs are not';
+  return [{ code: 'old blocks', detail }];
+}
+
+/** consensus 8.3: one of the two goes on. */
+const twinText = (isNewer: boolean): string =>
+  isNewer
+    ? 'another process is already signing with the key of this node: this one stops signing ' +
+      'and shuts down'
+    : 'another process was started later with the key of this node: find it and stop it';
+
+function clockText(
+  { options, executor }: NodeParts,
+  { isOwn, offsetMs, peers }: ClockFault,
+): string {
+  const nameOf = peerNames(options.genesis, () => networkOf(executor.world()));
+  const names = peers.map((key) => nameOf(toHex(key))).join(', ');
+  const by = (ms: bigint): string => `${(Number(ms) / 1000).toFixed(1)} s`;
+  const [more, less] = isOwn ? ['ahead of', 'behind'] : ['behind', 'ahead of'];
+  const place = offsetMs > 0n ? `${by(offsetMs)} ${more}` : `${by(-offsetMs)} ${less}`;
+  return isOwn
+    ? `the clock of this machine is ${place} those of ${names}: set it, best with NTP. ` +
+        'Until then this node rejects valid new blocks, and the others reject its own'
+    : `the clock of ${names} is ${place} that of this machine: its operator should set it`;
+}
+
+function alarmText({ loop, options }: NodeParts): string {
+  const { alarm } = loop;
+  const at = `height ${alarm?.height ?? loop.context.height}`;
+  return alarm?.what === 'certifiedInvalid'
+    ? `a quorum signed the block of ${at}, but it is invalid here, so this node does not ` +
+        'sign it. Compare the version and the state of the previous height with those of the ' +
+        'other nodes (busbar status). If they agree with each other, stop this node, delete the ' +
+        `folder ${options.dataDir}/store and nothing else, and start it with their version`
+    : `two different blocks of ${at} have a quorum: more validators signed twice than the chain ` +
+        'tolerates. This node signs nothing at that height. Delete nothing: stop all nodes, find ' +
+        'out which keys signed twice, and agree with the other operators on the block to keep';
+}
+
+function meaningOf(parts: NodeParts, code: ErrorCode): string {
+  const { signer, executor, storeWatch, standing } = parts;
+  if (code === 'STORE_DAMAGED' && storeWatch.damage) return storeWatch.damage.message;
+  if (code === 'KEY_IN_USE')
+    return twinText(signer.watch.tell(executor.at.parent.height) === 'newer');
+  const clock = code === 'CLOCK_OFF' ? clockFaultOf(parts) : undefined;
+  if (clock !== undefined) return clockText(parts, clock);
+  if (code === 'SAFETY_ALARM') return alarmText(parts);
+  if (code === 'OWN_FAULT') return explainOwnFault(parts);
+  if (code === 'UNKNOWN_VERSION') return rulesText(parts);
+  const way = code === 'SIGN_STATE' && standing.isSilent() ? wayOut(parts) : undefined;
+  return way ?? MEANS[code] ?? 'see docs/reference/errors.md';
+}
+
+/** Peers by the chain that they are on, where it is not this one. */
+function otherChains({ links, otherChains, options, executor }: NodeParts): readonly Cause[] {
+  const { genesis } = options;
+  const nameOf = peerNames(genesis, () => networkOf(executor.world()));
+  const names = new Map<string, string[]>();
+  for (const key of links.connected()) {
+    const chain = otherChains.chainOf(key);
+    if (chain === undefined) continue;
+    const id = shortChain(chain);
+    names.set(id, [...(names.get(id) ?? []), nameOf(toHex(key))]);
+  }
+  return [...names].map(([chain, peers]) => ({
+    code: 'WRONG_CHAIN',
+    detail:
+      `${peers.join(', ')}: on chain ${chain}..., this node on ${shortChain(genesis.chainId)}... ` +
+      'All nodes need the same genesis file. On the node that has the wrong one: stop it, ' +
+      'copy the right file, and start with an empty data directory (keep the keys)',
+  }));
+}
+
+/** Nobody opens a link to a key that the chain does not know. */
+function admission({ executor, options, signer, standing }: NodeParts): readonly Cause[] {
+  const own = toHex(signer.publicKey);
+  if (standing.peers().length > 0 || admittedNow(executor, options.genesis).includes(own))
+    return [];
+  const detail =
+    `the key of this node, ${own}, is not admitted on the chain as of height ` +
+    `${executor.at.parent.height}. If this is the right key file, ask the centre to admit it: ` +
+    `busbar admit --public-key ${own} --role full`;
+  return [{ code: 'NOT_ADMITTED', detail }];
+}
+
+/** Who is away, and how long nothing has come. */
+function absences(parts: NodeParts, isBlocked: boolean): Cause[] {
+  const { standing, executor, machine, signer } = parts;
+  const { validators } = networkOf(executor.world());
+  const causes: Cause[] = [];
+  const trouble = standing.trouble();
+  const away = standing.away();
+  if (trouble === 'cut off')
+    causes.push({ code: 'peers', detail: 'not connected to any other node of the chain' });
+  if (trouble === 'behind')
+    causes.push({
+      code: 'behind',
+      detail: `at height ${executor.at.parent.height}, other nodes are at ${standing.toldHeight()}`,
+    });
+  const { step, missing } = machine.why();
+  const isVoting = isBlocked && (step === 'prevote' || step === 'precommit');
+  const silent = (isVoting ? missing : [])
+    .flatMap((place) => validators[place] ?? [])
+    .filter(({ publicKey }) => !equalBytes(publicKey, signer.publicKey))
+    .map(({ name }) => name);
+  const names = [...new Set([...away, ...silent])];
+  // Of a node that is cut off nobody knows who else is.
+  if (names.length > 0 && trouble !== 'cut off')
+    causes.push({
+      code: 'missing',
+      detail:
+        `a block needs ${quorumOf(validators.length)} of ${validators.length} validators; ` +
+        `missing: ${names.join(', ')}`,
+    });
+  if (standing.isSilent()) {
+    const seconds = standing.silenceMs() / 1000n;
+    const isNew = executor.at.parent.height === 0n;
+    causes.push({ code: 'still', detail: isNew ? 'no block yet' : `no block for ${seconds} s` });
+  }
+  return causes;
+}
+
+/** Centres for which others stand in. Blocks come as before, but somebody has to look after it. */
+function centresAway({ executor }: NodeParts): readonly Cause[] {
+  const world = executor.world();
+  return centresOf(world).away.map(({ name, publicKey }) => {
+    const standIn = standInOf(world, publicKey);
+    const since = `since block ${standIn?.height}`;
+    const account = printAccount(accountIdOf(executor.at.chain.chainId, publicKey));
+    const detail =
+      standIn?.cause === 'evidence'
+        ? `${name} has no office ${since}: its key signed twice. Look for a second machine with ` +
+          `that key, and stop it. Then propose to the validators: busbar reinstate ${account}`
+        : `${name} is away ${since}, and others propose in its place. Start its node: it comes ` +
+          'back by itself';
+    return { code: 'centre', detail };
+  });
+}
+
+function roleFault({ roles, meantFor }: WhyOptions): readonly Cause[] {
+  const detail = otherRole(roles, meantFor);
+  return detail === undefined ? [] : [{ code: 'CONFIG', detail }];
+}
+
+export interface WhyOptions {
+  readonly degraded: readonly ErrorCode[];
+  readonly roles: readonly string[];
+  readonly meantFor?: Role;
+}
+
+export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
+  const { machine, standing, executor } = parts;
+  const why = machine.why();
+  const trouble = standing.trouble();
+  const blocked = trouble === 'cut off' || trouble === 'halted' || why.round > 0;
+  const others = otherChains(parts);
+  const { validators } = networkOf(executor.world());
+  const strangers = validators.filter((v) => parts.otherChains.chainOf(v.publicKey) !== undefined);
+  // With a wrong genesis file a sign-state says nothing, and the way out of a lost one does harm.
+  const isLost = strangers.length > faultyOf(validators.length);
+  const causes: Cause[] = [...others, ...roleFault(options), ...admission(parts)];
+  for (const code of options.degraded)
+    if (code !== 'SIGN_STATE' || !isLost) causes.push({ code, detail: meaningOf(parts, code) });
+  causes.push(...explainDisagreement(parts, blocked), ...explainParking(parts));
+  const clock = clockFaultOf(parts);
+  if (clock !== undefined && !clock.isOwn)
+    causes.push({ code: 'clock', detail: clockText(parts, clock) });
+  // Who has gone on by other rules is not missing.
+  const isVoting = blocked && parts.upgrades.fault === undefined;
+  causes.push(...absences(parts, isVoting), ...centresAway(parts));
+  causes.push(
+    ...upgradeAhead(parts),
+    ...oldBlocks(parts),
+    ...unvotedText(parts),
+    ...expiryText(parts),
+  );
+  if (why.lastRefusal !== undefined && trouble !== 'cut off')
+    causes.push({
+      code: why.lastRefusal.code,
+      detail: `voted nil in round ${why.lastRefusal.round}`,
+    });
+  causes.push({
+    code: why.waitsFor,
+    detail:
+      why.waitsFor === 'work'
+        ? `nothing to do: block ${why.height} is made once there is something to put into it`
+        : `height ${why.height}, round ${why.round}, ${why.step}: ` +
+          `${why.votes} of ${why.quorum} votes`,
+  });
+  const advice = adviseUpgrade(executor.at.chain.version, parts.upgrades.next?.version);
+  return { blocked, causes, ...(advice && { notes: [{ code: 'rules', detail: advice }] }) };
+}

@@ -1,0 +1,226 @@
+// A node as an operating-system process: files in, service up, clean stop on a signal, and an exit
+// status that says why it ended (lastResort.ts).
+import { accessSync, constants } from 'node:fs';
+import { join } from 'node:path';
+import { isOwnBeaconKey } from '../../../core/src/beaconKey.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { publicKeyOf } from '../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  type Genesis,
+  type GenesisOptions,
+  readGenesis,
+} from '../../../state/src/genesis/genesis.js';
+import { doubtsOf } from '../../../rpc/src/access.js';
+import { orElse } from '../query/answering.js';
+import { checkedBefore, noteChecked } from './checkedGenesis.js';
+import { createChainClock, systemClock } from '../clock.js';
+import { keyFileOf, type NodeOptions } from '../config.js';
+import { makeDirectory } from '../directory.js';
+import { catchTheRest, exitStatusOf } from './lastResort.js';
+import { createLogger } from '../health/log.js';
+import { createMetrics } from '../health/metrics.js';
+import type { Mates } from '../net/mates.js';
+import { MemoryNetwork } from '../net/memory.js';
+import { countersOf, portLog, watchGauges } from '../health/observe.js';
+import { openFor } from './opening.js';
+import type { Log, NodeClock } from '../ports.js';
+import { type Service, startService } from './service.js';
+import { readKeyFile } from '../signer/keyfile.js';
+import { readTextFile } from '../textFile.js';
+import { readTokens } from '../query/tokens.js';
+
+/** A stop that takes longer is cut short, ms. */
+const STOP_LIMIT_MS = 8000;
+
+/**
+ * The chain's genesis. That its keys are good is checked at the first start in a data directory and
+ * noted there. Throws GENESIS, STORE_WRITE.
+ */
+export function openGenesis(path: string, dataDir: string): Genesis {
+  const before = checkedBefore(dataDir);
+  const genesis = readGenesisFile(path, {
+    checkedBefore: before,
+    ownsBeaconKey: isOwnBeaconKey,
+  });
+  if (toHex(genesis.chainId) !== before) noteChecked(dataDir, genesis.chainId);
+  return genesis;
+}
+
+/** Throws GENESIS where the file is no genesis. */
+export function readGenesisFile(path: string, options: GenesisOptions = {}): Genesis {
+  let json: unknown;
+  try {
+    json = JSON.parse(readTextFile(path));
+  } catch (cause) {
+    throw new ProtocolError('GENESIS', `${path}: ${(cause as Error).message}`, { path });
+  }
+  return readGenesis(json, options);
+}
+
+export interface ProcessOptions {
+  readonly options: NodeOptions;
+  readonly version: string;
+  readonly password: string | undefined;
+}
+
+const clockOf = (genesis: Genesis): NodeClock => {
+  const chain = createChainClock({ ...genesis, rate: BigInt(genesis.rate) }, systemClock);
+  return { monotonicMs: () => systemClock.monotonicMs(), chainNowMs: () => chain.now() };
+};
+
+/** Key of the node: in the clear only where the chain is a demo or the options say so. */
+function readSeed({ options, password }: ProcessOptions, genesis: Genesis): Uint8Array {
+  const allowPlain = options.keys.allowPlain && genesis.demo;
+  return readKeyFile(keyFileOf(options), {
+    allowPlain,
+    ...(password === undefined ? {} : { password }),
+  }).secret;
+}
+
+/**
+ * Runs a node until a signal or a fatal error; resolves with the exit status. Several nodes share
+ * the process: what ends one of them ends all.
+ */
+export async function runProcess(runs: readonly ProcessOptions[]): Promise<number> {
+  const ending = new ProcessEnd();
+  const name = runs.map(({ options }) => options.name).join(', ');
+  catchTheRest(portLog(createLogger({ name, level: runs[0]?.options.logLevel ?? 'info' })));
+  const opened: Opened[] = [];
+  for (const run of runs) opened.push(await openFiles(run));
+  const running: Running[] = [];
+  const close = async (): Promise<void> => {
+    await Promise.all(running.map((one) => one.close()));
+  };
+  const matesOf = joinMates(opened);
+  for (const one of opened) {
+    if (ending.status !== undefined) break;
+    running.push(await orElse(start(one, { mates: matesOf(one), ending }), close));
+    // Before that a signal ends the process at once: a start can take long.
+    if (running.length === 1) ending.onSignal(opened);
+  }
+  const status = await ending.reached;
+  await close();
+  return status;
+}
+
+/** Why and when the process ends; the first reason counts. */
+class ProcessEnd {
+  status: number | undefined;
+  #reach: (status: number) => void = () => undefined;
+  readonly reached = new Promise<number>((resolve) => {
+    this.#reach = resolve;
+  });
+
+  with(status: number): void {
+    this.status ??= status;
+    this.#reach(this.status);
+  }
+
+  onSignal(nodes: readonly { readonly log: Log }[]): void {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const)
+      process.once(signal, () => {
+        for (const { log } of nodes) log.info({ signal }, 'stopping');
+        this.with(0);
+      });
+  }
+}
+
+/** What a node begins with. */
+interface Opened {
+  readonly run: ProcessOptions;
+  readonly genesisFile: string;
+  readonly genesis: Genesis;
+  readonly seed: Uint8Array;
+  readonly log: Log;
+}
+
+async function openFiles(run: ProcessOptions): Promise<Opened> {
+  const { name, dataDir, logLevel, ...options } = run.options;
+  await openFor('dataDir', () => {
+    makeDirectory(dataDir);
+    accessSync(dataDir, constants.W_OK);
+  });
+  const genesisFile = options.genesis ?? join(dataDir, 'genesis.json');
+  const genesis = openGenesis(genesisFile, dataDir);
+  const log = portLog(createLogger({ name, level: logLevel }));
+  for (const parameter of genesis.idle)
+    log.warn({ parameter }, 'this parameter of the genesis file has no effect');
+  return { run, genesisFile, genesis, seed: readSeed(run, genesis), log };
+}
+
+/** Nodes of one chain find each other in this process. */
+function joinMates(opened: readonly Opened[]): (one: Opened) => Mates | undefined {
+  const byChain = new Map<string, { network: MemoryNetwork; keys: Set<string> }>();
+  const chainOf = ({ genesis }: Opened): string => toHex(genesis.chainId);
+  for (const one of opened) {
+    const mates = byChain.get(chainOf(one)) ?? { network: new MemoryNetwork(), keys: new Set() };
+    mates.keys.add(toHex(publicKeyOf(one.seed)));
+    byChain.set(chainOf(one), mates);
+  }
+  return (one) => {
+    const mates = byChain.get(chainOf(one));
+    return mates !== undefined && mates.keys.size > 1 ? mates : undefined;
+  };
+}
+
+interface Running {
+  /** Never fails, and never takes long. */
+  close(): Promise<void>;
+}
+
+interface InProcess {
+  readonly mates: Mates | undefined;
+  readonly ending: ProcessEnd;
+}
+
+async function start(
+  { run, genesisFile, genesis, seed, log }: Opened,
+  { mates, ending }: InProcess,
+): Promise<Running> {
+  const { options, version } = run;
+  const { name, dataDir, listen, peers = [] } = options;
+  const metrics = createMetrics(name);
+  const { host, port, exposed = false, hosts = [], others = [] } = options.rpc;
+  const tokens = readTokens(options.rpc.tokens);
+  for (const doubt of doubtsOf(tokens)) log.warn({ option: 'rpc.tokens' }, doubt);
+  const service = await startService({
+    name,
+    role: options.role,
+    version,
+    dataDir,
+    genesis,
+    seed,
+    listen,
+    mates,
+    gossip: options.gossip,
+    peers: peers.map(({ publicKey, address }) => ({ key: publicKey, address })),
+    rpc: { host, port, exposed, hosts: [host, ...hosts], others, tokens },
+    homes: options.homes,
+    genesisText: () => readTextFile(genesisFile),
+    verifyWorkers: options.verifyWorkers,
+    review: options.review,
+    approve: options.approve,
+    pruneAfterDays: options.pruneAfterDays,
+    clock: clockOf(genesis),
+    log,
+    counters: countersOf(metrics),
+    metrics: options.metrics ? () => metrics.expose() : undefined,
+    onFatal: (error) => {
+      log.error({ code: error.code, error: error.message }, 'the node stops');
+      ending.with(exitStatusOf(error));
+    },
+  });
+  const stopWatching = watchGauges(metrics, service.parts);
+  return {
+    close() {
+      stopWatching();
+      return stopWithin(service, STOP_LIMIT_MS);
+    },
+  };
+}
+
+async function stopWithin(service: Service, limitMs: number): Promise<void> {
+  const limit = new Promise<void>((resolve) => setTimeout(resolve, limitMs).unref());
+  await Promise.race([service.close().catch(() => undefined), limit]);
+}

@@ -1,0 +1,156 @@
+// The ports on which a node answers: JSON-RPC for programs beside it, and the one for homes. What
+// it answers is the same (answers/src); who may ask for what is decided at each port.
+import { type Served, served } from '../../../answers/src/serve.js';
+import { present } from '../../../core/src/assert.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { publicKeyOf } from '../../../core/src/ed25519.js';
+import { createRpcServer, type RpcServer } from '../../../rpc/src/server.js';
+import { networkOf } from '../../../state/src/draw.js';
+import type { HomePort } from '../homes/homePort.js';
+import type { Homes } from '../homes/homes.js';
+import type { OtherHomes } from '../homes/others.js';
+import type { AddressedLinks } from '../net/links.js';
+import type { PeerAddress } from '../net/transport.js';
+import { viewOf } from './nodeView.js';
+import { openFor } from '../process/opening.js';
+import type { NodeParts } from '../parts.js';
+import { rolesIn } from '../roles.js';
+import type { ServiceOptions } from '../process/serviceOptions.js';
+
+/** Of genesis and of the options, which stand before it. */
+export function peersOf({
+  genesis,
+  peers,
+}: Pick<ServiceOptions, 'genesis' | 'peers'>): readonly PeerAddress[] {
+  const byKey = new Map<string, PeerAddress>();
+  for (const { publicKey, address } of genesis.peers)
+    if (address !== '') byKey.set(toHex(publicKey), { key: toHex(publicKey), address });
+  for (const peer of peers) byKey.set(peer.key, peer);
+  return [...byKey.values()];
+}
+
+/** What the start gives; where it fails, `undo` goes before the error. */
+export async function orElse<T>(start: Promise<T>, undo: () => Promise<void>): Promise<T> {
+  try {
+    return await start;
+  } catch (error) {
+    await undo();
+    throw error;
+  }
+}
+
+/** What an answer needs beside the parts of the node. */
+export interface Around {
+  readonly links: AddressedLinks | undefined;
+  readonly others: OtherHomes;
+}
+
+export interface Answering {
+  readonly rpcUrl: string;
+  /** Where it listens for homes. */
+  readonly homesAddress: string | undefined;
+  close(): Promise<void>;
+}
+
+/** Opens the ports. Throws CONFIG where the machine refuses one. */
+export async function openPorts(
+  options: ServiceOptions,
+  parts: NodeParts,
+  around: Around,
+): Promise<Answering> {
+  const port = await homePortOf(options, parts, around);
+  const answers = answersOf(options, parts, { ...around, port });
+  const homes = port && (await serveHomes(options, { parts, answers, port }));
+  const stopAsking = around.others.ask(parts.links);
+  const closeHomes = async (): Promise<void> => {
+    stopAsking();
+    await homes?.close();
+  };
+  const { rpc, rpcUrl } = await orElse(openRpc(options, answers), closeHomes);
+  return {
+    rpcUrl,
+    homesAddress: homes?.address,
+    async close() {
+      await closeHomes();
+      await rpc.close();
+    },
+  };
+}
+
+/** What the node answers, whoever asks. */
+function answersOf(
+  options: ServiceOptions,
+  parts: NodeParts,
+  { links, port: homes }: Around & { readonly port: HomePort | undefined },
+): Served {
+  const { name, version, log, role, metrics, genesisText } = options;
+  const view = viewOf(parts, {
+    ...{ name, version, homes, genesisText },
+    roles: rolesIn(networkOf(parts.executor.world()), parts.signer.publicKey),
+    ...(role === undefined ? {} : { meantFor: role }),
+    metrics,
+    addressOf: (peer) => links?.transport.peers().find((p) => p.key === toHex(peer))?.address ?? '',
+  });
+  // Of the causes this one is there from the start.
+  for (const { code, detail } of view.why().causes)
+    if (code === 'CONFIG') log.warn({ code }, detail);
+  return served(view);
+}
+
+/** undefined: no homes are served, and what that takes is not loaded. */
+async function homePortOf(
+  options: ServiceOptions,
+  { executor, links, options: { backend } }: NodeParts,
+  { others }: Around,
+): Promise<HomePort | undefined> {
+  const { name, dataDir, genesis, homes } = options;
+  if (homes?.listen === undefined) return undefined;
+  const { HomePort } = await import('../homes/homePort.js');
+  const publicKey = publicKeyOf(options.seed);
+  const port = new HomePort({
+    ...{ name, dataDir, genesis, publicKey, address: homes.address, listen: homes.listen },
+    peerAddress: peersOf(options).find(({ key }) => key === toHex(publicKey))?.address,
+    others: () => others.all(links),
+    world: () => executor.world(),
+    verify: backend.verify,
+  });
+  others.own = () => port.own();
+  return port;
+}
+
+interface HomeParts {
+  readonly parts: NodeParts;
+  readonly answers: Served;
+  readonly port: HomePort;
+}
+
+async function serveHomes(
+  { seed, homes, log, counters }: ServiceOptions,
+  { parts, answers, port }: HomeParts,
+): Promise<Homes> {
+  const { openHomes } = await import('../homes/homes.js');
+  const listen = present(homes?.listen, 'where homes are served');
+  const world = () => parts.executor.world();
+  return openFor('homes.listen', () =>
+    openHomes({ seed, listen, answers, port, world, log, counters }),
+  );
+}
+
+async function openRpc(
+  { rpc, log, counters }: ServiceOptions,
+  answers: Served,
+): Promise<{ readonly rpc: RpcServer; readonly rpcUrl: string }> {
+  const server = await createRpcServer({
+    ...answers,
+    tokens: rpc.tokens,
+    address: rpc.host,
+    tcpPort: rpc.port,
+    exposed: rpc.exposed,
+    hosts: rpc.hosts.map((host) => host.toLowerCase()),
+    origins: rpc.others ?? [],
+    onBug: (error) => log.error({ error: String(error) }, 'rpc: our own mistake'),
+    onCall: counters.rpcCall,
+    onRequest: counters.rpcRequest,
+  });
+  return { rpc: server, rpcUrl: await openFor('rpc.port', () => server.listen()) };
+}

@@ -1,0 +1,158 @@
+// The node as its readers see it (view.ts): answers from the decided state, the store and the
+// mempool.
+import type { HomeInvitations } from '../../../answers/src/invitationForm.js';
+import { decodeReceipts, type Receipt } from '../../../core/src/block.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
+import { decodeHeader } from '../../../core/src/header.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import { networkOf, type ValidatorView, validatorsOf } from '../../../state/src/draw.js';
+import { TOTALS } from '../../../state/src/totals/tables.js';
+import { rootOf } from '../../../state/src/tree/tree.js';
+import { firstBeacon } from '../../../core/src/draw.js';
+import type { Version } from '../../../core/src/rules.js';
+import type { Role } from '../config.js';
+import { degradedOf } from '../health/degraded.js';
+import { committeeView } from '../engine/committee.js';
+import { headerBytesAt } from './headers.js';
+import type {
+  CommitteeView,
+  NodeView,
+  PeerView,
+  Tip,
+  TxStatus,
+} from '../../../answers/src/view.js';
+import { ownUnvoted } from '../engine/ownVote.js';
+import type { NodeParts } from '../parts.js';
+import { rolesIn } from '../roles.js';
+import { Snapshots } from '../snapshot/snapshots.js';
+import { whyView } from '../health/whyView.js';
+
+export interface ViewOptions {
+  readonly name: string;
+  /** Of its key when it began; `why` tells where the options mean another one. */
+  readonly roles: readonly string[];
+  /** Role that the options give; the key decides, and `why` tells where they differ. */
+  readonly meantFor?: Role;
+  readonly version: string;
+  /** Text for Prometheus; none unless given. */
+  readonly metrics?: (() => Promise<string>) | undefined;
+  readonly addressOf: (peer: PublicKey) => string;
+  readonly genesisText?: (() => string) | undefined;
+  readonly homes?: HomeInvitations | undefined;
+}
+
+export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
+  const { executor, committer, store, mempool, intake, sync } = parts;
+  const { genesis, clock, dataDir } = parts.options;
+  const snapshots = new Snapshots({ store, dataDir });
+  return {
+    genesis,
+    // An upgrade changes it.
+    get chain() {
+      return executor.at.chain;
+    },
+    upgrade: () => parts.upgrades.next,
+    ...options,
+    // Validators come and go.
+    get roles() {
+      return rolesIn(networkOf(executor.world()), parts.signer.publicKey);
+    },
+    tip: () => tipOf(parts),
+    confirmedHeight: () => committer.confirmedHeight,
+    chainNowMs: () => clock.chainNowMs(),
+    syncing: () => sync.running,
+    degraded: () => degradedOf(parts),
+    peers: () => parts.links.connected().map((key) => peerView(parts, options, key)),
+    why: () => whyView(parts, { degraded: degradedOf(parts), ...options }),
+    unvoted: () => ownUnvoted(parts).length,
+    trouble: () => parts.standing.trouble(),
+    world: () => executor.world(),
+    stateOf: (height) => executor.stateOf(height),
+    forgotten: committer.forgotten,
+    blockBytes: (height) => store.block(height),
+    headerBytes: (height) => headerBytesAt(store, height),
+    certificateBytes: (height) => store.certificate(height),
+    committeeCertificateBytes: (height) => store.committeeCertificate(height),
+    receiptsOf: (height) => receiptsOf(parts, height),
+    heightOf: (hash) => store.heightOf(hash),
+    submitTx: (bytes) => intake.submit(bytes),
+    txStatus: (id) => txStatus(parts, mempool.refusedWith(id), id),
+    historyPath: (height, count) => committer.history.path(height, count),
+    totalLine: (of) =>
+      committer.totalLines.newest(of, executor.world().get(TOTALS, of)?.number ?? 0n),
+    validators: (height) => validatorsAt(parts, height),
+    committee: (height, round) => committeeAt(parts, height, round),
+    onFinal: (listener) => committer.onFinal(listener),
+    snapshot: () => snapshots.take(),
+    metrics: options.metrics ?? (async () => ''),
+    clockOffsetMs: () => parts.peerClocks.offsetMs(parts.links.connected(), genesis.rate),
+  };
+}
+
+function tipOf({ executor }: NodeParts): Tip {
+  const { parent, tree } = executor.at;
+  const { height, hash, timeMs } = parent;
+  return { height, hash, stateRoot: rootOf(tree), timeMs };
+}
+
+function peerView(parts: NodeParts, options: ViewOptions, publicKey: PublicKey): PeerView {
+  const network = networkOf(parts.executor.world());
+  const centre = network.centres.findIndex((c) => equalBytes(c.publicKey, publicKey));
+  const isValidator = network.validators.some((v) => equalBytes(v.publicKey, publicKey));
+  const role =
+    centre === 0 ? 'centre' : centre > 0 ? 'standby' : isValidator ? 'validator' : 'full';
+  const height = parts.pulse.tipOf(publicKey);
+  return { publicKey, role, height, address: options.addressOf(publicKey) };
+}
+
+function receiptsOf({ store }: NodeParts, height: bigint): readonly Receipt[] | undefined {
+  const bytes = store.receipts(height);
+  return bytes && decodeReceipts(bytes);
+}
+
+function txStatus(parts: NodeParts, refused: ErrorCode | undefined, id: Hash): TxStatus {
+  const location = parts.store.locationOf(id);
+  // A block is on the disk a moment before it is the tip: it is final when the state shows it.
+  if (location !== undefined && location.height <= parts.executor.at.parent.height) {
+    const receipt = receiptsOf(parts, location.height)?.find((r) => equalBytes(r.id, id));
+    return { status: 'final', ...location, receipt };
+  }
+  if (parts.mempool.has(id)) return { status: 'pending' };
+  return refused === undefined ? { status: 'unknown' } : { status: 'rejected', code: refused };
+}
+
+async function validatorsAt(
+  { executor, committer }: NodeParts,
+  height: bigint,
+): Promise<readonly ValidatorView[] | undefined> {
+  const { parent, chain } = executor.at;
+  if (height < 1n || height > parent.height + 1n) return undefined;
+  if (height <= parent.height) return committer.pastSets.of(height);
+  return validatorsOf(executor.world(), chain, parent.timeMs);
+}
+
+/** The committee of a height: drawn from the header before (consensus 4.5). */
+async function committeeAt(
+  parts: NodeParts,
+  height: bigint,
+  round: number,
+): Promise<CommitteeView | undefined> {
+  const validators = await validatorsAt(parts, height);
+  if (validators === undefined) return undefined;
+  const { chain } = parts.executor.at;
+  const headOf = (of: bigint) => {
+    const bytes = headerBytesAt(parts.store, of);
+    return bytes && decodeHeader(bytes);
+  };
+  const before = headOf(height - 1n);
+  if (before === undefined && height > 1n)
+    throw new ProtocolError('HISTORY_PRUNED', 'this node no longer keeps the block before', {
+      height: String(height),
+    });
+  const beacon = before?.beacon ?? firstBeacon(chain.chainId);
+  const version = (headOf(height)?.version ?? chain.version) as Version;
+  const { consensus } = chain;
+  return committeeView({ height, round, validators, beacon, chain: { version, consensus } });
+}
