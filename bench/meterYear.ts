@@ -2,9 +2,9 @@
 // machine, without a network: gaps, spikes, a rollover, an exchanged meter, both changes of the
 // clocks, and 1 % of its readings corrected. Nothing may be left over, and its statements verify.
 import { parseArgs } from 'node:util';
-import { monthOf } from '../answers/src/statement/span.js';
-import { Household } from '../answers/test/household.js';
-import { residueOf, verifiedStatement } from '../answers/test/residue.js';
+import { monthOf } from '../rpc/src/statement/span.js';
+import { Household } from '../rpc/test/methods/household.js';
+import { residueOf, verifiedStatement } from '../rpc/test/methods/residue.js';
 
 const { values } = parseArgs({ options: { seed: { type: 'string', default: '1' } } });
 const seed = Number(values.seed);

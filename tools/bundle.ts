@@ -34,7 +34,9 @@ const { metafile } = await build({
 });
 /** What `exports` of package.json names: for browsers too, so that nothing of Node gets in. */
 const modules = await build({
-  entryPoints: ['client', 'transactions', 'proofs'].map((name) => `${DIST}api/src/${name}.js`),
+  entryPoints: ['client', 'transactions', 'proofs'].map(
+    (name) => `${DIST}rpc/src/client/${name}.js`,
+  ),
   outdir: `${DIST}bundle/api`,
   bundle: true,
   splitting: true,

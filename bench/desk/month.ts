@@ -1,9 +1,9 @@
 // A month of delivery periods as a node has them: 2,976 quarters of an hour, each with its trades.
 import type { MarketConfig } from '../../core/src/markets.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { createPrng } from '../../sim/src/prng.js';
-import { TYPED_METHODS } from '../../answers/src/table.js';
-import type { NodeView } from '../../answers/src/view.js';
+import { TYPED_METHODS } from '../../rpc/src/methods/table.js';
+import type { NodeView } from '../../rpc/src/methods/view.js';
 
 export const PERIODS = 2976;
 /** EUR per kWh with six decimals, between what the grid pays and what it charges. */

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createClient } from '../../answers/src/client.js';
+import { createClient } from '../../rpc/src/client/typedClient.js';
 import { PROGRAM } from '../../cli/src/installation.js';
 import { MARKET_ID, periodMsOf } from '../../cli/src/network/genesis.js';
 import { loadHomes } from '../../cli/src/network/keys.js';
@@ -19,7 +19,7 @@ import { OFFSETS } from '../../core/src/markets.js';
 import { sealedBidHash } from '../../core/src/seal.js';
 import { type BodyOf, buildTx, type TxKind } from '../../core/src/tx.js';
 import { type KeyPair, openCrypto } from '../../node/src/crypto/backend.js';
-import { followEvents } from '../../rpc/src/follow.js';
+import { followEvents } from '../../rpc/src/client/follow.js';
 import { type AuctionMs, burstMs, type LoadedNetwork, type Submission } from './offer.js';
 
 export interface BusbarLoadOptions {

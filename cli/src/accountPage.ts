@@ -3,7 +3,7 @@
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash } from '../../core/src/hash.js';
 import { parseAccount, printAccount } from '../../core/src/ids.js';
-import type { RpcClient } from '../../answers/src/client.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import {
   homeOf,
   type NodeOptions,

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { agentQuotes, quoteDecimals, quotesPerPrice } from '../../market/src/twoRound/adjust.js';
-import type { ResultOf } from '../../answers/src/client.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { priceIn } from './arguments.js';
 import { type MarketView, marketThatIs } from './marketNow.js';
 import type { PeriodView } from './phaseText.js';

@@ -12,7 +12,7 @@ import {
   type PublicKey,
 } from '../../core/src/ids.js';
 import { joinBytes, joinDigits, type JoinStatement } from '../../core/src/joining.js';
-import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../rpc/src/client/typedClient.js';
 import { moneyIn } from './arguments.js';
 import { confirmed } from './keystore.js';
 import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';

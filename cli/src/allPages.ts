@@ -1,5 +1,5 @@
 // Lists that a node gives in pages, whole.
-import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../rpc/src/client/typedClient.js';
 
 export type Account = ResultOf<'account_list'>['accounts'][number];
 

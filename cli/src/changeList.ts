@@ -1,5 +1,5 @@
 // Changes of the chain (consensus 8.5) as commands find and show them.
-import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { printLine } from './print.js';
 

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { ProtocolError } from '../../core/src/errors.js';
-import { createClient, type ResultOf, type RpcClient } from '../../answers/src/client.js';
+import { createClient, type ResultOf, type RpcClient } from '../../rpc/src/client/typedClient.js';
 import { loadOptions } from '../../node/src/config.js';
 import { readTokens } from '../../node/src/query/tokens.js';
 import { clientOfHome, isHome } from './ownHome.js';

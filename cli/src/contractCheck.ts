@@ -6,7 +6,7 @@ import { CODES, type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import type { ListingTerms } from '../../core/src/listing.js';
 import type { MarketConfig } from '../../core/src/markets.js';
 import type { Side } from '../../core/src/tx.js';
-import type { ResultOf } from '../../answers/src/client.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { refuseOwnSide, refuseTime } from '../../home/src/agent/listing.js';
 import { checkAmounts, refuseParty } from '../../state/src/markets/bilateral/terms.js';
 import { limitsIn } from './bidCheck.js';

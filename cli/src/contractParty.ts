@@ -5,7 +5,7 @@ import type { PeriodIndex } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
 import { MAX_CONTRACTS_PER_TX } from '../../core/src/limits.js';
-import type { ResultOf } from '../../answers/src/client.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { idOf, periodIn } from './arguments.js';
 import { type Actor, openActor, submitAndPrint, type SubmitOptions } from './submit.js';
 import { withSubmit } from './options/signing.js';

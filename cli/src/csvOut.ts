@@ -1,9 +1,9 @@
 // Tables for spreadsheets: what people typed stays text there, and numbers have the decimal mark of
 // their reader.
 import Papa from 'papaparse';
-import { MARKS } from '../../answers/src/statement/numbers.js';
-import { BYTE_ORDER_MARK } from '../../answers/src/statement/table.js';
-import type { Language } from '../../answers/src/statement/words.js';
+import { MARKS } from '../../rpc/src/statement/numbers.js';
+import { BYTE_ORDER_MARK } from '../../rpc/src/statement/table.js';
+import type { Language } from '../../rpc/src/statement/words.js';
 
 /**
  * A name that begins like a formula is none to a spreadsheet. Nor is a part of it: one that takes

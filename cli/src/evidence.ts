@@ -1,7 +1,7 @@
 // Proofs as commands get them from a node, keep them in a file and tell people of them. Whether
-// they hold is decided in answers/src/evidence.ts, by the genesis file on this machine.
+// they hold is decided in rpc/src/client/evidence.ts, by the genesis file on this machine.
 import type { z } from 'zod';
-import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../rpc/src/client/typedClient.js';
 import {
   checkEvidence,
   evidence,
@@ -9,9 +9,9 @@ import {
   type KnownChain,
   lastHeader,
   type Shown,
-} from '../../answers/src/evidence.js';
-import { leafQuestion, proven } from '../../answers/src/proven.js';
-import { METHODS } from '../../answers/src/table.js';
+} from '../../rpc/src/client/evidence.js';
+import { leafQuestion, proven } from '../../rpc/src/client/proven.js';
+import { METHODS } from '../../rpc/src/methods/table.js';
 import { present } from '../../core/src/assert.js';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';

@@ -1,5 +1,5 @@
 // The feeder as a node shows it: all its lines, and the nodes on which a home can sit.
-import type { ResultOf } from '../../answers/src/client.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { looksAtLines } from '../../state/src/markets/reputation/network.js';
 import { configOf } from './marketConfig.js';
 import { printDiagnostic } from './print.js';

@@ -1,6 +1,6 @@
 // The gaps of a meter for its owner: when, why, what they cost, and what came back.
-import type { ResultOf } from '../../answers/src/client.js';
-import type { Caller } from '../../answers/src/statement/build.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
+import type { Caller } from '../../rpc/src/statement/build.js';
 import { printMinimal } from '../../core/src/decimal.js';
 import type { AccountAt } from './accountPage.js';
 import { timeOf } from './chainTime.js';

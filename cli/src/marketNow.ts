@@ -1,6 +1,6 @@
 // Markets by their names in commands, and the period that takes orders unless another is named.
 import { ProtocolError } from '../../core/src/errors.js';
-import type { ResultOf } from '../../answers/src/client.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { chainNow, type Actor, pause } from './submit.js';
 
 export type MarketView = ResultOf<'chain_parameters'>['markets'][number];

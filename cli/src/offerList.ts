@@ -1,7 +1,7 @@
 // What `busbar offer list` and `busbar right list` have in common: by what they are filtered.
 import type { Command } from 'commander';
 import { type NodeOptions, openClient, type Scale, scaleOf } from './client.js';
-import type { RpcClient } from '../../answers/src/client.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { parseAccount } from '../../core/src/ids.js';
 import { periodIn } from './arguments.js';
 import { withNode } from './options/node.js';

@@ -2,9 +2,9 @@
 // network. A node could show a genesis file of its own making, so none is ever asked for it.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { KnownChain } from '../../answers/src/evidence.js';
-import type { KnownGenesis } from '../../answers/src/statement/check.js';
-import { knownGenesis } from '../../answers/src/statement/known.js';
+import type { KnownChain } from '../../rpc/src/client/evidence.js';
+import type { KnownGenesis } from '../../rpc/src/statement/check.js';
+import { knownGenesis } from '../../rpc/src/statement/known.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { trustedGenesis } from '../../light/src/start.js';
 import { loadOptions } from '../../node/src/config.js';

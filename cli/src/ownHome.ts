@@ -1,14 +1,14 @@
 // Where the home of a household answers, by its folder: the running program passes questions on and
 // checks what can be proven, so its owner needs no node, no token and no key file.
 import { existsSync } from 'node:fs';
-import { createClient, type RpcClient } from '../../answers/src/client.js';
+import { createClient, type RpcClient } from '../../rpc/src/client/typedClient.js';
 import { present } from '../../core/src/assert.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { readSettings } from '../../home/src/folder/settings.js';
 import type { MyMethods } from '../../home/src/my/my.js';
 import { askRunning } from '../../home/src/serve/door.js';
-import { METHOD_NOT_FOUND, REFUSED } from '../../rpc/src/envelope.js';
+import { METHOD_NOT_FOUND, REFUSED } from '../../rpc/src/protocol/envelope.js';
 import { printDiagnostic } from './print.js';
 
 /** Networks hold key files, too, and one may be called home.json. */

@@ -1,7 +1,7 @@
 // What a refusal with WRONG_PHASE says to people: which phase the period is in, and when the one
 // that the transaction needs opens. The times are those of the chain.
 import type { TxKind } from '../../core/src/tx.js';
-import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../rpc/src/client/typedClient.js';
 
 export type PeriodView = ResultOf<'market_period'>;
 

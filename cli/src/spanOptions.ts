@@ -1,7 +1,7 @@
 // The days that a statement or the books are about, and the language of their reader, as commands
 // take them.
-import { localText, monthOf, type Span } from '../../answers/src/statement/span.js';
-import { type Language, LANGUAGES } from '../../answers/src/statement/words.js';
+import { localText, monthOf, type Span } from '../../rpc/src/statement/span.js';
+import { type Language, LANGUAGES } from '../../rpc/src/statement/words.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { Parameters } from './client.js';
 

@@ -1,12 +1,12 @@
-// Files with statements (answers/src/statement): JSON, a page to print, a table for spreadsheets.
+// Files with statements (rpc/src/statement): JSON, a page to print, a table for spreadsheets.
 import { extname } from 'node:path';
-import { type Checked, checkStatement } from '../../answers/src/statement/check.js';
-import { type Fault, type Statement, STATEMENT_FORM } from '../../answers/src/statement/form.js';
-import { embeddedIn } from '../../answers/src/statement/markup.js';
-import { type Seal, sealOf, statementPage } from '../../answers/src/statement/page.js';
-import { pageFaults } from '../../answers/src/statement/pageFaults.js';
-import { statementCsv } from '../../answers/src/statement/table.js';
-import type { Language } from '../../answers/src/statement/words.js';
+import { type Checked, checkStatement } from '../../rpc/src/statement/check.js';
+import { type Fault, type Statement, STATEMENT_FORM } from '../../rpc/src/statement/form.js';
+import { embeddedIn } from '../../rpc/src/statement/markup.js';
+import { type Seal, sealOf, statementPage } from '../../rpc/src/statement/page.js';
+import { pageFaults } from '../../rpc/src/statement/pageFaults.js';
+import { statementCsv } from '../../rpc/src/statement/table.js';
+import type { Language } from '../../rpc/src/statement/words.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { readText } from './read.js';
 import { writeText } from './write.js';

@@ -15,7 +15,7 @@ import {
   type PublicKey,
 } from '../../core/src/ids.js';
 import { BODIES, type BodyOf, buildTx, type Tx, type TxKind } from '../../core/src/tx.js';
-import type { ResultOf, RpcClient } from '../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../rpc/src/client/typedClient.js';
 import type { KeyPair } from '../../node/src/crypto/backend.js';
 import { notOffered, payeeOf } from '../../state/src/tx/offered.js';
 import { type NodeOptions, openClient, type Parameters, type Scale, scaleOf } from './client.js';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { person, testGenesis } from '../../state/test/harness.js';
-import { allNamesIn } from '../../answers/src/changeWords.js';
+import { allNamesIn } from '../../rpc/src/methods/changeWords.js';
 import * as approve from '../src/commands/approve.js';
 import * as changes from '../src/commands/changes.js';
 import * as market from '../src/commands/market.js';

@@ -2,11 +2,11 @@
 // without a clock: flag, fee, void pair, next round, curtailment, and who is told what of it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { present } from '../../core/src/assert.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { Village } from '../../home/test/village.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
 import { streetGenesis } from '../../state/test/street.js';
 import { auctioneersOf } from '../src/demo/auctioneers.js';

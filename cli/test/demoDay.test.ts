@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { nodeBackend } from '../../node/src/crypto/backend.js';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { createClient } from '../../answers/src/client.js';
-import { createRpcServer } from '../../rpc/src/server.js';
+import { createClient } from '../../rpc/src/client/typedClient.js';
+import { createRpcServer } from '../../rpc/src/server/server.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import { person, testGenesis } from '../../state/test/harness.js';

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { after, test } from 'node:test';
-import { invitationFile } from '../../answers/src/inviting.js';
+import { invitationFile } from '../../rpc/src/client/inviting.js';
 import { toHex } from '../../core/src/bytes.js';
 import { INVITATION, RECOVERY } from '../../core/src/joining.js';
 import { writeKeys } from '../../home/src/folder/keys.js';

@@ -2,7 +2,7 @@
 // real commands, sockets and proofs, on a chain that began four days ago.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { toHex } from '../../core/src/bytes.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
 import { readAccounts, writeKeys } from '../../home/src/folder/keys.js';

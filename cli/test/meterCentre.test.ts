@@ -1,7 +1,7 @@
 // What the centre does with meters, by its commands, and what answers say of it.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { asksOf } from '../../answers/test/asks.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 import { RPC_PAGE } from '../../core/src/limits.js';
 import { fromHex } from '../../core/src/bytes.js';
 import { FakeView } from '../../node/test/fakeView.js';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { MAX_FEEDER_FINDINGS } from '../../core/src/limits.js';
 import fc from 'fast-check';
-import { clientOf } from '../../answers/test/statements.js';
+import { clientOf } from '../../rpc/test/methods/statements.js';
 import { PERIOD } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import * as meter from '../src/commands/meter.js';

@@ -1,7 +1,7 @@
 // What the owner is told of a gap: while it lasts, and when the reading has come.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { asksOf } from '../../answers/test/asks.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 import type { PeriodIndex, Price, WattHour } from '../../core/src/amount.js';
 import { billedIn } from '../../home/src/run/bill.js';
 import { readerOf } from '../../state/src/world.js';

@@ -1,8 +1,8 @@
 // Periods in which a meter stood still and then leapt are not called "measured" anywhere.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findStalls } from '../../answers/src/stalls.js';
-import { asksOf } from '../../answers/test/asks.js';
+import { findStalls } from '../../rpc/src/methods/stalls.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import * as meter from '../src/commands/meter.js';

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { createRpcServer } from '../../rpc/src/server.js';
+import { createRpcServer } from '../../rpc/src/server/server.js';
 import { testGenesis } from '../../state/test/harness.js';
 import { NewBlocks } from '../src/demo/newBlocks.js';
 

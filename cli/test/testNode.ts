@@ -5,10 +5,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { printAccount } from '../../core/src/ids.js';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { createRpcServer, type RpcServer } from '../../rpc/src/server.js';
+import { createRpcServer, type RpcServer } from '../../rpc/src/server/server.js';
 import { person } from '../../state/test/harness.js';
 import { type CommandModule, type Ran, runCommand } from './run.js';
 

@@ -1,11 +1,11 @@
 // The centre of a live community issues what homes have spent: on a real state, by its own answers.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { walletOf } from '../../home/src/agent/wallet.js';
 import { nodeBackend } from '../../node/src/crypto/backend.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { person } from '../../state/test/harness.js';
 import { topUp } from '../src/demo/live.js';
 import { makeGenesis } from '../src/network/genesis.js';

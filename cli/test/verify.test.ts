@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { checkEvidence, evidence } from '../../answers/src/evidence.js';
+import { checkEvidence, evidence } from '../../rpc/src/client/evidence.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { createPrng } from '../../sim/src/prng.js';
 import { testGenesis } from '../../state/test/harness.js';

@@ -1,8 +1,8 @@
 // A chain without sockets, and its node as the worker of the page asks it.
-import type { Asked } from '../../answers/src/given.js';
-import { served } from '../../answers/src/serve.js';
+import type { Asked } from '../../rpc/src/client/given.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { testGenesis } from '../../state/test/harness.js';
 
 /** The node of a chain. */

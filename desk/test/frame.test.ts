@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Browser, Page as Tab } from 'playwright-core';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { createRpcServer } from '../../rpc/src/server.js';
-import { stillTiming } from '../../rpc/test/fixture.js';
+import { createRpcServer } from '../../rpc/src/server/server.js';
+import { stillTiming } from '../../rpc/test/server/fixture.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 

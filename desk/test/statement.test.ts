@@ -2,8 +2,8 @@
 // another chain proves nothing to it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Asked } from '../../answers/src/given.js';
-import type { Statement } from '../../answers/src/statement/form.js';
+import type { Asked } from '../../rpc/src/client/given.js';
+import type { Statement } from '../../rpc/src/statement/form.js';
 import { printAccount } from '../../core/src/ids.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { homeChainOf } from '../../home/src/agent/homeChain.js';

@@ -1,9 +1,9 @@
 // The nodes that a home may ask: one at a time, as long as it serves well. One that told what does
 // not hold is named and left alone for a day; one that is away, behind, or passes nothing on is
 // left for another without blame, and asked again soon. (light-clients 3.3)
-import { isFalse } from '../../answers/src/given.js';
+import { isFalse } from '../../rpc/src/client/given.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
-import { isUnknownMethod } from '../../rpc/src/client.js';
+import { isUnknownMethod } from '../../rpc/src/client/http.js';
 import type { HomeEvents } from './events.js';
 import type { Link } from './link/link.js';
 

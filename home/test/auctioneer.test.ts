@@ -2,8 +2,8 @@
 // the chain finds their results to be its own.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leavesAt } from '../../answers/src/read.js';
-import { served } from '../../answers/src/serve.js';
+import { leavesAt } from '../../rpc/src/methods/read.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { MAX_AMOUNT } from '../../core/src/amount.js';
 import type { Price } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';

@@ -6,7 +6,7 @@ import { encode, type Field } from '../../core/src/codec/codec.js';
 import { printAccount } from '../../core/src/ids.js';
 import { BODIES, TX_KINDS } from '../../core/src/tx.js';
 import { valuesOf } from '../../core/test/samples.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { person } from '../../state/test/harness.js';
 import { bodyIn } from '../src/my/draft.js';
 

@@ -1,13 +1,13 @@
 // What a home answers to programs beside it: its own things proven, others as a node tells them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { served } from '../../answers/src/serve.js';
-import { leavesAt } from '../../answers/src/read.js';
+import { served } from '../../rpc/src/methods/serve.js';
+import { leavesAt } from '../../rpc/src/methods/read.js';
 import { toHex } from '../../core/src/bytes.js';
 import { printAccount } from '../../core/src/ids.js';
 import { contractIdOf } from '../../core/src/listing.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { TRADES } from '../../state/src/schema.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { household, type HouseholdOptions } from '../src/serve/household.js';

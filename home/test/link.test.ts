@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { toHex } from '../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import { HOME_MAX_STRANGERS, HOME_MAX_TEXT_BYTES, JOIN_MAX_BYTES } from '../../core/src/limits.js';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import type { Parcel } from '../src/agent/outbox.js';
-import { errorOf, isUnknownMethod } from '../../rpc/src/client.js';
+import { errorOf, isUnknownMethod } from '../../rpc/src/client/http.js';
 import { beginAt } from '../src/belief/checkpoint.js';
 import type { Link } from '../src/link/link.js';
 import { Nodes } from '../src/nodes.js';

@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite, type TestContext, test } from 'node:test';
-import { served } from '../../answers/src/serve.js';
-import { METHODS } from '../../answers/src/table.js';
+import { served } from '../../rpc/src/methods/serve.js';
+import { METHODS } from '../../rpc/src/methods/table.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { printFixed } from '../../core/src/decimal.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import type { Method, Methods } from '../../rpc/src/method.js';
+import type { Method, Methods } from '../../rpc/src/server/method.js';
 import { SETTLEMENTS, TRADES } from '../../state/src/schema.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { homePaths } from '../src/folder/paths.js';

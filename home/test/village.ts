@@ -1,13 +1,13 @@
 // Homes that trade on a chain in this process: no sockets, no files, time as the test says. Each
 // can be killed where it writes or sends, and begins again with what was on its disk.
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import type { Tx } from '../../core/src/tx.js';
 import { nodeBackend } from '../../node/src/crypto/backend.js';
 import { FakeView } from '../../node/test/fakeView.js';
-import type { Methods } from '../../rpc/src/method.js';
-import { toJson } from '../../rpc/src/encode.js';
+import type { Methods } from '../../rpc/src/server/method.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { LISTINGS } from '../../state/src/markets/bilateral/tables.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { follow } from '../../light/src/follow.js';
 import { trustedGenesis } from '../../light/src/start.js';
-import { asksOf } from '../../answers/test/asks.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 import { NETWORK } from '../../state/src/schema.js';
 import { person } from '../../state/test/harness.js';
 import { encode } from '../../core/src/codec/codec.js';

@@ -30,7 +30,7 @@ import type {
   StateOfHeight,
   SubmitResult,
   TxStatus,
-} from '../../answers/src/view.js';
+} from '../../rpc/src/methods/view.js';
 
 interface Stored {
   readonly built: Pick<Built, 'block' | 'txs' | 'receipts'>;

@@ -13,7 +13,7 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
-import { served } from '../../answers/src/serve.js';
+import { served } from '../../rpc/src/methods/serve.js';
 import { toHex } from '../../core/src/bytes.js';
 import { HomePort } from '../src/homes/homePort.js';
 import { type Homes, type HomesOptions, openHomes } from '../src/homes/homes.js';
@@ -22,7 +22,7 @@ import { openHomeHost } from '../src/net/libp2p/homeHost.js';
 import { peerIdOf } from '../src/net/libp2p/keys.js';
 import { quietLog, uncounted } from './cluster.js';
 import { FakeView } from './fakeView.js';
-import { HOME_PROTOCOL, TextStream } from '../../rpc/src/textStream.js';
+import { HOME_PROTOCOL, TextStream } from '../../rpc/src/server/textStream.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 
 const listen = '/ip4/127.0.0.1/tcp/0';

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import type { JoinRequest } from '../../answers/src/invitationForm.js';
+import type { JoinRequest } from '../../rpc/src/methods/invitationForm.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { sign } from '../../core/src/ed25519.js';
 import type { ErrorCode } from '../../core/src/errors.js';

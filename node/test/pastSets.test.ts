@@ -11,7 +11,7 @@ import type { NodeParts } from '../src/parts.js';
 import { INDEX, rangeOf, SPACE } from '../src/store/keys.js';
 import { openLevel } from '../src/store/level.js';
 import { Cluster } from './cluster.js';
-import { asksOf } from '../../answers/test/asks.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 
 const options = { name: 'v2', roles: [], version: '0', addressOf: () => '' };
 

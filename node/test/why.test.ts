@@ -7,12 +7,12 @@ import type { Hash } from '../../core/src/hash.js';
 import { packCertificate, PRECOMMIT, voteBytes } from '../../core/src/vote.js';
 import { person } from '../../state/test/harness.js';
 import { viewOf } from '../src/query/nodeView.js';
-import { served } from '../../answers/src/serve.js';
-import { asksOf } from '../../answers/test/asks.js';
+import { served } from '../../rpc/src/methods/serve.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 import type { NodeParts } from '../src/parts.js';
 import type { Log } from '../src/ports.js';
 import { Standing } from '../src/health/standing.js';
-import type { NodeView } from '../../answers/src/view.js';
+import type { NodeView } from '../../rpc/src/methods/view.js';
 import { Cluster, type ClusterOptions, quietLog } from './cluster.js';
 
 async function withCluster(options: ClusterOptions, run: (cluster: Cluster) => Promise<void>) {

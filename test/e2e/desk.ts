@@ -5,7 +5,7 @@ import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash } from '../../core/src/hash.js';
 import type { RpcClient } from '../../cli/src/network/client.js';
-import type { ResultOf } from '../../answers/src/client.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { type DevNetwork, until } from './devNetwork.js';
 import { MARKET } from './hand.js';
 

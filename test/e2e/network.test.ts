@@ -19,7 +19,7 @@ import { Hand, Signer, windowFrom } from './hand.js';
 import { Outsider } from './outsider.js';
 import { askProven, askWay, check } from '../../cli/src/evidence.js';
 import { ownGenesisOf } from '../../cli/src/ownGenesis.js';
-import { toJson } from '../../rpc/src/encode.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
 import { alteredAnswers, believes } from './proofs.js';
 import { badTransactions } from './refusals.js';
 import { deliver, match, type Balances, type Matched, type Pair } from './trade.js';

@@ -16,7 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { RpcClient } from '../../answers/src/client.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { PROGRAM, shipped } from '../../cli/src/installation.js';
 import { nodePaths } from '../../cli/src/network/files.js';
 import { linkTo } from '../../cli/src/showPage.js';

@@ -2,7 +2,11 @@
 // (light-clients 2, 3), and answers of a node that it must not believe.
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../core/src/ids.js';
-import { type AccountProof, provenBalance, type ProvenBalance } from '../../api/src/proofs.js';
+import {
+  type AccountProof,
+  provenBalance,
+  type ProvenBalance,
+} from '../../rpc/src/client/proofs.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
 
 export function believes(

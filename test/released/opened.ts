@@ -16,7 +16,7 @@ import { openGenesis } from '../../node/src/process/process.js';
 import { type Service, startService } from '../../node/src/process/service.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
-import type { TokenEntry } from '../../rpc/src/access.js';
+import type { TokenEntry } from '../../rpc/src/server/access.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
 import { readJson } from '../../cli/src/networkPaths.js';
 

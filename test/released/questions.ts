@@ -1,6 +1,6 @@
 // What a program may ask of a node over JSON-RPC, as calls with the answers that a release gave at
 // the tip of a stored network. Asked of a node that runs alone, so that no block comes between.
-import { assertFits } from '../../answers/test/fits.js';
+import { assertFits } from '../../rpc/test/methods/fits.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { RpcClient } from '../../cli/src/network/client.js';

@@ -1,7 +1,7 @@
 // Reference pages from state, node and rpc: kinds of leaves, metrics, JSON-RPC methods.
 import type { Field } from '../../core/src/codec/codec.js';
 import { METRICS, type MetricRow } from '../../node/src/health/metrics.js';
-import { METHODS } from '../../answers/src/table.js';
+import { METHODS } from '../../rpc/src/methods/table.js';
 import {
   type Described,
   type Descriptor,
@@ -9,7 +9,7 @@ import {
   type Schema,
   schemaOf,
   wordsOf,
-} from '../../answers/src/openrpc.js';
+} from '../../rpc/src/methods/openrpc.js';
 import { MY_METHODS } from '../../home/src/my/my.js';
 import { PHONE_METHODS } from '../../home/src/phones/methods.js';
 import { TABLES } from '../../state/src/schema.js';
@@ -166,5 +166,5 @@ export function rpc(): Page {
     '',
     ...methodsOf(METHODS),
   ];
-  return { file: 'rpc.md', title: 'JSON-RPC', source: 'answers/src/table.ts', body };
+  return { file: 'rpc.md', title: 'JSON-RPC', source: 'rpc/src/methods/table.ts', body };
 }

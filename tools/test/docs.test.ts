@@ -11,7 +11,7 @@ import { bin, list, optional, record, u32 } from '../../core/src/codec/codec.js'
 import { CODES } from '../../core/src/errors.js';
 import { TX_KINDS } from '../../core/src/tx.js';
 import { METRICS } from '../../node/src/health/metrics.js';
-import { METHODS } from '../../answers/src/table.js';
+import { METHODS } from '../../rpc/src/methods/table.js';
 import { TABLES } from '../../state/src/schema.js';
 import { docstrings, headings } from '../docs/docstrings.js';
 import { fieldRows } from '../docs/fields.js';

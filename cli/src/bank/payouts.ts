@@ -1,7 +1,7 @@
 // `busbar points payouts`: redeems the points that homes asked to have paid out, and lists the
 // transfers to make at the bank. Names and IBANs go into the list only, never on the chain.
 import { appendFileSync } from 'node:fs';
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';

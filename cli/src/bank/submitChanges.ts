@@ -1,6 +1,6 @@
 // Issues and redeems points in batches, each at most once. The chain does not enforce that: the
 // audit trail is searched for the reference of each change before it is sent.
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { ChainMs, Money } from '../../../core/src/amount.js';
 import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';

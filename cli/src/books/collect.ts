@@ -1,13 +1,13 @@
 // What a span of days came to for every home of a community: the difference of two lines with its
 // running totals (settlement 9), in each market that it was in. The same lines that its own
 // statement proves.
-import type { ResultOf } from '../../../answers/src/client.js';
-import type { Caller } from '../../../answers/src/statement/build.js';
-import { added, edgesOf } from '../../../answers/src/statement/compose.js';
-import type { Sum } from '../../../answers/src/statement/figures.js';
-import type { Community } from '../../../answers/src/statement/form.js';
-import { toldBy } from '../../../answers/src/statement/known.js';
-import { rowsOf, type Span } from '../../../answers/src/statement/span.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { Caller } from '../../../rpc/src/statement/build.js';
+import { added, edgesOf } from '../../../rpc/src/statement/compose.js';
+import type { Sum } from '../../../rpc/src/statement/figures.js';
+import type { Community } from '../../../rpc/src/statement/form.js';
+import { toldBy } from '../../../rpc/src/statement/known.js';
+import { rowsOf, type Span } from '../../../rpc/src/statement/span.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';

@@ -1,8 +1,8 @@
 // The books as files: a table for spreadsheets, JSON for programs. Figures have the names and units
 // of a statement.
-import { decimalsOf, FIGURE_NAMES, figureTexts } from '../../../answers/src/statement/figures.js';
-import { figureTitles } from '../../../answers/src/statement/table.js';
-import type { Language } from '../../../answers/src/statement/words.js';
+import { decimalsOf, FIGURE_NAMES, figureTexts } from '../../../rpc/src/statement/figures.js';
+import { figureTitles } from '../../../rpc/src/statement/table.js';
+import type { Language } from '../../../rpc/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { type Cell, csvText } from '../csvOut.js';
 import { QUALITIES, type Quality } from '../gaps.js';

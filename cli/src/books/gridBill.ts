@@ -1,5 +1,5 @@
 // The account `grid` against the bill that the grid company really sent for the same days.
-import type { Sum } from '../../../answers/src/statement/figures.js';
+import type { Sum } from '../../../rpc/src/statement/figures.js';
 
 export const BILL_ITEMS = {
   import: { title: 'energy from the grid', isEnergy: true },

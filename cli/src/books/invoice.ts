@@ -1,6 +1,6 @@
 // The amounts of one invoice, in the smallest coin. Each line is rounded once, half away from zero,
 // and a tax is taken of the sum of its rounded lines: so whoever adds up the page gets its total.
-import { FIGURES, type Sum } from '../../../answers/src/statement/figures.js';
+import { FIGURES, type Sum } from '../../../rpc/src/statement/figures.js';
 import { divHalfAway, largest } from '../../../core/src/amount.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import {

@@ -1,9 +1,9 @@
 // An invoice as a page to print, in the look of a statement. All words are those of the template,
 // and stay text.
-import { dayWritten, spanWritten } from '../../../answers/src/statement/dates.js';
-import { escaped, typed } from '../../../answers/src/statement/markup.js';
-import { priceOf, written } from '../../../answers/src/statement/numbers.js';
-import { pageOf } from '../../../answers/src/statement/page.js';
+import { dayWritten, spanWritten } from '../../../rpc/src/statement/dates.js';
+import { escaped, typed } from '../../../rpc/src/statement/markup.js';
+import { priceOf, written } from '../../../rpc/src/statement/numbers.js';
+import { pageOf } from '../../../rpc/src/statement/page.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ENERGY_DECIMALS } from '../client.js';
 import type { Books, Member } from './collect.js';

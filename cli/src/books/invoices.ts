@@ -1,7 +1,7 @@
 // `busbar books invoices`: a page for each member, and a list of all, in a new folder.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { localText, rowsOf } from '../../../answers/src/statement/span.js';
+import { localText, rowsOf } from '../../../rpc/src/statement/span.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { wholeNumber } from '../arguments.js';

@@ -1,8 +1,8 @@
 // Finds the markets that netted import against export in the days of the books. A grid operator
 // that bills each direction then charges for energy that no home was billed for (market-metered 4).
-import type { Caller } from '../../../answers/src/statement/build.js';
-import { edgesOf } from '../../../answers/src/statement/compose.js';
-import { rowsOf } from '../../../answers/src/statement/span.js';
+import type { Caller } from '../../../rpc/src/statement/build.js';
+import { edgesOf } from '../../../rpc/src/statement/compose.js';
+import { rowsOf } from '../../../rpc/src/statement/span.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';

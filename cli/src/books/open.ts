@@ -1,5 +1,5 @@
 // The books of the days and the node that the options of a command name.
-import { spanWritten } from '../../../answers/src/statement/dates.js';
+import { spanWritten } from '../../../rpc/src/statement/dates.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { pointed } from '../arguments.js';
 import { type NodeOptions, openClient } from '../client.js';

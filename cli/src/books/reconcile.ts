@@ -1,8 +1,8 @@
 // The other side of what homes got and paid, so that the books add up to zero (settlement 6.2). The
 // lines of each home are kept apart on the chain: what neighbours paid has to be what neighbours
 // got, or a home is missing or a node tells wrong.
-import { added } from '../../../answers/src/statement/compose.js';
-import type { Sum } from '../../../answers/src/statement/figures.js';
+import { added } from '../../../rpc/src/statement/compose.js';
+import type { Sum } from '../../../rpc/src/statement/figures.js';
 import { netOf } from '../../../core/src/totals.js';
 import { type AuctionRule, hasTwoPrices } from '../../../market/src/neighbourhood/auction.js';
 import type { Parameters } from '../client.js';

@@ -2,7 +2,7 @@
 // and which lines they have. Each kind of money that the chain settles has to be in it, so that no
 // invoice leaves out what a member paid.
 import { z } from 'zod';
-import { LANGUAGES } from '../../../answers/src/statement/words.js';
+import { LANGUAGES } from '../../../rpc/src/statement/words.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readToml } from '../tomlFile.js';

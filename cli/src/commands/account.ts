@@ -2,8 +2,8 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
-import { lastHeader } from '../../../answers/src/evidence.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { lastHeader } from '../../../rpc/src/client/evidence.js';
 import { type AccountAt, openAccount, type PageOptions, printMore } from '../accountPage.js';
 import { ENERGY_DECIMALS, moneyOf, type Parameters, scaleOf } from '../client.js';
 import {
@@ -24,7 +24,7 @@ import { timeOf } from '../chainTime.js';
 import { accountNamed, type GivenKey, givenKey } from '../keyInfo.js';
 import { replacedText, replaceKey } from '../replaceKey.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { toJson } from '../../../rpc/src/encode.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withSubmit } from '../options/signing.js';
 import { withAccount, withPages } from '../options/account.js';
 

@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Command } from 'commander';
-import { rounded } from '../../../answers/src/statement/numbers.js';
-import { LANGUAGES } from '../../../answers/src/statement/words.js';
+import { rounded } from '../../../rpc/src/statement/numbers.js';
+import { LANGUAGES } from '../../../rpc/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { energyIn, moneyIn, moneyPointed } from '../arguments.js';

@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { accountOfKey } from '../accountPage.js';
 import { wholeOf } from '../arguments.js';
 import { type NodeOptions, openClient } from '../client.js';

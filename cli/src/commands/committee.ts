@@ -1,7 +1,7 @@
 // `busbar committee`: who was drawn to check a block first, with which chance, and who may add to
 // the lot of those to come (consensus 4).
 import type { Command } from 'commander';
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { wholeNumber } from '../arguments.js';
 import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine, printTable } from '../print.js';

@@ -9,7 +9,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { listingBytes, type ListingTerms } from '../../../core/src/listing.js';
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { openAccount, type PageOptions, printMore } from '../accountPage.js';
 import { countIn, energyIn, idOf, periodIn, priceIn } from '../arguments.js';
 import { ENERGY_DECIMALS, openClient, type Scale, scaleOf } from '../client.js';

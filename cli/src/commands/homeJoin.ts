@@ -3,7 +3,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { invitedIn, PRIVACY_NOTICE } from '../../../answers/src/inviting.js';
+import { invitedIn, PRIVACY_NOTICE } from '../../../rpc/src/client/inviting.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';

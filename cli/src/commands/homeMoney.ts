@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import encodeQr from 'qr';
 import type { Money } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';

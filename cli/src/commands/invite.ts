@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import {
   type Invited,
   invitationFile,
   invitationName,
   invite as inviteAll,
-} from '../../../answers/src/inviting.js';
+} from '../../../rpc/src/client/inviting.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { energyIn, moneyIn, moneyPointed, pointed, wholeOption } from '../arguments.js';
 import { type NodeOptions, openClient, type Parameters, scaleOf } from '../client.js';

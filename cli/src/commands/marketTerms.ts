@@ -10,7 +10,7 @@ import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { firstFreeMs } from '../../../state/src/changes/markets.js';
 import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { differencesOf } from '../../../state/src/changes/differences.js';
 import { timeText } from '../changeList.js';
 import { isDated } from '../data/stamp.js';

@@ -1,8 +1,8 @@
 // `busbar meter list|compare`: which meters are silent, and which have counted something else than
 // the grid company says.
 import type { Command } from 'commander';
-import { added } from '../../../answers/src/statement/compose.js';
-import type { Sum } from '../../../answers/src/statement/figures.js';
+import { added } from '../../../rpc/src/statement/compose.js';
+import type { Sum } from '../../../rpc/src/statement/figures.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { DAY_MS } from '../../../core/src/time.js';

@@ -2,7 +2,7 @@
 // meters of the homes add up to it.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import type { ParamsOf, RpcClient } from '../../../answers/src/client.js';
+import type { ParamsOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { describeFinding } from '../../../home/src/meters/advice.js';
 import { Counter } from '../../../home/src/meters/counter.js';

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
-import { createClient } from '../../../answers/src/client.js';
+import { createClient } from '../../../rpc/src/client/typedClient.js';
 import { addressOf, homeOf, type NodeAddress, type NodeOptions } from '../client.js';
 import type { NetworkPlan } from '../network/plan.js';
 import { printJson, printLine } from '../print.js';

@@ -1,8 +1,8 @@
 // `busbar rpc METHOD [PARAMS]`: any method of a node, as it is. `busbar rpc --list`: what there is.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { wordsOf } from '../../../answers/src/openrpc.js';
-import { METHODS } from '../../../answers/src/table.js';
+import { wordsOf } from '../../../rpc/src/methods/openrpc.js';
+import { METHODS } from '../../../rpc/src/methods/table.js';
 import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine, printTable } from '../print.js';
 import { withNode } from '../options/node.js';

@@ -1,15 +1,15 @@
 // `busbar statement`: what a household used, sold and paid in a span of time, as a page to print, a
 // table or JSON, each figure with its proof.
 import type { Command } from 'commander';
-import { buildStatement } from '../../../answers/src/statement/build.js';
-import { checkStatement } from '../../../answers/src/statement/check.js';
-import { edgesOf } from '../../../answers/src/statement/compose.js';
-import type { Statement } from '../../../answers/src/statement/form.js';
-import { sealOf } from '../../../answers/src/statement/page.js';
-import { spanWritten } from '../../../answers/src/statement/dates.js';
-import { written } from '../../../answers/src/statement/numbers.js';
-import { localText, rowsOf } from '../../../answers/src/statement/span.js';
-import { LANGUAGES } from '../../../answers/src/statement/words.js';
+import { buildStatement } from '../../../rpc/src/statement/build.js';
+import { checkStatement } from '../../../rpc/src/statement/check.js';
+import { edgesOf } from '../../../rpc/src/statement/compose.js';
+import type { Statement } from '../../../rpc/src/statement/form.js';
+import { sealOf } from '../../../rpc/src/statement/page.js';
+import { spanWritten } from '../../../rpc/src/statement/dates.js';
+import { written } from '../../../rpc/src/statement/numbers.js';
+import { localText, rowsOf } from '../../../rpc/src/statement/span.js';
+import { LANGUAGES } from '../../../rpc/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { type AccountAt, openAccount, type PageOptions } from '../accountPage.js';

@@ -1,6 +1,6 @@
 // `busbar status`, `busbar why`: what a node says of itself.
 import type { Command } from 'commander';
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { type NodeOptions, openClient } from '../client.js';
 import { printJson, printLine } from '../print.js';
 import { withNode } from '../options/node.js';

@@ -7,7 +7,7 @@ import { verifyStrict } from '../../../core/src/ed25519.js';
 import { asHash } from '../../../core/src/hash.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { upgradeBytes } from '../../../core/src/upgrade.js';
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { upgradeText } from '../../../node/src/upgrades/file.js';
 import { wholeNumber } from '../arguments.js';
 import { type NodeOptions, openClient } from '../client.js';

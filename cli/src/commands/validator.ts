@@ -1,7 +1,7 @@
 // `busbar validator`: who validates, and how the node of a household joins them, leaves them or
 // gets another key (consensus 8.5d). Each of these is a proposal, on which the validators vote.
 import type { Command } from 'commander';
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { consentBytes } from '../../../core/src/changes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, type AccountId, parseAccount, printAccount } from '../../../core/src/ids.js';

@@ -1,14 +1,14 @@
 // `busbar verify FILE`: whether proofs that somebody shows hold, without any node.
 import type { Command } from 'commander';
-import { checkEvidence, type Shown } from '../../../answers/src/evidence.js';
-import { showLine } from '../../../answers/src/show.js';
+import { checkEvidence, type Shown } from '../../../rpc/src/client/evidence.js';
+import { showLine } from '../../../rpc/src/methods/show.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
-import { toJson } from '../../../rpc/src/encode.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
 import { evidenceIn, printProved, provedAt } from '../evidence.js';

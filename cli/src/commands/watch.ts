@@ -2,7 +2,7 @@
 // from which the next call goes on. After a break it goes on by itself: nothing lost or told twice.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { followEvents } from '../../../rpc/src/follow.js';
+import { followEvents } from '../../../rpc/src/client/follow.js';
 import { countIn } from '../arguments.js';
 import { addressOf, type NodeAddress, type NodeOptions, openClient } from '../client.js';
 import { printDiagnostic, printJson } from '../print.js';

@@ -1,7 +1,7 @@
 // What the grid company of a demo does about its lines (market-reputation 1.9). It publishes what
 // it expects of solar plants that do not trade. During a delivery it sees what they really feed in,
 // and curtails the contracts for which a line then has no room. Words for it: lineWords.ts.
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { largest, least, magnitude, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';

@@ -2,7 +2,7 @@
 // it (keepers.ts), the nodes for everything on the chain. It is there before the network is, which
 // takes a while to come up.
 import { z } from 'zod';
-import { METHODS } from '../../../answers/src/table.js';
+import { METHODS } from '../../../rpc/src/methods/table.js';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Link } from '../../../home/src/link/link.js';
@@ -12,10 +12,10 @@ import { myMethods } from '../../../home/src/my/methods.js';
 import { MY_METHODS } from '../../../home/src/my/my.js';
 import { Nodes } from '../../../home/src/nodes.js';
 import { askNode, ON_A_SOCKET } from '../../../home/src/serve/household.js';
-import { SCOPES } from '../../../rpc/src/access.js';
-import { Verbatim } from '../../../rpc/src/encode.js';
-import type { CallContext, Method, Methods } from '../../../rpc/src/method.js';
-import { createRpcServer } from '../../../rpc/src/server.js';
+import { SCOPES } from '../../../rpc/src/server/access.js';
+import { Verbatim } from '../../../rpc/src/protocol/encode.js';
+import type { CallContext, Method, Methods } from '../../../rpc/src/server/method.js';
+import { createRpcServer } from '../../../rpc/src/server/server.js';
 import { clientOf, type NodeEndpoint } from '../network/client.js';
 import { newToken } from '../network/keys.js';
 import type { Network } from '../network/network.js';

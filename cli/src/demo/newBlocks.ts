@@ -2,7 +2,7 @@
 // tell; one that ends is left for the next.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../../core/src/assert.js';
-import { followEvents } from '../../../rpc/src/follow.js';
+import { followEvents } from '../../../rpc/src/client/follow.js';
 import type { NodeEndpoint } from '../network/client.js';
 import { openSocket } from '../socket.js';
 

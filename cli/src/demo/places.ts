@@ -1,5 +1,5 @@
 // Where the homes of a run are, and between which nodes their trades went, as the chain says it.
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Caller } from '../../../home/src/agent/news.js';
 import { metersOf } from '../meterChecks/meters.js';
 

@@ -1,6 +1,6 @@
 // What the chain says, as one node tells it: the phase of the period that is traded, and every
 // final block since the start. Another node is asked when this one fails or falls behind.
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
 import type { RpcClient } from '../network/client.js';

@@ -1,6 +1,10 @@
 // A node that runs knows best how it is: what `busbar status` and `busbar why` say, and who the
 // validators are by now.
-import { createClient, type ResultOf, type RpcClient } from '../../../answers/src/client.js';
+import {
+  createClient,
+  type ResultOf,
+  type RpcClient,
+} from '../../../rpc/src/client/typedClient.js';
 import { addressIn } from '../client.js';
 import type { Seat } from './community.js';
 import { type Finding, fault, warning } from './finding.js';

@@ -1,15 +1,15 @@
 // A chain inside this process, for experiments: the rules and the answers of a node, without
 // consensus, disk or clock. A block is made when it is asked for. Signatures are not checked, since
 // nobody here can lie.
-import { METHODS } from '../../../answers/src/table.js';
-import type { NodeView } from '../../../answers/src/view.js';
+import { METHODS } from '../../../rpc/src/methods/table.js';
+import type { NodeView } from '../../../rpc/src/methods/view.js';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { decodeTx, type Tx } from '../../../core/src/tx.js';
 import type { Caller } from '../../../home/src/agent/news.js';
 import type { Submitted } from '../../../home/src/agent/outbox.js';
-import { toJson } from '../../../rpc/src/encode.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import { buildBlock, type Built, nextAt, type StateAt } from '../../../state/src/transition.js';

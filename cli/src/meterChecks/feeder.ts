@@ -1,8 +1,8 @@
 // Sets the meter of a feeder beside the readings of the homes behind it, period after period, and
 // says what it finds in words for the operator. Readings are in the chain before they are settled,
 // so there is time to correct them.
-import type { ParamsOf } from '../../../answers/src/client.js';
-import type { Caller } from '../../../answers/src/statement/build.js';
+import type { ParamsOf } from '../../../rpc/src/client/typedClient.js';
+import type { Caller } from '../../../rpc/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { MAX_FEEDER_SUSPECTS, MAX_FINDING_NAME } from '../../../core/src/limits.js';

@@ -1,7 +1,7 @@
 // The meters of a chain as its operator looks at them: with the names of their homes, and how many
 // periods were settled without them.
-import type { ResultOf } from '../../../answers/src/client.js';
-import type { Caller } from '../../../answers/src/statement/build.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { Caller } from '../../../rpc/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountsOf, nameOfHome, pagesOf } from '../allPages.js';

@@ -2,7 +2,7 @@
 // readings go out in order as those of a home do (run/readings.ts), and each is deleted when the
 // final state has a later one. Sending again is safe: the chain takes a moment once.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { ChainClock } from '../../../home/src/agent/clock.js';

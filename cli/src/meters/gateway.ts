@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
-import { createClient, type RpcClient } from '../../../answers/src/client.js';
+import { createClient, type RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';

@@ -1,6 +1,6 @@
 // Calls to the nodes of a local network: the typed client, with a time limit, since a process that
 // was killed may leave a call without an answer.
-import { type Answer, createClient, type RpcClient } from '../../../answers/src/client.js';
+import { type Answer, createClient, type RpcClient } from '../../../rpc/src/client/typedClient.js';
 
 export type { Answer, RpcClient };
 

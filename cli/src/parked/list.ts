@@ -1,5 +1,5 @@
 // `busbar parked list`: the parked periods of a chain as a table, with the next action.
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { pagesOf } from '../allPages.js';
 import { timeOf } from '../chainTime.js';
 import { SHOWN_DIGITS } from '../changeList.js';

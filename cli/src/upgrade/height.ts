@@ -1,6 +1,6 @@
 // At which height new rules begin: far enough ahead that every operator has signed and installed by
 // then, and told in hours, because nobody counts blocks.
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 
 /** consensus 8.6a. */

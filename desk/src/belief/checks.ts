@@ -1,6 +1,6 @@
 // What the worker finds about an answer, and what it asks for that.
-import type { Asked } from '../../../answers/src/given.js';
-import type { LeafQuestion } from '../../../answers/src/proven.js';
+import type { Asked } from '../../../rpc/src/client/given.js';
+import type { LeafQuestion } from '../../../rpc/src/client/proven.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import type { Believed, Headers } from './headers.js';

@@ -1,10 +1,10 @@
 // Lines of receipts, however old, under the newest header that is believed (light-clients 4.2). A
 // line never changes: each is asked for once.
-import { showLine } from '../../../answers/src/leaves/line.js';
+import { showLine } from '../../../rpc/src/methods/leaves/line.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type ProvenEvent, verifyEventProof } from '../../../light/src/event.js';
-import { toJson } from '../../../rpc/src/encode.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Checking } from './checks.js';
 import type { Believed } from './headers.js';
 import type { Answer, Verdict } from './messages.js';

@@ -1,10 +1,10 @@
 // A proved answer as a file, for anybody who has the genesis file (light-clients 4.4).
-import { askLeaves } from '../../../answers/src/given.js';
-import { EVIDENCE_FORM } from '../../../answers/src/leaves/provable.js';
-import { proven } from '../../../answers/src/proven.js';
+import { askLeaves } from '../../../rpc/src/client/given.js';
+import { EVIDENCE_FORM } from '../../../rpc/src/methods/leaves/provable.js';
+import { proven } from '../../../rpc/src/client/proven.js';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
-import { type Json, toJson } from '../../../rpc/src/encode.js';
+import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Checking } from './checks.js';
 import type { Task, Verdict } from './messages.js';
 import { questionOf } from './question.js';

@@ -1,6 +1,6 @@
 // Where belief begins: the chain of the link, and the genesis file that any node gives, which is
 // right if it has that id (light-clients 3.1).
-import type { Asked } from '../../../answers/src/given.js';
+import type { Asked } from '../../../rpc/src/client/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type HomeChain, homeChainOf } from '../../../home/src/agent/homeChain.js';

@@ -1,6 +1,6 @@
 // The headers that the worker believes: of each height that an answer speaks of, and the newest
 // (light-clients 3). Each takes one hop from one that is trusted already.
-import { type Asked, askWay } from '../../../answers/src/given.js';
+import { type Asked, askWay } from '../../../rpc/src/client/given.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
@@ -8,7 +8,7 @@ import type { Header } from '../../../core/src/header.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import type { BelieveOptions, TrustedHeader } from '../../../light/src/believe.js';
 import { follow, isStale, lasting, type Pace } from '../../../light/src/follow.js';
-import { type Json, toJson } from '../../../rpc/src/encode.js';
+import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import { givenBy } from './node.js';
 
 export interface Believed {

@@ -1,6 +1,6 @@
 // The worker of the page: headers and proofs are checked here, so that the page never waits for it.
 // It believes what a quorum of the validators signed, beginning with the chain of the link.
-import type { Asked as Node } from '../../../answers/src/given.js';
+import type { Asked as Node } from '../../../rpc/src/client/given.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';

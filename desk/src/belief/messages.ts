@@ -1,6 +1,6 @@
 // What the page and its worker (main.ts) say to each other.
-import type { Span } from '../../../answers/src/statement/span.js';
-import type { Json } from '../../../rpc/src/encode.js';
+import type { Span } from '../../../rpc/src/statement/span.js';
+import type { Json } from '../../../rpc/src/protocol/encode.js';
 
 /** Who is asked, and with what. */
 export interface Place {

@@ -1,7 +1,7 @@
 // A node as the worker asks it. Behind a home there are several: each answer, and each refusal,
 // names the one that gave it.
-import type { RpcClient } from '../../../answers/src/client.js';
-import { type Asked, isFalse } from '../../../answers/src/given.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { type Asked, isFalse } from '../../../rpc/src/client/given.js';
 import { type ErrorCode, type ErrorData, ProtocolError } from '../../../core/src/errors.js';
 import { NO_METHOD } from '../source/wire.js';
 import type { Place } from './messages.js';

@@ -1,16 +1,16 @@
 // Whether an answer of a node is what the state says: the question is asked again over leaves with
 // proofs, at the height that the answer speaks of, and both are compared (light-clients 4.3).
-import { type Asked, askLeaves } from '../../../answers/src/given.js';
-import { leafQuestion, type LeafQuestion, proven } from '../../../answers/src/proven.js';
+import { type Asked, askLeaves } from '../../../rpc/src/client/given.js';
+import { leafQuestion, type LeafQuestion, proven } from '../../../rpc/src/client/proven.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn } from '../../../core/src/ids.js';
-import { type Json, toJson } from '../../../rpc/src/encode.js';
+import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Chain } from '../../../state/src/chain.js';
 import type { Believed } from './headers.js';
 import type { Answer } from './messages.js';
 
-/** Parameters that are no text in code; their schemas are in answers/, and large. */
+/** Parameters that are no text in code; their schemas are in rpc/src/methods, and large. */
 const READ: Readonly<Record<string, (text: string) => unknown>> = {
   account: accountIn,
   id: (text) => fromHex(text, 32),

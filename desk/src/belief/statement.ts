@@ -1,17 +1,17 @@
 // Bills: made of what the node gives and checked by the genesis file, or checked as somebody's file
 // has them (light-clients 4.7). Loaded when the first one is wanted.
-import type { Asked } from '../../../answers/src/given.js';
-import { buildStatement } from '../../../answers/src/statement/build.js';
-import { type Checked, checkStatement } from '../../../answers/src/statement/check.js';
-import type { Statement } from '../../../answers/src/statement/form.js';
-import { knownGenesis } from '../../../answers/src/statement/known.js';
-import { embeddedIn } from '../../../answers/src/statement/markup.js';
-import { sealOf } from '../../../answers/src/statement/page.js';
-import { pageFaults } from '../../../answers/src/statement/pageFaults.js';
+import type { Asked } from '../../../rpc/src/client/given.js';
+import { buildStatement } from '../../../rpc/src/statement/build.js';
+import { type Checked, checkStatement } from '../../../rpc/src/statement/check.js';
+import type { Statement } from '../../../rpc/src/statement/form.js';
+import { knownGenesis } from '../../../rpc/src/statement/known.js';
+import { embeddedIn } from '../../../rpc/src/statement/markup.js';
+import { sealOf } from '../../../rpc/src/statement/page.js';
+import { pageFaults } from '../../../rpc/src/statement/pageFaults.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
-import { type Json, toJson } from '../../../rpc/src/encode.js';
+import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { genesisFrom } from './genesis.js';
 import type { Answer, StatementTask, Verdict } from './messages.js';

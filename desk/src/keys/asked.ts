@@ -3,7 +3,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn } from '../../../core/src/ids.js';
 import type { MyMethods } from '../../../home/src/my/my.js';
-import type { Json } from '../../../rpc/src/encode.js';
+import type { Json } from '../../../rpc/src/protocol/encode.js';
 import type { OwnHome } from './ownHome.js';
 
 /** What is no text in code. */

@@ -1,6 +1,6 @@
 // The page's end of the worker that holds the key (main.ts).
 import { effect } from '@preact/signals';
-import type { Json } from '../../../rpc/src/encode.js';
+import type { Json } from '../../../rpc/src/protocol/encode.js';
 import type { Kept, Place } from '../belief/messages.js';
 import { Refused } from '../source/call.js';
 import { kept } from '../source/kept.js';

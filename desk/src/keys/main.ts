@@ -1,7 +1,7 @@
 // The worker that holds the key of a household without a program at home: the key is open here and
 // nowhere else, and only what it signed leaves. One tab of a browser does it at a time: two would
 // bid against each other.
-import type { Asked } from '../../../answers/src/given.js';
+import type { Asked } from '../../../rpc/src/client/given.js';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';

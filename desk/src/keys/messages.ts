@@ -1,5 +1,5 @@
 // What the page and the worker that holds its key say to each other.
-import type { Json } from '../../../rpc/src/encode.js';
+import type { Json } from '../../../rpc/src/protocol/encode.js';
 import type { Place } from '../belief/messages.js';
 
 /** Why a key file does not open; in `data.why` of KEY_FILE. */

@@ -1,6 +1,6 @@
 // The nodes of a home in a browser: it asks them over JSON-RPC, as the page does. Before anything
 // that it signed leaves, what it has to remember of that is written down.
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { decodeTx } from '../../../core/src/tx.js';

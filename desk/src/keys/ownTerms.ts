@@ -5,7 +5,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { limitsIn, limitsText, termsFrom } from '../../../home/src/agent/markets/metered.js';
 import { DEFAULT_TERMS, type Terms } from '../../../home/src/agent/terms.js';
 import type { Trading } from '../../../home/src/run/trading.js';
-import { type Json, toJson } from '../../../rpc/src/encode.js';
+import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 
 export class OwnTerms {
   readonly #trading: Pick<Trading, 'market' | 'known'>;

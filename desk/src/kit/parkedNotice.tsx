@@ -1,5 +1,5 @@
 // Tells members that a bug has put delivery periods on hold or paused a market (consensus 5b).
-import type { ResultOf } from '../../../answers/src/client.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { wordsOf } from '../show/language.js';
 import { clock, shortDay } from '../show/numbers.js';
 

@@ -1,7 +1,7 @@
 // Questions to whoever serves the page: JSON-RPC over POST, as any program asks. What comes back is
 // somebody's word; told.ts says what is proved of it.
 import { signal } from '@preact/signals';
-import type { ParamsOf, MethodName, ResultOf } from '../../../answers/src/client.js';
+import type { ParamsOf, MethodName, ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { MyMethods } from '../../../home/src/my/my.js';
 import { ownHome } from './ownKey.js';
 import { askedPlace } from './place.js';

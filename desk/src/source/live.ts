@@ -2,7 +2,7 @@
 // parts of a page, and stay on it while a new one is under way or fails.
 import { effect } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import type { MethodName, ParamsOf, ResultOf } from '../../../answers/src/client.js';
+import type { MethodName, ParamsOf, ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { MyMethods } from '../../../home/src/my/my.js';
 import { Asking } from './asking.js';
 import { my, Refused } from './call.js';

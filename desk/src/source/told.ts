@@ -1,7 +1,7 @@
 // An answer with what can be said for it: proved by the signatures of the validators, or the word
 // of a node. The checks run in a worker (belief/).
-import type { MethodName, ParamsOf, ResultOf } from '../../../answers/src/client.js';
-import { PROVABLE_METHODS } from '../../../answers/src/leaves/provable.js';
+import type { MethodName, ParamsOf, ResultOf } from '../../../rpc/src/client/typedClient.js';
+import { PROVABLE_METHODS } from '../../../rpc/src/methods/leaves/provable.js';
 import { check } from '../belief/belief.js';
 import type { Answer, Task, Verdict } from '../belief/messages.js';
 import { call, Refused } from './call.js';

@@ -2,7 +2,7 @@
 // that of the desk. For belief.test.ts.
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { MethodName, ParamsOf } from '../../../answers/src/client.js';
+import type { MethodName, ParamsOf } from '../../../rpc/src/client/typedClient.js';
 import { Doubts } from '../../src/belief/doubts.js';
 import { Seal } from '../../src/kit/seal.js';
 import { Trouble } from '../../src/kit/trouble.js';

@@ -1,5 +1,5 @@
 // What a node tells an auctioneer of an interval that was just cleared.
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { MAX_AMOUNT, type Price, type WattHour } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';

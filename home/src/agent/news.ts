@@ -1,6 +1,6 @@
 // What the chain shows of a delivery period, as a node told it: the phase by the final state, and
 // what an account has in it. Whoever runs an agent asks for it; many agents may look at one answer.
-import type { ResultOf, RpcClient } from '../../../answers/src/client.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { type AuctionNews, fetchAuctions } from './auctionNews.js';
 import type { Pair } from './meeting.js';
 

@@ -12,7 +12,7 @@ import type { Link } from '../link/link.js';
 import type { Nodes } from '../nodes.js';
 import { type Believed, keepBelieved, readBelieved } from './believed.js';
 import { conflictIn, contradictionOf, keepConflict } from './conflict.js';
-import { askWay } from '../../../answers/src/given.js';
+import { askWay } from '../../../rpc/src/client/given.js';
 
 export interface BeliefOptions {
   readonly paths: Pick<HomePaths, 'trusted' | 'conflict'>;

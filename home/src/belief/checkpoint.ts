@@ -8,7 +8,7 @@ import type { TrustedHeader } from '../../../light/src/believe.js';
 import { trustedCheckpoint } from '../../../light/src/start.js';
 import type { Checkpoint } from '../folder/settings.js';
 import type { Nodes } from '../nodes.js';
-import { askStart } from '../../../answers/src/given.js';
+import { askStart } from '../../../rpc/src/client/given.js';
 
 export function beginAt(
   nodes: Pick<Nodes, 'ask'>,

@@ -13,7 +13,7 @@ import {
 import { lasting, type SignedHeader } from '../../../light/src/follow.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import type { Link } from '../link/link.js';
-import { askHeader, askWay } from '../../../answers/src/given.js';
+import { askHeader, askWay } from '../../../rpc/src/client/given.js';
 
 type Signed = Pick<SignedHeader, 'header' | 'headerBytes' | 'certificateBytes'>;
 

@@ -1,6 +1,6 @@
 // What the state shows of a delivery period to the agent of a home: from leaves with proofs where
 // single ones tell it. Lists of contracts are told by a node (watch.ts).
-import type { Leaves } from '../../../answers/src/read.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';

@@ -1,11 +1,11 @@
 // What the home knows of the state of the chain: the functions that a node answers with, run over
 // leaves with proofs under a believed header (light-clients 4.3). Nothing of it is a node's word.
-import { proven } from '../../../answers/src/proven.js';
-import type { Leaves } from '../../../answers/src/read.js';
+import { proven } from '../../../rpc/src/client/proven.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { Header } from '../../../core/src/header.js';
 import type { Chain } from '../../../state/src/chain.js';
 import type { Nodes } from '../nodes.js';
-import { askLeaves } from '../../../answers/src/given.js';
+import { askLeaves } from '../../../rpc/src/client/given.js';
 
 export interface Proven<T> {
   readonly value: T;

@@ -1,7 +1,7 @@
 // What a home asks with its one-time key, again and again until it is admitted (joining 3): each
 // time with the registers as they are then, signed by both of its keys.
 import { z } from 'zod';
-import { joinRequest } from '../../../answers/src/invitationForm.js';
+import { joinRequest } from '../../../rpc/src/methods/invitationForm.js';
 import type { WattHour } from '../../../core/src/amount.js';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';

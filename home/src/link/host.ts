@@ -10,7 +10,7 @@ import { createLibp2p } from 'libp2p';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_MAX_ANSWER_BYTES, HOME_MAX_STREAMS } from '../../../core/src/limits.js';
 import { peerIdOf } from '../../../node/src/net/libp2p/keys.js';
-import { HOME_PROTOCOL, TextStream } from '../../../rpc/src/textStream.js';
+import { HOME_PROTOCOL, TextStream } from '../../../rpc/src/server/textStream.js';
 
 /** A node that serves homes, as home.json and invitations name it. */
 export interface HomeNode {

@@ -1,12 +1,12 @@
 // Links of a home with the nodes that serve it (joining 1): typed calls and events, as over
 // JSON-RPC, where the home's key takes the place of a token. A link connects when it is asked
 // something; what a node answers is told by that node, and to be believed only with a proof.
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
-import { errorOf } from '../../../rpc/src/client.js';
-import { followEvents, type FollowOptions } from '../../../rpc/src/follow.js';
-import type { TextStream } from '../../../rpc/src/textStream.js';
+import { errorOf } from '../../../rpc/src/client/http.js';
+import { followEvents, type FollowOptions } from '../../../rpc/src/client/follow.js';
+import type { TextStream } from '../../../rpc/src/server/textStream.js';
 import { createHost, type HomeNode, type Host, unreachable } from './host.js';
 import { objectIn, StreamSocket } from './socket.js';
 

@@ -1,6 +1,6 @@
 // A stream to a node as the follower of events wants it: a socket that is still being opened.
-import type { Socket } from '../../../rpc/src/follow.js';
-import type { TextStream } from '../../../rpc/src/textStream.js';
+import type { Socket } from '../../../rpc/src/client/follow.js';
+import type { TextStream } from '../../../rpc/src/server/textStream.js';
 
 /** What a node says, if it is an object: no home stops over the nonsense of one. */
 export function objectIn(text: string): object | undefined {

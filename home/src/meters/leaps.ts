@@ -1,6 +1,6 @@
 // Whether a confirmed rise of the registers is a leap: energy that cannot have flowed between two
 // values, because the adapter had frozen or was showing another register. Operators find the same
-// fault from the chain alone, by answers/src/stalls.ts.
+// fault from the chain alone, by rpc/src/methods/stalls.ts.
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { MeterShows } from './meter.js';
 import { computePower, computeUsualPower, type PeakPower, REGISTERS } from './usualPower.js';

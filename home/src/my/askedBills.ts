@@ -1,9 +1,9 @@
 // The bills of a home that does not follow the chain for itself, as those of the demo: they are
 // asked for when somebody looks, of a node that is believed. `busbar home` has its own, proved.
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { marketOf } from '../../../state/src/chain.js';
-import { askLeaves } from '../../../answers/src/given.js';
-import { proven } from '../../../answers/src/proven.js';
+import { askLeaves } from '../../../rpc/src/client/given.js';
+import { proven } from '../../../rpc/src/client/proven.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader } from '../../../core/src/header.js';

@@ -8,7 +8,7 @@ import { printAccount } from '../../../core/src/ids.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { checkAmounts } from '../../../state/src/markets/bilateral/terms.js';
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Agent } from '../agent/agent.js';
 import type { ChainClock } from '../agent/clock.js';
 import { refuseOwnSide, refuseTime } from '../agent/listing.js';

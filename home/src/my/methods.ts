@@ -1,6 +1,6 @@
 // The methods of a home (my.ts) as a server of JSON-RPC takes them, whoever keeps the home.
-import { Verbatim } from '../../../rpc/src/encode.js';
-import type { Method, Methods } from '../../../rpc/src/method.js';
+import { Verbatim } from '../../../rpc/src/protocol/encode.js';
+import type { Method, Methods } from '../../../rpc/src/server/method.js';
 import { MY_METHODS, type MyKeeper } from './my.js';
 
 type Call = (asked: Readonly<Record<string, unknown>>) => unknown;

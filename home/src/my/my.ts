@@ -19,9 +19,9 @@ import {
   side,
   signed,
   text,
-} from '../../../answers/src/forms.js';
-import type { Scope } from '../../../rpc/src/access.js';
-import type { Encoded } from '../../../rpc/src/encode.js';
+} from '../../../rpc/src/methods/forms.js';
+import type { Scope } from '../../../rpc/src/server/access.js';
+import type { Encoded } from '../../../rpc/src/protocol/encode.js';
 import type { AgentEvent } from '../agent/events.js';
 import { REMARKS } from '../agent/remarks.js';
 import { QUIET_REASONS } from '../agent/sentences.js';

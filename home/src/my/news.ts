@@ -1,6 +1,6 @@
 // What the agent of a home did, as its owner reads it: newest first. `busbar home` keeps it in a
 // file (folder/newsFile.ts); here it is that of a home whose life is one process.
-import { toJson } from '../../../rpc/src/encode.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { AgentEvent } from '../agent/events.js';
 import type { MyNews } from './my.js';
 

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { calledName, refuseOrigin } from '../../../rpc/src/guard.js';
+import { calledName, refuseOrigin } from '../../../rpc/src/server/guard.js';
 import {
   type Answer,
   type Answered,

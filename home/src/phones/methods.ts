@@ -1,8 +1,8 @@
 // What the page and the commands of a home ask about its phones. These schemas are the truth, as
 // those of my/my.ts are. Times are those of the wall clock, ms: phones do not live by the chain's.
 import { z } from 'zod';
-import { integer, list, text } from '../../../answers/src/forms.js';
-import type { Scope } from '../../../rpc/src/access.js';
+import { integer, list, text } from '../../../rpc/src/methods/forms.js';
+import type { Scope } from '../../../rpc/src/server/access.js';
 
 const phone = z.object({
   id: text('of the phone'),

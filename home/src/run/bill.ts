@@ -1,6 +1,6 @@
 // What each settled period came to for the home, and what it would have been with the grid alone.
 // The lines are proven; sums of days are made here.
-import type { Leaves } from '../../../answers/src/read.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
 import { computeGridOnly, extractGridTerms } from '../../../core/src/gridOnly.js';
 import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';

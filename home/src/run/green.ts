@@ -1,6 +1,6 @@
 // Who makes green energy, for an owner who buys no other. A node tells it, and is believed: where
 // it is false, the home has bought other energy at the same price.
-import type { RpcClient } from '../../../answers/src/client.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Nodes } from '../nodes.js';
 
 /** Questions at once. */

@@ -1,8 +1,8 @@
 // One look at the chain: everything that the home wants to know of it now, in one question over
 // proven leaves: its account and meter, the periods in which it trades, what became of its
 // transactions, and the bills of the periods that were settled meanwhile.
-import { profileOf } from '../../../answers/src/leaves/account.js';
-import type { Leaves } from '../../../answers/src/read.js';
+import { profileOf } from '../../../rpc/src/methods/leaves/account.js';
+import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';

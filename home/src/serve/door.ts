@@ -8,7 +8,7 @@ import { createServer, request, type Server } from 'node:http';
 import { basename, dirname } from 'node:path';
 import { connect } from 'node:net';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { refuseOrigin } from '../../../rpc/src/guard.js';
+import { refuseOrigin } from '../../../rpc/src/server/guard.js';
 import { readIfThere, writeDurably } from '../folder/durable.js';
 import type { HomePaths } from '../folder/paths.js';
 import {

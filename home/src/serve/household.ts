@@ -3,17 +3,17 @@
 // proven leaves; everything else a node tells. Each answer says which: `proved`, or `toldBy` a
 // node. What the home itself says and does is beside it: my/my.ts.
 import { z } from 'zod';
-import { openRpc } from '../../../answers/src/openrpc.js';
-import { leafQuestion } from '../../../answers/src/proven.js';
-import { METHODS } from '../../../answers/src/table.js';
+import { openRpc } from '../../../rpc/src/methods/openrpc.js';
+import { leafQuestion } from '../../../rpc/src/client/proven.js';
+import { METHODS } from '../../../rpc/src/methods/table.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
-import type { Session } from '../../../rpc/src/access.js';
-import { Budget, Share } from '../../../rpc/src/budget.js';
-import { createDispatch } from '../../../rpc/src/dispatch.js';
-import { toJson, Verbatim } from '../../../rpc/src/encode.js';
-import type { Method, Methods } from '../../../rpc/src/method.js';
+import type { Session } from '../../../rpc/src/server/access.js';
+import { Budget, Share } from '../../../rpc/src/server/budget.js';
+import { createDispatch } from '../../../rpc/src/server/dispatch.js';
+import { toJson, Verbatim } from '../../../rpc/src/protocol/encode.js';
+import type { Method, Methods } from '../../../rpc/src/server/method.js';
 import type { ProvenState } from '../belief/state.js';
 import type { Link } from '../link/link.js';
 import { methodsBy, myMethods } from '../my/methods.js';

@@ -8,7 +8,7 @@ import type {
   Server,
   ServerResponse,
 } from 'node:http';
-import { Page, type PageFile } from '../../../rpc/src/page.js';
+import { Page, type PageFile } from '../../../rpc/src/server/page.js';
 
 export interface Asked {
   /** Path of the URL. */

@@ -3,7 +3,7 @@
 import { toHex } from '../../../core/src/bytes.js';
 import type { ChangeKind } from '../../../core/src/changes.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { allNamesIn } from '../../../answers/src/changeWords.js';
+import { allNamesIn } from '../../../rpc/src/methods/changeWords.js';
 import { ownUnvoted, type VoterNeeds } from '../engine/ownVote.js';
 import type { OwnTxs } from './ownTx.js';
 

@@ -6,7 +6,7 @@ import type { ChainMs } from '../../../core/src/amount.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { BODIES, type BodyOf, buildTx, type TxKind } from '../../../core/src/tx.js';
 import { KEYS } from '../../../state/src/schema.js';
-import type { SubmitResult } from '../../../answers/src/view.js';
+import type { SubmitResult } from '../../../rpc/src/methods/view.js';
 import type { Executor } from '../engine/executor.js';
 import type { Mempool } from '../mempool/mempool.js';
 import type { Log } from '../ports.js';

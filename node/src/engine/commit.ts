@@ -15,7 +15,7 @@ import { PastSets } from './pastSets.js';
 import type { Counters, NodeClock } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
 import { TotalLines } from '../query/totalLines.js';
-import type { FinalBlock } from '../../../answers/src/view.js';
+import type { FinalBlock } from '../../../rpc/src/methods/view.js';
 
 export interface CommitNeeds {
   readonly executor: Executor;

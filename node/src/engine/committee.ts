@@ -4,7 +4,7 @@
 import { drawRootOf, heraldIn, seedOf, weightOf } from '../../../core/src/draw.js';
 import { present } from '../../../core/src/assert.js';
 import type { Hash } from '../../../core/src/hash.js';
-import type { CommitteeView } from '../../../answers/src/view.js';
+import type { CommitteeView } from '../../../rpc/src/methods/view.js';
 import { committeeOf, drawOrder } from '../../../consensus/src/committee.js';
 import type { Chain } from '../../../state/src/chain.js';
 import { hasHerald } from '../../../state/src/beacon/herald.js';

@@ -23,7 +23,7 @@ import {
 import { PLANNED } from '../../../state/src/changes/tables.js';
 import { upgraded } from '../../../state/src/versions/versions.js';
 import { World } from '../../../state/src/world.js';
-import type { StateOfHeight } from '../../../answers/src/view.js';
+import type { StateOfHeight } from '../../../rpc/src/methods/view.js';
 import { Fault } from '../../../state/src/containment/fault.js';
 import type { Due } from '../../../state/src/boundary/step.js';
 

@@ -19,7 +19,7 @@ import { placeOf } from './height.js';
 import type { Log } from '../ports.js';
 import type { Signed } from '../signer/keyWatch.js';
 import type { Signer } from '../signer/signer.js';
-import type { FinalBlock } from '../../../answers/src/view.js';
+import type { FinalBlock } from '../../../rpc/src/methods/view.js';
 
 export interface KeyUseNeeds {
   readonly signer: Signer;

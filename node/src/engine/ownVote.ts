@@ -4,8 +4,8 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { type Unvoted, unvotedBy } from '../../../state/src/changes/unvoted.js';
 import { networkOf } from '../../../state/src/draw.js';
-import { changeWords, namesIn } from '../../../answers/src/changeWords.js';
-import type { WhyView } from '../../../answers/src/view.js';
+import { changeWords, namesIn } from '../../../rpc/src/methods/changeWords.js';
+import type { WhyView } from '../../../rpc/src/methods/view.js';
 import type { Executor } from './executor.js';
 import type { Signer } from '../signer/signer.js';
 

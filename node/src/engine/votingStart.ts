@@ -16,7 +16,7 @@ import type { Reasons } from './reasons.js';
 import type { Signer } from '../signer/signer.js';
 import { type ShownTipNeeds, showsTip } from '../sync/shownTip.js';
 import type { BlockStore } from '../store/store.js';
-import type { FinalBlock, SubmitResult } from '../../../answers/src/view.js';
+import type { FinalBlock, SubmitResult } from '../../../rpc/src/methods/view.js';
 import { FRAMES } from '../net/wire.js';
 
 export interface VotingStartNeeds extends ShownTipNeeds {

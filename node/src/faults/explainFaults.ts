@@ -4,8 +4,8 @@ import {
   listParkedPeriods,
   listPausedMarkets,
   type ParkedPeriod,
-} from '../../../answers/src/parked.js';
-import type { WhyView } from '../../../answers/src/view.js';
+} from '../../../rpc/src/methods/parked.js';
+import type { WhyView } from '../../../rpc/src/methods/view.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { PAUSE_AT_PARKED_PERIODS } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';

@@ -4,7 +4,7 @@ import {
   listParkedPeriods,
   listPausedMarkets,
   type ParkedPeriod,
-} from '../../../answers/src/parked.js';
+} from '../../../rpc/src/methods/parked.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { UNWOUND } from '../../../state/src/parking/tables.js';
 import type { Executor } from '../engine/executor.js';

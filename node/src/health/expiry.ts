@@ -5,7 +5,7 @@ import { supports } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import { networkOf } from '../../../state/src/draw.js';
 import { ACCOUNTS, KEYS } from '../../../state/src/schema.js';
-import type { WhyView } from '../../../answers/src/view.js';
+import type { WhyView } from '../../../rpc/src/methods/view.js';
 import type { VoterNeeds } from '../engine/ownVote.js';
 
 /** Days before the end at which alarms go out. */

@@ -21,7 +21,7 @@ import { peerNames } from './peerNames.js';
 import type { ClockFault } from './peerClocks.js';
 import { otherRole } from '../roles.js';
 import { adviseUpgrade } from '../upgrades/advice.js';
-import type { WhyView } from '../../../answers/src/view.js';
+import type { WhyView } from '../../../rpc/src/methods/view.js';
 
 type Cause = WhyView['causes'][number];
 

@@ -3,8 +3,8 @@
 // for a moment: else a flood would begin anew with each connection.
 import { HOME_MAX_CONNECTIONS, HOME_SHARE_PERCENT } from '../../../core/src/limits.js';
 import { type AccountId, printAccount, type PublicKey } from '../../../core/src/ids.js';
-import type { Session, Unread } from '../../../rpc/src/access.js';
-import { Budget, Share } from '../../../rpc/src/budget.js';
+import type { Session, Unread } from '../../../rpc/src/server/access.js';
+import { Budget, Share } from '../../../rpc/src/server/budget.js';
 import { KEYS } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 

@@ -5,12 +5,12 @@ import {
   type HomeNodeView,
   joinRequest,
   type JoinRequest,
-} from '../../../answers/src/invitationForm.js';
+} from '../../../rpc/src/methods/invitationForm.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
-import type { Method } from '../../../rpc/src/method.js';
+import type { Method } from '../../../rpc/src/server/method.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { KEYS } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';

@@ -1,7 +1,7 @@
 // The port for homes (joining 1): who is heard, for how long, and what becomes of a stream. A home
 // that floods waits for its turn, one that is silent or gone loses its place, and a stranger is
 // told why it is one, and nothing else.
-import type { Served } from '../../../answers/src/serve.js';
+import type { Served } from '../../../rpc/src/methods/serve.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
@@ -20,10 +20,10 @@ import {
   type AheadLimits,
   type ConnectionNeeds,
   createConnection,
-} from '../../../rpc/src/connection.js';
-import { createDispatch } from '../../../rpc/src/dispatch.js';
-import { faultText, refusal } from '../../../rpc/src/envelope.js';
-import type { TextStream } from '../../../rpc/src/textStream.js';
+} from '../../../rpc/src/server/connection.js';
+import { createDispatch } from '../../../rpc/src/server/dispatch.js';
+import { faultText, refusal } from '../../../rpc/src/protocol/envelope.js';
+import type { TextStream } from '../../../rpc/src/server/textStream.js';
 import type { World } from '../../../state/src/world.js';
 import { type HomeConnection, openHomeHost } from '../net/libp2p/homeHost.js';
 import type { Counters, Log } from '../ports.js';

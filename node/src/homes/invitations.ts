@@ -3,14 +3,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { count, hash, integer } from '../../../answers/src/forms.js';
+import { count, hash, integer } from '../../../rpc/src/methods/forms.js';
 import {
   homePlan,
   type InvitationView,
   joinRequest,
   type JoinRequest,
   type NewInvitation,
-} from '../../../answers/src/invitationForm.js';
+} from '../../../rpc/src/methods/invitationForm.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { checkKey, verifyStrict } from '../../../core/src/ed25519.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';

@@ -1,7 +1,7 @@
 // Where other nodes serve homes (joining 2.4): each peer is asked until it says so, and its answer
 // goes into invitations and to homes, which then have more than one node to ask. A node of an
 // earlier release answers in another form: it serves none.
-import type { HomeNodeView } from '../../../answers/src/invitationForm.js';
+import type { HomeNodeView } from '../../../rpc/src/methods/invitationForm.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';

@@ -27,7 +27,7 @@ import type { Counters, Links, NodeClock } from '../ports.js';
 import { hasOldSignature, otherKeyOf, type Signed } from './replacedKeys.js';
 import type { SignatureMemory } from '../engine/signatures.js';
 import type { BlockStore } from '../store/store.js';
-import type { SubmitResult } from '../../../answers/src/view.js';
+import type { SubmitResult } from '../../../rpc/src/methods/view.js';
 import { attributeTo } from '../../../state/src/containment/fault.js';
 import { FRAMES, txsMessage } from '../net/wire.js';
 import type { FaultLog } from '../faults/faultLog.js';

@@ -8,7 +8,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { ACCOUNTS, KEYS } from '../../../state/src/schema.js';
 import { isSuspended } from '../../../state/src/tx/context.js';
 import type { World } from '../../../state/src/world.js';
-import type { FinalBlock } from '../../../answers/src/view.js';
+import type { FinalBlock } from '../../../rpc/src/methods/view.js';
 import type { Executor } from '../engine/executor.js';
 import type { PeerAddress, Transport } from './transport.js';
 import type { NodeParts } from '../parts.js';

@@ -11,7 +11,7 @@ import {
   type GenesisOptions,
   readGenesis,
 } from '../../../state/src/genesis/genesis.js';
-import { doubtsOf } from '../../../rpc/src/access.js';
+import { doubtsOf } from '../../../rpc/src/server/access.js';
 import { orElse } from '../query/answering.js';
 import { checkedBefore, noteChecked } from './checkedGenesis.js';
 import { createChainClock, systemClock } from '../clock.js';

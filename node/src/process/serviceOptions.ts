@@ -1,6 +1,6 @@
 // What a node with its ports is started with (service.ts), once its files are read.
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { TokenEntry } from '../../../rpc/src/access.js';
+import type { TokenEntry } from '../../../rpc/src/server/access.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { ApprovalRule } from '../conduct/approvals.js';
 import type { Role } from '../config.js';

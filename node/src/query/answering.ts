@@ -1,10 +1,10 @@
 // The ports on which a node answers: JSON-RPC for programs beside it, and the one for homes. What
-// it answers is the same (answers/src); who may ask for what is decided at each port.
-import { type Served, served } from '../../../answers/src/serve.js';
+// it answers is the same (rpc/src/methods); who may ask for what is decided at each port.
+import { type Served, served } from '../../../rpc/src/methods/serve.js';
 import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
-import { createRpcServer, type RpcServer } from '../../../rpc/src/server.js';
+import { createRpcServer, type RpcServer } from '../../../rpc/src/server/server.js';
 import { networkOf } from '../../../state/src/draw.js';
 import type { HomePort } from '../homes/homePort.js';
 import type { Homes } from '../homes/homes.js';

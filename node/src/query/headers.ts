@@ -1,5 +1,5 @@
 // The header of a stored block, also where its transactions were pruned.
-import { headerBytesIn } from '../../../answers/src/read.js';
+import { headerBytesIn } from '../../../rpc/src/methods/read.js';
 import type { BlockStore } from '../store/store.js';
 
 export type WithHeaders = Pick<BlockStore, 'block' | 'prunedHeader'>;

@@ -1,6 +1,6 @@
 // The node as its readers see it (view.ts): answers from the decided state, the store and the
 // mempool.
-import type { HomeInvitations } from '../../../answers/src/invitationForm.js';
+import type { HomeInvitations } from '../../../rpc/src/methods/invitationForm.js';
 import { decodeReceipts, type Receipt } from '../../../core/src/block.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
@@ -22,7 +22,7 @@ import type {
   PeerView,
   Tip,
   TxStatus,
-} from '../../../answers/src/view.js';
+} from '../../../rpc/src/methods/view.js';
 import { ownUnvoted } from '../engine/ownVote.js';
 import type { NodeParts } from '../parts.js';
 import { rolesIn } from '../roles.js';

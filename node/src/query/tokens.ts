@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import type { TokenEntry } from '../../../rpc/src/access.js';
+import type { TokenEntry } from '../../../rpc/src/server/access.js';
 import { readTextFile } from '../textFile.js';
 
 const tokensForm = z.array(

@@ -1,6 +1,6 @@
 // Snapshots of a running node: one at a time, and no more than the newest is kept.
 import { resolve } from 'node:path';
-import type { SnapshotFile } from '../../../answers/src/view.js';
+import type { SnapshotFile } from '../../../rpc/src/methods/view.js';
 import type { BlockStore } from '../store/store.js';
 import { saveSnapshot } from './save.js';
 

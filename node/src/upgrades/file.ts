@@ -2,7 +2,7 @@
 // Validators sign copies of it; copies of one upgrade are merged, and who reads one believes only
 // the signatures in it.
 import { z } from 'zod';
-import { bytes, hash, integer } from '../../../answers/src/forms.js';
+import { bytes, hash, integer } from '../../../rpc/src/methods/forms.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { PublicKey } from '../../../core/src/ids.js';

@@ -9,7 +9,7 @@ import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
 import type { Upgrade } from '../../../core/src/upgrade.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import type { FinalBlock } from '../../../answers/src/view.js';
+import type { FinalBlock } from '../../../rpc/src/methods/view.js';
 import type { Executor } from '../engine/executor.js';
 import type { Log, Timers } from '../ports.js';
 import { approvedIn, readUpgradeFile } from './file.js';

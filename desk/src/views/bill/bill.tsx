@@ -1,6 +1,6 @@
 // What do I pay or get, and why? The amount of a month or a day, what it is made of, and its days
 // or hours, each of which opens. All of it is proved before it is shown.
-import type { Statement } from '../../../../answers/src/statement/form.js';
+import type { Statement } from '../../../../rpc/src/statement/form.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';

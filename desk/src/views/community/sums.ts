@@ -1,5 +1,5 @@
 // What all homes together used and shared, day by day: differences of their running totals.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { least } from '../../../../core/src/amount.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { dayOfMonth, dayStart } from '../../show/numbers.js';

@@ -1,5 +1,5 @@
 // Green energy with its origin: labels of single kWh, and certificates made from them.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { energy, shortDay } from '../../show/numbers.js';

@@ -1,7 +1,7 @@
 // How each of the newest periods of a meter was counted: by a reading of its own, or by something
 // in its place.
-import type { ResultOf } from '../../../../answers/src/client.js';
-import { findStalls } from '../../../../answers/src/stalls.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
+import { findStalls } from '../../../../rpc/src/methods/stalls.js';
 
 type Readings = ResultOf<'meter_readings'>;
 

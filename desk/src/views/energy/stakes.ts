@@ -1,7 +1,7 @@
 // What of the energy to come is promised by contract, and what of an order still stands. The home
 // tells what it sent, the chain what became of it: an order whose energy is in contracts is no
 // order any more.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import type { MyPlan } from '../../../../home/src/my/my.js';
 
 type Contracts = ResultOf<'account_contracts'>;

@@ -1,5 +1,5 @@
 // Until when a key in the browser has to see to an order.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 
 type Phases = ResultOf<'market_period'>['phases'];
 

@@ -1,5 +1,5 @@
 // How full a line is in a period, from what a node says of it.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 
 export type Lines = ResultOf<'market_lines'>;
 export type Line = Lines['lines'][number];

@@ -1,6 +1,6 @@
 // Is there room on our lines? The feeder in one period, what was done where there was none, and
 // for the operator whether the meters of homes add up to that of the feeder.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';

@@ -2,7 +2,7 @@
 // better price (market-call 7 to 10), by the rules of the chain.
 import type { Price, WattHour } from '../../../../core/src/amount.js';
 import { type CallOrder, clearCall } from '../../../../market/src/call/clear.js';
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 
 export type Quote = NonNullable<ResultOf<'market_quotes'>['quotes']>[number];
 

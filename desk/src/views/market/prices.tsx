@@ -1,7 +1,7 @@
 // Prices over a day, a week, a month, between what the grid charges and what it pays.
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type UPlot from 'uplot';
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { AsTable, type Row } from '../../kit/asTable.js';
 import { type Lines, Plot, STEPPED, toItsEnd } from '../../kit/plot.js';

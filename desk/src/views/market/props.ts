@@ -1,5 +1,5 @@
 // What the parts of the view of a market are handed.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 
 export type Market = ResultOf<'market_list'>['markets'][number];
 

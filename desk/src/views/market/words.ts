@@ -1,5 +1,5 @@
 // What the view of the market says, in each language.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import type { Side } from '../../../../core/src/tx.js';
 import { wordsOf } from '../../show/language.js';
 

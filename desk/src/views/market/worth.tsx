@@ -1,7 +1,7 @@
 // The one large thing of the market: the price of the running period, and of the next one, with the
 // reader's part in both.
 import { useRef } from 'preact/hooks';
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { clock, energy, price } from '../../show/numbers.js';

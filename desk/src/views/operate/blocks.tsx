@@ -1,5 +1,5 @@
 // The newest blocks: when each came, who was drawn to check it, and whether it took a second try.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Section } from '../../kit/section.js';
 import { seconds, whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';

@@ -6,7 +6,7 @@ import {
   invitationFile,
   invitationName,
   invite,
-} from '../../../../answers/src/inviting.js';
+} from '../../../../rpc/src/client/inviting.js';
 import { PrivacyNotice } from '../../kit/privacy.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { QrCode } from '../../kit/qrCode.js';

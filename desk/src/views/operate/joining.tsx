@@ -1,7 +1,7 @@
 // Homes that want to join, with the digits that their household reads out. To let them in takes the
 // key of the centre, which no page has: so the one command is shown that does it.
 import { useState } from 'preact/hooks';
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { fromHex } from '../../../../core/src/bytes.js';
 import type { Hash } from '../../../../core/src/hash.js';
 import type { PublicKey } from '../../../../core/src/ids.js';

@@ -1,6 +1,6 @@
 // Does anything need me? One sentence; below it what is wrong, who wants to join, how meters and
 // nodes are.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';

@@ -1,5 +1,5 @@
 // Chooses the grid prices by which the trace of a delivery period explains its bill.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { type GridTerms, hasNetting } from '../../../../core/src/gridOnly.js';
 
 type Market = Pick<ResultOf<'market_period'>['parameters'], 'mechanism' | 'params' | 'since'>;

@@ -1,6 +1,6 @@
 // What a delivery period brought for a home, as steps of a story: lines of one receipt belong
 // together, and tell one thing.
-import type { ResultOf } from '../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 
 export type Entry = ResultOf<'account_period'>['entries'][number];
 

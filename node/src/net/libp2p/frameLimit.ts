@@ -1,6 +1,7 @@
 // How many frames of yamux one connection may send. What a text costs is charged to the home that
-// sends it (rpc/src/budget.ts), but a frame need not lead to a text: pings, of which 60 KB hold
-// 5,000, are answered below, each by itself, and that took a third of a second of the event loop.
+// sends it (rpc/src/server/budget.ts), but a frame need not lead to a text: pings, of which 60 KB
+// hold 5,000, are answered below, each by itself, and that took a third of a second of the event
+// loop.
 import { ProtocolError } from '../../../../core/src/errors.js';
 
 /** Types of frames, and the flag of one that opens a stream (or asks, where it is a ping). */

@@ -13,7 +13,7 @@ import {
   HOME_MAX_TEXT_BYTES,
   JOIN_MAX_BYTES,
 } from '../../../../core/src/limits.js';
-import { HOME_PROTOCOL, TextStream } from '../../../../rpc/src/textStream.js';
+import { HOME_PROTOCOL, TextStream } from '../../../../rpc/src/server/textStream.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
 import type { PeerKey } from '../transport.js';
 import { Allowance, type FrameMuxer, limitFrames, type Rates } from './frameLimit.js';

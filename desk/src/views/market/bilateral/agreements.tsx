@@ -1,5 +1,5 @@
 // How far one's own agreements are: signed by the other, under review, confirmed by one or both.
-import type { ResultOf } from '../../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../../rpc/src/client/typedClient.js';
 import { Section } from '../../../kit/section.js';
 import { clock, energy, money, price, shortDay } from '../../../show/numbers.js';
 import { useTold } from '../../../source/live.js';

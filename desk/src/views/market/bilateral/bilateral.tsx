@@ -1,7 +1,7 @@
 // A market where two homes agree by themselves: what is on offer, what is sold on, and how far
 // one's own agreements are, from the first signature to both confirmations (market-bilateral L1).
 import { useState } from 'preact/hooks';
-import type { ResultOf } from '../../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../../rpc/src/client/typedClient.js';
 import { Section } from '../../../kit/section.js';
 import { clock, energy, money, price, shortDay } from '../../../show/numbers.js';
 import { useTold } from '../../../source/live.js';

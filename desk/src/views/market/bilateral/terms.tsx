@@ -1,7 +1,7 @@
 // The form of an offer, and of an answer to one: how much, at which price, for when. An answer goes
 // to the neighbour with one's own signature; nothing is locked before both have confirmed.
 import { useState } from 'preact/hooks';
-import type { ResultOf } from '../../../../../answers/src/client.js';
+import type { ResultOf } from '../../../../../rpc/src/client/typedClient.js';
 import type { Side } from '../../../../../core/src/tx.js';
 import type { MyDraft, MyMethods } from '../../../../../home/src/my/my.js';
 import { Sheet } from '../../../kit/sheet.js';

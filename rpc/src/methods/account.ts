@@ -1,0 +1,128 @@
+// account_get: who an account is and what it has; account_find: for which one a key signs.
+import { z } from 'zod';
+import {
+  ACCOUNT_ID_BYTES,
+  type AccountId,
+  printAccount,
+  PUBLIC_KEY_BYTES,
+  type PublicKey,
+} from '../../../core/src/ids.js';
+import { ACCOUNTS, BALANCES, KEYS, NICKNAMES } from '../../../state/src/schema.js';
+import { isSuspended } from '../../../state/src/tx/context.js';
+import {
+  account,
+  accountText,
+  bytes,
+  flag,
+  integer,
+  list,
+  paged,
+  signed,
+  stated,
+  text,
+} from './forms.js';
+import { refused, withoutOwn } from './hide.js';
+import { profileOf } from './leaves/account.js';
+import { meter, profile } from './leaves/schemas.js';
+import { method } from './method.js';
+import { pageAfter } from './page.js';
+import { anchor, leafProof, proveLeaf } from './proof.js';
+import { atTip, leavesAt, provable } from './read.js';
+import type { Sight } from './sight.js';
+import type { StateOfHeight } from './view.js';
+
+const answer = stated({
+  ...profile,
+  proof: anchor.extend({ account: leafProof, balance: leafProof }).optional(),
+});
+
+const listed = z.object({
+  account: accountText('its id'),
+  role: text('what it may do'),
+  status: z.enum(['active', 'suspended']),
+  organisation: text('name, or the organisation it belongs to'),
+  nickname: profile.nickname,
+  available: signed('money that it may use'),
+});
+
+export const accountMethods = {
+  account_get: method({
+    scope: 'read',
+    household: true,
+    summary: 'An account: roles, balance, credit, meter and market.',
+    params: z.strictObject({
+      account: account('the account'),
+      proof: flag('include proofs of its leaves').optional(),
+      height: integer('a recent height; default: the newest').optional(),
+    }),
+    result: answer,
+    run(view, { account: id, height, proof }) {
+      const leaves = leavesAt(view, height);
+      const profile = profileOf(leaves, id);
+      if (proof !== true) return { ...profile, at: leaves.at };
+      return { ...profile, proof: proofOf(id, provable(view, height)), at: leaves.at };
+    },
+    forHomes: accountFor,
+    hidden:
+      'Of other homes, a token without `operate` gets no meter number and registers, and the ' +
+      'token of a home no organisation, connection, available, locked, arrears.',
+  }),
+  account_find: method({
+    scope: 'read',
+    household: true,
+    summary: 'The account that a key signs for. Its id is made of that key, unless one was lost.',
+    params: z.strictObject({ publicKey: bytes('the key', PUBLIC_KEY_BYTES) }),
+    result: stated({ account: accountText('null: the key signs for none').nullable() }),
+    run(view, { publicKey }) {
+      const id = view.world().get(KEYS, publicKey as PublicKey)?.account;
+      return { account: id === undefined ? null : printAccount(id), at: atTip(view) };
+    },
+    forHomes: 'same',
+  }),
+  account_list: method({
+    scope: 'operate',
+    summary: 'All accounts that somebody has a key of, in the order of their ids.',
+    params: z.strictObject({
+      cursor: bytes('of the previous page', ACCOUNT_ID_BYTES).optional(),
+    }),
+    result: paged({ accounts: list(listed) }),
+    run(view, { cursor }) {
+      const world = view.world();
+      const { timeMs } = view.tip();
+      const { page, ...next } = pageAfter(world.entries(ACCOUNTS), cursor);
+      const accounts = page.map(({ key, value }) => ({
+        account: printAccount(key),
+        role: value.role,
+        status: isSuspended(value, timeMs) ? ('suspended' as const) : ('active' as const),
+        organisation: value.organisation,
+        nickname: world.get(NICKNAMES, key)?.name ?? '',
+        available: world.get(BALANCES, key)?.available ?? 0n,
+      }));
+      return { accounts, ...next, at: atTip(view) };
+    },
+    forHomes: 'same',
+  }),
+};
+
+/** Roles of those who live behind a meter; others work for the network. */
+const HOMES: ReadonlySet<string> = new Set(['prosumer', 'meter']);
+
+function accountFor(view: z.output<typeof answer>, sight: Sight) {
+  if (sight.meter(view.account)) return view;
+  const shown = {
+    ...view,
+    meter: view.meter && withoutOwn(view.meter, meter),
+  };
+  if (sight.home(view.account) || !view.roles.some((role) => HOMES.has(role))) return shown;
+  if (view.proof !== undefined) throw refused('the balance of this account');
+  return withoutOwn(shown, answer);
+}
+
+function proofOf(id: AccountId, { tree, headerBytes, certificateBytes }: StateOfHeight) {
+  return {
+    account: proveLeaf(tree, ACCOUNTS.kind, id),
+    balance: proveLeaf(tree, BALANCES.kind, id),
+    headerBytes,
+    certificateBytes,
+  };
+}

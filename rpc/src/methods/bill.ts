@@ -1,0 +1,96 @@
+// account_bill: what the settled periods of a home came to, by what the state still has of them.
+// For chains whose rules keep no running totals (settlement 9): nothing proves such a sum.
+import { z } from 'zod';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { MAX_BILL_PERIODS } from '../../../core/src/limits.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { type Amounts, amountsBy, TOTAL_FIELDS, TOTAL_NAMES } from '../../../core/src/totals.js';
+import { splitTraded } from '../../../core/src/traded.js';
+import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
+import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
+import { billOf } from '../../../state/src/totals/totals.js';
+import { bondOf } from '../../../state/src/tx/locks.js';
+import type { ReadLeaf } from '../../../state/src/world.js';
+import { account, integer, stated } from './forms.js';
+import { refused } from './hide.js';
+import { method } from './method.js';
+import { checkKept, knownMarket, leavesAt } from './read.js';
+
+const sums = Object.fromEntries(TOTAL_NAMES.map((name) => [name, integer(TOTAL_FIELDS[name])])) as {
+  readonly [F in keyof Amounts]: ReturnType<typeof integer>;
+};
+
+export const billMethods = {
+  account_bill: method({
+    scope: 'read',
+    household: true,
+    summary:
+      'What a home used, traded and paid in a time, as this node adds it up. Where the chain ' +
+      'keeps running totals, `account_totals` tells it with proofs, and for any time.',
+    params: z.strictObject({
+      account: account('the home'),
+      from: integer('delivery periods that begin from then on, chain ms'),
+      to: integer('and before then, chain ms'),
+    }),
+    result: stated({
+      periods: integer('that are settled'),
+      until: integer('end of the newest of them, chain ms; 0: there is none'),
+      ...sums,
+    }),
+    run(view, { account: of, from, to }) {
+      const { read, chain, at } = leavesAt(view);
+      const spans = chain.markets.map((market) => {
+        const [first, end] = [firstPeriodFrom(market, from), firstPeriodFrom(market, to)];
+        return { market, first, end };
+      });
+      const count = spans.reduce((so, { first, end }) => so + (end > first ? end - first : 0n), 0n);
+      if (count > MAX_BILL_PERIODS)
+        throw new ProtocolError('TOO_LARGE', `at most ${MAX_BILL_PERIODS} periods at a time`);
+      let sum: Bill = { ...amountsBy(() => 0n), periods: 0n, until: 0n };
+      for (const { market, first, end } of spans) {
+        if (end > first) checkKept(view, { market: market.id, period: first });
+        for (let period = first; period < end; period++) {
+          const own = knownMarket(view, market.id, period);
+          sum = withPeriod(sum, read, { market: own, period: period as PeriodIndex, account: of });
+        }
+      }
+      return { ...sum, at };
+    },
+    forHomes(answer, sight, { account: of }) {
+      if (sight.meter(printAccount(of))) return answer;
+      throw refused('the bill of this account');
+    },
+    hidden: 'Without `operate`: own accounts only.',
+  }),
+};
+
+type Bill = Amounts & { readonly periods: bigint; readonly until: bigint };
+
+interface Settled {
+  readonly market: MarketConfig;
+  readonly period: PeriodIndex;
+  readonly account: AccountId;
+}
+
+function withPeriod(sum: Bill, read: ReadLeaf, { market, period, account: of }: Settled): Bill {
+  const key = { market: market.id, period, account: of };
+  const line = read(SETTLEMENTS, key);
+  if (line === undefined) return sum;
+  const position = read(POSITIONS, key);
+  const owner = read(ACCOUNTS, of);
+  // The position says that a bid was not opened, not what its bond was.
+  const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
+  const more: Amounts = {
+    ...billOf(market, line, position),
+    ...splitTraded(line),
+    forfeited: isForfeited ? bondOf(owner, market, position.side) : 0n,
+  };
+  const until = (period + 1n) * market.periodMs;
+  return {
+    ...amountsBy((name) => sum[name] + more[name]),
+    periods: sum.periods + 1n,
+    until: until > sum.until ? until : sum.until,
+  };
+}

@@ -1,0 +1,195 @@
+// certificate_list: certificates of one account, of all, or one by its serial, each with its
+// origin; and the labels of an account.
+import { z } from 'zod';
+import { keyText } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { RPC_PAGE } from '../../../core/src/limits.js';
+import { certifiedOf } from '../../../state/src/certificates/certify.js';
+import { queueOf } from '../../../state/src/certificates/queue.js';
+import {
+  CERTIFICATES,
+  HOLDINGS,
+  LABEL_METERS,
+  ORIGINS,
+  OWED,
+  type Range,
+} from '../../../state/src/certificates/tables.js';
+import { ACCOUNTS, METERS } from '../../../state/src/schema.js';
+import type { TreeNode } from '../../../state/src/tree/tree.js';
+import type { World } from '../../../state/src/world.js';
+import {
+  account,
+  accountText,
+  cursor,
+  flag,
+  integer,
+  list,
+  marketId,
+  paged,
+  text,
+} from './forms.js';
+import { own, withoutOwn } from './hide.js';
+import { method } from './method.js';
+import { anchor, leafProof, proveLeaf } from './proof.js';
+import { atTip, notHere, numberIn, provable } from './read.js';
+import type { Sight } from './sight.js';
+import type { NodeView } from './view.js';
+
+/** Labels of one meter and period: from where the kWh of a certificate are. */
+const origin = z.object({
+  meter: accountText('of the meter'),
+  number: text('on the meter'),
+  market: marketId,
+  period: integer('delivery period'),
+  from: integer('first serial within the meter; one is a kWh'),
+  to: integer('last serial'),
+});
+
+const certificate = z.object({
+  serial: integer('its number on the chain'),
+  owner: accountText('who holds it, or retired it'),
+  state: z.enum(['held', 'retired']),
+  madeMs: integer('when it was made, chain ms'),
+  kwh: integer('green energy that it stands for'),
+  origin: list(origin),
+  proof: own(z.object({ certificate: leafProof, origin: leafProof }).optional()),
+});
+
+/** kWh that are in no certificate. */
+const labels = z.object({
+  made: integer('of its own meter, and not sold'),
+  held: integer('bought'),
+  owed: integer('sold, and not made yet: after a correction downwards'),
+  minted: integer('all that its meter has ever made'),
+  openWh: integer('not a whole kWh yet'),
+});
+
+const question = z.strictObject({
+  account: account('whose').optional(),
+  serial: integer('serial number of one certificate').optional(),
+  cursor: cursor.optional(),
+  proof: flag('include proofs of its leaves').optional(),
+});
+type Question = z.output<typeof question>;
+type Certificate = z.output<typeof certificate>;
+
+export const certificateMethods = {
+  certificate_list: method({
+    scope: 'read',
+    household: true,
+    summary: 'Green certificates with their origin: of one account, by serial number, or all.',
+    params: question,
+    result: paged({
+      certificates: list(certificate),
+      labels: labels.nullable().describe('of the account'),
+      made: integer('certificates of the whole chain'),
+      retired: integer('of them'),
+      anchor: anchor.describe('with proof').optional(),
+    }),
+    run: certificatesView,
+    forHomes: (answer, sight, { account: of }) => ({
+      ...answer,
+      certificates: answer.certificates.map((one) => certificateFor(one, sight)),
+      labels: of !== undefined && sight.meter(printAccount(of)) ? answer.labels : null,
+    }),
+    hidden:
+      'Without `operate`: origin, proof and labels of own accounts only, and no number of the ' +
+      'meters of others.',
+  }),
+};
+
+/** Labels are kWh that a meter counted: their ranges are for who has the certificate. */
+function certificateFor(one: Certificate, sight: Sight) {
+  if (!sight.meter(one.owner)) return { ...withoutOwn(one, certificate), origin: [] };
+  const shown = one.origin.map((range) =>
+    sight.meter(range.meter) ? range : { ...range, number: '' },
+  );
+  return { ...one, origin: shown };
+}
+
+/** Ranges of origin in one page; one certificate may have a thousand. */
+const MAX_RANGES = 5000;
+
+function certificatesView(view: NodeView, query: Question) {
+  const { account: of, serial: only, proof = false } = query;
+  if (of !== undefined && only !== undefined)
+    throw new ProtocolError('NOT_FOUND', 'give either an account or a serial, not both');
+  const world = view.world();
+  if (of !== undefined && world.get(ACCOUNTS, of) === undefined) notHere('the account');
+  const proven = proof ? provable(view, undefined) : undefined;
+  const certificates: Certificate[] = [];
+  let [ranges, next]: [number, { cursor?: string }] = [0, {}];
+  for (const serial of serialsOf(world, query)) {
+    const one = certificateView(world, serial) ?? notHere('the certificate');
+    ranges += one.origin.length;
+    const isFull = certificates.length >= RPC_PAGE || ranges > MAX_RANGES;
+    if (isFull && certificates.length > 0) {
+      next = { cursor: String(certificates.at(-1)?.serial) };
+      break;
+    }
+    certificates.push(proven ? { ...one, proof: proofOf(proven.tree, serial) } : one);
+  }
+  const { headerBytes, certificateBytes } = proven ?? {};
+  return {
+    certificates,
+    labels: of === undefined ? null : labelsView(world, of),
+    ...certifiedOf(world),
+    ...next,
+    ...(headerBytes && certificateBytes && { anchor: { headerBytes, certificateBytes } }),
+    at: atTip(view),
+  };
+}
+
+function proofOf(tree: TreeNode, serial: bigint): Certificate['proof'] {
+  const prove = (table: typeof CERTIFICATES | typeof ORIGINS) =>
+    proveLeaf(tree, table.kind, table.keyBytes(serial));
+  return { certificate: prove(CERTIFICATES), origin: prove(ORIGINS) };
+}
+
+/** Serials behind the cursor, ascending. */
+function* serialsOf(
+  world: World,
+  { account: of, serial, cursor: last }: Question,
+): Iterable<bigint> {
+  if (serial !== undefined) return yield serial;
+  const after = last === undefined ? 0n : numberIn(last);
+  if (of !== undefined) {
+    for (const { key } of world.entries(HOLDINGS, keyText(of)))
+      if (key.serial > after) yield key.serial;
+    return;
+  }
+  const { made } = certifiedOf(world);
+  for (let next = after + 1n; next <= made; next++) yield next;
+}
+
+function certificateView(world: World, serial: bigint): Certificate | undefined {
+  const found = world.get(CERTIFICATES, serial);
+  const ranges = (world.get(ORIGINS, serial)?.ranges ?? []).map((one) => originView(world, one));
+  return (
+    found && {
+      serial,
+      owner: printAccount(found.owner),
+      state: found.retired ? 'retired' : 'held',
+      madeMs: found.madeMs,
+      kwh: ranges.reduce((sum, { from, to }) => sum + to - from + 1n, 0n),
+      origin: ranges,
+    }
+  );
+}
+
+function originView(world: World, { meter, market, period, from, to }: Range) {
+  const number = world.get(METERS, meter)?.number ?? '';
+  return { meter: printAccount(meter), number, market, period, from, to };
+}
+
+function labelsView(world: World, of: AccountId): z.output<typeof labels> {
+  const meter = world.get(ACCOUNTS, of)?.partner;
+  const { minted, openWh } = (meter && world.get(LABEL_METERS, meter)) ?? {
+    minted: 0n,
+    openWh: 0n,
+  };
+  const owed = world.entries(OWED, keyText(of)).reduce((sum, { value }) => sum + value.count, 0n);
+  const count = (queue: 'made' | 'held') => queueOf(world, { account: of, queue }).count;
+  return { made: count('made'), held: count('held'), owed, minted, openWh };
+}

@@ -1,0 +1,121 @@
+// What a change of the chain does (consensus 8.5), in a sentence for people. A new kind needs one.
+import { least } from '../../../core/src/amount.js';
+import type { ChangeKind } from '../../../core/src/changes.js';
+import type { Hash } from '../../../core/src/hash.js';
+import { type AccountId, accountIdOf, printAccount } from '../../../core/src/ids.js';
+import type { BodyOf } from '../../../core/src/tx.js';
+import { bodyOf } from '../../../state/src/changes/change.js';
+import { type Change, CHANGES } from '../../../state/src/changes/tables.js';
+import { networkOf } from '../../../state/src/draw.js';
+import { type Chain, marketOf } from '../../../state/src/chain.js';
+import type { World } from '../../../state/src/world.js';
+
+import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
+
+/** Of a validator or centre; undefined: it is neither. */
+export type NameOf = (id: AccountId) => string | undefined;
+
+/** Who they are now. A centre that validates has its name as a validator, as in `busbar status`. */
+export function namesIn(world: World, chainId: Hash): NameOf {
+  const names = allNamesIn(world, chainId);
+  return (id) => names(id)[0];
+}
+
+/** A centre that validates has two, that of the validator first. */
+export function allNamesIn(world: World, chainId: Hash): (id: AccountId) => readonly string[] {
+  const { centres, validators } = networkOf(world);
+  const names = new Map(validators.map(({ id, name }) => [printAccount(id), [name]]));
+  for (const { publicKey, name } of centres) {
+    const id = printAccount(accountIdOf(chainId, publicKey));
+    names.set(id, [...(names.get(id) ?? []), name]);
+  }
+  return (id) => names.get(printAccount(id)) ?? [];
+}
+
+/** In UTC: 2027-01-01 06:00. */
+const timeOf = (chainMs: bigint): string =>
+  new Date(Number(chainMs)).toISOString().slice(0, 16).replace('T', ' ');
+
+interface About<K extends ChangeKind> {
+  readonly body: BodyOf<K>;
+  /** Who proposed it. */
+  readonly proposer: AccountId;
+  /** An account as people know it. */
+  readonly name: (id: AccountId) => string;
+  readonly chain: Chain;
+  /** Terms that were approved only after this change had ended. */
+  readonly laterTerms: readonly BodyOf<'terms'>[];
+}
+
+const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
+  upgrade: ({ body: { version, height } }) =>
+    `the chain follows version ${version} of its rules from height ${height} on`,
+  join({ body, proposer }) {
+    const credit = body.creditOf && `, on the credit of ${printAccount(body.creditOf)}`;
+    const who = `${body.name} of ${body.organisation} (${printAccount(proposer)})`;
+    return `${who} becomes a validator${credit ?? ''}`;
+  },
+  leave({ body, name }) {
+    const rest = body.allowSmall ? ', though fewer than four may stay' : '';
+    return `${name(body.validator)} is no validator any more${rest}: ${body.reason}`;
+  },
+  reinstate: ({ body, name }) =>
+    `the centre ${name(body.centre)}, which signed twice, has its office again`,
+  newKey: ({ proposer, name }) => `${name(proposer)} validates with a new key from then on`,
+  terms({ body: { market, period, config }, chain, laterTerms }) {
+    const fromMs = period * config.periodMs;
+    const laterStarts = laterTerms
+      .filter((one) => one.market === market)
+      .map((one) => one.period * one.config.periodMs);
+    const before = heldBefore(
+      chain,
+      market,
+      laterStarts.reduce((a, b) => least(a, b), fromMs),
+    );
+    const at = `from ${timeOf(fromMs)} UTC on`;
+    // The chain may have forgotten the terms that this proposal would have replaced.
+    if (before === undefined && laterStarts.length > 0)
+      return `new terms for the market ${market} ${at}`;
+    if (before === undefined) return `the market ${market} (${config.mechanism}) opens ${at}`;
+    const changes = differencesOf(before, config, chain.priceDecimals).join('; ');
+    return `in the market ${market} ${at}: ${changes || 'nothing changes'}`;
+  },
+  closeMarket({ body: { market, period }, chain }) {
+    const { periodMs } = marketOf(chain, market) ?? { periodMs: 0n };
+    return `the market ${market} is closed from ${timeOf(period * periodMs)} UTC on`;
+  },
+  retry: (about) => `${describeParked(about)} again from the part that failed`,
+  unwind: (about) => `${describeParked(about)} without trading: locks return, grid prices apply`,
+};
+
+function describeParked({ body, chain }: About<'retry' | 'unwind'>): string {
+  const { market, firstPeriod, lastPeriod } = body;
+  if (marketOf(chain, market) === undefined) return 'run the parked step expire';
+  // Periods are shown as numbers: the proposer may choose a last one that no date can express.
+  const periods = firstPeriod === lastPeriod ? firstPeriod : `${firstPeriod} to ${lastPeriod}`;
+  return `settle the parked periods of the market ${market} (${periods})`;
+}
+
+/** For a proposal of terms that ended without approval: the terms approved since. */
+export function listLaterTerms(world: World, change: Change): readonly BodyOf<'terms'>[] {
+  if (change.kind !== 'terms' || change.status === 'open' || change.status === 'accepted')
+    return [];
+  return world
+    .entries(CHANGES)
+    .map(({ value }) => value)
+    .filter((one) => one.kind === 'terms' && one.status === 'accepted')
+    .filter((one) => one.height >= change.height)
+    .map((one) => bodyOf(one) as BodyOf<'terms'>);
+}
+
+interface Context {
+  readonly nameOf: NameOf;
+  readonly chain: Chain;
+  readonly laterTerms?: readonly BodyOf<'terms'>[];
+}
+
+export function changeWords(change: Change, { nameOf, chain, laterTerms = [] }: Context): string {
+  const say = WORDS[change.kind as ChangeKind] as (about: About<ChangeKind>) => string;
+  const name = (id: AccountId): string => nameOf(id) ?? printAccount(id);
+  return say({ body: bodyOf(change), proposer: change.proposer, name, chain, laterTerms });
+}

@@ -1,0 +1,157 @@
+// contract_get, account_contracts and credit_history: trades of every market that pays by delivery,
+// contracts and listings of the bilateral ones, contracts of reputation.
+import { z } from 'zod';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { asHash } from '../../../core/src/hash.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { LISTINGS, rightGroup, RIGHTS } from '../../../state/src/markets/bilateral/tables.js';
+import {
+  ACCOUNTS,
+  CLOSED,
+  CREDITS,
+  periodGroup,
+  type PeriodKey,
+  PERIODS,
+  POSITIONS,
+  SETTLEMENTS,
+  type TradeKey,
+  TRADES,
+} from '../../../state/src/schema.js';
+import type { World } from '../../../state/src/world.js';
+import { count, flag, hash, integer, list, marketId, paged, stated } from './forms.js';
+import { contractAt, listingView, tradeOf } from './leaves/contract.js';
+import { contract, type Contract, credit, listing, signedContract } from './leaves/schemas.js';
+import { method } from './method.js';
+import { newestFirst, pageOfPeriods, type Past, periodsOf } from './page.js';
+import { leavesAt, notHere } from './read.js';
+import type { Sight } from './sight.js';
+import { isParty, signedFor, signedOf } from './signed.js';
+import type { NodeView } from './view.js';
+
+const creditMove = z.object({
+  market: marketId,
+  period: integer('delivery period'),
+  credit: count('C after the period'),
+  contractWh: integer('of all its contracts'),
+  shortfallWh: integer('what was missing of them'),
+  penalty: integer('that it paid'),
+  penaltyShare: integer('that it got of the penalties of others'),
+});
+
+export const contractMethods = {
+  contract_get: method({
+    scope: 'read',
+    household: true,
+    summary: 'A contract by its id, or a listing by the id of its transaction.',
+    params: z.strictObject({
+      id: hash('id of the contract or the listing'),
+      alone: flag('leave out what its buyer offers for resale: the rest can be proved').optional(),
+    }),
+    result: stated({
+      contract: contract.nullable(),
+      listing: listing.describe('by its own id, or of the contract').nullable(),
+      signed: signedContract.describe('of a market of reputation, where three sign').nullable(),
+    }),
+    run(view, { id, alone = false }) {
+      const leaves = leavesAt(view);
+      const { key, ...found } = contractAt(leaves, asHash(id));
+      const rights = key === undefined || alone ? [] : rightsOf(view.world(), key);
+      return { ...found, contract: found.contract && { ...found.contract, rights }, at: leaves.at };
+    },
+    forHomes: (answer, sight) => ({
+      ...answer,
+      contract: answer.contract && contractFor(answer.contract, sight),
+      signed: answer.signed && signedFor(answer.signed, sight),
+    }),
+    hidden: 'The token of a home gets no delivery and deliveredWh for contracts of others.',
+  }),
+  account_contracts: method({
+    scope: 'read',
+    household: true,
+    summary: 'Contracts and listings of an account, newest period first.',
+    params: z.strictObject(periodsOf),
+    result: paged({
+      contracts: list(contract),
+      signed: list(signedContract).describe('of markets of reputation'),
+      listings: list(listing).describe('with the first page'),
+    }),
+    run: (view, { account, ...past }) => contractsView(view, account, past),
+    forHomes: (answer, sight) => ({
+      ...answer,
+      contracts: answer.contracts.map((one) => contractFor(one, sight)),
+      signed: answer.signed.map((one) => signedFor(one, sight)),
+    }),
+    hidden: 'The same is left out as by contract_get.',
+  }),
+  credit_history: method({
+    scope: 'read',
+    household: true,
+    summary:
+      'Settled periods with contracts of an account, newest first, with the effect on its credit.',
+    params: z.strictObject(periodsOf),
+    result: paged({
+      credit: credit.pick({ C: true, D: true, i: true, n: true }),
+      periods: list(creditMove),
+    }),
+    run: (view, { account, ...past }) => creditView(view, account, past),
+    forHomes: (answer, sight, { account }) =>
+      sight.home(printAccount(account)) ? answer : { ...answer, periods: [] },
+    hidden: 'The token of a home gets no periods of others.',
+  }),
+};
+
+/** Everybody may know of a trade, and its parties what was delivered of it. */
+const contractFor = (one: Contract, sight: Sight): Contract =>
+  isParty(one, sight) ? one : { ...one, delivery: null };
+
+const rightsOf = (world: World, key: TradeKey): Contract['rights'] =>
+  world
+    .entries(RIGHTS, rightGroup(key))
+    .map(({ key: { id }, value: { energyWh, price, until } }) => ({ id, energyWh, price, until }));
+
+/** Periods with a record in which the account has a position. */
+const withPosition = (world: World, from: typeof PERIODS, account: AccountId) =>
+  world
+    .entries(from)
+    .map(({ key }) => key)
+    .filter((key) => world.get(POSITIONS, { ...key, account }) !== undefined);
+
+function contractsView(view: NodeView, account: AccountId, past: Past) {
+  const world = view.world();
+  const leaves = leavesAt(view);
+  const isOwn = (of: { readonly seller: Uint8Array; readonly buyer: Uint8Array }): boolean =>
+    equalBytes(of.seller, account) || equalBytes(of.buyer, account);
+  const keys = [PERIODS, CLOSED].flatMap((table) => withPosition(world, table, account));
+  const tradesIn = (key: PeriodKey) =>
+    world.entries(TRADES, periodGroup(key)).flatMap(({ key: at, value }) => {
+      const found = isOwn(value) ? tradeOf(leaves, at) : undefined;
+      return found === undefined ? [] : [{ trade: { ...found, rights: rightsOf(world, at) } }];
+    });
+  const { page, ...next } = pageOfPeriods(newestFirst(keys, past), (key) => [
+    ...tradesIn(key),
+    ...signedOf({ world, leaves }, key, account).map((signed) => ({ signed })),
+  ]);
+  const listings =
+    past.cursor === undefined ? world.entries(LISTINGS).filter((e) => isOwn(e.value)) : [];
+  return {
+    contracts: page.flatMap((item) => ('trade' in item ? [item.trade] : [])),
+    signed: page.flatMap((item) => ('signed' in item ? [item.signed] : [])),
+    listings: listings.map(({ key, value }) => listingView(key.id, value)),
+    ...next,
+    at: leaves.at,
+  };
+}
+
+function creditView(view: NodeView, account: AccountId, past: Past) {
+  const { read, at } = leavesAt(view);
+  const owner = read(ACCOUNTS, account) ?? notHere('the account');
+  const keys = newestFirst(withPosition(view.world(), CLOSED, account), past);
+  const { page, ...next } = pageOfPeriods(keys, (key) => {
+    const line = read(SETTLEMENTS, { ...key, account });
+    if (line === undefined || line.tradedWh === 0n) return [];
+    const { credit, tradedWh: contractWh, shortfallWh, penalty, penaltyShare } = line;
+    return [{ ...key, credit, contractWh, shortfallWh, penalty, penaltyShare }];
+  });
+  const { D, i, n } = read(CREDITS, account) ?? { D: 0, i: 0, n: 0 };
+  return { credit: { C: owner.credit, D, i, n }, periods: page, ...next, at };
+}

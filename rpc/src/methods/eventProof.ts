@@ -1,0 +1,113 @@
+// event_proof: that a line of a receipt stands in the chain, however long ago (light-clients 4.2).
+import { z } from 'zod';
+import { present } from '../../../core/src/assert.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { buildEventProof, decodeEventProof } from '../../../core/src/eventProof.js';
+import { asHash } from '../../../core/src/hash.js';
+import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
+import { account, bytes, count, hash, integer, stated, text } from './forms.js';
+import { refused } from './hide.js';
+import { method } from './method.js';
+import { anchor } from './proof.js';
+import { atTip, headerOf, notHere } from './read.js';
+import { isLineOf, showLine } from './show.js';
+import type { NodeView } from './view.js';
+
+const kinds = Object.keys(LINE_KINDS) as [LineKind, ...LineKind[]];
+
+const question = z.strictObject({
+  place: z
+    .string()
+    .regex(/^[1-9][0-9]{0,17}:[0-9]{1,9}:[0-9]{1,9}$/)
+    .describe('of the line, as account_journal gives it; or what follows')
+    .optional(),
+  id: hash('of the transaction or the boundary step').optional(),
+  height: integer('of its block; needed for a boundary step').optional(),
+  kind: z.enum(kinds).describe('of the line').optional(),
+  account: account('of the line').optional(),
+  n: count('number of the line of this kind and account; default 0').optional(),
+  under: integer('height of the header that you trust; default: the newest').optional(),
+});
+type Question = z.output<typeof question>;
+
+interface Place {
+  readonly height: bigint;
+  readonly receiptIndex: number;
+  readonly lineIndex: number;
+}
+
+export const eventProofMethods = {
+  event_proof: method({
+    scope: 'read',
+    household: true,
+    summary: 'Proof that a line of a receipt stands in the chain, however long ago.',
+    params: question,
+    result: stated({
+      place: text('of the line: "height:receipt:line"'),
+      proof: bytes('leads from the line to the historyRoot of the header'),
+      ...anchor.shape,
+    }),
+    async run(view, asked) {
+      const at = atTip(view);
+      const { under = at.height } = asked;
+      const place = placeOf(view, asked);
+      const { height, receiptIndex, lineIndex } = place;
+      if (under > at.height) return notHere('the header to prove it under');
+      if (height >= under) return notHere(`a newer header than that of block ${height}`);
+      const proof = buildEventProof({
+        ...{ receiptIndex, lineIndex },
+        receipts: receiptsAt(view, height),
+        header: headerOf(view, height).bytes,
+        historyCount: under - 1n,
+        historyPath: await view.historyPath(height, under - 1n),
+      });
+      return {
+        place: `${height}:${receiptIndex}:${lineIndex}`,
+        proof: proof ?? notHere('the line'),
+        headerBytes: headerOf(view, under).bytes,
+        certificateBytes: view.certificateBytes(under) ?? notHere('the certificate'),
+        at,
+      };
+    },
+    forHomes(answer, sight) {
+      const proof = present(decodeEventProof(answer.proof), 'a proof that was just made decodes');
+      const { kind, account: of } = showLine(proof.line);
+      if (sight.line(kind, of)) return answer;
+      throw refused('this line');
+    },
+    hidden: 'Without `operate`: lines as in chain_block.',
+  }),
+};
+
+/** Throws NOT_FOUND, or HISTORY_PRUNED where this node no longer has them. */
+export function receiptsAt(view: NodeView, height: bigint) {
+  if (height > view.tip().height) return notHere('the block');
+  // Refuses with the code that says so where the block is gone.
+  headerOf(view, height);
+  return view.receiptsOf(height) ?? notHere('the receipts of that block');
+}
+
+function placeOf(view: NodeView, asked: Question): Place {
+  const { place, id, kind, account: of, n = 0 } = asked;
+  if (place !== undefined) {
+    const [height = '', receipt, line] = place.split(':');
+    return { height: BigInt(height), receiptIndex: Number(receipt), lineIndex: Number(line) };
+  }
+  if (id === undefined || kind === undefined || of === undefined)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'give either the place of a line, or id, kind and account',
+    );
+  const height = asked.height ?? heightOfTx(view, id);
+  const receipts = receiptsAt(view, height);
+  const receiptIndex = receipts.findIndex((one) => toHex(one.id) === toHex(id));
+  const lines = receipts[receiptIndex]?.lines ?? notHere('the transaction in that block');
+  const lineIndex = lines.findIndex((line) => isLineOf(line, kind, of) && showLine(line).n === n);
+  return lineIndex < 0 ? notHere('the line') : { height, receiptIndex, lineIndex };
+}
+
+function heightOfTx(view: NodeView, id: Uint8Array): bigint {
+  const found = view.txStatus(asHash(id));
+  return 'height' in found ? found.height : notHere('the transaction in a final block');
+}

@@ -1,0 +1,182 @@
+// meter_gaps: which periods of a home were not settled by readings of their own, why, what was
+// billed for them at first, and what they come to now (meters-and-grid "Missing"). By the lines
+// that the state still has: those of `correctionDays`.
+import { z } from 'zod';
+import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { MAX_BILL_PERIODS } from '../../../core/src/limits.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { netOf } from '../../../core/src/totals.js';
+import { firstPeriodFrom, goneBy } from '../../../state/src/boundary/timing.js';
+import { marketOf } from '../../../state/src/chain.js';
+import { listEnrolments } from '../../../state/src/meters/enrolments.js';
+import {
+  OLD_SETTLEMENTS,
+  POSITIONS,
+  type Settlement,
+  SETTLEMENTS,
+} from '../../../state/src/schema.js';
+import { billOf } from '../../../state/src/totals/totals.js';
+import { account, count, cursor, flag, integer, list, marketId, paged, signed } from './forms.js';
+import { refused } from './hide.js';
+import { meterOf } from './leaves/account.js';
+import { listStalls, stallForm } from './meterStalls.js';
+import { method } from './method.js';
+import { type Leaves, leavesAt, notHere, numberIn } from './read.js';
+
+const billed = z.object({
+  importWh: integer('drawn'),
+  exportWh: integer('fed in'),
+  money: signed('all that the periods come to, income positive'),
+  fine: integer('of it: for forecasts that did not come true'),
+  penalty: integer('of it: for contracts that were not kept'),
+});
+type Billed = z.output<typeof billed>;
+
+const gap = z.object({
+  market: marketId,
+  startMs: integer('start of its first period, chain ms'),
+  endMs: integer('end of its last period, chain ms'),
+  periods: count('how many'),
+  why: z
+    .enum(['silent', 'spread', 'corrected'])
+    .describe(
+      'silent: settled with a substitute; spread: a reading was missing, and the next one came ' +
+        'in time; corrected: the centre replaced registers',
+    ),
+  waits: flag('no later reading has come: the substitute still counts'),
+  first: billed.describe('as the periods were settled first'),
+  now: billed.describe('with all corrections'),
+  creditLost: count('in these periods; no correction gives it back'),
+});
+type Gap = z.output<typeof gap>;
+
+export const gapMethods = {
+  meter_gaps: method({
+    scope: 'read',
+    household: true,
+    summary:
+      'Periods of a home that were not settled by readings of their own, and what they cost; ' +
+      'oldest first, as far back as corrections go.',
+    params: z.strictObject({
+      account: account('the home'),
+      from: integer('delivery periods that begin from then on, chain ms').optional(),
+      to: integer('and before then, chain ms').optional(),
+      cursor: cursor.optional(),
+    }),
+    result: paged({
+      since: integer('periods that begin before may be forgotten, chain ms'),
+      measured: count(
+        'periods of this page that were settled by their own readings, stalls excluded',
+      ),
+      gaps: list(gap),
+      stalls: list(stallForm)
+        .optional()
+        .describe('where all registers stood still and then leapt; absent: nowhere'),
+    }),
+    run(view, { account: id, from = 0n, to, cursor: next }) {
+      const leaves = leavesAt(view);
+      const { read, chain, timeMs, at } = leaves;
+      const { id: meterId, meter } = meterOf(read, id) ?? notHere('the meter');
+      const spans = listEnrolments({ chain, world: { get: read } }, meterId);
+      const markets = chain.markets.filter((one) => spans.some(({ market }) => market === one.id));
+      const since = markets.reduce((ms, market) => largest(ms, keptFrom(market, timeMs)), 0n);
+      const fromMs = largest(next === undefined ? from : numberIn(next), since);
+      const endMs = least(to ?? timeMs, timeMs);
+      const toMs = markets.reduce(
+        (ms, { periodMs }) => least(ms, fromMs + MAX_BILL_PERIODS * periodMs),
+        endMs,
+      );
+      const asked = { account: meter.participant, fromMs, toMs, readMs: meter.endMs };
+      const found = markets.map((market) => gapsIn(leaves, market, asked));
+      const stalls = found.flatMap((one) => one.stalls);
+      return {
+        ...{ since, at, gaps: found.flatMap(({ gaps }) => gaps).sort(compareStarts) },
+        ...(stalls.length > 0 && { stalls }),
+        measured: found.reduce((sum, { measured }) => sum + measured, 0),
+        ...(toMs < endMs && { cursor: String(toMs) }),
+      };
+    },
+    forHomes(answer, sight, { account: of }) {
+      if (sight.meter(printAccount(of))) return answer;
+      throw refused('the readings of this meter');
+    },
+    hidden: 'Without `operate`: own accounts only.',
+  }),
+};
+
+const compareStarts = (a: Gap, b: Gap): number => Number(a.startMs - b.startMs);
+
+const keptFrom = (market: MarketConfig, timeMs: bigint): bigint =>
+  ((goneBy(market, timeMs) ?? -1n) + 1n) * market.periodMs;
+
+interface Asked {
+  readonly account: AccountId;
+  readonly fromMs: bigint;
+  readonly toMs: bigint;
+  /** End of the newest reading. */
+  readonly readMs: bigint;
+}
+
+function gapsIn(leaves: Leaves, market: MarketConfig, asked: Asked) {
+  const gaps: Gap[] = [];
+  let measured = 0;
+  const end = firstPeriodFrom(market, asked.toMs);
+  const first = firstPeriodFrom(market, asked.fromMs);
+  for (let period: bigint = first; period < end; period++) {
+    const one = gapAt(leaves, marketOf(leaves.chain, market.id, period) ?? market, {
+      period,
+      asked,
+    });
+    if (one === 'measured') measured += 1;
+    if (typeof one !== 'object') continue;
+    const last = gaps.at(-1);
+    const goesOn = last?.endMs === one.startMs && last.why === one.why && last.waits === one.waits;
+    if (goesOn) gaps[gaps.length - 1] = joined(last, one);
+    else gaps.push(one);
+  }
+  const stalls = listStalls(leaves, market, { account: asked.account, first, end });
+  for (const { periods } of stalls) measured -= periods;
+  return { gaps, stalls, measured };
+}
+
+/** undefined: the period is not settled for the home. */
+function gapAt(
+  { read }: Leaves,
+  market: MarketConfig,
+  { period, asked }: { readonly period: bigint; readonly asked: Asked },
+): Gap | 'measured' | undefined {
+  const key = { market: market.id, period: period as PeriodIndex, account: asked.account };
+  const line = read(SETTLEMENTS, key);
+  if (line === undefined) return undefined;
+  if (line.quality === 'metered') return 'measured';
+  const first = read(OLD_SETTLEMENTS, { ...key, version: 1n }) ?? line;
+  const billedOf = (of: Settlement): Billed => {
+    const bill = billOf(market, of, read(POSITIONS, key));
+    const { importWh, exportWh, fine, penalty } = bill;
+    return { importWh, exportWh, fine, penalty, money: netOf(bill) };
+  };
+  const before =
+    period === 0n ? undefined : read(SETTLEMENTS, { ...key, period: (period - 1n) as PeriodIndex });
+  const endMs = (period + 1n) * market.periodMs;
+  return {
+    ...{ market: market.id, startMs: period * market.periodMs, endMs, periods: 1 },
+    ...{ why: WHY[first.quality], waits: line.quality === 'substitute' && asked.readMs < endMs },
+    ...{ first: billedOf(first), now: billedOf(line) },
+    creditLost: Math.max(0, (before?.credit ?? 0) - line.credit),
+  };
+}
+
+/** By how a period was settled first. */
+const WHY = { substitute: 'silent', corrected: 'spread', metered: 'corrected' } as const;
+
+const plus = (a: Billed, b: Billed): Billed => ({
+  ...{ importWh: a.importWh + b.importWh, exportWh: a.exportWh + b.exportWh },
+  ...{ money: a.money + b.money, fine: a.fine + b.fine, penalty: a.penalty + b.penalty },
+});
+
+const joined = (a: Gap, b: Gap): Gap => ({
+  ...a,
+  ...{ endMs: b.endMs, periods: a.periods + b.periods, creditLost: a.creditLost + b.creditLost },
+  ...{ first: plus(a.first, b.first), now: plus(a.now, b.now) },
+});

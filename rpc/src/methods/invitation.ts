@@ -1,0 +1,68 @@
+// home_invite, home_invitations, home_withdraw: who may join with a one-time key, and who has asked
+// to (joining 2 to 4). The node keeps them; the operator admits with a transaction of his own.
+import { z } from 'zod';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_INVITATIONS } from '../../../core/src/limits.js';
+import { count, integer, list } from './forms.js';
+import { type HomeInvitations, homeNode, invitation, newInvitation } from './invitationForm.js';
+import { method } from './method.js';
+import type { NodeView } from './view.js';
+
+function homePortOf({ homes }: NodeView): HomeInvitations {
+  if (homes !== undefined) return homes;
+  throw new ProtocolError(
+    'CONFIG',
+    'this node serves no homes: set homes.listen in its node.toml, for example to ' +
+      '/ip4/0.0.0.0/tcp/9200, and start it again',
+    { option: 'homes.listen' },
+  );
+}
+
+export const invitationMethods = {
+  home_invite: method({
+    scope: 'operate',
+    forHomes: 'same',
+    summary: 'Lets homes ask to join, each with a one-time key.',
+    params: z.strictObject({
+      invitations: z.array(newInvitation).min(1).max(MAX_INVITATIONS),
+      expiresMs: integer('until when, UTC ms'),
+    }),
+    result: z.object({
+      numbers: list(count('of an invitation, in the order of the question')),
+      nodes: list(homeNode).describe('that serve homes; the first keeps the invitations'),
+    }),
+    run(view, { invitations, expiresMs }) {
+      const port = homePortOf(view);
+      const nodes = port.nodes();
+      return { numbers: port.invite(invitations, expiresMs), nodes };
+    },
+  }),
+  home_nodes: method({
+    scope: 'read',
+    household: true,
+    forHomes: 'same',
+    summary: 'Nodes that serve homes, the one that answers first.',
+    params: z.strictObject({}),
+    result: z.object({ nodes: list(homeNode) }),
+    run: (view) => ({ nodes: homePortOf(view).nodes() }),
+  }),
+  home_invitations: method({
+    scope: 'operate',
+    forHomes: 'same',
+    summary: 'Invitations that this node keeps, and the homes that wait to be admitted.',
+    params: z.strictObject({}),
+    result: z.object({ invitations: list(invitation) }),
+    run: (view) => ({ invitations: homePortOf(view).list() }),
+  }),
+  home_withdraw: method({
+    scope: 'operate',
+    forHomes: 'same',
+    summary: 'Withdraws an invitation: its one-time key is refused from now on.',
+    params: z.strictObject({ number: count('of the invitation') }),
+    result: z.object({ number: count('of the invitation') }),
+    run(view, { number }) {
+      if (homePortOf(view).withdraw(number)) return { number };
+      throw new ProtocolError('NOT_FOUND', `invitation ${number} was not found`);
+    },
+  }),
+};

@@ -1,0 +1,58 @@
+// account_journal: what moved the money of an account. Walks the receipts of final blocks backwards
+// (lines.ts); an index by account would make it one look-up: it belongs to the store.
+import { z } from 'zod';
+import { printAccount } from '../../../core/src/ids.js';
+import { account, accountText, bytes, integer, list, paged, signed, text } from './forms.js';
+import { refused } from './hide.js';
+import { type LineAt, lineAt, linesOf, scanLines } from './lines.js';
+import { method } from './method.js';
+import { isLineOf, showLine } from './show.js';
+
+const entry = lineAt.extend({
+  type: text('why money moved'),
+  market: text('empty: of none'),
+  period: integer('delivery period'),
+  counterparty: accountText('on the other side').nullable(),
+  available: signed('change of the money that may be used'),
+  locked: signed('change of the money that is held'),
+  cause: bytes('transaction, or boundary step'),
+  after: z.object({
+    available: signed('what the account had then'),
+    locked: signed('and what was held of it'),
+  }),
+});
+
+export const journalMethods = {
+  account_journal: method({
+    scope: 'read',
+    household: true,
+    summary: 'Journal entries of an account, newest first.',
+    params: z.strictObject({ account: account('the account'), ...linesOf }),
+    result: paged({ entries: list(entry) }),
+    run: (view, { account: of, ...query }) =>
+      scanLines(view, query, (line, at) =>
+        isLineOf(line, 'entry', of) ? entryView(line, at) : undefined,
+      ),
+    forHomes(answer, sight, { account: of }) {
+      if (sight.home(printAccount(of))) return answer;
+      throw refused('the journal of this account');
+    },
+    hidden: 'The token of a home gets only the journal of its own accounts.',
+  }),
+};
+
+function entryView(line: Uint8Array, at: LineAt): z.output<typeof entry> {
+  const { fields, after } = showLine(line);
+  const { type, market, period, counterparty, available, locked, cause } = fields;
+  return {
+    ...at,
+    type: String(type),
+    market: String(market),
+    period: period as bigint,
+    counterparty: counterparty === '' ? null : String(counterparty),
+    available: available as bigint,
+    locked: locked as bigint,
+    cause: cause as Uint8Array,
+    after,
+  };
+}

@@ -1,0 +1,131 @@
+// Lines of the receipts of final blocks, newest first, a page at a time. One call reads a bounded
+// number of blocks; its cursor goes on from there.
+import { z } from 'zod';
+import { present } from '../../../core/src/assert.js';
+import { RPC_PAGE } from '../../../core/src/limits.js';
+import { type At, cursor, integer, text } from './forms.js';
+import type { NodeView } from './view.js';
+import { atTip, headerOf, keptFor } from './read.js';
+
+/** Blocks that one call reads: empty ones take 20 ms, as do the receipts of the next line. */
+const MAX_BLOCKS = 2000n;
+const MAX_RECEIPTS = 5000;
+
+interface Place {
+  readonly height: bigint;
+  /** Receipts and lines from here on were given already. */
+  readonly receipt: number;
+  readonly line: number;
+}
+
+const END = Number.MAX_SAFE_INTEGER;
+const WHOLE = { receipt: END, line: END };
+
+function placeOf(cursor: string): Place {
+  const [height = '0', receipt, line] = cursor.split(':');
+  return { height: BigInt(height), receipt: Number(receipt ?? END), line: Number(line ?? END) };
+}
+
+/** Where a line stands; begins every answer that is made of one. */
+export const lineAt = z.object({
+  place: text('"height:receipt:line" in the chain'),
+  height: integer('of its block'),
+  time: integer('of its block, chain ms'),
+});
+export type LineAt = z.output<typeof lineAt>;
+
+/** A question for lines of a time. */
+export const linesOf = {
+  from: integer('from this block time on, chain ms').optional(),
+  to: integer('before this block time, chain ms').optional(),
+  cursor: cursor.optional(),
+};
+type LinesQuery = z.output<z.ZodObject<typeof linesOf>>;
+
+/** What a line is to the answer; undefined: nothing. */
+export type Pick<T> = (bytes: Uint8Array, at: LineAt) => T | undefined;
+
+export interface LinesPage<T> {
+  readonly entries: readonly T[];
+  readonly cursor?: string | undefined;
+  readonly at: At;
+}
+
+/** Times of the blocks that searches came by: an archived one takes milliseconds to read. */
+const keptTimes = keptFor(() => new Map<bigint, bigint>());
+const KEPT_TIMES = 8192;
+
+function isBefore(view: NodeView, height: bigint, to: bigint): boolean {
+  const times = keptTimes(view);
+  const known = times.get(height);
+  if (known !== undefined) return known < to;
+  // What a node no longer keeps is old.
+  if (view.headerBytes(height) === undefined) return true;
+  const { time } = headerOf(view, height).head;
+  if (times.size === KEPT_TIMES) times.clear();
+  times.set(height, time);
+  return time < to;
+}
+
+/** The newest block of a time before `to`, 0 for none: block times rise, so some headers tell. */
+export function newestBefore(view: NodeView, to: bigint | undefined): bigint {
+  const tip = view.tip().height;
+  if (to === undefined) return tip;
+  let found = 0n;
+  // By powers of two, so that searches come by the same blocks wherever the tip is.
+  for (let step = 1n << BigInt(tip.toString(2).length); step > 0n; step >>= 1n)
+    if (found + step <= tip && isBefore(view, found + step, to)) found += step;
+  return found;
+}
+
+export function scanLines<T extends LineAt>(
+  view: NodeView,
+  query: LinesQuery,
+  pick: Pick<T>,
+): LinesPage<T> {
+  const at = atTip(view);
+  const newest = newestBefore(view, query.to);
+  const oldest = query.from === undefined ? 0n : newestBefore(view, query.from);
+  const given = query.cursor === undefined ? undefined : placeOf(query.cursor);
+  const start = given && given.height <= newest ? given : { height: newest, ...WHOLE };
+  const entries: T[] = [];
+  let height = start.height;
+  let read = 0;
+  const stop = height > oldest + MAX_BLOCKS ? height - MAX_BLOCKS : oldest;
+  for (; height > stop && read < MAX_RECEIPTS; height--) {
+    const receipts = view.receiptsOf(height);
+    if (receipts === undefined) return { entries, at };
+    // Most blocks of a quiet chain: nothing else is read of them.
+    if (receipts.length === 0) continue;
+    read += receipts.length;
+    const { time } = headerOf(view, height).head;
+    const before = height === start.height ? start : { height, ...WHOLE };
+    const more = takeBlock({ receipts, time, before, pick }, entries);
+    if (more) return { entries, cursor: entries.at(-1)?.place, at };
+  }
+  return height > oldest ? { entries, cursor: height.toString(), at } : { entries, at };
+}
+
+interface BlockScan<T> {
+  readonly receipts: NonNullable<ReturnType<NodeView['receiptsOf']>>;
+  readonly time: bigint;
+  readonly before: Place;
+  readonly pick: Pick<T>;
+}
+
+/** Adds what is picked of a block, last first; true where the page is full. */
+function takeBlock<T>({ receipts, time, before, pick }: BlockScan<T>, out: T[]): boolean {
+  const { height } = before;
+  for (let r = Math.min(before.receipt, receipts.length - 1); r >= 0; r--) {
+    const { lines } = present(receipts[r], 'in range');
+    const last = r === before.receipt ? Math.min(before.line, lines.length) : lines.length;
+    for (let i = last - 1; i >= 0; i--) {
+      const at = { place: `${height}:${r}:${i}`, time, height };
+      const picked = pick(present(lines[i], 'in range'), at);
+      if (picked === undefined) continue;
+      if (out.length >= RPC_PAGE) return true;
+      out.push(picked);
+    }
+  }
+  return false;
+}

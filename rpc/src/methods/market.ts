@@ -1,0 +1,159 @@
+// market_list, market_book, market_grid: markets, their open orders, and the lines that they check.
+import { z } from 'zod';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { windowOf } from '../../../state/src/boundary/timing.js';
+import { bookOf } from '../../../state/src/markets/openBook/book.js';
+import {
+  looksAtLines,
+  publishedFor,
+  unpublished,
+} from '../../../state/src/markets/reputation/network.js';
+import { ENROLLED } from '../../../state/src/schema.js';
+import { GRID_DATA } from '../../../state/src/markets/reputation/tables.js';
+import {
+  accountText,
+  count,
+  cursor,
+  feederLine,
+  hash,
+  integer,
+  list,
+  marketId,
+  paged,
+  side,
+  signed,
+  stated,
+  text,
+} from './forms.js';
+import { marketConfig, marketsNow, marketTerms, termsAhead } from './marketConfig.js';
+import { method } from './method.js';
+import { pageFrom } from './page.js';
+import { atTip, forgotten, knownMarket } from './read.js';
+import type { NodeView } from './view.js';
+
+const openOrder = z.object({
+  id: hash('id of its transaction'),
+  account: accountText('whose it is'),
+  side,
+  energyWh: integer('what still stands of it'),
+  price: integer('per kWh'),
+  type: text('generation type'),
+  place: integer('its time: height x 2^32 + index in the block'),
+});
+
+const gridLine = feederLine.extend({
+  baseWh: signed('flow without trades, away from the grid positive'),
+});
+
+const gridQuestion = z.strictObject({
+  market: marketId,
+  period: integer('delivery period; default: the data published last').optional(),
+  cursor: cursor.optional(),
+});
+
+export const marketMethods = {
+  market_list: method({
+    scope: 'read',
+    household: true,
+    summary: 'The markets of the chain.',
+    params: z.strictObject({}),
+    result: stated({
+      markets: list(
+        marketConfig.extend({
+          homes: count('that are enrolled'),
+          terms: list(marketTerms)
+            .describe('those that hold, and those that are approved for later')
+            .optional(),
+        }),
+      ),
+    }),
+    run(view) {
+      const homes = (id: string): number => view.world().get(ENROLLED, id)?.meters ?? 0;
+      const markets = marketsNow(view).map((market) => {
+        const { id } = market;
+        return { ...market, homes: homes(id), terms: termsAhead(view, id) };
+      });
+      return { markets, at: atTip(view) };
+    },
+    forHomes: 'same',
+  }),
+  market_book: method({
+    scope: 'read',
+    household: true,
+    summary: 'Open orders of a period, oldest first; only for markets with an open order book.',
+    params: z.strictObject({
+      market: marketId,
+      period: integer('delivery period'),
+      cursor: cursor.optional(),
+    }),
+    result: paged({
+      market: marketId,
+      period: integer('delivery period'),
+      orders: list(openOrder),
+    }),
+    run(view, { market: name, period, cursor: from }) {
+      const market = knownMarket(view, name);
+      if (windowOf(market, 0n as PeriodIndex, 'orders') === undefined)
+        throw wrongMechanism(market, 'the orders of this market are sealed');
+      const key = { market: market.id, period: period as PeriodIndex };
+      const { page, ...next } = pageFrom(bookOf(view.world(), key), from);
+      const orders = page.map(({ account, order }) => {
+        const { id, side: of, energyWh, price, type, place } = order;
+        return { id, account: printAccount(account), side: of, energyWh, price, type, place };
+      });
+      return { ...key, orders, ...next, at: atTip(view) };
+    },
+    forHomes: 'same',
+  }),
+  market_grid: method({
+    scope: 'read',
+    household: true,
+    summary: 'Data published by the grid company for a market that checks lines, and the lines.',
+    params: gridQuestion,
+    result: paged({
+      market: marketId,
+      period: integer('from which it holds; null: nothing published yet').nullable(),
+      c1: integer('operation, per kWh'),
+      c2: integer('market and congestion management, per kWh'),
+      c3: integer('ancillary services, per kWh'),
+      cUp: integer('redispatch upwards'),
+      cDown: integer('redispatch downwards'),
+      subsidy: integer('per clean kWh'),
+      budget: integer('for subsidies, in all of a period'),
+      lines: list(gridLine).describe('in the order of the feeder'),
+    }),
+    run: gridView,
+    forHomes: 'same',
+  }),
+};
+
+const wrongMechanism = ({ mechanism }: MarketConfig, why: string): ProtocolError =>
+  new ProtocolError('WRONG_MECHANISM', why, { mechanism });
+
+function gridView(
+  view: NodeView,
+  { market: id, period, cursor: from }: z.output<typeof gridQuestion>,
+) {
+  const market = knownMarket(view, id);
+  if (!looksAtLines(market)) throw wrongMechanism(market, 'this market does not check lines');
+  const world = view.world();
+  const published = publishedFor(world, market, period);
+  const [oldest] = world.entries(GRID_DATA, market.id);
+  const isGone = published === undefined && view.forgotten.newest(GRID_DATA, id) !== undefined;
+  if (isGone && period !== undefined) forgotten(id, period, oldest?.key.period ?? 0n);
+  // Elsewhere the prices are those of genesis, whatever was published.
+  const { baseWh: _, ...prices } =
+    market.mechanism === 'reputation' && published !== undefined
+      ? published.value
+      : unpublished(market);
+  const all = (view.chain.grids.get(market.id)?.lines ?? []).map((line, i) => ({
+    ...{ id: line.id, from: line.from, to: line.to, capacityWh: line.capacityWh },
+    baseWh: published?.value.baseWh[i] ?? 0n,
+  }));
+  const { page: lines, ...next } = pageFrom(all, from);
+  const since = published?.key.period ?? null;
+  return { market: market.id, period: since, ...prices, lines, ...next, at: atTip(view) };
+}

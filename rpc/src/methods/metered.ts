@@ -1,0 +1,95 @@
+// What market_period tells of a metered market (market-metered 14): the community's sums of a
+// settled period, and the limits of the account that is asked for.
+import { z } from 'zod';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { applyNetting } from '../../../core/src/gridOnly.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { splitTraded } from '../../../core/src/traded.js';
+import { limitsAt } from '../../../state/src/markets/metered/limits.js';
+import { LIMITS } from '../../../state/src/markets/metered/tables.js';
+import { periodGroup, SETTLEMENTS } from '../../../state/src/schema.js';
+import type { ReadLeaf, World } from '../../../state/src/world.js';
+import { accountText, flag, integer } from './forms.js';
+import type { Sight } from './sight.js';
+
+export const metered = z.object({
+  price: integer('what neighbours pay each other, per kWh'),
+  community: z
+    .object({
+      surplusWh: integer('what homes had left after their own use'),
+      needWh: integer('what homes needed beside their own generation'),
+      sharedWh: integer('of it between neighbours'),
+    })
+    .describe('null: not settled yet')
+    .nullable(),
+  limits: z
+    .object({
+      account: accountText('whose they are'),
+      sellFrom: integer('least price to sell at; null: to the grid alone').nullable(),
+      buyUpTo: integer(
+        'highest price to buy at, with wheeling; null: from the grid alone',
+      ).nullable(),
+      preferGreen: flag('whether green energy comes to it first'),
+    })
+    .describe('those of the account that hold for the period; missing where they are forgotten')
+    .optional(),
+});
+type Metered = z.output<typeof metered>;
+
+interface Asked {
+  readonly world: World;
+  readonly read: ReadLeaf;
+  readonly market: MarketConfig;
+  readonly period: PeriodIndex;
+  readonly isSettled: boolean;
+  readonly account: AccountId | undefined;
+}
+
+export function meteredView(asked: Asked): Metered {
+  const { world, read, market, period, account } = asked;
+  const terms =
+    account && !isForgotten(asked) ? limitsAt(read, market, { account, period }) : undefined;
+  return {
+    price: market.params.price,
+    community: asked.isSettled ? communityOf(world, market, period) : null,
+    ...(account &&
+      terms && {
+        limits: {
+          account: printAccount(account),
+          sellFrom: terms.sellFrom ?? null,
+          buyUpTo: terms.buyUpTo ?? null,
+          preferGreen: terms.preferGreen,
+        },
+      }),
+  };
+}
+
+/** The state keeps limits as long as a period may need them: older ones are not told. */
+function isForgotten({ read, market, period, account, isSettled }: Asked): boolean {
+  const [oldest] = (account && read(LIMITS, { market: market.id, account })?.terms) ?? [];
+  return isSettled && oldest !== undefined && oldest.fromPeriod > period;
+}
+
+/** Sums of a settled period. */
+export function communityOf(
+  world: World,
+  market: MarketConfig,
+  period: PeriodIndex,
+): NonNullable<Metered['community']> {
+  const sums = { surplusWh: 0n, needWh: 0n, sharedWh: 0n };
+  const lines = world.entries(SETTLEMENTS, periodGroup({ market: market.id, period }));
+  for (const { value } of lines) {
+    const { importWh, exportWh } = applyNetting(value, market.params.netting);
+    sums.surplusWh += exportWh;
+    sums.needWh += importWh;
+    sums.sharedWh += splitTraded(value).soldWh;
+  }
+  return sums;
+}
+
+/** Limits tell how a home lives: they are its own. */
+export function ownLimits(answer: Metered, sight: Sight): Metered {
+  const { limits, ...rest } = answer;
+  return limits === undefined || !sight.meter(limits.account) ? rest : answer;
+}

@@ -1,0 +1,113 @@
+// offer_list and right_list: what is on offer before two have found each other, by the time of the
+// newest final block.
+import { z } from 'zod';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { HASH_BYTES } from '../../../core/src/hash.js';
+import { ACCOUNT_ID_BYTES, printAccount } from '../../../core/src/ids.js';
+import { contractIdOf } from '../../../core/src/listing.js';
+import { offerGroup, OFFERS, RIGHTS } from '../../../state/src/markets/bilateral/tables.js';
+import {
+  account,
+  accountText,
+  bytes,
+  hash,
+  integer,
+  list,
+  marketId,
+  paged,
+  side,
+} from './forms.js';
+import { method } from './method.js';
+import { pageAfter } from './page.js';
+import { atTip } from './read.js';
+
+const filter = {
+  market: marketId.optional(),
+  period: integer('only offers for this delivery period').optional(),
+  account: account('only offers of this account').optional(),
+};
+/** The last of the page before: an account with the id of its offer, or the id of a right. */
+const cursor = (length: number) =>
+  bytes('cursor returned with the previous page', length).optional();
+
+const offer = z.object({
+  id: hash('id of its transaction'),
+  account: accountText('who offers or asks'),
+  market: marketId,
+  side,
+  energyWh: integer('of each period'),
+  price: integer('null: negotiable').nullable(),
+  firstPeriod: integer('first delivery period'),
+  lastPeriod: integer('last delivery period'),
+  until: integer('end of the offer, chain ms'),
+});
+
+const right = z.object({
+  id: hash('id of its transaction'),
+  contract: hash('whose energy it is'),
+  account: accountText('who bought the energy and offers it'),
+  market: marketId,
+  period: integer('delivery period'),
+  energyWh: integer('on offer'),
+  price: integer('asked for'),
+  until: integer('end of the offer, chain ms'),
+});
+
+export const offerMethods = {
+  offer_list: method({
+    scope: 'read',
+    household: true,
+    summary: 'Open offers and requests in bilateral markets.',
+    params: z.strictObject({
+      ...filter,
+      cursor: cursor(ACCOUNT_ID_BYTES + HASH_BYTES),
+      side: side.describe('sell: offers; buy: requests').optional(),
+    }),
+    result: paged({ offers: list(offer) }),
+    run(view, { market, period, side: wanted, account: of, cursor: after }) {
+      const { timeMs } = view.tip();
+      const standing = view
+        .world()
+        .entries(OFFERS, of && offerGroup(of))
+        .filter(({ value }) => value.until > timeMs)
+        .filter(({ value }) => market === undefined || value.market === market)
+        .filter(({ value }) => wanted === undefined || value.side === wanted)
+        .filter(({ value: { firstPeriod, lastPeriod } }) => {
+          return period === undefined || (firstPeriod <= period && period <= lastPeriod);
+        });
+      const { page, ...next } = pageAfter(standing, after);
+      const offers = page.map(({ key, value: { price, ...rest } }) => ({
+        ...{ id: key.id, account: printAccount(key.account) },
+        ...{ ...rest, price: price ?? null },
+      }));
+      return { offers, ...next, at: atTip(view) };
+    },
+    forHomes: 'same',
+  }),
+  right_list: method({
+    scope: 'read',
+    household: true,
+    summary: 'Energy from contracts that its buyers offer for resale.',
+    params: z.strictObject({ ...filter, cursor: cursor(HASH_BYTES) }),
+    result: paged({ rights: list(right) }),
+    run(view, { market, period, account: of, cursor: after }) {
+      const { timeMs } = view.tip();
+      const standing = view
+        .world()
+        .entries(RIGHTS)
+        .filter(({ value }) => value.until > timeMs)
+        .filter(({ value }) => market === undefined || value.market === market)
+        .filter(({ value }) => period === undefined || value.period === period)
+        .filter(({ value }) => of === undefined || equalBytes(value.by, of));
+      const { page, ...next } = pageAfter(standing, after);
+      const rights = page.map(({ key, value: { by, index: _, ...rest } }) => ({
+        id: key.id,
+        contract: contractIdOf(view.chain.chainId, key),
+        account: printAccount(by),
+        ...rest,
+      }));
+      return { rights, ...next, at: atTip(view) };
+    },
+    forHomes: 'same',
+  }),
+};

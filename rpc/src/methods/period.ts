@@ -1,0 +1,285 @@
+// market_period: a delivery period of a market as a whole, and what an account has in it. Its phase
+// is decided in state/src/boundary/phase.ts.
+import { z } from 'zod';
+import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { hasPassed } from '../../../state/src/boundary/cursor.js';
+import {
+  hasCleared,
+  PHASES,
+  phaseOf,
+  phasesOf,
+  type PeriodState,
+  stepsOf,
+} from '../../../state/src/boundary/phase.js';
+import { periodTimes, tradingPeriod } from '../../../state/src/boundary/timing.js';
+import { tokensOf } from '../../../state/src/markets/neighbourhood/conduct.js';
+import { termsOf } from '../../../state/src/markets/neighbourhood/contracts.js';
+import { orderNow } from '../../../state/src/orderNow.js';
+import {
+  CLOSED,
+  periodGroup,
+  PERIODS,
+  POSITIONS,
+  REFERENCES,
+  TRADES,
+} from '../../../state/src/schema.js';
+import {
+  account,
+  accountText,
+  count,
+  cursor,
+  flag,
+  hash,
+  integer,
+  list,
+  marketId,
+  named,
+  next,
+  side,
+  signed,
+  stated,
+  text,
+} from './forms.js';
+import { marketConfig, marketView } from './marketConfig.js';
+import { metered, meteredView, ownLimits } from './metered.js';
+import { method } from './method.js';
+import { order } from './order.js';
+import { pageFrom } from './page.js';
+import { findParking, parking } from './parked.js';
+import { meanPrice } from './prices.js';
+import { checkKept, knownMarket, leavesAt } from './read.js';
+import { type PeriodAt, reputation, reputationView } from './reputation.js';
+import { newestVersion } from './settlement.js';
+import { signedFor } from './signed.js';
+import { verification, verificationOf } from './verification.js';
+import type { NodeView } from './view.js';
+
+const trade = z.object({
+  index: integer('place in the order of matching'),
+  seller: accountText('who sells'),
+  buyer: accountText('who buys'),
+  energyWh: integer('traded'),
+  price: integer('per kWh'),
+  biddingRound: count('in which it was matched'),
+  queue: z.enum(['green', 'non-green']),
+  auctioneer: text('neighbourhood: node of the grid where it was').optional(),
+});
+
+const clearing = z.object({
+  void: flag('whether it was void'),
+  price: integer('mean of all trades, to the tick; null: no trade').nullable(),
+  energyWh: integer('of all trades'),
+  tradeCount: count('of all trades'),
+  trades: list(trade).describe('a page of them; of the account where one is given'),
+  rejected: list(z.object({ account: accountText('whose bid it was'), code: text('why') })),
+  ...next,
+});
+
+/** Of a neighbourhood: cancelled at `until` unless the account activates it. */
+const waitingContract = z.object({
+  id: hash('of the contract'),
+  side,
+  counterparty: accountText('on the other side'),
+  energyWh: integer('of the contract'),
+  price: integer("of the account's own side"),
+  biddingRound: count('in which it was matched'),
+  auctioneer: text('node of the grid where it was'),
+  until: integer('chain ms'),
+});
+
+const question = z.strictObject({
+  market: marketId,
+  period: integer('delivery period').optional(),
+  account: account('include the order and trades of this account').optional(),
+  cursor: cursor.optional(),
+});
+type Question = z.output<typeof question>;
+
+export const periodMethods = {
+  market_period: method({
+    scope: 'read',
+    household: true,
+    summary: 'A delivery period of a market; default: the one that accepts orders now.',
+    params: question,
+    result: stated({
+      market: marketId,
+      mechanism: text('how it trades'),
+      parameters: marketConfig,
+      period: integer('delivery period'),
+      time: integer('of the final state, chain ms'),
+      phase: z.enum(PHASES).describe('by the final state, not by the clock'),
+      phases: list(
+        z.object({
+          name: z.enum(PHASES),
+          biddingRound: count('where there is more than one').optional(),
+          start: signed('chain ms'),
+          end: signed('chain ms'),
+        }),
+      ),
+      steps: named('when each boundary step is due', signed('chain ms')),
+      counts: z.object({
+        sealed: count('orders'),
+        revealed: count('of them'),
+        live: count('not cancelled'),
+        readings: count('of meters'),
+      }),
+      void: flag('whether the period is void'),
+      parked: parking.describe('only while the period is parked').optional(),
+      unwound: z
+        .object({ height: integer('of the block that finished it') })
+        .describe('only if the period was unwound: billed at grid prices after a bug')
+        .optional(),
+      paused: flag('only while the market refuses new orders').optional(),
+      order: order.describe('of the account').optional(),
+      tokens: count('neighbourhood: information tokens that the account has left today').optional(),
+      contracts: list(waitingContract)
+        .describe('neighbourhood: contracts that wait for the account to activate them')
+        .optional(),
+      clearing: clearing.describe('null: not cleared').nullable(),
+      references: list(
+        z.object({
+          type: text('generation type'),
+          askMax: integer('highest ask of round 1 that traded').nullable(),
+          bidMin: integer('lowest bid of round 1 that traded').nullable(),
+        }),
+      )
+        .describe('two-round, between its rounds')
+        .optional(),
+      reputation: reputation.describe('only in a market of reputation').optional(),
+      metered: metered.describe('only in a metered market').optional(),
+      verification: verification.describe('while validators verify deliveries').optional(),
+      settlement: z.object({
+        versions: count('0: not settled yet'),
+        settleAt: integer('chain ms'),
+      }),
+    }),
+    run: periodView,
+    forHomes(answer, sight) {
+      const { reputation: own, metered: shared } = answer;
+      if (shared !== undefined) return { ...answer, metered: ownLimits(shared, sight) };
+      if (own === undefined) return answer;
+      const contracts = own.contracts.map((one) => signedFor(one, sight));
+      return { ...answer, reputation: { ...own, contracts } };
+    },
+    hidden: 'The same is left out as by contract_get, and the `limits` of other accounts.',
+  }),
+};
+
+function periodView(view: NodeView, query: Question) {
+  const { account: of } = query;
+  const usual = knownMarket(view, query.market);
+  const leaves = leavesAt(view);
+  const { timeMs, read } = leaves;
+  const period = (query.period ?? tradingPeriod(usual, timeMs as ChainMs)) as PeriodIndex;
+  const market = knownMarket(view, usual.id, period);
+  const world = view.world();
+  const key = { market: market.id, period };
+  const closed = read(CLOSED, key);
+  const record = closed ?? read(PERIODS, key);
+  if (record === undefined) checkKept(view, key);
+  const isPast: PeriodState['isPast'] = (step) => hasPassed(world, { ...step, ...key });
+  const state = { market, period, timeMs, record, isPast };
+  const { sealed = 0, revealed = 0, live = 0, readings = 0 } = record ?? {};
+  const at = { world, leaves, market, key };
+  return {
+    market: market.id,
+    mechanism: market.mechanism,
+    parameters: marketView(market),
+    period,
+    time: timeMs,
+    phase: phaseOf(state),
+    phases: phasesOf(state),
+    steps: stepsOf(state),
+    counts: { sealed, revealed, live, readings },
+    void: record?.void ?? false,
+    ...findParking(world, key),
+    ...(of && { order: orderNow(read, { ...key, account: of }), ...neighbourhoodView(at, of) }),
+    clearing: hasCleared(state) ? clearingView(at, query) : null,
+    ...(record?.status === 'adjust' && { references: referencesView(at) }),
+    ...(market.mechanism === 'reputation' && { reputation: reputationView(at, query) }),
+    ...(market.mechanism === 'metered' && {
+      metered: meteredView({
+        ...{ world, read, market, period, account: of },
+        isSettled: closed !== undefined,
+      }),
+    }),
+    ...verificationOf(world, key),
+    settlement: {
+      versions: closed === undefined ? 0 : newestVersion(world, key),
+      settleAt: record?.settleAtMs ?? periodTimes(market, period).settle,
+    },
+    at: leaves.at,
+  };
+}
+
+const referencesView = ({ world, key }: PeriodAt) =>
+  world.entries(REFERENCES, periodGroup(key)).map(({ key: { type }, value }) => ({
+    type,
+    askMax: value.askMax ?? null,
+    bidMin: value.bidMin ?? null,
+  }));
+
+function clearingView(
+  { world, market, key }: PeriodAt,
+  { account: of, cursor: from }: Question,
+): z.output<typeof clearing> {
+  const all = world
+    .entries(TRADES, periodGroup(key))
+    .map(({ key: k, value }) => ({ ...value, ...k }));
+  const { price, energyWh } = meanPrice(all, market);
+  const own = of ? all.filter((t) => equalBytes(t.seller, of) || equalBytes(t.buyer, of)) : all;
+  const { page, ...more } = pageFrom(own, from);
+  const cleared = world.entries(POSITIONS, periodGroup(key));
+  const auctioneers = new Map(
+    market.mechanism === 'neighbourhood'
+      ? termsOf(world, key).map(({ terms }) => [terms.number, terms.auctioneer])
+      : [],
+  );
+  const auctioneerOf = (index: bigint): { auctioneer?: string } => {
+    const auctioneer = auctioneers.get(index);
+    return auctioneer === undefined ? {} : { auctioneer };
+  };
+  return {
+    void: cleared.some(({ value }) => value.outcome === 'VOID'),
+    price: price ?? null,
+    energyWh,
+    tradeCount: all.length,
+    trades: page.map((t) => ({
+      index: t.index,
+      seller: printAccount(t.seller),
+      buyer: printAccount(t.buyer),
+      energyWh: t.energyWh,
+      price: t.price,
+      biddingRound: t.biddingRound,
+      queue: t.green ? 'green' : 'non-green',
+      ...auctioneerOf(t.index),
+    })),
+    rejected: cleared
+      .filter(({ value }) => value.outcome === 'NOT_REVEALED')
+      .map((e) => ({ account: printAccount(e.key.account), code: e.value.outcome })),
+    ...more,
+  };
+}
+
+/** What a neighbourhood tells an account beside its order. */
+function neighbourhoodView({ world, leaves, market, key }: PeriodAt, of: AccountId) {
+  if (market.mechanism !== 'neighbourhood') return {};
+  const { timeMs } = leaves;
+  const tokens = tokensOf(world, market, { market: key.market, account: of, timeMs });
+  const until = periodTimes(market, key.period).deliveryStart;
+  const isOpen = (party: AccountId, activated: boolean): boolean =>
+    !activated && equalBytes(party, of);
+  const contracts = termsOf(world, key).flatMap(({ key: { id }, terms }) => {
+    const { seller, buyer, energyWh, biddingRound, auctioneer, state } = terms;
+    const sells = isOpen(seller, terms.sellerActivated);
+    if (state !== 'CREATED' || (!sells && !isOpen(buyer, terms.buyerActivated))) return [];
+    const [own, other, price] = sells
+      ? (['sell', buyer, terms.sellPrice] as const)
+      : (['buy', seller, terms.buyPrice] as const);
+    const counterparty = printAccount(other);
+    return [{ id, side: own, counterparty, energyWh, price, biddingRound, auctioneer, until }];
+  });
+  return { tokens, contracts };
+}

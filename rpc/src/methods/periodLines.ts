@@ -1,0 +1,77 @@
+// account_period: everything that a delivery period brought for a home, newest first: its bonds and
+// locks, trades, readings, the settlement and what was paid. Each line can be proved (event_proof).
+import { z } from 'zod';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
+import { account, cursor, hash, integer, list, marketId, named, paged, text } from './forms.js';
+import { refused } from './hide.js';
+import { type LineAt, lineAt, scanLines } from './lines.js';
+import { method } from './method.js';
+import { knownMarket } from './read.js';
+import { isLineOf, showLine } from './show.js';
+import type { NodeView } from './view.js';
+
+const line = lineAt.extend({
+  cause: hash('of the transaction or the boundary step'),
+  kind: text('kind of the line: lines.md'),
+  fields: named<bigint | number | string | Uint8Array>('by kind: lines.md'),
+});
+
+const KINDS = Object.keys(LINE_KINDS) as readonly LineKind[];
+
+export const periodLineMethods = {
+  account_period: method({
+    scope: 'read',
+    household: true,
+    summary: 'All lines of an account about one delivery period, newest first.',
+    params: z.strictObject({
+      account: account('the home'),
+      market: marketId,
+      period: integer('delivery period'),
+      cursor: cursor.optional(),
+    }),
+    result: paged({ entries: list(line) }),
+    run(view, { account: of, period, cursor: from, ...asked }) {
+      const market = knownMarket(view, asked.market);
+      const query = { ...timesOf(market, period as PeriodIndex), ...(from && { cursor: from }) };
+      return scanLines(view, query, (bytes, at) => pick(view, { bytes, at, of, market, period }));
+    },
+    forHomes(answer, sight, { account: of }) {
+      if (sight.meter(printAccount(of))) return answer;
+      throw refused('the lines of this account');
+    },
+    hidden: 'Without `operate`: own accounts only.',
+  }),
+};
+
+/** Settlement may wait for blocks, and what a correction changes comes long after. */
+const LATER_PERIODS = 4n;
+
+function timesOf(market: MarketConfig, period: PeriodIndex): { from: bigint; to: bigint } {
+  const { opens, settle } = periodTimes(market, period);
+  return { from: opens, to: settle + LATER_PERIODS * market.periodMs };
+}
+
+interface Picked {
+  readonly bytes: Uint8Array;
+  readonly at: LineAt;
+  readonly of: AccountId;
+  readonly market: MarketConfig;
+  readonly period: bigint;
+}
+
+function pick(view: NodeView, { bytes, at, of, market, period }: Picked) {
+  if (!KINDS.some((kind) => isLineOf(bytes, kind, of))) return undefined;
+  const { kind, fields } = showLine(bytes);
+  const isOwn = fields.market === market.id && fields.period === period;
+  // The registers at both of its ends.
+  const ends = [period * market.periodMs, (period + 1n) * market.periodMs];
+  const isReading = kind === 'reading' && ends.includes(fields.endMs as bigint);
+  if (!isOwn && !isReading) return undefined;
+  const [, receipt] = at.place.split(':');
+  const cause = view.receiptsOf(at.height)?.[Number(receipt)]?.id as Uint8Array;
+  return { ...at, cause, kind, fields };
+}

@@ -1,0 +1,56 @@
+// proof_get: a leaf of the state tree with its proof, which needs no trust in the node that sends
+// it (light-clients 2.2).
+import { z } from 'zod';
+import { treePath } from '../../../core/src/treeProof.js';
+import { proveTree } from '../../../state/src/tree/prove.js';
+import { findLeaf, type TreeNode } from '../../../state/src/tree/tree.js';
+import { bytes, count, integer, stated } from './forms.js';
+import { refused } from './hide.js';
+import { method } from './method.js';
+import { provable } from './read.js';
+
+export const leafProof = z.object({
+  kind: count('number of the state table'),
+  key: bytes('key of the leaf'),
+  value: bytes('canonical bytes; null: proven to be absent').nullable(),
+  proof: bytes('folds to the state root of the header'),
+});
+
+/** What a proof folds to: the header whose stateRoot it is, and who signed that. */
+export const anchor = z.object({
+  headerBytes: bytes('header of the state'),
+  certificateBytes: bytes('who signed it'),
+});
+
+export const proveLeaf = (
+  tree: TreeNode,
+  kind: number,
+  key: Uint8Array,
+): z.output<typeof leafProof> => {
+  const path = treePath(kind, key);
+  return { kind, key, value: findLeaf(tree, path)?.value ?? null, proof: proveTree(tree, path) };
+};
+
+export const proofMethods = {
+  proof_get: method({
+    scope: 'read',
+    household: true,
+    summary: 'Proof that a leaf of the state tree is present or absent at a recent height.',
+    params: z.strictObject({
+      kind: count('number of the state table'),
+      key: bytes('key of the leaf, as bytes'),
+      height: integer('height; default: the newest').optional(),
+    }),
+    result: stated({ ...leafProof.shape, ...anchor.shape }),
+    run(view, { kind, key, height = view.tip().height }) {
+      const { tree, headerBytes, certificateBytes } = provable(view, height);
+      const at = { height, status: 'final' as const };
+      return { ...proveLeaf(tree, kind, key), headerBytes, certificateBytes, at };
+    },
+    forHomes(answer, sight) {
+      if (sight.leaf(answer)) return answer;
+      throw refused('this leaf');
+    },
+    hidden: 'Without `operate`: no leaves with data of other homes.',
+  }),
+};

@@ -1,0 +1,63 @@
+// The answers of one node, as the server of rpc takes them: bound to what the node shows of itself,
+// with what a caller may not see left out.
+import type { AccountId } from '../../../core/src/ids.js';
+import { treePath } from '../../../core/src/treeProof.js';
+import type { Method, Methods } from '../server/method.js';
+import type { NodePort } from '../server/ports.js';
+import { TRADES } from '../../../state/src/schema.js';
+import { findLeaf } from '../../../state/src/tree/tree.js';
+import { readerOf } from '../../../state/src/world.js';
+import { eventsOf, isEventFor } from './events.js';
+import { meterOf } from './leaves/account.js';
+import type { AnyMethod } from './method.js';
+import { type Meters, sightOf } from './sight.js';
+import { METHODS } from './table.js';
+import type { NodeView } from './view.js';
+
+export interface Served {
+  readonly methods: Methods;
+  readonly port: NodePort;
+}
+
+export function served(view: NodeView): Served {
+  const meters: Meters = {
+    meterOf: (participant) => meterOf(readerOf(view.world()), participant as AccountId)?.id,
+    tradeAt(key) {
+      const newest = view.stateOf(view.tip().height);
+      return newest && findLeaf(newest.tree, treePath(TRADES.kind, key))?.value;
+    },
+  };
+  const methods = Object.entries(METHODS).map(([name, method]) => {
+    return [name, bound(method, view, meters)] as const;
+  });
+  return {
+    methods: Object.fromEntries(methods),
+    port: {
+      unready: () => (view.syncing() ? 'behind' : view.trouble()),
+      metrics: () => view.metrics(),
+      events: (height) => eventsOf(view, height),
+      eventsFor(session) {
+        const sight = sightOf(session, meters);
+        return sight && ((event) => isEventFor(event, sight));
+      },
+      finalHeight: () => view.tip().height,
+      onFinal: (listener) => view.onFinal(() => listener()),
+    },
+  };
+}
+
+function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
+  const { scope, params, isVital, quick, print, forHomes, run } = method;
+  const common = { scope, params, isVital, quick, print };
+  if (forHomes === 'same') return { ...common, call: (caller, asked) => run(view, asked, caller) };
+  return {
+    ...common,
+    call(caller, asked) {
+      const answer = run(view, asked, caller);
+      const sight = sightOf(caller.session, meters);
+      if (sight === undefined) return answer;
+      if (answer instanceof Promise) return answer.then((value) => forHomes(value, sight, asked));
+      return forHomes(answer, sight, asked);
+    },
+  };
+}

@@ -1,0 +1,79 @@
+// market_settlement: what came of a delivery period for each meter.
+import { z } from 'zod';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  CLOSED,
+  periodGroup,
+  type PeriodKey,
+  PERIODS,
+  SETTLEMENTS,
+} from '../../../state/src/schema.js';
+import type { World } from '../../../state/src/world.js';
+import { account, count, cursor, integer, list, marketId, paged } from './forms.js';
+import { settlementLine } from './leaves/schemas.js';
+import { lineOf } from './leaves/settlement.js';
+import { method } from './method.js';
+import { pageFrom } from './page.js';
+import { checkKept, knownMarket, leavesAt } from './read.js';
+import type { NodeView } from './view.js';
+
+const question = z.strictObject({
+  market: marketId,
+  period: integer('delivery period'),
+  account: account('only the line of this account').optional(),
+  version: integer('version; default: the newest').optional(),
+  cursor: cursor.optional(),
+});
+
+export const settlementMethods = {
+  market_settlement: method({
+    scope: 'read',
+    household: true,
+    summary: 'Settlement lines of a delivery period.',
+    params: question,
+    result: paged({
+      market: marketId,
+      period: integer('delivery period'),
+      version: count('the newest of its lines; 0: not settled yet'),
+      lines: list(settlementLine).describe(
+        'with a version given: that one, or the one that stood then',
+      ),
+    }),
+    run(view, query) {
+      const answer = settlementView(view, query);
+      if (query.version === undefined || query.version <= BigInt(answer.version)) return answer;
+      throw new ProtocolError('NOT_FOUND', 'this settlement has no such version');
+    },
+    forHomes: (answer, sight) => ({
+      ...answer,
+      lines: answer.lines.filter(({ account: of }) => sight.meter(of)),
+    }),
+    hidden: 'Without `operate`: lines of own accounts only.',
+  }),
+};
+
+export const newestVersion = (world: World, key: PeriodKey): number =>
+  world
+    .entries(SETTLEMENTS, periodGroup(key))
+    .reduce((most, { value }) => Math.max(most, value.version), 1);
+
+function settlementView(
+  view: NodeView,
+  { account: of, version, cursor: from, ...asked }: z.output<typeof question>,
+) {
+  const key = { market: knownMarket(view, asked.market).id, period: asked.period as PeriodIndex };
+  const world = view.world();
+  const { read, at } = leavesAt(view);
+  if (read(CLOSED, key) === undefined) {
+    if (read(PERIODS, key) === undefined) checkKept(view, key);
+    return { ...key, version: 0, lines: [], at };
+  }
+  const all = world
+    .entries(SETTLEMENTS, periodGroup(key))
+    .filter((e) => of === undefined || equalBytes(e.key.account, of));
+  const { page, ...next } = pageFrom(all, from);
+  const lines = page.flatMap((entry) => lineOf(read, entry.key, version) ?? []);
+  return { ...key, version: newestVersion(world, key), lines, ...next, at };
+}

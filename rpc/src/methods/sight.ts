@@ -1,0 +1,205 @@
+// What a token sees of whom: the one rule, for answers and events alike (decision 0021). What a
+// meter counts and the number on it are for its own home and for the operator; so are name, place
+// and money of a home, but for tokens that name no account. What the market publishes is for all.
+import { keyText } from '../../../core/src/bytes.js';
+import type { LineKind } from '../../../core/src/receipt.js';
+import { type AccountId, accountIn, printAccount } from '../../../core/src/ids.js';
+import type { TxKind } from '../../../core/src/tx.js';
+import type { Session } from '../server/access.js';
+
+/** How close a thing is to the home it tells of. */
+type Closeness = 'public' | 'home' | 'meter';
+
+/** Lines of receipts carry balances: none is public. */
+const LINES: Readonly<Record<LineKind, Closeness>> = {
+  trade: 'home',
+  reading: 'meter',
+  settlement: 'meter',
+  refused: 'home',
+  certificate: 'home',
+  entry: 'home',
+  deal: 'home',
+  standing: 'home',
+  label: 'meter',
+  grant: 'home',
+  total: 'meter',
+};
+
+const BODIES: Readonly<Record<TxKind, Closeness>> = {
+  admit: 'home',
+  suspend: 'public',
+  readmit: 'public',
+  enrol: 'home',
+  bindMeter: 'meter',
+  issue: 'home',
+  redeem: 'home',
+  transfer: 'home',
+  sealBid: 'public',
+  revealBid: 'public',
+  order: 'public',
+  reduce: 'public',
+  adjust: 'public',
+  cancel: 'public',
+  reading: 'meter',
+  correct: 'meter',
+  activate: 'public',
+  forecast: 'meter',
+  flex: 'public',
+  auction: 'public',
+  choose: 'public',
+  sign: 'public',
+  confirm: 'public',
+  dispute: 'public',
+  resolve: 'public',
+  rate: 'public',
+  gridData: 'public',
+  curtail: 'public',
+  offer: 'public',
+  list: 'public',
+  ballot: 'public',
+  confirmListing: 'public',
+  offerRight: 'public',
+  takeRight: 'public',
+  offerPoints: 'public',
+  takePoints: 'public',
+  releasePoints: 'public',
+  transferCertificate: 'public',
+  retireCertificate: 'public',
+  // Who would not buy, or wants green energy, says how it lives.
+  limits: 'meter',
+  unbindMeter: 'meter',
+  nickname: 'public',
+  approve: 'public',
+  withdrawProposal: 'public',
+  upgrade: 'public',
+  join: 'public',
+  leave: 'public',
+  newKey: 'public',
+  reinstate: 'public',
+  evidence: 'public',
+  reclaim: 'public',
+  beaconKey: 'public',
+  terms: 'public',
+  closeMarket: 'public',
+  retry: 'public',
+  unwind: 'public',
+  verify: 'public',
+  describeMeter: 'meter',
+  replaceMeter: 'meter',
+  // What a centre does to the key of a home, all may see.
+  replaceKey: 'public',
+  keepKey: 'public',
+};
+
+/**
+ * Leaves of the state by their kinds, whose numbers keep their meaning (docs/reference/state.md).
+ * What is not named here is as close as a meter.
+ */
+const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
+  // Names that homes chose for their neighbours.
+  ...[30, 31],
+  // Keys that are announced.
+  33,
+  // The chain, its rules and its markets; keys, credit.
+  ...[3, 4, 5, 6, 7, 8, 15, 20, 22, 23, 26, 85, 97, 98, 99, 100, 101, 102],
+  // What markets publish: trades, open books, references, boards, prices, standings, feeder.
+  ...[17, 24, 25, 43, 44, 45, 46, 47, 48],
+  // Published offers, listings, rights; who verifies; certificates; grants; offers of points.
+  ...[50, 51, 54, 55, 75, 78, 80, 82, 83, 84],
+  // Centres for which others stand in; who signed twice, who had a vote.
+  ...[108, 109, 110, 111],
+  // Heralds and their keys; terms of markets; who verifies deliveries.
+  ...[105, 106, 112, 113],
+  // Parked and unwound periods.
+  ...[120, 121],
+]);
+/** Accounts, balances, orders, positions, arrears, deliveries, contracts. */
+const HOME_LEAVES: ReadonlySet<number> = new Set([
+  ...[1, 2, 16, 18, 21, 27, 40, 41, 42, 49, 52, 53, 60, 61, 62, 63, 77, 81, 114],
+]);
+
+/** Deliveries, disputes, what a contract is beside a trade: they have its key, and name nobody. */
+const OF_TRADES: ReadonlySet<number> = new Set([27, 52, 114]);
+/** By ids that name nobody: that there is none tells nothing of a home. */
+const NAMELESS: ReadonlySet<number> = new Set([42]);
+
+const closenessOf = (leaf: number): Closeness =>
+  PUBLIC_LEAVES.has(leaf) ? 'public' : HOME_LEAVES.has(leaf) ? 'home' : 'meter';
+
+export interface Leaf {
+  readonly kind: number;
+  readonly key: Uint8Array;
+  readonly value: Uint8Array | null;
+}
+
+const holds = (bytes: Uint8Array, part: Uint8Array): boolean =>
+  keyText(bytes).includes(keyText(part));
+
+export interface Meters {
+  /** The account of the meter that a participant has now. */
+  meterOf(participant: Uint8Array): Uint8Array | undefined;
+  /** The leaf of a trade, in which its parties stand. */
+  tradeAt?(key: Uint8Array): Uint8Array | undefined;
+}
+
+/** Of a token without the scope `operate`. */
+export class Sight {
+  /** Accounts of the token and their meters, as bytes and as they are printed. */
+  readonly #ids: readonly Uint8Array[];
+  readonly #names: ReadonlySet<string>;
+  /** A token that names no account belongs to no home: a program of the operator. */
+  readonly #isOfHome: boolean;
+  readonly #meters: Meters;
+
+  constructor(accounts: ReadonlySet<string>, meters: Meters) {
+    this.#isOfHome = accounts.size > 0;
+    this.#meters = meters;
+    this.#ids = [...accounts].flatMap((text) => {
+      const id = accountIn(text);
+      const meter = id && meters.meterOf(id);
+      return [id, meter].filter((one) => one !== undefined);
+    });
+    this.#names = new Set(this.#ids.map((id) => printAccount(id as AccountId)));
+  }
+
+  /** What the meter of an account counts, and the number on it. */
+  meter(account: string): boolean {
+    return this.#names.has(account);
+  }
+
+  /** Name, place and money of an account, and what came of its contracts. */
+  home(account: string): boolean {
+    return !this.#isOfHome || this.meter(account);
+  }
+
+  /** A line of a receipt. */
+  line(kind: string, account: string): boolean {
+    return this.#sees(LINES[kind as LineKind], [account]);
+  }
+
+  /** The body of a transaction that concerns these accounts. */
+  body(kind: string, accounts: readonly string[]): boolean {
+    return kind === 'system' || this.#sees(BODIES[kind as TxKind], accounts);
+  }
+
+  /** A leaf of the state; its own ones name it in key or value. */
+  leaf({ kind, key, value }: Leaf): boolean {
+    const closeness = closenessOf(kind);
+    if (closeness === 'public' || (closeness === 'home' && !this.#isOfHome)) return true;
+    if (value === null && NAMELESS.has(kind)) return true;
+    const trade = OF_TRADES.has(kind) ? this.#meters.tradeAt?.(key) : undefined;
+    const parts = [key, value, trade].filter((part) => part instanceof Uint8Array);
+    return this.#ids.some((id) => parts.some((part) => holds(part, id)));
+  }
+
+  #sees(closeness: Closeness | undefined, accounts: readonly string[]): boolean {
+    if (closeness === 'public') return true;
+    return accounts.some((one) => (closeness === 'home' ? this.home(one) : this.meter(one)));
+  }
+}
+
+/** undefined: it sees everything. */
+export const sightOf = (
+  { scopes, accounts }: Pick<Session, 'scopes' | 'accounts'>,
+  meters: Meters,
+): Sight | undefined => (scopes.has('operate') ? undefined : new Sight(accounts, meters));

@@ -1,0 +1,106 @@
+// Every method of this version. rpc.discover and the reference page are printed from this table.
+import { z } from 'zod';
+import { Verbatim } from '../protocol/encode.js';
+import { accountMethods } from './account.js';
+import { auctionMethods } from './auctions.js';
+import { billMethods } from './bill.js';
+import { blockMethods } from './block.js';
+import { certificateMethods } from './certificate.js';
+import { chainMethods } from './chain.js';
+import { changeMethods } from './changes.js';
+import { communityMethods } from './community.js';
+import { congestionMethods } from './congestion.js';
+import { contractMethods } from './contract.js';
+import { disputeMethods } from './disputes.js';
+import { eventProofMethods } from './eventProof.js';
+import { eventMethods } from './events.js';
+import { feederMeterMethods } from './feederMeter.js';
+import { gapMethods } from './gaps.js';
+import { genesisMethods } from './genesis.js';
+import { invitationMethods } from './invitation.js';
+import { journalMethods } from './journal.js';
+import { lightMethods } from './light.js';
+import { marketMethods } from './market.js';
+import { meterMethods } from './meters.js';
+import { type AnyMethod, method } from './method.js';
+import { neighbourMethods } from './neighbours.js';
+import { nodeMethods } from './node.js';
+import { offerMethods } from './offer.js';
+import { openRpc } from './openrpc.js';
+import { orderMethods } from './order.js';
+import { parkedMethods } from './parked.js';
+import { periodMethods } from './period.js';
+import { periodLineMethods } from './periodLines.js';
+import { pointsMethods } from './points.js';
+import { priceMethods } from './prices.js';
+import { proofMethods } from './proof.js';
+import { quoteMethods } from './quotes.js';
+import { readingMethods } from './reading.js';
+import { sessionMethods } from './session.js';
+import { settlementMethods } from './settlement.js';
+import { signatureMethods } from './signatures.js';
+import { totalsMethods } from './totals.js';
+import { txMethods } from './tx.js';
+
+const called = {
+  ...sessionMethods,
+  ...nodeMethods,
+  ...blockMethods,
+  ...chainMethods,
+  ...changeMethods,
+  ...proofMethods,
+  ...lightMethods,
+  ...eventProofMethods,
+  ...txMethods,
+  ...accountMethods,
+  ...journalMethods,
+  ...totalsMethods,
+  ...neighbourMethods,
+  ...billMethods,
+  ...orderMethods,
+  ...contractMethods,
+  ...disputeMethods,
+  ...marketMethods,
+  ...congestionMethods,
+  ...periodMethods,
+  ...parkedMethods,
+  ...periodLineMethods,
+  ...communityMethods,
+  ...priceMethods,
+  ...quoteMethods,
+  ...auctionMethods,
+  ...settlementMethods,
+  ...readingMethods,
+  ...meterMethods,
+  ...feederMeterMethods,
+  ...gapMethods,
+  ...offerMethods,
+  ...signatureMethods,
+  ...certificateMethods,
+  ...pointsMethods,
+  ...eventMethods,
+  ...genesisMethods,
+  ...invitationMethods,
+};
+
+const discover = {
+  'rpc.discover': method({
+    scope: 'read',
+    summary: 'This interface as an OpenRPC document.',
+    params: z.strictObject({}),
+    result: z.custom<Verbatim>().describe('an OpenRPC 1.3 document'),
+    run: () => discovered(),
+    forHomes: 'same',
+  }),
+};
+
+export const TYPED_METHODS = { ...discover, ...called };
+export type MethodTable = typeof TYPED_METHODS;
+
+export const METHODS: Readonly<Record<string, AnyMethod>> = TYPED_METHODS as never;
+
+let document: Verbatim | undefined;
+function discovered(): Verbatim {
+  document ??= new Verbatim(openRpc(METHODS));
+  return document;
+}

@@ -1,0 +1,101 @@
+// account_totals: running totals of a home at some moments (settlement 9). A bill of any span is
+// the difference of two of them, and event_proof proves each.
+import { z } from 'zod';
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { MAX_TOTALS } from '../../../core/src/limits.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { backOf, TOTAL_FIELDS, TOTAL_NAMES, type Totals } from '../../../core/src/totals.js';
+import { totalsSince } from '../../../core/src/upgrades.js';
+import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
+import { marketOf } from '../../../state/src/chain.js';
+import { TOTALS } from '../../../state/src/totals/tables.js';
+import { readerOf } from '../../../state/src/world.js';
+import { account, flag, integer, list, marketId, stated } from './forms.js';
+import { receiptsAt } from './eventProof.js';
+import { refused } from './hide.js';
+import { type LineAt, lineAt } from './lines.js';
+import { meterOf } from './leaves/account.js';
+import { method } from './method.js';
+import { atTip, headerOf, knownMarket, notHere } from './read.js';
+import { showLine } from './show.js';
+import type { NodeView } from './view.js';
+
+type Shape = { readonly [F in keyof Totals]: ReturnType<typeof integer> };
+const sums = Object.fromEntries([
+  ...TOTAL_NAMES.map((name) => [name, integer(TOTAL_FIELDS[name])]),
+  ...TOTAL_NAMES.map((name) => [backOf(name), integer(`taken back of \`${name}\` by corrections`)]),
+]) as Shape;
+
+const totalLine = lineAt.extend({
+  market: marketId,
+  period: integer('the newest delivery period in it'),
+  number: integer('of the line, from 1 on'),
+  periods: integer('settled periods in it'),
+  late: integer('those of them that were settled after a newer one'),
+  closed: flag('a later period is settled: what is corrected from now on counts there'),
+  ...sums,
+});
+
+export const totalsMethods = {
+  account_totals: method({
+    scope: 'read',
+    household: true,
+    summary:
+      'Running totals of a home: for each moment the line of all periods that began before it.',
+    params: z.strictObject({
+      account: account('the home'),
+      market: marketId.optional().describe('default: the one of its meter'),
+      at: z.array(integer('chain ms')).min(1).max(MAX_TOTALS).describe('the moments'),
+    }),
+    result: stated({
+      market: marketId,
+      markets: list(marketId).describe('all in which the home has totals'),
+      since: integer('chain ms; no delivery period that began earlier is in them')
+        .nullable()
+        .describe('where the rules of the chain brought totals later; null: from its beginning'),
+      lines: list(totalLine.nullable()).describe('one for each moment; null: nothing was settled'),
+    }),
+    async run(view, { account: of, at: moments, ...asked }) {
+      const at = atTip(view);
+      const world = view.world();
+      const isIn = ({ id }: MarketConfig) => world.get(TOTALS, { market: id, account: of });
+      const markets = view.chain.markets.filter(isIn).map(({ id }) => id);
+      const own = meterOf(readerOf(world), of)?.meter;
+      const id = asked.market ?? marketOf(view.chain, own?.market ?? '')?.id ?? markets[0];
+      const market = knownMarket(view, id ?? notHere('a market of this account'));
+      const lines = await Promise.all(
+        moments.map((ms) => lineOf(view, { market, account: of }, ms)),
+      );
+      return { market: market.id, markets, since: sinceOf(view), lines, at };
+    },
+    forHomes(answer, sight, { account: of }) {
+      if (sight.meter(printAccount(of))) return answer;
+      throw refused('the totals of this account');
+    },
+    hidden: 'Without `operate`: own accounts only.',
+  }),
+};
+
+/** null: all periods are in them. */
+export const sinceOf = ({ chain }: NodeView): bigint | null => totalsSince(chain.upgrades) || null;
+
+interface Home {
+  readonly market: MarketConfig;
+  readonly account: AccountId;
+}
+
+/** The newest line of the delivery periods that began before a moment. */
+async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint) {
+  const period = (firstPeriodFrom(market, ms) - 1n) as PeriodIndex;
+  if (period < 0n) return null;
+  const found = await view.totalLine({ market: market.id, account: of, period });
+  if (found === undefined) return null;
+  const { height, receipt, line, isClosed: closed } = found;
+  const bytes = receiptsAt(view, height)[receipt]?.lines[line];
+  const { fields } = showLine(present(bytes, 'the index names a line that is there'));
+  const { time } = headerOf(view, height).head;
+  const shown = fields as unknown as Omit<z.output<typeof totalLine>, keyof LineAt | 'closed'>;
+  return { place: `${height}:${receipt}:${line}`, height, time, closed, ...shown };
+}

@@ -1,0 +1,164 @@
+// What the outside may ask of a running node: the seam between the node's insides and its
+// answers. Reads are of final state unless they say otherwise; nothing here
+// changes the node but submitTx.
+import type { PeriodIndex } from '../../../core/src/amount.js';
+import type { Block, Receipt } from '../../../core/src/block.js';
+import type { ErrorCode } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import type { Tx } from '../../../core/src/tx.js';
+import type { Upgrade } from '../../../core/src/upgrade.js';
+import type { Certificate } from '../../../core/src/vote.js';
+import type { Chain } from '../../../state/src/chain.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import type { ValidatorView } from '../../../state/src/draw.js';
+import type { TotalsKey } from '../../../state/src/totals/tables.js';
+import type { TreeNode } from '../../../state/src/tree/tree.js';
+import type { Table } from '../../../state/src/table.js';
+import type { World } from '../../../state/src/world.js';
+import type { HomeInvitations } from './invitationForm.js';
+
+export interface Tip {
+  readonly height: bigint;
+  readonly hash: Hash;
+  readonly stateRoot: Hash;
+  /** Block time of the tip, chain ms. */
+  readonly timeMs: bigint;
+}
+
+export interface PeerView {
+  readonly publicKey: PublicKey;
+  readonly address: string;
+  readonly role: string;
+  /** Newest height it told of. */
+  readonly height: bigint;
+}
+
+export type SubmitResult =
+  | { readonly id: Hash; readonly status: 'accepted' | 'unknown' }
+  | { readonly id: Hash | undefined; readonly status: 'rejected'; readonly code: ErrorCode };
+
+export type TxStatus =
+  | { readonly status: 'unknown' | 'pending' }
+  | { readonly status: 'rejected'; readonly code: ErrorCode }
+  | {
+      readonly status: 'confirmed' | 'final';
+      readonly height: bigint;
+      readonly index: number;
+      readonly receipt: Receipt | undefined;
+    };
+
+export interface CommitteeView {
+  readonly height: bigint;
+  readonly round: number;
+  /** b of the height before (consensus 4.5). */
+  readonly beacon: Hash;
+  readonly seed: Hash;
+  readonly size: number;
+  readonly eligible: readonly { readonly id: Uint8Array; readonly weight: bigint }[];
+  readonly members: readonly Uint8Array[];
+  /** All validators as they were drawn; the first of them are the members. */
+  readonly order: readonly Uint8Array[];
+  /** undefined: the height has none. */
+  readonly herald: Uint8Array | undefined;
+  readonly drawRoot: Hash;
+}
+
+export interface WhyView {
+  readonly blocked: boolean;
+  readonly causes: readonly { readonly code: string; readonly detail: string }[];
+  /** Advice that is no fault. */
+  readonly notes?: WhyView['causes'];
+}
+
+/** A block that has just become final, with what it did. */
+export interface FinalBlock {
+  readonly block: Block;
+  readonly txs: readonly Tx[];
+  readonly receipts: readonly Receipt[];
+  readonly certificate: Certificate;
+}
+
+/** State of one of the newest PROOF_HEIGHTS heights. */
+export interface StateOfHeight {
+  readonly tree: TreeNode;
+  readonly headerBytes: Uint8Array;
+  readonly certificateBytes: Uint8Array;
+}
+
+/** Which periods the state no longer has. */
+export interface Forgotten {
+  /** The newest one of a market that is gone from a table; undefined: none is. */
+  newest(table: Pick<Table<never, unknown>, 'kind'>, market: string): bigint | undefined;
+}
+
+/** Where the newest total line of a home up to a period stands (settlement 9). */
+export interface TotalLineAt {
+  readonly height: bigint;
+  readonly receipt: number;
+  readonly line: number;
+  /** There is one of a later period: nothing is added to this one any more. */
+  readonly isClosed: boolean;
+}
+
+/** What `busbar snapshot import` takes. */
+export interface SnapshotFile {
+  readonly file: string;
+  readonly height: bigint;
+  readonly hash: Hash;
+  readonly bytes: number;
+}
+
+export interface NodeView {
+  readonly genesis: Genesis;
+  readonly chain: Chain;
+  readonly name: string;
+  readonly roles: readonly string[];
+  readonly version: string;
+  /** The next upgrade of the rules that the validators have approved. */
+  upgrade(): Upgrade | undefined;
+  /** The genesis file as it stands on the disk. */
+  readonly genesisText?: (() => string) | undefined;
+  /** undefined: this node serves no homes. */
+  readonly homes?: HomeInvitations | undefined;
+  tip(): Tip;
+  confirmedHeight(): bigint;
+  /** This node's chain clock, ms. */
+  chainNowMs(): bigint;
+  syncing(): boolean;
+  degraded(): readonly ErrorCode[];
+  peers(): readonly PeerView[];
+  why(): WhyView;
+  /** Changes that wait for the vote of this node (consensus 8.5). */
+  unvoted(): number;
+  /** Why no blocks come to this node: cut off, behind, halted; undefined where they do. */
+  trouble(): string | undefined;
+  /** A fresh read view of the final state. */
+  world(): World;
+  stateOf(height: bigint): StateOfHeight | undefined;
+  readonly forgotten: Forgotten;
+  /** undefined: pruned, or from before a snapshot; of pruned blocks the rest is here. */
+  blockBytes(height: bigint): Uint8Array | undefined;
+  headerBytes(height: bigint): Uint8Array | undefined;
+  certificateBytes(height: bigint): Uint8Array | undefined;
+  committeeCertificateBytes(height: bigint): Uint8Array | undefined;
+  receiptsOf(height: bigint): readonly Receipt[] | undefined;
+  heightOf(hash: Hash): bigint | undefined;
+  /** From a header to the historyRoot over the first `count` of them. Throws HISTORY_PRUNED. */
+  historyPath(height: bigint, count: bigint): Promise<readonly Hash[]>;
+  /** undefined: no period of the home up to that one is settled. */
+  totalLine(of: TotalsKey & { readonly period: PeriodIndex }): Promise<TotalLineAt | undefined>;
+  submitTx(bytes: Uint8Array): Promise<SubmitResult>;
+  txStatus(id: Hash): TxStatus;
+  /** As they were at that height; undefined beyond the next one. Throws HISTORY_PRUNED. */
+  validators(height: bigint): Promise<readonly ValidatorView[] | undefined>;
+  committee(height: bigint, round: number): Promise<CommitteeView | undefined>;
+  /** Calls back for each block that becomes final; gives the way to stop. */
+  onFinal(listener: (final: FinalBlock) => void): () => void;
+  /** Own clock against the peers', wall ms; undefined: not known. */
+  clockOffsetMs(): bigint | undefined;
+  /** Writes the newest state to a file on the machine of the node. Throws STORE_WRITE. */
+  snapshot(): Promise<SnapshotFile>;
+  /** Text for Prometheus. */
+  metrics(): Promise<string>;
+}

@@ -1,0 +1,74 @@
+// Who may call what: bearer tokens with scopes. Comparison takes the same time whatever is given
+// (reliability D27).
+import { createHash, timingSafeEqual } from 'node:crypto';
+import { accountIn } from '../../../core/src/ids.js';
+import { Budget, Share } from './budget.js';
+
+export const SCOPES = ['read', 'trade', 'operate'] as const;
+
+export type Scope = (typeof SCOPES)[number];
+
+export interface TokenEntry {
+  readonly token: string;
+  readonly scopes: readonly Scope[];
+  /** The home it belongs to: participants (bb1...) of whom it sees everything (sight.ts). */
+  readonly accounts?: readonly string[];
+}
+
+export interface Session {
+  readonly scopes: ReadonlySet<Scope>;
+  readonly accounts: ReadonlySet<string>;
+  /** What all connections of the token may ask for. */
+  readonly reads: Budget;
+  /** Of its own, so that status and transactions go on where reads of the token wait. */
+  readonly vital: Budget;
+  /** Its open WebSockets, or streams of a home. */
+  readonly sockets: Set<Unread>;
+}
+
+export interface Unread {
+  /** Bytes that the client has not taken yet. */
+  readonly bufferedAmount: number;
+}
+
+export type FindSession = (authorization: string | undefined) => Session | undefined;
+
+/** What is odd about tokens, for the operator; named by their place in the file. */
+export function doubtsOf(tokens: readonly TokenEntry[]): readonly string[] {
+  return tokens.flatMap(({ scopes, accounts = [] }, i) => {
+    const unknown = accounts.filter((text) => accountIn(text) === undefined);
+    const isOpen = scopes.includes('trade') && !scopes.includes('operate') && accounts.length === 0;
+    return [
+      ...unknown.map((text) => `token ${i + 1}: ${text} is no account id`),
+      ...(isOpen
+        ? [`token ${i + 1} names no account: who has it sees the money of all homes`]
+        : []),
+    ];
+  });
+}
+
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+const NOTHING = digest('');
+
+/** The session that an Authorization header opens, or undefined. */
+export function createAccess(tokens: readonly TokenEntry[], share = new Share()): FindSession {
+  const known = tokens.map((entry) => ({
+    digest: digest(entry.token),
+    session: {
+      scopes: new Set(entry.scopes),
+      accounts: new Set(entry.accounts ?? []),
+      reads: new Budget(share),
+      vital: new Budget(share),
+      sockets: new Set<Unread>(),
+    },
+  }));
+  return (authorization) => {
+    const given = /^Bearer ([\x21-\x7e]{1,256})$/i.exec(authorization ?? '')?.[1];
+    const wanted = given === undefined ? NOTHING : digest(given);
+    let session: Session | undefined;
+    for (const entry of known) {
+      if (timingSafeEqual(entry.digest, wanted) && given !== undefined) session = entry.session;
+    }
+    return session;
+  };
+}

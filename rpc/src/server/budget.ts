@@ -1,0 +1,180 @@
+// How much time of the event loop clients may take, so that blocks go on whatever they ask for
+// (reliability D27, decision 0018). What a request costs is measured, not guessed. All clients
+// together have one share; those who use it at the same time get equal parts of it. A client beyond
+// its part waits for its turn, and is refused where its patience ends before that.
+import {
+  RPC_BURST_MS,
+  RPC_PATIENCE_MS,
+  RPC_REQUEST_US,
+  RPC_SHARE_PERCENT,
+} from '../../../core/src/limits.js';
+import { type Fault, refusal } from '../protocol/envelope.js';
+
+/** Wall ms; tests bring their own. */
+export interface Timing {
+  now(): number;
+  sleep(ms: number): Promise<void>;
+}
+
+const realTiming: Timing = {
+  now: () => performance.now(),
+  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+};
+
+/** Work for a client hands the loop back at least this often. */
+const SLICE_MS = 8;
+/** Who waits looks at least this often: others may have left their parts meanwhile. */
+const LOOK_MS = 100;
+
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** What all clients of a server share. */
+export class Share {
+  readonly timing: Timing;
+  /** Of the event loop. */
+  readonly percent: number;
+  /** Those with something that is not paid for. */
+  readonly users = new Set<Budget>();
+  #paidAt: number;
+
+  constructor(timing: Timing = realTiming, percent = RPC_SHARE_PERCENT) {
+    this.timing = timing;
+    this.percent = percent;
+    this.#paidAt = timing.now();
+  }
+
+  /** The time since the last call pays for what was used: an equal part each, the modest first. */
+  pay(): void {
+    const now = this.timing.now();
+    let leftMs = ((now - this.#paidAt) * this.percent) / 100;
+    this.#paidAt = now;
+    const users = [...this.users].sort((a, b) => a.usedMs - b.usedMs);
+    for (const [i, user] of users.entries()) {
+      const paidMs = Math.min(user.usedMs, leftMs / (users.length - i));
+      leftMs -= paidMs;
+      user.usedMs -= paidMs;
+      if (user.usedMs === 0) this.users.delete(user);
+    }
+  }
+}
+
+/** What one token has of it, over all its connections. */
+export class Budget {
+  readonly #share: Share;
+  /** Of the loop's time, and not paid for yet. Who was quiet may take RPC_BURST_MS at once. */
+  usedMs = 0;
+  #waiting = 0;
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(share: Share) {
+    this.#share = share;
+  }
+
+  now(): number {
+    return this.#share.timing.now();
+  }
+
+  spend(ms: number): void {
+    this.#share.pay();
+    this.usedMs += ms;
+    this.#share.users.add(this);
+  }
+
+  /** Until it has something left, as things stand; 0: it has. */
+  waitMs(): number {
+    const { users, percent } = this.#share;
+    this.#share.pay();
+    const overMs = this.usedMs - RPC_BURST_MS;
+    return overMs < 0 ? 0 : Math.ceil(((overMs + 1) * users.size * 100) / percent);
+  }
+
+  /** Whether who comes now need not wait. */
+  isFree(): boolean {
+    return this.#waiting === 0 && this.waitMs() === 0;
+  }
+
+  /**
+   * Resolves at its turn, or with false at `untilMs`: not before, since who is refused at once asks
+   * again at once, and a refusal costs as much as a small answer.
+   */
+  turn(untilMs = Number.POSITIVE_INFINITY): Promise<boolean> {
+    if (this.isFree()) return Promise.resolve(true);
+    this.#waiting += 1;
+    const turn = this.#last.then(() => this.#wait(untilMs));
+    // One after the other: the first has been charged for before the second is looked at.
+    this.#last = turn.then(async (isTurn) => {
+      if (isTurn) await nextTurn();
+      this.#waiting -= 1;
+    });
+    return turn;
+  }
+
+  async #wait(untilMs: number): Promise<boolean> {
+    for (;;) {
+      const [waitMs, restMs] = [this.waitMs(), untilMs - this.now()];
+      if (waitMs === 0 || restMs <= 0) return waitMs === 0;
+      await this.#share.timing.sleep(Math.min(waitMs, restMs, LOOK_MS));
+    }
+  }
+
+  /** An HTTP request has come: charges for it and waits for its turn; false where that is late. */
+  arrive(): Promise<boolean> {
+    this.spend(RPC_REQUEST_US / 1000);
+    return this.turn(this.now() + RPC_PATIENCE_MS);
+  }
+
+  /** What a client is told whose turn did not come. */
+  refusal(): Fault {
+    const why = "this client has used up its share of the node's time";
+    return refusal('RPC_LIMIT', why, {
+      limit: this.#share.percent,
+      retryAfterMs: Math.max(1, this.waitMs()),
+    });
+  }
+}
+
+/** Long work for a client, in slices between which others have theirs. */
+export class Slices {
+  readonly #budget: Budget;
+  /** Paid for in another way: hands the loop back, and need not wait for a turn. */
+  readonly #isPaid: boolean;
+  #since: number;
+  /** Of the slices that have ended. */
+  spentMs = 0;
+
+  constructor(budget: Budget, isPaid = false) {
+    this.#budget = budget;
+    this.#isPaid = isPaid;
+    this.#since = budget.now();
+  }
+
+  /** Whether it may begin without waiting. */
+  isFree(): boolean {
+    return this.#isPaid || this.#budget.isFree();
+  }
+
+  isFull(): boolean {
+    return this.#budget.now() - this.#since >= SLICE_MS;
+  }
+
+  /** Charges for the slice and waits for the next; false where that did not come in time. */
+  async next(untilMs?: number): Promise<boolean> {
+    await this.without(nextTurn());
+    return this.#isPaid || this.without(this.#budget.turn(untilMs));
+  }
+
+  /** Waits for something that takes no time of the loop. */
+  async without<T>(wait: Promise<T>): Promise<T> {
+    this.end();
+    const result = await wait;
+    this.#since = this.#budget.now();
+    return result;
+  }
+
+  end(): void {
+    const now = this.#budget.now();
+    this.spentMs += now - this.#since;
+    if (!this.#isPaid) this.#budget.spend(now - this.#since);
+    this.#since = now;
+  }
+}

@@ -1,0 +1,17 @@
+// What the server asks of a node beside its methods: whether it is fit, its metrics, its events.
+import type { Session } from './access.js';
+import type { ChainEvent, EventsOfBlock } from '../protocol/events.js';
+
+export interface NodePort {
+  /** Why the node is not fit to serve: cut off, behind, halted; undefined where it is. */
+  unready(): string | undefined;
+  /** Text for Prometheus. */
+  metrics(): Promise<string>;
+  /** Everything that a final block tells, in its one order; undefined where it is not kept. */
+  events(height: bigint): EventsOfBlock | undefined;
+  /** Which events are for a caller, as things stand now; undefined: all of them. */
+  eventsFor(session: Session): ((event: ChainEvent) => boolean) | undefined;
+  finalHeight(): bigint;
+  /** Calls back after each block that becomes final; gives the way to stop. */
+  onFinal(listener: () => void): () => void;
+}

@@ -1,0 +1,267 @@
+// Makes a statement from what a node, or a home, answers. Nothing of it is believed here: whoever
+// has the genesis file checks what comes out (check.ts).
+import { largest } from '../../../core/src/amount.js';
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { decodeEventProof } from '../../../core/src/eventProof.js';
+import { decodeHeader, headerHash } from '../../../core/src/header.js';
+import { type NamedLine, readLine } from '../../../core/src/line.js';
+import { MAX_TOTALS } from '../../../core/src/limits.js';
+import { supports } from '../../../core/src/rules.js';
+import { amountsBy } from '../../../core/src/totals.js';
+import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
+import type { ResultOf, RpcClient } from '../client/typedClient.js';
+import { givenBytes, nonsense } from '../client/given.js';
+import {
+  added,
+  compose,
+  edgesOf,
+  type Facts,
+  type Marks,
+  provedSums,
+  type Sums,
+} from './compose.js';
+import type { Sum } from './figures.js';
+import type { Community, Neighbour, Statement } from './form.js';
+import { toldBy } from './known.js';
+import { type Dealt, neighbourRows } from './neighbours.js';
+import { localText, rowsOf, type Span } from './span.js';
+
+export type Caller = Pick<RpcClient, 'call'>;
+
+export interface Wish {
+  readonly account: string;
+  readonly span: Span;
+  /** With whom, too: for a month it takes seconds. */
+  readonly withNeighbours: boolean;
+  /** As the household calls itself, where the chain has no name of it. */
+  readonly name?: string | undefined;
+}
+
+/** Throws NOT_FOUND where nothing was settled, NOT_READY, and what the node refuses. */
+export async function buildStatement(node: Caller, wish: Wish): Promise<Statement> {
+  const { account, span } = wish;
+  const parameters = await node.call('chain_parameters', {});
+  const version = Number(parameters.version);
+  const { nickname, organisation } = await node.call('account_get', { account });
+  const name = nickname || organisation || wish.name || '';
+  const facts: Facts = { ...toldBy(parameters), account, name, span, neighbours: [] };
+  const edges = edgesOf(rowsOf(span), facts.community).map((ms) => largest(ms, 0n));
+  const keepsTotals = supports(version, 'keepsTotals');
+  const isWhole = keepsTotals && (edges[0] ?? 0n) >= (await wholeSince(node, account));
+  const { sums, proof } = await (isWhole ? proved : told)(node, facts, edges);
+  const neighbours = wish.withNeighbours
+    ? await neighboursOf(node, { facts, edges, sum: sums.all })
+    : [];
+  const mayShareWithItself =
+    sums.all.boughtWh > 0n &&
+    sums.all.soldWh > 0n &&
+    parameters.markets.some(
+      ({ id, params }) => sums.markets.includes(id) && params.netting === false,
+    );
+  const netting = mayShareWithItself && { netting: 'off' };
+  return { ...compose({ ...facts, neighbours }, sums), ...netting, proof };
+}
+
+interface Figured extends Pick<Statement, 'proof'> {
+  readonly sums: Sums;
+}
+
+/** A chain that took up totals later has nothing in them of the time before. */
+async function wholeSince(node: Caller, account: string): Promise<bigint> {
+  const { since } = await node.call('account_totals', { account, at: ['0'] });
+  return BigInt(since ?? 0);
+}
+
+/** By two proved lines for each row. */
+async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
+  const totals = await totalsAt(node, facts.account, edges);
+  const places = totals.flatMap(({ lines }) => lines).filter((place) => place !== '');
+  const way = await wayBeyond(node, facts.community, newestOf(places));
+  const proofs = await proofsOf(node, places, way.height);
+  const marks = totals.map(
+    ({ market, lines }): Marks => ({
+      market,
+      lines: lines.map((place) => lineIn(proofs.get(place))),
+    }),
+  );
+  const proven = totals.map(({ market, lines }) => ({
+    market,
+    lines: lines.map((place) => proofs.get(place) ?? ''),
+  }));
+  const upgrades = await upgradesAt(node, way.height);
+  return { sums: provedSums(facts, marks), proof: { hops: way.hops, marks: proven, upgrades } };
+}
+
+async function upgradesAt(node: Caller, height: bigint) {
+  const { kind, key } = UPGRADES_LEAF;
+  const asked = { kind: String(kind), key: toHex(key), height: String(height) };
+  const { value, proof } = await node.call('proof_get', asked);
+  return { value: value ?? '', proof };
+}
+
+/** Chains of older rules have no totals: the node adds up what it has, and nothing proves it. */
+async function told(node: Caller, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
+  const rows: Sum[] = [];
+  let until = 0n;
+  for (const [i, to] of edges.slice(1).entries()) {
+    const times = { from: String(edges[i]), to: String(to) };
+    const bill = await node.call('account_bill', { account: facts.account, ...times });
+    rows.push({ ...amountsBy((name) => BigInt(bill[name])), periods: BigInt(bill.periods) });
+    until = largest(until, BigInt(bill.until));
+  }
+  if (until === 0n) throw nothingSettled();
+  const { aheadMs } = facts.community;
+  const settledUntil = localText(facts.span.zone, Number(until + BigInt(aheadMs)));
+  const markets = facts.markets.map(({ id }) => id);
+  return {
+    sums: { rows, all: added(rows), settledUntil, markets },
+    proof: { hops: [], marks: [] },
+  };
+}
+
+const nothingSettled = (): ProtocolError =>
+  new ProtocolError('NOT_FOUND', 'nothing is settled in that time');
+
+interface TotalsOf {
+  readonly market: string;
+  /** Their places; empty where nothing was settled before. */
+  readonly lines: readonly string[];
+}
+
+/** By market: a home may have moved from one to another. */
+async function totalsAt(
+  node: Caller,
+  account: string,
+  edges: readonly bigint[],
+): Promise<readonly TotalsOf[]> {
+  const own = await totalsIn(node, { account, edges });
+  const all: TotalsOf[] = [own];
+  for (const market of own.markets)
+    if (market !== own.market) all.push(await totalsIn(node, { account, edges, market }));
+  const moved = all.filter(({ lines }) => lines[0] !== lines.at(-1));
+  if (moved.length > 0) return moved;
+  throw nothingSettled();
+}
+
+interface TotalsQuestion {
+  readonly account: string;
+  readonly edges: readonly bigint[];
+  /** That of its meter unless given. */
+  readonly market?: string;
+}
+
+async function totalsIn(node: Caller, { account, edges, market }: TotalsQuestion) {
+  const lines: string[] = [];
+  let [own, markets] = [market, [] as readonly string[]];
+  for (let from = 0; from < edges.length; from += MAX_TOTALS) {
+    const at = edges.slice(from, from + MAX_TOTALS).map(String);
+    const asked = { account, at, ...(own !== undefined && { market: own }) };
+    const found = await node.call('account_totals', asked);
+    lines.push(...found.lines.map((line) => line?.place ?? ''));
+    [own, markets] = [found.market, found.markets];
+  }
+  return { market: own ?? '', markets, lines };
+}
+
+const newestOf = (places: readonly string[]): bigint =>
+  places.reduce((most, place) => largest(most, BigInt(place.split(':')[0] ?? 0)), 0n);
+
+type Hops = ResultOf<'light_path'>['hops'];
+
+/** How long a quiet chain may take for its next block, and how often it is asked for one. */
+const PATIENCE_MS = 60_000;
+const PAUSE_MS = 300;
+const pause = (): Promise<void> => new Promise((done) => setTimeout(done, PAUSE_MS));
+
+/** From genesis to a header above a height: only a newer one proves what stands in a block. */
+async function wayBeyond(
+  node: Caller,
+  { chainId }: Community,
+  height: bigint,
+): Promise<{ readonly hops: Hops; readonly height: bigint }> {
+  for (let waited = 0; waited < PATIENCE_MS; waited += PAUSE_MS) {
+    const hops: Hops[number][] = [];
+    let [from, tip] = [{ fromHeight: '0', fromHash: chainId }, 1n];
+    while (BigInt(from.fromHeight) < tip) {
+      const found = await node.call('light_path', from);
+      const last = found.hops.at(-1);
+      if (last === undefined) break;
+      hops.push(...found.hops);
+      tip = BigInt(found.at.height);
+      from = standing(last.header);
+    }
+    if (BigInt(from.fromHeight) > height) return { hops, height: BigInt(from.fromHeight) };
+    await pause();
+  }
+  throw new ProtocolError('NOT_READY', 'no newer block comes: try again in a moment');
+}
+
+function standing(hex: string): { fromHeight: string; fromHash: string } {
+  const bytes = givenBytes(hex);
+  const header = decodeHeader(bytes);
+  if (header === undefined) throw nonsense();
+  return { fromHeight: String(header.height), fromHash: toHex(headerHash(bytes)) };
+}
+
+/** By place; rows without a settled period have the same one. */
+async function proofsOf(
+  node: Caller,
+  places: readonly string[],
+  under: bigint,
+): Promise<ReadonlyMap<string, string>> {
+  const proofs = new Map<string, string>();
+  for (const place of new Set(places)) {
+    const { proof } = await node.call('event_proof', { place, under: String(under) });
+    proofs.set(place, proof);
+  }
+  return proofs;
+}
+
+function lineIn(proof: string | undefined): NamedLine | undefined {
+  if (proof === undefined) return undefined;
+  const decoded = decodeEventProof(givenBytes(proof));
+  const line = decoded && readLine(decoded.line);
+  if (line === undefined) throw nonsense();
+  return line;
+}
+
+interface Traded {
+  readonly facts: Facts;
+  readonly edges: readonly bigint[];
+  readonly sum: Sum;
+}
+
+async function neighboursOf(
+  node: Caller,
+  { facts, edges, sum }: Traded,
+): Promise<readonly Neighbour[]> {
+  const sums = new Map<string, Dealt>();
+  const span = { account: facts.account, from: String(edges[0]), to: String(edges.at(-1)) };
+  for (let cursor: string | undefined, isMore = true; isMore; isMore = cursor !== undefined) {
+    const found = await node.call('account_neighbours', {
+      ...span,
+      ...(cursor !== undefined && { cursor }),
+    });
+    for (const one of found.neighbours) addDealt(sums, one);
+    cursor = found.cursor;
+  }
+  const names = new Map<string, string>();
+  for (const account of sums.keys())
+    names.set(account, (await node.call('account_get', { account })).nickname ?? '');
+  const moneyDecimals = Number(facts.community.moneyDecimals);
+  return neighbourRows(sum, { dealt: [...sums.values()], names, moneyDecimals });
+}
+
+function addDealt(
+  sums: Map<string, Dealt>,
+  { account, ...more }: ResultOf<'account_neighbours'>['neighbours'][number],
+): void {
+  const known = sums.get(account);
+  const plus = (name: keyof typeof more): bigint => (known?.[name] ?? 0n) + BigInt(more[name]);
+  sums.set(account, {
+    ...{ account, soldWh: plus('soldWh'), soldFor: plus('soldFor'), soldMoney: plus('soldMoney') },
+    ...{ boughtWh: plus('boughtWh'), boughtFor: plus('boughtFor') },
+    boughtMoney: plus('boughtMoney'),
+  });
+}

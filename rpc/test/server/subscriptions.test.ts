@@ -1,0 +1,113 @@
+// Subscriptions without sockets: clients that read slowly, read nothing or are gone, and events
+// that cannot be made.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { RPC_MAX_UNREAD_BYTES } from '../../../core/src/limits.js';
+import type { NodePort } from '../../src/server/ports.js';
+import { createSubscriptions } from '../../src/server/subscriptions.js';
+import { freeBudget, until } from './fixture.js';
+
+const heavy: Pick<NodePort, 'events' | 'finalHeight' | 'onFinal'> = {
+  events: (height) => ({ height, upTo: () => heavyEvents }),
+  finalHeight: () => 3n,
+  onFinal: () => () => undefined,
+};
+const heavyEvents = Array.from({ length: 1000 }, (_, i) => ({
+  topic: 'headers' as const,
+  about: '',
+  data: { i: String(i), filling: 'x'.repeat(20_000) },
+}));
+const headers = [{ topic: 'headers' as const, about: undefined }];
+const start = { height: 0n, index: 999 };
+
+test('a client that reads slowly is waited for, not buffered for', async () => {
+  let [waiting, most, sent] = [0, 0, 0];
+  const subscriptions = createSubscriptions({
+    port: heavy,
+    send(text) {
+      sent += 1;
+      waiting += text.length;
+      most = Math.max(most, waiting);
+    },
+    reader: {
+      isOpen: () => true,
+      drop: () => assert.fail('it does read'),
+      waiting: () => waiting,
+    },
+    budget: freeBudget(),
+  });
+  const reading = setInterval(() => {
+    waiting = Math.max(0, waiting - 3_000_000);
+  }, 5);
+  subscriptions.subscribe(headers, start);
+  await until(() => sent === 3000);
+  clearInterval(reading);
+  subscriptions.close();
+  assert.ok(most < 1.1 * RPC_MAX_UNREAD_BYTES, `${most} bytes were waiting`);
+});
+
+test('who is gone before the turn of its call gets no subscription', () => {
+  let listeners = 0;
+  const onFinal = () => {
+    listeners += 1;
+    return () => undefined;
+  };
+  const subscriptions = createSubscriptions({
+    port: { ...heavy, onFinal },
+    send: () => assert.fail('nobody is there'),
+    reader: { isOpen: () => false, drop: () => undefined, waiting: () => 0 },
+    budget: freeBudget(),
+  });
+  subscriptions.close();
+  assert.throws(() => subscriptions.subscribe(headers, start), { code: 'NOT_SUPPORTED' });
+  assert.equal(listeners, 0);
+});
+
+test('a client that reads nothing is dropped', async () => {
+  let waiting = 0;
+  let why = '';
+  const subscriptions = createSubscriptions({
+    port: heavy,
+    send(text) {
+      waiting += text.length;
+    },
+    reader: {
+      isOpen: () => true,
+      drop(reason) {
+        why = reason;
+        subscriptions.close();
+      },
+      waiting: () => waiting,
+      patienceMs: 100,
+    },
+    budget: freeBudget(),
+  });
+  subscriptions.subscribe(headers, start);
+  await until(() => why !== '');
+  assert.equal(why, 'what was sent is not read');
+});
+
+test('events that cannot be made end the connection and not the process', async () => {
+  const bugs: unknown[] = [];
+  let why = '';
+  const events = (height: bigint) => {
+    if (height === 2n) throw new TypeError('canary');
+    return { height, upTo: () => [] };
+  };
+  const subscriptions = createSubscriptions({
+    port: { ...heavy, events },
+    send: () => undefined,
+    reader: {
+      isOpen: () => true,
+      drop: (reason) => {
+        why = reason;
+      },
+      waiting: () => 0,
+    },
+    budget: freeBudget(),
+    onBug: (bug) => bugs.push(bug),
+  });
+  subscriptions.subscribe(headers, start);
+  await until(() => why !== '');
+  assert.equal(bugs.length, 1);
+});
