@@ -5,7 +5,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { bundleDesk } from './desk.js';
+import { bundleDesk } from './bundleWeb.js';
 import { licencesOf } from './licences.js';
 
 const DIST = fileURLToPath(new URL('../', import.meta.url));
@@ -46,6 +46,6 @@ const modules = await build({
   metafile: true,
   logLevel: 'warning',
 });
-const page = await bundleDesk(`${DIST}desk/src/main.js`, `${DIST}bundle/desk`);
+const page = await bundleDesk(`${DIST}web/src/main.js`, `${DIST}bundle/web`);
 const inputs = [metafile, modules.metafile, page].flatMap((made) => Object.keys(made.inputs));
 writeFileSync(`${DIST}bundle/LICENCES.txt`, licencesOf(inputs));

@@ -48,7 +48,7 @@ const unitFiles = (): readonly string[] =>
 const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test|parking|whole/;
 
 /** What runs in a browser, or is no part of the program. */
-const NOT_ON_NODE = /^dist.(desk|sim|tools)./;
+const NOT_ON_NODE = /^dist.(web|sim|tools)./;
 
 const nodeTests = (files: readonly string[]): Promise<Count> =>
   runTestFiles(files, { atOnce: 2, silenceMs: SILENCE_MS, print: console.log });

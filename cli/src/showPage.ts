@@ -25,7 +25,7 @@ export interface PageAddress {
   readonly view?: string;
 }
 
-/** Behind the #, which browsers never send (desk/src/source/session.ts). */
+/** Behind the #, which browsers never send (web/src/source/session.ts). */
 export const linkTo = ({ url, ...session }: PageAddress): string =>
   `${new URL(url).origin}/#${new URLSearchParams(session)}`;
 

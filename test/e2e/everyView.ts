@@ -1,11 +1,11 @@
 // All views of the page, one after another, as an address that somebody opens. A new folder of
-// desk/src/views is one more of them.
+// web/src/views is one more of them.
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
-const VIEWS = readdirSync('desk/src/views').filter((name) => name !== 'trade');
+const VIEWS = readdirSync('web/src/views').filter((name) => name !== 'trade');
 
 async function open(page: Page, path: string): Promise<void> {
   await page.goto(new URL(`/#/${path}`, page.url()).href);

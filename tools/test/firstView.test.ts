@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import type { Metafile } from 'esbuild';
-import { bundleDesk, withImports } from '../desk.js';
+import { bundleDesk, withImports } from '../bundleWeb.js';
 
 const MOST_BYTES = 100_000;
 
@@ -18,27 +18,27 @@ const KNOWN: Readonly<Record<string, number>> = {
   state: 41,
   core: 36,
   '@noble/curves': 26,
-  'desk/src/views': 17,
-  'desk/src/kit': 17,
+  'web/src/views': 17,
+  'web/src/kit': 17,
   preact: 15,
-  'desk/src/belief': 13,
+  'web/src/belief': 13,
   '@noble/hashes': 11,
   answers: 8,
-  'desk/src/kit/style.css': 8,
+  'web/src/kit/style.css': 8,
   'lucide-preact': 6,
   '@scure/base': 6,
   light: 5,
-  'desk/src/source': 5,
+  'web/src/source': 5,
   '@preact/signals-core': 5,
   '@preact/signals': 3,
-  'desk/src/views/market/market.css': 3,
-  'desk/src/show': 2,
-  'desk/src/app.js': 2,
+  'web/src/views/market/market.css': 3,
+  'web/src/show': 2,
+  'web/src/app.js': 2,
   market: 2,
   home: 1,
   rpc: 1,
-  'desk/src/homeChoice.js': 1,
-  'desk/src/main.js': 0,
+  'web/src/homeChoice.js': 1,
+  'web/src/main.js': 0,
 };
 
 type Outputs = Metafile['outputs'];
@@ -71,7 +71,7 @@ function reportOf(parts: ReadonlyMap<string, number>): string {
 test('the first view is under 100 kB in all, the worker that proves included', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'busbar-desk-'));
   try {
-    const { outputs } = await bundleDesk(resolve('dist/desk/src/main.js'), folder);
+    const { outputs } = await bundleDesk(resolve('dist/web/src/main.js'), folder);
     const starts = Object.keys(outputs).filter((path) =>
       /(desk|belief|style)-\w+\.\w+$/.test(path),
     );

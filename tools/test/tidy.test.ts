@@ -274,14 +274,14 @@ test('an exception silences its rule in its file, and is found when nothing need
 test('circles: also of types, through other files and by a later import; two ways are none', () => {
   const found = (last: string): readonly string[] => {
     const sources = [
-      readSource('desk/src/main.ts', "import { a } from './a.js';\nimport { c } from './c.js';"),
-      readSource('desk/src/a.tsx', "import { b } from './b.js';"),
-      readSource('desk/src/b.ts', "export { c as b } from './c.js';"),
-      readSource('desk/src/c.ts', last),
+      readSource('web/src/main.ts', "import { a } from './a.js';\nimport { c } from './c.js';"),
+      readSource('web/src/a.tsx', "import { b } from './b.js';"),
+      readSource('web/src/b.ts', "export { c as b } from './c.js';"),
+      readSource('web/src/c.ts', last),
     ];
     return check(sources, []).map(({ rule, instead }) => `${rule} ${instead.split(':')[0]}`);
   };
-  const circle = ['circle desk/src/a.tsx -> desk/src/b.ts -> desk/src/c.ts -> desk/src/a.tsx'];
+  const circle = ['circle web/src/a.tsx -> web/src/b.ts -> web/src/c.ts -> web/src/a.tsx'];
   assert.deepEqual(found('export const c = 1;'), []);
   assert.deepEqual(found("import type { A } from './a.js';"), circle);
   assert.deepEqual(found("export const c = () => import('./a.js');"), circle);

@@ -1,5 +1,5 @@
 // The form of a key file: JSON of the shape of EIP-2335 (scrypt, AES-128-CTR, SHA-256 checksum), or
-// the key in plain text. Pure: programs (keyfile.ts) and browsers (desk/src/keys) bring the ciphers
+// the key in plain text. Pure: programs (keyfile.ts) and browsers (web/src/keys) bring the ciphers
 // of their platform, and open each other's files.
 import { present } from '../../../core/src/assert.js';
 import { concatBytes, equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';

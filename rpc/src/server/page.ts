@@ -1,4 +1,4 @@
-// The page of the desk as browsers get it: its files (tools/desk.ts makes them), read and
+// The page of the desk as browsers get it: its files (tools/bundleWeb.ts makes them), read and
 // compressed once, with the headers that say what a page may do here. The servers of a node and of
 // a home send the same.
 import { readdir, readFile } from 'node:fs/promises';

@@ -26,7 +26,7 @@ import { stillTiming } from '../../rpc/test/server/fixture.js';
 import { TRADES } from '../../state/src/schema.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
-import { bundleDesk } from '../../tools/desk.js';
+import { bundleDesk } from '../../tools/bundleWeb.js';
 import { ALTERATIONS, type Reply } from './alterations.js';
 
 /** Of the trades below. */

@@ -7,9 +7,9 @@ import { build, type Metafile, type Plugin } from 'esbuild';
 import { present } from '../core/src/assert.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const ROOM = fileURLToPath(new URL('../desk/src/', import.meta.url));
+const ROOM = fileURLToPath(new URL('../web/src/', import.meta.url));
 /** The page only reads canonical bytes, which takes a tenth of the library. */
-const READER = fileURLToPath(new URL('../desk/src/belief/unpack.js', import.meta.url));
+const READER = fileURLToPath(new URL('../web/src/belief/unpack.js', import.meta.url));
 
 /** What a table of the state stands for is told on the reference page alone. */
 const WITHOUT_PROSE: Plugin = {
@@ -55,7 +55,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
     entryPoints: {
       desk: main,
       belief: `${ROOM}belief/main.js`,
-      style: `${ROOT}desk/src/kit/style.css`,
+      style: `${ROOT}web/src/kit/style.css`,
     },
     alias: { msgpackr: READER },
     entryNames: '[name]-[hash]',
@@ -99,6 +99,6 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
 </html>
 `,
   );
-  copyFileSync(`${ROOT}desk/src/kit/icon.svg`, `${out}/icon.svg`);
+  copyFileSync(`${ROOT}web/src/kit/icon.svg`, `${out}/icon.svg`);
   return { inputs: { ...metafile.inputs, ...keys.metafile.inputs }, outputs };
 }

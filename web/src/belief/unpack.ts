@@ -1,5 +1,5 @@
-// Stands for msgpackr in browsers (tools/desk.ts): reads the few types that canonical bytes have
-// (conventions "Bytes"), after core's scanner let them through, in a tenth of its size.
+// Stands for msgpackr in browsers (tools/bundleWeb.ts): reads the few types that canonical bytes
+// have (conventions "Bytes"), after core's scanner let them through, in a tenth of its size.
 
 export type Unpacked = number | bigint | boolean | null | string | Uint8Array | Unpacked[];
 

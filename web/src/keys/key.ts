@@ -39,7 +39,7 @@ function end(): void {
 }
 
 function start(): Worker {
-  // The name of the file changes with what is in it: tools/desk.ts writes it into the page.
+  // The name of the file changes with what is in it: tools/bundleWeb.ts writes it into the page.
   const path = document.querySelector<HTMLMetaElement>('meta[name=keys]')?.content ?? '';
   const made = new Worker(path, { type: 'module' });
   made.addEventListener('message', hear);

@@ -48,7 +48,7 @@ function hear({ data }: MessageEvent<Said>): void {
   waiting.delete(data.id);
 }
 
-/** The name of the file changes with what is in it: tools/desk.ts writes it into the page. */
+/** The name of the file changes with what is in it: tools/bundleWeb.ts writes it into the page. */
 const path = document.querySelector<HTMLMetaElement>('meta[name=belief]')?.content ?? '';
 /** Loaded at once, beside the page: it begins when there is something to check. */
 const made = new Worker(path, { type: 'module' });
