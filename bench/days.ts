@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { PROGRAM } from '../cli/src/installation.js';
+import { PROGRAM } from '../operator/src/installation.js';
 import { CHAIN_MECHANISMS } from '../core/src/markets.js';
 
 const { values } = parseArgs({

@@ -3,8 +3,8 @@
 //   node dist/bench/forecasts.js [--from DAY] [--homes FIRST-LAST] FILE...
 import { parseArgs } from 'node:util';
 import { profilesSince } from '../cli/src/data/day.js';
-import { readData } from '../cli/src/data/folder.js';
-import { spanOf } from '../cli/src/data/gaps.js';
+import { readData } from '../operator/src/data/folder.js';
+import { spanOf } from '../operator/src/data/gaps.js';
 import type { HomeProfile } from '../cli/src/demo/profiles.js';
 import { DAY_MS } from '../core/src/time.js';
 import { type Forecast, type Guess, ownForecast } from '../home/src/agent/forecast.js';

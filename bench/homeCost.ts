@@ -4,7 +4,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { PROGRAM } from '../cli/src/installation.js';
+import { PROGRAM } from '../operator/src/installation.js';
 import { HOUR_MS } from '../core/src/time.js';
 import { Community } from '../home/test/community.js';
 

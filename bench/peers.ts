@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { printTable } from '../cli/src/print.js';
+import { printTable } from '../operator/src/print.js';
 import { fastestBackend } from '../node/src/crypto/backend.js';
 import { startBusbar } from './load/busbar.js';
 import {

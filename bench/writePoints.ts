@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { publicKeyIn } from '../cli/src/network/files.js';
 import { compareBytes } from '../core/src/bytes.js';
 import { ProtocolError } from '../core/src/errors.js';
-import { PROGRAM } from '../cli/src/installation.js';
+import { PROGRAM } from '../operator/src/installation.js';
 import { type Course, goThrough, told } from '../test/crash/goThrough.js';
 import { Orders } from '../test/crash/orders.js';
 import { nodeSituations } from '../test/crash/situations.js';

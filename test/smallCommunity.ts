@@ -1,7 +1,7 @@
 // A small community that trades, for who looks at its page, with the links to it.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { PROGRAM } from '../cli/src/installation.js';
+import { PROGRAM } from '../operator/src/installation.js';
 import { DevNetwork, until } from './e2e/devNetwork.js';
 
 export interface SmallCommunity {

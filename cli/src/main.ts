@@ -4,8 +4,8 @@ import { Command, CommanderError } from 'commander';
 import { ProtocolError } from '../../core/src/errors.js';
 import { configureHelp } from './help/programHelp.js';
 import { rejectRedirectedWord } from './help/redirects.js';
-import { programVersion } from './installation.js';
-import { printDiagnostic, printJson, ReportedFailure } from './print.js';
+import { programVersion } from '../../operator/src/installation.js';
+import { printDiagnostic, printJson, ReportedFailure } from '../../operator/src/print.js';
 
 /** By the file's main command; loaded when it is called, so that a node starts without the rest. */
 const COMMANDS = {

@@ -8,10 +8,13 @@ import { after, test } from 'node:test';
 import fc from 'fast-check';
 import type { AccountId } from '../../core/src/ids.js';
 import { referenceOf, referencesIn } from '../../home/src/money/reference.js';
-import { findPayers, type PayerOptions } from '../src/bank/payers.js';
-import { formatPayoutReference, hasPayoutReference } from '../src/bank/payoutReference.js';
-import { readStatement, type StatementOptions } from '../src/bank/statement.js';
-import { readBankTable } from '../src/bank/table.js';
+import { findPayers, type PayerOptions } from '../../operator/src/bank/payers.js';
+import {
+  formatPayoutReference,
+  hasPayoutReference,
+} from '../../operator/src/bank/payoutReference.js';
+import { readStatement, type StatementOptions } from '../../operator/src/bank/statement.js';
+import { readBankTable } from '../../operator/src/bank/table.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-bank-'));
 after(() => rmSync(dir, { recursive: true }));

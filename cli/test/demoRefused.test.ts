@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import * as demo from '../src/commands/demo.js';
 import { writeJson } from '../src/network/files.js';
 import { runCommand } from './run.js';
-import { networkPaths } from '../src/networkPaths.js';
+import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 test('a wrong price or market leaves the last demo where it is', async () => {
   const cwd = process.cwd();

@@ -10,12 +10,12 @@ import { writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import * as doctor from '../src/commands/doctor.js';
-import { communityFindings } from '../src/doctor/community.js';
-import type { Finding } from '../src/doctor/finding.js';
-import { diskFindings, diskLine } from '../src/doctor/disk.js';
-import { type Speed, speedFindings } from '../src/doctor/limits.js';
-import { clockFindings, programFindings } from '../src/doctor/machine.js';
-import { type Drawn, oddsOfBad } from '../src/doctor/odds.js';
+import { communityFindings } from '../../operator/src/doctor/community.js';
+import type { Finding } from '../../operator/src/doctor/finding.js';
+import { diskFindings, diskLine } from '../../operator/src/doctor/disk.js';
+import { type Speed, speedFindings } from '../../operator/src/doctor/limits.js';
+import { clockFindings, programFindings } from '../../operator/src/doctor/machine.js';
+import { type Drawn, oddsOfBad } from '../../operator/src/doctor/odds.js';
 import { freePorts } from '../src/network/ports.js';
 import { runCommand } from './run.js';
 

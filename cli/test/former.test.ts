@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type TestContext, test } from 'node:test';
 import { nodePaths, writeJson } from '../src/network/files.js';
 import { endFormerRun, removeFormer } from '../src/network/former.js';
-import { networkPaths } from '../src/networkPaths.js';
+import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 const silent = (text: string): void => assert.fail(text);
 

@@ -8,9 +8,14 @@ import { clientOf } from '../../rpc/test/methods/statements.js';
 import { PERIOD } from '../../state/test/harness.js';
 import { readingOf } from '../../state/test/trade.js';
 import * as meter from '../src/commands/meter.js';
-import { type Ends, FeederCheck, findingText, reportOf } from '../src/meterChecks/feeder.js';
-import { metersOf } from '../src/meterChecks/meters.js';
-import { type Counted, type Mistake, suspectsIn } from '../src/meterChecks/suspects.js';
+import {
+  type Ends,
+  FeederCheck,
+  findingText,
+  reportOf,
+} from '../../operator/src/meterChecks/feeder.js';
+import { metersOf } from '../../operator/src/meterChecks/meters.js';
+import { type Counted, type Mistake, suspectsIn } from '../../operator/src/meterChecks/suspects.js';
 import { community, DAY, moveIn, NAMES, trade } from './community.js';
 
 const FIVE_PERCENT = 50_000n;

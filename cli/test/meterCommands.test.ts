@@ -9,8 +9,8 @@ import { person, testGenesis } from '../../state/test/harness.js';
 import { goThroughBadDay } from '../../test/crash/gateway.js';
 import { noTerminals } from '../../test/terminalPair.js';
 import * as meter from '../src/commands/meter.js';
-import { PROGRAM } from '../src/installation.js';
-import { startGateway } from '../src/meters/gateway.js';
+import { PROGRAM } from '../../operator/src/installation.js';
+import { startGateway } from '../../operator/src/meters/gateway.js';
 import { TestNode } from './testNode.js';
 
 const node = await TestNode.start({

@@ -16,7 +16,7 @@ import { findNetwork, type LocalOptions, makeNetwork } from '../src/network/loca
 import { type Network, openNetwork, removeNetwork } from '../src/network/network.js';
 import { defaultRateOf, processesOf, withFreePorts } from '../src/network/plan.js';
 import { freePorts } from '../src/network/ports.js';
-import { networkPaths } from '../src/networkPaths.js';
+import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 const directory = (t: TestContext): string => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-network-'));

@@ -11,8 +11,8 @@ import { loadOptions } from '../../node/src/config.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { until } from '../../test/e2e/devNetwork.js';
-import { addressOf } from '../src/client.js';
-import { centreKeyIn } from '../src/ownNode.js';
+import { addressOf } from '../../operator/src/connection/client.js';
+import { centreKeyIn } from '../../operator/src/connection/ownNode.js';
 import { freePorts } from '../src/network/ports.js';
 
 const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));

@@ -1,7 +1,7 @@
 // A refusal for the phase says which one it is, and when the right one opens.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { phaseText } from '../src/phaseText.js';
+import { phaseText } from '../../operator/src/signing/phaseText.js';
 
 const view = (time: string, phase: string): Parameters<typeof phaseText>[0] =>
   ({

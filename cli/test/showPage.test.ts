@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { printLinks } from '../src/demo/lookFurther.js';
 import type { HomeLine } from '../src/demo/summary.js';
-import { hasDesktop, linkTo } from '../src/showPage.js';
+import { hasDesktop, linkTo } from '../../operator/src/connection/showPage.js';
 
 test('token and chain stand behind the #, whatever path the address had', () => {
   const link = new URL(linkTo({ url: 'https://node.example/rpc?a=1', token: 'a&b', chain: '1f' }));

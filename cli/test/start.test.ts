@@ -12,7 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'smol-toml';
 import { loadOptions } from '../../node/src/config.js';
-import { addressOf } from '../src/client.js';
+import { addressOf } from '../../operator/src/connection/client.js';
 import { clientOf, type RpcClient } from '../src/network/client.js';
 import { nodePaths, writeNodeFiles } from '../src/network/files.js';
 import { makeNetwork } from '../src/network/local.js';

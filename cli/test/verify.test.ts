@@ -12,8 +12,8 @@ import { testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as points from '../src/commands/points.js';
 import * as verify from '../src/commands/verify.js';
-import type { EvidenceJson } from '../src/evidence.js';
-import { ownGenesisOf } from '../src/ownGenesis.js';
+import type { EvidenceJson } from '../../operator/src/connection/evidence.js';
+import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
 import { TestNode } from './testNode.js';
 
 const root = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url));

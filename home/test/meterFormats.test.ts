@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { p1Telegram, smlFile } from '../../cli/src/meters/telegrams.js';
+import { p1Telegram, smlFile } from '../../operator/src/meters/telegrams.js';
 import { answerIn } from '../src/meters/dlt645.js';
 import { crcArc, crcKermit, crcX25 } from '../src/meters/formats/checksums.js';
 import {

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { toHex } from '../../core/src/bytes.js';
 import { nodePaths, publicKeyIn } from '../../cli/src/network/files.js';
-import { networkPaths } from '../../cli/src/networkPaths.js';
+import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 interface GenesisText {
   readonly peers: readonly { readonly publicKey: string }[];

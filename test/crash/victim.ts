@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../core/src/assert.js';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../cli/src/network/files.js';
 import { MemoryDevice } from '../../node/src/signer/device.js';
 import { SignState } from '../../node/src/signer/signState.js';

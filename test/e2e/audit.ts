@@ -11,7 +11,7 @@ import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
 import { rootOf } from '../../state/src/tree/tree.js';
 import { executeBlock, nextAt, type StateAt } from '../../state/src/transition.js';
-import { networkPaths } from '../../cli/src/networkPaths.js';
+import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 export const genesisOf = (networkDir: string): Genesis =>
   readGenesis(JSON.parse(readFileSync(networkPaths(networkDir).genesis, 'utf8')));

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../cli/src/network/files.js';
 import { freePorts } from '../../cli/src/network/ports.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';

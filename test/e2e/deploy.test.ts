@@ -10,7 +10,7 @@ import { createInterface } from 'node:readline/promises';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { clientOf } from '../../cli/src/network/client.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { until } from './devNetwork.js';
 
 const NAMES = ['centre', 'standby', 'validator-1', 'validator-2', 'validator-3', 'validator-4'];

@@ -11,8 +11,8 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
 import { type EndpointFile, nodePaths } from '../../cli/src/network/files.js';
 import { type HomeKeys, loadHomes } from '../../cli/src/network/keys.js';
-import { PROGRAM } from '../../cli/src/installation.js';
-import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
+import { PROGRAM } from '../../operator/src/installation.js';
+import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 
 export interface DevOptions {
   readonly rate: number;

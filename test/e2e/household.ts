@@ -2,7 +2,7 @@
 // invitation as a phone reads it.
 import { type ChildProcess, execFile } from 'node:child_process';
 import decodeQr from 'qr/decode.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 
 export interface Ran {
   readonly code: number;

@@ -10,13 +10,13 @@ import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
 import { publicKeyIn, writeJson } from '../../cli/src/network/files.js';
 import type { Secret } from '../../home/src/agent/wallet.js';
 import { newSecret } from '../../cli/src/network/keys.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { listenAddress, type NetworkPlan } from '../../cli/src/network/plan.js';
 import { freePorts } from '../../cli/src/network/ports.js';
 import type { BodyOf, TxOf } from '../../core/src/tx.js';
 import type { Signer, Window } from './hand.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
-import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
+import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 
 export class Outsider {
   readonly dir: string;

@@ -22,7 +22,7 @@ import { freePorts } from '../../cli/src/network/ports.js';
 import * as genesis from '../../cli/src/commands/genesis.js';
 import * as init from '../../cli/src/commands/init.js';
 import * as keys from '../../cli/src/commands/keys.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { runCommand } from '../../cli/test/run.js';
 import { swapText } from '../../node/src/directory.js';
 import type { HowBad } from './badNode.js';

@@ -7,9 +7,9 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { until } from './devNetwork.js';
-import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
+import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-pages-'));
 for (const name of ['examples', 'test']) symlinkSync(resolve(name), join(dir, name));

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { linkTo } from '../../cli/src/showPage.js';
+import { linkTo } from '../../operator/src/connection/showPage.js';
 import type { PeriodIndex, Price } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';

@@ -26,7 +26,7 @@ import {
 import { chainIdOf, finalTime, settle } from './desk.js';
 import { until } from './devNetwork.js';
 import { Signer, windowFrom } from './hand.js';
-import { readJson } from '../../cli/src/networkPaths.js';
+import { readJson } from '../../operator/src/connection/networkPaths.js';
 
 async function reaches({ name, client }: Opened, height: bigint): Promise<void> {
   await until(`height ${height} at ${name}`, async () => {

@@ -6,12 +6,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { present } from '../../core/src/assert.js';
 import { firstBlock, heightOf, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';
 import { releases, unpackNetwork, unpackProgram } from '../released/stored.js';
-import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
+import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 
 const OLD = ['centre', 'validator-1', 'validator-2'] as const;
 const NEW = ['standby', 'validator-3', 'validator-4'] as const;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 
 test('sellers on four processes give up as much as the game says', async (t) => {
   const out = mkdtempSync(join(tmpdir(), 'busbar-sim-chain-'));

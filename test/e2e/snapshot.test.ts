@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
-import { PROGRAM } from '../../cli/src/installation.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../cli/src/network/files.js';
 import { firstBlock, heightOf, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';

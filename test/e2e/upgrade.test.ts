@@ -17,7 +17,7 @@ import { releases, unpackNetwork } from '../released/stored.js';
 import { chainIdOf, finalTime, settle } from './desk.js';
 import { until } from './devNetwork.js';
 import { Signer, windowFrom } from './hand.js';
-import { readJson } from '../../cli/src/networkPaths.js';
+import { readJson } from '../../operator/src/connection/networkPaths.js';
 
 async function run(...args: readonly string[]): Promise<Record<string, unknown>> {
   const { code, out, message } = await runCommand([status, upgrade], [...args, '--json']);

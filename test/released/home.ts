@@ -10,7 +10,7 @@ import { startHome } from '../../home/src/run/program.js';
 import { until } from '../e2e/devNetwork.js';
 import type { StoredNetwork } from './opened.js';
 import { HOME } from './stored.js';
-import { readJson } from '../../cli/src/networkPaths.js';
+import { readJson } from '../../operator/src/connection/networkPaths.js';
 
 /** Nodes listen for homes elsewhere than that day. */
 function moveNodes(net: StoredNetwork, dir: string): void {

@@ -18,7 +18,7 @@ import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { quietLog, uncounted } from '../../node/test/cluster.js';
 import type { TokenEntry } from '../../rpc/src/server/access.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
-import { readJson } from '../../cli/src/networkPaths.js';
+import { readJson } from '../../operator/src/connection/networkPaths.js';
 
 /** Wall ms from the end of the stored run until today's. */
 const PAUSE_MS = 30_000;

@@ -11,7 +11,7 @@ import { type HomeKeys, loadHomes } from '../../cli/src/network/keys.js';
 import type { NetworkPlan } from '../../cli/src/network/plan.js';
 import { freePorts } from '../../cli/src/network/ports.js';
 import { until } from '../e2e/devNetwork.js';
-import { networkPaths, readJson } from '../../cli/src/networkPaths.js';
+import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 
 const CALL_MS = 3000;
 /** Chain ms per wall ms: a transaction may take a minute on a busy machine. */

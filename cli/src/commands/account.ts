@@ -4,8 +4,18 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { lastHeader } from '../../../rpc/src/client/evidence.js';
-import { type AccountAt, openAccount, type PageOptions, printMore } from '../accountPage.js';
-import { ENERGY_DECIMALS, moneyOf, type Parameters, scaleOf } from '../client.js';
+import {
+  type AccountAt,
+  openAccount,
+  type PageOptions,
+  printMore,
+} from '../../../operator/src/connection/accountPage.js';
+import {
+  ENERGY_DECIMALS,
+  moneyOf,
+  type Parameters,
+  scaleOf,
+} from '../../../operator/src/connection/client.js';
 import {
   askProven,
   askWay,
@@ -15,14 +25,14 @@ import {
   provedAt,
   readEvidence,
   writeEvidence,
-} from '../evidence.js';
-import { ownGenesisIfThere, ownGenesisOf } from '../ownGenesis.js';
-import { printDiagnostic, printFound, printJson, printLine } from '../print.js';
+} from '../../../operator/src/connection/evidence.js';
+import { ownGenesisIfThere, ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
+import { printDiagnostic, printFound, printJson, printLine } from '../../../operator/src/print.js';
 import { sends } from '../sends.js';
-import { openCentre, type SubmitOptions } from '../submit.js';
-import { timeOf } from '../chainTime.js';
-import { accountNamed, type GivenKey, givenKey } from '../keyInfo.js';
-import { replacedText, replaceKey } from '../replaceKey.js';
+import { openCentre, type SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { timeOf } from '../../../operator/src/chainTime.js';
+import { accountNamed, type GivenKey, givenKey } from '../../../operator/src/signing/keyInfo.js';
+import { replacedText, replaceKey } from '../../../operator/src/members/replaceKey.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withSubmit } from '../options/signing.js';

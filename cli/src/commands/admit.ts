@@ -7,15 +7,26 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import { admitAgain, admitHome, listRequests } from '../admitHome.js';
-import { energyIn, moneyPointed, pointed, wholeOf, wholeOption } from '../arguments.js';
-import { openClient } from '../client.js';
-import { warnOfNode } from '../feeder.js';
-import { givenKey } from '../keyInfo.js';
-import { bindMeter, type FactOptions } from '../meterBinding.js';
-import { printDiagnostic } from '../print.js';
+import { admitAgain, admitHome, listRequests } from '../../../operator/src/members/admitHome.js';
+import {
+  energyIn,
+  moneyPointed,
+  pointed,
+  wholeOf,
+  wholeOption,
+} from '../../../operator/src/arguments.js';
+import { openClient } from '../../../operator/src/connection/client.js';
+import { warnOfNode } from '../../../operator/src/members/feeder.js';
+import { givenKey } from '../../../operator/src/signing/keyInfo.js';
+import { bindMeter, type FactOptions } from '../../../operator/src/members/meterBinding.js';
+import { printDiagnostic } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
-import { type Actor, openCentre, submitAndPrint, type SubmitOptions } from '../submit.js';
+import {
+  type Actor,
+  openCentre,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { withFacts } from '../options/meter.js';
 

@@ -3,11 +3,19 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { idOf } from '../arguments.js';
-import { changesOf, changeThatIs, printChange } from '../changeList.js';
-import { confirmed } from '../keystore.js';
-import { openNode } from '../proposal.js';
-import { type Actor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { idOf } from '../../../operator/src/arguments.js';
+import {
+  changesOf,
+  changeThatIs,
+  printChange,
+} from '../../../operator/src/governance/changeList.js';
+import { confirmed } from '../../../operator/src/signing/keystore.js';
+import { openNode } from '../../../operator/src/governance/proposal.js';
+import {
+  type Actor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface ApproveOptions extends SubmitOptions {

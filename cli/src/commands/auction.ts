@@ -11,12 +11,17 @@ import {
   type AuctionDeal,
   auctionHash,
 } from '../../../state/src/markets/neighbourhood/contracts.js';
-import { energyIn, idOf, periodIn, priceIn } from '../arguments.js';
-import type { Scale } from '../client.js';
-import { marketThatIs, periodNow } from '../marketNow.js';
-import { readText } from '../read.js';
-import { roundOf } from '../sealedOrder.js';
-import { type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { energyIn, idOf, periodIn, priceIn } from '../../../operator/src/arguments.js';
+import type { Scale } from '../../../operator/src/connection/client.js';
+import { marketThatIs, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { readText } from '../../../operator/src/files/read.js';
+import { roundOf } from '../trading/sealedOrder.js';
+import {
+  type Actor,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface AuctionOptions extends SubmitOptions {

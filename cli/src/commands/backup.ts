@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
-import type { NodeOptions } from '../client.js';
-import { firstLineOf, type KeyOptions } from '../keystore.js';
-import { checkReplaceable } from '../overwrite.js';
-import { printJson, printLine } from '../print.js';
-import { exportSnapshot } from '../snapshotFile.js';
+import type { NodeOptions } from '../../../operator/src/connection/client.js';
+import { firstLineOf, type KeyOptions } from '../../../operator/src/signing/keystore.js';
+import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import { exportSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 

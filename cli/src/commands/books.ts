@@ -7,18 +7,32 @@ import { rounded } from '../../../rpc/src/statement/numbers.js';
 import { LANGUAGES } from '../../../rpc/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { energyIn, moneyIn, moneyPointed } from '../arguments.js';
-import { booksCsv, booksJson, type BooksJson } from '../books/export.js';
-import { BILL_ITEMS, type BillItem, type Compared, compareBill } from '../books/gridBill.js';
-import { writeInvoices } from '../books/invoices.js';
-import { explainNetting, listNettedMarkets } from '../books/netting.js';
-import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../books/open.js';
-import { type Counterpart, COUNTERPARTS, reconcile } from '../books/reconcile.js';
-import { ENERGY_DECIMALS, scaleOf } from '../client.js';
-import type { Quality } from '../gaps.js';
-import { printJson, printLine, printTable, ReportedFailure } from '../print.js';
-import { languageOf, type LanguageOption } from '../spanOptions.js';
-import { writeText } from '../write.js';
+import { energyIn, moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
+import { booksCsv, booksJson, type BooksJson } from '../../../operator/src/billing/export.js';
+import {
+  BILL_ITEMS,
+  type BillItem,
+  type Compared,
+  compareBill,
+} from '../../../operator/src/billing/gridBill.js';
+import { writeInvoices } from '../../../operator/src/billing/invoices.js';
+import { explainNetting, listNettedMarkets } from '../../../operator/src/billing/netting.js';
+import {
+  type BooksOptions,
+  openBooks,
+  titleOf,
+  toleranceIn,
+} from '../../../operator/src/billing/open.js';
+import {
+  type Counterpart,
+  COUNTERPARTS,
+  reconcile,
+} from '../../../operator/src/billing/reconcile.js';
+import { ENERGY_DECIMALS, scaleOf } from '../../../operator/src/connection/client.js';
+import type { Quality } from '../../../operator/src/meterChecks/gaps.js';
+import { printJson, printLine, printTable, ReportedFailure } from '../../../operator/src/print.js';
+import { languageOf, type LanguageOption } from '../../../operator/src/billing/spanOptions.js';
+import { writeText } from '../../../operator/src/files/write.js';
 import { withBooks, withTolerance } from '../options/billing.js';
 
 interface ExportOptions extends BooksOptions, LanguageOption {

@@ -1,8 +1,8 @@
 // `busbar changes`: what is proposed to change on the chain, and who has voted how (consensus 8.5).
 import type { Command } from 'commander';
-import { changesOf, printChange } from '../changeList.js';
-import { type NodeOptions, openClient } from '../client.js';
-import { printJson, printLine } from '../print.js';
+import { changesOf, printChange } from '../../../operator/src/governance/changeList.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 
 interface ChangesOptions extends NodeOptions {

@@ -4,10 +4,14 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, parseAccount } from '../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../core/src/limits.js';
-import { energyIn, periodIn } from '../arguments.js';
-import { marketOf, periodNow } from '../marketNow.js';
-import { roundOf } from '../sealedOrder.js';
-import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { energyIn, periodIn } from '../../../operator/src/arguments.js';
+import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { roundOf } from '../trading/sealedOrder.js';
+import {
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface ChooseOptions extends SubmitOptions {

@@ -2,9 +2,9 @@
 // the lot of those to come (consensus 4).
 import type { Command } from 'commander';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { wholeNumber } from '../arguments.js';
-import { type NodeOptions, openClient } from '../client.js';
-import { printJson, printLine, printTable } from '../print.js';
+import { wholeNumber } from '../../../operator/src/arguments.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 
 interface CommitteeOptions extends NodeOptions {

@@ -5,8 +5,8 @@ import { MAX_MARKET_FILE_BYTES } from '../../../core/src/limits.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { runConformance } from '../../../conformance/src/run.js';
 import type { Report } from '../../../conformance/src/tally.js';
-import { printJson, printLine, printTable } from '../print.js';
-import { readText } from '../read.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { readText } from '../../../operator/src/files/read.js';
 
 const HELP = `
 Supported vector formats: light, draws, call, credit, two-round, reputation, neighbourhood.

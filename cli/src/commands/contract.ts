@@ -10,20 +10,35 @@ import { asHash, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { listingBytes, type ListingTerms } from '../../../core/src/listing.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import { openAccount, type PageOptions, printMore } from '../accountPage.js';
-import { countIn, energyIn, idOf, periodIn, priceIn } from '../arguments.js';
-import { ENERGY_DECIMALS, openClient, type Scale, scaleOf } from '../client.js';
-import { checkProposal } from '../contractCheck.js';
-import { confirmReceipt, type Found, registerParty } from '../contractParty.js';
-import { registerDisputes } from '../contractDisputes.js';
-import { registerWaiting } from '../contractWaiting.js';
-import { configOf } from '../marketConfig.js';
-import { fetchMarketFor, marketThatIs } from '../marketNow.js';
-import { printTerms, readTerms } from '../listingFile.js';
-import { printJson, printLine, printTable } from '../print.js';
-import { readBytes } from '../read.js';
-import { writeText } from '../write.js';
-import { bytesOf, type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import {
+  openAccount,
+  type PageOptions,
+  printMore,
+} from '../../../operator/src/connection/accountPage.js';
+import { countIn, energyIn, idOf, periodIn, priceIn } from '../../../operator/src/arguments.js';
+import {
+  ENERGY_DECIMALS,
+  openClient,
+  type Scale,
+  scaleOf,
+} from '../../../operator/src/connection/client.js';
+import { checkProposal } from '../trading/contractCheck.js';
+import { confirmReceipt, type Found, registerParty } from '../trading/contractParty.js';
+import { registerDisputes } from '../trading/contractDisputes.js';
+import { registerWaiting } from '../trading/contractWaiting.js';
+import { configOf } from '../../../operator/src/connection/marketConfig.js';
+import { fetchMarketFor, marketThatIs } from '../../../operator/src/connection/marketNow.js';
+import { printTerms, readTerms } from '../trading/listingFile.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { readBytes } from '../../../operator/src/files/read.js';
+import { writeText } from '../../../operator/src/files/write.js';
+import {
+  bytesOf,
+  type Actor,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 import { withPages } from '../options/account.js';

@@ -2,7 +2,7 @@
 // settles the periods on both sides again (settlement 3.5).
 import type { Command } from 'commander';
 import { sends } from '../sends.js';
-import { openCentre } from '../submit.js';
+import { openCentre } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 const HELP = `

@@ -3,13 +3,17 @@
 import type { Command } from 'commander';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { pointed } from '../arguments.js';
+import { pointed } from '../../../operator/src/arguments.js';
 import { type Bills, compareBills, WAYS } from '../data/bills.js';
-import { readData } from '../data/folder.js';
-import type { DataOptions } from '../data/options.js';
-import { type Understood, understoodLines, understoodOf } from '../data/understood.js';
+import { readData } from '../../../operator/src/data/folder.js';
+import type { DataOptions } from '../../../operator/src/data/options.js';
+import {
+  type Understood,
+  understoodLines,
+  understoodOf,
+} from '../../../operator/src/data/understood.js';
 import { kWhMinimal, moneyWords } from '../demo/show.js';
-import { printJson, printLine, printTable } from '../print.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
 
 const HELP = `

@@ -6,9 +6,9 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ownForecast } from '../../../home/src/agent/forecast.js';
 import { profilesOfDay, profilesSince } from '../data/day.js';
-import { readData } from '../data/folder.js';
-import type { DataOptions } from '../data/options.js';
-import { understoodLines, understoodOf } from '../data/understood.js';
+import { readData } from '../../../operator/src/data/folder.js';
+import type { DataOptions } from '../../../operator/src/data/options.js';
+import { understoodLines, understoodOf } from '../../../operator/src/data/understood.js';
 import { measureCpuShare } from '../demo/cpuShare.js';
 import { equip } from '../demo/equip.js';
 import { withReversed } from '../demo/feederMeter.js';
@@ -24,7 +24,7 @@ import { type Desk, openDesk } from '../demo/desk.js';
 import { reportOf } from '../demo/report.js';
 import { runDemo } from '../demo/run.js';
 import type { Summary } from '../demo/summary.js';
-import { isAtTerminal, showPage } from '../showPage.js';
+import { isAtTerminal, showPage } from '../../../operator/src/connection/showPage.js';
 import { type Note, removeFormer } from '../network/former.js';
 import { leadMsOf, mechanismOf, periodMsOf } from '../network/genesis.js';
 import {
@@ -37,11 +37,11 @@ import {
   rateOf,
 } from '../network/local.js';
 import { type Network, type RunningNetwork, runNetwork } from '../network/network.js';
-import { untilSignal } from '../network/signals.js';
-import { printJson, printLine, ReportedFailure } from '../print.js';
+import { untilSignal } from '../../../operator/src/signals.js';
+import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
-import { wholeOption } from '../arguments.js';
-import { timeOfDay } from '../chainTime.js';
+import { wholeOption } from '../../../operator/src/arguments.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.

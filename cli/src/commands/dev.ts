@@ -7,7 +7,7 @@ import type { Community } from '../demo/community.js';
 import { openDesk } from '../demo/desk.js';
 import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
 import { liveDays, liveProfiles, liveStartMs, runLive } from '../demo/live.js';
-import { showPage } from '../showPage.js';
+import { showPage } from '../../../operator/src/connection/showPage.js';
 import { MARKET_ID, periodMsOf } from '../network/genesis.js';
 import {
   DEFAULT_HOMES,
@@ -21,11 +21,11 @@ import { homeKeyPath, writeHomeKeys } from '../network/files.js';
 import { type Network, type RunningNetwork, runNetwork } from '../network/network.js';
 import { slownessOf } from '../network/pace.js';
 import { isValidator } from '../network/plan.js';
-import { untilSignal } from '../network/signals.js';
-import { printDiagnostic, printJson, printLine, printTable } from '../print.js';
-import { createRulesOption } from '../rulesOption.js';
-import { wholeOption } from '../arguments.js';
-import { networkPaths } from '../networkPaths.js';
+import { untilSignal } from '../../../operator/src/signals.js';
+import { printDiagnostic, printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { createRulesOption } from '../options/rulesOption.js';
+import { wholeOption } from '../../../operator/src/arguments.js';
+import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 
 const EXAMPLES = `
 The directory holds keys, genesis file, logs and data; run the command again with the same --dir to

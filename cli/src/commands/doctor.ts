@@ -3,10 +3,15 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Examined } from '../doctor/examine.js';
+import type { Examined } from '../../../operator/src/doctor/examine.js';
 import { nodePaths } from '../network/files.js';
 import { openNetwork } from '../network/network.js';
-import { printDiagnostic, printJson, printLine, ReportedFailure } from '../print.js';
+import {
+  printDiagnostic,
+  printJson,
+  printLine,
+  ReportedFailure,
+} from '../../../operator/src/print.js';
 import type { NodeFolders } from '../upgrade/install.js';
 
 const HELP = `
@@ -59,7 +64,7 @@ function configOf({ dir, config, node }: DoctorOptions): string {
 async function doctor(genesis: string | undefined, options: DoctorOptions): Promise<void> {
   const subject = genesis === undefined ? { config: configOf(options) } : { genesis };
   // The other commands start in a fraction of the time without it.
-  const { examine } = await import('../doctor/examine.js');
+  const { examine } = await import('../../../operator/src/doctor/examine.js');
   const tell = options.json === true ? () => undefined : (what: string) => printDiagnostic(what);
   const examined = await examine({ ...subject, tell });
   const isWell = examined.findings.every(({ weight }) => weight !== 'fault');

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Figure } from '../figures/figure.js';
-import { printJson, printLine, printTable } from '../print.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { PAGE } from '../results/claim.js';
 import { documentOf, prepareFolder, printResult, type ResultOptions } from '../results/show.js';
 import { Working } from '../results/working.js';

@@ -3,10 +3,19 @@
 import type { Command } from 'commander';
 import { type Money, NO_ENERGY, NO_MONEY } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { energyIn, moneyIn, periodIn } from '../arguments.js';
-import type { Scale } from '../client.js';
-import { type MarketView, fetchMarketFor, marketThatIs, periodNow } from '../marketNow.js';
-import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { energyIn, moneyIn, periodIn } from '../../../operator/src/arguments.js';
+import type { Scale } from '../../../operator/src/connection/client.js';
+import {
+  type MarketView,
+  fetchMarketFor,
+  marketThatIs,
+  periodNow,
+} from '../../../operator/src/connection/marketNow.js';
+import {
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface FlexOptions extends SubmitOptions {

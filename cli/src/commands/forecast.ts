@@ -1,9 +1,13 @@
 // `busbar forecast`: the net energy that a home expects for the next delivery, which settlement
 // holds against its meter (market-neighbourhood 1.2).
 import type { Command } from 'commander';
-import { flowIn, periodIn } from '../arguments.js';
-import { marketOf, periodNow } from '../marketNow.js';
-import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { flowIn, periodIn } from '../../../operator/src/arguments.js';
+import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
+import {
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface ForecastOptions extends SubmitOptions {

@@ -7,8 +7,13 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { toleranceOf } from '../doctor/community.js';
-import { type GenesisJson, publicKeyHex, readGenesisJson, say } from '../genesisFile.js';
+import { toleranceOf } from '../../../operator/src/doctor/community.js';
+import {
+  type GenesisJson,
+  publicKeyHex,
+  readGenesisJson,
+  say,
+} from '../../../operator/src/genesis/genesisFile.js';
 import {
   consensusJson,
   integerIn,
@@ -16,12 +21,12 @@ import {
   type MarketOptions,
   setting,
   type Settings,
-} from '../genesisMarket.js';
-import { priceDecimalsFor } from '../prices.js';
-import { type JsonOption, printJson, printLine } from '../print.js';
-import { writeSound } from '../soundGenesis.js';
+} from '../../../operator/src/genesis/genesisMarket.js';
+import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
+import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
-import { createRulesOption } from '../rulesOption.js';
+import { createRulesOption } from '../options/rulesOption.js';
 import { withFile, withMarket } from '../options/genesis.js';
 
 interface NewOptions extends JsonOption, MarketOptions {

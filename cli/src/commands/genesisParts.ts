@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
-import { beaconJsonIn, type BeaconJson } from '../beaconClaim.js';
+import { beaconJsonIn, type BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
 import {
   addressWord,
   type GenesisJson,
@@ -12,11 +12,14 @@ import {
   publicKeyHex,
   readGenesisJson,
   say,
-} from '../genesisFile.js';
-import { type MarketOptions, createMarketJson } from '../genesisMarket.js';
-import { readKeyInfo } from '../keyInfo.js';
-import type { JsonOption } from '../print.js';
-import { writeSound } from '../soundGenesis.js';
+} from '../../../operator/src/genesis/genesisFile.js';
+import {
+  type MarketOptions,
+  createMarketJson,
+} from '../../../operator/src/genesis/genesisMarket.js';
+import { readKeyInfo } from '../../../operator/src/signing/keyInfo.js';
+import type { JsonOption } from '../../../operator/src/print.js';
+import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { withFile, withMarket } from '../options/genesis.js';
 
 interface NodeOfChain extends JsonOption {

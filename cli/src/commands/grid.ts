@@ -4,11 +4,15 @@ import type { Command } from 'commander';
 import type { Money, Price } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
-import { flowIn, moneyIn, priceIn } from '../arguments.js';
-import { type Published, publishedBy } from '../feeder.js';
-import { marketOf } from '../marketNow.js';
+import { flowIn, moneyIn, priceIn } from '../../../operator/src/arguments.js';
+import { type Published, publishedBy } from '../../../operator/src/members/feeder.js';
+import { marketOf } from '../../../operator/src/connection/marketNow.js';
 import { sends } from '../sends.js';
-import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import {
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface DataOptions extends SubmitOptions, Partial<Readonly<Record<PriceOption, string>>> {

@@ -16,9 +16,9 @@ import {
 } from '../../../home/src/alerts/setUp.js';
 import { webAddress } from '../../../home/src/alerts/webhook.js';
 import { type HomeSettings, readSettings } from '../../../home/src/folder/settings.js';
-import { accountOfHome } from '../keyInfo.js';
-import { askSecret, firstLineOf } from '../keystore.js';
-import { printJson, printLine, ReportedFailure } from '../print.js';
+import { accountOfHome } from '../../../operator/src/signing/keyInfo.js';
+import { askSecret, firstLineOf } from '../../../operator/src/signing/keystore.js';
+import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 
 interface AlertOptions {
   readonly dir: string;

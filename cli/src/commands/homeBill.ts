@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { dayBill } from '../../../home/src/dayBill.js';
-import { ENERGY_DECIMALS } from '../client.js';
-import { printJson, printLine } from '../print.js';
+import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
 
 interface BillOptions {
   readonly dir: string;

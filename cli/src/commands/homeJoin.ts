@@ -20,12 +20,12 @@ import { joinChain, settleHome } from '../../../home/src/join/join.js';
 import type { FirstReading, House } from '../../../home/src/join/request.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { simulatedHome } from '../../../home/src/meters/simulated.js';
-import { energyIn, pointed } from '../arguments.js';
-import { askLine } from '../askLine.js';
-import { type KeyOptions, passwordOf } from '../keystore.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
-import { readText } from '../read.js';
-import { writeText } from '../write.js';
+import { energyIn, pointed } from '../../../operator/src/arguments.js';
+import { askLine } from '../../../operator/src/signing/askLine.js';
+import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { readText } from '../../../operator/src/files/read.js';
+import { writeText } from '../../../operator/src/files/write.js';
 import { withPassword } from '../options/signing.js';
 
 const HELP = `

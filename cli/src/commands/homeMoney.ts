@@ -21,14 +21,14 @@ import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { printReference, referenceOf } from '../../../home/src/money/reference.js';
 import { ibanIn, transferCode } from '../../../home/src/money/transfer.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
-import { moneyIn, moneyPointed } from '../arguments.js';
-import { ENERGY_DECIMALS, type Scale } from '../client.js';
-import { accountOfHome } from '../keyInfo.js';
-import { type KeyOptions, passwordOf } from '../keystore.js';
-import { marketOf, periodNow } from '../marketNow.js';
-import { printJson, printLine } from '../print.js';
-import { isSealed, periodOf } from '../sealedOrder.js';
-import { accountAt, type Actor, submitAndPrint } from '../submit.js';
+import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
+import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';
+import { accountOfHome } from '../../../operator/src/signing/keyInfo.js';
+import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
+import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import { isSealed, periodOf } from '../trading/sealedOrder.js';
+import { accountAt, type Actor, submitAndPrint } from '../../../operator/src/signing/submit.js';
 import { withPassword } from '../options/signing.js';
 
 interface MoneyOptions extends KeyOptions {

@@ -5,8 +5,8 @@ import type { Command } from 'commander';
 import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MyMethods } from '../../../home/src/my/my.js';
-import { askOwnHome } from '../ownHome.js';
-import { printJson, printLine, printPicture } from '../print.js';
+import { askOwnHome } from '../../../operator/src/connection/ownHome.js';
+import { printJson, printLine, printPicture } from '../../../operator/src/print.js';
 
 interface PhoneOptions {
   readonly dir: string;

@@ -4,7 +4,7 @@ import { sumOf } from '../../../core/src/amount.js';
 import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
 import type { ShownPlan } from '../../../home/src/devices/running.js';
 import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
-import { type Column, printJson, printLine, printTable } from '../print.js';
+import { type Column, printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { answerOf, type HomeOptions } from './homeRun.js';
 
 const HELP = `

@@ -10,10 +10,10 @@ import { staySmall } from '../../../home/src/run/small.js';
 import type { HomeStatus } from '../../../home/src/run/status.js';
 import { askRunning } from '../../../home/src/serve/door.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { type KeyOptions, passwordOf } from '../keystore.js';
-import { untilSignal } from '../network/signals.js';
-import { printJson, printLine } from '../print.js';
-import { isAtTerminal, linkTo, showPage } from '../showPage.js';
+import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
+import { untilSignal } from '../../../operator/src/signals.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import { isAtTerminal, linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import { withPassword } from '../options/signing.js';
 
 export interface HomeOptions {

@@ -11,13 +11,13 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { checkOptions } from '../../../node/src/config.js';
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { readGenesisJson, writeGenesisJson } from '../genesisFile.js';
-import type { KeyOptions } from '../keystore.js';
-import { printJson, printLine } from '../print.js';
-import { makeFolder, writeText } from '../write.js';
+import { readGenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
+import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import { makeFolder, writeText } from '../../../operator/src/files/write.js';
 import { newPassword } from './keys.js';
 import { withPassword } from '../options/signing.js';
-import { wholeOption } from '../arguments.js';
+import { wholeOption } from '../../../operator/src/arguments.js';
 
 const ROLES: readonly string[] = ['centre', 'standby', 'validator', 'full'];
 

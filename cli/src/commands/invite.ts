@@ -14,11 +14,22 @@ import {
   invite as inviteAll,
 } from '../../../rpc/src/client/inviting.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { energyIn, moneyIn, moneyPointed, pointed, wholeOption } from '../arguments.js';
-import { type NodeOptions, openClient, type Parameters, scaleOf } from '../client.js';
-import { isName, type Member, readMembers } from '../memberFile.js';
-import { printFound, printJson, printLine, printPicture } from '../print.js';
-import { makeFolder, writeText } from '../write.js';
+import {
+  energyIn,
+  moneyIn,
+  moneyPointed,
+  pointed,
+  wholeOption,
+} from '../../../operator/src/arguments.js';
+import {
+  type NodeOptions,
+  openClient,
+  type Parameters,
+  scaleOf,
+} from '../../../operator/src/connection/client.js';
+import { isName, type Member, readMembers } from '../../../operator/src/members/memberFile.js';
+import { printFound, printJson, printLine, printPicture } from '../../../operator/src/print.js';
+import { makeFolder, writeText } from '../../../operator/src/files/write.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `

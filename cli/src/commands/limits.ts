@@ -5,11 +5,20 @@ import type { Price } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { pointed, priceIn } from '../arguments.js';
-import type { Scale } from '../client.js';
-import { type MarketView, marketThatIs, periodNow } from '../marketNow.js';
-import { printJson, printLine } from '../print.js';
-import { type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { pointed, priceIn } from '../../../operator/src/arguments.js';
+import type { Scale } from '../../../operator/src/connection/client.js';
+import {
+  type MarketView,
+  marketThatIs,
+  periodNow,
+} from '../../../operator/src/connection/marketNow.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import {
+  type Actor,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface LimitsOptions extends SubmitOptions {

@@ -9,12 +9,12 @@ import { compareDocument } from '../../../market/src/file/compare.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { settleDocument } from '../../../market/src/file/settle.js';
 import { compareReport } from '../compareReport.js';
-import { atLines, readOrders } from '../data/orders.js';
-import { decodeText } from '../data/text.js';
-import { printDiagnostic, printJson } from '../print.js';
+import { atLines, readOrders } from '../../../operator/src/data/orders.js';
+import { decodeText } from '../../../operator/src/data/text.js';
+import { printDiagnostic, printJson } from '../../../operator/src/print.js';
 import { printClearing, printComparison, printSettlement } from '../printMarket.js';
-import { readBytes } from '../read.js';
-import { writeText } from '../write.js';
+import { readBytes } from '../../../operator/src/files/read.js';
+import { writeText } from '../../../operator/src/files/write.js';
 import { registerTerms } from './marketTerms.js';
 
 const CLEAR_HELP = `

@@ -12,14 +12,23 @@ import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { differencesOf } from '../../../state/src/changes/differences.js';
-import { timeText } from '../changeList.js';
-import { isDated } from '../data/stamp.js';
-import { createMarketJson, marketJson, type MarketOptions, setting } from '../genesisMarket.js';
-import { configOf } from '../marketConfig.js';
-import type { MarketView } from '../marketNow.js';
-import { choosePrice, MIDDLE } from '../neighbourPrice.js';
-import { openNode, previewAndPropose, type PreviewOptions } from '../proposal.js';
-import { chainNow, type Actor } from '../submit.js';
+import { timeText } from '../../../operator/src/governance/changeList.js';
+import { isDated } from '../../../operator/src/data/stamp.js';
+import {
+  createMarketJson,
+  marketJson,
+  type MarketOptions,
+  setting,
+} from '../../../operator/src/genesis/genesisMarket.js';
+import { configOf } from '../../../operator/src/connection/marketConfig.js';
+import type { MarketView } from '../../../operator/src/connection/marketNow.js';
+import { choosePrice, MIDDLE } from '../../../operator/src/governance/neighbourPrice.js';
+import {
+  openNode,
+  previewAndPropose,
+  type PreviewOptions,
+} from '../../../operator/src/governance/proposal.js';
+import { chainNow, type Actor } from '../../../operator/src/signing/submit.js';
 import { withPreview } from '../options/signing.js';
 
 /** Validators vote by hand, and people want to know before it happens. */

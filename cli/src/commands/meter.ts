@@ -5,14 +5,24 @@ import type { ChainMs } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { energyIn, wholeOf } from '../arguments.js';
-import { ENERGY_DECIMALS, type NodeOptions, openClient } from '../client.js';
-import { STALL_ADVICE } from '../gaps.js';
-import { fetchStalls } from '../meterChecks/meters.js';
-import { SIGNERS } from '../meters/words.js';
-import { printJson, printLine, printFound, printTable } from '../print.js';
+import { energyIn, wholeOf } from '../../../operator/src/arguments.js';
+import {
+  ENERGY_DECIMALS,
+  type NodeOptions,
+  openClient,
+} from '../../../operator/src/connection/client.js';
+import { STALL_ADVICE } from '../../../operator/src/meterChecks/gaps.js';
+import { fetchStalls } from '../../../operator/src/meterChecks/meters.js';
+import { SIGNERS } from '../../../operator/src/meters/words.js';
+import { printJson, printLine, printFound, printTable } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
-import { chainNow, type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import {
+  chainNow,
+  type Actor,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { registerOfCentre } from './meterCentre.js';
 import { registerChecks } from './meterChecks.js';
 import { registerFeeder } from './meterFeeder.js';

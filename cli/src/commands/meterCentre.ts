@@ -5,10 +5,10 @@ import type { WattHour } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { energyIn, pointed } from '../arguments.js';
-import { momentIn, timeOf } from '../chainTime.js';
-import { ENERGY_DECIMALS } from '../client.js';
-import { accountNamed } from '../keyInfo.js';
+import { energyIn, pointed } from '../../../operator/src/arguments.js';
+import { momentIn, timeOf } from '../../../operator/src/chainTime.js';
+import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
 import {
   bindMeter,
   type BindOptions,
@@ -18,15 +18,15 @@ import {
   makeOf,
   type MakeOptions,
   meterNumberIn,
-} from '../meterBinding.js';
-import { needKind } from '../rulesOfChain.js';
+} from '../../../operator/src/members/meterBinding.js';
+import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import {
   type Actor,
   finalTime,
   openCentre,
   submitAndPrint,
   type SubmitOptions,
-} from '../submit.js';
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { withFacts, withMake } from '../options/meter.js';
 

@@ -6,16 +6,39 @@ import type { Sum } from '../../../rpc/src/statement/figures.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import type { Member } from '../books/collect.js';
-import { BILLED_WH, isBeyond } from '../books/gridBill.js';
-import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../books/open.js';
-import { timeOf } from '../chainTime.js';
-import { ENERGY_DECIMALS, type NodeOptions, openClient } from '../client.js';
-import { STALL_ADVICE } from '../gaps.js';
-import { type CompanyCount, readCompanyFile } from '../meterChecks/companyFile.js';
-import { fetchStalls, metersOf, missedBy, type NamedMeter } from '../meterChecks/meters.js';
-import { SIGNERS } from '../meters/words.js';
-import { type JsonOption, printFound, printJson, printLine, ReportedFailure } from '../print.js';
+import type { Member } from '../../../operator/src/billing/collect.js';
+import { BILLED_WH, isBeyond } from '../../../operator/src/billing/gridBill.js';
+import {
+  type BooksOptions,
+  openBooks,
+  titleOf,
+  toleranceIn,
+} from '../../../operator/src/billing/open.js';
+import { timeOf } from '../../../operator/src/chainTime.js';
+import {
+  ENERGY_DECIMALS,
+  type NodeOptions,
+  openClient,
+} from '../../../operator/src/connection/client.js';
+import { STALL_ADVICE } from '../../../operator/src/meterChecks/gaps.js';
+import {
+  type CompanyCount,
+  readCompanyFile,
+} from '../../../operator/src/meterChecks/companyFile.js';
+import {
+  fetchStalls,
+  metersOf,
+  missedBy,
+  type NamedMeter,
+} from '../../../operator/src/meterChecks/meters.js';
+import { SIGNERS } from '../../../operator/src/meters/words.js';
+import {
+  type JsonOption,
+  printFound,
+  printJson,
+  printLine,
+  ReportedFailure,
+} from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 import { withBooks, withTolerance } from '../options/billing.js';
 

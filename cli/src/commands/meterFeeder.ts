@@ -8,14 +8,28 @@ import { describeFinding } from '../../../home/src/meters/advice.js';
 import { Counter } from '../../../home/src/meters/counter.js';
 import type { Meter, MeterShows } from '../../../home/src/meters/meter.js';
 import { openMeter } from '../../../home/src/meters/open.js';
-import { wholeNumber } from '../arguments.js';
-import { toleranceIn } from '../books/open.js';
-import { timeOf } from '../chainTime.js';
-import { type NodeOptions, openClient, type Parameters } from '../client.js';
-import { type Ends, FeederCheck, findingText, reportOf } from '../meterChecks/feeder.js';
-import { metersOf, type NamedMeter, timesOf } from '../meterChecks/meters.js';
-import { readMeterFile } from '../meters/file.js';
-import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
+import { wholeNumber } from '../../../operator/src/arguments.js';
+import { toleranceIn } from '../../../operator/src/billing/open.js';
+import { timeOf } from '../../../operator/src/chainTime.js';
+import {
+  type NodeOptions,
+  openClient,
+  type Parameters,
+} from '../../../operator/src/connection/client.js';
+import {
+  type Ends,
+  FeederCheck,
+  findingText,
+  reportOf,
+} from '../../../operator/src/meterChecks/feeder.js';
+import { metersOf, type NamedMeter, timesOf } from '../../../operator/src/meterChecks/meters.js';
+import { readMeterFile } from '../../../operator/src/meters/file.js';
+import {
+  type JsonOption,
+  printDiagnostic,
+  printJson,
+  printLine,
+} from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 
 interface FeederOptions extends NodeOptions, JsonOption {

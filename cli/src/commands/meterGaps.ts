@@ -1,10 +1,15 @@
 // `busbar meter gaps`: where the meter of a home was not read, and what that cost.
 import type { Command } from 'commander';
-import { openAccount, type PageOptions } from '../accountPage.js';
-import { momentIn, timeOf } from '../chainTime.js';
-import { moneyOf } from '../client.js';
-import { describeStall, gapLines, gapsOf, qualityText } from '../gaps.js';
-import { printJson, printLine } from '../print.js';
+import { openAccount, type PageOptions } from '../../../operator/src/connection/accountPage.js';
+import { momentIn, timeOf } from '../../../operator/src/chainTime.js';
+import { moneyOf } from '../../../operator/src/connection/client.js';
+import {
+  describeStall,
+  gapLines,
+  gapsOf,
+  qualityText,
+} from '../../../operator/src/meterChecks/gaps.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
 import { withAccount } from '../options/account.js';
 
 interface GapsOptions extends PageOptions {

@@ -1,11 +1,11 @@
 // `busbar meter gateway`: the operator reads the meters of a building and sends their readings
-// (cli/src/meters/gateway.ts).
+// (operator/src/meters/gateway.ts).
 import type { Command } from 'commander';
 import { timeText } from '../../../home/src/events.js';
-import type { NodeOptions } from '../client.js';
-import type { KeyOptions } from '../keystore.js';
-import { untilSignal } from '../network/signals.js';
-import { printLine } from '../print.js';
+import type { NodeOptions } from '../../../operator/src/connection/client.js';
+import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
+import { untilSignal } from '../../../operator/src/signals.js';
+import { printLine } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 
@@ -31,7 +31,7 @@ export function registerGateway(meter: Command): void {
 }
 
 async function gateway(file: string, options: GatewayFlags): Promise<void> {
-  const { startGateway } = await import('../meters/gateway.js');
+  const { startGateway } = await import('../../../operator/src/meters/gateway.js');
   const running = await startGateway(file, {
     ...options,
     say(weight, text) {

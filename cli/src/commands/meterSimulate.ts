@@ -4,12 +4,12 @@ import { Argument, type Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { WiredSettings } from '../../../home/src/meters/settings.js';
 import { mostWh } from '../../../state/src/boundary/timing.js';
-import { countIn, energyIn, flowIn } from '../arguments.js';
-import { BadWire, type Damage, FAULT_NAMES } from '../meters/faults.js';
-import { settingsOfFlags, type WireFlags, wireFields } from '../meters/flags.js';
-import type { SimulatedKind } from '../meters/simulator.js';
-import { untilSignal } from '../network/signals.js';
-import { printLine } from '../print.js';
+import { countIn, energyIn, flowIn } from '../../../operator/src/arguments.js';
+import { BadWire, type Damage, FAULT_NAMES } from '../../../operator/src/meters/faults.js';
+import { settingsOfFlags, type WireFlags, wireFields } from '../../../operator/src/meters/flags.js';
+import type { SimulatedKind } from '../../../operator/src/meters/simulator.js';
+import { untilSignal } from '../../../operator/src/signals.js';
+import { printLine } from '../../../operator/src/print.js';
 import { withWire } from '../options/meter.js';
 
 interface SimulateOptions extends WireFlags {
@@ -90,7 +90,7 @@ async function simulate(kind: SimulatedKind, options: SimulateOptions): Promise<
   const addresses = addressesOf(kind, options.address);
   const wire = new BadWire(damageOf(options));
   const shows = countingBy(options);
-  const { startSimulator } = await import('../meters/simulator.js');
+  const { startSimulator } = await import('../../../operator/src/meters/simulator.js');
   const simulator = await startSimulator({
     ...{ kind, port, baud, bits, addresses, shows, wire },
     everyMs: TELEGRAM_MS,

@@ -6,17 +6,17 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Meter, type MeterShows, meterFault } from '../../../home/src/meters/meter.js';
 import { openMeter } from '../../../home/src/meters/open.js';
-import { countIn } from '../arguments.js';
-import { readMeterFile, type WrittenMeter } from '../meters/file.js';
+import { countIn } from '../../../operator/src/arguments.js';
+import { readMeterFile, type WrittenMeter } from '../../../operator/src/meters/file.js';
 import {
   numberIn,
   settingsOfFlags,
   type WireFlags,
   wireFields,
   withoutMissing,
-} from '../meters/flags.js';
-import { countsText, kWhText } from '../meters/words.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
+} from '../../../operator/src/meters/flags.js';
+import { countsText, kWhText } from '../../../operator/src/meters/words.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { withWire } from '../options/meter.js';
 
 interface TryOptions extends WireFlags {

@@ -4,13 +4,17 @@ import type { Command } from 'commander';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { printMore } from '../accountPage.js';
-import { energyIn, periodIn, priceIn, sideOf } from '../arguments.js';
-import { ENERGY_DECIMALS } from '../client.js';
-import { marketOf } from '../marketNow.js';
-import { type FilterOptions, openList, withFilter } from '../offerList.js';
-import { printJson, printFound } from '../print.js';
-import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { printMore } from '../../../operator/src/connection/accountPage.js';
+import { energyIn, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
+import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { marketOf } from '../../../operator/src/connection/marketNow.js';
+import { type FilterOptions, openList, withFilter } from '../trading/offerList.js';
+import { printJson, printFound } from '../../../operator/src/print.js';
+import {
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface OfferOptions extends SubmitOptions {

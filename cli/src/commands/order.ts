@@ -5,13 +5,17 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
-import { openAccount, type PageOptions, printMore } from '../accountPage.js';
-import { energyIn, idOf, periodIn, priceIn, sideOf } from '../arguments.js';
-import { checkBid } from '../bidCheck.js';
-import { registerAdjust } from '../adjustOrder.js';
-import { ENERGY_DECIMALS } from '../client.js';
-import { periodNow, periodWhenOpen } from '../marketNow.js';
-import { printJson, printFound } from '../print.js';
+import {
+  openAccount,
+  type PageOptions,
+  printMore,
+} from '../../../operator/src/connection/accountPage.js';
+import { energyIn, idOf, periodIn, priceIn, sideOf } from '../../../operator/src/arguments.js';
+import { checkBid } from '../trading/bidCheck.js';
+import { registerAdjust } from '../trading/adjustOrder.js';
+import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { periodNow, periodWhenOpen } from '../../../operator/src/connection/marketNow.js';
+import { printJson, printFound } from '../../../operator/src/print.js';
 import {
   bidOf,
   isSealed,
@@ -20,8 +24,8 @@ import {
   roundOf,
   type SealedOptions,
   sealOrder,
-} from '../sealedOrder.js';
-import { bytesOf, openActor, submitAndPrint } from '../submit.js';
+} from '../trading/sealedOrder.js';
+import { bytesOf, openActor, submitAndPrint } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 import { withPages } from '../options/account.js';
 

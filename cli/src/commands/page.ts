@@ -4,13 +4,18 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { createClient } from '../../../rpc/src/client/typedClient.js';
-import { addressOf, homeOf, type NodeAddress, type NodeOptions } from '../client.js';
+import {
+  addressOf,
+  homeOf,
+  type NodeAddress,
+  type NodeOptions,
+} from '../../../operator/src/connection/client.js';
 import type { NetworkPlan } from '../network/plan.js';
-import { printJson, printLine } from '../print.js';
-import { linkTo, showPage } from '../showPage.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
+import { linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { withNode } from '../options/node.js';
-import { networkPaths, readJson } from '../networkPaths.js';
+import { networkPaths, readJson } from '../../../operator/src/connection/networkPaths.js';
 
 interface PageOptions extends NodeOptions {
   readonly open: boolean;

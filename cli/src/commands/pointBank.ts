@@ -1,12 +1,12 @@
 // `busbar points topups`, `payouts`: what homes pay in at a bank, and want to have paid out, for
 // all of them at once. Options and help are here; the work is done in ../bank.
 import { type Command, Option } from 'commander';
-import { DECIMAL_MARKS } from '../bank/amount.js';
-import { DATE_ORDERS } from '../bank/date.js';
-import { redeemPayouts } from '../bank/payouts.js';
-import { issueTopups } from '../bank/topups.js';
+import { DECIMAL_MARKS } from '../../../operator/src/bank/amount.js';
+import { DATE_ORDERS } from '../../../operator/src/bank/date.js';
+import { redeemPayouts } from '../../../operator/src/bank/payouts.js';
+import { issueTopups } from '../../../operator/src/bank/topups.js';
 import { withSubmit } from '../options/signing.js';
-import { wholeOption } from '../arguments.js';
+import { wholeOption } from '../../../operator/src/arguments.js';
 
 const TOPUPS_HELP = `
 FILE is the statement of the community's bank account, as the bank exports it to CSV. Payments are

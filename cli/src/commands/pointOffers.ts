@@ -7,12 +7,17 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { CHAIN_HOUR_MS } from '../../../core/src/time.js';
-import { moneyIn, wholeOf } from '../arguments.js';
-import { type NodeOptions, openClient, scaleOf } from '../client.js';
-import { printJson, printLine, printFound } from '../print.js';
+import { moneyIn, wholeOf } from '../../../operator/src/arguments.js';
+import { type NodeOptions, openClient, scaleOf } from '../../../operator/src/connection/client.js';
+import { printJson, printLine, printFound } from '../../../operator/src/print.js';
 import { sends } from '../sends.js';
-import { checkSpending } from '../spending.js';
-import { chainNow, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import { checkSpending } from '../trading/spending.js';
+import {
+  chainNow,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 

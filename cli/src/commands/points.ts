@@ -6,15 +6,25 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount, systemAccountId } from '../../../core/src/ids.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { BodyOf } from '../../../core/src/tx.js';
-import { moneyIn } from '../arguments.js';
-import { moneyOf, type NodeOptions, openClient, scaleOf } from '../client.js';
-import { accountNamed } from '../keyInfo.js';
-import { printJson, printLine, printTable } from '../print.js';
+import { moneyIn } from '../../../operator/src/arguments.js';
+import {
+  moneyOf,
+  type NodeOptions,
+  openClient,
+  scaleOf,
+} from '../../../operator/src/connection/client.js';
+import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
-import { checkSpending } from '../spending.js';
+import { checkSpending } from '../trading/spending.js';
 import { registerBank } from './pointBank.js';
 import { registerOffers } from './pointOffers.js';
-import { type Actor, openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import {
+  type Actor,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 

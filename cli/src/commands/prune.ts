@@ -7,8 +7,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { hasStore, pruneStopped } from '../../../node/src/store/stopped.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { readGenesisJson } from '../genesisFile.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
+import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 
 interface PruneFlags {
   readonly dir?: string;

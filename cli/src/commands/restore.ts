@@ -4,8 +4,8 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
-import { type Imported, importSnapshot } from '../snapshotFile.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { type Imported, importSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 
 interface RestoreOptions {
   readonly dir: string;

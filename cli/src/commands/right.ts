@@ -3,13 +3,17 @@ import type { Command } from 'commander';
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printMinimal } from '../../../core/src/decimal.js';
-import { printMore } from '../accountPage.js';
-import { energyIn, idOf, priceIn } from '../arguments.js';
-import { ENERGY_DECIMALS } from '../client.js';
-import { type FilterOptions, openList, withFilter } from '../offerList.js';
-import { printJson, printFound } from '../print.js';
+import { printMore } from '../../../operator/src/connection/accountPage.js';
+import { energyIn, idOf, priceIn } from '../../../operator/src/arguments.js';
+import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { type FilterOptions, openList, withFilter } from '../trading/offerList.js';
+import { printJson, printFound } from '../../../operator/src/print.js';
 import { sends } from '../sends.js';
-import { openActor, submitAndPrint, type SubmitOptions } from '../submit.js';
+import {
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface RightOptions extends SubmitOptions {

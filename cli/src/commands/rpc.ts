@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { wordsOf } from '../../../rpc/src/methods/openrpc.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
-import { type NodeOptions, openClient } from '../client.js';
-import { printJson, printLine, printTable } from '../print.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `

@@ -9,11 +9,16 @@ import type { AgentOptions } from '../cosim/agents.js';
 import { STEPS_PER_DAY } from '../cosim/day.js';
 import { GRID_DEFAULTS, type GridOptions, gridResult, MAX_STREET_HOMES } from '../cosim/grid.js';
 import { INTERNAL_PRICE } from '../cosim/marketSide.js';
-import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
+import {
+  type JsonOption,
+  printDiagnostic,
+  printJson,
+  printLine,
+} from '../../../operator/src/print.js';
 import { prepareFolder, type ResultOptions } from '../results/show.js';
 import { showResult } from '../results/show.js';
 import { addResultOptions } from '../options/results.js';
-import { wholeOption } from '../arguments.js';
+import { wholeOption } from '../../../operator/src/arguments.js';
 
 const whole = (name: string, words: string, [min, max]: readonly [number, number]): Option =>
   new Option(`${name} <n>`, words).argParser(wholeOption(name, { min, max }));

@@ -3,17 +3,17 @@
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { NodeOptions as NodeFile } from '../../../node/src/config.js';
-import type { NodeOptions } from '../client.js';
-import type { KeyOptions } from '../keystore.js';
-import { checkReplaceable } from '../overwrite.js';
-import { printJson, printLine } from '../print.js';
+import type { NodeOptions } from '../../../operator/src/connection/client.js';
+import type { KeyOptions } from '../../../operator/src/signing/keystore.js';
+import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
 import {
   exportSnapshot,
   fetchSnapshot,
   type Imported,
   importSnapshot,
   optionsIn,
-} from '../snapshotFile.js';
+} from '../../../operator/src/snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { programVersion } from '../installation.js';
-import { type KeyOptions, passwordGiven } from '../keystore.js';
+import { programVersion } from '../../../operator/src/installation.js';
+import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
 
 const EXAMPLES = `

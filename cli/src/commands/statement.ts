@@ -12,15 +12,24 @@ import { localText, rowsOf } from '../../../rpc/src/statement/span.js';
 import { LANGUAGES } from '../../../rpc/src/statement/words.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
-import { type AccountAt, openAccount, type PageOptions } from '../accountPage.js';
-import { homeOf } from '../client.js';
-import { timeOf } from '../chainTime.js';
-import { gapsOf, qualityText } from '../gaps.js';
-import { ownGenesisIfThere } from '../ownGenesis.js';
-import { omitWhoTold } from '../ownHome.js';
-import { printDiagnostic, printJson, printLine } from '../print.js';
-import { type LanguageOption, languageOf, spanOf, type SpanOptions } from '../spanOptions.js';
-import { formOf, writeStatement } from '../statementFile.js';
+import {
+  type AccountAt,
+  openAccount,
+  type PageOptions,
+} from '../../../operator/src/connection/accountPage.js';
+import { homeOf } from '../../../operator/src/connection/client.js';
+import { timeOf } from '../../../operator/src/chainTime.js';
+import { gapsOf, qualityText } from '../../../operator/src/meterChecks/gaps.js';
+import { ownGenesisIfThere } from '../../../operator/src/connection/ownGenesis.js';
+import { omitWhoTold } from '../../../operator/src/connection/ownHome.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import {
+  type LanguageOption,
+  languageOf,
+  spanOf,
+  type SpanOptions,
+} from '../../../operator/src/billing/spanOptions.js';
+import { formOf, writeStatement } from '../../../operator/src/files/statementFile.js';
 import { withAccount } from '../options/account.js';
 import { withSpan } from '../options/billing.js';
 

@@ -1,8 +1,8 @@
 // `busbar status`, `busbar why`: what a node says of itself.
 import type { Command } from 'commander';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import { type NodeOptions, openClient } from '../client.js';
-import { printJson, printLine } from '../print.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { printJson, printLine } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 
 interface StatusOptions extends NodeOptions {

@@ -11,10 +11,10 @@ import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
-import { evidenceIn, printProved, provedAt } from '../evidence.js';
-import { type GenesisPlace, ownGenesisOf } from '../ownGenesis.js';
-import { printJson, printLine, ReportedFailure } from '../print.js';
-import { checkFile, statementIn } from '../statementFile.js';
+import { evidenceIn, printProved, provedAt } from '../../../operator/src/connection/evidence.js';
+import { type GenesisPlace, ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
+import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
+import { checkFile, statementIn } from '../../../operator/src/files/statementFile.js';
 
 interface VerifyOptions extends GenesisPlace {
   readonly header?: string;

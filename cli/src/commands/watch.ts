@@ -3,10 +3,15 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
-import { countIn } from '../arguments.js';
-import { addressOf, type NodeAddress, type NodeOptions, openClient } from '../client.js';
-import { printDiagnostic, printJson } from '../print.js';
-import { openSocket } from '../socket.js';
+import { countIn } from '../../../operator/src/arguments.js';
+import {
+  addressOf,
+  type NodeAddress,
+  type NodeOptions,
+  openClient,
+} from '../../../operator/src/connection/client.js';
+import { printDiagnostic, printJson } from '../../../operator/src/print.js';
+import { openSocket } from '../../../operator/src/connection/socket.js';
 import { withNode } from '../options/node.js';
 
 interface WatchOptions extends NodeOptions {

@@ -3,11 +3,11 @@
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { idOf } from '../arguments.js';
-import { changesOf, changeThatIs } from '../changeList.js';
-import { openNode } from '../proposal.js';
-import { needKind } from '../rulesOfChain.js';
-import { submitAndPrint, type SubmitOptions } from '../submit.js';
+import { idOf } from '../../../operator/src/arguments.js';
+import { changesOf, changeThatIs } from '../../../operator/src/governance/changeList.js';
+import { openNode } from '../../../operator/src/governance/proposal.js';
+import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
+import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 const HELP = `

@@ -7,7 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_PRICE_STEPS } from '../../../core/src/limits.js';
 import { offerOf } from '../../../home/src/agent/markets/neighbourhood.js';
 import { type GameOptions, playGame } from '../../../market/src/internalPrice/game.js';
-import { priceDecimalsFor } from '../prices.js';
+import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import type { HomeDay } from './day.js';
 import type { MarketSide } from './marketSide.js';
 

@@ -10,7 +10,7 @@ import { GENERATED_START_MS } from '../demo/generate.js';
 import { meterHome, type Profiles, wholeWh } from '../demo/profiles.js';
 import { type Day, type HomeDay, STEP_HOURS } from './day.js';
 import type { Drawn } from './marketSide.js';
-import { RAW_DECIMALS } from '../data/quantity.js';
+import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
 
 const STEP_MS = STEP_HOURS * HOUR_MS;
 const MIDNIGHT_MS = Math.floor(GENERATED_START_MS / DAY_MS) * DAY_MS;

@@ -10,12 +10,12 @@ import {
   type Profiles,
   resample,
 } from '../demo/profiles.js';
-import { dayStart, localDayOf } from './calendar.js';
-import type { Data } from './folder.js';
-import { filled, gapsOf, type Span, spanOf } from './gaps.js';
-import type { Fill } from './options.js';
-import type { HomeSeries } from './series.js';
-import { localText } from './understood.js';
+import { dayStart, localDayOf } from '../../../operator/src/data/calendar.js';
+import type { Data } from '../../../operator/src/data/folder.js';
+import { filled, gapsOf, type Span, spanOf } from '../../../operator/src/data/gaps.js';
+import type { Fill } from '../../../operator/src/data/options.js';
+import type { HomeSeries } from '../../../operator/src/data/series.js';
+import { localText } from '../../../operator/src/data/understood.js';
 
 export interface DayOptions {
   /** Counts from 1. */

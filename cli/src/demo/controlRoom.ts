@@ -11,7 +11,7 @@ import type { Caller } from '../../../home/src/agent/news.js';
 import type { Parcel } from '../../../home/src/agent/outbox.js';
 import { type Flows, flowsWith } from '../../../market/src/grid/flow.js';
 import type { Grid } from '../../../market/src/grid/tree.js';
-import { pagesOf } from '../allPages.js';
+import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import { sunOf } from './feederOption.js';
 import type { GridCompany } from './gridCompany.js';
 import type { Profiles } from './profiles.js';

@@ -1,6 +1,6 @@
 // What batteries and cars came to in a run, for its summary. Pure.
 import { largest, sumOf } from '../../../core/src/amount.js';
-import type { Column } from '../print.js';
+import type { Column } from '../../../operator/src/print.js';
 import type { DevicePeriod } from './devices.js';
 import type { Home } from './homes.js';
 import { kWh, kWhMinimal, moneyWords } from './show.js';

@@ -6,7 +6,7 @@ import type { DevicePeriod } from './devices.js';
 import { BLUE, GREEN, GREY, ORANGE, table } from './page.js';
 import { type PlotSeries, plot } from './plot.js';
 import type { Summary } from './summary.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const [PURPLE, RED, BROWN] = ['#8456b5', '#c8452f', '#8a6a4a'];
 const BATTERY_COLOURS: Partial<Record<BatteryReason, string>> = {

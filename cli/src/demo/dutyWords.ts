@@ -1,6 +1,6 @@
 // Duties of validators in words and as JSON, for all who show them.
 import type { Duty } from './duty.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 function dutyWords({ isOnDuty, lostMs }: Duty): string {
   if (lostMs === undefined) return 'all the time';

@@ -6,11 +6,11 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Grid } from '../../../market/src/grid/tree.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { gridsOf } from '../../../state/src/markets/reputation/network.js';
-import { type Finding, findingText } from '../meterChecks/feeder.js';
+import { type Finding, findingText } from '../../../operator/src/meterChecks/feeder.js';
 import { ControlRoom, type ControlRoomOptions } from './controlRoom.js';
 import { FeederMeter, type FeederMeterOptions } from './feederMeter.js';
 import { LineWords } from './lineWords.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 export interface FeederWatchOptions
   extends Omit<ControlRoomOptions, 'grid' | 'indexOf' | 'onLines' | 'onCut'>,

@@ -1,7 +1,7 @@
 // The parts of a report that tell of places: the feeder with the flows on its lines, and the graph
 // of auctioneers.
 import { printMinimal } from '../../../core/src/decimal.js';
-import type { Column } from '../print.js';
+import type { Column } from '../../../operator/src/print.js';
 import type { Auctioneer } from './auctioneers.js';
 import { type FeederSummary, type LineRow, lineRows, type Load, loadOf } from './feederSummary.js';
 import {
@@ -16,7 +16,7 @@ import { BLUE, GREEN, GREY, ORANGE, RED, table } from './page.js';
 import { escapeHtml, type PlotSeries, plot } from './plot.js';
 import { kWh, moneyWords } from './show.js';
 import { type Branch, treePicture } from './treePicture.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 /** A larger tree is no picture any more. */
 const MOST_DRAWN = 120;

@@ -1,6 +1,6 @@
 // The feeder and the auctioneers of a run as tables for people, and as parts of its JSON document.
-import { findingText } from '../meterChecks/feeder.js';
-import type { Column } from '../print.js';
+import { findingText } from '../../../operator/src/meterChecks/feeder.js';
+import type { Column } from '../../../operator/src/print.js';
 import type { Auctioneer } from './auctioneers.js';
 import {
   congestionOf,
@@ -11,7 +11,7 @@ import {
 } from './feederSummary.js';
 import { counted } from './lineWords.js';
 import { kWh, kWhMinimal, moneyWords } from './show.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const figure = <T>(title: string, of: (row: T) => string): Column<T> => ({
   title,

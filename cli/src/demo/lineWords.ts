@@ -3,7 +3,7 @@ import { magnitude } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Cut, PeriodLines } from './controlRoom.js';
 import { kWh, moneyWords } from './show.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 export interface LineWordsOptions {
   readonly market: MarketConfig;

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../../core/src/assert.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import type { NodeEndpoint } from '../network/client.js';
-import { openSocket } from '../socket.js';
+import { openSocket } from '../../../operator/src/connection/socket.js';
 
 /** Wall ms between attempts to follow. */
 const RETRY_MS = 200;

@@ -1,5 +1,5 @@
 // The summary of a run as one JSON document, and as tables for people.
-import { printLine, printTable } from '../print.js';
+import { printLine, printTable } from '../../../operator/src/print.js';
 import { deviceColumns, deviceDocument } from './deviceLines.js';
 import { dutyColumns, dutyDocument } from './dutyWords.js';
 import {

@@ -4,7 +4,7 @@
 // (meters-and-grid "Meters").
 import { sumOf } from '../../../core/src/amount.js';
 import type { Described } from '../../../home/src/devices/equipment.js';
-import { RAW_DECIMALS } from '../data/quantity.js';
+import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
 
 /** What the registers of a meter count in each period, Wh. */
 export interface Flows {

@@ -4,7 +4,7 @@ import type { Writable } from 'node:stream';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { soldIn } from './sold.js';
 import { kWh, moneyWords, whole } from './show.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 export interface ProgressState {
   readonly done: number;

@@ -8,7 +8,7 @@ import { BLUE, GREEN, GREY, ORANGE, page, table } from './page.js';
 import { escapeHtml, plot } from './plot.js';
 import { dayTime, kWh, moneyWords, percent, whole } from './show.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
-import { timeOfDay } from '../chainTime.js';
+import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const KWH = 1000;
 

@@ -1,6 +1,6 @@
 // Papers/001 figure 4: what each user gets or pays with the auction, and with the grid alone.
 import { clearDocument } from '../../../market/src/file/clear.js';
-import { shipped } from '../installation.js';
+import { shipped } from '../../../operator/src/installation.js';
 import { tableOf } from '../results/result.js';
 import { figure, text } from './figure.js';
 import { objectIn, withParams } from './paperFile.js';

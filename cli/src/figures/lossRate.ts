@@ -4,7 +4,7 @@ import { parseDecimal, printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { settleDocument } from '../../../market/src/file/settle.js';
 import type { PaperAccount, SettleReport } from '../../../market/src/file/settlePrint.js';
-import { shipped } from '../installation.js';
+import { shipped } from '../../../operator/src/installation.js';
 import { tableOf } from '../results/result.js';
 import { figure, number, steps, text } from './figure.js';
 import { objectIn, withParams } from './paperFile.js';

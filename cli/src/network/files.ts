@@ -13,7 +13,7 @@ import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import type { Secret } from '../../../home/src/agent/wallet.js';
 import { type HomeKeys, secretOf } from './keys.js';
 import { homesAddress, listenAddress, type NetworkPlan, type PlannedNode, rpcUrl } from './plan.js';
-import { networkPaths } from '../networkPaths.js';
+import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 
 export interface NodePaths {
   readonly dir: string;

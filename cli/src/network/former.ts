@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { isUnfinished, nodePaths, removeFile, removeTree, writeJson } from './files.js';
 import type { NetworkKind, NetworkPlan } from './plan.js';
 import { commandOf, endNode, nodesWith } from './processes.js';
-import { networkPaths, readJson } from '../networkPaths.js';
+import { networkPaths, readJson } from '../../../operator/src/connection/networkPaths.js';
 
 const STEP_MS = 100;
 /** As long as a stop may take. */

@@ -13,9 +13,9 @@ import {
 } from '../../../core/src/markets.js';
 import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
-import type { BeaconJson } from '../beaconClaim.js';
-import { listNewMarketParams } from '../genesisMarket.js';
-import { priceDecimalsFor } from '../prices.js';
+import type { BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
+import { listNewMarketParams } from '../../../operator/src/genesis/genesisMarket.js';
+import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { feederJson, type Layout } from './layout.js';
 
 /** Quick blocks, since the clock is quick too; all wall ms. */

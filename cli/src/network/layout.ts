@@ -7,7 +7,7 @@ import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
 import { readFeeder } from '../../../state/src/genesis/feeder.js';
 import { Fields } from '../../../state/src/genesis/fields.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
-import { readText } from '../read.js';
+import { readText } from '../../../operator/src/files/read.js';
 import { scriptFeeder } from './scriptLayout.js';
 
 export interface Layout {

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Version } from '../../../core/src/rules.js';
-import { beaconJsonOf } from '../beaconClaim.js';
+import { beaconJsonOf } from '../../../operator/src/signing/beaconClaim.js';
 import { CONNECTION_KW, type GenesisHome, isCrowd, makeGenesis } from './genesis.js';
 import { type HomeKeys, newHomes, newToken } from './keys.js';
 import { type Layout, usualLayout } from './layout.js';

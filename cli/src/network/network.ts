@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { noteChecked } from '../../../node/src/process/checkedGenesis.js';
-import { PROGRAM } from '../installation.js';
-import { makeFolder } from '../write.js';
+import { PROGRAM } from '../../../operator/src/installation.js';
+import { makeFolder } from '../../../operator/src/files/write.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { clientOf, type NodeEndpoint } from './client.js';
@@ -23,7 +23,7 @@ import type { Secret } from '../../../home/src/agent/wallet.js';
 import { type HomeKeys, loadHomes, newSecret, newToken, storeHomes } from './keys.js';
 import { type NetworkPlan, type PlannedNode, processesOf, rpcUrl, withFreePorts } from './plan.js';
 import { type Program, Supervisor } from './supervisor.js';
-import { networkPaths, readJson } from '../networkPaths.js';
+import { networkPaths, readJson } from '../../../operator/src/connection/networkPaths.js';
 
 export interface Network {
   /** Absolute. */

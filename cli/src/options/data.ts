@@ -1,6 +1,11 @@
 // The options that describe the format of a load and PV data file.
 import type { Command } from 'commander';
-import { columnsOption, oneOf, zoneOption, unitOption } from '../data/options.js';
+import {
+  columnsOption,
+  oneOf,
+  zoneOption,
+  unitOption,
+} from '../../../operator/src/data/options.js';
 
 export const addDataOptions = (command: Command): Command =>
   command

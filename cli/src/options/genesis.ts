@@ -1,6 +1,6 @@
 // The options of commands that edit a genesis file or define a market.
 import type { Command } from 'commander';
-import { setting } from '../genesisMarket.js';
+import { setting } from '../../../operator/src/genesis/genesisMarket.js';
 
 export const withFile = (command: Command): Command =>
   command.argument('<file>', 'the genesis file').option('--json', 'one JSON document on stdout');

@@ -1,6 +1,6 @@
 // The options that name the node or home program that a command connects to.
 import { type Command, Option } from 'commander';
-import { sayWhoTold } from '../ownHome.js';
+import { sayWhoTold } from '../../../operator/src/connection/ownHome.js';
 
 /** Adds the options by which a node is named. */
 export function withNode(command: Command): Command {

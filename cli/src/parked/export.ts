@@ -6,12 +6,17 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { encodeTrailer } from '../../../node/src/faults/replayFile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { type NodeOptions, openClient } from '../client.js';
-import { readGenesisJson } from '../genesisFile.js';
-import { programVersion } from '../installation.js';
-import { checkReplaceable } from '../overwrite.js';
-import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
-import { exportSnapshot, optionsIn } from '../snapshotFile.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
+import { programVersion } from '../../../operator/src/installation.js';
+import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
+import {
+  type JsonOption,
+  printDiagnostic,
+  printJson,
+  printLine,
+} from '../../../operator/src/print.js';
+import { exportSnapshot, optionsIn } from '../../../operator/src/snapshot/snapshotFile.js';
 
 const PRIVATE =
   'The file holds the readings, bills and meter numbers of all homes. Give it only to people who ' +

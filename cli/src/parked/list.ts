@@ -1,10 +1,10 @@
 // `busbar parked list`: the parked periods of a chain as a table, with the next action.
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { pagesOf } from '../allPages.js';
-import { timeOf } from '../chainTime.js';
-import { SHOWN_DIGITS } from '../changeList.js';
-import { type NodeOptions, openClient } from '../client.js';
-import { type JsonOption, printFound, printJson, printLine } from '../print.js';
+import { pagesOf } from '../../../operator/src/connection/allPages.js';
+import { timeOf } from '../../../operator/src/chainTime.js';
+import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { type JsonOption, printFound, printJson, printLine } from '../../../operator/src/print.js';
 
 export type Parked = Pick<ResultOf<'market_parked'>, 'periods' | 'markets'>;
 

@@ -2,9 +2,9 @@
 // (consensus 5b.6, 5b.7).
 import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { periodIn } from '../arguments.js';
-import { openNode, printUnsent, propose } from '../proposal.js';
-import type { SubmitOptions } from '../submit.js';
+import { periodIn } from '../../../operator/src/arguments.js';
+import { openNode, printUnsent, propose } from '../../../operator/src/governance/proposal.js';
+import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { fetchParked, type Parked } from './list.js';
 
 export interface RemedyOptions extends SubmitOptions {

@@ -7,8 +7,13 @@ import { replayNextBlocks, replayParked, type Write } from '../../../node/src/fa
 import { loadState, readTrailer } from '../../../node/src/faults/replayFile.js';
 import { describeUnit, type Fault } from '../../../state/src/containment/fault.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { programVersion } from '../installation.js';
-import { type JsonOption, printJson, printLine, ReportedFailure } from '../print.js';
+import { programVersion } from '../../../operator/src/installation.js';
+import {
+  type JsonOption,
+  printJson,
+  printLine,
+  ReportedFailure,
+} from '../../../operator/src/print.js';
 
 interface ReplayOptions extends JsonOption {
   readonly trace?: boolean;

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { makeFolder } from '../write.js';
+import { makeFolder } from '../../../operator/src/files/write.js';
 
 export const PAGE = 'index.html';
 /** In the head of each page of results. */

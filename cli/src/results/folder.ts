@@ -1,9 +1,9 @@
 // A result as files: a CSV file for each table, an SVG file for each chart, and a page with all.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Cell, csvText } from '../csvOut.js';
+import { type Cell, csvText } from '../../../operator/src/files/csvOut.js';
 import { escapeHtml } from '../demo/plot.js';
-import { writeText } from '../write.js';
+import { writeText } from '../../../operator/src/files/write.js';
 import { svgOf } from './chart.js';
 import { claimFolder, MARK, PAGE } from './claim.js';
 import { exactText, type Result, type ResultTable, shownValue, type Value } from './result.js';

@@ -13,7 +13,7 @@ import {
 } from '../../../node/src/upgrades/file.js';
 import { installUpgrade } from '../../../node/src/upgrades/install.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
-import { readGenesisJson } from '../genesisFile.js';
+import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
 import { nodePaths } from '../network/files.js';
 import { openNetwork } from '../network/network.js';
 

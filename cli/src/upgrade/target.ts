@@ -2,7 +2,7 @@
 // vote by transactions (consensus 8.5), before that they sign files (8.6a).
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NEWEST_VERSION, supports } from '../../../core/src/rules.js';
-import { wholeNumber } from '../arguments.js';
+import { wholeNumber } from '../../../operator/src/arguments.js';
 
 const WAYS = { files: 'busbar upgrade prepare', votes: 'busbar upgrade propose' } as const;
 export type Way = keyof typeof WAYS;

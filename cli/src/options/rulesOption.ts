@@ -1,0 +1,16 @@
+// The option --rules of the commands that create a chain.
+import { Option } from 'commander';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { NEWEST_VERSION, VERSIONS, type Version } from '../../../core/src/rules.js';
+
+function parseVersion(text: string): Version {
+  const version = VERSIONS.find((one) => String(one) === text);
+  if (version !== undefined) return version;
+  throw new ProtocolError('USAGE', `--rules: expected a version from 1 to ${NEWEST_VERSION}`);
+}
+
+export const createRulesOption = (): Option =>
+  new Option(
+    '--rules <version>',
+    `version of the rules; an older one lets older releases join (default: ${NEWEST_VERSION})`,
+  ).argParser(parseVersion);

@@ -1,0 +1,125 @@
+// What a span of days came to for every home of a community: the difference of two lines with its
+// running totals (settlement 9), in each market that it was in. The same lines that its own
+// statement proves.
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { Caller } from '../../../rpc/src/statement/build.js';
+import { added, edgesOf } from '../../../rpc/src/statement/compose.js';
+import type { Sum } from '../../../rpc/src/statement/figures.js';
+import type { Community } from '../../../rpc/src/statement/form.js';
+import { toldBy } from '../../../rpc/src/statement/known.js';
+import { rowsOf, type Span } from '../../../rpc/src/statement/span.js';
+import { largest } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { supports } from '../../../core/src/rules.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { amountsBy, backOf } from '../../../core/src/totals.js';
+import { accountsOf, nameOfHome } from '../connection/allPages.js';
+import type { Parameters } from '../connection/client.js';
+import { gapsOf, type Quality, qualityOf } from '../meterChecks/gaps.js';
+
+export interface InMarket {
+  readonly market: string;
+  readonly sum: Sum;
+  /** Of the lines before and after, for `event_proof`; null: nothing was settled before. */
+  readonly places: readonly (string | null)[];
+}
+
+export interface Member {
+  readonly account: string;
+  readonly name: string;
+  /** Of the meter that it has now, or had last. */
+  readonly number: string;
+  /** What it owes now. */
+  readonly arrears: bigint;
+  /** Of those of its periods that the node still has. */
+  readonly quality: Quality;
+  readonly markets: readonly InMarket[];
+  readonly sum: Sum;
+}
+
+export interface Books {
+  readonly community: Community;
+  readonly span: Span;
+  /** Nothing changes in them any more: what is corrected from now on is in the next span. */
+  readonly isClosed: boolean;
+  /** For whom something was settled, by meter number. */
+  readonly members: readonly Member[];
+}
+
+export interface BooksWish {
+  readonly parameters: Parameters;
+  readonly span: Span;
+  readonly onProgress?: (done: number, of: number) => void;
+}
+
+type Totals = ResultOf<'account_totals'>;
+type Line = Totals['lines'][number] | undefined;
+
+function sumBetween(older: Line, newer: Line): Sum {
+  const grown = (name: keyof NonNullable<Line>): bigint =>
+    BigInt(newer?.[name] ?? 0) - BigInt(older?.[name] ?? 0);
+  return { ...amountsBy((name) => grown(name) - grown(backOf(name))), periods: grown('periods') };
+}
+
+const noTotals = (why: string): ProtocolError =>
+  new ProtocolError('NOT_SUPPORTED', `books are made of running totals, and ${why}`);
+
+/** In each of its markets. */
+async function totalsOf(node: Caller, account: string, at: string[], anyMarket: string) {
+  const first = await node.call('account_totals', { account, at, market: anyMarket });
+  if (BigInt(at[0] ?? 0) < BigInt(first.since ?? 0))
+    throw noTotals('this chain took them up later: begin with a later day');
+  const all: Totals[] = [];
+  for (const market of first.markets)
+    all.push(
+      market === anyMarket ? first : await node.call('account_totals', { account, at, market }),
+    );
+  return all;
+}
+
+/** Throws NOT_FOUND where nothing was settled, NOT_SUPPORTED, and what the node refuses. */
+export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books> {
+  const { parameters, span, onProgress } = wish;
+  const version = Number(parameters.version);
+  if (!supports(version, 'keepsTotals'))
+    throw noTotals('the rules of this chain keep none: see busbar upgrade --help');
+  const { community } = toldBy(parameters);
+  const edges = edgesOf(rowsOf(span), community);
+  const [fromMs, toMs] = [largest(edges[0] ?? 0n, 0n), largest(edges.at(-1) ?? 0n, 0n)];
+  const tipMs = BigInt((await node.call('node_status', {})).time ?? 0);
+  const homes = (await accountsOf(node)).filter(({ role }) => role === 'prosumer');
+  const members: Member[] = [];
+  const [closed, inUse] = [new Set<string>(), new Set<string>()];
+  for (const [done, home] of homes.entries()) {
+    const { account } = home;
+    onProgress?.(done, homes.length);
+    const at = [String(fromMs), String(toMs)];
+    const markets: InMarket[] = [];
+    const found = await totalsOf(node, account, at, parameters.markets[0]?.id ?? '');
+    for (const { market, lines } of found) {
+      const [older, newer] = lines;
+      if (older?.place === newer?.place) continue;
+      const places = lines.map((line) => line?.place ?? null);
+      markets.push({ market, sum: sumBetween(older, newer), places });
+      if (newer?.closed === true) closed.add(market);
+    }
+    if (markets.length === 0) continue;
+    const { meter, arrears } = await node.call('account_get', { account });
+    inUse.add(meter?.market ?? '');
+    const times = { from: String(fromMs), to: String(toMs) };
+    members.push({
+      quality: qualityOf(await gapsOf({ client: node, page: { account } }, times)),
+      ...{ account, name: nameOfHome(home), number: meter?.number ?? '' },
+      ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
+    });
+  }
+  if (members.length === 0)
+    throw new ProtocolError('NOT_FOUND', `nothing is settled from ${span.from} to ${span.to}`);
+  members.sort((a, b) => Number(a.number) - Number(b.number));
+  // The last line of who has left is never closed: those of the others tell. Of a market that all
+  // have left, the time does.
+  const isOver = ({ market }: InMarket): boolean =>
+    closed.has(market) || (!inUse.has(market) && tipMs > toMs + BigInt(DAY_MS));
+  const isClosed = members.every(({ markets }) => markets.every(isOver));
+  return { community, span, isClosed, members };
+}

@@ -1,0 +1,86 @@
+// The amounts of one invoice, in the smallest coin. Each line is rounded once, half away from zero,
+// and a tax is taken of the sum of its rounded lines: so whoever adds up the page gets its total.
+import { FIGURES, type Sum } from '../../../rpc/src/statement/figures.js';
+import { divHalfAway, largest } from '../../../core/src/amount.js';
+import { ENERGY_DECIMALS } from '../connection/client.js';
+import {
+  type Energy,
+  PERCENT_DECIMALS,
+  PRICE_DECIMALS,
+  SETTLED,
+  type Template,
+  type TemplateLine,
+} from './template.js';
+
+export interface InvoiceLine {
+  readonly of: TemplateLine;
+  readonly wh: bigint | undefined;
+  /** Positive: the member pays. */
+  readonly amount: bigint;
+}
+
+export interface Tax {
+  /** Percent, in the units of the template. */
+  readonly rate: bigint;
+  readonly isIncluded: boolean;
+  /** Of its lines. */
+  readonly base: bigint;
+  readonly amount: bigint;
+}
+
+export interface Invoice {
+  readonly lines: readonly InvoiceLine[];
+  readonly taxes: readonly Tax[];
+  readonly total: bigint;
+  /** What the chain has taken or given in points. */
+  readonly settled: bigint;
+  /** Outside the chain. */
+  readonly due: bigint;
+}
+
+const HUNDRED = 100n * 10n ** BigInt(PERCENT_DECIMALS);
+const sumOf = (all: readonly { readonly amount: bigint }[]): bigint =>
+  all.reduce((sum, { amount }) => sum + amount, 0n);
+
+/** With `payment` "contract" neighbours are paid for what was traded: maybe more than flowed. */
+function energyOf(sum: Sum, name: Energy): bigint {
+  if (name === 'gridImportKwh') return largest(0n, sum.importWh - sum.boughtWh);
+  if (name === 'gridExportKwh') return largest(0n, sum.exportWh - sum.soldWh);
+  return FIGURES[name].of(sum);
+}
+
+function taxesOf(lines: readonly InvoiceLine[]): readonly Tax[] {
+  const groups = new Map<string, Omit<Tax, 'amount'>>();
+  for (const { of, amount } of lines) {
+    if (!of.tax) continue;
+    const name = `${of.tax} ${of.taxIncluded}`;
+    const base = (groups.get(name)?.base ?? 0n) + amount;
+    groups.set(name, { rate: of.tax, isIncluded: of.taxIncluded, base });
+  }
+  return [...groups.values()].map((tax) => {
+    const whole = tax.isIncluded ? HUNDRED + tax.rate : HUNDRED;
+    return { ...tax, amount: divHalfAway(tax.base * tax.rate, whole) };
+  });
+}
+
+/** `moneyDecimals`: of the amounts in `sum`. */
+export function invoiceOf(sum: Sum, template: Template, moneyDecimals: number): Invoice {
+  const coins = (units: bigint, decimals: number): bigint =>
+    divHalfAway(units * 10n ** BigInt(template.decimals), 10n ** BigInt(decimals));
+  const lineOf = (of: TemplateLine): InvoiceLine => {
+    const { settled, price = 0n, per = 'invoice' } = of;
+    if (settled !== undefined) {
+      const { sign, energy } = SETTLED[settled];
+      const amount = coins(sign * FIGURES[settled].of(sum), moneyDecimals);
+      return { of, wh: energy && energyOf(sum, energy), amount };
+    }
+    if (per === 'invoice') return { of, wh: undefined, amount: coins(price, PRICE_DECIMALS) };
+    const wh = energyOf(sum, per);
+    return { of, wh, amount: coins(price * wh, PRICE_DECIMALS + ENERGY_DECIMALS) };
+  };
+  const lines = template.line.map(lineOf).filter(({ amount, wh }) => amount !== 0n || wh);
+  const taxes = taxesOf(lines);
+  const total = sumOf(lines) + sumOf(taxes.filter(({ isIncluded }) => !isIncluded));
+  const settled = sumOf(lines.filter(({ of }) => of.settled !== undefined));
+  return { lines, taxes, total, settled, due: total - settled };
+}

@@ -1,0 +1,38 @@
+// The books of the days and the node that the options of a command name.
+import { spanWritten } from '../../../rpc/src/statement/dates.js';
+import { parseDecimal } from '../../../core/src/decimal.js';
+import { pointed } from '../arguments.js';
+import { type NodeOptions, openClient } from '../connection/client.js';
+import { type JsonOption, printDiagnostic } from '../print.js';
+import { spanOf, type SpanOptions } from './spanOptions.js';
+import { type Books, collectBooks } from './collect.js';
+
+export interface BooksOptions extends NodeOptions, SpanOptions, JsonOption {}
+
+const PROGRESS_MS = 2000;
+
+export async function openBooks(options: BooksOptions) {
+  const client = openClient(options);
+  const parameters = await client.call('chain_parameters', {});
+  let toldMs = Date.now();
+  const onProgress = (done: number, of: number): void => {
+    if (Date.now() - toldMs < PROGRESS_MS) return;
+    toldMs = Date.now();
+    printDiagnostic(`${done} of ${of} homes are read`);
+  };
+  const span = spanOf(options, parameters);
+  return {
+    client,
+    parameters,
+    books: await collectBooks(client, { parameters, span, onProgress }),
+  };
+}
+
+export function titleOf({ span, isClosed }: Books): string {
+  const open = isClosed ? '' : ', as far as it is settled';
+  return `${spanWritten('en', span.from, span.to)} (${span.zone})${open}`;
+}
+
+/** Parts of a million. Throws AMOUNT_GRAMMAR. */
+export const toleranceIn = (text: string): bigint =>
+  parseDecimal(pointed(text), { field: '--tolerance', decimals: 4 });

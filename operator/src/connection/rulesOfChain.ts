@@ -1,0 +1,21 @@
+// Whether the rules that a chain follows now have a kind of transaction: a command that sends
+// several says so before the first.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { findFirstVersion, supports } from '../../../core/src/rules.js';
+import type { TxKind } from '../../../core/src/tx.js';
+import type { Parameters } from './client.js';
+
+export function hasKind({ version }: Parameters, kind: TxKind): boolean {
+  return supports(Number(version ?? 1), kind);
+}
+
+/** Throws NOT_SUPPORTED. */
+export function needKind({ parameters }: { readonly parameters: Parameters }, kind: TxKind): void {
+  if (hasKind(parameters, kind)) return;
+  const since = findFirstVersion(kind);
+  throw new ProtocolError(
+    'NOT_SUPPORTED',
+    `not sent: ${kind} needs version ${since} of the rules, and this chain follows version ` +
+      `${parameters.version}. Its validators can move it on: busbar upgrade --help`,
+  );
+}

@@ -1,0 +1,193 @@
+// All that `busbar doctor` looks at, in order: files, chain, machine. Nothing is changed, and a
+// running node keeps its key, its store and its ports.
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, resolve } from 'node:path';
+import { FULL_CREDIT } from '../../../core/src/draw.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
+import { chainOf } from '../../../state/src/genesis/start.js';
+import { adviseUpgrade } from '../../../node/src/upgrades/advice.js';
+import { readGenesisJson } from '../genesis/genesisFile.js';
+import {
+  committeeOf,
+  communityFindings,
+  communityLine,
+  type Seat,
+  toleranceOf,
+} from './community.js';
+import { type Disk, diskFindings, diskLine, lookAtDisk } from './disk.js';
+import { type Finding, fault, warning, worstFirst } from './finding.js';
+import { folderFindings } from './folder.js';
+import { measureSpeed, type Speed, speedFindings, speedLine } from './limits.js';
+import {
+  type Clock,
+  clockFindings,
+  clockLine,
+  isClockKept,
+  memoryBytes,
+  memoryFindings,
+  programFindings,
+} from './machine.js';
+import { portFindings } from './ports.js';
+import { askRunning, type Running, runningFindings } from './running.js';
+
+export interface Wish {
+  /** node.toml of a node on this machine. */
+  readonly config?: string;
+  /** Without a node: the file alone, and this machine. */
+  readonly genesis?: string;
+  /** Hears what takes a while. */
+  readonly tell: (what: string) => void;
+}
+
+export interface Examined {
+  readonly name: string;
+  readonly isRunning: boolean;
+  /** Worst first. */
+  readonly findings: readonly Finding[];
+  /** What holds, for people. */
+  readonly lines: readonly string[];
+  /** Advice that is neither a fault nor a warning. */
+  readonly notes?: readonly string[];
+  /** The same for programs; undefined where the files do not tell. */
+  readonly facts: Facts | undefined;
+}
+
+export interface Facts {
+  readonly tolerance: ReturnType<typeof toleranceOf>;
+  readonly committee: ReturnType<typeof committeeOf>;
+  readonly homes: number;
+  /** undefined: not measured, since something is wrong already. */
+  readonly speed: Speed | undefined;
+  readonly disk: Disk | undefined;
+  readonly memoryBytes: number;
+  readonly clock: Clock;
+}
+
+const OPTIONS_NEXT = 'see docs/reference/options.md; run this as the user of the node, or as root';
+
+type Refused = { readonly finding: Finding };
+
+/** What `read` gives, or the refusal as a finding. */
+function orFinding<T>(about: Finding['about'], next: string, read: () => T): T | Refused {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    return { finding: fault(about, error.message, next) };
+  }
+}
+
+const isRefused = (value: object): value is Refused => 'finding' in value;
+
+const unread = (name: string, { finding }: Refused): Examined => ({
+  ...{ name, isRunning: false, findings: [finding], lines: [], facts: undefined },
+});
+
+function genesisOf(file: string): Genesis | Refused {
+  const next = 'copy the genesis file of the chain there';
+  if (!existsSync(file)) return { finding: fault('genesis', `there is no ${file}`, next) };
+  return orFinding(
+    'genesis',
+    'all nodes need the same file: busbar genesis check names faults',
+    () => readGenesis(readGenesisJson(file)),
+  );
+}
+
+export async function examine({ config, genesis: file = '', tell }: Wish): Promise<Examined> {
+  if (config === undefined) {
+    const genesis = genesisOf(file);
+    return isRefused(genesis) ? unread(file, genesis) : chainAndMachine({ genesis, tell });
+  }
+  const options = orFinding('options', OPTIONS_NEXT, () => loadOptions(config));
+  if (isRefused(options)) return unread(config, options);
+  const genesis = genesisOf(options.genesis ?? join(options.dataDir, 'genesis.json'));
+  if (isRefused(genesis)) return unread(options.name, genesis);
+  const running = await askRunning(config);
+  const own = running === undefined ? await portFindings(options) : runningFindings(running);
+  const before = [...folderFindings({ config, options, genesis }), ...strayGenesis(config), ...own];
+  return chainAndMachine({ genesis, tell, options, running, before });
+}
+
+/** A path that is not beside the options is looked for where the command runs. */
+function strayGenesis(config: string): readonly Finding[] {
+  const { genesis } = loadOptions(resolve(config));
+  if (genesis === undefined || isAbsolute(genesis)) return [];
+  const what = `${genesis} is in the current folder only: from another the node does not start`;
+  return [warning('genesis', what, `copy it beside ${config}`)];
+}
+
+interface Subject {
+  readonly genesis: Genesis;
+  readonly tell: Wish['tell'];
+  readonly options?: NodeOptions;
+  readonly running?: Running | undefined;
+  readonly before?: readonly Finding[];
+}
+
+/** Nobody has done anything yet. */
+const seatsOf = ({ validators }: Genesis): readonly Seat[] =>
+  validators.map(({ organisation }) => ({
+    ...{ organisation, credit: FULL_CREDIT, correct: 0, wrong: 0, suspended: false },
+  }));
+
+function chainAndMachine(subject: Subject): Examined {
+  const { genesis, tell, options, running, before = [] } = subject;
+  const { consensus } = genesis;
+  const seats = running?.seats ?? seatsOf(genesis);
+  const homes = Math.max(running?.homes ?? 0, genesis.accounts.length);
+  const aheadMs = running?.status.clockOffsetMs ?? null;
+  const clock = { isKept: isClockKept(), aheadMs: aheadMs === null ? null : Number(aheadMs) };
+  const early = [...before, ...programFindings(), ...clockFindings(clock, consensus.driftMs)];
+  // Who has to come back anyway need not wait for it.
+  const isFaulty = early.some(({ weight }) => weight === 'fault');
+  const speed = isFaulty ? undefined : measureSpeed(genesis, tell);
+  const { dataDir } = options ?? {};
+  const disk = dataDir === undefined ? undefined : lookAtDisk({ dataDir, genesis, speed, homes });
+  const findings = [
+    ...early,
+    ...(disk === undefined ? [] : diskFindings(disk, consensus)),
+    ...communityFindings(seats),
+    ...centreFindings(genesis),
+    ...memoryFindings(homes),
+    ...(speed === undefined ? [] : speedFindings(speed, genesis, homes)),
+  ];
+  const machine = [
+    ...(speed === undefined ? [] : [speedLine(speed)]),
+    ...(disk === undefined ? [] : [diskLine(disk)]),
+    clockLine(clock),
+  ];
+  return {
+    name: options?.name ?? genesis.name,
+    isRunning: running !== undefined,
+    findings: worstFirst(findings),
+    notes: listNotes(subject),
+    lines: [
+      `chain    ${communityLine(seats, consensus)}`,
+      `machine  ${machine.join('; ')}`,
+      ...(genesis.rate > 1 ? [rateLine(genesis)] : []),
+    ],
+    facts: {
+      ...{ tolerance: toleranceOf(seats), committee: committeeOf(seats, consensus), homes },
+      ...{ speed, disk, memoryBytes: memoryBytes(), clock },
+    },
+  };
+}
+
+/** Only a running node knows whether its chain was upgraded since the genesis file. */
+function listNotes({ genesis, options, running }: Subject): readonly string[] {
+  if (running !== undefined) return (running.why.notes ?? []).map(({ detail }) => detail);
+  const advice = adviseUpgrade(chainOf(genesis).version);
+  if (advice === undefined) return [];
+  return [options === undefined ? advice : `unless it has been upgraded since genesis, ${advice}`];
+}
+
+const rateLine = ({ rate }: Genesis): string =>
+  `time     ${rate} times as fast as in life, to try things out: it takes more disk`;
+
+function centreFindings({ centres, consensus }: Genesis): readonly Finding[] {
+  if (centres.length > 1 || consensus.fallbackProposers) return [];
+  const what = 'there is one centre, and no block is made while it is away';
+  return [warning('centres', what, 'add a standby: busbar genesis add-centre')];
+}

@@ -1,0 +1,163 @@
+// The files of a node before it starts: whether its user may read and write them, whether they
+// belong to the same chain, and whether its key and addresses fit the genesis file. No secret is
+// read, and the store stays shut: a running node has it.
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import { ADDRESS_LOOKS_LIKE, isPeerAddress } from '../../../core/src/peerAddress.js';
+import { keyFileOf, type NodeOptions } from '../../../node/src/config.js';
+import { otherRole, rolesIn } from '../../../node/src/roles.js';
+import { hasStore } from '../../../node/src/store/stopped.js';
+import { readTokens } from '../../../node/src/query/tokens.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { readKeyInfo } from '../signing/keyInfo.js';
+import { firstStartOf } from './disk.js';
+import { type Finding, fault, warning } from './finding.js';
+import { hostAndPort } from './ports.js';
+
+export interface NodeFolder {
+  /** Its node.toml. */
+  readonly config: string;
+  readonly options: NodeOptions;
+  readonly genesis: Genesis;
+}
+
+/** What a file refuses, as the node would say it. */
+function refusedBy(read: () => unknown): ProtocolError | undefined {
+  try {
+    read();
+    return undefined;
+  } catch (error) {
+    if (error instanceof ProtocolError) return error;
+    throw error;
+  }
+}
+
+export function folderFindings(folder: NodeFolder): readonly Finding[] {
+  const own = dirname(resolve(folder.config));
+  const user = process.getuid?.() ?? 0;
+  if (user !== 0 && user !== statSync(own).uid) {
+    const what = `this user does not own ${own}, and cannot see whether its files are right`;
+    return [fault('files', what, 'run this as the user of the node, or as root')];
+  }
+  return [
+    ...ownerFindings(folder, user),
+    ...keyFindings(folder),
+    ...tokenFindings(folder.options),
+    ...chainFindings(folder),
+    ...addressFindings(folder),
+  ];
+}
+
+/** Everything that a node reads and writes; each once. */
+function filesOf({ options }: NodeFolder): readonly string[] {
+  const { dataDir, rpc } = options;
+  const inside = existsSync(dataDir)
+    ? readdirSync(dataDir, { recursive: true, encoding: 'utf8' }).map((name) => join(dataDir, name))
+    : [];
+  const named = [keyFileOf(options), ...(rpc.tokens === undefined ? [] : [rpc.tokens])];
+  return [...new Set([...named, dataDir, ...inside])].filter((path) => existsSync(path));
+}
+
+/** The node runs as who owns its folder, and root may have left files of its own there. */
+function ownerFindings(folder: NodeFolder, user: number): readonly Finding[] {
+  const own = dirname(resolve(folder.config));
+  const { uid } = statSync(own);
+  const isWrong = (path: string): boolean =>
+    user === 0
+      ? uid !== 0 && (statSync(path, { throwIfNoEntry: false })?.uid ?? uid) !== uid
+      : !isOpen(path) && existsSync(path);
+  const [first, ...others] = filesOf(folder).filter(isWrong);
+  if (first === undefined) return [];
+  const more = others.length === 0 ? '' : `, nor ${others.length} more files`;
+  const what = `the node cannot write ${first}${more}: it belongs to another user`;
+  return [fault('files', what, `as root: chown -R --reference=${own} ${own}`)];
+}
+
+function isOpen(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK | constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function keyFindings({ options, genesis }: NodeFolder): readonly Finding[] {
+  const file = keyFileOf(options);
+  if (!existsSync(file)) {
+    const next = 'copy it from the backup, or set keys.file';
+    return [fault('key', `there is no key file ${file}`, next)];
+  }
+  if ((statSync(file).mode & 0o077) !== 0)
+    return [fault('key', `other users can read the key in ${file}`, `chmod 600 ${file}`)];
+  const refused = refusedBy(() => readKeyInfo(file));
+  if (refused !== undefined) return [fault('key', refused.message, 'copy it from the backup')];
+  const { publicKey, plain } = readKeyInfo(file);
+  if (plain && !(genesis.demo && options.keys.allowPlain)) {
+    const next = 'make one with a password: busbar keys new FILE';
+    return [fault('key', `the key in ${file} is not encrypted: only demo chains take it`, next)];
+  }
+  // Later the chain itself says who validates, and the running node tells.
+  if (hasStore(options.dataDir)) return [];
+  const other = otherRole(rolesIn(genesis, publicKey as PublicKey), options.role);
+  if (other === undefined) return [];
+  const [what = '', next = ''] = other.split(': ');
+  return [fault('key', what, next)];
+}
+
+function tokenFindings({ rpc }: NodeOptions): readonly Finding[] {
+  const refused = refusedBy(() => readTokens(rpc.tokens));
+  if (refused === undefined) return [];
+  return [fault('options', refused.message, 'see docs/reference/options.md')];
+}
+
+function chainFindings({ options: { dataDir }, genesis }: NodeFolder): readonly Finding[] {
+  const note = firstStartOf(dataDir);
+  if (!hasStore(dataDir) || !existsSync(note) || !isOpen(note)) return [];
+  if (readFileSync(note, 'utf8').trim() === toHex(genesis.chainId)) return [];
+  const what = `the blocks in ${dataDir} are of a chain with another genesis file`;
+  return [fault('genesis', what, 'copy the right genesis file here, or take an empty dataDir')];
+}
+
+/** Where to listen, but nobody to call. */
+const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::']);
+const isReachable = (address: string): boolean =>
+  isPeerAddress(address) && !EVERYWHERE.has(hostAndPort(address).host);
+
+function addressFindings({ options, genesis }: NodeFolder): readonly Finding[] {
+  const keyFile = keyFileOf(options);
+  const own = existsSync(keyFile) && !refusedBy(() => readKeyInfo(keyFile));
+  const ownKey = own ? toHex(readKeyInfo(keyFile).publicKey) : '';
+  const byKey = new Map([
+    ...genesis.peers.map((peer) => [toHex(peer.publicKey), peer.address] as const),
+    ...(options.peers ?? []).map((peer) => [peer.publicKey, peer.address] as const),
+  ]);
+  const found: Finding[] = [];
+  const others = [...byKey].filter(([key, address]) => key !== ownKey && address !== '');
+  for (const [, address] of others.filter((one) => !isReachable(one[1])))
+    found.push(warning('addresses', `${address} is no address of a node`, ADDRESS_LOOKS_LIKE));
+  const members = [...genesis.centres, ...genesis.validators];
+  const isAlone = members.every(({ publicKey }) => toHex(publicKey) === ownKey);
+  if (!isAlone && !others.some(([, address]) => isReachable(address)))
+    found.push(
+      fault(
+        'addresses',
+        'neither the genesis file nor node.toml has an address of another node',
+        'add one to node.toml: [[peers]] with publicKey and address',
+      ),
+    );
+  const told = byKey.get(ownKey);
+  const { port } = hostAndPort(options.listen);
+  if (told !== undefined && isReachable(told) && hostAndPort(told).port !== port)
+    found.push(
+      warning(
+        'addresses',
+        `the others look for this node at ${told}, and it listens at port ${port}`,
+        'set listen in node.toml, or let the router pass that port on',
+      ),
+    );
+  return found;
+}

@@ -1,0 +1,173 @@
+// A market, consensus parameters and lines of the genesis file from words of the command line
+// (parameters 1 to 3). What each value means and whether it may stand there, readGenesis decides;
+// here a word only becomes the kind of JSON that its parameter has.
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  CHAIN_MECHANISMS,
+  MARKET_PARAMS,
+  type Mechanism,
+  OFFSETS,
+  type Param,
+  PARAM_NAMES,
+} from '../../../core/src/markets.js';
+
+/** NAME=VALUE, as often as the option is given. */
+export type Settings = readonly (readonly [name: string, value: string])[];
+
+export interface MarketOptions {
+  readonly feedIn: string;
+  readonly retail: string;
+  readonly mechanism?: string;
+  readonly periodMs?: string;
+  readonly param?: Settings;
+  readonly module?: Settings;
+  readonly offset?: Settings;
+}
+
+/** For an option that can be given many times. Throws USAGE. */
+export const setting =
+  (option: string) =>
+  (text: string, before: Settings = []): Settings => {
+    const at = text.indexOf('=');
+    if (at < 1) throw new ProtocolError('USAGE', `${option}: expected NAME=VALUE, not ${text}`);
+    const name = text.slice(0, at);
+    if (before.some(([other]) => other === name))
+      throw new ProtocolError('USAGE', `${option}: ${name} is given twice`);
+    return [...before, [name, text.slice(at + 1)]];
+  };
+
+/** The market as the file has it. Throws USAGE. */
+export function marketJson(id: string, o: MarketOptions): { readonly params: object } {
+  const mechanism = known('--mechanism', o.mechanism ?? 'call', CHAIN_MECHANISMS) as Mechanism;
+  const offsets = OFFSETS[mechanism].map(({ name }) => name);
+  const params: Record<string, unknown> = { feedIn: o.feedIn, retail: o.retail };
+  for (const [name, value] of o.param ?? []) put(params, name, paramJson(name, value));
+  const modules = (o.module ?? []).map(([name, value]) => [
+    known('--module', name, namesOf(true)),
+    flag(`--module ${name}`, value),
+  ]);
+  const given = (o.offset ?? []).map(([name, value]) => [
+    known('--offset', name, offsets),
+    integerIn(`--offset ${name}`, value),
+  ]);
+  const json = {
+    id,
+    mechanism,
+    ...(o.periodMs !== undefined && { periodMs: integerIn('--period-ms', o.periodMs) }),
+    ...(given.length > 0 && { offsets: Object.fromEntries(given) as object }),
+    params,
+    ...(modules.length > 0 && { modules: Object.fromEntries(modules) as object }),
+  };
+  return json;
+}
+
+/** Parameters that a new market gets where they differ from those of a file that omits them. */
+export const listNewMarketParams = (mechanism: string | undefined, version: number): object =>
+  mechanism === 'metered' && version >= MARKET_PARAMS.netting.broughtBy ? { netting: false } : {};
+
+/** Creates the JSON of a new market for a rules version. Throws USAGE and NOT_SUPPORTED. */
+export function createMarketJson(id: string, options: MarketOptions, version: number): object {
+  refuseIgnoredPrice(options, version);
+  const json = marketJson(id, options);
+  return {
+    ...json,
+    params: { ...listNewMarketParams(options.mechanism, version), ...json.params },
+  };
+}
+
+/** Throws NOT_SUPPORTED if that version of the rules would ignore `price` because of `tariffs`. */
+function refuseIgnoredPrice({ param = [] }: MarketOptions, version: number): void {
+  const { broughtBy } = MARKET_PARAMS.fixedPrice;
+  const isGiven = (wanted: string): boolean => param.some(([name]) => name === wanted);
+  if (version >= broughtBy || !isGiven('price') || !isGiven('tariffs')) return;
+  throw new ProtocolError(
+    'NOT_SUPPORTED',
+    `price: version ${version} of the rules cannot keep a chosen price beside tariffs; that ` +
+      `needs version ${broughtBy}. Leave price out to use the middle of each band`,
+  );
+}
+
+const namesOf = (module: boolean): readonly string[] =>
+  PARAM_NAMES.map((name) => MARKET_PARAMS[name] as Param)
+    .filter((param) => (param.module ?? false) === module)
+    .map(({ file }) => file);
+
+function known(option: string, name: string, names: readonly string[]): string {
+  if (names.includes(name)) return name;
+  throw new ProtocolError(
+    'USAGE',
+    `${option}: unknown name ${name}; expected one of ${names.join(', ')}`,
+  );
+}
+
+/** "wheeling.c1" stands in an object. */
+function put(params: Record<string, unknown>, name: string, value: unknown): void {
+  const [top = '', inner] = name.split('.');
+  if (inner === undefined) params[top] = value;
+  else params[top] = { ...(params[top] as object | undefined), [inner]: value };
+}
+
+function paramJson(name: string, value: string): unknown {
+  known('--param', name, namesOf(false));
+  const option = `--param ${name}`;
+  const { kind } = PARAM_NAMES.map((one) => MARKET_PARAMS[one] as Param).find(
+    ({ file, module }) => file === name && module !== true,
+  ) as Param;
+  switch (kind) {
+    case 'flag':
+      return flag(option, value);
+    case 'count':
+    case 'ms':
+      return integerIn(option, value);
+    case 'names':
+      return value.split(',');
+    case 'edges':
+      if (value.split(',').some((edge) => edge.split(':').length !== 2))
+        throw new ProtocolError('USAGE', 'edges: expected pairs of nodes, as west:mid,mid:east');
+      return value.split(',').map((edge) => edge.split(':'));
+    case 'tariffs':
+      return value.split(',').map(bandJson);
+    default:
+      return value;
+  }
+}
+
+/** "04-01/06:00/0.32/0.08": season, time of day, retail, feedIn; the season may be left out. */
+function bandJson(text: string): object {
+  const parts = text.split('/');
+  const [season, from, retail, feedIn] = parts.length === 3 ? [undefined, ...parts] : parts;
+  if (parts.length < 3 || parts.length > 4)
+    throw new ProtocolError(
+      'USAGE',
+      '--param tariffs: expected [SEASON/]TIME/RETAIL/FEED-IN, such as 06:00/0.32/0.08',
+    );
+  return { ...(season !== undefined && { season }), from, retail, feedIn };
+}
+
+/** Switches of the consensus parameters are the only ones that are no number. */
+export const consensusJson = (settings: Settings = []): object =>
+  Object.fromEntries(
+    settings.map(([name, value]) => [
+      name,
+      name === 'fallbackProposers' ? flag(`--consensus ${name}`, value) : integerIn(name, value),
+    ]),
+  );
+
+const SWITCH: Readonly<Record<string, boolean>> = {
+  on: true,
+  off: false,
+  true: true,
+  false: false,
+};
+
+function flag(option: string, value: string): boolean {
+  const is = Object.hasOwn(SWITCH, value) ? SWITCH[value] : undefined;
+  if (is === undefined) throw new ProtocolError('USAGE', `${option}: expected on or off`);
+  return is;
+}
+
+/** Throws USAGE. */
+export function integerIn(option: string, text: string): number {
+  if (/^(0|-?[1-9][0-9]{0,14})$/.test(text)) return Number(text);
+  throw new ProtocolError('USAGE', `${option}: expected a whole number`);
+}

@@ -1,0 +1,79 @@
+// What all proposals to the validators have in common (consensus 8.5): the key of the node that the
+// options name signs, and who proposes learns what has to happen next.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
+import type { TxKind } from '../../../core/src/tx.js';
+import { SHOWN_DIGITS } from './changeList.js';
+import { confirmed } from '../signing/keystore.js';
+import { centreKeyIn, ownNode } from '../connection/ownNode.js';
+import { printDiagnostic, printJson, printLine } from '../print.js';
+import {
+  type Actor,
+  type NewTx,
+  openActor,
+  submitAndPrint,
+  type SubmitOptions,
+} from '../signing/submit.js';
+
+/** To act as the node that the options name; in the folder of a network, as its centre. */
+export function openNode(options: SubmitOptions): Promise<Actor> {
+  const key = options.key ?? ownNode(options)?.key ?? centreKeyIn(options);
+  return openActor({ ...options, ...(key !== undefined && { key }) });
+}
+
+/** Hands it in, and says what it is about and whose approval it takes. */
+export async function propose<K extends TxKind>(
+  actor: Actor,
+  tx: NewTx<K>,
+  options: SubmitOptions,
+): Promise<void> {
+  const { id } = await submitAndPrint(actor, tx, options);
+  const { quorum } = await actor.client.call('chain_changes', { open: true });
+  const { validators } = await actor.client.call('chain_validators', {});
+  const own = validators.some((one) => one.id === printAccount(actor.account)) ? 1n : 0n;
+  printDiagnostic(nextText(BigInt(quorum) - own, id));
+}
+
+export interface PreviewOptions extends SubmitOptions {
+  readonly dryRun?: boolean;
+  readonly ask?: boolean;
+}
+
+/** The output of --dry-run. */
+export function printUnsent(
+  preview: Readonly<Record<string, string>>,
+  options: PreviewOptions,
+): void {
+  if (options.json === true) return printJson({ status: 'not sent', ...preview });
+  printLine('not sent');
+  for (const [name, value] of Object.entries(preview)) printLine(`${name} ${value}`);
+}
+
+/** Shows a proposal for a market before it is sent. It asks only with --ask. */
+export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
+  actor: Actor,
+  tx: NewTx<K>,
+  options: PreviewOptions,
+): Promise<void> {
+  const preview = { market: tx.body.market, period: String(tx.body.period), ...tx.about };
+  const lines = Object.entries(preview).map(([name, value]) => `${name} ${value}`);
+  if (options.dryRun === true) return printUnsent(preview, options);
+  if (options.json !== true || options.ask === true) {
+    printDiagnostic('Proposing:');
+    for (const line of lines) printDiagnostic(`  ${line}`);
+  }
+  if (options.ask === true && (await confirmed('Type yes to send it: ')) !== true)
+    throw new ProtocolError(
+      'USAGE',
+      'nothing was sent: type yes at a terminal, or leave out --ask',
+    );
+  await propose(actor, tx, options);
+}
+
+/** A validator approves what it proposes. */
+function nextText(missing: bigint, id: string): string {
+  if (missing === 0n) return 'No other validator has to approve it.';
+  const who = missing === 1n ? 'one validator' : `${missing} validators`;
+  const also = `busbar approve ${id.slice(0, SHOWN_DIGITS)}`;
+  return `It takes the approval of ${who} more: ${also}. See busbar changes.`;
+}

@@ -1,0 +1,310 @@
+// `busbar admit --requests`, `--request N`: homes that wait with an invitation (joining 4). What
+// the household sent is checked here once more, so that a node cannot put other keys in its place.
+// What is done already is left out: the command can be run again.
+import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import { verifyStrict } from '../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  type AccountId,
+  accountIdOf,
+  parseAccount,
+  printAccount,
+  type PublicKey,
+} from '../../../core/src/ids.js';
+import { joinBytes, joinDigits, type JoinStatement } from '../../../core/src/joining.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { moneyIn } from '../arguments.js';
+import { confirmed } from '../signing/keystore.js';
+import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';
+import { warnOfNode } from './feeder.js';
+import { printDiagnostic, printFound, printJson, printLine } from '../print.js';
+import { replacedText, replaceKey } from './replaceKey.js';
+import { hasKind } from '../connection/rulesOfChain.js';
+import {
+  accountAt,
+  bytesOf,
+  type Actor,
+  finalTime,
+  type SubmitOptions,
+  submitTx,
+} from '../signing/submit.js';
+
+type Waiting = ResultOf<'home_invitations'>['invitations'][number];
+type Asked = NonNullable<Waiting['request']>;
+
+/** What the operator typed stands before the invitation, and that before the household. */
+export interface AdmitHomeOptions extends SubmitOptions, FactOptions {
+  readonly maxImportW: bigint | undefined;
+  readonly maxExportW: bigint | undefined;
+  readonly green: boolean | undefined;
+  readonly gridNode: string | undefined;
+  readonly market: string | undefined;
+  readonly money: string | undefined;
+  readonly importWh: bigint | undefined;
+  readonly exportWh: bigint | undefined;
+}
+
+/** Registers that are older would be billed to the first periods. */
+const OLD_MS = 10 * 60_000;
+
+const digitsOf = (chainId: Uint8Array, { home, meter }: Asked): string =>
+  joinDigits(chainId as never, bytesOf(home) as PublicKey, bytesOf(meter) as PublicKey);
+
+const ageMs = ({ readMs }: Asked): number => Date.now() - Number(readMs);
+const kWh = (wh: string): string => (Number(wh) / 1000).toFixed(3);
+
+async function waitingAt(client: RpcClient): Promise<readonly (Waiting & { request: Asked })[]> {
+  const { invitations } = await client.call('home_invitations', {});
+  return invitations.filter((one): one is Waiting & { request: Asked } => one.request !== null);
+}
+
+/** Who waits, with the digits that the household reads out. */
+export async function listRequests(client: RpcClient, json: boolean): Promise<void> {
+  const waiting = await waitingAt(client);
+  const { chainId } = await client.call('node_status', {});
+  const rows = waiting.map((one) => ({ ...one, digits: digitsOf(bytesOf(chainId), one.request) }));
+  if (json) return printJson({ requests: rows });
+  printFound('Homes that wait', rows, [
+    { title: 'request', of: (row) => row.number, right: true },
+    { title: 'name', of: (row) => row.name },
+    { title: 'digits', of: (row) => row.digits },
+    { title: 'meter', of: (row) => row.request.number },
+    { title: 'drawn kWh', of: (row) => kWh(row.request.importWh), right: true },
+    { title: 'fed in kWh', of: (row) => kWh(row.request.exportWh), right: true },
+    {
+      title: 'read',
+      of: (row) => `${Math.round(ageMs(row.request) / 60_000)} min ago`,
+      right: true,
+    },
+  ]);
+  if (rows.length > 0) printLine('Admit one: busbar admit --request NUMBER');
+}
+
+async function requestOf(actor: Actor, number: number): Promise<Waiting & { request: Asked }> {
+  const found = (await waitingAt(actor.client)).find((one) => one.number === String(number));
+  if (found === undefined)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      `no home waits as request ${number}: busbar admit --requests shows who does`,
+    );
+  const { homeSignature, meterSignature, ...fields } = found.request;
+  const statement = {
+    ...fields,
+    invitation: bytesOf(found.publicKey),
+    ...{ home: bytesOf(fields.home), meter: bytesOf(fields.meter) },
+    ...{ maxImportW: BigInt(fields.maxImportW), maxExportW: BigInt(fields.maxExportW) },
+    ...{ importWh: BigInt(fields.importWh), exportWh: BigInt(fields.exportWh) },
+    readMs: BigInt(fields.readMs),
+  } as unknown as JoinStatement;
+  const bytes = joinBytes(actor.chainId, statement);
+  const isSigned =
+    verifyStrict(statement.home, bytes, bytesOf(homeSignature)) &&
+    verifyStrict(statement.meter, bytes, bytesOf(meterSignature));
+  if (isSigned) return found;
+  throw new ProtocolError('BAD_SIGNATURE', `request ${number} is not signed by its own keys`);
+}
+
+/** Admits a home, binds its meter, and gives it what it begins with. */
+export async function admitHome(
+  actor: Actor,
+  number: number,
+  options: AdmitHomeOptions,
+): Promise<void> {
+  const found = await requestOf(actor, number);
+  const { request, plan, name } = found;
+  checkNumber(found);
+  const facts = factsOf(actor, found, options);
+  // The household has made the key of its meter.
+  const described = factsIn(actor, options, 'home');
+  const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
+  await checkFree(actor, home, request);
+  await warnOfNode(actor, facts.admission.node);
+  const say = options.json === true ? printDiagnostic : printLine;
+  const digits = await compareDigits(actor, found, say);
+  if ((await accountAt(actor.client, home)) === undefined) {
+    const body = { ...facts.admission, publicKey: bytesOf(request.home) as PublicKey };
+    await submitTx(actor, { kind: 'admit', body }, { ...options, wait: true });
+    say('admitted');
+  }
+  const money = options.money ?? plan.money;
+  if (money !== undefined && (await issue(actor, home, { money, options })))
+    say(`${money} ${actor.parameters.money.currency} issued`);
+  if (await bind(actor, home, { number, market: facts.market, options }))
+    say(`meter bound in market ${facts.market}`);
+  if (described !== undefined) await describe(actor, home, described);
+  const account = printAccount(home);
+  if (options.json === true) printJson({ account, number: String(number), name, digits });
+  else printLine(`account ${account}`);
+}
+
+/** Gives them; throws USAGE where the operator says that the household reads others. */
+async function compareDigits(
+  { chainId }: Actor,
+  { name, request }: Waiting & { request: Asked },
+  say: (text: string) => void,
+): Promise<string> {
+  const digits = digitsOf(chainId, request);
+  say(`${name}, meter ${request.number}, digits ${digits}`);
+  if ((await confirmed(`Does the household read ${digits}? Type yes: `)) !== false) return digits;
+  throw new ProtocolError('USAGE', 'not admitted: other digits mean that somebody else has asked');
+}
+
+/** The keys of a request take the place of those that a household has lost (joining 4.4). */
+export async function admitAgain(
+  actor: Actor,
+  number: number,
+  options: SubmitOptions & FactOptions & { readonly account: string },
+): Promise<void> {
+  const found = await requestOf(actor, number);
+  const { request, name } = found;
+  const home = parseAccount(options.account);
+  const { meter } = await actor.client.call('account_get', { account: options.account });
+  if (meter?.number !== request.number || meter.participant !== options.account)
+    throw new ProtocolError(
+      'USAGE',
+      `the household typed meter ${request.number}, which is not that of the home ` +
+        `${options.account}: busbar meter show ${request.number} says whose it is`,
+    );
+  const facts = { keyHolder: 'home' as const, ...makeIn(options, makeOf(meter)) };
+  const say = options.json === true ? printDiagnostic : printLine;
+  const digits = await compareDigits(actor, found, say);
+  const isOfGateway = meter.keyHolder === 'operator';
+  const keyOf = (hex: string): PublicKey => bytesOf(hex) as PublicKey;
+  // The meter first: with its own key the home goes on, and looks for that of its meter.
+  const told = await replaceKey(
+    actor,
+    { account: home, publicKey: keyOf(request.home) },
+    async () => {
+      if (isOfGateway) return;
+      await replaceKey(actor, { account: parseAccount(meter.id), publicKey: keyOf(request.meter) });
+      await describe(actor, home, facts);
+    },
+  );
+  say(replacedText(told));
+  if (isOfGateway && told.state === 'replaced')
+    say('your gateway keeps the key of the meter: the household runs busbar home join once more');
+  if (options.json === true)
+    printJson({ account: options.account, number: String(number), name, digits, ...told });
+}
+
+/** The meter may still be that of who lived there before, or of a key that is lost. */
+async function checkFree(
+  { client, parameters }: Actor,
+  home: AccountId,
+  { number, ...shown }: Asked,
+) {
+  const holder = await client.call('meter_readings', { meter: number }).catch((error: unknown) => {
+    if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
+    throw error;
+  });
+  if (holder === undefined || holder.participant === printAccount(home)) return;
+  throw new ProtocolError(
+    'METER_BOUND',
+    `meter ${number} is that of ${holder.participant}. If nobody uses that account any more, ` +
+      `take the meter from it, and run this again: busbar meter end ${holder.participant} ` +
+      `--import ${kWh(shown.importWh)} --export ${kWh(shown.exportWh)} --wait` +
+      (hasKind(parameters, 'replaceKey')
+        ? `. If the same household has lost its keys: add --account ${holder.participant}`
+        : ''),
+  );
+}
+
+function checkNumber({ plan, request }: Waiting & { request: Asked }): void {
+  if (plan.number === undefined || plan.number === request.number) return;
+  throw new ProtocolError(
+    'USAGE',
+    `the household typed meter ${request.number}, the invitation says ${plan.number}. Where the ` +
+      'household is wrong, it runs busbar home join again with the right number; else invite again',
+  );
+}
+
+/** What the transactions say of the house. Throws USAGE where nobody knows it. */
+function factsOf(
+  { parameters }: Actor,
+  { plan, request }: Waiting & { request: Asked },
+  options: AdmitHomeOptions,
+) {
+  const watts = (which: 'maxImportW' | 'maxExportW'): bigint =>
+    options[which] ?? BigInt(plan[which] ?? request[which]);
+  const [maxImport, maxExport] = [watts('maxImportW'), watts('maxExportW')];
+  if (maxImport === 0n && maxExport === 0n)
+    throw new ProtocolError(
+      'USAGE',
+      'what may the connection of the house carry? Give --max-import and --max-export in kW',
+    );
+  const markets = parameters.markets.map(({ id }) => id);
+  const market = options.market ?? plan.market ?? (markets.length === 1 ? markets[0] : undefined);
+  if (market === undefined)
+    throw new ProtocolError('USAGE', `in which market? Give --market: ${markets.join(', ')}`);
+  const admission = {
+    market: '',
+    role: 'prosumer' as const,
+    // On the chain a name would stand for good: it stays with the operator.
+    organisation: '',
+    pMaxImportW: maxImport as WattHour,
+    pMaxExportW: maxExport as WattHour,
+    green: options.green ?? plan.green ?? request.green,
+    node: options.gridNode ?? plan.gridNode ?? '',
+    expiresMs: 0n as ChainMs,
+    commitment: undefined,
+  };
+  return { admission, market };
+}
+
+interface BindOptions {
+  readonly number: number;
+  readonly market: string;
+  readonly options: AdmitHomeOptions;
+}
+
+/** False where the home has its meter already. The registers are those of this moment. */
+async function bind(actor: Actor, home: AccountId, { number, market, options }: BindOptions) {
+  if ((await accountAt(actor.client, home))?.meter != null) return false;
+  const { request } = await requestOf(actor, number);
+  const isTyped = options.importWh !== undefined || options.exportWh !== undefined;
+  if (!isTyped && ageMs(request) > OLD_MS)
+    throw new ProtocolError(
+      'EXPIRED',
+      `the household read its meter ${Math.round(ageMs(request) / 60_000)} minutes ago, and what ` +
+        'it used since would be billed to its first period. Ask what the meter shows now and run ' +
+        'this again with --import and --export',
+    );
+  const body = {
+    market,
+    participant: home,
+    number: request.number,
+    meterKey: bytesOf(request.meter) as PublicKey,
+    importWh: (options.importWh ?? BigInt(request.importWh)) as WattHour,
+    exportWh: (options.exportWh ?? BigInt(request.exportWh)) as WattHour,
+  };
+  await submitTx(actor, { kind: 'bindMeter', body }, { ...options, wait: true });
+  return true;
+}
+
+/** Nothing where that was done before. */
+async function describe(actor: Actor, participant: AccountId, facts: Facts): Promise<void> {
+  if ((await accountAt(actor.client, participant))?.meter?.keyHolder !== 'unknown') return;
+  const body = { market: '', participant, ...facts };
+  await submitTx(actor, { kind: 'describeMeter', body }, { wait: true });
+}
+
+const SALT_BYTES = 8;
+
+interface IssueOptions {
+  /** Decimal. */
+  readonly money: string;
+  readonly options: AdmitHomeOptions;
+}
+
+/** False where the home has its money, or a meter, already. */
+async function issue(actor: Actor, account: AccountId, { money, options }: IssueOptions) {
+  const amount = moneyIn(money, actor.scale, 'money');
+  // Where the chain stands still and the operator tries again, it is the same transaction.
+  const fromMs = await finalTime(actor.client);
+  const found = await accountAt(actor.client, account);
+  if (amount === 0n || found?.meter != null || found?.available !== '0') return false;
+  const body = { market: '', account, amount, reference: new Uint8Array(0) };
+  const once = { salt: account.slice(0, SALT_BYTES), fromMs };
+  await submitTx(actor, { kind: 'issue', body, once }, { ...options, wait: true });
+  return true;
+}

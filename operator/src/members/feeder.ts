@@ -1,0 +1,39 @@
+// The feeder as a node shows it: all its lines, and the nodes on which a home can sit.
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
+import { configOf } from '../connection/marketConfig.js';
+import { printDiagnostic } from '../print.js';
+import type { Actor } from '../signing/submit.js';
+
+export type Published = Omit<ResultOf<'market_grid'>, 'cursor'>;
+
+/** What was published last, with every line. */
+export async function publishedBy({ client }: Actor, market: string): Promise<Published> {
+  const { cursor: more, ...first } = await client.call('market_grid', { market });
+  const lines = [...first.lines];
+  for (let cursor = more; cursor !== undefined; ) {
+    const page = await client.call('market_grid', { market, cursor });
+    lines.push(...page.lines);
+    ({ cursor } = page);
+  }
+  return { ...first, lines };
+}
+
+/** Of the feeder and of the graphs of neighbourhood markets; empty: this chain knows none. */
+async function gridNodes(actor: Actor): Promise<ReadonlySet<string>> {
+  const markets = actor.parameters.markets.map(configOf);
+  const edges = markets.flatMap(({ params }) => params.edges);
+  const looking = markets.find(looksAtLines);
+  const lines = looking === undefined ? [] : (await publishedBy(actor, looking.id)).lines;
+  return new Set([...edges, ...lines].flatMap(({ from, to }) => [from, to]));
+}
+
+/** The chain takes any name, a mistyped one too. */
+export async function warnOfNode(actor: Actor, node: string): Promise<void> {
+  const nodes = node === '' ? undefined : await gridNodes(actor);
+  if (nodes === undefined || nodes.size === 0 || nodes.has(node)) return;
+  printDiagnostic(
+    `no line leads to grid node ${node}: markets that check lines will reject its bids, and a ` +
+      'neighbourhood puts it at the root of its graph',
+  );
+}

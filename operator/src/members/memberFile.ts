@@ -1,0 +1,177 @@
+// A spreadsheet of people to invite, as CSV: a name, and what the operator knows of the house.
+// Columns are found by their names, in English, German, French, Dutch or Chinese; a plain list of
+// names will do.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_INVITATIONS } from '../../../core/src/limits.js';
+import { words } from '../data/names.js';
+import { Quantities, unclearWhy } from '../data/quantity.js';
+import { type CsvText, eachRow, firstRows, isEmpty, type Row, SEPARATORS } from '../data/table.js';
+import { decodeText } from '../data/text.js';
+import { readBytes } from '../files/read.js';
+
+export interface Member {
+  readonly name: string;
+  /** Watts. */
+  readonly maxImportW?: bigint;
+  readonly maxExportW?: bigint;
+  readonly green?: boolean;
+  readonly gridNode?: string;
+  /** 12 digits. */
+  readonly number?: string;
+  readonly market?: string;
+  /** Decimal. */
+  readonly money?: string;
+}
+
+/** As nodes count them. */
+export const isName = (text: string): boolean => text.length > 0 && text.length <= 64;
+
+const MAX_FILE_BYTES = 1024 * 1024;
+
+export const METER_COLUMNS = words(
+  'meter number, number, meter, zählernummer, zähler, compteur, meternummer, 电表号',
+);
+const COLUMNS: Readonly<Record<keyof Member, readonly string[]>> = {
+  name: words(
+    'name, household, home, member, haushalt, mitglied, teilnehmer, nom, membre, foyer, ' +
+      'naam, lid, 姓名, 户名, 用户',
+  ),
+  maxImportW: words(
+    'max import, maximportw, import, max bezug, bezug, soutirage, afname, 最大用电',
+  ),
+  maxExportW: words(
+    'max export, maxexportw, export, max einspeisung, einspeisung, injection, teruglevering, 最大上网',
+  ),
+  green: words('green, solar, pv, grün, solaire, groen, 光伏'),
+  gridNode: words('grid node, gridnode, node, knoten, noeud, knooppunt, 节点'),
+  number: METER_COLUMNS,
+  market: words('market, markt, marché, 市场'),
+  money: words('money, balance, guthaben, startguthaben, solde, saldo, 余额'),
+};
+
+const plain = (cell: string): string =>
+  cell
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(/\(?\s*\bkw\b\s*\)?/g, '')
+    .replace(/[\s_.-]+/g, ' ')
+    .trim();
+
+const columnOf = (cell: string): keyof Member | undefined =>
+  (Object.keys(COLUMNS) as (keyof Member)[]).find((name) => COLUMNS[name].includes(plain(cell)));
+
+/** Throws NOT_FOUND, FILE_FORMAT with the line. */
+export function readMembers(file: string): readonly Member[] {
+  const { text } = decodeText(readBytes(file, MAX_FILE_BYTES), file);
+  // Excel writes and reads a first line that names the mark between cells.
+  const csv = best(file, text.replace(/^\uFEFF?(sep=.\r?\n)?/i, ''));
+  const rows: Row[] = [];
+  eachRow(csv, (row) => {
+    if (!isEmpty(row)) rows.push(row);
+  });
+  const head = rows.slice(0, MAX_TITLES).findIndex(isHead);
+  if (head < 0 && rows.some(({ cells }) => cells.length > 1))
+    throw refuse(file, rows[0], 'no column is called name');
+  const reader = new MemberReader(file, head < 0 ? ['name'] : columnsOf(rows[head]));
+  const members = rows
+    .slice(head + 1)
+    .filter((row) => !reader.isSum(row))
+    .map((row) => reader.read(row));
+  reader.checkMoney();
+  if (members.length === 0) throw refuse(file, rows[0], 'nobody is in this file');
+  if (members.length > MAX_INVITATIONS)
+    throw refuse(file, rows[MAX_INVITATIONS], `more than ${MAX_INVITATIONS} people`);
+  return members;
+}
+
+const refuse = (file: string, row: { readonly line: number } | undefined, why: string) =>
+  new ProtocolError('FILE_FORMAT', `${file}:${row?.line ?? 1}: ${why}`, { file });
+
+/** Rows above the names of the columns: a title, when it was made. */
+const MAX_TITLES = 20;
+
+const columnsOf = (row: Row | undefined) => (row?.cells ?? []).map(columnOf);
+const isHead = (row: Row): boolean => columnsOf(row).includes('name');
+
+/** The mark that parts most columns. */
+function best(file: string, text: string): CsvText {
+  const widthOf = (csv: CsvText): number => {
+    const rows = firstRows(csv, MAX_TITLES);
+    return (rows.find(isHead) ?? rows[0])?.cells.length ?? 0;
+  };
+  const tried = SEPARATORS.map((separator) => ({ file, text, separator }));
+  return tried.reduce((a, b) => (widthOf(b) > widthOf(a) ? b : a));
+}
+
+/** Of the units of a file of loads. */
+const PER_WATT = 1_000_000n;
+const SUMS = new Set(words('total, totals, sum, summe, gesamt, somme, totaal, 合计, 总计'));
+/** The first word of the last row of a table for people. */
+export const isSum = (cell: string): boolean => SUMS.has(cell.toLowerCase());
+const YES = new Set(words('yes, y, true, 1, x, ja, oui, 是'));
+
+class MemberReader {
+  readonly #file: string;
+  readonly #columns: readonly (keyof Member | undefined)[];
+  readonly #watts: Quantities;
+  /** Apart: that 17,5 kW has a decimal comma says nothing of 1,000 euros. */
+  readonly #money: Quantities;
+
+  constructor(file: string, columns: readonly (keyof Member | undefined)[]) {
+    this.#file = file;
+    this.#columns = columns;
+    this.#watts = new Quantities(file);
+    this.#money = new Quantities(file);
+  }
+
+  /** After the last row. Throws FILE_FORMAT where 1,000 may be one or a thousand. */
+  checkMoney(): void {
+    const { unclear } = this.#money;
+    if (unclear !== undefined)
+      throw refuse(this.#file, unclear, `money: ${unclearWhy(unclear.cell)}`);
+  }
+
+  #cell({ cells }: Row, name: keyof Member): string {
+    // Digits and letters of a Chinese keyboard may be wide.
+    return (cells[this.#columns.indexOf(name)] ?? '').normalize('NFKC').trim();
+  }
+
+  isSum(row: Row): boolean {
+    return isSum(this.#cell(row, 'name'));
+  }
+
+  read(row: Row): Member {
+    const cell = (name: keyof Member): string => this.#cell(row, name);
+    const name = cell('name');
+    if (!isName(name)) throw refuse(this.#file, row, 'name: 1 to 64 letters');
+    const number = cell('number').replace(/\s/g, '');
+    if (number !== '' && !/^[0-9]{1,12}$/.test(number))
+      throw refuse(this.#file, row, `meter number: expected 12 digits, not ${number.slice(0, 20)}`);
+    const [maxImportW, maxExportW] = (['maxImportW', 'maxExportW'] as const).map((which) =>
+      cell(which) === '' ? undefined : this.#readWatts(row, cell(which), which),
+    );
+    return {
+      name,
+      ...(maxImportW !== undefined && { maxImportW }),
+      ...(maxExportW !== undefined && { maxExportW }),
+      ...(cell('green') !== '' && { green: YES.has(cell('green').toLowerCase()) }),
+      ...(cell('gridNode') !== '' && { gridNode: cell('gridNode') }),
+      // A spreadsheet drops the zeros in front.
+      ...(number !== '' && { number: number.padStart(12, '0') }),
+      ...(cell('market') !== '' && { market: cell('market') }),
+      ...(cell('money') !== '' && { money: this.#readMoney(row, cell('money')) }),
+    };
+  }
+
+  #readWatts({ line }: Row, text: string, column: string): bigint {
+    return this.#watts.read(text.replace(/\s*kw$/i, ''), line, column) / PER_WATT;
+  }
+
+  #readMoney(row: Row, text: string): string {
+    const units = this.#money.read(text, row.line, 'money');
+    if (units < 0n) throw refuse(this.#file, row, 'money: must not be negative');
+    const digits = units.toString().padStart(10, '0');
+    const fraction = digits.slice(-9).replace(/0+$/, '');
+    return `${digits.slice(0, -9)}${fraction === '' ? '' : `.${fraction}`}`;
+  }
+}

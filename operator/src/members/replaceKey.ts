@@ -1,0 +1,59 @@
+// Gives an account that has lost its key another one (meters-and-grid "A lost key"). For a home the
+// same command is run twice: it announces the key, and days later puts it in.
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type AccountId, printAccount, type PublicKey } from '../../../core/src/ids.js';
+import { needKind } from '../connection/rulesOfChain.js';
+import { type Actor, finalTime, submitTx } from '../signing/submit.js';
+import { timeOf } from '../chainTime.js';
+
+export interface NewKey {
+  readonly account: AccountId;
+  readonly publicKey: PublicKey;
+}
+
+/** `from`, `until`: when the command has to be run again, UTC. */
+export type Replaced =
+  | { readonly state: 'replaced' }
+  | { readonly state: 'announced'; readonly from: string; readonly until: string };
+
+const DONE: Replaced = { state: 'replaced' };
+
+/** undefined: nothing is announced. `isDue`: it can be put in. Throws NOT_FOUND, KEY_KEPT. */
+async function standingOf(actor: Actor, { account, publicKey }: NewKey) {
+  const found = await actor.client.call('account_get', { account: printAccount(account) });
+  if (found.publicKey === toHex(publicKey)) return { told: DONE, isDue: false };
+  const change = found.keyChange;
+  if (change?.publicKey !== toHex(publicKey)) return undefined;
+  const [from, until] = [timeOf(actor, change.fromMs), timeOf(actor, change.untilMs)];
+  if (change.objected)
+    throw new ProtocolError(
+      'KEY_KEPT',
+      `the old key of ${found.account} has objected, so somebody still has it. If that is a home ` +
+        `that still runs, stop it, and begin again with another key or after ${until}. If it was ` +
+        'stolen, suspend the account and pay it out',
+    );
+  const isDue = (await finalTime(actor.client)) >= BigInt(change.fromMs);
+  return { told: { state: 'announced', from, until } satisfies Replaced, isDue };
+}
+
+/** Takes the next step, if one is due. `before`: what has to be done when the key is put in. */
+export async function replaceKey(
+  actor: Actor,
+  key: NewKey,
+  before?: () => Promise<unknown>,
+): Promise<Replaced> {
+  needKind(actor, 'replaceKey');
+  const standing = await standingOf(actor, key);
+  if (standing !== undefined && !standing.isDue) return standing.told;
+  if (standing !== undefined) await before?.();
+  await submitTx(actor, { kind: 'replaceKey', body: { market: '', ...key } }, { wait: true });
+  const after = await standingOf(actor, key);
+  if (after !== undefined) return after.told;
+  throw new ProtocolError('NOT_READY', 'another key was announced meanwhile: busbar account show');
+}
+
+export const replacedText = (told: Replaced): string =>
+  told.state === 'replaced'
+    ? 'replaced: the old key counts no more'
+    : `announced: the old key can object. Run this again between ${told.from} and ${told.until}`;

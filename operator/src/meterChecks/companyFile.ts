@@ -1,0 +1,103 @@
+// What the grid company says that each meter has counted in some days, as CSV: a meter number, kWh
+// from the grid, kWh to it. Columns are found by their names.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { words } from '../data/names.js';
+import { isNothing, Quantities, unclearWhy, unitApart } from '../data/quantity.js';
+import { type CsvText, eachRow, firstRows, isEmpty, SEPARATORS } from '../data/table.js';
+import { decodeText } from '../data/text.js';
+import { isSum, METER_COLUMNS } from '../members/memberFile.js';
+import { readBytes } from '../files/read.js';
+
+export interface CompanyCount {
+  /** undefined: the file does not say. */
+  readonly importWh: bigint | undefined;
+  readonly exportWh: bigint | undefined;
+}
+
+const COLUMNS = {
+  number: METER_COLUMNS,
+  importWh: words(
+    'import, used, consumption, bezug, netzbezug, verbrauch, soutirage, consommation, afname, ' +
+      'verbruik, 用电量, 正向有功',
+  ),
+  exportWh: words(
+    'export, fed in, feed in, einspeisung, injection, teruglevering, 上网电量, 反向有功',
+  ),
+} as const;
+type Head = Readonly<Record<keyof typeof COLUMNS | 'line', number>> & {
+  readonly titles: readonly string[];
+};
+
+const MAX_FILE_BYTES = 16 << 20;
+/** Rows above the names of the columns. */
+const MAX_TITLES = 30;
+const UNIT = /(?<![a-z])([km]?wh)(?![a-z])/i;
+/** A number of a file is read in 10^-9 of its unit. */
+const PER_WH: Readonly<Record<string, bigint>> = { wh: 10n ** 9n, kwh: 10n ** 6n, mwh: 1000n };
+
+const plain = (cell: string): string =>
+  cell
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/(\bin )?[km]?wh\b|[()[\]]/g, '')
+    .replace(/[\s_.-]+/g, ' ')
+    .trim();
+
+function headIn(csv: CsvText): Head | undefined {
+  for (const { line, cells } of firstRows(csv, MAX_TITLES)) {
+    const at = (name: keyof typeof COLUMNS): number =>
+      cells.findIndex((cell) => COLUMNS[name].includes(plain(cell)));
+    const [number, importWh, exportWh] = [at('number'), at('importWh'), at('exportWh')];
+    if (number >= 0 && Math.max(importWh, exportWh) >= 0)
+      return { line, number, importWh, exportWh, titles: cells };
+  }
+  return undefined;
+}
+
+const refuse = (file: string, line: number, why: string): never => {
+  throw new ProtocolError('FILE_FORMAT', `${file}:${line}: ${why}`, { file, line });
+};
+
+function countsIn(csv: CsvText, head: Head): ReadonlyMap<string, CompanyCount> {
+  const { file } = csv;
+  const quantities = new Quantities(file);
+  const counts = new Map<string, CompanyCount>();
+  eachRow(csv, (row) => {
+    const { line } = row;
+    if (line <= head.line || isEmpty(row)) return;
+    if (row.cells.slice(head.titles.length).some((cell) => cell !== ''))
+      refuse(file, line, 'more cells than columns: is a decimal comma outside of quotes?');
+    const cell = (column: number): string => (row.cells[column] ?? '').normalize('NFKC').trim();
+    const digits = cell(head.number).replace(/^'|\s/g, '');
+    if (isSum(cell(0)) || isSum(digits)) return;
+    if (!/^[0-9]{1,12}$/.test(digits))
+      refuse(file, line, `meter number: expected up to 12 digits, not "${digits.slice(0, 20)}"`);
+    // A spreadsheet drops the zeros in front.
+    const number = digits.padStart(12, '0');
+    if (counts.has(number)) refuse(file, line, `meter ${number} is there twice: one row for each`);
+    const whIn = (column: number): bigint | undefined => {
+      if (isNothing(cell(column))) return undefined;
+      const title = head.titles[column] ?? '';
+      const { number: text, unit = UNIT.exec(title)?.[1] ?? 'kWh' } = unitApart(cell(column));
+      const per = PER_WH[unit.toLowerCase()] ?? refuse(file, line, `${unit} is no energy`);
+      const wh = quantities.read(text, line, title) / per;
+      // Some write what was fed in with a minus.
+      return wh < 0n && column === head.exportWh ? -wh : wh;
+    };
+    counts.set(number, { importWh: whIn(head.importWh), exportWh: whIn(head.exportWh) });
+  });
+  const { unclear } = quantities;
+  if (unclear !== undefined) refuse(file, unclear.line, unclearWhy(unclear.cell));
+  return counts.size > 0 ? counts : refuse(file, head.line, 'no meter is in this file');
+}
+
+/** By meter number. Throws NOT_FOUND, FILE_FORMAT with the line. */
+export function readCompanyFile(file: string): ReadonlyMap<string, CompanyCount> {
+  const text = decodeText(readBytes(file, MAX_FILE_BYTES), file).text.replace(/^\uFEFF/, '');
+  for (const separator of SEPARATORS) {
+    const csv = { file, text, separator };
+    const head = headIn(csv);
+    if (head !== undefined) return countsIn(csv, head);
+  }
+  return refuse(file, 1, 'expected columns that are called meter, import and export');
+}

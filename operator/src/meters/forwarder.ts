@@ -1,0 +1,189 @@
+// One meter of a gateway, store and forward: it is counted as that of a home is (run/gauge.ts), its
+// readings go out in order as those of a home do (run/readings.ts), and each is deleted when the
+// final state has a later one. Sending again is safe: the chain takes a moment once.
+import { setTimeout as pause } from 'node:timers/promises';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import type { ChainClock } from '../../../home/src/agent/clock.js';
+import type { Keep } from '../../../home/src/agent/keep.js';
+import { isOver } from '../../../home/src/agent/outbox.js';
+import { MeterPast } from '../../../home/src/agent/past.js';
+import type { Wallet } from '../../../home/src/agent/wallet.js';
+import { HomeEvents, timeText, type Weight } from '../../../home/src/events.js';
+import type { ChainMeter } from '../../../home/src/meters/carried.js';
+import type { MeterSettings } from '../../../home/src/meters/settings.js';
+import { Gauge } from '../../../home/src/run/gauge.js';
+import { type ChainRegisters, nextReading, type Reading } from '../../../home/src/run/readings.js';
+import type { Parameters } from '../connection/client.js';
+import { configOf } from '../connection/marketConfig.js';
+import { countsText, registersText } from './words.js';
+
+export interface ForwarderOptions {
+  readonly dir: string;
+  readonly settings: MeterSettings;
+  readonly client: RpcClient;
+  readonly parameters: () => Promise<Parameters>;
+  readonly clock: ChainClock;
+  /** A node knows for which account its key signs: it may have replaced a lost one. */
+  readonly wallet: () => Promise<Pick<Wallet, 'account' | 'read'>>;
+  readonly keep: Keep;
+  readonly say: (weight: Weight, text: string) => void;
+}
+
+/** What a node said last. */
+interface Binding extends ChainMeter {
+  readonly known: ChainRegisters;
+  readonly market: MarketConfig;
+  readonly maxTxWindowMs: number;
+  readonly wallet: Pick<Wallet, 'account' | 'read'>;
+}
+
+const READINGS = 'meter/';
+/** Wall ms between two turns: a part of a period, since a chain's clock may be fast. */
+const TURN = { parts: 20, leastMs: 20, mostMs: 1000 };
+/** A node that took a reading may have died with it: turns until it is handed in again. */
+const PATIENCE_TURNS = 5;
+/** The chain will never take these registers; it may take the next, which end the gap. */
+const WRONG_VALUE = new Set(['READING_IMPLAUSIBLE', 'READING_FALLING', 'AMOUNT_RANGE']);
+/** It has this reading or a later one, as the next look shows, or wants it signed anew. */
+const OVERTAKEN = new Set(['DUPLICATE_TX', 'READING_REPLAYED', 'READING_ORDER', 'EXPIRED']);
+
+export class Forwarder {
+  readonly #options: ForwarderOptions;
+  readonly #events = new HomeEvents();
+  readonly #past: MeterPast;
+  readonly #gauge: Gauge;
+  readonly #stop = new AbortController();
+  #running: Promise<unknown> | undefined;
+  #binding: Binding | undefined;
+  #sent: { readonly id: string; turns: number } | undefined;
+  #refusedMs = 0;
+  #hasFallen = false;
+
+  constructor(options: ForwarderOptions) {
+    const { dir, settings, clock, keep, say } = options;
+    this.#options = options;
+    this.#past = new MeterPast(keep, READINGS);
+    this.#events.listen((event) => {
+      if (event.kind === 'told') say(event.weight, event.text);
+      else if (event.isOn) say('warning', event.text);
+      else say('news', event.name === 'noNode' ? 'readings go out again' : 'it counts again');
+    });
+    this.#gauge = new Gauge({
+      ...{ dir, settings, home: { clock }, keep, past: this.#past, events: this.#events },
+      market: () => this.#binding?.market,
+      onChain: () => this.#binding,
+      onCounted: (what, registers) =>
+        say('detail', `${what} ${timeText(registers.atMs)}, ${registersText(registers)}`),
+    });
+  }
+
+  /** Until it is closed. Throws what is wrong with the settings of the meter. */
+  run(): Promise<void> {
+    const running = this.#turns();
+    this.#running = running.catch(() => undefined);
+    return running;
+  }
+
+  async close(): Promise<void> {
+    this.#stop.abort();
+    this.#gauge.close();
+    await this.#running;
+    const { counts } = this.#gauge;
+    if (counts !== undefined) this.#options.say('news', `frames: ${countsText(counts)}`);
+  }
+
+  async #turns(): Promise<void> {
+    const { signal } = this.#stop;
+    await this.#gauge.open({ endMs: 0n, importWh: 0n, exportWh: 0n });
+    this.#options.say('news', this.#gauge.about);
+    while (!signal.aborted) {
+      try {
+        await this.#turn();
+        this.#events.condition('noNode', false);
+      } catch (error) {
+        if (!(error instanceof ProtocolError)) throw error;
+        this.#events.condition('noNode', true, `readings wait: ${error.code}: ${error.message}`);
+      }
+      this.#gauge.check(this.#hasFallen);
+      await pause(this.#turnMs, undefined, { signal }).catch(() => undefined);
+    }
+  }
+
+  get #turnMs(): number {
+    const periodMs = Number(this.#binding?.market.periodMs ?? 900_000) / this.#options.clock.rate;
+    return Math.max(TURN.leastMs, Math.min(TURN.mostMs, periodMs / TURN.parts));
+  }
+
+  async #turn(): Promise<void> {
+    const { clock } = this.#options;
+    const doneMs = Math.max(Number(this.#binding?.known.endMs ?? 0), this.#refusedMs);
+    const isInDoubt = this.#gauge.wrong !== undefined || this.#gauge.isFallen;
+    const isIdle = this.#past.since(doneMs).length === 0 && !isInDoubt;
+    if (this.#binding !== undefined && isIdle) return;
+    const binding = await this.#look();
+    this.#binding = binding;
+    const { known, market, maxTxWindowMs, wallet } = binding;
+    this.#deleteBefore(Number(known.endMs));
+    const options = { past: this.#past, wallet, market, maxTxWindowMs, refusedMs: this.#refusedMs };
+    const next = nextReading(options, known, clock.now());
+    this.#hasFallen = next === 'fallen';
+    if (typeof next === 'object') await this.#send(next);
+  }
+
+  async #look(): Promise<Binding> {
+    const { client, parameters } = this.#options;
+    const wallet = this.#binding?.wallet ?? (await this.#options.wallet());
+    const { account } = wallet;
+    const { markets, consensus } = await parameters();
+    const found = await client.call('account_get', { account }).catch((error: unknown) => {
+      if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
+      throw error;
+    });
+    const market = markets.find(({ id }) => id === found?.market);
+    if (found?.meter?.id !== account || !found.meter.market || market === undefined)
+      throw new ProtocolError(
+        'UNKNOWN_METER',
+        `${account} is no bound meter: see busbar meter bind`,
+      );
+    const { meter, connection } = found;
+    if (meter.importWh === undefined || meter.exportWh === undefined || !connection)
+      throw new ProtocolError('RPC_TOKEN', 'the token does not see this meter: add its home to it');
+    return {
+      wallet,
+      market: configOf(market),
+      maxTxWindowMs: Number(consensus.maxTxWindowMs),
+      known: {
+        endMs: BigInt(meter.endMs),
+        importWh: BigInt(meter.importWh),
+        exportWh: BigInt(meter.exportWh),
+        wrapWh: BigInt(meter.wrapWh ?? 0),
+      },
+      connection: {
+        pMaxImportW: BigInt(connection.pMaxImportW),
+        pMaxExportW: BigInt(connection.pMaxExportW),
+      },
+    };
+  }
+
+  /** The newest final one stays: counting goes on from it after a start. */
+  #deleteBefore(finalMs: number): void {
+    const { keep } = this.#options;
+    const isFinal = (name: string): boolean =>
+      name.startsWith(READINGS) && Number(name.slice(READINGS.length)) < finalMs;
+    keep.drop([...keep.entries()].map(([name]) => name).filter(isFinal));
+  }
+
+  async #send({ id, bytes, endMs }: Reading): Promise<void> {
+    if (this.#sent?.id === id && this.#sent.turns++ < PATIENCE_TURNS) return;
+    const answer = await this.#options.client.call('tx_submit', { bytes });
+    this.#sent = answer.status === 'accepted' ? { id, turns: 0 } : undefined;
+    const { code = '' } = answer;
+    if (!isOver(answer) || OVERTAKEN.has(code)) return;
+    const refused = `the chain refuses the reading of ${timeText(endMs)} (${code})`;
+    if (!WRONG_VALUE.has(code)) throw new ProtocolError('RPC_FAULT', refused);
+    this.#refusedMs = endMs;
+    this.#options.say('warning', `${refused}: it is left out, and the next right one ends the gap`);
+  }
+}

@@ -1,0 +1,75 @@
+// Keys of the person at the keyboard. They are read here, sign here, and never go to a node.
+import { createInterface } from 'node:readline';
+import { Writable } from 'node:stream';
+import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import { readKeyFile } from '../../../node/src/signer/keyfile.js';
+import { askLine } from './askLine.js';
+import { readKeyInfo } from './keyInfo.js';
+import { readText } from '../files/read.js';
+
+export interface KeyOptions {
+  readonly key?: string;
+  readonly passwordFile?: string;
+}
+
+const MAX_PASSWORD_BYTES = 4096;
+
+/** From the file, the environment, or the person; undefined where there is nobody to ask. */
+export async function passwordOf(
+  options: KeyOptions,
+  prompt = 'Password of the key: ',
+): Promise<string | undefined> {
+  return passwordGiven(options) ?? (process.stdin.isTTY ? askSecret(prompt) : undefined);
+}
+
+/** From the file or the environment: nobody is asked. */
+export function passwordGiven({ passwordFile }: KeyOptions): string | undefined {
+  const { BUSBAR_PASSWORD, BUSBAR_PASSWORD_FILE: kept } = process.env;
+  if (passwordFile !== undefined) return firstLineOf(passwordFile);
+  if (BUSBAR_PASSWORD !== undefined) return BUSBAR_PASSWORD;
+  // As the scripts in deploy/ have it.
+  return kept === undefined ? undefined : firstLineOf(kept);
+}
+
+export const firstLineOf = (file: string): string =>
+  readText(file, MAX_PASSWORD_BYTES).split(/\r?\n/)[0] ?? '';
+
+/** Whether the person at the keyboard types `yes`; undefined where there is nobody to ask. */
+export async function confirmed(question: string): Promise<boolean | undefined> {
+  if (!process.stdin.isTTY) return undefined;
+  return (await askLine(question)) === 'yes';
+}
+
+/** Asks without showing what is typed. Throws USAGE where the person leaves it (Ctrl-C, Ctrl-D). */
+export function askSecret(prompt: string): Promise<string> {
+  const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
+  const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
+  process.stderr.write(prompt);
+  return new Promise((resolve, reject) => {
+    lines.once('close', () => {
+      process.stderr.write('\n');
+      reject(new ProtocolError('USAGE', 'no password was entered'));
+    });
+    lines.question('', (answer) => {
+      resolve(answer);
+      lines.close();
+    });
+  });
+}
+
+/** Opens the key of `--key`; one in plain text only for a demo chain. */
+export async function openSigner(options: KeyOptions, demo: boolean): Promise<KeyPair> {
+  const { key } = options;
+  if (key === undefined) throw new ProtocolError('USAGE', 'which key should sign? Give --key FILE');
+  const password = readKeyInfo(key).plain ? undefined : await passwordOf(options);
+  const stored = readKeyFile(key, {
+    allowPlain: demo,
+    ...(password !== undefined && { password }),
+  });
+  if (stored.kind !== 'ed25519')
+    throw new ProtocolError('KEY_FILE', `${key}: not a key that can sign transactions`);
+  const { secret } = stored;
+  return { publicKey: publicKeyOf(secret), sign: (message) => sign(secret, message) };
+}

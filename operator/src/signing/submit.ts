@@ -1,0 +1,263 @@
+// Builds, signs and hands in one transaction, and says what became of it. Sending the same bytes
+// again is safe, so an unclear answer is asked for again.
+import { randomBytes } from 'node:crypto';
+import type { ChainMs } from '../../../core/src/amount.js';
+import { fromHex, toHex } from '../../../core/src/bytes.js';
+import { type Field, MISFIT } from '../../../core/src/codec/codec.js';
+import { textWire } from '../../../core/src/codec/text.js';
+import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import { asHash, type Hash } from '../../../core/src/hash.js';
+import {
+  type AccountId,
+  accountIdOf,
+  parseAccount,
+  printAccount,
+  type PublicKey,
+} from '../../../core/src/ids.js';
+import { BODIES, type BodyOf, buildTx, type Tx, type TxKind } from '../../../core/src/tx.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import { notOffered, payeeOf } from '../../../state/src/tx/offered.js';
+import {
+  type NodeOptions,
+  openClient,
+  type Parameters,
+  type Scale,
+  scaleOf,
+} from '../connection/client.js';
+import { type KeyOptions, openSigner } from './keystore.js';
+import { centreKeyIn } from '../connection/ownNode.js';
+import { askPhase, type PhaseQuestion } from './phaseText.js';
+import { printJson, printLine } from '../print.js';
+import { hasKind } from '../connection/rulesOfChain.js';
+
+export interface SubmitOptions extends NodeOptions, KeyOptions {
+  readonly wait?: boolean;
+  readonly json?: boolean;
+}
+
+/** A chain to act on, with somebody to act as. */
+export interface Actor {
+  readonly client: RpcClient;
+  readonly parameters: Parameters;
+  readonly scale: Scale;
+  readonly chainId: Hash;
+  readonly signer: KeyPair;
+  readonly account: AccountId;
+}
+
+export const bytesOf = (hex: string): Uint8Array => {
+  const bytes = fromHex(hex);
+  if (bytes === undefined) throw new ProtocolError('RPC_FAULT', 'the node returned invalid hex');
+  return bytes;
+};
+
+/** A key that has replaced a lost one signs for the account of that. */
+export async function accountOfPublicKey(
+  { client, parameters }: Pick<Actor, 'client' | 'parameters'>,
+  key: PublicKey,
+): Promise<AccountId> {
+  const found = hasKind(parameters, 'replaceKey')
+    ? (await client.call('account_find', { publicKey: toHex(key) })).account
+    : null;
+  if (found !== null) return parseAccount(found);
+  return accountIdOf(asHash(bytesOf(parameters.chainId)), key);
+}
+
+export async function openActor(options: SubmitOptions): Promise<Actor> {
+  const client = openClient(options);
+  const parameters = await client.call('chain_parameters', {});
+  const signer = await openSigner(options, parameters.demo);
+  const chainId = asHash(bytesOf(parameters.chainId));
+  const account = await accountOfPublicKey({ client, parameters }, signer.publicKey);
+  return { client, parameters, scale: scaleOf(parameters), chainId, signer, account };
+}
+
+/** For what a centre signs: on its machine its key is found. */
+export const openCentre = (options: SubmitOptions): Promise<Actor> => {
+  const key = options.key ?? centreKeyIn(options);
+  return openActor({ ...options, ...(key !== undefined && { key }) });
+};
+
+/**
+ * Chain time now, ms: an idle chain makes few blocks, so the newest final time may lie behind the
+ * clock by more than a phase.
+ */
+export async function chainNow({ client, parameters }: Actor): Promise<bigint> {
+  const { wallStartMs, chainStartMs, rate } = parameters.clock;
+  const byClock = BigInt(chainStartMs) + (BigInt(Date.now()) - BigInt(wallStartMs)) * BigInt(rate);
+  const { time } = await client.call('node_status', {});
+  const final = BigInt(time);
+  // A test chain whose clock stands elsewhere goes by its blocks.
+  return byClock > final && byClock - final < FAR_MS ? byClock : final;
+}
+const FAR_MS = 86_400_000n;
+
+export interface Submitted {
+  readonly id: string;
+  readonly status: string;
+  readonly height?: string;
+}
+
+export interface NewTx<K extends TxKind> {
+  readonly kind: K;
+  readonly body: BodyOf<K>;
+  /**
+   * What it is about, by name, beside market and period: people and programs are told the same.
+   * `account` is the one that the command acts on, where that is not the sender.
+   */
+  readonly about?: Readonly<Record<string, string>>;
+  /** For what must not happen twice: made again with the same, it is the same transaction. */
+  readonly once?: { readonly salt: Uint8Array; readonly fromMs: ChainMs };
+}
+
+export const finalTime = async (client: RpcClient): Promise<ChainMs> =>
+  BigInt((await client.call('node_status', {})).time) as ChainMs;
+
+const TRIES = 5;
+const AGAIN_MS = 200;
+const WAIT_MS = 60_000;
+export const pause = (ms: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, ms));
+
+export async function submitTx<K extends TxKind>(
+  actor: Actor,
+  tx: NewTx<K>,
+  options: SubmitOptions,
+): Promise<Submitted> {
+  const { client, chainId, signer, account } = actor;
+  if (tx.kind !== 'terms') checkMarket(actor, tx.body);
+  checkTexts(tx);
+  await checkOffered(actor, tx as Pick<Tx, 'kind' | 'body'>);
+  const validFrom = tx.once?.fromMs ?? (await finalTime(client));
+  const validUntil = (validFrom +
+    BigInt(actor.parameters.consensus.maxTxWindowMs ?? '60000')) as ChainMs;
+  const salt = tx.once?.salt ?? new Uint8Array(randomBytes(8));
+  const { kind } = tx;
+  const body = composed(tx.body);
+  const draft = { kind, body, sender: account, validFrom, validUntil, salt };
+  const { bytes, id } = buildTx(chainId, draft, (message) => signer.sign(message));
+  try {
+    const status = await handIn(client, toHex(bytes));
+    if (options.wait !== true) return { id: toHex(id), status };
+    const { height } = await final(client, toHex(id));
+    return { id: toHex(id), status: 'final', ...(height !== undefined && { height }) };
+  } catch (error) {
+    throw await withPhase(client, tx, error);
+  }
+}
+
+async function withPhase(client: RpcClient, tx: PhaseQuestion, error: unknown): Promise<unknown> {
+  if (!(error instanceof ProtocolError) || error.code !== 'WRONG_PHASE') return error;
+  const text = await askPhase(client, tx);
+  return text === undefined ? error : new ProtocolError(error.code, text, error.data);
+}
+
+/** Also what is too long for the name of a market, which no transaction can carry. */
+function checkMarket({ parameters }: Actor, { market }: { readonly market: string }): void {
+  if (market === '' || parameters.markets.some(({ id }) => id === market)) return;
+  throw new ProtocolError('UNKNOWN_MARKET', `unknown market ${market}`);
+}
+
+/** Letters have one spelling, whatever a keyboard sends. */
+const composed = <T extends object>(body: T): T =>
+  Object.fromEntries(
+    Object.entries(body).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value.normalize('NFC') : (value as unknown),
+    ]),
+  ) as T;
+
+/** For people: a letter beyond ASCII is two to four bytes. */
+const textFormOf = ({ name }: Field<unknown>): string =>
+  name.endsWith('any letters')
+    ? name.replace(/^str/, 'text').replace(',', ' bytes,')
+    : `${name} ASCII characters`;
+
+/** Text of people that its field cannot carry: the encoding takes it for granted. */
+function checkTexts<K extends TxKind>({ kind, body }: NewTx<K>): void {
+  const fields: Readonly<Record<string, Field<unknown>>> = BODIES[kind].parts ?? {};
+  for (const [name, value] of Object.entries(composed(body))) {
+    const field = fields[name];
+    if (typeof value !== 'string' || field?.fromWire(textWire(value)) !== MISFIT) continue;
+    throw new ProtocolError('USAGE', `${name}: not a ${textFormOf(field)}`);
+  }
+}
+
+async function checkOffered({ client }: Actor, tx: Pick<Tx, 'kind' | 'body'>): Promise<void> {
+  const payee = payeeOf(tx);
+  const found = payee && (await accountAt(client, payee));
+  const code = notOffered(tx, found?.roles[0]);
+  if (code !== undefined) refuse(code, 'not sent');
+}
+
+/** undefined: the chain does not know it. */
+export async function accountAt(
+  client: RpcClient,
+  id: AccountId,
+): Promise<ResultOf<'account_get'> | undefined> {
+  try {
+    return await client.call('account_get', { account: printAccount(id) });
+  } catch (error) {
+    if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
+const meaningOf = (code: ErrorCode): string =>
+  code === 'EXPIRED' ? 'it came too late for a block; send it again' : CODES[code].meaning;
+
+function refuse(code: string | undefined, what: string): never {
+  const known = code !== undefined && Object.hasOwn(CODES, code);
+  const meaning = known ? meaningOf(code as ErrorCode) : 'the node rejected it';
+  throw new ProtocolError(known ? (code as ErrorCode) : 'RPC_FAULT', `${what}: ${meaning}`);
+}
+
+async function handIn(client: RpcClient, bytes: string): Promise<string> {
+  for (let i = 0; i < TRIES; i++) {
+    const { status, code } = await client.call('tx_submit', { bytes });
+    if (status === 'rejected') refuse(code, 'rejected');
+    if (status === 'accepted') return status;
+    await pause(AGAIN_MS);
+  }
+  return 'unknown';
+}
+
+async function final(client: RpcClient, id: string): Promise<ResultOf<'tx_get'>> {
+  for (const end = Date.now() + WAIT_MS; Date.now() < end; ) {
+    const found = await client.call('tx_get', { id });
+    if (found.status === 'final') return found;
+    if (found.status === 'rejected') refuse(found.code, 'not in the chain');
+    await pause(AGAIN_MS);
+  }
+  throw new ProtocolError(
+    'NOT_READY',
+    `not final yet; check again with: busbar rpc tx_get {"id":"${id}"}`,
+  );
+}
+
+/** Many commands find the period themselves. */
+function placeOf(body: { readonly market: string; readonly period?: bigint }) {
+  const { market, period } = body;
+  return {
+    ...(market !== '' && { market }),
+    ...(period !== undefined && { period: String(period) }),
+  };
+}
+
+/** Hands in a transaction and prints what became of it, and what it is about. */
+export async function submitAndPrint<K extends TxKind>(
+  actor: Actor,
+  tx: NewTx<K>,
+  options: SubmitOptions,
+): Promise<Submitted> {
+  const done = await submitTx(actor, tx, options);
+  const about = { ...placeOf(tx.body), ...tx.about };
+  const sender = printAccount(actor.account);
+  if (options.json === true) printJson({ ...done, account: sender, sender, ...about });
+  else {
+    printLine(`${done.status}  ${done.id}${done.height ? `  in block ${done.height}` : ''}`);
+    for (const [name, value] of Object.entries(about)) printLine(`${name} ${value}`);
+  }
+  return done;
+}

@@ -1,0 +1,68 @@
+// Whom a new node believes the header of a snapshot: the validators of its genesis file, as a light
+// client does (light-clients 3), or a hash that its operator has from a node that he trusts.
+import { equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { asHash, type Hash, HASH_BYTES } from '../../../core/src/hash.js';
+import { believeHeader, type Disbelief, type TrustedHeader } from '../../../light/src/believe.js';
+import { lasting } from '../../../light/src/follow.js';
+import type { SignedBlock } from '../../../node/src/snapshot/read.js';
+import type { OwnGenesis } from '../connection/ownGenesis.js';
+
+export interface Trusted {
+  readonly height: bigint;
+  readonly hash: Hash;
+}
+
+/** HEIGHT:HASH. Throws USAGE. */
+export function readTrusted(text: string): Trusted {
+  const [, height, digits = ''] = /^([1-9][0-9]{0,17}):([0-9a-fA-F]{64})$/.exec(text) ?? [];
+  const hash = fromHex(digits.toLowerCase(), HASH_BYTES);
+  if (height === undefined || hash === undefined)
+    throw new ProtocolError('USAGE', '--trust: expected HEIGHT:HASH, a block as 1204:9f3c...');
+  return { height: BigInt(height), hash: asHash(hash) };
+}
+
+const OTHERS =
+  'other validators make blocks now than in the genesis file; ask a node that you trust for the ' +
+  'hash of this block, and give it with --trust HEIGHT:HASH';
+const FORGED = 'the validators have not signed this header: the snapshot is damaged or forged';
+const WORDS: Partial<Record<Disbelief, string>> = {
+  WRONG_CHAIN: 'the snapshot is of a chain with another genesis file',
+  UNKNOWN_VERSION: 'its rules are newer than this program: install the newest busbar',
+  FROM_FUTURE: 'its block is of a later time than now; is the clock of this machine right?',
+  TRUST_EXPIRED:
+    'validators have changed since the genesis file, and it is older than their signatures are ' +
+    'trusted for; ask a node that you trust for the hash of this block, and give it with --trust ' +
+    'HEIGHT:HASH',
+  TOO_LITTLE_OVERLAP: OTHERS,
+};
+
+/** Throws the reason not to believe a header. */
+export const believer =
+  ({ chain, genesis, now }: Pick<OwnGenesis, 'chain' | 'genesis' | 'now'>, trusted?: Trusted) =>
+  ({ block, certificate, set, beaconListRoot }: SignedBlock): void => {
+    if (trusted !== undefined) checkTrusted(block, trusted);
+    const from = trusted === undefined ? genesis : before(block, set);
+    const given = { header: block.header, certificate, set, beaconListRoot };
+    const { chainId, consensus } = chain;
+    const options = { chainId, trustingPeriodMs: BigInt(consensus.trustingPeriodMs) };
+    const { code } = believeHeader(given, from, now, lasting(from, [given], options));
+    if (code !== 'ok')
+      throw new ProtocolError(code, `block ${block.head.height}: ${WORDS[code] ?? FORGED}`);
+  };
+
+function checkTrusted({ head: { height }, hash }: SignedBlock['block'], trusted: Trusted): void {
+  if (height === trusted.height && equalBytes(hash, trusted.hash)) return;
+  throw new ProtocolError(
+    'CONFLICT',
+    `the snapshot is of ${height}:${toHex(hash)}, and not of the block that you trust`,
+  );
+}
+
+/** Who is sure of a header is sure of the set that it names. */
+const before = ({ head }: SignedBlock['block'], set: SignedBlock['set']): TrustedHeader => ({
+  height: head.height - 1n,
+  hash: head.parentHash,
+  time: head.time - 1n,
+  nextSet: set,
+});
