@@ -5,10 +5,10 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { assert } from '../core/src/assert.js';
-import { TOLERANCE } from '../feeder/src/feeder.js';
-import { pythonOf } from '../feeder/src/opendss/python.js';
-import { openSweep } from '../feeder/src/sweep/engine.js';
-import { demandIn } from '../feeder/test/engines.js';
+import { TOLERANCE } from '../lab/src/powerFlow/feeder.js';
+import { pythonOf } from '../lab/src/powerFlow/opendss/python.js';
+import { openSweep } from '../lab/src/powerFlow/sweep/engine.js';
+import { demandIn } from '../lab/test/engines.js';
 
 const STEPS = 1440;
 /** What OpenDSS takes unless it is told otherwise. */

@@ -2,10 +2,10 @@
 // due, and what a community makes of them in two markets: whole days of measured profiles.
 //   node dist/bench/forecasts.js [--from DAY] [--homes FIRST-LAST] FILE...
 import { parseArgs } from 'node:util';
-import { profilesSince } from '../cli/src/data/day.js';
+import { profilesSince } from '../lab/src/data/day.js';
 import { readData } from '../operator/src/data/folder.js';
 import { spanOf } from '../operator/src/data/gaps.js';
-import type { HomeProfile } from '../cli/src/demo/profiles.js';
+import type { HomeProfile } from '../lab/src/demo/profiles.js';
 import { DAY_MS } from '../core/src/time.js';
 import { type Forecast, type Guess, ownForecast } from '../home/src/agent/forecast.js';
 import { type Counted, netOf, PAST_DAYS } from '../home/src/agent/past.js';

@@ -4,10 +4,10 @@
 //                            [--forecast known|own|yesterday] [--error 0.05] [--compare]
 import { parseArgs } from 'node:util';
 import { CHAIN_MECHANISMS } from '../core/src/markets.js';
-import { GENERATED_START_MS, generateProfiles } from '../cli/src/demo/generate.js';
-import { cutProfiles, type Profiles, resample } from '../cli/src/demo/profiles.js';
-import { kWh, percent } from '../cli/src/demo/show.js';
-import { periodMsOf } from '../cli/src/network/genesis.js';
+import { GENERATED_START_MS, generateProfiles } from '../lab/src/demo/generate.js';
+import { cutProfiles, type Profiles, resample } from '../lab/src/demo/profiles.js';
+import { kWh, percent } from '../lab/src/demo/show.js';
+import { periodMsOf } from '../lab/src/network/genesis.js';
 import { HOUR_MS } from '../core/src/time.js';
 import { type Forecast, ownForecast } from '../home/src/agent/forecast.js';
 import { type Came, tradeHours } from './homeHours.js';

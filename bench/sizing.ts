@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import type { EndpointFile } from '../cli/src/network/files.js';
-import { DEMO_CONSENSUS } from '../cli/src/network/genesis.js';
+import type { EndpointFile } from '../lab/src/network/files.js';
+import { DEMO_CONSENSUS } from '../lab/src/network/genesis.js';
 import { present } from '../core/src/assert.js';
-import { simulate } from '../sim/src/sizing/run.js';
-import { SETTING_BOUNDS, settingOf } from '../sim/src/sizing/setting.js';
-import { Times } from '../sim/src/sizing/times.js';
+import { simulate } from '../lab/src/sizing/model/run.js';
+import { SETTING_BOUNDS, settingOf } from '../lab/src/sizing/model/setting.js';
+import { Times } from '../lab/src/sizing/model/times.js';
 import { startBusbar } from './load/busbar.js';
 import { type LoadedNetwork, post } from './load/offer.js';
 

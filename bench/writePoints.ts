@@ -6,7 +6,7 @@
 // with 1 where a check failed, or where nobody came to a place.
 import { rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { publicKeyIn } from '../cli/src/network/files.js';
+import { publicKeyIn } from '../lab/src/network/files.js';
 import { compareBytes } from '../core/src/bytes.js';
 import { ProtocolError } from '../core/src/errors.js';
 import { PROGRAM } from '../operator/src/installation.js';

@@ -3,7 +3,7 @@ import type { Money } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { fromHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { secretOf } from '../../cli/src/network/keys.js';
+import { secretOf } from '../../lab/src/network/keys.js';
 import { CHAIN_DAY_MS } from '../../core/src/time.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { chainIdOf, finalTime, settle } from '../../test/e2e/desk.js';

@@ -1,7 +1,7 @@
 // A month of delivery periods as a node has them: 2,976 quarters of an hour, each with its trades.
 import type { MarketConfig } from '../../core/src/markets.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
-import { createPrng } from '../../sim/src/prng.js';
+import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { TYPED_METHODS } from '../../rpc/src/methods/table.js';
 import type { NodeView } from '../../rpc/src/methods/view.js';
 

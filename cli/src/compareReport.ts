@@ -1,8 +1,8 @@
 // The HTML of `busbar market compare`: one file that needs nothing from anywhere, with the table
 // and a plot of each of its quantities.
 import type { CompareReport } from '../../market/src/file/compare.js';
-import { BLUE, GREEN, GREY, ORANGE, page, table } from './demo/page.js';
-import { plot, type PlotSeries } from './demo/plot.js';
+import { BLUE, GREEN, GREY, ORANGE, page, table } from '../../lab/src/demo/page.js';
+import { plot, type PlotSeries } from '../../lab/src/demo/plot.js';
 import { type Compared, comparedLines, COMPARISON, comparisonRows } from './printMarket.js';
 
 export function compareReport(report: CompareReport, file: string): string {

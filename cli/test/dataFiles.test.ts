@@ -8,14 +8,14 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { profilesOfDay, rebinned } from '../src/data/day.js';
+import { profilesOfDay, rebinned } from '../../lab/src/data/day.js';
 import { dataOf, readData } from '../../operator/src/data/folder.js';
 import { ordersIn } from '../../operator/src/data/orders.js';
 import type { DataOptions } from '../../operator/src/data/options.js';
 import { type Understood, understoodOf } from '../../operator/src/data/understood.js';
-import type { Profiles } from '../src/demo/profiles.js';
+import type { Profiles } from '../../lab/src/demo/profiles.js';
 import { priceDecimalsFor } from '../../operator/src/genesis/prices.js';
-import { connectionKw, connectionWh } from '../src/network/genesis.js';
+import { connectionKw, connectionWh } from '../../lab/src/network/genesis.js';
 
 // Tests run from dist/cli/test.
 const FOLDER = join(import.meta.dirname, '../../../cli/test/data');

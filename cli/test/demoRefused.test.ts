@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import * as demo from '../src/commands/demo.js';
-import { writeJson } from '../src/network/files.js';
+import { writeJson } from '../../lab/src/network/files.js';
 import { runCommand } from './run.js';
 import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 

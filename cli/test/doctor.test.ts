@@ -16,7 +16,7 @@ import { diskFindings, diskLine } from '../../operator/src/doctor/disk.js';
 import { type Speed, speedFindings } from '../../operator/src/doctor/limits.js';
 import { clockFindings, programFindings } from '../../operator/src/doctor/machine.js';
 import { type Drawn, oddsOfBad } from '../../operator/src/doctor/odds.js';
-import { freePorts } from '../src/network/ports.js';
+import { freePorts } from '../../lab/src/network/ports.js';
 import { runCommand } from './run.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-doctor-'));

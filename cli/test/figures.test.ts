@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import Papa from 'papaparse';
 import * as figures from '../src/commands/figures.js';
-import { FIGURES } from '../src/figures/all.js';
+import { FIGURES } from '../../lab/src/figures/all.js';
 import { runCommand } from './run.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-figures-'));

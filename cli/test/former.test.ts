@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type TestContext, test } from 'node:test';
-import { nodePaths, writeJson } from '../src/network/files.js';
-import { endFormerRun, removeFormer } from '../src/network/former.js';
+import { nodePaths, writeJson } from '../../lab/src/network/files.js';
+import { endFormerRun, removeFormer } from '../../lab/src/network/former.js';
 import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 const silent = (text: string): void => assert.fail(text);

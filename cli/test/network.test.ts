@@ -9,13 +9,13 @@ import { baseCommittee } from '../../core/src/select.js';
 import { loadOptions } from '../../node/src/config.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
-import { nodePaths, publicKeyIn, writeNodeFiles } from '../src/network/files.js';
-import { removeFormer } from '../src/network/former.js';
-import { periodMsOf } from '../src/network/genesis.js';
-import { findNetwork, type LocalOptions, makeNetwork } from '../src/network/local.js';
-import { type Network, openNetwork, removeNetwork } from '../src/network/network.js';
-import { defaultRateOf, processesOf, withFreePorts } from '../src/network/plan.js';
-import { freePorts } from '../src/network/ports.js';
+import { nodePaths, publicKeyIn, writeNodeFiles } from '../../lab/src/network/files.js';
+import { removeFormer } from '../../lab/src/network/former.js';
+import { periodMsOf } from '../../lab/src/network/genesis.js';
+import { findNetwork, type LocalOptions, makeNetwork } from '../../lab/src/network/local.js';
+import { type Network, openNetwork, removeNetwork } from '../../lab/src/network/network.js';
+import { defaultRateOf, processesOf, withFreePorts } from '../../lab/src/network/plan.js';
+import { freePorts } from '../../lab/src/network/ports.js';
 import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 const directory = (t: TestContext): string => {

@@ -13,7 +13,7 @@ import { person, testGenesis } from '../../state/test/harness.js';
 import { until } from '../../test/e2e/devNetwork.js';
 import { addressOf } from '../../operator/src/connection/client.js';
 import { centreKeyIn } from '../../operator/src/connection/ownNode.js';
-import { freePorts } from '../src/network/ports.js';
+import { freePorts } from '../../lab/src/network/ports.js';
 
 const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 const dir = mkdtempSync(join(tmpdir(), 'busbar-own-'));

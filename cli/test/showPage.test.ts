@@ -1,8 +1,8 @@
 // The address of a page, and where a browser opens with it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { printLinks } from '../src/demo/lookFurther.js';
-import type { HomeLine } from '../src/demo/summary.js';
+import { printLinks } from '../../lab/src/demo/lookFurther.js';
+import type { HomeLine } from '../../lab/src/demo/summary.js';
 import { hasDesktop, linkTo } from '../../operator/src/connection/showPage.js';
 
 test('token and chain stand behind the #, whatever path the address had', () => {

@@ -6,12 +6,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { EULV, NO_EULV, NO_OPENDSS, PYTHON, within } from '../../feeder/test/engines.js';
+import { EULV, NO_EULV, NO_OPENDSS, PYTHON, within } from '../../lab/test/engines.js';
 import { register } from '../src/commands/sim.js';
-import { standInEquipment } from '../src/cosim/day.js';
-import { gridResult } from '../src/cosim/grid.js';
-import type { MarketSide } from '../src/cosim/marketSide.js';
-import { type Result, rowsOf, shownValue } from '../src/results/result.js';
+import { standInEquipment } from '../../lab/src/cosim/day.js';
+import { gridResult } from '../../lab/src/cosim/grid.js';
+import type { MarketSide } from '../../lab/src/cosim/marketSide.js';
+import { type Result, rowsOf, shownValue } from '../../lab/src/results/result.js';
 import { runCommand } from './run.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'sim-grid-'));

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import * as sim from '../src/commands/sim.js';
-import { agentSide } from '../src/cosim/agents.js';
-import { type Day, dayOf, standInEquipment } from '../src/cosim/day.js';
-import { internalPrice } from '../src/cosim/internalPrice.js';
+import { agentSide } from '../../lab/src/cosim/agents.js';
+import { type Day, dayOf, standInEquipment } from '../../lab/src/cosim/day.js';
+import { internalPrice } from '../../lab/src/cosim/internalPrice.js';
 import { runCommand } from './run.js';
 
 const out = mkdtempSync(join(tmpdir(), 'busbar-grid-agents-'));

@@ -6,11 +6,11 @@ import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
 import * as sim from '../src/commands/sim.js';
-import { generateProfiles } from '../src/demo/generate.js';
-import { cutProfiles, resample } from '../src/demo/profiles.js';
-import { outcomeOf } from '../src/lab/outcome.js';
-import { trade } from '../src/lab/trade.js';
-import { periodMsOf } from '../src/network/genesis.js';
+import { generateProfiles } from '../../lab/src/demo/generate.js';
+import { cutProfiles, resample } from '../../lab/src/demo/profiles.js';
+import { outcomeOf } from '../../lab/src/experiments/outcome.js';
+import { trade } from '../../lab/src/experiments/trade.js';
+import { periodMsOf } from '../../lab/src/network/genesis.js';
 import { runCommand } from './run.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-experiment-'));

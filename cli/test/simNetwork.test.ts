@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
 import * as sim from '../src/commands/sim.js';
-import { type Result, rowsOf, type Value } from '../src/results/result.js';
-import { confirmationFigure, forksFigure, sizingFigure } from '../src/sizing/figures.js';
+import { type Result, rowsOf, type Value } from '../../lab/src/results/result.js';
+import { confirmationFigure, forksFigure, sizingFigure } from '../../lab/src/sizing/figures.js';
 import { runCommand } from './run.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-sizing-'));

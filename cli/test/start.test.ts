@@ -13,10 +13,10 @@ import { fileURLToPath } from 'node:url';
 import { stringify } from 'smol-toml';
 import { loadOptions } from '../../node/src/config.js';
 import { addressOf } from '../../operator/src/connection/client.js';
-import { clientOf, type RpcClient } from '../src/network/client.js';
-import { nodePaths, writeNodeFiles } from '../src/network/files.js';
-import { makeNetwork } from '../src/network/local.js';
-import { type NetworkPlan, rpcUrl } from '../src/network/plan.js';
+import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
+import { nodePaths, writeNodeFiles } from '../../lab/src/network/files.js';
+import { makeNetwork } from '../../lab/src/network/local.js';
+import { type NetworkPlan, rpcUrl } from '../../lab/src/network/plan.js';
 
 const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 const LIMIT_MS = 30_000;

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { checkEvidence, evidence } from '../../rpc/src/client/evidence.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { createPrng } from '../../sim/src/prng.js';
+import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as points from '../src/commands/points.js';

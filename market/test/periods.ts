@@ -2,7 +2,7 @@
 // every module, both ways to pay and to allocate. The same seed gives the same periods; used by the
 // tests at a fiftieth of the count and by `bench/settlements`.
 import type { Money } from '../../core/src/amount.js';
-import { createPrng, type Prng } from '../../sim/src/prng.js';
+import { createPrng, type Prng } from '../../lab/src/discreteEvents/prng.js';
 import type { CreditState } from '../src/settle/credit.js';
 import type {
   PeriodAccount,

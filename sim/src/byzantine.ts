@@ -8,7 +8,7 @@ import type { VoteLedger } from './check/ledger.js';
 import type { Coverage } from './coverage.js';
 import type { Ring } from './keys.js';
 import type { Message, ProposalWire, ToyBlock } from './messages.js';
-import type { Prng } from './prng.js';
+import type { Prng } from '../../lab/src/discreteEvents/prng.js';
 import type { Policy } from './process/life.js';
 import type { World } from './world.js';
 

@@ -10,9 +10,9 @@ import { createRing, type Ring } from './keys.js';
 import { createNetwork, type Network } from './network.js';
 import { createNode, type SimNode } from './node.js';
 import { describe } from './process/effects.js';
-import { createPrng, type Prng } from './prng.js';
+import { createPrng, type Prng } from '../../lab/src/discreteEvents/prng.js';
 import type { NodeNeeds, Quirks } from './process/life.js';
-import { createQueue, type EventQueue } from './queue.js';
+import { createQueue, type EventQueue } from '../../lab/src/discreteEvents/queue.js';
 import type { Layout } from './layout.js';
 import { createWorld, type World } from './world.js';
 

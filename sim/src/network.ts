@@ -2,8 +2,8 @@
 import { PRECOMMIT } from '../../core/src/vote.js';
 import type { Coverage } from './coverage.js';
 import type { Message } from './messages.js';
-import type { Prng } from './prng.js';
-import type { EventQueue } from './queue.js';
+import type { Prng } from '../../lab/src/discreteEvents/prng.js';
+import type { EventQueue } from '../../lab/src/discreteEvents/queue.js';
 
 export interface LinkFaults {
   /** Probability that a message is lost. */

@@ -2,7 +2,7 @@
 // follow it there. (All cases of two rounds are a command: node dist/sim/src/search/main.js.)
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createPrng } from '../src/prng.js';
+import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { replay } from '../src/search/replay.js';
 import { BUGS, type Scenario } from '../src/search/rules.js';
 import { search } from '../src/search/search.js';

@@ -6,9 +6,9 @@ import { test } from 'node:test';
 import { createDisk } from '../src/disk.js';
 import { missedFloors } from '../src/floors.js';
 import { MUTANTS } from '../src/mutants.js';
-import { createPrng } from '../src/prng.js';
+import { createPrng } from '../../lab/src/discreteEvents/prng.js';
 import { PROFILES } from '../src/profiles.js';
-import { createQueue } from '../src/queue.js';
+import { createQueue } from '../../lab/src/discreteEvents/queue.js';
 import { runSeed } from '../src/run.js';
 import { runSeeds } from '../src/seeds.js';
 

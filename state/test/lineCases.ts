@@ -11,7 +11,7 @@ import { clearReputation } from '../../market/src/reputation/clear.js';
 import type { Grade } from '../../market/src/reputation/reputation.js';
 import { mill, wh } from '../../market/test/books.js';
 import { rulesOf } from '../../market/test/reputationChecks.js';
-import { createPrng, type Prng } from '../../sim/src/prng.js';
+import { createPrng, type Prng } from '../../lab/src/discreteEvents/prng.js';
 import { person } from './harness.js';
 import { Run } from './reputationRun.js';
 import { dealsOf, MARKET, timesOf } from './reputationTrade.js';

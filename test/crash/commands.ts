@@ -2,7 +2,7 @@
 // end, and the folder opens with the state of its newest block.
 import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { openFileDevice } from '../../node/src/signer/device.js';
 import { SIGN_STATE_FILE } from '../../node/src/signer/signer.js';
 import { SignState } from '../../node/src/signer/signState.js';

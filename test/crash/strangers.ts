@@ -2,7 +2,7 @@
 // options say where the other one listens. They find each other through the rest, and note where.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { toHex } from '../../core/src/bytes.js';
-import { nodePaths, publicKeyIn } from '../../cli/src/network/files.js';
+import { nodePaths, publicKeyIn } from '../../lab/src/network/files.js';
 import { networkPaths } from '../../operator/src/connection/networkPaths.js';
 
 interface GenesisText {

@@ -8,7 +8,7 @@ import { present } from '../../core/src/assert.js';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { MemoryDevice } from '../../node/src/signer/device.js';
 import { SignState } from '../../node/src/signer/signState.js';
 import { STORE_DIR } from '../../node/src/store/open.js';

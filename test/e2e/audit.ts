@@ -5,7 +5,7 @@ import { present } from '../../core/src/assert.js';
 import { decodeBlock } from '../../core/src/block.js';
 import { equalBytes, fromHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import type { RpcClient } from '../../cli/src/network/client.js';
+import type { RpcClient } from '../../lab/src/network/client.js';
 import { nodeBackend } from '../../node/src/crypto/backend.js';
 import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';

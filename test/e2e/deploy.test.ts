@@ -9,7 +9,7 @@ import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import { clientOf } from '../../cli/src/network/client.js';
+import { clientOf } from '../../lab/src/network/client.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { until } from './devNetwork.js';
 

@@ -4,7 +4,7 @@ import { present } from '../../core/src/assert.js';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash } from '../../core/src/hash.js';
-import type { RpcClient } from '../../cli/src/network/client.js';
+import type { RpcClient } from '../../lab/src/network/client.js';
 import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { type DevNetwork, until } from './devNetwork.js';
 import { MARKET } from './hand.js';

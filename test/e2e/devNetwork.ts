@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../core/src/errors.js';
-import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { type EndpointFile, nodePaths } from '../../cli/src/network/files.js';
-import { type HomeKeys, loadHomes } from '../../cli/src/network/keys.js';
+import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
+import { type EndpointFile, nodePaths } from '../../lab/src/network/files.js';
+import { type HomeKeys, loadHomes } from '../../lab/src/network/keys.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { fastestBackend } from '../../node/src/crypto/backend.js';
 import { DevNetwork, reporting } from './devNetwork.js';
 import { Installed } from './installed.js';

@@ -8,7 +8,7 @@ import { after, before, test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import type { Hash } from '../../core/src/hash.js';
 import { printAccount, systemAccountId } from '../../core/src/ids.js';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { readSettings } from '../../home/src/folder/settings.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { genesisOf, replay } from './audit.js';

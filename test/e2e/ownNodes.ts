@@ -17,8 +17,8 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { freePorts } from '../../cli/src/network/ports.js';
+import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
+import { freePorts } from '../../lab/src/network/ports.js';
 import * as genesis from '../../cli/src/commands/genesis.js';
 import * as init from '../../cli/src/commands/init.js';
 import * as keys from '../../cli/src/commands/keys.js';
@@ -54,7 +54,7 @@ const LEAD_MS = 3000;
 /** 2026-12-01, chain ms. */
 const CHAIN_START_MS = 1_796_083_200_000;
 const TAIL_LINES = 12;
-/** As for all nodes that share one machine (cli/src/network/supervisor.ts). */
+/** As for all nodes that share one machine (lab/src/network/supervisor.ts). */
 const SHARING = ['--v8-pool-size=1', '--max-semi-space-size=32'];
 
 interface Running {

@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { PROGRAM, shipped } from '../../operator/src/installation.js';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { linkTo } from '../../operator/src/connection/showPage.js';
 import { present } from '../../core/src/assert.js';
 import { noBrowser, openBrowser } from '../browser.js';

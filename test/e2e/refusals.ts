@@ -6,7 +6,7 @@ import { concatBytes } from '../../core/src/bytes.js';
 import { sha256, type Hash } from '../../core/src/hash.js';
 import type { TxOf } from '../../core/src/tx.js';
 import { type Hand, MARKET, Signer, WINDOW_MS, windowFrom } from './hand.js';
-import type { HomeKeys } from '../../cli/src/network/keys.js';
+import type { HomeKeys } from '../../lab/src/network/keys.js';
 
 export interface Refused {
   readonly fault: string;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { ChainMs } from '../../core/src/amount.js';
 import type { BodyOf } from '../../core/src/tx.js';
-import { nodePaths, removeTree } from '../../cli/src/network/files.js';
+import { nodePaths, removeTree } from '../../lab/src/network/files.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { byCommands, lacking } from '../released/commands.js';
 import { homeGoesOn } from '../released/home.js';

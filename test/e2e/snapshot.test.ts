@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import { firstBlock, heightOf, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';
 import { releases, unpackNetwork } from '../released/stored.js';

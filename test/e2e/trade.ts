@@ -1,7 +1,7 @@
 // One order to one settled trade (market-call 1 to 21 on chain), by two homes: seal, reveal,
 // clearing, payment, readings of both ends of the delivery, settlement. On a machine that is too
 // slow for a window it says 'late' instead of failing: the caller tries with other homes.
-import type { RpcClient } from '../../cli/src/network/client.js';
+import type { RpcClient } from '../../lab/src/network/client.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { Side } from '../../core/src/tx.js';
 import {

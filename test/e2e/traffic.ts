@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
-import type { HomeKeys } from '../../cli/src/network/keys.js';
+import type { HomeKeys } from '../../lab/src/network/keys.js';
 import { periodOf, submit } from './desk.js';
 import { until, type Watched } from './devNetwork.js';
 import { type Bid, Hand, type Window, WINDOW_MS } from './hand.js';

@@ -1,7 +1,7 @@
 // The naive chain by itself: what settlement 6 says holds after any operations; a story by hand.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createPrng, type Prng } from '../../sim/src/prng.js';
+import { createPrng, type Prng } from '../../lab/src/discreteEvents/prng.js';
 import { type Genesis, NaiveChain, type Operation, type Reading, type Trade } from './model.js';
 import type { Rules } from './period.js';
 

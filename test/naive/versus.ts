@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { toHex } from '../../core/src/bytes.js';
 import type { BodyOf, Side, Tx } from '../../core/src/tx.js';
-import { createPrng, type Prng } from '../../sim/src/prng.js';
+import { createPrng, type Prng } from '../../lab/src/discreteEvents/prng.js';
 import { ACCOUNTS, BALANCES, CREDITS, periodGroup, TRADES } from '../../state/src/schema.js';
 import {
   PERIOD,

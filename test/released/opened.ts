@@ -4,11 +4,11 @@
 import { join } from 'node:path';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
-import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { nodePaths } from '../../cli/src/network/files.js';
+import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
+import { nodePaths } from '../../lab/src/network/files.js';
 import type { Secret } from '../../home/src/agent/wallet.js';
-import { newSecret, secretOf } from '../../cli/src/network/keys.js';
-import { freePorts } from '../../cli/src/network/ports.js';
+import { newSecret, secretOf } from '../../lab/src/network/keys.js';
+import { freePorts } from '../../lab/src/network/ports.js';
 import { loadOptions } from '../../node/src/config.js';
 import type { PeerAddress } from '../../node/src/net/transport.js';
 import type { NodeClock } from '../../node/src/ports.js';

@@ -5,11 +5,11 @@ import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { clientOf, type RpcClient } from '../../cli/src/network/client.js';
-import { nodePaths, removeTree } from '../../cli/src/network/files.js';
-import { type HomeKeys, loadHomes } from '../../cli/src/network/keys.js';
-import type { NetworkPlan } from '../../cli/src/network/plan.js';
-import { freePorts } from '../../cli/src/network/ports.js';
+import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
+import { nodePaths, removeTree } from '../../lab/src/network/files.js';
+import { type HomeKeys, loadHomes } from '../../lab/src/network/keys.js';
+import type { NetworkPlan } from '../../lab/src/network/plan.js';
+import { freePorts } from '../../lab/src/network/ports.js';
 import { until } from '../e2e/devNetwork.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 

@@ -3,7 +3,7 @@
 import { assertFits } from '../../rpc/test/methods/fits.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import type { RpcClient } from '../../cli/src/network/client.js';
+import type { RpcClient } from '../../lab/src/network/client.js';
 import type { StoredNetwork } from './opened.js';
 
 export interface Asked {

@@ -1,7 +1,7 @@
 // The printed cells of the papers that contradict the rest of their paper: run through the shipping
 // code, with what is printed, what is consistent, and what this program computes.
 import { readFileSync } from 'node:fs';
-import { runConformance } from '../../conformance/src/run.js';
+import { runConformance } from '../../lab/src/conformance/run.js';
 import { code, type Page, table } from './markdown.js';
 
 const VECTORS = new URL('../../../test/vectors/', import.meta.url);

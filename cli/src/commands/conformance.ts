@@ -1,10 +1,11 @@
 // `busbar conformance FILE`: a vector file through the code that ships, so that other
-// implementations and auditors can check ours, and we theirs. The forms: conformance/src/run.ts.
+// implementations and auditors can check ours, and we theirs. The forms:
+// lab/src/conformance/run.ts.
 import type { Command } from 'commander';
 import { MAX_MARKET_FILE_BYTES } from '../../../core/src/limits.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import { runConformance } from '../../../conformance/src/run.js';
-import type { Report } from '../../../conformance/src/tally.js';
+import { runConformance } from '../../../lab/src/conformance/run.js';
+import type { Report } from '../../../lab/src/conformance/tally.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { readText } from '../../../operator/src/files/read.js';
 

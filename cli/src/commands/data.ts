@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { pointed } from '../../../operator/src/arguments.js';
-import { type Bills, compareBills, WAYS } from '../data/bills.js';
+import { type Bills, compareBills, WAYS } from '../../../lab/src/data/bills.js';
 import { readData } from '../../../operator/src/data/folder.js';
 import type { DataOptions } from '../../../operator/src/data/options.js';
 import {
@@ -12,7 +12,7 @@ import {
   understoodLines,
   understoodOf,
 } from '../../../operator/src/data/understood.js';
-import { kWhMinimal, moneyWords } from '../demo/show.js';
+import { kWhMinimal, moneyWords } from '../../../lab/src/demo/show.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
 

@@ -5,28 +5,38 @@ import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { ownForecast } from '../../../home/src/agent/forecast.js';
-import { profilesOfDay, profilesSince } from '../data/day.js';
+import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../operator/src/data/folder.js';
 import type { DataOptions } from '../../../operator/src/data/options.js';
 import { understoodLines, understoodOf } from '../../../operator/src/data/understood.js';
-import { measureCpuShare } from '../demo/cpuShare.js';
-import { equip } from '../demo/equip.js';
-import { withReversed } from '../demo/feederMeter.js';
-import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
-import { GENERATED_DAYS_BEFORE, generateProfiles } from '../demo/generate.js';
-import { printLinks } from '../demo/lookFurther.js';
-import { shortestPhaseMs } from '../demo/measure.js';
-import { genesisFor, type Prepared, prepareNetwork, READY_MS } from '../demo/prepare.js';
-import { printSummary, summaryDocument } from '../demo/printSummary.js';
-import { cutProfiles, PROFILE_MS, type Profiles, resample } from '../demo/profiles.js';
-import { Progress } from '../demo/progress.js';
-import { type Desk, openDesk } from '../demo/desk.js';
-import { reportOf } from '../demo/report.js';
-import { runDemo } from '../demo/run.js';
-import type { Summary } from '../demo/summary.js';
+import { measureCpuShare } from '../../../lab/src/demo/cpuShare.js';
+import { equip } from '../../../lab/src/demo/equip.js';
+import { withReversed } from '../../../lab/src/demo/feederMeter.js';
+import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
+import { GENERATED_DAYS_BEFORE, generateProfiles } from '../../../lab/src/demo/generate.js';
+import { printLinks } from '../../../lab/src/demo/lookFurther.js';
+import { shortestPhaseMs } from '../../../lab/src/demo/measure.js';
+import {
+  genesisFor,
+  type Prepared,
+  prepareNetwork,
+  READY_MS,
+} from '../../../lab/src/demo/prepare.js';
+import { printSummary, summaryDocument } from '../../../lab/src/demo/printSummary.js';
+import {
+  cutProfiles,
+  PROFILE_MS,
+  type Profiles,
+  resample,
+} from '../../../lab/src/demo/profiles.js';
+import { Progress } from '../../../lab/src/demo/progress.js';
+import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
+import { reportOf } from '../../../lab/src/demo/report.js';
+import { runDemo } from '../../../lab/src/demo/run.js';
+import type { Summary } from '../../../lab/src/demo/summary.js';
 import { isAtTerminal, showPage } from '../../../operator/src/connection/showPage.js';
-import { type Note, removeFormer } from '../network/former.js';
-import { leadMsOf, mechanismOf, periodMsOf } from '../network/genesis.js';
+import { type Note, removeFormer } from '../../../lab/src/network/former.js';
+import { leadMsOf, mechanismOf, periodMsOf } from '../../../lab/src/network/genesis.js';
 import {
   checkNetwork,
   DEFAULT_HOMES,
@@ -35,8 +45,8 @@ import {
   type LocalOptions,
   makeNetwork,
   rateOf,
-} from '../network/local.js';
-import { type Network, type RunningNetwork, runNetwork } from '../network/network.js';
+} from '../../../lab/src/network/local.js';
+import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';

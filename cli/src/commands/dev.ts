@@ -3,24 +3,24 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { Version } from '../../../core/src/rules.js';
-import type { Community } from '../demo/community.js';
-import { openDesk } from '../demo/desk.js';
-import { FEEDER_HELP, layoutOf } from '../demo/feederOption.js';
-import { liveDays, liveProfiles, liveStartMs, runLive } from '../demo/live.js';
+import type { Community } from '../../../lab/src/demo/community.js';
+import { openDesk } from '../../../lab/src/demo/desk.js';
+import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
+import { liveDays, liveProfiles, liveStartMs, runLive } from '../../../lab/src/demo/live.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
-import { MARKET_ID, periodMsOf } from '../network/genesis.js';
+import { MARKET_ID, periodMsOf } from '../../../lab/src/network/genesis.js';
 import {
   DEFAULT_HOMES,
   findNetwork,
   type LocalOptions,
   makeNetwork,
   rateOf,
-} from '../network/local.js';
-import { clientOf, type NodeEndpoint } from '../network/client.js';
-import { homeKeyPath, writeHomeKeys } from '../network/files.js';
-import { type Network, type RunningNetwork, runNetwork } from '../network/network.js';
-import { slownessOf } from '../network/pace.js';
-import { isValidator } from '../network/plan.js';
+} from '../../../lab/src/network/local.js';
+import { clientOf, type NodeEndpoint } from '../../../lab/src/network/client.js';
+import { homeKeyPath, writeHomeKeys } from '../../../lab/src/network/files.js';
+import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
+import { slownessOf } from '../../../lab/src/network/pace.js';
+import { isValidator } from '../../../lab/src/network/plan.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { createRulesOption } from '../options/rulesOption.js';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Examined } from '../../../operator/src/doctor/examine.js';
-import { nodePaths } from '../network/files.js';
-import { openNetwork } from '../network/network.js';
+import { nodePaths } from '../../../lab/src/network/files.js';
+import { openNetwork } from '../../../lab/src/network/network.js';
 import {
   printDiagnostic,
   printJson,

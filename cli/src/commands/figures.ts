@@ -3,11 +3,16 @@
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Figure } from '../figures/figure.js';
+import type { Figure } from '../../../lab/src/figures/figure.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { PAGE } from '../results/claim.js';
-import { documentOf, prepareFolder, printResult, type ResultOptions } from '../results/show.js';
-import { Working } from '../results/working.js';
+import { PAGE } from '../../../lab/src/results/claim.js';
+import {
+  documentOf,
+  prepareFolder,
+  printResult,
+  type ResultOptions,
+} from '../../../lab/src/results/show.js';
+import { Working } from '../../../lab/src/results/working.js';
 import { addResultOptions } from '../options/results.js';
 
 const HELP = `
@@ -40,13 +45,13 @@ function setOption(text: string, before: Options['set']): ReadonlyMap<string, st
 }
 
 async function figures(names: readonly string[], options: Options): Promise<void> {
-  const { FIGURES } = await import('../figures/all.js');
+  const { FIGURES } = await import('../../../lab/src/figures/all.js');
   const { set = new Map<string, string>(), json } = options;
   if (names.length === 0 && set.size === 0) return list(FIGURES, options);
   const chosen = choose(FIGURES, names, set);
   const works = chosen.map(({ id, prepare }) => ({ id, work: prepare(set) }));
   prepareFolder(options);
-  const { writeIndex, writeResult } = await import('../results/folder.js');
+  const { writeIndex, writeResult } = await import('../../../lab/src/results/folder.js');
   const [folder, working] = [resolve(options.out), new Working()];
   const made = [];
   for (const { id, work } of works) {

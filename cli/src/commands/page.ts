@@ -10,7 +10,7 @@ import {
   type NodeAddress,
   type NodeOptions,
 } from '../../../operator/src/connection/client.js';
-import type { NetworkPlan } from '../network/plan.js';
+import type { NetworkPlan } from '../../../lab/src/network/plan.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { linkTo, showPage } from '../../../operator/src/connection/showPage.js';
 import { ProtocolError } from '../../../core/src/errors.js';

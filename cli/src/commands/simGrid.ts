@@ -4,19 +4,24 @@ import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
-import { install, PACKAGE, usualEnvironment } from '../../../feeder/src/opendss/python.js';
-import type { AgentOptions } from '../cosim/agents.js';
-import { STEPS_PER_DAY } from '../cosim/day.js';
-import { GRID_DEFAULTS, type GridOptions, gridResult, MAX_STREET_HOMES } from '../cosim/grid.js';
-import { INTERNAL_PRICE } from '../cosim/marketSide.js';
+import { install, PACKAGE, usualEnvironment } from '../../../lab/src/powerFlow/opendss/python.js';
+import type { AgentOptions } from '../../../lab/src/cosim/agents.js';
+import { STEPS_PER_DAY } from '../../../lab/src/cosim/day.js';
+import {
+  GRID_DEFAULTS,
+  type GridOptions,
+  gridResult,
+  MAX_STREET_HOMES,
+} from '../../../lab/src/cosim/grid.js';
+import { INTERNAL_PRICE } from '../../../lab/src/cosim/marketSide.js';
 import {
   type JsonOption,
   printDiagnostic,
   printJson,
   printLine,
 } from '../../../operator/src/print.js';
-import { prepareFolder, type ResultOptions } from '../results/show.js';
-import { showResult } from '../results/show.js';
+import { prepareFolder, type ResultOptions } from '../../../lab/src/results/show.js';
+import { showResult } from '../../../lab/src/results/show.js';
 import { addResultOptions } from '../options/results.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 
@@ -75,7 +80,9 @@ async function runGrid(options: GridOptions & AgentOptions & ResultOptions): Pro
     throw new ProtocolError('USAGE', '--rate: only with --chain');
   // The game alone needs no chain, and is played in watts where a chain has whole Wh.
   const isGame = market === INTERNAL_PRICE && batteries === 0 && chain !== true;
-  const agents = isGame ? undefined : (await import('../cosim/agents.js')).agentSide(options);
+  const agents = isGame
+    ? undefined
+    : (await import('../../../lab/src/cosim/agents.js')).agentSide(options);
   prepareFolder(options);
   await showResult(await gridResult(options, agents?.side, agents?.alone), options);
 }

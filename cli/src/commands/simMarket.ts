@@ -1,7 +1,7 @@
 // `busbar sim market FILE`: markets and strategies over the same homes, in this process alone.
 import type { Command } from 'commander';
-import { prepareFolder, type ResultOptions, showResult } from '../results/show.js';
-import { Working } from '../results/working.js';
+import { prepareFolder, type ResultOptions, showResult } from '../../../lab/src/results/show.js';
+import { Working } from '../../../lab/src/results/working.js';
 import { addResultOptions } from '../options/results.js';
 
 const HELP = `
@@ -27,8 +27,8 @@ export function registerMarket(sim: Command): void {
 }
 
 async function market(file: string, options: ResultOptions): Promise<void> {
-  const { readExperiment } = await import('../lab/experiment.js');
-  const { runExperiment } = await import('../lab/runs.js');
+  const { readExperiment } = await import('../../../lab/src/experiments/experiment.js');
+  const { runExperiment } = await import('../../../lab/src/experiments/runs.js');
   const experiment = await readExperiment(file);
   prepareFolder(options);
   const working = new Working();

@@ -7,13 +7,13 @@ import {
   checkBounds,
   SETTING_BOUNDS,
   type Setting,
-} from '../../../sim/src/sizing/setting.js';
-import type { Result } from '../results/result.js';
-import { prepareFolder, type ResultOptions, showResult } from '../results/show.js';
-import { Working } from '../results/working.js';
-import type { Progress } from '../sizing/columns.js';
-import type { Lists } from '../sizing/sweep.js';
-import { WISH_BOUNDS } from '../sizing/wanted.js';
+} from '../../../lab/src/sizing/model/setting.js';
+import type { Result } from '../../../lab/src/results/result.js';
+import { prepareFolder, type ResultOptions, showResult } from '../../../lab/src/results/show.js';
+import { Working } from '../../../lab/src/results/working.js';
+import type { Progress } from '../../../lab/src/sizing/columns.js';
+import type { Lists } from '../../../lab/src/sizing/sweep.js';
+import { WISH_BOUNDS } from '../../../lab/src/sizing/wanted.js';
 import { addResultOptions } from '../options/results.js';
 
 /** Each takes a list. */
@@ -88,7 +88,9 @@ function wishIn({ wanted, mostValidators: most }: Options) {
 /** Refuses what is wrong, and gives the work. Throws USAGE, PARAM_RANGE. */
 async function workFor(options: Options, lists: Lists): Promise<(progress: Progress) => Result> {
   const wish = wishIn(options);
-  const { adviceResult, settingsOf, sweepResult } = await import('../sizing/experiments.js');
+  const { adviceResult, settingsOf, sweepResult } = await import(
+    '../../../lab/src/sizing/experiments.js'
+  );
   const fits = options.fitTimeouts === true;
   if (options.advise !== true) {
     if (options.wanted !== undefined || options.mostValidators !== undefined)

@@ -14,8 +14,8 @@ import {
 import { installUpgrade } from '../../../node/src/upgrades/install.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
-import { nodePaths } from '../network/files.js';
-import { openNetwork } from '../network/network.js';
+import { nodePaths } from '../../../lab/src/network/files.js';
+import { openNetwork } from '../../../lab/src/network/network.js';
 
 export interface NodeFolders {
   readonly config?: string;

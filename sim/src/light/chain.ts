@@ -27,7 +27,7 @@ import type { TrustedHeader } from '../../../light/src/believe.js';
 import type { Hop } from '../../../light/src/follow.js';
 import type { HeightFacts, PlannedHop } from '../../../light/src/plan.js';
 import type { CryptoBackend, KeyPair } from '../../../node/src/crypto/backend.js';
-import { createPrng } from '../prng.js';
+import { createPrng } from '../../../lab/src/discreteEvents/prng.js';
 
 const hashOf = (text: string): Hash => sha256(utf8ToBytes(text));
 const BLOCK_MS = 15_000n;

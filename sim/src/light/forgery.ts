@@ -12,7 +12,7 @@ import {
   updateOf,
   updateTree,
 } from '../../../state/src/tree/tree.js';
-import type { Prng } from '../prng.js';
+import type { Prng } from '../../../lab/src/discreteEvents/prng.js';
 import { MadeChain, type Member } from './chain.js';
 
 export interface Leaf {

@@ -17,7 +17,7 @@ const LEDGER = 'state/src/ledger/ledger.js';
 const CLEAR = 'market/src/call/clear.js';
 const QUEUE = 'market/src/call/queue.js';
 const TWO_SLOTS = 'node/src/signer/twoSlots.js';
-const AUCTION = ['market/test/clear-properties', 'market/test/clear', 'conformance/test/call'];
+const AUCTION = ['market/test/clear-properties', 'market/test/clear', 'lab/test/call'];
 const MONEY = ['state/test/day', 'test/naive/model', 'state/test/model'];
 
 const IN_CONSENSUS: readonly CodeBug[] = [

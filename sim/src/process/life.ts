@@ -12,8 +12,8 @@ import type { Coverage } from '../coverage.js';
 import type { Disk } from '../disk.js';
 import type { Ring } from '../keys.js';
 import type { ChainEntry, Message, ProposalWire, ToyBlock } from '../messages.js';
-import type { Prng } from '../prng.js';
-import type { EventQueue } from '../queue.js';
+import type { Prng } from '../../../lab/src/discreteEvents/prng.js';
+import type { EventQueue } from '../../../lab/src/discreteEvents/queue.js';
 import type { Watch } from '../watch.js';
 import type { World } from '../world.js';
 

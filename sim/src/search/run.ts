@@ -1,6 +1,6 @@
 // The whole search: scenario after scenario, each with its share of the time. Traces of each are
 // replayed by the shipping machine, and the model follows walks of that machine.
-import { createPrng } from '../prng.js';
+import { createPrng } from '../../../lab/src/discreteEvents/prng.js';
 import type { Move, Scenario } from './rules.js';
 import { replay } from './replay.js';
 import { scenarios } from './scenarios.js';

@@ -3,7 +3,7 @@
 // that they can do.
 import type { PublicKey } from '../../../core/src/ids.js';
 import { PRECOMMIT, PREVOTE, type VoteStep } from '../../../core/src/vote.js';
-import type { Prng } from '../prng.js';
+import type { Prng } from '../../../lab/src/discreteEvents/prng.js';
 import { apply } from './apply.js';
 import {
   BAD,

@@ -1,5 +1,5 @@
 // Random values for the generators: the simulator's generator, extended to bigint.
-import { createPrng, type Prng } from '../../../sim/src/prng.js';
+import { createPrng, type Prng } from '../../../lab/src/discreteEvents/prng.js';
 
 export interface Random extends Prng {
   /** from <= x <= to; `from` if the range is empty. */
