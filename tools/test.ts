@@ -40,15 +40,17 @@ const testFiles = (dir: string): readonly string[] =>
 
 /** Of every room, and of the second model of the rules. */
 const unitFiles = (): readonly string[] =>
-  [...readdirSync('dist').map((room) => dist(room, 'test')), dist('test', 'naive')].flatMap(
-    testFiles,
-  );
+  [
+    ...readdirSync('dist').map((room) => dist(room, 'test')),
+    dist('tools', 'sim', 'test'),
+    dist('test', 'naive'),
+  ].flatMap(testFiles);
 
 /** Many cases of pure rules: a quarter of the time, and the same on every engine. */
 const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test|parking|whole/;
 
 /** What runs in a browser, or is no part of the program. */
-const NOT_ON_NODE = /^dist.(web|sim|tools)./;
+const NOT_ON_NODE = /^dist.(web|tools)./;
 
 const nodeTests = (files: readonly string[]): Promise<Count> =>
   runTestFiles(files, { atOnce: 2, silenceMs: SILENCE_MS, print: console.log });
@@ -63,7 +65,7 @@ const tools =
   };
 
 const seeds = (from: number, count: number): readonly string[] => [
-  ...[dist('sim', 'src', 'main.js'), '--from', `${from}`, '--seeds', `${count}`],
+  ...[dist('tools', 'sim', 'src', 'main.js'), '--from', `${from}`, '--seeds', `${count}`],
 ];
 
 const STAGES: readonly Stage[] = [
@@ -73,7 +75,7 @@ const STAGES: readonly Stage[] = [
   { name: 'unit', run: () => nodeTests(unitFiles()) },
   {
     name: 'sim',
-    run: tools(seeds(1, 50), seeds(51, 50), [dist('sim', 'src', 'search', 'main.js')]),
+    run: tools(seeds(1, 50), seeds(51, 50), [dist('tools', 'sim', 'src', 'search', 'main.js')]),
   },
   // Most of their time they wait for blocks, periods and processes.
   { name: 'e2e', run: () => nodeTests(testFiles(dist('test', 'e2e'))) },

@@ -1,5 +1,5 @@
 // Forecasts of a home from its own meter alone: what each of the things that they look at is worth
-// on a made-up meter. How good they are on measured ones: bench/forecasts.ts.
+// on a made-up meter. How good they are on measured ones: tools/bench/forecasts.ts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ownForecast } from '../src/agent/forecast.js';

@@ -1,5 +1,5 @@
 // Homes of a demo with a battery and a car, over whole days at the grid's prices. The same with
-// neighbours and a chain: bench/storage.ts.
+// neighbours and a chain: tools/bench/storage.ts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sumOf } from '../../core/src/amount.js';

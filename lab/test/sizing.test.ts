@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
-import { MUTANTS } from '../../sim/src/mutants.js';
+import { MUTANTS } from '../../tools/sim/src/mutants.js';
 import { advise, adviseMining } from '../src/sizing/model/advice.js';
 import { mine, miningOf } from '../src/sizing/model/proofOfWork.js';
 import { type Outcome, simulate } from '../src/sizing/model/run.js';

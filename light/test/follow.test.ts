@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { MAX_LIGHT_HOPS } from '../../core/src/limits.js';
 import { decodeCertificate } from '../../core/src/vote.js';
 import { openCrypto } from '../../node/src/crypto/backend.js';
-import { MadeChain } from '../../sim/src/light/chain.js';
+import { MadeChain } from '../../tools/sim/src/light/chain.js';
 import type { TrustedHeader } from '../src/believe.js';
 import { findConflict, follow, type Hop, isStale, lasting } from '../src/follow.js';
 import { planHops } from '../src/plan.js';

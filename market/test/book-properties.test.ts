@@ -1,5 +1,5 @@
-// Every mechanism on random books: two in a hundred of those that `node dist/bench/books.js` runs
-// at full count.
+// Every mechanism on random books: two in a hundred of those that `node dist/tools/bench/books.js`
+// runs at full count.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

@@ -1,6 +1,7 @@
 // What is checked of each mechanism on a random book: its faults, the same result for the same
 // orders in another order where its rules say so, and exhaustive search on small books. The tests
-// run a part of the books that bench/books.ts runs. A new mechanism adds a line to BOOK_CHECKS.
+// run a part of the books that tools/bench/books.ts runs. A new mechanism adds a line to
+// BOOK_CHECKS.
 import { isDeepStrictEqual } from 'node:util';
 import { clearCall } from '../src/call/clear.js';
 import { clearContinuous } from '../src/continuous/clear.js';

@@ -1,6 +1,6 @@
 // A node that writes blocks, votes and locks to real files, under watch, and starts on what power
 // cuts left of them: with every block that was final, and with a key that signs nothing twice. The
-// test cuts as often as it has time for, bench/powerCuts.ts as often as it is told.
+// test cuts as often as it has time for, tools/bench/powerCuts.ts as often as it is told.
 // The seed repeats the blocks and the choice of damage; LevelDB's own thread has its own pace.
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';

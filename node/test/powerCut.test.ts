@@ -3,7 +3,7 @@
 // starts: with every block that was final, and with a key that signs nothing twice.
 // Planted and found: `sync: false` in `commitBlock`; no sync in `TwoSlots`; no sync of directories:
 // of one that was made, of the store at its opening and when a log begins, around the sign-state.
-// More cuts, and a disk that never syncs: bench/powerCuts.ts.
+// More cuts, and a disk that never syncs: tools/bench/powerCuts.ts.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

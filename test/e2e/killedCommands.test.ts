@@ -1,5 +1,5 @@
 // A command that was killed where it writes can be given again: `restore`, while its node gets a
-// state. All commands, at all moments: bench/commandKills.ts.
+// state. All commands, at all moments: tools/bench/commandKills.ts.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -169,7 +169,7 @@ test('packages and Node in their places', () => {
     ['msgpackr', 'core/src/codec/a.ts'],
   ] as const) {
     assert.deepEqual(of(good, name), [], `${name} in ${good}`);
-    assert.deepEqual(of('sim/src/a.ts', name), ['1 import'], name);
+    assert.deepEqual(of('tools/sim/src/a.ts', name), ['1 import'], name);
   }
   assert.deepEqual(of('node/src/net/dialler.ts', 'libp2p'), ['1 import']);
   assert.deepEqual(of('node/src/commands.ts', 'commander'), ['1 import']);

@@ -1,7 +1,7 @@
 // What a home expects of a period. A forecast is one function; an owner's file may replace it. It
 // gets what the meter counted and gives three figures, so that a strategy can be bold or careful.
 // Guesses may use floating point: no money or energy of the chain is computed from them. How good
-// they are: docs/research/forecasts.md, measured by bench/forecasts.ts.
+// they are: docs/research/forecasts.md, measured by tools/bench/forecasts.ts.
 import { type Counted, type ForecastQuery, netOf } from './past.js';
 import { differencesOf, lastingOf, type Sample, weightedMean, weightedQuantile } from './usual.js';
 

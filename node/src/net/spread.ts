@@ -1,8 +1,8 @@
 // Spreads transaction batches over the direct streams: the sender gives a batch to all its peers,
 // and whoever takes it over from P passes it on only to those peers that P does not have. In a full
 // mesh every batch goes over every link once at most; gossipsub sends it six times as often
-// (bench/transport.ts). Peers tell each other whom they have; a wrong list harms only what its
-// sender spreads.
+// (tools/bench/transport.ts). Peers tell each other whom they have; a wrong list harms only what
+// its sender spreads.
 import { concatBytes, fromHex, toHex } from '../../../core/src/bytes.js';
 import { assert } from '../../../core/src/assert.js';
 import { sha256 } from '../../../core/src/hash.js';

@@ -55,7 +55,7 @@ async function openDb(path: string): Promise<Db> {
     keyEncoding: 'view',
     valueEncoding: 'view',
     // Hashes and signatures do not compress, but names, numbers and layouts of receipts do: 28 %
-    // fewer bytes on the disk for the same CPU (bench/fullPath.ts).
+    // fewer bytes on the disk for the same CPU (tools/bench/fullPath.ts).
     compression: true,
     writeBufferSize: LOG_BYTES,
     maxFileSize: 8 * MIB,

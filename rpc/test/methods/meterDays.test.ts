@@ -1,5 +1,5 @@
 // Three days around each change of the clocks, with all that meters do: nothing is left over, and
-// the statements verify. A whole year: bench/meterYear.ts.
+// the statements verify. A whole year: tools/bench/meterYear.ts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Household } from './household.js';

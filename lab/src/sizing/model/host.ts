@@ -1,6 +1,7 @@
 // A simulated node around the consensus machine that ships: what node/src/engine/loop.ts and
-// inbound.ts do, with time in place of execution and disk. It never fails or lies; sim/src/process
-// has the node that does, with disks and checkers that a thousand of them cannot afford.
+// inbound.ts do, with time in place of execution and disk. It never fails or lies;
+// tools/sim/src/process has the node that does, with disks and checkers that a thousand of them
+// cannot afford.
 import { present, unreachable } from '../../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../../core/src/bytes.js';
 import type { Hash } from '../../../../core/src/hash.js';

@@ -1,0 +1,159 @@
+// Busbar beside CometBFT on this machine, in turn, with the same client at the same rates: four
+// voting validators each, 1,000 accounts; signed transfers here, sealed orders there.
+// Needs Go and Linux; a round takes some seven minutes.
+//   node dist/tools/bench/peers.js [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--geth]
+// `--six`: also with centre and standby in processes of their own. `--geth`: also geth with the
+// auction in Solidity. docs/performance.md says what each figure means.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { printTable } from '../../operator/src/print.js';
+import { fastestBackend } from '../../node/src/crypto/backend.js';
+import { startBusbar } from './load/busbar.js';
+import {
+  type AuctionMs,
+  figuresText,
+  type LoadedNetwork,
+  type LoadFigures,
+  mean,
+  offerFor,
+} from './load/offer.js';
+import { startCometBft } from './peers/cometbft.js';
+import { mostOfGeth } from './peers/geth.js';
+import { GO_TUNED, hasGo } from './peers/go.js';
+
+const { values } = parseArgs({
+  options: {
+    rounds: { type: 'string', default: '2' },
+    seconds: { type: 'string', default: '8' },
+    warmup: { type: 'string', default: '50' },
+    six: { type: 'boolean', default: false },
+    geth: { type: 'boolean', default: false },
+  },
+});
+const accounts = 1000;
+const seconds = Number(values.seconds);
+const USUAL_RATE = 1000;
+const BUSY_RATE = 2000;
+const RATE_STEP = 500;
+/** A rate is held where all become final, 99 of 100 within this. */
+const HELD_MS = 1000;
+/** A period takes 15 s. */
+const AUCTION_CLOCK = 60;
+
+interface Run {
+  readonly usual: LoadFigures;
+  readonly held: LoadFigures | undefined;
+  readonly most: LoadFigures;
+  readonly auction: AuctionMs;
+}
+
+type Start = (dir: string, clockRate: number) => Promise<LoadedNetwork>;
+const busbarOf =
+  (processes: 4 | 6): Start =>
+  (dir, clockRate) =>
+    startBusbar({ dir, accounts, processes, clockRate });
+const SIDES: Readonly<Record<string, Start>> = {
+  CometBFT: (dir) => startCometBft(dir, accounts),
+  Busbar: busbarOf(4),
+  ...(values.six && { 'Busbar, six': busbarOf(6) }),
+};
+
+const parent = mkdtempSync(join(tmpdir(), 'busbar-peers-'));
+process.once('exit', () => rmSync(parent, { recursive: true, force: true }));
+const newDir = (): string => mkdtempSync(join(parent, 'network-'));
+
+/** Ever more is offered, until two rates in a row are not held. */
+async function climb(network: LoadedNetwork): Promise<Omit<Run, 'auction'>> {
+  const tried = async (rate: number, time: number): Promise<LoadFigures> => {
+    const figures = await offerFor(network, rate, time);
+    console.error(`  ${figuresText(figures)}`);
+    return figures;
+  };
+  const isHeld = ({ lost, p99Ms }: LoadFigures): boolean => lost === 0 && p99Ms <= HELD_MS;
+  await offerFor(network, BUSY_RATE, Number(values.warmup));
+  const usual = await tried(USUAL_RATE, 2 * seconds);
+  const all = [usual];
+  for (
+    let rate = USUAL_RATE + RATE_STEP;
+    all.length < 2 || all.slice(-2).some(isHeld);
+    rate += RATE_STEP
+  )
+    all.push(await tried(rate, seconds));
+  const most = all.reduce((a, b) => (b.perSecond > a.perSecond ? b : a));
+  return { usual, held: all.filter(isHeld).at(-1), most };
+}
+
+async function runOf(start: Start): Promise<Run> {
+  const loaded = await start(newDir(), 1);
+  const rates = await climb(loaded).finally(() => loaded.stop());
+  const market = await start(newDir(), AUCTION_CLOCK);
+  // The first one warms up.
+  const auction = await market
+    .auction()
+    .then(() => market.auction())
+    .finally(() => market.stop());
+  return { ...rates, auction };
+}
+
+const inSignatures = (us: number, { signatureUs }: LoadFigures): number => us / signatureUs;
+const ROWS: Readonly<Record<string, (run: Run) => number>> = {
+  'held, tx/s': ({ held }) => held?.rate ?? 0,
+  'most, tx/s': ({ most }) => most.perSecond,
+  'p50 at 1,000/s, ms': ({ usual }) => usual.p50Ms,
+  'p99 at 1,000/s, ms': ({ usual }) => usual.p99Ms,
+  'CPU a transaction and process at 1,000/s, us': ({ usual }) => usual.cpuUs,
+  'CPU a transaction and process at the most, us': ({ most }) => most.cpuUs,
+  'memory of a process at 1,000/s, MiB': ({ usual }) => usual.memoryMib,
+  'memory of a process at the most, MiB': ({ most }) => most.memoryMib,
+  '1,000 bids sealed, ms': ({ auction }) => auction.seal,
+  '1,000 bids opened, ms': ({ auction }) => auction.reveal,
+  '1,000 bids cleared, ms': ({ auction }) => auction.clear,
+  'one signature meanwhile, us': ({ most }) => most.signatureUs,
+  'held, in the time of 1,000 signatures': ({ held }) =>
+    held ? (held.rate * held.signatureUs) / 1000 : 0,
+  'most, in the time of 1,000 signatures': ({ most }) => (most.perSecond * most.signatureUs) / 1000,
+  'p50, in signatures': ({ usual }) => inSignatures(usual.p50Ms * 1000, usual),
+  'p99, in signatures': ({ usual }) => inSignatures(usual.p99Ms * 1000, usual),
+  'CPU at the most, in signatures': ({ most }) => inSignatures(most.cpuUs, most),
+};
+
+if (!hasGo()) {
+  console.error(
+    'The others are written in Go: install it, or measure Busbar alone with network.js.',
+  );
+  process.exit(1);
+}
+const runs: Record<string, Run[]> = {};
+for (let round = 1; round <= Number(values.rounds); round++)
+  for (const [name, start] of Object.entries(SIDES)) {
+    console.error(`${name}, round ${round}: starting and warming up`);
+    runs[name] = [...(runs[name] ?? []), await runOf(start)];
+  }
+
+const figuresOf = (side: string, of: (run: Run) => number): number[] => runs[side]?.map(of) ?? [];
+const settings = `GOGC=${GO_TUNED.GOGC}, GOMAXPROCS=${GO_TUNED.GOMAXPROCS}`;
+const engine = `Node.js ${process.version}, signatures by ${fastestBackend().name}`;
+type Row = [string, (run: Run) => number];
+printTable(`Each round, and the ratio of means (${settings}; ${engine})`, Object.entries(ROWS), [
+  { title: '', of: ([title]) => title },
+  ...Object.keys(SIDES).flatMap((side) => {
+    const each = ([, of]: Row) =>
+      figuresOf(side, of)
+        .map((n) => n.toFixed(n < 10 ? 2 : 0))
+        .join(', ');
+    const ratio = ([, of]: Row) =>
+      (mean(figuresOf(side, of)) / mean(figuresOf('CometBFT', of))).toFixed(2);
+    const own = { title: side, of: each, right: true };
+    return side === 'CometBFT' ? [own] : [own, { title: 'ratio', of: ratio, right: true }];
+  }),
+]);
+if (values.geth) {
+  console.error('geth: building and running');
+  const theirs = mostOfGeth(newDir());
+  const ours = mean(figuresOf('Busbar', ({ most }) => most.perSecond));
+  console.log(
+    `geth: at most ${theirs.toFixed(0)} tx/s; Busbar ${(ours / theirs).toFixed(1)} times that`,
+  );
+}

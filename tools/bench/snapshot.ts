@@ -1,0 +1,85 @@
+// What do the blocks of a year take on the disk, and how long does a new node take to begin?
+//   node dist/tools/bench/snapshot.js [--homes 200] [--days 7] [--dir DIR] [--phase NAME]
+// Homes trade for so many days (community.ts). A snapshot is written, another store begins with it,
+// and a node starts on that. Then a copy of the chain is weighed without its state, which stops
+// growing after 30 days (month.ts): as it was written, in the archive, and pruned.
+import { cpSync, existsSync, mkdirSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { exportFrom, importInto } from '../../node/src/snapshot/folder.js';
+import { openStoredState } from '../../node/src/start.js';
+import { archiveSome } from '../../node/src/store/archiving.js';
+import { rangeOf, SPACE } from '../../node/src/store/keys.js';
+import { openLevel } from '../../node/src/store/level.js';
+import { STORE_DIR } from '../../node/src/store/open.js';
+import { pruneSome } from '../../node/src/store/prune.js';
+import { withStore } from '../../node/src/store/stopped.js';
+import type { BlockStore } from '../../node/src/store/store.js';
+import { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } from './community.js';
+import { PHASE_OPTIONS, runPhases } from './phases.js';
+
+const { values } = parseArgs({
+  options: {
+    homes: { type: 'string', default: '200' },
+    days: { type: 'string', default: '7' },
+    ...PHASE_OPTIONS,
+  },
+});
+const [homes, days] = [Number(values.homes), Number(values.days)];
+const genesis = genesisOf(homes);
+const ALL = { chainId: genesis.chainId, keepMs: 0n, least: 1n };
+const READS = 100n;
+
+/** After `some` has nothing left to do. `readMs`: the receipts of a block that nobody has read. */
+const weigh = (dir: string, some: (store: BlockStore) => Promise<number>) =>
+  withStore(join(dir, 'weighed'), async (store) => {
+    while ((await some(store)) > 0);
+    await store.compact(true);
+    const [before, tip] = [cpuMs(), store.tip()?.height ?? 0n];
+    for (let i = 1n; i <= READS; i++) store.receipts((tip * i) / READS);
+    const readMs = ((cpuMs() - before) / Number(READS)).toFixed(2);
+    return { GBOfYear: (((store.rawSize() / days) * 365) / 1e9).toFixed(2), readMs };
+  });
+
+await runPhases(values, {
+  async chain(dir) {
+    if (existsSync(join(dir, 'chain'))) return {};
+    const store = await openUnsynced(join(dir, 'chain'));
+    const community = new Community(store, { homes, idle: true });
+    for (let i = 0; i < days * PERIODS_OF_DAY; i++) await community.period();
+    await store.close();
+    return {};
+  },
+  async export(dir) {
+    await exportFrom(join(dir, 'chain'), join(dir, 'snapshot'));
+    return { fileMB: Math.round(statSync(join(dir, 'snapshot')).size / 1e6) };
+  },
+  async import(dir) {
+    rmSync(join(dir, 'fresh'), { recursive: true, force: true });
+    mkdirSync(join(dir, 'fresh'));
+    await importInto(join(dir, 'fresh'), join(dir, 'snapshot'), {
+      genesis,
+      believe: () => undefined,
+    });
+    return {};
+  },
+  async start(dir) {
+    await withStore(join(dir, 'fresh'), (store) =>
+      openStoredState(genesis, store, { log: console }),
+    );
+    return {};
+  },
+  async written(dir) {
+    rmSync(join(dir, 'weighed'), { recursive: true, force: true });
+    cpSync(join(dir, 'chain'), join(dir, 'weighed'), { recursive: true });
+    const kv = await openLevel(join(dir, 'weighed', STORE_DIR));
+    for await (const page of kv.pages({ ...rangeOf(SPACE.state), keysOnly: true })) {
+      const drops = page.map(([key]) => ({ key }));
+      await kv.write(drops, false);
+    }
+    await kv.close();
+    return weigh(dir, async () => 0);
+  },
+  archived: (dir) => weigh(dir, (store) => archiveSome(store, ALL)),
+  pruned: (dir) => weigh(dir, (store) => pruneSome(store, ALL)),
+});
