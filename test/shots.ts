@@ -1,6 +1,6 @@
 // Pictures of every view of the page, of a small community that really trades, with a page to look
 // through them: what tests cannot say is whether it looks right.
-//   node dist/test/shots.js DIR [--widths 360,768,1280] [--themes light,dark]
+//   npm run screenshots -- DIR [--widths 360,768,1280] [--themes light,dark]
 //     [--languages en,zh,de] [--views market,bill] [--link LINK]...
 // A link is that of a page that is open already; without one a community is started.
 import { mkdirSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Every mechanism on random books: two in a hundred of those that `node dist/tools/bench/books.js`
+// Every mechanism on random books: two in a hundred of those that `npm run bench -- books`
 // runs at full count.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

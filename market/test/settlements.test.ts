@@ -1,4 +1,4 @@
-// Random periods at a fiftieth of the full count (`node dist/tools/bench/settlements.js`).
+// Random periods at a fiftieth of the full count (`npm run bench -- settlements`).
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { settlePeriod } from '../src/settle/period.js';

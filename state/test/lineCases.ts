@@ -1,6 +1,6 @@
 // No accepted set of trades exceeds a line: random feeders and books through the clearing that
 // ships, with flows counted here by the papers' sensitivities, 1 below a line and 0 elsewhere. The
-// count uses nothing of market/src/grid. In full: `node dist/tools/bench/lines.js`.
+// count uses nothing of market/src/grid. In full: `npm run bench -- lines`.
 import type { Money, Price } from '../../core/src/amount.js';
 import { securityGate } from '../../market/src/grid/flow.js';
 import { type Grid, gridOf } from '../../market/src/grid/tree.js';

@@ -1,4 +1,4 @@
-// A part of the full count (node dist/tools/bench/versus.js): the chain and the naive model agree.
+// A part of the full count (npm run bench -- versus): the chain and the naive model agree.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Town } from './versus.js';

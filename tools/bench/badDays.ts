@@ -1,6 +1,6 @@
 // Bad days of a community, each once on real processes: what the specification promises, and what
 // happened.
-//   node dist/tools/bench/badDays.js [NAME ...] [--keep]
+//   npm run bench -- badDays [NAME ...] [--keep]
 // Without a name all of them, one after the other. Ends with 1 where something else happened.
 import { parseArgs } from 'node:util';
 import { ProtocolError } from '../../core/src/errors.js';

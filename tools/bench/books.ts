@@ -2,14 +2,14 @@
 // limits, conservation, determinism, termination, exhaustive search. Stops at the first book that
 // fails, made small, with the seed that finds it again: the books depend on the seed, not on how
 // many threads share them. Mechanisms: market/test/bookChecks.ts.
-// Run: node dist/tools/bench/books.js [--mechanism uniform] [--books 100000] [--seed N] [--threads
+// Run: npm run bench -- books [--mechanism uniform] [--books 100000] [--seed N] [--threads
 // 2]
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { BOOK_CHECKS } from '../../market/test/bookChecks.js';
-import type { Chunk, ChunkResult } from './bookChunk.js';
+import type { Chunk, ChunkResult } from './support/bookChunk.js';
 
 const DEFAULT_BOOKS = 100_000;
 const CHUNK = 1000;
@@ -77,7 +77,7 @@ if (chosen.length === 0 || !numbers.every(Number.isSafeInteger) || threads < 1) 
   console.error('--books, --seed, --threads: numbers');
   process.exitCode = 2;
 } else {
-  const entry = new URL('./bookChunk.js', import.meta.url);
+  const entry = new URL('./support/bookChunk.js', import.meta.url);
   const workers = Array.from({ length: threads }, () => new Worker(entry));
   for (const name of chosen) if (!(await run(name, workers))) process.exitCode = 1;
   await Promise.all(workers.map((worker) => worker.terminate()));

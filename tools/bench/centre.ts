@@ -1,6 +1,6 @@
 // What a dead centre costs (consensus 3.8): a network of six processes, whose centre is frozen
 // while a home pays all the time. It keeps its connections and answers nothing: the worst way.
-//   node dist/tools/bench/centre.js [--seconds 10]
+//   npm run bench -- centre [--seconds 10]
 // Times are wall ms. Ends with 1 where others do not stand in, or the centre does not come back.
 import { parseArgs } from 'node:util';
 import { present } from '../../core/src/assert.js';

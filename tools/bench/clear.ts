@@ -1,6 +1,6 @@
 // Orders cleared per second by each auction that takes a whole book: median of several runs, at
 // three sizes, with 400 different prices and with a price of its own for almost every order.
-// Run: node dist/tools/bench/clear.js [runs]
+// Run: npm run bench -- clear [runs]
 import type { Price, WattHour } from '../../core/src/amount.js';
 import { type CallOrder, clearCall } from '../../market/src/call/clear.js';
 import { clearContinuous } from '../../market/src/continuous/clear.js';

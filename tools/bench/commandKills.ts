@@ -1,6 +1,6 @@
 // Kills the commands that keep and bring back what a node has (backup, restore, snapshot, prune)
 // with -9 wherever they write, one moment after the other. Given again, each must come to its end.
-//   node dist/tools/bench/commandKills.js [--command WORDS]
+//   npm run bench -- commandKills [--command WORDS]
 // Ends with 1 where a check failed, or where a command never came to a moment again.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

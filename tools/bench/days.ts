@@ -1,6 +1,6 @@
 // One community over a whole day on each market, on four real processes: what was traded, whether
 // every check of the demo held, and how long finality took. About two hours for all of them.
-//   node dist/tools/bench/days.js [--markets call,uniform,...] [--data DIR] [--season NAME] [--day
+//   npm run bench -- days [--markets call,uniform,...] [--data DIR] [--season NAME] [--day
 // N]
 //                           [--from N --periods N]
 import { spawn } from 'node:child_process';

@@ -1,4 +1,4 @@
-// node dist/tools/bench/desk.js [--runs 5] [--rate 240] [--link LINK]: how quick the page is, in a
+// npm run bench -- desk [--runs 5] [--rate 240] [--link LINK]: how quick the page is, in a
 // real browser, beside a small community that trades, or at the page of a link: its first figure,
 // how long its threads are busy at a stretch while it proves, a month of prices plotted and
 // scrolled, and the proof of a year-old line of a bill.

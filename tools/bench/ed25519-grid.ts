@@ -1,5 +1,5 @@
 // Do the backends agree on every signature a key holder can make up?
-//   node dist/tools/bench/ed25519-grid.js [--count 20000] [--seed TEXT] [--vectors FILE]
+//   npm run bench -- ed25519-grid [--count 20000] [--seed TEXT] [--vectors FILE]
 // FILE: lines msg=HEX, pbk=HEX, sig=HEX (cases.txt of ed25519-speccheck). Exits 1 on a difference.
 // Last measured (2 cores, Node 20): 20,000 cases, 0 differences, 42 s (most of it noble).
 import { readFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 // A day of 1,440 minutes on a feeder: the sweep beside OpenDSS's own yearly mode, in turns and at
 // the same tolerance. OpenDSS is timed inside its process and only solves; the sweep also takes
 // the loads from their shapes and reads every branch and customer in each step.
-//   node dist/tools/bench/feeder.js MASTER.dss [ROUNDS]
+//   npm run bench -- feeder MASTER.dss [ROUNDS]
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { assert } from '../../core/src/assert.js';

@@ -1,6 +1,6 @@
 // How good the forecasts of homes are, each made from what its own meter had counted when bids were
 // due, and what a community makes of them in two markets: whole days of measured profiles.
-//   node dist/tools/bench/forecasts.js [--from DAY] [--homes FIRST-LAST] FILE...
+//   npm run bench -- forecasts [--from DAY] [--homes FIRST-LAST] FILE...
 import { parseArgs } from 'node:util';
 import { profilesSince } from '../../lab/src/data/day.js';
 import { readData } from '../../operator/src/data/folder.js';
@@ -9,8 +9,8 @@ import type { HomeProfile } from '../../lab/src/demo/profiles.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { type Forecast, type Guess, ownForecast } from '../../home/src/agent/forecast.js';
 import { type Counted, netOf, PAST_DAYS } from '../../home/src/agent/past.js';
-import { gridBill, MARKETS, type MarketName, trade } from './forecastMarket.js';
-import { meanOfWeek, sameAsNow, yesterdayAgain } from './yardsticks.js';
+import { gridBill, MARKETS, type MarketName, trade } from './support/forecastMarket.js';
+import { meanOfWeek, sameAsNow, yesterdayAgain } from './support/yardsticks.js';
 
 const { values, positionals: files } = parseArgs({
   allowPositionals: true,

@@ -1,6 +1,6 @@
 // How many signed transactions per second go through one node's full path: decode, admission rules,
 // signature, mempool, execution with state root and receipts, one synced batch per block.
-//   node dist/tools/bench/fullPath.js [--txs 20000] [--block 1000] [--accounts 2000]
+//   npm run bench -- fullPath [--txs 20000] [--block 1000] [--accounts 2000]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 // Does anything grow faster than the homes do?
-//   node dist/tools/bench/growth.js [--homes 200,2000,20000] [--work 20000]
+//   npm run bench -- growth [--homes 200,2000,20000] [--work 20000]
 // Each community trades in a process of its own (community.ts). Of its third quarter of an hour,
 // the first that settles trades: CPU ms of each step and of the longest block, which is what a
 // validator has between two blocks, and what the disk takes. `tip` tells whether two programs made
@@ -13,7 +13,13 @@ import { parseArgs } from 'node:util';
 import { toHex } from '../../core/src/bytes.js';
 import { installSha256 } from '../../core/src/hash.js';
 import { nativeSha256 } from '../../node/src/crypto/sha256.js';
-import { Community, openUnsynced, PERIODS_OF_DAY, signatureUs, type Step } from './community.js';
+import {
+  Community,
+  openUnsynced,
+  PERIODS_OF_DAY,
+  signatureUs,
+  type Step,
+} from './support/community.js';
 
 const { values } = parseArgs({
   options: {

@@ -1,6 +1,6 @@
 // What the program of a home takes of its computer: memory after an hour's worth of trading, and
-// CPU while the chain's clock is that of life. Linux alone: it reads /proc.   node
-// dist/tools/bench/homeCost.js [--seconds 60]
+// CPU while the chain's clock is that of life. Linux alone: it reads /proc.
+// npm run bench -- homeCost [--seconds 60]
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

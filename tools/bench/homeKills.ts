@@ -1,5 +1,5 @@
 // What it costs homes to be killed (kill -9) again and again while they trade by sealed bids:
-//   node dist/tools/bench/homeKills.js [--kills 20] [--rate 30] [--seed N]
+//   npm run bench -- homeKills [--kills 20] [--rate 30] [--seed N]
 import { parseArgs } from 'node:util';
 import { killHomes } from '../../home/test/killed.js';
 

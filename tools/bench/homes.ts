@@ -1,6 +1,6 @@
 // How much of what neighbours could share the homes of a demo trade, in some chain hours of each
 // mechanism; with --compare, what their own forecasts are worth against "yesterday again".
-//   node dist/tools/bench/homes.js [--market NAME] [--seeds 1-4] [--from 12,15] [--hours 3]
+//   npm run bench -- homes [--market NAME] [--seeds 1-4] [--from 12,15] [--hours 3]
 // [--homes 10]
 //                            [--forecast known|own|yesterday] [--error 0.05] [--compare]
 import { parseArgs } from 'node:util';
@@ -11,8 +11,8 @@ import { kWh, percent } from '../../lab/src/demo/show.js';
 import { periodMsOf } from '../../lab/src/network/genesis.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { type Forecast, ownForecast } from '../../home/src/agent/forecast.js';
-import { type Came, tradeHours } from './homeHours.js';
-import { yesterdayAgain } from './yardsticks.js';
+import { type Came, tradeHours } from './support/homeHours.js';
+import { yesterdayAgain } from './support/yardsticks.js';
 
 const { values } = parseArgs({
   options: {

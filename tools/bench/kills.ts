@@ -1,6 +1,6 @@
 // Processes of the six-process network killed with -9 at random while homes pay and trade: how soon
 // each is back at the tip, whether the chain went on, and that nothing final was lost.
-//   node dist/tools/bench/kills.js [--kills 30] [--minutes N] [--rate 60] [--homes 8] [--seed N]
+//   npm run bench -- kills [--kills 30] [--minutes N] [--rate 60] [--homes 8] [--seed N]
 // `--minutes`: no further kills after so long, where a busy machine takes its time.
 // Times are wall ms from the start of the new process: the second for which `busbar dev` leaves a
 // dead process alone is not in them. Ends with 1 where a check failed.

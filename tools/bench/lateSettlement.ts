@@ -1,4 +1,4 @@
-// node dist/tools/bench/lateSettlement.js [--days 7] [--homes 4]: what it costs to bill a long
+// npm run bench -- lateSettlement [--days 7] [--homes 4]: what it costs to bill a long
 // silence of all meters afterwards, and four times as long a silence. Linear cost gives a ratio
 // near 4, and quadratic cost one near 16. The state roots let two builds be compared.
 import { parseArgs } from 'node:util';

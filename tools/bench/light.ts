@@ -1,4 +1,4 @@
-// node dist/tools/bench/light.js [--blocks 35000] [--changes 30] [--keys 100000]: what it costs a
+// npm run bench -- light [--blocks 35000] [--changes 30] [--keys 100000]: what it costs a
 // home that was away for a week to know its balance again: bytes from a node, and CPU without any
 // library that was compiled. 16 validators, of which 5 are replaced at each change.
 import { parseArgs } from 'node:util';

@@ -1,6 +1,6 @@
 // Random feeders and books through both markets that check lines, each accepted trade counted
 // anew: the full count. One in fifty as many go through blocks, too. Prints the first fault.
-// Run: node dist/tools/bench/lines.js [--cases 100000] [--seed N]
+// Run: npm run bench -- lines [--cases 100000] [--seed N]
 import { parseArgs } from 'node:util';
 import { caseFault, nothingSeen } from '../../state/test/lineCases.js';
 

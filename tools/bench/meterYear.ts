@@ -1,4 +1,4 @@
-// node dist/tools/bench/meterYear.js [--seed 1]: a year of a household at 15 minutes through the
+// npm run bench -- meterYear [--seed 1]: a year of a household at 15 minutes through the
 // state machine, without a network: gaps, spikes, a rollover, an exchanged meter, both changes of
 // the clocks, and 1 % of its readings corrected. Nothing may be left over, and its statements
 // verify.

@@ -1,6 +1,6 @@
 // Readings of DL/T 645 meters through pseudo-terminals and TCP into the chain, with damaged frames,
 // a gateway that is killed with -9, and a day without a node (test/crash/gateway.ts).
-//   node dist/tools/bench/meters.js [--readings 10000] [--kills 50] [--damage 20] [--seed 1]
+//   npm run bench -- meters [--readings 10000] [--kills 50] [--damage 20] [--seed 1]
 // Ends with 1 where something was lost or wrong.
 import { parseArgs } from 'node:util';
 import { goThroughBadDay } from '../../test/crash/gateway.js';

@@ -1,5 +1,5 @@
 // How long does a node take to start after a year, and with how much memory?
-//   node dist/tools/bench/month.js [--homes 200] [--dir DIR] [--phase NAME]
+//   npm run bench -- month [--homes 200] [--dir DIR] [--phase NAME]
 // Settled periods go after 30 days, so the state of a year is that of a month. The chain here
 // begins with one: copies of one settled period. Homes trade on it (community.ts), an image is
 // made, and they go on until the next is due: the worst moment for a kill. Then a start from the
@@ -27,8 +27,8 @@ import {
   genesisOf,
   openUnsynced,
   PERIODS_OF_DAY,
-} from './community.js';
-import { PHASE_OPTIONS, runPhases } from './phases.js';
+} from './support/community.js';
+import { PHASE_OPTIONS, runPhases } from './support/phases.js';
 
 const { values } = parseArgs({
   options: { homes: { type: 'string', default: '200' }, ...PHASE_OPTIONS },

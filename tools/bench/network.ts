@@ -1,6 +1,6 @@
 // Final transactions per second and time to finality of a network of `busbar dev` on this machine:
 // its processes over libp2p, and this client, all on the same cores.
-//   node dist/tools/bench/network.js [--rates 500,1500,3000] [--seconds 20] [--accounts 200] [--dir
+//   npm run bench -- network [--rates 500,1500,3000] [--seconds 20] [--accounts 200] [--dir
 // DIR]
 //     [--warmup 120] [--centres-validate] [--program FILE]
 // Before the first rate the network runs warm for `--warmup` seconds: nodes run for years.

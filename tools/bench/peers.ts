@@ -1,7 +1,7 @@
 // Busbar beside CometBFT on this machine, in turn, with the same client at the same rates: four
 // voting validators each, 1,000 accounts; signed transfers here, sealed orders there.
 // Needs Go and Linux; a round takes some seven minutes.
-//   node dist/tools/bench/peers.js [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--geth]
+//   npm run bench -- peers [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--geth]
 // `--six`: also with centre and standby in processes of their own. `--geth`: also geth with the
 // auction in Solidity. docs/performance.md says what each figure means.
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,6 +1,6 @@
 // Power cuts on the real files of a node (reliability F3): what each took of the files, and whether
 // the next start lacked anything that others know.
-//   node dist/tools/bench/powerCuts.js [--cuts 100] [--control] [--seed N]
+//   npm run bench -- powerCuts [--cuts 100] [--control] [--seed N]
 // Ends with 1 where something final was lost, or could be signed twice. `--control`: the same on a
 // disk that syncs names but no content. There it ends with 1 where nothing was lost: such cuts
 // would show nothing.

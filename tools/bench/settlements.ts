@@ -1,6 +1,6 @@
 // Random delivery periods through the settlement that ships, each checked (settlement 6): the full
 // count. Prints the seed and the period of the first fault, with its input.
-// Run: node dist/tools/bench/settlements.js [--periods 1000000] [--seed N]
+// Run: npm run bench -- settlements [--periods 1000000] [--seed N]
 import { parseArgs } from 'node:util';
 import { settlePeriod } from '../../market/src/settle/period.js';
 import { proofFault } from '../../market/test/periodProof.js';

@@ -1,5 +1,5 @@
 // What a signature costs with the native module beside libsodium, where homes sign in turn.
-//   node dist/tools/bench/signatures.js [--homes 2000] [--turns 5]
+//   npm run bench -- signatures [--homes 2000] [--turns 5]
 // In a turn each home signs once. In the first the keys are new, and are remembered.
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';

@@ -1,6 +1,6 @@
 // The model of `busbar sim network` beside a real network of `busbar dev`: four validators and two
 // centres on this machine, which get transfers one by one. Traffic is that of the nodes' metrics.
-//   node dist/tools/bench/sizing.js [--rate 10] [--seconds 30]
+//   npm run bench -- sizing [--rate 10] [--seconds 30]
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

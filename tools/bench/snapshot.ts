@@ -1,5 +1,5 @@
 // What do the blocks of a year take on the disk, and how long does a new node take to begin?
-//   node dist/tools/bench/snapshot.js [--homes 200] [--days 7] [--dir DIR] [--phase NAME]
+//   npm run bench -- snapshot [--homes 200] [--days 7] [--dir DIR] [--phase NAME]
 // Homes trade for so many days (community.ts). A snapshot is written, another store begins with it,
 // and a node starts on that. Then a copy of the chain is weighed without its state, which stops
 // growing after 30 days (month.ts): as it was written, in the archive, and pruned.
@@ -15,8 +15,8 @@ import { STORE_DIR } from '../../node/src/store/open.js';
 import { pruneSome } from '../../node/src/store/prune.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import type { BlockStore } from '../../node/src/store/store.js';
-import { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } from './community.js';
-import { PHASE_OPTIONS, runPhases } from './phases.js';
+import { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } from './support/community.js';
+import { PHASE_OPTIONS, runPhases } from './support/phases.js';
 
 const { values } = parseArgs({
   options: {

@@ -1,5 +1,5 @@
 // How long does a start look at the store of a long chain?
-//   node dist/tools/bench/starts.js [--blocks 1000000] [--bytes 500]
+//   npm run bench -- starts [--blocks 1000000] [--bytes 500]
 // Makes a store of so many blocks with no transactions, and starts on it twice: as versions did
 // that had no note of what is whole (they read every block each time), and with it. `bytes`: of a
 // block; 50 validators sign 3,400. The state, which is rebuilt too, has a size of its own.

@@ -1,7 +1,7 @@
 // What a battery and a car are worth to their homes: the same summer day twice, on a chain in this
 // process, with and without them. The second day counts, so that a battery ends it as full as it
 // began. Ends with 1 where a battery or a planned car saves nothing, or a car is not ready.
-//   node dist/tools/bench/storage.js [--market call] [--seed 1] [--homes 8] [--forecast known|own]
+//   npm run bench -- storage [--market call] [--seed 1] [--homes 8] [--forecast known|own]
 //                              [--only battery|cars]
 import { parseArgs } from 'node:util';
 import { largest, least, sumOf } from '../../core/src/amount.js';
@@ -17,7 +17,7 @@ import { energyOf } from '../../home/src/agent/devices/slot.js';
 import { utcMinuteAt } from '../../home/src/agent/devices/stay.js';
 import { ownForecast } from '../../home/src/agent/forecast.js';
 import { equipmentOf } from '../../home/src/devices/equipment.js';
-import { tradeHours } from './homeHours.js';
+import { tradeHours } from './support/homeHours.js';
 
 const { values } = parseArgs({
   options: {

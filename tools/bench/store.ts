@@ -1,5 +1,5 @@
 // What does a block cost on disk?
-//   node dist/tools/bench/store.js [--txs 1000] [--blocks 50] [--writes 2]
+//   npm run bench -- store [--txs 1000] [--blocks 50] [--writes 2]
 // Blocks of random transactions of 230 bytes with receipts and `writes` state writes each (one new
 // key, then balances of 2,000 accounts), one synced batch per block.
 // Last measured (2 cores, Node 20): 1,000 txs 41 ms per block, 50 us CPU and 599 bytes per

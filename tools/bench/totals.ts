@@ -1,4 +1,4 @@
-// node dist/tools/bench/totals.js [--periods 35040] [--homes 200]: the bill of a home's year, month
+// npm run bench -- totals [--periods 35040] [--homes 200]: the bill of a home's year, month
 // by month, out of a store on the disk: 13 total lines found, each proved under the newest header
 // and checked. At the ends of months a block settles all homes, else this one alone.
 import { mkdtempSync, rmSync } from 'node:fs';

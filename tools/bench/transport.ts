@@ -1,6 +1,6 @@
 // What does a batch of transactions cost between nodes: by gossipsub, spread over the direct
 // streams (publish without a topic), or as plain frames (broadcast)?
-//   node dist/tools/bench/transport.js --mode gossipsub|spread|direct [--nodes 6] [--size 50000]
+//   npm run bench -- transport --mode gossipsub|spread|direct [--nodes 6] [--size 50000]
 //     [--rate 20] [--seconds 8]
 // One process per node, full mesh on loopback; node 0 sends `rate` batches a second. Prints CPU of
 // all processes per delivered batch, beyond what they use when idle, and the latency.

@@ -1,6 +1,6 @@
 // The chain's state machine against the naive model on random operations: the full count. Prints
 // the seed; the first disagreement ends it.
-//   node dist/tools/bench/versus.js [--operations 1000000] [--seed N]
+//   npm run bench -- versus [--operations 1000000] [--seed N]
 import { parseArgs } from 'node:util';
 import { installSha256 } from '../../core/src/hash.js';
 import { nativeSha256 } from '../../node/src/crypto/sha256.js';

@@ -1,7 +1,7 @@
 // Kills one node of four with -9 wherever it writes, one moment after the other, while homes pay
 // and trade: before each call, while it is under way, after it. Each time: is every final block in
 // the folder, does the next process vote, was anything signed twice?
-//   node dist/tools/bench/writePoints.js [--situation WORDS] [--only WORDS] [--keep]
+//   npm run bench -- writePoints [--situation WORDS] [--only WORDS] [--keep]
 // `--situation`, `--only`: the situations, and the moments, with these words in their names. Ends
 // with 1 where a check failed, or where nobody came to a place.
 import { rmSync } from 'node:fs';

@@ -23,7 +23,7 @@ const KNOWN: Readonly<Record<string, number>> = {
   preact: 15,
   'web/src/belief': 13,
   '@noble/hashes': 11,
-  answers: 8,
+  rpc: 9,
   'web/src/kit/style.css': 8,
   'lucide-preact': 6,
   '@scure/base': 6,
@@ -36,7 +36,6 @@ const KNOWN: Readonly<Record<string, number>> = {
   'web/src/app.js': 2,
   market: 2,
   home: 1,
-  rpc: 1,
   'web/src/homeChoice.js': 1,
   'web/src/main.js': 0,
 };
@@ -47,7 +46,7 @@ type Outputs = Metafile['outputs'];
 function partOf(input: string): string {
   const [, name = input] =
     /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input) ??
-    /dist\/(desk\/src\/[^/]+|[^/]+)/.exec(input) ??
+    /dist\/(web\/src\/[^/]+|[^/]+)/.exec(input) ??
     [];
   return name;
 }

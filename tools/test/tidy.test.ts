@@ -140,17 +140,23 @@ test('import directions between rooms', () => {
   assert.deepEqual(of('consensus/src/x.ts', '../../state/src/a.js'), bad);
   assert.deepEqual(of('node/src/x.ts', '../../market/src/a.js'), bad);
   assert.deepEqual(findings(SHELL, "import type { A } from '../../market/src/a.js';"), []);
-  assert.deepEqual(of('cli/src/commands/start.ts', '../../../node/src/process.js'), []);
-  assert.deepEqual(of('cli/src/commands/stop.ts', '../../../node/src/process.js'), bad);
-  assert.deepEqual(of('rpc/src/x.ts', '../../sim/src/a.js'), bad);
+  assert.deepEqual(of('cli/src/commands/start.ts', '../../../node/src/process/process.js'), []);
+  assert.deepEqual(of('cli/src/commands/stop.ts', '../../../node/src/process/process.js'), bad);
+  assert.deepEqual(of('rpc/src/x.ts', '../../tools/sim/src/a.js'), bad);
   assert.deepEqual(of('node/src/x.ts', '../test/a.js'), bad);
+  for (const name of ['operator', 'home', 'node', 'web', 'rpc'])
+    assert.deepEqual(of(`${name}/src/x.ts`, '../../lab/src/demo/a.js'), bad, name);
+  assert.deepEqual(of('cli/src/x.ts', '../../lab/src/demo/a.js'), []);
+  assert.deepEqual(of('rpc/src/methods/x.ts', '../server/a.js'), bad);
+  assert.deepEqual(of('rpc/src/methods/x.ts', '../protocol/a.js'), []);
   assert.deepEqual(of('node/src/x.ts', '../../tools/a.js'), bad);
-  assert.deepEqual(of('node/test/x.test.ts', '../../sim/src/a.js'), []);
-  const long = "import {\n  a,\n  b,\n} from '../../sim/src/a.js';\nf('../../sim/src/a.js');";
+  assert.deepEqual(of('node/test/x.test.ts', '../../tools/sim/src/a.js'), []);
+  const long =
+    "import {\n  a,\n  b,\n} from '../../tools/sim/src/a.js';\nf('../../tools/sim/src/a.js');";
   assert.deepEqual(findings(SHELL, long), ['4 import']);
-  assert.deepEqual(findings(SHELL, "export * from '../../sim/src/a.js';"), bad);
-  assert.deepEqual(findings(SHELL, "const a = await import('../../sim/src/a.js');"), bad);
-  assert.deepEqual(findings(SHELL, "import '../../sim/src/a.js';"), bad);
+  assert.deepEqual(findings(SHELL, "export * from '../../tools/sim/src/a.js';"), bad);
+  assert.deepEqual(findings(SHELL, "const a = await import('../../tools/sim/src/a.js');"), bad);
+  assert.deepEqual(findings(SHELL, "import '../../tools/sim/src/a.js';"), bad);
 });
 
 test('packages and Node in their places', () => {
@@ -162,8 +168,8 @@ test('packages and Node in their places', () => {
     ['@chainsafe/libp2p-noise', 'node/src/net/libp2p/a.ts'],
     ['level', 'node/src/store/a.ts'],
     ['sodium-native', 'node/src/crypto/a.ts'],
-    ['fastify', 'rpc/src/a.ts'],
-    ['@fastify/websocket', 'rpc/src/a.ts'],
+    ['fastify', 'rpc/src/server/a.ts'],
+    ['@fastify/websocket', 'rpc/src/server/a.ts'],
     ['commander', 'cli/src/a.ts'],
     ['@noble/hashes/sha2.js', 'core/src/a.ts'],
     ['msgpackr', 'core/src/codec/a.ts'],

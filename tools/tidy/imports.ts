@@ -14,6 +14,7 @@ export interface Import {
   readonly types: boolean;
 }
 
+const RPC_SERVER = 'rpc/src/server/';
 const IMPORT = /^(import|export)\b([^;]*?\bfrom\s*)?\s*$/s;
 const CALLED = /(\bimport\(|\bnew URL\(|\bimport)\s*$/;
 
@@ -67,9 +68,11 @@ function faultOf(file: string, imported: Import): string | undefined {
 function roomFault(file: string, { path = '', types }: Import): string | undefined {
   const from = roomOf(file);
   if (from === undefined) return undefined;
-  if (/^(test|tools|bench)\//.test(path) || /^[a-z]+\/test\//.test(path))
-    return 'what ships imports no tests and no tools';
   const to = roomOf(path);
+  if (/(^|\/)test\//.test(path) || (path.startsWith('tools/') && to !== from))
+    return 'what ships imports no tests and no tools';
+  if (from === 'rpc' && !types && path.startsWith(RPC_SERVER) && !file.startsWith(RPC_SERVER))
+    return 'browsers run the rest of rpc: import only types from rpc/src/server';
   if (to === undefined || to === from) return undefined;
   const allowed = WAYS[from].some(
     (way) =>

@@ -6,8 +6,7 @@ import type { Source } from './source.js';
 
 /** The room of a source file (`<room>/src/...`), or undefined. */
 export function roomOf(path: string): Room | undefined {
-  const [room, folder] = path.split('/');
-  return folder === 'src' ? ROOMS.find((name) => name === room) : undefined;
+  return ROOMS.find((name) => path.startsWith(`${name}/src/`));
 }
 
 export const isPure = (path: string): boolean =>

@@ -1,20 +1,18 @@
 // Which room may import which, and which files may import which package (ARCHITECTURE, "allowed
 // imports"). The compiler holds most of it by project references; this holds what it cannot see:
-// packages, single files, type-only edges, and what may be imported of the simulator.
+// packages, single files and type-only edges.
 
 export const PURE_ROOMS = ['core', 'market', 'state', 'light', 'consensus'] as const;
 export const ROOMS = [
   ...PURE_ROOMS,
-  'feeder',
   'rpc',
-  'answers',
-  'api',
   'node',
   'home',
-  'desk',
-  'conformance',
+  'web',
+  'operator',
+  'lab',
   'cli',
-  'sim',
+  'tools/sim',
 ] as const;
 export type Room = (typeof ROOMS)[number];
 
@@ -28,28 +26,30 @@ export interface Way {
   readonly types?: true;
 }
 
+/** What a program needs that calls a node over JSON-RPC and reads the node's files. */
+const CLIENT_IMPORTS: readonly Way[] = [
+  { to: 'core' },
+  { to: 'market' },
+  { to: 'state' },
+  { to: 'light' },
+  { to: 'home' },
+  { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement)\// },
+  { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
+  { to: 'node', only: /^node\/src\/(config|query\/tokens|signer\/keyfile|crypto\/backend)\.ts$/ },
+  { to: 'node', only: /^node\/src\/(store\/stopped|upgrades\/(advice|file|install))\.ts$/ },
+];
+
 export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   core: [],
   market: [{ to: 'core' }],
   state: [{ to: 'core' }, { to: 'market' }],
   light: [{ to: 'core' }],
   consensus: [{ to: 'core' }],
-  feeder: [{ to: 'core' }],
-  rpc: [{ to: 'core' }],
-  answers: [
+  rpc: [
     { to: 'core' },
-    { to: 'market' },
-    { to: 'state' },
-    { to: 'light' },
-    { to: 'rpc', types: true },
-    { to: 'rpc', only: /^rpc\/src\/(client|encode|events)\.ts$/ },
-  ],
-  api: [
-    { to: 'core' },
-    { to: 'light' },
-    { to: 'state', only: /^state\/src\/tables\/accounts\.ts$/ },
-    { to: 'rpc', only: /^rpc\/src\/follow\.ts$/ },
-    { to: 'answers', only: /^answers\/src\/client\.ts$/ },
+    { to: 'market', from: /^rpc\/src\/methods\// },
+    { to: 'state', from: /^rpc\/src\/(methods|client|statement)\// },
+    { to: 'light', from: /^rpc\/src\/(methods|client|statement)\// },
   ],
   node: [
     { to: 'core' },
@@ -57,7 +57,6 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'state' },
     { to: 'consensus' },
     { to: 'rpc' },
-    { to: 'answers' },
   ],
   home: [
     { to: 'core' },
@@ -65,7 +64,6 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'state' },
     { to: 'light' },
     { to: 'rpc' },
-    { to: 'answers' },
     { to: 'node', only: /^node\/src\/(directory|signer\/keyfile|crypto\/[a-zA-Z]+)\.ts$/ },
     {
       to: 'node',
@@ -74,65 +72,54 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     },
   ],
   // Browsers run it: of the home what trades, of the rest what is pure.
-  desk: [
+  web: [
     { to: 'core' },
     { to: 'market' },
     { to: 'state' },
     { to: 'light' },
-    { to: 'answers' },
-    { to: 'rpc', only: /^rpc\/src\/encode\.ts$/ },
+    { to: 'rpc', only: /^rpc\/src\/(?!server\/)/ },
     { to: 'home', types: true },
     { to: 'home', only: /^home\/src\/(agent|my)\// },
     // A key in the browser trades as a home does, and is kept in the same file.
     {
       to: 'home',
-      from: /^desk\/src\/keys\//,
+      from: /^web\/src\/keys\//,
       only: /^home\/src\/(run\/(trading|outbound)|belief\/state|nodes|events)\.ts$/,
     },
-    { to: 'node', from: /^desk\/src\/keys\//, only: /^node\/src\/signer\/keyForm\.ts$/ },
+    { to: 'node', from: /^web\/src\/keys\//, only: /^node\/src\/signer\/keyForm\.ts$/ },
   ],
-  conformance: [
-    { to: 'core' },
-    { to: 'market' },
-    { to: 'state' },
-    { to: 'light' },
+  operator: [
+    ...CLIENT_IMPORTS,
+    { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
+    { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
+  ],
+  lab: [
+    ...CLIENT_IMPORTS,
+    { to: 'operator' },
     { to: 'consensus' },
+    // The demo serves the web UI, experiments call the methods in process, and sizing models a
+    // node.
+    { to: 'rpc' },
+    { to: 'node', from: /^lab\/src\/sizing\/model\// },
+    { to: 'node', from: /^lab\/src\/network\//, only: /^node\/src\/process\/checkedGenesis\.ts$/ },
   ],
   cli: [
-    { to: 'home' },
-    { to: 'conformance' },
-    { to: 'feeder' },
-    { to: 'core' },
-    { to: 'market' },
-    { to: 'state' },
-    { to: 'light' },
-    { to: 'rpc' },
-    { to: 'answers', only: /^answers\/src\/(client|inviting|table|openrpc)\.ts$/ },
-    { to: 'answers', only: /^answers\/src\/(evidence|proven|show|statement\/\w+)\.ts$/ },
-    { to: 'answers', from: /^cli\/src\/lab\/chain\.ts$/ },
-    { to: 'api', only: /^api\/src\/proofs\.ts$/ },
-    { to: 'node', only: /^node\/src\/snapshot\/(fetch|folder|read)\.ts$/ },
-    { to: 'node', only: /^node\/src\/(store\/stopped|backup\/(save|restore))\.ts$/ },
+    ...CLIENT_IMPORTS,
+    { to: 'operator' },
+    { to: 'lab' },
     { to: 'node', from: /^cli\/src\/commands\/start\.ts$/ },
-    {
-      to: 'node',
-      only: /^node\/src\/(config|tokens|signer\/(keyfile|assertUnused)|crypto\/backend)\.ts$/,
-    },
-    { to: 'node', only: /^node\/src\/upgrades\/(advice|file|install)\.ts$/ },
+    { to: 'node', only: /^node\/src\/(backup\/(save|restore)|signer\/assertUnused)\.ts$/ },
     { to: 'node', from: /^cli\/src\/parked\//, only: /^node\/src\/faults\// },
-    { to: 'node', from: /^cli\/src\/network\//, only: /^node\/src\/checkedGenesis\.ts$/ },
-    { to: 'node', from: /^cli\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
-    { to: 'sim', only: /^sim\/src\/sizing\// },
   ],
-  sim: [
+  'tools/sim': [
     { to: 'core' },
     { to: 'market' },
     { to: 'state' },
     { to: 'light' },
     { to: 'consensus' },
     { to: 'rpc' },
-    { to: 'answers' },
     { to: 'node' },
+    { to: 'lab', only: /^lab\/src\/discreteEvents\// },
   ],
 };
 
@@ -149,7 +136,7 @@ const NETWORK = /^(libp2p$|@libp2p\/|@chainsafe\/libp2p-|@multiformats\/|it-)/;
 export const PACKAGES: readonly PackageRule[] = [
   {
     name: NETWORK,
-    by: /^(node\/src\/net\/libp2p|home\/src\/link|node\/test|bench)\//,
+    by: /^(node\/src\/net\/libp2p|home\/src\/link|node\/test|tools\/bench)\//,
     instead: 'import it in node/src/net/libp2p/ and home/src/link/ only, behind what they export',
   },
   {
@@ -164,27 +151,27 @@ export const PACKAGES: readonly PackageRule[] = [
   },
   {
     name: /^(sodium-native|level|pino|prom-client)$/,
-    by: /^(node|bench|test)\//,
+    by: /^(node|tools\/bench|test)\//,
     instead: 'import it in node only, behind its port',
   },
   {
     name: /^(fastify|@fastify\/.*)$/,
-    by: /^rpc\//,
-    instead: 'import it in rpc only',
+    by: /^rpc\/(src\/server|test)\//,
+    instead: 'import it in rpc/src/server only',
   },
   {
     name: /^(commander|cli-progress)$/,
-    by: /^(cli|tools)\//,
+    by: /^(cli\/|tools\/(?!sim\/))/,
     instead: 'import it in cli only',
   },
   {
     name: /^(preact|@preact\/signals|lucide-preact|uplot)($|\/)/,
-    by: /^desk\//,
-    instead: 'import it in desk only',
+    by: /^web\//,
+    instead: 'import it in web only',
   },
   {
     name: /^(@noble\/|@scure\/|msgpackr$)/,
-    by: /^(core|market\/src\/seal\.ts$|bench|test|[a-z]+\/test)/,
+    by: /^(core|market\/src\/seal\.ts$|tools\/bench|test|[a-z/]+\/test\/)/,
     instead: 'use the wrappers in core/src (hash, codec, ids, ed25519)',
   },
 ];

@@ -89,7 +89,7 @@ function sizeOf(folder: string): number {
   return sizes.reduce((a, b) => a + b, 0);
 }
 
-/** Written when a node begins in this folder (node/src/process/process.ts), with the id of its chain. */
+/** Written when a node begins in this folder (node/src/process), with the id of its chain. */
 export const firstStartOf = (dataDir: string): string => join(dataDir, 'genesis-checked');
 
 /** What it took of late is better than any sum; undefined before the first day is over. */

@@ -10,6 +10,6 @@ export function describeFailure(
   const error = failure?.error;
   return [
     `FAILED seed ${seed}: ${error instanceof Error ? error.stack : error}`,
-    `Repeat and shrink it with: node dist/state/test/whole/main.js --seed ${seed}${flags}`,
+    `Repeat and shrink it with: npm run sim -- state --seed ${seed}${flags}`,
   ].join('\n');
 }

@@ -1,4 +1,4 @@
-// node dist/tools/sim/src/main.js --seeds 1000 [--from S] [--profile P]: runs seeds and prints what
+// npm run sim -- --seeds 1000 [--from S] [--profile P]: runs seeds and prints what
 // they amounted to; --first: up to the first failure. --seed S [--trace]: repeats one. --mutant
 // NAME plants a bug that must be found.
 import { parseArgs } from 'node:util';
@@ -27,7 +27,7 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 function commandOf(seed: number, profile: string): string {
   const mutant = values.mutant === undefined ? '' : ` --mutant ${values.mutant}`;
-  return `node dist/tools/sim/src/main.js --seed ${seed} --profile ${profile}${mutant} --trace`;
+  return `npm run sim -- --seed ${seed} --profile ${profile}${mutant} --trace`;
 }
 
 function chosen(): { readonly profile?: string; readonly quirks?: Quirks } {

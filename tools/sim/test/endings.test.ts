@@ -1,5 +1,5 @@
-// Bad days of a network end as the pages say (the command with any seed: node
-// dist/tools/sim/src/endings/main.js).
+// Bad days of a network end as the pages say (the command with any seed:
+// npm run sim -- scenarios).
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ENDINGS, outcomeOf } from '../src/endings/all.js';

@@ -1,4 +1,4 @@
-// A small run of what `node dist/tools/sim/src/light/main.js` does by the hundred thousand.
+// A small run of what `npm run sim -- light` does by the hundred thousand.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
 // Bugs that are planted in the code need the code to be there. (Whether each is found is a command:
-// node dist/tools/sim/src/planted/main.js.)
+// npm run sim -- mutations.)
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { test } from 'node:test';

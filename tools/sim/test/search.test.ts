@@ -1,5 +1,5 @@
 // The exhaustive search finds what is planted in its model, and the shipping machine does not
-// follow it there. (All cases of two rounds are a command: node dist/tools/sim/src/search/main.js.)
+// follow it there. (All cases of two rounds are a command: npm run sim -- search.)
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createPrng } from '../../../lab/src/discreteEvents/prng.js';

@@ -1,4 +1,4 @@
-// node dist/tools/sim/src/endings/main.js [--seed S] [--only WORDS]: bad days of a network, what
+// npm run sim -- scenarios [--seed S] [--only WORDS]: bad days of a network, what
 // the pages promise of each, and what happened. Ends with status 1 where that is something else.
 import { parseArgs } from 'node:util';
 import { ENDINGS, outcomeOf } from './all.js';

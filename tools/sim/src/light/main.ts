@@ -1,4 +1,4 @@
-// node dist/tools/sim/src/light/main.js --forged 100000 --honest 10000 [--seed 1]: what a light
+// npm run sim -- light --forged 100000 --honest 10000 [--seed 1]: what a light
 // client is told by liars and by honest nodes. Ends with 1 where it believes one lie, or doubts one
 // truth.
 import { parseArgs } from 'node:util';

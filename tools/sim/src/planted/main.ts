@@ -1,4 +1,4 @@
-// node dist/tools/sim/src/planted/main.js [--only NAME or ROOM] [--seeds 200]: plants one bug after
+// npm run sim -- mutations [--only NAME or ROOM] [--seeds 200]: plants one bug after
 // the other and says which check finds it. Ends with 1 where fewer than 95 % are found.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

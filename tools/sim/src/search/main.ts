@@ -1,4 +1,4 @@
-// node dist/tools/sim/src/search/main.js [--rounds 2] [--votes 6] [--restarts 0] [--minutes 30]
+// npm run sim -- search [--rounds 2] [--votes 6] [--restarts 0] [--minutes 30]
 // [--gigabytes 4] [--replays 20] [--bug NAME]: one height of four validators, of whom one is
 // faulty, in every order in which messages can come. Ends with 1 where a promise breaks, or where
 // the shipping machine does not do what the model does.

@@ -1,10 +1,10 @@
 // Some chain hours of a market with the homes of a demo, as `busbar sim market` runs them.
-import { largest, sumOf } from '../../core/src/amount.js';
-import type { Homes } from '../../lab/src/demo/homes.js';
-import type { Profiles } from '../../lab/src/demo/profiles.js';
-import { outcomeOf } from '../../lab/src/experiments/outcome.js';
-import { trade } from '../../lab/src/experiments/trade.js';
-import type { Forecast } from '../../home/src/agent/forecast.js';
+import { largest, sumOf } from '../../../core/src/amount.js';
+import type { Homes } from '../../../lab/src/demo/homes.js';
+import type { Profiles } from '../../../lab/src/demo/profiles.js';
+import { outcomeOf } from '../../../lab/src/experiments/outcome.js';
+import { trade } from '../../../lab/src/experiments/trade.js';
+import type { Forecast } from '../../../home/src/agent/forecast.js';
 
 export interface Hours {
   readonly market: string;

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { present } from '../../core/src/assert.js';
-import { installSha256 } from '../../core/src/hash.js';
-import { nativeSha256 } from '../../node/src/crypto/sha256.js';
+import { present } from '../../../core/src/assert.js';
+import { installSha256 } from '../../../core/src/hash.js';
+import { nativeSha256 } from '../../../node/src/crypto/sha256.js';
 import { cpuMs, signatureUs } from './community.js';
 
 export const PHASE_OPTIONS = { dir: { type: 'string' }, phase: { type: 'string' } } as const;

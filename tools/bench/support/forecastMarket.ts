@@ -1,15 +1,15 @@
 // What a community trades and pays in a period when each home bids by its guess: the strategy of
 // the agent, then the clearing and settlement that the chain calls.
-import type { Price, WattHour } from '../../core/src/amount.js';
-import { chance } from '../../home/src/agent/draw.js';
-import type { Guess } from '../../home/src/agent/forecast.js';
-import { ownStrategy } from '../../home/src/agent/strategy.js';
-import { clearCall } from '../../market/src/call/clear.js';
-import type { Registers } from '../../market/src/settle/allocate.js';
-import { NEW_CREDIT } from '../../market/src/settle/credit.js';
-import { settlePeriod } from '../../market/src/settle/period.js';
-import { onePrice, type PeriodRules } from '../../market/src/settle/rules.js';
-import { clearUniform } from '../../market/src/uniform/clear.js';
+import type { Price, WattHour } from '../../../core/src/amount.js';
+import { chance } from '../../../home/src/agent/draw.js';
+import type { Guess } from '../../../home/src/agent/forecast.js';
+import { ownStrategy } from '../../../home/src/agent/strategy.js';
+import { clearCall } from '../../../market/src/call/clear.js';
+import type { Registers } from '../../../market/src/settle/allocate.js';
+import { NEW_CREDIT } from '../../../market/src/settle/credit.js';
+import { settlePeriod } from '../../../market/src/settle/period.js';
+import { onePrice, type PeriodRules } from '../../../market/src/settle/rules.js';
+import { clearUniform } from '../../../market/src/uniform/clear.js';
 
 /** 0.08 and 0.30 per kWh, in steps of 0.001. */
 const TARIFF = { feedIn: 0.08, retail: 0.3, tick: 0.001 };

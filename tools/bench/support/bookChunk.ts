@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { isMainThread, parentPort } from 'node:worker_threads';
 import fc from 'fast-check';
-import { BOOK_CHECKS } from '../../market/test/bookChecks.js';
-import { anyBooks } from '../../market/test/books.js';
+import { BOOK_CHECKS } from '../../../market/test/bookChecks.js';
+import { anyBooks } from '../../../market/test/books.js';
 
 export interface Chunk {
   readonly mechanism: string;
