@@ -10,7 +10,7 @@ import { ALL_GROUPS, MAIN_GROUPS, TOPICS } from '../src/help/groups.js';
 import { HELP_PAGES } from '../src/help/programHelp.js';
 import { REDIRECTS } from '../src/help/redirects.js';
 import { isSharedOption } from '../src/help/sharedOptions.js';
-import { withSubmit } from '../../operator/src/signing/submit.js';
+import { withSubmit } from '../src/options/signing.js';
 import type { CommandModule } from './run.js';
 
 const FOLDER = join(import.meta.dirname, '..', 'src', 'commands');

@@ -6,7 +6,6 @@ import {
   everyPrice,
   type MarketConfig,
   MARKET_PARAMS,
-  type Mechanism,
   MIN_RECEIPT_MS,
   OFFSETS,
   type Param,
@@ -16,9 +15,7 @@ import {
 import { outside } from './params.js';
 import { faultOf } from './tariffs.js';
 import { CHAIN_DAY_MS, CHAIN_HOUR_MS } from './time.js';
-
-/** Mechanisms that number and hold their contracts themselves. */
-const OWN_CONTRACTS: readonly Mechanism[] = ['neighbourhood', 'reputation'];
+import { hasTrait } from './mechanismTraits.js';
 
 /** What a bilateral market may name in `beside` (settlement 1.5). */
 export function checkBeside(markets: readonly MarketConfig[]): void {
@@ -28,11 +25,12 @@ export function checkBeside(markets: readonly MarketConfig[]): void {
       if (other === undefined) return outside('beside', `unknown market ${name}`);
       if (other.params.payment !== 'delivered')
         outside('beside', `market ${name} has payment "contract"; only "delivered" is supported`);
-      if (other.mechanism === 'bilateral') outside('beside', `market ${name} is bilateral too`);
-      if (other.mechanism === 'metered')
+      if (hasTrait(other.mechanism, 'negotiatesContracts'))
+        outside('beside', `market ${name} is bilateral too`);
+      if (hasTrait(other.mechanism, 'sharesByMeter'))
         outside('beside', `market ${name} (metered) shares all energy and takes no contracts`);
       // Their settlement counts contracts from 0, and would take the place of a negotiated one.
-      if (OWN_CONTRACTS.includes(other.mechanism))
+      if (hasTrait(other.mechanism, 'ownsContracts'))
         outside('beside', `market ${name} (${other.mechanism}) manages its own contracts`);
       if (other.periodMs !== periodMs)
         outside('beside', `periodMs differs from that of market ${name}`);
@@ -70,8 +68,8 @@ function checkPriced(market: MarketConfig): void {
   if (params.readingDeadlineMs > periodMs)
     outside('readingDeadlineMs', 'must not exceed the length of a period');
   checkModules(market);
-  if (market.mechanism === 'reputation') checkDisputes(market);
-  if (market.mechanism === 'metered') checkMetered(market);
+  if (hasTrait(market.mechanism, 'signsContracts')) checkDisputes(market);
+  if (hasTrait(market.mechanism, 'sharesByMeter')) checkMetered(market);
 }
 
 /** Homes gain by what they share, and have it settled while they remember it (market-metered 5). */
@@ -92,25 +90,25 @@ function checkOffsets(market: MarketConfig): void {
   if (offsets.length !== OFFSETS[mechanism].length)
     outside('offsets', 'expected one offset for each phase');
   if (offsets.length === 0) return;
-  if (mechanism === 'reputation') return checkBiddingRounds(market);
+  if (hasTrait(mechanism, 'hasBiddingRounds')) return checkBiddingRounds(market);
   const rising = offsets.every((at, i) => i === 0 || at > (offsets[i - 1] as bigint));
   if (!rising) outside('offsets', 'must be in increasing order');
   const [first, last] = [offsets[0] as bigint, offsets.at(-1) as bigint];
-  if (mechanism === 'bilateral') {
+  if (hasTrait(mechanism, 'negotiatesContracts')) {
     if (first < 1n || first > 96n)
       outside('offsets.review', 'must be 1 to 96 periods before delivery');
     if (last > CHAIN_DAY_MS)
       outside('offsets.ballots', 'must be within one day after the reading deadline');
     return;
   }
-  if (mechanism === 'continuous') {
+  if (hasTrait(mechanism, 'tradesAtOnce')) {
     if (first < -30n * CHAIN_DAY_MS || last > 0n)
       outside('offsets', 'must be before the start of delivery, by at most 30 days');
     return;
   }
   if (first <= 0n || last >= periodMs) outside('offsets', 'must lie inside the period');
   const [close, clear] = offsets;
-  const hasReveal = mechanism === 'call' || mechanism === 'neighbourhood';
+  const hasReveal = hasTrait(mechanism, 'sealsBids');
   if (hasReveal && (clear as bigint) - (close as bigint) < 4n)
     outside('offsets', 'must leave at least 4 ms between close and clear to reveal bids');
 }
@@ -150,7 +148,7 @@ function checkDisputes({ params }: MarketConfig): void {
 function checkModules({ mechanism, params }: MarketConfig): void {
   // Without balancing nobody would pay the grid for what a home used.
   if (!params.balancing) outside('balancing', 'cannot be switched off');
-  if (mechanism === 'call') {
+  if (hasTrait(mechanism, 'paysByContract')) {
     if (params.payment !== 'contract')
       outside('payment', 'must be "contract" in a market with mechanism call');
     // A shortfall would be charged twice (settlement 4.3).

@@ -2,6 +2,7 @@
 // come to without trade between neighbours. Totals, statements, homes, the page and the reports all
 // compare against this one calculation (settlement 9).
 import { least } from './amount.js';
+import { hasTrait } from './mechanismTraits.js';
 
 /** The market parameters of one delivery period that the comparison depends on. */
 export interface GridTerms {
@@ -22,7 +23,7 @@ interface Market {
 export const hasNetting = (market: {
   readonly mechanism: string;
   readonly params: { readonly netting?: unknown };
-}): boolean => market.mechanism === 'metered' && market.params.netting !== false;
+}): boolean => hasTrait(market.mechanism, 'sharesByMeter') && market.params.netting !== false;
 
 /** Extracts the grid's terms from a market that has the parameters of one delivery period. */
 export const extractGridTerms = (market: Market): GridTerms => ({

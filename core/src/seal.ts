@@ -5,6 +5,7 @@ import { type Hash, sha256 } from './hash.js';
 import type { AccountId } from './ids.js';
 import type { Mechanism } from './markets.js';
 import type { BodyOf, Side } from './tx.js';
+import { hasTrait } from './mechanismTraits.js';
 
 export interface SealedBid {
   readonly chainId: Hash;
@@ -38,7 +39,8 @@ export const sealedBidHash = (bid: SealedBid): Hash =>
 /** What the chain sees of a bid: only the call market declares its side and energy openly. */
 export function sealBody(mechanism: Mechanism, bid: SealedBid): BodyOf<'sealBid'> {
   const { market, period, biddingRound, side, energyWh } = bid;
-  const shown =
-    mechanism === 'call' ? { side, energyWh } : { side: undefined, energyWh: undefined };
+  const shown = hasTrait(mechanism, 'declaresSide')
+    ? { side, energyWh }
+    : { side: undefined, energyWh: undefined };
   return { market, period, biddingRound, hash: sealedBidHash(bid), ...shown };
 }

@@ -14,6 +14,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 interface DataOptions extends SubmitOptions, Partial<Readonly<Record<PriceOption, string>>> {
   readonly market: string;
@@ -94,7 +95,7 @@ async function data(options: DataOptions): Promise<void> {
   const market = marketOf(actor, options.market);
   const found = await publishedBy(actor, market.id);
   // Only reputation takes prices from here: elsewhere genesis has them.
-  const old = market.mechanism === 'reputation' ? found : NOTHING;
+  const old = hasTrait(market.mechanism, 'takesDsoPrices') ? found : NOTHING;
   const price = (name: PriceOption, standing: string): Price => {
     const text = options[name];
     return text === undefined ? (BigInt(standing) as Price) : priceIn(text, actor.scale, name);

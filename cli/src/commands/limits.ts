@@ -20,6 +20,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 interface LimitsOptions extends SubmitOptions {
   readonly market?: string;
@@ -61,7 +62,9 @@ interface Limits {
 
 function meteredMarket(actor: Actor, name: string | undefined): MarketView {
   if (name !== undefined) return marketThatIs(actor, name, 'metered');
-  const all = actor.parameters.markets.filter(({ mechanism }) => mechanism === 'metered');
+  const all = actor.parameters.markets.filter(({ mechanism }) =>
+    hasTrait(mechanism, 'sharesByMeter'),
+  );
   const [first] = all;
   if (first === undefined)
     throw new ProtocolError('WRONG_MECHANISM', 'this chain has no metered market');

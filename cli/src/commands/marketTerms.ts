@@ -30,6 +30,7 @@ import {
 } from '../../../operator/src/governance/proposal.js';
 import { chainNow, type Actor } from '../../../operator/src/signing/submit.js';
 import { withPreview } from '../options/signing.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Validators vote by hand, and people want to know before it happens. */
 const NOTICE_MS = 7n * CHAIN_DAY_MS;
@@ -190,14 +191,14 @@ function changed(actor: Actor, view: MarketView, options: ProposeOptions): Marke
   const { mechanism } = own;
   const usual = { feedIn: '0', retail: '0', mechanism };
   const isMiddle = ([file, value]: readonly [string, string]): boolean =>
-    mechanism === 'metered' && file === 'price' && value === MIDDLE;
+    hasTrait(mechanism, 'sharesByMeter') && file === 'price' && value === MIDDLE;
   const values = given.filter((one) => !isMiddle(one));
   const read = readAs(actor, marketJson(own.id, { ...usual, param: values }));
   const named = PARAM_NAMES.filter((name) =>
     values.some(([file]) => MARKET_PARAMS[name].file === file),
   );
   const params = { ...own.params, ...Object.fromEntries(named.map((n) => [n, read.params[n]])) };
-  if (mechanism !== 'metered') return { ...own, params };
+  if (!hasTrait(mechanism, 'sharesByMeter')) return { ...own, params };
   const request = {
     named,
     wantsMiddle: given.some(isMiddle),

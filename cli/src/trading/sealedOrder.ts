@@ -21,6 +21,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface SealedOptions extends SubmitOptions {
   readonly market: string;
@@ -117,8 +118,9 @@ async function openingText(
   const bidder = await connectionOf(actor);
   if (window === undefined || bidder === undefined) return undefined;
   const market = configOf(view.parameters);
-  const bond =
-    market.mechanism === 'call' ? bondOf(bidder, market, side) : sealedBondOf(bidder, market);
+  const bond = hasTrait(market.mechanism, 'declaresSide')
+    ? bondOf(bidder, market, side)
+    : sealedBondOf(bidder, market);
   // Only the first bid of a period has a bond.
   const isLater = view.reputation?.seals.some((seal) => Number(seal.biddingRound) < biddingRound);
   const money = `${printMinimal(bond, actor.scale.money)} ${actor.parameters.money.currency}`;

@@ -26,6 +26,7 @@ import { type ForecastQuery, netOf } from './past.js';
 import { ownStrategy, type Situation, type Wish } from './strategy.js';
 import type { Terms } from './terms.js';
 import type { Wished } from './wishes.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export type Decision =
   | { readonly bid: Bid }
@@ -92,16 +93,16 @@ const isJudged = ({ chain, market }: HomeOptions): boolean =>
 /** What a bid locks that the rule of its terms does not know of: a bond, or a contract later on. */
 export function lockOf(market: MarketConfig, account: OwnAccount, { side, energyWh }: Bid): bigint {
   const { retail, pricing, handlingFee } = market.params;
-  if (market.mechanism === 'bilateral' || pricing === 'internal')
+  if (hasTrait(market.mechanism, 'negotiatesContracts') || pricing === 'internal')
     return energyWh * (retail + wheelingOf(market)) + handlingFee;
   if (windowOf(market, 0n as PeriodIndex, 'declare') === undefined) return 0n;
-  const isOpenlySided = market.mechanism === 'call';
+  const isOpenlySided = hasTrait(market.mechanism, 'declaresSide');
   return isOpenlySided ? bondOf(account, market, side) : sealedBondOf(account, market);
 }
 
 /** Markets in which a buyer says whose energy it takes. */
 const letsChoose = ({ mechanism }: MarketConfig): boolean =>
-  mechanism === 'bilateral' || mechanism === 'reputation';
+  hasTrait(mechanism, 'letsBuyersChoose');
 
 /** What the home will give or take in the period, whatever it has promised. */
 export function guessOf(work: Deciding): Guess | undefined {

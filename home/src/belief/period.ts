@@ -19,6 +19,7 @@ import { type OrderNow, orderNow } from '../../../state/src/orderNow.js';
 import { CLOSED, type OrderKey, PERIODS, REFERENCES } from '../../../state/src/schema.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import type { PeriodNews, Trade } from '../agent/news.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Where what an account has in a period stands in single leaves. */
 export const ALONE: ReadonlySet<Mechanism> = new Set<Mechanism>([
@@ -47,7 +48,8 @@ export function periodOf(
   const state = { market, period, timeMs, record, isPast };
   const order = orderNow(read, { ...key, account });
   const own = printAccount(account);
-  const references = market.mechanism === 'two-round' && read(REFERENCES, { ...key, type: '' });
+  const references =
+    hasTrait(market.mechanism, 'publishesReferences') && read(REFERENCES, { ...key, type: '' });
   const next = phasesOf(state).find(({ start }) => start > timeMs);
   return {
     news: {
@@ -72,7 +74,8 @@ export function periodOf(
 
 /** Asked only where the home may be auctioneer. */
 function isFlagged(read: ReadLeaf, market: MarketConfig, at: Omit<OrderKey, 'market'>): boolean {
-  if (market.mechanism !== 'neighbourhood' || market.params.edges.length === 0) return false;
+  if (!hasTrait(market.mechanism, 'hasAuctioneers') || market.params.edges.length === 0)
+    return false;
   const conduct = read(CONDUCT, { market: market.id, account: at.account });
   const flags = conduct && { newest: conduct.newestFlag, bits: conduct.flagBits };
   return flags !== undefined && isSuspect(flags, at.period - 1n, 1);

@@ -16,6 +16,7 @@ import type { Parcel, Submitted } from '../agent/outbox.js';
 import type { Wallet } from '../agent/wallet.js';
 import { bodyIn } from './draft.js';
 import type { MyKeeper } from './my.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface HandOptions {
   readonly wallet: Wallet;
@@ -95,7 +96,7 @@ export class Hand {
 
   #refuseTerms(market: MarketConfig, terms: ListingTerms): ErrorCode | undefined {
     const { wallet, clock, agent, market: settler } = this.#options;
-    if (market.mechanism !== 'bilateral') return 'WRONG_MECHANISM';
+    if (!hasTrait(market.mechanism, 'negotiatesContracts')) return 'WRONG_MECHANISM';
     if (equalBytes(terms.seller, terms.buyer)) return 'SELF_TRADE';
     const isSeller = equalBytes(terms.seller, wallet.id);
     if (!isSeller && !equalBytes(terms.buyer, wallet.id)) return 'NOT_ALLOWED';

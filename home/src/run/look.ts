@@ -14,6 +14,7 @@ import type { OwnAccount, StoredLimits } from '../agent/chain.js';
 import { periodOf, type ProvenPeriod } from '../belief/period.js';
 import { type Billed, billedIn, findParked } from './bill.js';
 import { Outbound, type ToldPlace } from './outbound.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export type Profile = ReturnType<typeof profileOf>;
 
@@ -54,8 +55,9 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
   });
   const profile = profileOf(leaves, account);
   const own = marketOf(chain, profile.market ?? '');
-  const isMetered = own?.mechanism === 'metered';
-  const limits = isMetered ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
+  const isMetered = hasTrait(own?.mechanism, 'sharesByMeter');
+  const limits =
+    own && isMetered ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
   const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
   return {
     parking: { asked: bills, parked },

@@ -33,6 +33,7 @@ import type { Profiles } from './profiles.js';
 import { dayTime } from './show.js';
 import { Standings } from './standings.js';
 import { type BlockNews, Watch } from './watch.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface CommunityOptions {
   readonly network: Network;
@@ -104,7 +105,7 @@ export class Community {
     this.outbox = new Outbox({ submit: (bytes) => this.pool.submit(bytes), now: monotonic });
     const walletOptions = { chainId: genesis.chainId, backend: openCrypto(say) };
     this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
-    const signs = this.market.mechanism === 'reputation';
+    const signs = hasTrait(this.market.mechanism, 'signsContracts');
     const owner = signs || network.plan.plantsW !== undefined ? gridSecret(dir) : undefined;
     const company =
       owner && new GridCompany(walletOf({ name: 'grid', owner, meter: owner }, walletOptions));

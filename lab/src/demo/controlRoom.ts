@@ -15,6 +15,7 @@ import { pagesOf } from '../../../operator/src/connection/allPages.js';
 import { sunOf } from './feederOption.js';
 import type { GridCompany } from './gridCompany.js';
 import type { Profiles } from './profiles.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** With all its lines. */
 export type PeriodLines = ResultOf<'market_lines'>;
@@ -77,7 +78,7 @@ export class ControlRoom {
     if (indexOf(running + 1n) !== undefined) await this.linesOf(node, running + 1n);
     if (indexOf(running) === undefined) return;
     const lines = await this.linesOf(node, running);
-    if (market.mechanism === 'reputation' && periods % 1 >= MEASURED) this.#curtail(lines);
+    if (hasTrait(market.mechanism, 'needsFeeder') && periods % 1 >= MEASURED) this.#curtail(lines);
   }
 
   /** With the base flows and flags that the chain had, and has forgotten since. */

@@ -6,6 +6,7 @@ import { HOUR_MS } from '../../../core/src/time.js';
 import { connectionKw, mechanismOf, periodMsOf } from '../network/genesis.js';
 import { edgesOf, type Layout, readLayout, spread } from '../network/layout.js';
 import { balanceOf, type Profiles } from './profiles.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export const FEEDER_HELP =
   'lines that trades are checked against: a file (JSON, .dss), or "thin" for a line too thin';
@@ -27,7 +28,7 @@ export function layoutOf(
 ): Layout | undefined {
   if (feeder === undefined) return undefined;
   const mechanism = mechanismOf(market);
-  if (mechanism !== 'reputation' && mechanism !== 'neighbourhood')
+  if (!hasTrait(mechanism, 'checksBranches'))
     throw new ProtocolError(
       'USAGE',
       `--feeder: a ${mechanism} market checks no lines; add --market reputation or neighbourhood`,

@@ -8,6 +8,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { Parcel } from '../../../home/src/agent/outbox.js';
 import type { Draft, Wallet } from '../../../home/src/agent/wallet.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Begins at a time that a second run finds again. */
 const WINDOW_MS = 3_600_000n;
@@ -42,7 +43,7 @@ export class GridCompany {
   publish(market: MarketConfig, period: bigint, baseWh: readonly bigint[]): Parcel {
     const { params, mechanism, id } = market;
     // Only reputation takes prices from here.
-    const price = (of: bigint): Price => (mechanism === 'reputation' ? of : 0n) as Price;
+    const price = (of: bigint): Price => (hasTrait(mechanism, 'takesDsoPrices') ? of : 0n) as Price;
     const body = {
       ...{ market: id, baseWh, subsidy: price(0n), budget: NO_MONEY },
       ...{ c1: price(params.wheelingC1), c2: price(params.wheelingC2) },

@@ -29,6 +29,7 @@ import {
   registerAt,
   registersOf,
 } from './profiles.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface HomesOptions {
   readonly genesis: Genesis;
@@ -125,7 +126,7 @@ export class Homes {
   /** Where no home waits for anything: the next one, or what was shared last where nobody bids. */
   quietPeriod(nowMs: number): bigint {
     const { mechanism, params } = this.#options.market;
-    if (mechanism !== 'metered') return this.comingPeriod(nowMs);
+    if (!hasTrait(mechanism, 'sharesByMeter')) return this.comingPeriod(nowMs);
     return this.comingPeriod(nowMs - Number(params.readingDeadlineMs)) - 2n;
   }
 

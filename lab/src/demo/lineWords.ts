@@ -4,6 +4,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Cut, PeriodLines } from './controlRoom.js';
 import { kWh, moneyWords } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface LineWordsOptions {
   readonly market: MarketConfig;
@@ -57,7 +58,7 @@ export class LineWords {
   /** Each with a name that it keeps. */
   *#sentences(of: PeriodLines): Iterable<readonly [string, string]> {
     const { market, priceDecimals } = this.#options;
-    const last = market.mechanism === 'reputation' ? market.params.biddingRounds : 1;
+    const last = hasTrait(market.mechanism, 'hasBiddingRounds') ? market.params.biddingRounds : 1;
     for (let n = 1; n <= last; n++) {
       const flags = this.#flagsIn(of, String(n));
       const isNew = flags !== '' && flags !== this.#flagsIn(of, String(n - 1));
@@ -70,7 +71,7 @@ export class LineWords {
       const then = n < last ? `go into round ${n + 1}` : 'are left to the grid';
       yield [
         `check ${n}`,
-        market.mechanism === 'reputation'
+        hasTrait(market.mechanism, 'hasBiddingRounds')
           ? `round ${n}, the check of lines passes ${passed} and voids ${round.limited} ${lost}: ` +
             `their quotes ${then}`
           : `the lines carry ${passed}; ${counted(round.limited, 'bid')} met a full line and ` +

@@ -8,6 +8,7 @@ import { DEFAULT_PERIOD_MS, type Mechanism, OFFSETS } from '../../../core/src/ma
 import { DEMO_CONSENSUS } from '../network/genesis.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { BLOCKS_PER_PHASE } from '../../../home/src/agent/pace.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const CALL_MS = 1000;
 const POLL_MS = 10;
@@ -84,8 +85,8 @@ export async function measureFinality(
 /** Chain ms of the shortest phase in which agents answer to what the chain says. */
 export function shortestPhaseMs(mechanism: Mechanism): number {
   // Its phases are whole periods.
-  if (mechanism === 'bilateral') return DEFAULT_PERIOD_MS.bilateral;
-  if (mechanism === 'reputation') return shortestOfRound();
+  if (hasTrait(mechanism, 'negotiatesContracts')) return DEFAULT_PERIOD_MS.bilateral;
+  if (hasTrait(mechanism, 'hasBiddingRounds')) return shortestOfRound();
   const offsets = OFFSETS[mechanism].map(({ demo }) => demo).filter((ms) => ms > 0);
   const first = offsets[0] ?? LONG_PHASE_MS;
   const gaps = offsets.slice(1).map((ms, i) => ms - (offsets[i] ?? 0));

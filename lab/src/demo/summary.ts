@@ -15,6 +15,7 @@ import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface PeriodLine {
   readonly period: bigint;
@@ -146,7 +147,6 @@ const ALL_SETTLED = 'every period was settled';
 export const areBillsKnown = ({ checks }: Pick<Summary, 'checks'>): boolean =>
   checks.every(({ name, ok }) => (name !== READINGS_TAKEN && name !== ALL_SETTLED) || ok);
 
-const SEALED: ReadonlySet<string> = new Set(['call', 'neighbourhood', 'reputation']);
 const PARTIAL: ReadonlySet<string> = new Set(['neighbourhood', 'reputation', 'bilateral']);
 
 export function summarise(input: SummaryInput): Summary {
@@ -213,15 +213,15 @@ function periodLine(input: SummaryInput, period: bigint, index: number): PeriodL
 
 /** What two agree on is no bid. */
 const isWithoutBids = (input: SummaryInput, period: bigint): boolean =>
-  input.mechanism !== 'bilateral' &&
+  !hasTrait(input.mechanism, 'negotiatesContracts') &&
   input.bidsOf(period) > 0 &&
   (newsOf(input, period)?.sealed ?? 0) === 0;
 
 /** Bids that stood in the market; of those who agree in pairs, who has a contract. */
 function openedOf(mechanism: string, news: PeriodNews | undefined): number {
-  if (mechanism === 'bilateral')
+  if (hasTrait(mechanism, 'negotiatesContracts'))
     return new Set(news?.trades?.flatMap(({ seller, buyer }) => [seller, buyer])).size;
-  return (SEALED.has(mechanism) ? news?.revealed : news?.sealed) ?? 0;
+  return (hasTrait(mechanism, 'sealsBids') ? news?.revealed : news?.sealed) ?? 0;
 }
 
 const sumTraded = (lines: readonly TradedLine[], direction: keyof Traded): bigint =>
@@ -251,7 +251,7 @@ function homeLine(
       ? turnoverOf(bought) - turnoverOf(sold)
       : -sumOf(lines.map((line) => line.energyMoney));
   const grid = sumOf(lines.map((line) => line.gridCharge - line.gridCredit));
-  const isMetered = input.mechanism === 'metered';
+  const isMetered = hasTrait(input.mechanism, 'sharesByMeter');
   const importWh = sumOf(profile?.importWh ?? []);
   const exportWh = sumOf(profile?.exportWh ?? []);
   return {

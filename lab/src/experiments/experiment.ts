@@ -15,6 +15,7 @@ import type { Strategy } from '../../../home/src/agent/strategy.js';
 import { functionIn } from '../../../home/src/own.js';
 import { columnsOption, unitOption, zoneOption } from '../../../operator/src/data/options.js';
 import { readToml } from '../../../operator/src/files/tomlFile.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** A text that an option of `busbar demo` reads. */
 const optionBy = <T>(read: (text: string) => T) =>
@@ -108,7 +109,9 @@ export async function readExperiment(file: string): Promise<Experiment> {
       (runs.some((other) => other.name === own) && 'stands twice: give each a name') ||
       (one.followers !== undefined && strategy === undefined && 'has followers, and no strategy') ||
       (one.forecastError > 0 && forecast !== 'known' && 'forecastError is for forecast "known"') ||
-      (one.market === 'metered' && strategy !== undefined && 'nobody bids in a metered market');
+      (hasTrait(one.market, 'sharesByMeter') &&
+        strategy !== undefined &&
+        'nobody bids in a metered market');
     if (refusal)
       throw new ProtocolError('FILE_FORMAT', `${file}: run ${own}: ${refusal}`, { file });
     runs.push({

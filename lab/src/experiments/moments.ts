@@ -6,6 +6,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { meetsMs } from '../../../home/src/agent/meeting.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import { scheduleOf } from '../../../state/src/schedules.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Any period will do: all have the same schedule. */
 const SOME = 1000n as PeriodIndex;
@@ -18,7 +19,7 @@ export function momentsOf(market: MarketConfig): (afterMs: number) => number {
     ...windows.flatMap(({ startMs, endMs }) => [startMs, endMs]),
     ...steps.map(({ timeMs }) => timeMs),
     ...[deliveryStart, markReading, settle],
-    ...(market.mechanism === 'bilateral' ? [meetsMs(market, SOME)] : []),
+    ...(hasTrait(market.mechanism, 'negotiatesContracts') ? [meetsMs(market, SOME)] : []),
   ];
   const periodMs = Number(market.periodMs);
   const offsets = [...times.map((ms) => Number(ms) % periodMs), periodMs].sort((a, b) => a - b);

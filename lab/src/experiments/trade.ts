@@ -19,6 +19,7 @@ import type { Profiles } from '../demo/profiles.js';
 import { LoneChain } from './chain.js';
 import { found, type Founded, type MarketSetting } from './founding.js';
 import { momentsOf } from './moments.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface Trial extends Pick<HomesOptions, 'taste' | 'forecast' | 'strategyOf' | 'tell'> {
   readonly market: MarketSetting;
@@ -76,7 +77,7 @@ export async function trade(trial: Trial): Promise<Traded> {
     },
   });
   const grid = new GridCompany(founded.grid);
-  const account = market.mechanism === 'reputation' ? grid.account : undefined;
+  const account = hasTrait(market.mechanism, 'signsContracts') ? grid.account : undefined;
   const look = (period: bigint) =>
     fetchPeriod(chain.client, { market: market.id, period, account });
   const [periods, first] = [[] as SettledPeriod[], BigInt(profiles.startMs) / market.periodMs];
@@ -92,7 +93,7 @@ export async function trade(trial: Trial): Promise<Traded> {
       for (const parcel of grid.sign(news, nowMs)) outbox.add(parcel);
     }
     await outbox.flush(nowMs + 1);
-    if (market.mechanism === 'bilateral') review(chain, founded, nowMs);
+    if (hasTrait(market.mechanism, 'negotiatesContracts')) review(chain, founded, nowMs);
     nowMs = chain.hasPending ? nowMs + BLOCK_MS : nextAfter(nowMs);
     const period = (first + BigInt(periods.length)) as PeriodIndex;
     if (chain.world().get(CLOSED, { market: market.id, period }) === undefined) continue;

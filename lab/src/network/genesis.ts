@@ -17,6 +17,7 @@ import type { BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
 import { listNewMarketParams } from '../../../operator/src/genesis/genesisMarket.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { feederJson, type Layout } from './layout.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Quick blocks, since the clock is quick too; all wall ms. */
 export const DEMO_CONSENSUS = {
@@ -69,7 +70,7 @@ export const periodMsOf = (market: string | undefined): number =>
 
 /** Before the first delivery trading begins so long, chain ms: contracts are listed, reviewed. */
 export const leadMsOf = (market: string | undefined): number =>
-  periodMsOf(market) * (mechanismOf(market) === 'bilateral' ? BILATERAL_LEAD : 1);
+  periodMsOf(market) * (hasTrait(mechanismOf(market), 'negotiatesContracts') ? BILATERAL_LEAD : 1);
 
 /** Periods from the first listing of a delivery to its beginning. */
 export const BILATERAL_LEAD = 2 + present(OFFSETS.bilateral[0], 'the length of a review').demo;
@@ -139,7 +140,7 @@ export function makeGenesis(options: GenesisOptions): object {
     money: { currency: options.currency, priceDecimals: priceDecimalsFor(prices) },
     consensus: {
       ...consensusOf(validators.length, options.timeoutFactor),
-      ...(options.mechanism === 'reputation' && hasGreenWeights && GREEN_WEIGHTS),
+      ...(hasTrait(options.mechanism, 'ranksByReputation') && hasGreenWeights && GREEN_WEIGHTS),
     },
     centres: centres.map((c) => ({ name: c.name, publicKey: toHex(c.publicKey) })),
     validators: validators.map((v) => ({
@@ -151,7 +152,7 @@ export function makeGenesis(options: GenesisOptions): object {
     })),
     grid: { publicKey: toHex(grid) },
     peers: peersOf([...centres, ...validators]),
-    ...(options.mechanism === 'reputation' && { feeder: feederOf(homes) }),
+    ...(hasTrait(options.mechanism, 'needsFeeder') && { feeder: feederOf(homes) }),
     ...(options.layout?.lines && { feeder: feederJson(options.layout.lines) }),
     accounts: homes.map((home, i) => accountOf(home, options, i)),
     pools: { reward: '100' },
@@ -202,7 +203,7 @@ const accountOf = (
   pMaxImport: String(home.connectionKw),
   pMaxExport: String(home.connectionKw),
   green: home.green,
-  ...(mechanism === 'reputation' && { node: STREETS[index % STREETS.length] }),
+  ...(hasTrait(mechanism, 'needsFeeder') && { node: STREETS[index % STREETS.length] }),
   ...(layout && { node: layout.places[index] }),
   meter: {
     number: home.meterNumber,
@@ -229,7 +230,7 @@ function placeParams({ mechanism, layout, homes, feedIn }: GenesisOptions): obje
   if (layout === undefined) return {};
   const { edges, lines } = layout;
   // To relieve a line the grid company switches a roof off, and pays what that would have earned.
-  if (mechanism === 'reputation') return { cUp: feedIn };
+  if (hasTrait(mechanism, 'needsFeeder')) return { cUp: feedIn };
   return { edges, ...(lines && { maxOrders: homes.length + GUESTS }) };
 }
 
@@ -252,7 +253,7 @@ function marketOf(options: GenesisOptions): object {
       ...{ retail, feedIn },
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
-      ...(mechanism === 'call' && { creditOnly: true }),
+      ...(hasTrait(mechanism, 'paysByContract') && { creditOnly: true }),
       ...listNewMarketParams(mechanism, options.format ?? NEWEST_VERSION),
       ...placeParams(options),
       ...params,

@@ -9,6 +9,7 @@ import { Fields } from '../../../state/src/genesis/fields.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
 import { readText } from '../../../operator/src/files/read.js';
 import { scriptFeeder } from './scriptLayout.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface Layout {
   /** Of a tree; the node nearer to its root first. */
@@ -59,7 +60,7 @@ export function streetsOf(homes: number): Layout | undefined {
 
 /** Where nobody gives one. */
 export const usualLayout = (market: string, homes: number): Layout | undefined =>
-  market === 'neighbourhood' ? streetsOf(homes) : undefined;
+  hasTrait(market, 'hasAuctioneers') ? streetsOf(homes) : undefined;
 
 /** JSON, or an OpenDSS script. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT, FEEDER_UNSUPPORTED. */
 export function readLayout(path: string, names: readonly string[]): Layout {

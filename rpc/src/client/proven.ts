@@ -20,6 +20,7 @@ import type { ProvableMethod } from '../methods/leaves/provable.js';
 import { lineOf } from '../methods/leaves/settlement.js';
 import type { Leaves } from '../methods/read.js';
 import type { MethodTable } from '../methods/table.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Gives the answer, but for `at`. */
 export type LeafQuestion = (leaves: Leaves) => object;
@@ -73,7 +74,9 @@ export function leafQuestion(
 function mayBeSoldOn(chain: Chain, id: Uint8Array): boolean {
   const markets = chain.markets.map((market) => market.id);
   const key = contractKeyOf(chain.chainId, markets, asHash(id));
-  return key !== undefined && marketOf(chain, key.market)?.mechanism === 'bilateral';
+  return (
+    key !== undefined && hasTrait(marketOf(chain, key.market)?.mechanism, 'negotiatesContracts')
+  );
 }
 
 export interface ProvenState {

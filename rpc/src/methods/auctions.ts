@@ -34,6 +34,7 @@ import { pageFrom } from './page.js';
 import { txsOfPhase } from './phaseTxs.js';
 import { atTip, keptFor, knownMarket } from './read.js';
 import type { NodeView } from './view.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const auction = z.object({
   node: text('of the graph'),
@@ -88,7 +89,7 @@ const newestOf = keptFor(() => new Map<string, { period: bigint; bids: readonly 
 function auctionsView(view: NodeView, query: z.output<typeof question>) {
   const period = query.period as PeriodIndex;
   const market = knownMarket(view, query.market, period);
-  if (market.mechanism !== 'neighbourhood' || market.params.pricing === 'internal')
+  if (!hasTrait(market.mechanism, 'hasAuctioneers') || market.params.pricing === 'internal')
     throw new ProtocolError('WRONG_MECHANISM', 'this market has no auctioneers', {
       mechanism: market.mechanism,
     });

@@ -41,6 +41,7 @@ import { pageFrom } from './page.js';
 import { atTip, checkKept, knownMarket } from './read.js';
 import { isParty } from './signed.js';
 import type { NodeView } from './view.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const lineFlag = z.object({
   biddingRound: count('whose board flagged it'),
@@ -199,7 +200,7 @@ function linesView(view: NodeView, query: z.output<typeof question>) {
     ...key,
     isMatched: record?.status === 'cleared' || record?.status === 'settled',
     lines,
-    rounds: roundsOf(carried, failed, market.mechanism === 'reputation' ? 2 : 1),
+    rounds: roundsOf(carried, failed, hasTrait(market.mechanism, 'hasBiddingRounds') ? 2 : 1),
     cuts: {
       contracts: cut.length,
       curtailedWh: sumOf(cut.map((one) => one.curtailedWh)),

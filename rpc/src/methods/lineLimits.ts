@@ -10,6 +10,7 @@ import { QUOTES } from '../../../state/src/markets/reputation/tables.js';
 import { type PeriodKey, POSITIONS } from '../../../state/src/schema.js';
 import { newestBefore } from './lines.js';
 import type { NodeView } from './view.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /**
  * One side of a pair that was void; in a neighbourhood a bid of which something was left. Lines of
@@ -33,12 +34,11 @@ export function limitedIn(
   key: PeriodKey,
 ): readonly Limited[] {
   const world = view.world();
-  const phases =
-    market.mechanism === 'reputation'
-      ? Array.from({ length: market.params.biddingRounds }, (_, i) =>
-          windowOf(market, key.period, 'sign', i + 1),
-        )
-      : [windowOf(market, key.period, 'activate')];
+  const phases = hasTrait(market.mechanism, 'hasBiddingRounds')
+    ? Array.from({ length: market.params.biddingRounds }, (_, i) =>
+        windowOf(market, key.period, 'sign', i + 1),
+      )
+    : [windowOf(market, key.period, 'activate')];
   return phases.flatMap((phase, i) =>
     refusalsFrom(view, key, phase).map(({ account, energyWh }) => {
       const own = { ...key, account };

@@ -33,6 +33,7 @@ import { method } from './method.js';
 import { pageFrom } from './page.js';
 import { atTip, forgotten, knownMarket } from './read.js';
 import type { NodeView } from './view.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const openOrder = z.object({
   id: hash('id of its transaction'),
@@ -146,7 +147,7 @@ function gridView(
   if (isGone && period !== undefined) forgotten(id, period, oldest?.key.period ?? 0n);
   // Elsewhere the prices are those of genesis, whatever was published.
   const { baseWh: _, ...prices } =
-    market.mechanism === 'reputation' && published !== undefined
+    hasTrait(market.mechanism, 'takesDsoPrices') && published !== undefined
       ? published.value
       : unpublished(market);
   const all = (view.chain.grids.get(market.id)?.lines ?? []).map((line, i) => ({

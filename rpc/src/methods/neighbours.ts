@@ -12,6 +12,7 @@ import { refused } from './hide.js';
 import { scanLines } from './lines.js';
 import { method } from './method.js';
 import { isLineOf } from './show.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const SUMS = {
   soldWh: 'what contracts to sell were about',
@@ -143,10 +144,9 @@ function dealIn(chain: Chain, line: NamedLine | undefined, times: Times): Deal |
   if (type !== 'energy') return undefined;
   const money = (available as bigint) + (locked as bigint);
   // Where nobody makes contracts, all energy of a period has one price.
-  const price =
-    market.mechanism === 'metered'
-      ? findSharedPrice(chain, market, { period: period as bigint, paidPrices })
-      : undefined;
+  const price = hasTrait(market.mechanism, 'sharesByMeter')
+    ? findSharedPrice(chain, market, { period: period as bigint, paidPrices })
+    : undefined;
   return { with: other, sums: paidFor(money, price) };
 }
 

@@ -55,6 +55,7 @@ import { newestVersion } from './settlement.js';
 import { signedFor } from './signed.js';
 import { verification, verificationOf } from './verification.js';
 import type { NodeView } from './view.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const trade = z.object({
   index: integer('place in the order of matching'),
@@ -233,7 +234,7 @@ function clearingView(
   const { page, ...more } = pageFrom(own, from);
   const cleared = world.entries(POSITIONS, periodGroup(key));
   const auctioneers = new Map(
-    market.mechanism === 'neighbourhood'
+    hasTrait(market.mechanism, 'hasAuctioneers')
       ? termsOf(world, key).map(({ terms }) => [terms.number, terms.auctioneer])
       : [],
   );

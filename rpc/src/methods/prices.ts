@@ -10,6 +10,7 @@ import { communityOf } from './metered.js';
 import { method } from './method.js';
 import { atTip, keptFor, knownMarket, numberIn } from './read.js';
 import type { NodeView } from './view.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** A month of quarters of an hour has 2,976. */
 const MAX_PERIODS = 3000;
@@ -42,12 +43,12 @@ export function meanPrice(parts: readonly Part[], { params }: MarketConfig): Pri
 const GONE: ReadonlySet<string> = new Set(['PROPOSED', 'CANCELLED', 'REFUNDED']);
 
 function pricedOf(world: World, market: MarketConfig, key: PeriodKey): Priced {
-  if (market.mechanism === 'metered') {
+  if (hasTrait(market.mechanism, 'sharesByMeter')) {
     const { sharedWh } = communityOf(world, market, key.period);
     const price = sharedWh > 0n ? market.params.price : undefined;
     return { price, energyWh: sharedWh, trades: 1 };
   }
-  if (market.mechanism !== 'reputation')
+  if (!hasTrait(market.mechanism, 'signsContracts'))
     return meanPrice(
       world.entries(TRADES, periodGroup(key)).map(({ value }) => value),
       market,

@@ -11,6 +11,7 @@ import { signedContract, type SignedContract } from './leaves/schemas.js';
 import { signedView } from './leaves/signed.js';
 import type { Leaves } from './read.js';
 import type { Sight } from './sight.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /** Contracts of a period to which an account is a party, in the order of matching. */
 export function signedOf(
@@ -18,7 +19,7 @@ export function signedOf(
   key: PeriodKey,
   account: AccountId,
 ): readonly SignedContract[] {
-  if (marketOf(leaves.chain, key.market)?.mechanism !== 'reputation') return [];
+  if (!hasTrait(marketOf(leaves.chain, key.market)?.mechanism, 'signsContracts')) return [];
   return contractsOf(world, key)
     .filter(({ contract: { seller, buyer } }) =>
       [seller, buyer].some((party) => equalBytes(party, account)),

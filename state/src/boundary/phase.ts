@@ -8,6 +8,7 @@ import type { StepTime } from './schedule.js';
 import type { StepName } from './step.js';
 import { periodTimes } from './timing.js';
 import { scheduleOf } from '../schedules.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 /**
  * `closing` and `clearing`: the time of the final state is past the boundary, but the step is not
@@ -123,7 +124,7 @@ export function stepsOf({ market, period, record }: PeriodState): Record<string,
 
 /** Whether it has traded: a period in which nobody had an order is never cleared. */
 export function hasCleared({ market, period, record }: PeriodState): boolean {
-  if (record === undefined || market.mechanism === 'metered') return false;
+  if (record === undefined || hasTrait(market.mechanism, 'sharesByMeter')) return false;
   // Negotiated contracts stand beside the orders of any market, and need none.
   const isCleared = scheduleOf(market, period).steps.some(({ step }) => step === 'clear');
   if (!isCleared) return record.trades > 0;

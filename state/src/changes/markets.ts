@@ -38,6 +38,7 @@ import { connectionFits } from '../tx/locks.js';
 import { callOff } from './rivals.js';
 import type { ChangeRule } from './rule.js';
 import { MARKET_TERMS } from './tables.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const CHANGING_KINDS: readonly string[] = ['price', 'money', 'ratio', 'energy', 'tariffs'];
 /** Counts and words that a period reads when it is traded and settled, and nothing else does. */
@@ -76,7 +77,7 @@ export function firstFreeMs(
 /** A listing is of a period that is open, and of those that follow it. */
 const firstUntraded = (market: MarketConfig, timeMs: bigint): bigint =>
   firstOpenedAfter(market, timeMs) +
-  (market.mechanism === 'bilateral' ? BigInt(MAX_LISTING_PERIODS) - 1n : 0n);
+  (hasTrait(market.mechanism, 'negotiatesContracts') ? BigInt(MAX_LISTING_PERIODS) - 1n : 0n);
 
 function isSound({ chain, world }: CheckContext, market: MarketConfig): boolean {
   if (Object.values(market.params).some((value) => typeof value === 'bigint' && value > MAX_AMOUNT))
@@ -111,7 +112,7 @@ const isWritable = ({ mechanism, params, offsets }: MarketConfig, version: Versi
 
 /** What reads lines of the feeder, or counts homes from their admission on, begins with genesis. */
 const mayOpen = ({ mechanism, params }: MarketConfig): boolean =>
-  mechanism !== 'reputation' && !params.security;
+  !hasTrait(mechanism, 'needsFeeder') && !params.security;
 
 export const terms: ChangeRule<'terms'> = {
   check(context, { market: id, period, config }) {

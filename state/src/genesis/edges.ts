@@ -6,6 +6,7 @@ import { auctionGraph } from '../../../market/src/neighbourhood/graph.js';
 import type { FeederLine } from '../markets/reputation/tables.js';
 import { gridsOf } from '../markets/reputation/network.js';
 import type { Fields } from './fields.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const MAX_NODE_CHARS = 32;
 const NODE = /^[\x21-\x7e]+$/;
@@ -50,7 +51,7 @@ export function checkLinesWork(
   lines: readonly FeederLine[],
 ): void {
   for (const { mechanism, params } of markets) {
-    if (mechanism !== 'neighbourhood' || !params.security) continue;
+    if (!hasTrait(mechanism, 'hasAuctioneers') || !params.security) continue;
     const [grid] = gridsOf(lines, markets).values();
     const hops = Math.max(auctionGraph(params.edges)?.tree.height ?? 0, 2);
     const path = 2 * Math.max(1, ...(grid?.depth ?? []));

@@ -11,6 +11,7 @@ import { DELIVERIES, type PeriodKey, periodGroup, type TradeKey, TRADES } from '
 import { type CheckContext, isCentre, type TxRule } from '../tx/context.js';
 import { DISPUTES } from './tables.js';
 import type { World } from '../world.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 type Kind = 'dispute' | 'resolve';
 
@@ -58,7 +59,7 @@ const byMarket =
     const { chain } = context;
     const isKnown = supports(chain.version, 'verify');
     const market = marketOf(chain, tx.body.market);
-    const isOther = market !== undefined && market.mechanism !== 'reputation';
+    const isOther = market !== undefined && !hasTrait(market.mechanism, 'signsContracts');
     const isSettled = isKnown && isOther && market.params.payment === 'delivered';
     return (isSettled ? settled : signed)(context, tx);
   };

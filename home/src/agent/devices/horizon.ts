@@ -10,6 +10,7 @@ import type { Sight } from '../home.js';
 import { BID } from '../promises.js';
 import type { Gain } from './gains.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 /** What the meter has to show in the periods from one on, by their start; absent: no bid yet. */
 export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<number, Range> {
@@ -19,7 +20,7 @@ export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<n
     const bid = promises.find(market.id, BigInt(startMs) / market.periodMs, BID);
     const saidWh = bid?.wantedWh ?? bid?.energyWh ?? 0n;
     // There a home is flagged whose meter is far from its bid, whether it traded or not.
-    if (market.mechanism === 'neighbourhood' && saidWh > 0n) {
+    if (hasTrait(market.mechanism, 'flagsDeviations') && saidWh > 0n) {
       const wh = bid?.side === 'buy' ? saidWh : -saidWh;
       all.set(startMs, { leastWh: wh, mostWh: wh });
       continue;

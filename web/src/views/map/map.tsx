@@ -15,6 +15,7 @@ import { Happened, Meters } from './happened.js';
 import { type Finding, isTight, type Lines, partOf } from './load.js';
 import { Tree } from './tree.js';
 import { mapWords } from './words.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 const EVERY_MS = 3000;
 
@@ -94,7 +95,7 @@ function OfPeriod(props: PeriodProps) {
             )}
             <p class="small quiet">{say.counted}</p>
           </Section>
-          <Happened of={told} isPairs={props.market.mechanism === 'reputation'} />
+          <Happened of={told} isPairs={hasTrait(props.market.mechanism, 'signsContracts')} />
           <Meters findings={findings.filter(({ fits }) => fits !== false)} />
         </>
       )}

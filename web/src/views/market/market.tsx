@@ -20,6 +20,7 @@ import { Reputed } from './reputation.js';
 import { useLast, useNow } from './time.js';
 import { marketWords } from './words.js';
 import { Worth } from './worth.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 export function MarketView() {
   const { value, trouble } = useTold('market_list', {}, 0);
@@ -71,7 +72,7 @@ const OWN: Readonly<Record<string, readonly ComponentType<OfPeriod>[]>> = {
 
 /** Where a period is open for long: the one that closes next; else the node knows. */
 function focusOf({ mechanism, periodMs, offsets }: Market, nowMs: number): string | undefined {
-  if (mechanism !== 'continuous') return undefined;
+  if (!hasTrait(mechanism, 'tradesAtOnce')) return undefined;
   return String(Math.floor((nowMs - Number(offsets.gate)) / Number(periodMs)) + 1);
 }
 
@@ -84,7 +85,7 @@ function One(of: OfMarket) {
   };
   const { value, trouble } = useTold('market_period', asked);
   const period = useLast(value?.value);
-  const isBid = market.mechanism !== 'metered';
+  const isBid = !hasTrait(market.mechanism, 'sharesByMeter');
   const isHome = who.value?.home !== undefined;
   return (
     <>

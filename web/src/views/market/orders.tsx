@@ -13,6 +13,7 @@ import { who } from '../../source/who.js';
 import { fillOf } from './fill.js';
 import type { Market } from './props.js';
 import type { Order } from './worth.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 interface OrderWords {
   readonly title: string;
@@ -156,7 +157,7 @@ export function Orders({ market, account, nowMs }: OrdersProps) {
   const orders = (told?.value.orders ?? []).filter((order) => order.market === market.id);
   const { title, none, more } = words();
   // Agreements have a list of their own.
-  const isElsewhere = market.mechanism === 'bilateral' && orders.length === 0;
+  const isElsewhere = hasTrait(market.mechanism, 'negotiatesContracts') && orders.length === 0;
   if (told === undefined || isElsewhere) return null;
   return (
     <Section title={title} aside={<Seal seal={told.seal} />}>

@@ -9,6 +9,7 @@ import { useTold } from '../../source/live.js';
 import { type Params, useParams } from './periodParams.js';
 import type { OfMarket } from './props.js';
 import { marketWords, partOf, type Phase } from './words.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 export type Order = ResultOf<'account_orders'>['orders'][number];
 
@@ -44,7 +45,7 @@ export function Worth({ market, account, nowMs }: OfMarket) {
   const decidedIn = useDecided(market.id, running + 1);
   const { from = '0', prices = [] } = told?.value ?? {};
   const [params, nextParams] = [useParams(market.id, running), useParams(market.id, running + 1)];
-  const isBid = market.mechanism !== 'metered';
+  const isBid = !hasTrait(market.mechanism, 'sharesByMeter');
   // Where nobody bids the price is known before.
   const priceOf = (period: number, own: Params | undefined): string | undefined =>
     isBid ? (prices[period - Number(from)] ?? undefined) : own?.price?.toString();

@@ -8,6 +8,7 @@ import { my } from '../../source/call.js';
 import { hrefOf } from '../../source/route.js';
 import { findOut, who } from '../../source/who.js';
 import { todayWords } from './words.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 const TermsSheet = defer(async () => (await import('./terms.js')).TermsSheet);
 
@@ -83,7 +84,7 @@ export function Next({ plans, terms }: NextProps) {
   // A key in this browser bids nothing by itself: there is nothing to pause. Without bids the chain
   // keeps its terms.
   const { keeper, market } = who.value?.home ?? {};
-  const isByHand = keeper === 'browser' && market?.mechanism !== 'metered';
+  const isByHand = keeper === 'browser' && !hasTrait(market?.mechanism, 'sharesByMeter');
   return (
     <Section
       title={next}

@@ -14,6 +14,7 @@ import { Flow } from './flow.js';
 import { Next } from './next.js';
 import { savedIn, savedInMonth } from './saved.js';
 import { todayWords } from './words.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
 /** What the account has, as it is proved. */
 function Account({ account }: { readonly account: string }) {
@@ -63,7 +64,7 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const { plans = [] } = useMy('my_plan', {}).value ?? {};
   const { periods = [] } = day.value ?? {};
   const { now, day: ofDay, ownEnergy, unsettled } = todayWords();
-  const isMetered = home.market?.mechanism === 'metered';
+  const isMetered = hasTrait(home.market?.mechanism, 'sharesByMeter');
   const savedThisMonth = savedInMonth({ days, today: periods, todayMs: fromMs });
   return (
     <>
