@@ -152,7 +152,7 @@ test('invoices are written once, of days that are over, and names stay text', as
   const wrong: readonly (readonly [string, string, RegExp])[] = [
     ['settled = "penalties"', 'settled = "fees"', /settled = "fees", not 2/],
     ['"3.50"', '"3.50 EUR"', /line number 9 price: 3.50 EUR/],
-    ['{from}-{n}', '{from}', /number: needs \{n\}/],
+    ['{from}-{n}', '{from}', /number: must contain \{n\}/],
     ['"Invoice"', 'Invoice', /line \d+/],
   ];
   for (const [right, typed, says] of wrong) {
@@ -188,7 +188,10 @@ test('the address of a meter is not on the invoices of two homes that had it', a
   const line = ['books', 'invoices', ...DAY, '--template', template, '--out', out];
   writeFileSync(template, `${readFileSync(TEMPLATE, 'utf8')}"000000000003" = "Coal"\n`);
   const { message } = await node.run([...line, '--dir', node.dir]);
-  assert.match(message, /meter 000000000003 was of bb1\w+ and bb1\w+: give their addresses by/);
+  assert.match(
+    message,
+    /meter 000000000003 belonged to both bb1\w+ and bb1\w+: give their addresses by/,
+  );
   writeFileSync(template, `"${node.idOf('heir')}" = "Heir"\n`, { flag: 'a' });
   await node.json(...line);
 });

@@ -200,7 +200,7 @@ test('a comma at the end of each row is no matter, unless one of a number could 
   const head = 'time,load kWh,pv kWh';
   assert.deepEqual(homesOf(ofText(two('0.5,1,', '0.5,2,', head))), ['Nr 7 2 1 3']);
   // 0,5 without quotes and no generation, or nothing used and 5 generated?
-  assert.throws(() => ofText(two('0,5,', '0,7,', head)), /:2: a comma too many/);
+  assert.throws(() => ofText(two('0,5,', '0,7,', head)), /:2: the row has one comma too many/);
 });
 
 test('what no connection carries is named with its line', () => {

@@ -81,15 +81,15 @@ test('a genesis file that is found from the current folder only is named', async
     write('genesis.json', JSON.stringify(chain()));
   });
   const { findings } = await ask('--dir', dir);
-  assert.ok(findings.some(({ what }) => what.includes('in the current folder only')));
+  assert.ok(findings.some(({ what }) => what.includes('only in the current folder')));
 });
 
 test('a fast clock is told of, and frightens nobody', () => {
   const disk = { freeBytes: 82e9, syncedWriteMs: 1, yearBytes: 433e9 };
   const { consensus: params } = readGenesis(chain());
-  assert.match(diskFindings({ ...disk, rate: 1 }, params)[0]?.what ?? '', /a year takes 433 GB/);
+  assert.match(diskFindings({ ...disk, rate: 1 }, params)[0]?.what ?? '', /a year needs 433 GB/);
   assert.deepEqual(diskFindings({ ...disk, rate: 60 }, params), []);
-  assert.match(diskLine({ ...disk, rate: 60 }), /a week takes 8.3 GB/);
+  assert.match(diskLine({ ...disk, rate: 60 }), /a week needs 8.3 GB/);
   const genesis = readGenesis(chain({ clock: { wallStartMs: 0, chainStartMs: 0, rate: 60 } }));
   const slow = { payments: { count: 1, ms: 60_000 }, homes: undefined };
   assert.deepEqual(speedFindings(slow as unknown as Speed, genesis, 0), []);
@@ -127,7 +127,7 @@ test('consensus 1.1b: who can stop the chain alone', () => {
   assert.deepEqual(about('a', 'b', 'c', 'd'), []);
   assert.match(about('a', 'b', 'c')[0] ?? '', /all 3 validators are needed/);
   assert.match(about('a', 'a', 'b', 'c')[0] ?? '', /a runs 2 of 4 .* stop the chain alone/);
-  assert.match(about('a', 'a', 'a', 'b')[0] ?? '', /decide every block alone/);
+  assert.match(about('a', 'a', 'a', 'b')[0] ?? '', /finalise any block alone/);
 });
 
 test('an old Node.js and a wrong clock are faults', () => {

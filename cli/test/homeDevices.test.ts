@@ -84,9 +84,12 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
   await until('a post', () => web.got.find(({ body }) => isSun(JSON.parse(body))), PATIENCE_MS);
   const printed = (command: string, words: RegExp) =>
     until(command, async () => words.exec((await run(command)).out)?.[0], PATIENCE_MS);
-  await printed('plan', /\d\d:\d\d +56 % +[\d.]+ +stores what the roof has over/);
-  await printed('status', /battery +56 % full; .*\ncar +nothing heard yet/);
-  await logged(/battery does not follow its targets: .* was to take 0\.\d+ kWh and took 0 kWh/);
+  await printed('plan', /\d\d:\d\d +56 % +[\d.]+ +stores surplus energy from the roof/);
+  await printed('plan', /\nTimes are in the time zone UTC\.\n$/);
+  await printed('status', /battery +56 % full; .*\ncar +no report received yet/);
+  await logged(
+    /battery does not follow its power targets: .* asked to take 0\.\d+ kWh but took 0 kWh/,
+  );
 
   const { error } = await post('battery', { ...stuck, percent: 140 });
   assert.equal(error?.code, 'FILE_FORMAT');
@@ -100,13 +103,13 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
     return plan.periods[1]?.car?.energy === '0.75' ? plan : undefined;
   };
   const { attention } = await until('a plan of the car', planned, PATIENCE_MS);
-  assert.match(attention.join(), /the car will lack [\d.]+ kWh at 07:00/);
+  assert.match(attention.join(), /the car will be [\d.]+ kWh short at \S+T07:00:00Z/);
 
   clearInterval(reporting);
-  await logged(/the battery has told nothing since .*, and gets no targets/);
+  await logged(/the battery has sent no report since .*, so it gets no power targets/);
   await until('silence', () => program.status.devices?.[0]?.isSilent || undefined);
   assert.equal((await post('battery', {})).error?.code, 'FILE_FORMAT');
-  assert.match(program.status.attention.join(), /battery has told nothing/);
+  assert.match(program.status.attention.join(), /battery has sent no report/);
   assert.ok(!`${log}${JSON.stringify(program.status)}`.includes(SECRET));
 });
 
@@ -119,9 +122,13 @@ test('settings that cannot be are refused, and a home without devices has no pla
     [{}, 'FILE_FORMAT', /devices: expected "battery", "car" or both/],
     [{ car: { ...CAR, readyBy: '24:30' } }, 'FILE_FORMAT', /readyBy: expected a time of day/],
     [{ battery: { ...battery, wearPerKwh: '0.0401' } }, 'AMOUNT_GRAMMAR', /wearPerKwh: at most 3/],
-    [{ battery, mqtt: { server: `mqtt://ann:${SECRET}@127.0.0.1` } }, 'FILE_FORMAT', /stand apart/],
-    [{ battery, webhookFile: 'none' }, 'KEY_FILE', /write the address for targets into it/],
-    [{ battery, webhookFile: 'hook' }, 'FILE_FORMAT', /begins with https:/],
+    [
+      { battery, mqtt: { server: `mqtt://ann:${SECRET}@127.0.0.1` } },
+      'FILE_FORMAT',
+      /user and password separately/,
+    ],
+    [{ battery, webhookFile: 'none' }, 'KEY_FILE', /write the URL that receives power targets/],
+    [{ battery, webhookFile: 'hook' }, 'FILE_FORMAT', /must begin with https:/],
   ] as const) {
     set(devices);
     await assert.rejects(community.start(dir), (error: Error & { code: string }) => {

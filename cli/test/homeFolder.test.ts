@@ -47,9 +47,15 @@ test('terms with more decimals than prices of the chain are refused at once', as
 test('terms that limit nothing, or leave nothing to trade, are taken with a remark', async () => {
   const given = (...terms: string[]) => run('terms', ...terms, '--dir', root);
   const cents = await given('--buy-up-to', '25', '--sell-from', 'any');
-  assert.match(cents.said, /^Buying up to 25 never limits: the grid charges 0\.\d+\.\n$/);
+  assert.match(
+    cents.said,
+    /^A maximum buying price of 25 has no effect, because the grid charges 0\.\d+\.\n$/,
+  );
   const none = await given('--sell-from', '0.50', '--buy-up-to', '0.01');
-  assert.match(none.said, /^Nobody will buy from 0\.5: .*\nNobody will sell for 0\.01: .*\n$/);
+  assert.match(
+    none.said,
+    /^Nobody will buy at 0\.5 or more, .*\nNobody will sell at 0\.01 or less, .*\n$/,
+  );
   assert.match(none.out, /from 0\.50\n/);
 });
 

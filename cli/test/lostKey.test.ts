@@ -110,7 +110,7 @@ test('who lost its keys has its account again, and objects to a third key', asyn
   assert.equal(program.account, idOf('ann'));
   const objected = () => view.world().entries(KEY_CHANGES)[0]?.value.objected || undefined;
   await until('its objection', objected, PATIENCE_MS);
-  assert.ok(said.some((text) => text.includes('announced another key')));
+  assert.ok(said.some((text) => text.includes('announced a replacement key')));
   assert.equal(await node.refused(...third, '--key', file('centre.json')), 'KEY_KEPT');
 });
 

@@ -66,8 +66,8 @@ test("the grid company's file is read as it is saved, and differences are named"
   const partly = await compare(...head, '0;1;', ...right.slice(1));
   assert.match(partly.out, /"not in the file"/, 'an empty cell does not agree with 170 kWh');
   const refused: readonly (readonly [readonly string[], RegExp])[] = [
-    [['meter,import', '1,1', '1,2'], /:3: meter 000000000001 is there twice/],
-    [['meter,import', '1,180,4'], /:2: more cells than columns/],
+    [['meter,import', '1,1', '1,2'], /:3: meter 000000000001 appears twice/],
+    [['meter,import', '1,180,4'], /:2: the row has more cells than the header/],
     [['meter;import', '1,2346E+11;1'], /:2: meter number/],
     [['meter;import', '1;1.234'], /:2: "1.234" is ambiguous/],
     [['a;b', '1;2'], /expected columns/],
@@ -106,13 +106,13 @@ test('a reversed meter is named before its period is settled, a silent one too',
   );
   run.block(end + 1000n, first);
   const ends: Ends = [at(2n, 0n), at(3n, 3350n)];
-  assert.match(await judge(ends), /no reading of meter 000000000000 of =Sun$/);
+  assert.match(await judge(ends), /no reading from meter 000000000000 of =Sun$/);
   run.now(...(last ? [last] : []));
   assert.match(
     await judge(ends),
-    /WRONG: the feeder drew 1.450 kWh more .* fits if meter 000000000001 of Shade[^,]* round$/,
+    /WRONG: the feeder drew 1.450 kWh more .* explained if meter 000000000001 of Shade[^,]* round$/,
   );
-  assert.match(await judge([at(2n, 0n), at(3n, 1950n)]), /the meters fit/);
+  assert.match(await judge([at(2n, 0n), at(3n, 1950n)]), /the meters agree/);
 
   // The node keeps the last word of each feeder for the page, and of only so many.
   const meters = await metersOf(client);

@@ -50,16 +50,20 @@ const gateway = (name: string, ...meters: readonly object[]) => [
 ];
 const entry = { key: 'bob.json', meter: { kind: 'dlt645', port } };
 const REFUSED: readonly (readonly [line: readonly string[], code: string, why: RegExp])[] = [
-  [['try', absent], 'METER_FAULT', /nothing answers.*swap the wires/],
+  [['try', absent], 'METER_FAULT', /no meter responds.*swap the wires/],
   [['try', 'p1', '--port', port, '--seconds', '1'], 'METER_FAULT', /no value in 1 s/],
   [['try', 'dlt'], 'USAGE', /expected one of dlt645, /],
   [['try', 'sml'], 'USAGE', /needs --port/],
   [['try', 'sml', '--port', 'ttyUSB0'], 'USAGE', /^--port: expected a serial device/],
-  [['try', 'sml', '--port', port, '--address', '1'], 'USAGE', /--address is not for this kind/],
+  [
+    ['try', 'sml', '--port', port, '--address', '1'],
+    'USAGE',
+    /--address does not apply to this kind/,
+  ],
   [['try', absent, '--baud', '1200'], 'USAGE', /--baud: write it into/],
-  [['simulate', 'p1', '--port', port], 'METER_FAULT', /take another port/],
+  [['simulate', 'p1', '--port', port], 'METER_FAULT', /choose another port/],
   [['simulate', 'p1', '--port', port, '--faults', 'rain'], 'USAGE', /some of noise, half/],
-  [gateway('twice.json', entry, entry), 'KEY_FILE', /another meter has this key/],
+  [gateway('twice.json', entry, entry), 'KEY_FILE', /another meter uses this key/],
   [gateway('post.json', { ...entry, meter: { kind: 'post' } }), 'FILE_FORMAT', /meters.0.meter: /],
   [
     gateway('map.json', { ...entry, meter: { kind: 'modbus', port, map: 'none.json' } }),
@@ -83,10 +87,13 @@ test('a gateway names a key that is not bound, and runs once for its file', asyn
   });
   const running = await startGateway(node.file('unbound.json'), {
     dir: node.dir,
-    say: (_, text) => void (/readings wait/.test(text) && onWarning(text)),
+    say: (_, text) => void (/readings cannot be submitted yet/.test(text) && onWarning(text)),
   });
   try {
-    assert.match(await warned, /^bob.json: readings wait: UNKNOWN_METER: bb1.* busbar meter bind/);
+    assert.match(
+      await warned,
+      /^bob.json: readings cannot be submitted yet: UNKNOWN_METER: bb1.* busbar meter bind/,
+    );
     assert.equal((await node.run(['meter', ...line])).code, 'STORE_LOCKED');
   } finally {
     await running.close();
@@ -110,7 +117,7 @@ test('a gateway signs for the meter whose lost key its own has replaced', async 
   });
   const running = await startGateway(node.file('heir.json'), {
     dir: node.dir,
-    say: (_, text) => void (/readings wait/.test(text) && onWarning(text)),
+    say: (_, text) => void (/readings cannot be submitted yet/.test(text) && onWarning(text)),
   });
   const said = await warned;
   await running.close();

@@ -88,8 +88,8 @@ test('home terms remarks on a limit only if the remark holds in every tariff ban
   assert.equal(await remarkOn('--buy-up-to', '0.35', '--sell-from', '0.07'), '');
   assert.equal(
     await remarkOn('--buy-up-to', '0.41', '--sell-from', '0.05'),
-    'Selling from 0.05 never limits: the grid pays at least 0.06.\n' +
-      'Buying up to 0.41 never limits: the grid charges at most 0.4.\n',
+    'A minimum selling price of 0.05 has no effect, because the grid pays at least 0.06.\n' +
+      'A maximum buying price of 0.41 has no effect, because the grid charges at most 0.4.\n',
   );
 });
 
@@ -102,7 +102,10 @@ test('home terms remarks by the present and coming terms, not by replaced ones',
   });
   const replaced = [createTerms(0n, '0.30'), createTerms(1n, '0.20')];
   saveMarketTerms(dir, replaced);
-  assert.match(await remarkOn('--buy-up-to', '0.25'), /never limits: the grid charges 0\.2\.\n$/);
+  assert.match(
+    await remarkOn('--buy-up-to', '0.25'),
+    /has no effect, because the grid charges 0\.2\.\n$/,
+  );
   saveMarketTerms(dir, [...replaced, createTerms(2n ** 52n, '0.40')]);
   assert.equal(await remarkOn('--buy-up-to', '0.35'), '');
 });

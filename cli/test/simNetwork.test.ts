@@ -51,9 +51,9 @@ test('a setting without a final block says so', async () => {
 
 test('--advise names the phase that it aims at, and the running cost', async () => {
   const { notes, tables } = await told('--advise --most-validators 8 --heights 3');
-  assert.match(notes[0] ?? '', /^Advice: grow: there is room for 8 validators\./);
+  assert.match(notes[0] ?? '', /^Advice: grow to 8 validators, which still meets the target\./);
   assert.match(notes[1] ?? '', /^Running cost: .* GB a day/);
-  assert.match(notes[2] ?? '', /within 29 s.* the opening of bids \(30 s\)/);
+  assert.match(notes[2] ?? '', /within 29 s.* the reveal of bids \(30 s\)/);
   assert.equal(tables.sizing?.length, 2);
 });
 

@@ -16,8 +16,12 @@ export function readChain(path: string, chainId: string): HomeChain {
     });
   const genesis = readGenesis(json);
   if (toHex(genesis.chainId) !== chainId)
-    throw new ProtocolError('GENESIS', `${path} is that of another chain than home.json names`, {
-      path,
-    });
+    throw new ProtocolError(
+      'GENESIS',
+      `${path} belongs to a different chain than the one named in home.json`,
+      {
+        path,
+      },
+    );
   return homeChainOf(genesis);
 }

@@ -121,7 +121,7 @@ export class Nodes {
         if (!this.#isOver(member, failure, mayRefuse)) throw failure;
       }
     }
-    throw failure ?? new ProtocolError('RPC_UNREACHABLE', 'no node is left to be asked');
+    throw failure ?? new ProtocolError('RPC_UNREACHABLE', "none of the home's nodes is available");
   }
 
   /** What another node than the one that is asked says; undefined: none says anything. */
@@ -148,7 +148,7 @@ export class Nodes {
     if (member === undefined || member !== this.#current || next === undefined) return false;
     this.#rest(member, { code: 'NOT_READY', message: why });
     this.#current = next;
-    const text = `${name} ${why}: ${next.link.name} is asked from now on`;
+    const text = `${name} ${why}: the home switched to node ${next.link.name}`;
     this.#options.events.tell('detail', 'node', text);
     return true;
   }
@@ -160,10 +160,12 @@ export class Nodes {
   blame(name: string, code: string): string | undefined {
     const member = this.#members.find(({ link }) => link.name === name);
     if (member === undefined) throw new ProtocolError('NOT_FOUND', `no node is named ${name}`);
-    if (!isFalse(code)) throw new ProtocolError('USAGE', 'code: no node is blamed for that');
+    if (!isFalse(code))
+      throw new ProtocolError('USAGE', 'code: this is not the code of a failed verification');
     const next = this.#order().find((other) => other !== member && other.blamed === undefined);
     if (next === undefined) return undefined;
-    if (member.blamed === undefined) this.#blame(member, { code, message: 'found by its owner' });
+    if (member.blamed === undefined)
+      this.#blame(member, { code, message: "reported by the home's owner" });
     if (member === this.#current) this.#current = next;
     return this.#current?.link.name;
   }
@@ -179,7 +181,10 @@ export class Nodes {
         return link.callAny(method, params).catch((error: unknown) => {
           throw asToldBy(link, method, error);
         });
-      throw new ProtocolError('RPC_FAULT', `${link.name} comes to no end with its answers`);
+      throw new ProtocolError(
+        'RPC_FAULT',
+        `${link.name} needed too many requests or too much time to answer one query`,
+      );
     };
     const { name, node } = link;
     return { name, node, callAny, call: callAny as Link['call'], follow: (o) => link.follow(o) };
@@ -203,7 +208,7 @@ export class Nodes {
     member.trouble = undefined;
     if (member === this.#current) return;
     this.#current = member;
-    this.#options.events.tell('detail', 'node', `${member.link.name} is asked from now on`);
+    this.#options.events.tell('detail', 'node', `the home switched to node ${member.link.name}`);
   }
 
   /** Whether the next node is to be asked; what follows for this one. */
@@ -220,8 +225,12 @@ export class Nodes {
   #blame(member: Member, { code, message }: Why): void {
     member.blamed = code;
     member.restsUntil = this.#options.now() + BLAMED_MS;
-    const what = `${member.link.name} told what does not hold (${code}: ${message})`;
-    this.#options.events.tell('warning', 'node', `${what}; it is not asked for a day`);
+    const what = `${member.link.name} sent data that failed verification (${code}: ${message})`;
+    this.#options.events.tell(
+      'warning',
+      'node',
+      `${what}; the home will not use this node for a day`,
+    );
   }
 
   #rest(member: Member, { code, message }: Why): void {
@@ -239,15 +248,12 @@ function asToldBy({ name }: Link, method: string, error: unknown): unknown {
   if (!(error instanceof ProtocolError) || !OWN.has(error.code)) return error;
   // Here it is a claim, which is looked into (belief/conflict.ts).
   if (method === 'light_path' && error.code === 'CONFLICT') return error;
-  return new ProtocolError('RPC_FAULT', `${name} answers with ${error.code}: ${error.message}`);
+  return new ProtocolError('RPC_FAULT', `${name} responded with ${error.code}: ${error.message}`);
 }
 
 /** What a node says may be of any form: whoever stumbles over it has got no answer. */
 function failureOf({ name }: Link, error: unknown): ProtocolError {
   if (error instanceof ProtocolError) return error;
   const what = error instanceof Error ? error.message : String(error);
-  return new ProtocolError(
-    'RPC_FAULT',
-    `${name} does not answer as a node of Busbar does: ${what}`,
-  );
+  return new ProtocolError('RPC_FAULT', `${name} did not respond like a Busbar node: ${what}`);
 }

@@ -34,7 +34,7 @@ export async function ownFunctions(
 /** undefined: there is no such file. Throws FILE_FORMAT. */
 export async function functionIn<F>(
   path: string,
-  advice = 'Mend it, or move it away',
+  advice = 'Fix the file, or move it out of the folder',
 ): Promise<F | undefined> {
   if (!existsSync(path)) return undefined;
   const refuse = (why: string): ProtocolError =>

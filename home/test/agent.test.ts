@@ -173,17 +173,17 @@ test('market-metered 2: limits that got lost are sent again until the chain has 
 
 test('what an agent did is said in a sentence', () => {
   const at = { atMs: 0, startMs: 12.25 * 3_600_000, market: 'spot' };
-  const writing = { currency: 'EUR', priceDecimals: 3, timeZone: 'UTC' };
+  const writing = { currency: 'EUR', priceDecimals: 3 };
   const traded = { what: 'traded', side: 'sell', energyWh: 840n, price: 160n } as const;
   assert.equal(
     sentenceOf({ ...at, ...traded, gain: 67_200n, restWh: 60n }, writing),
-    'For 12:15: sold 0.84 kWh at 0.160 EUR per kWh, 0.067 EUR more than the grid pays; ' +
-      'the grid takes care of the other 0.06 kWh.',
+    'For 12:15 UTC: the home sold 0.84 kWh at 0.160 EUR per kWh, 0.067 EUR more than the grid ' +
+      'pays; the other 0.06 kWh are traded with the grid.',
   );
   const shared = { what: 'shared', side: 'buy', energyWh: 675n, price: 190n } as const;
   assert.equal(
     sentenceOf({ ...at, ...shared, gain: 74_250n }, writing),
-    'For 12:15: bought 0.675 kWh from neighbours at 0.190 EUR per kWh, ' +
+    'For 12:15 UTC: the home bought 0.675 kWh from neighbours at 0.190 EUR per kWh, ' +
       '0.074 EUR better than with the grid alone.',
   );
   const loss = { gain: -20_000n, restWh: 0n };
@@ -195,7 +195,7 @@ test('what an agent did is said in a sentence', () => {
   assert.match(sayLoss({ ...traded, side: 'buy' }), /, 0\.020 EUR more than the grid charges\.$/);
   assert.equal(
     sentenceOf({ ...at, what: 'quiet', why: 'paused' }, writing),
-    'For 12:15: no bid, because trading is paused.',
+    'For 12:15 UTC: no bid, because trading is paused.',
   );
 });
 

@@ -53,7 +53,7 @@ test('mail: one when a bond is at risk, one when it is over; names stay text', a
   assert.match(head, /^To: me@a\.example\r$/m);
   assert.doesNotMatch(head, /^Bcc/im);
   assert.match(first, /Start the home before 12:45/);
-  assert.match(second, /over:/);
+  assert.match(second, /resolved:/);
 });
 
 test('MQTT: a message, what stands, and a device for Home Assistant', async (t) => {

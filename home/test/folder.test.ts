@@ -47,7 +47,7 @@ test('whoever may not read a home is told so', (t) => {
     process.seteuid?.(NOBODY);
     t.after(() => process.seteuid?.(0));
   }
-  assert.throws(() => readIfThere(path), /closed: this user may not read it/);
+  assert.throws(() => readIfThere(path), /closed: this user may not read the file/);
 });
 
 test('a change of one term keeps the others; what is no price changes nothing', () => {
@@ -87,7 +87,7 @@ test('the log keeps one line per event, whatever is in a name; a condition is to
     ],
   );
   assert.equal(found[0]?.text, 'node 2026  news  money  you got 100 [2J is asked');
-  assert.equal(found[2]?.text, 'Over: no node answers');
+  assert.equal(found[2]?.text, 'Resolved: no node answers');
   assert.deepEqual(readDiary(log, 1), found.slice(-1));
 });
 

@@ -72,6 +72,6 @@ test('settlement 2.2: money that a sealed bid needs is not given away', async ()
   const pay = (amount: bigint) =>
     ann.send({ kind: 'transfer', body: { market: '', to, amount: String(amount), memo: '' } });
   assert.ok(village.sent.some(({ kind }) => kind === 'seal'));
-  await assert.rejects(async () => pay(available), /needs this money when it is opened/);
+  await assert.rejects(async () => pay(available), /needs this money when it is revealed/);
   await pay(available / 2n);
 });

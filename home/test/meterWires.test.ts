@@ -119,10 +119,10 @@ test('meters on one wire take turns, and one that is not there stops no other', 
   const main = await opened(t, at('161'));
   const roof = await opened(t, at('162', { swapped: true, hasExport: false }), { needs: 'export' });
   const unswapped = await opened(t, at('162', { hasExport: false }), { needs: 'export' });
-  await absent.says(/nothing answers at .*: look at the address/);
+  await absent.says(/no meter responds at .*: check the address/);
   await main.shows({ importWh: 1610n, exportWh: 0n });
   await roof.shows({ importWh: 0n, exportWh: 1620n });
-  await unswapped.says(/tells no export register.*"swapped": true/);
+  await unswapped.says(/reports no export register.*"swapped": true/);
 });
 
 async function listening(t: TestContext, server: Server): Promise<number> {
@@ -133,10 +133,14 @@ async function listening(t: TestContext, server: Server): Promise<number> {
 
 test('a wire that is missing or speaks another language is named, with what to do', async (t) => {
   const missing = await opened(t, { kind: 'dlt645', port: join(dir, 'ttyUSB0') });
-  await missing.says(/ttyUSB0 is not there: plug the cable in/);
+  await missing.says(/ttyUSB0 does not exist: plug the cable in/);
   const { port } = await simulated(t, { kind: 'sml' });
-  await (await opened(t, { kind: 'p1', port, waitMs: 200 })).says(/bytes come, but no P1 telegram/);
-  await (await opened(t, { kind: 'dlt645', port })).says(/bytes come, but no answer of this meter/);
+  await (await opened(t, { kind: 'p1', port, waitMs: 200 })).says(
+    /data arrives, but no P1 telegram/,
+  );
+  await (await opened(t, { kind: 'dlt645', port })).says(
+    /data arrives, but it is not a response from this meter/,
+  );
 });
 
 test('a converter that hangs up is called again', async (t) => {
@@ -146,7 +150,7 @@ test('a converter that hangs up is called again', async (t) => {
     socket.destroy();
   });
   const port = `tcp://127.0.0.1:${await listening(t, server)}`;
-  await (await opened(t, { kind: 'sml', port })).says(/the connection has ended/);
+  await (await opened(t, { kind: 'sml', port })).says(/the connection was closed/);
   await until('a second call', () => calls > 1);
 });
 
@@ -282,7 +286,7 @@ test('MQTT: a topic for each register, as a bare number or inside JSON', async (
   });
   await subscribed;
   await publish('tele/meter/SENSOR', 'unavailable');
-  await says(/^tele\/meter\/SENSOR: the message is no JSON/);
+  await says(/^tele\/meter\/SENSOR: the message is not JSON/);
   await publish(
     'tele/meter/SENSOR',
     '{"Time": "2026-12-21T12:00:00", "ENERGY": {"Total": 1234.56}}',
@@ -294,14 +298,14 @@ test('MQTT: a wrong password is named, and no password is ever said', async (t) 
   const { settings } = await broker(t);
   writeFileSync(join(dir, 'wrong'), 'open-5678');
   const { says, troubles } = await opened(t, { ...settings, passwordFile: 'wrong', topic: 'a' });
-  await says(/look at address, user and password/);
+  await says(/check the address, user and password/);
   assert.doesNotMatch(troubles.join(), /open-5678/);
   const { error } = meterForm.safeParse({
     ...settings,
     server: 'mqtt://a:open-5678@b',
     topic: 'a',
   });
-  assert.match(error?.message ?? '', /belong into/);
+  assert.match(error?.message ?? '', /not in the address/);
   assert.doesNotMatch(error?.message ?? '', /open-5678/);
 });
 

@@ -112,7 +112,10 @@ test('what the connection cannot have carried is left out; the next value counts
   const post = (importKwh: number) => gauge.post?.(JSON.stringify({ importKwh }), undefined);
   post(10_234.5);
   for (let i = 0; i < 3; i++) assert.throws(() => post(20_000), { code: 'READING_IMPLAUSIBLE' });
-  assert.match(gauge.wrong ?? '', /cannot show 20000 kWh drawn: .* has 10234 kWh .* 17 kW/);
+  assert.match(
+    gauge.wrong ?? '',
+    /20000 kWh imported is implausible: .* recorded 10234 kWh .* 17 kW/,
+  );
   assert.equal(said.length, 1);
   clock.nowMs = 2.5 * PERIOD_MS;
   post(10_235);
@@ -141,7 +144,7 @@ test('a device that shows JSON is asked; what is wrong with its answer is told',
       t.after(() => meter.close()),
     );
   });
-  assert.match(trouble, /at "em\.0\.out": expected a register in kWh, not "x"/);
+  assert.match(trouble, /at "em\.0\.out": expected a register value in kWh, not "x"/);
   assert.doesNotMatch(trouble, /secret/);
 });
 

@@ -54,7 +54,10 @@ test('the warning tells for how many days the money lasts', () => {
   assert.equal(balanceWarning(facts(7, EURO), false).isOn, false);
   assert.equal(balanceWarning(facts(7, -EURO), false).isOn, false, 'who earns needs no money');
   const low = balanceWarning(facts(7, 2n * EURO), false);
-  assert.match(low.text, /^10\.00 EUR are left, enough for 5 days: .*busbar home topup/);
+  assert.match(
+    low.text,
+    /^the account has 10\.00 EUR left, enough for 5 days: .*busbar home topup/,
+  );
   assert.equal(low.isOn, true);
   assert.equal(balanceWarning(facts(1, 2n * EURO), false).isOn, true, 'after a first day');
   const risen = facts(7, 2n * EURO, { available: 15n * EURO });

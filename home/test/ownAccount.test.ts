@@ -41,7 +41,7 @@ test('money that is paid in is there within seconds, and the warning goes', asyn
 test('a home says that others trade with its key, and not that its owner pays', async (t) => {
   const { community, log } = await homeWith(t, '100');
   const { view } = community;
-  const isWarning = (line: string): boolean => line.startsWith('another program trades');
+  const isWarning = (line: string): boolean => line.startsWith('another program is trading');
   const payment = { from: person('ann'), to: view.test.id(person('centre')), amount: 5n };
   const period = community.nowMs / PERIOD + 1n;
   const bid = { who: person('ann'), side: 'buy', wh: 500n, price: 200n, period } as const;

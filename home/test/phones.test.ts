@@ -137,7 +137,7 @@ test('a browser asks for the code, then for the home, and for a new code once it
   await page.getByText('This code is wrong').waitFor();
   assert.deepEqual([page.url(), asked], [`${address}/`, []]);
   await typed.fill(code);
-  await page.getByLabel(/call this phone/).fill('Anna');
+  await page.getByLabel(/Name for this phone/).fill('Anna');
   await connect.click();
   await typed.waitFor({ state: 'hidden' });
   assert.ok(asked.includes('my_home'), asked.join());

@@ -175,7 +175,7 @@ test('a sunny day: it stores until it is full, and supplies the evening', () => 
   const step = planDevices({ slots: hours(day), battery: BATTERY }).steps[1]?.battery;
   assert.equal(
     step && batteryWords(step, (ms) => `${ms / HOUR_MS}:00`),
-    'stores what the roof has over, for use from 4:00 on',
+    'stores surplus energy from the roof, for use from 4:00 on',
   );
 });
 

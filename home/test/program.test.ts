@@ -205,8 +205,8 @@ async function liars(t: TestContext): Promise<void> {
     named.map(({ name }) => name),
     ['quarreller', 'forger'],
   );
-  assert.ok(log.some((line) => line.startsWith('forger told what does not hold')));
-  assert.ok(!log.some((line) => /^(stale|withholder|honest) told what/.test(line)));
+  assert.ok(log.some((line) => line.startsWith('forger sent data that failed verification')));
+  assert.ok(!log.some((line) => /^(stale|withholder|honest) sent data that failed/.test(line)));
 }
 
 /** Nodes that answer nothing while sealed bids are to be opened. */
@@ -222,7 +222,7 @@ async function atRisk(t: TestContext): Promise<void> {
   const ann = await community.start(community.folder('ann', SUN));
   await until(
     'a word before the bond is lost',
-    () => ann.status.attention.find((text) => /has to be opened before [0-9:]{8}/.test(text)),
+    () => ann.status.attention.find((text) => /must be revealed before \S+T[0-9:]{8}Z/.test(text)),
     PATIENCE_MS,
   );
 }
@@ -264,7 +264,7 @@ async function twoHeaders(t: TestContext): Promise<void> {
     const { attention } = ann.status;
     return attention.length > 0 ? attention : undefined;
   });
-  assert.match(text, /signed two different blocks of height [0-9]+/);
+  assert.match(text, /signed two different blocks at height [0-9]+/);
   const kept = JSON.parse(readFileSync(homePaths(dir).conflict, 'utf8')) as {
     readonly height: string;
     readonly headers: readonly object[];

@@ -167,7 +167,7 @@ test('a wrong value that an adapter repeats for a minute does not confirm itself
     reader.post(atMs, isWrong ? START_WH + 4200 : drawSteadily(atMs));
   }
   assert.deepEqual(reader.history, [100, 100]);
-  assert.match(reader.log.join('\n'), /5004.2 kWh drawn .* was left out/);
+  assert.match(reader.log.join('\n'), /5004.2 kWh imported .* was ignored/);
 });
 
 test('one value a period: true readings are in time, also across restarts', async () => {
@@ -247,7 +247,7 @@ test('0 for 45 minutes is reported, and leaves no trace in the history', async (
     reader.follow(fromMs + 2.9 * PERIOD, show);
     // Where 0 is the first value, the waiting readings are below the chain's.
     reader.gauge.check(fromMs === 0);
-    assert.match(reader.warning, /shows 0 kWh drawn .* Check the meter adapter/);
+    assert.match(reader.warning, /shows 0 kWh imported .* Check the meter adapter/);
     assert.doesNotMatch(reader.warning, /meter replace/);
     reader.follow(10 * PERIOD, show);
     assert.equal(reader.warning, '');
@@ -275,7 +275,7 @@ test('registers that stand still and then leap are reported, also across restart
   await reader.start();
   reader.follow(14 * PERIOD, show);
   const stall =
-    /stood still from \S+00:45:00Z to \S+02:42:00Z and then leapt by 3.9 kWh.*busbar correct/;
+    /did not change from \S+00:45:00Z to \S+02:42:00Z and then jumped by 3.9 kWh.*busbar correct/;
   assert.match(reader.log.join('\n'), stall);
   assert.deepEqual(new Set(reader.history), new Set([500]));
   await reader.start();

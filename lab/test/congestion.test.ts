@@ -67,16 +67,19 @@ test('market-reputation 1.9: flag, fee, void, less in the next round, curtailmen
     said.filter((text) => text.startsWith('Delivery 01:00')).map((text) => text.slice(16)),
     [
       // 400 Wh x 0.080 / 2400 Wh, rounded up.
-      'round 1, thin is flagged: 2.400 kWh wanted, it carries 2.000; congestion fee 0.014 per kWh',
-      'round 1, the check of lines passes 1 pair (1.400 kWh) and voids 1 (1.000 kWh, ' +
-        'LINE_LIMIT): their quotes go into round 2',
-      'round 2, thin is flagged: 2.400 kWh wanted, it carries 2.000; congestion fee 0.032 per kWh',
-      'round 3, thin is flagged: 2.400 kWh wanted, it carries 2.000; congestion fee 0.064 per kWh',
-      'round 3, the check of lines passes no pair and voids 1 (0.125 kWh, LINE_LIMIT): their ' +
-        'quotes are left to the grid',
-      'the grid company curtails 0.400 kWh on thin: solar plants that do not trade put 0.500 kWh ' +
-        'on it, where the market reckoned with 0.000',
-      '2 signed contracts cut by 0.400 kWh; 0.10 goes back to the buyers',
+      'round 1, thin is congested: 2.400 kWh requested, capacity 2.000; ' +
+        'congestion fee 0.014 per kWh',
+      'round 1, the capacity check accepts 1 pair (1.400 kWh) and cancels 1 (1.000 kWh, ' +
+        'LINE_LIMIT): their bids go into round 2',
+      'round 2, thin is congested: 2.400 kWh requested, capacity 2.000; ' +
+        'congestion fee 0.032 per kWh',
+      'round 3, thin is congested: 2.400 kWh requested, capacity 2.000; ' +
+        'congestion fee 0.064 per kWh',
+      'round 3, the capacity check accepts no pair and cancels 1 (0.125 kWh, LINE_LIMIT): their ' +
+        'bids go to the grid',
+      'the grid operator curtails 0.400 kWh on thin: solar plants that do not trade put 0.500 ' +
+        'kWh on the line, but the market expected 0.000',
+      '2 signed contracts cut by 0.400 kWh; 0.10 is refunded to the buyers',
     ],
   );
 });

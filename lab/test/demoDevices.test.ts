@@ -78,7 +78,7 @@ test('a battery lowers the bill of a sunny day, with its wear, and ends it as it
     priceDecimals: 3,
   } as unknown as Summary).join();
   assert.match(html, /Battery of &#60;b&#62;Oak: when it charged/);
-  assert.match(html, /stores what the roof has over.*supplies the home/s);
+  assert.match(html, /stores surplus energy from the roof.*supplies the home/s);
   assert.ok(!html.includes('<b>'));
 });
 

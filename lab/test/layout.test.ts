@@ -53,14 +53,14 @@ test('a mistake in a file is named with its place', () => {
     [{ lines, homes: { a: 1 } }, /homes\.a: expected a list/],
     [{ lines, homes: { a: ['H01'] } }, /no home "H01", only home-1 to home-5, or 1 to 5/],
     [{ lines, homes: { a: [6] } }, /no home 6/],
-    [{ lines, homes: { a: [1], b: ['home-1'] } }, /home-1 is at a, too/],
+    [{ lines, homes: { a: [1], b: ['home-1'] } }, /home-1 is also at a/],
     [{ lines, plants: { a: 'much' } }, /plants\.a/],
   ];
   for (const [json, message] of mistakes)
     assert.throws(() => read(json), { code: 'FILE_FORMAT', message });
   const days = sunny(2, 'call');
-  assert.throws(() => layoutOf({ feeder: 'thin' }, days), /--feeder: a call market checks no/);
-  assert.throws(() => withReversed(days, 'H07'), /H07 is none of H01 to H02/);
+  assert.throws(() => layoutOf({ feeder: 'thin' }, days), /--feeder: a call market does not check/);
+  assert.throws(() => withReversed(days, 'H07'), /H07 is not one of H01 to H02/);
 });
 
 test('an OpenDSS script: rated power by phases, rows of lines as the thinnest', () => {

@@ -71,7 +71,7 @@ const STUCK_MS = 120_000;
 const START = { import: 123_456_780n, export: 7_654_320n };
 /** Both registers run, so that both are put to the test. */
 const wattsOf = (i: number) => ({ import: BigInt(400 + 90 * i), export: BigInt(150 + 20 * i) });
-const LINE = /^\S+ {2}([0-9]+): (shown|kept) (\S+), (\S+) kWh drawn, (\S+) kWh fed in$/;
+const LINE = /^\S+ {2}([0-9]+): (shown|kept) (\S+), (\S+) kWh imported, (\S+) kWh exported$/;
 
 interface Heard extends Registers {
   readonly meter: number;

@@ -32,7 +32,7 @@ export async function pauseAndGoOn(page: Page): Promise<void> {
 
 /** Periods after the first that can be had: so that nothing hurries. */
 const LATER = 10;
-const DONE = /^Done\. Your wish for (\d\d:\d\d) stands\.$/;
+const DONE = /^Done\. Your choice for (\d\d:\d\d) is saved\.$/;
 
 export async function buyAndCancel(page: Page): Promise<void> {
   await reach(page, page.getByRole('link', { name: 'Market' }));
@@ -51,9 +51,12 @@ export async function buyAndCancel(page: Page): Promise<void> {
   const said = (await page.getByText(DONE).textContent()) ?? '';
   const time = DONE.exec(said)?.[1] ?? assert.fail(said);
   const wish = page.getByRole('listitem').filter({ hasText: time });
-  await wish.filter({ hasText: 'Buys 0.07 kWh' }).filter({ hasText: 'As you wanted' }).waitFor();
+  await wish
+    .filter({ hasText: 'Buys 0.07 kWh' })
+    .filter({ hasText: 'Your manual choice' })
+    .waitFor();
   await press(page, `Change ${time}`);
-  await press(page, 'Trade nothing then', 'Space');
+  await press(page, 'Do not trade in this period', 'Space');
   await wish.filter({ hasText: 'Trades nothing' }).waitFor();
   // The sheet gives the focus back to where it came from.
   await press(page, `Change ${time}`);

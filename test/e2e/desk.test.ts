@@ -59,26 +59,26 @@ interface Words {
 
 const ENGLISH: Words = {
   locale: 'en-GB',
-  terms: 'My terms',
-  buyUpTo: 'Buy from neighbours up to, per kWh',
+  terms: 'My preferences',
+  buyUpTo: 'Maximum buying price per kWh',
   save: 'Save',
-  saved: 'Saved. It holds from the next bid on.',
+  saved: 'Saved. The change applies from the next bid.',
   market: 'Market',
   byHand: 'Buy or sell',
   when: 'When',
   energy: 'How much, kWh',
   buy: 'Buy',
-  stands: /^Done\. Your wish for (\d\d:\d\d) stands\.$/,
+  stands: /^Done\. Your choice for (\d\d:\d\d) is saved\.$/,
   asks: /Asks for/,
   bought: /Bought 0\.\d\d\skWh (of 0\.05\skWh )?at €0\.\d+/,
   settled: 'Settled',
   proved: 'Proved',
-  follows: /^This follows from block \d+\. Your browser has checked the proof/,
+  follows: /^This figure comes from block \d+\. Your browser has verified its proof/,
   bill: 'Bill',
   keep: 'To print',
-  holds: /^Every figure holds: .* signed by 1 validator of your community\.$/,
+  holds: /^All figures are verified: .* signed by 1 validator of your community\.$/,
   changed: 'This file was changed.',
-  says: (said, proved) => `it says ${said}, and ${proved} is proved.`,
+  says: (said, proved) => `the file says ${said}, but the proof shows ${proved}.`,
 };
 
 const CHINESE: Words = {
@@ -226,10 +226,12 @@ const TESTS: Readonly<Record<string, () => Promise<void>>> = {
     const sheet = page.getByRole('dialog');
     await sheet.getByLabel('How much, kWh').fill('900');
     await button(sheet, 'Buy').click();
-    await sheet.getByText(/^Your connection cannot carry that .* Nothing was locked/).waitFor();
+    await sheet
+      .getByText(/^Your grid connection cannot carry that .* Nothing was locked/)
+      .waitFor();
     await page.keyboard.press('Escape');
     await page.context().setOffline(true);
-    const away = page.getByText(/^Nobody answers at this address.* Nothing is lost/).first();
+    const away = page.getByText(/^This address does not respond.* Nothing is lost/).first();
     await away.waitFor();
     await page.context().setOffline(false);
     await away.waitFor({ state: 'detached' });
@@ -261,5 +263,5 @@ test('the page of a node speaks for no home, and blames nobody', { skip: noBrows
   // It would be blamed with the first answer.
   await page.getByRole('link', { name: 'Operate' }).click();
   await page.getByText('up to date').first().waitFor();
-  assert.equal(await page.getByText('told something').count(), 0);
+  assert.equal(await page.getByText('sent data that failed').count(), 0);
 });

@@ -130,7 +130,7 @@ test('a stranger is admitted and trades within three minutes, by the page alone'
   assert.ok(!admitted.failed, admitted.said);
   assert.equal(await joining.ended, 0, joining.said());
   const home = going(begin);
-  const bid = /(offers|asks for) [0-9.]+ kWh/;
+  const bid = /(offers|bids for) [0-9.]+ kWh/;
   const log = (): Promise<Ran> => run('busbar home log --lines 100');
   await until('a bid', async () => (bid.test((await log()).out) ? true : undefined), MINUTES_MS);
   const status = await run(look);

@@ -54,7 +54,7 @@ test('the log and the page show the terms of each period', { skip: noBrowser }, 
       .getByText(/buys about/)
       .first()
       .innerText(),
-    /up to \D*0\.24/,
+    /at \D*0\.24\d* or less/,
   );
   await page.getByRole('link', { name: 'Market' }).click();
   assert.match(

@@ -21,7 +21,7 @@ test('sellers on four processes give up as much as the game says', async (t) => 
   };
   const [game, chain] = [await run(), await run('--chain', '--rate', '30')];
   assert.match(chain.notes, /on a network of 4 processes/);
-  assert.doesNotMatch(chain.notes, /Not true|too late/);
+  assert.doesNotMatch(chain.notes, /Check failed|too late/);
   assert.ok(game.moreExportKwh > 0.2);
   assert.ok(Math.abs(chain.moreExportKwh - game.moreExportKwh) < 0.01, JSON.stringify(chain));
   assert.equal(existsSync(join(out, 'chain', 'run.json')), false, 'its processes have ended');

@@ -73,7 +73,7 @@ async function measureProving(browser: Browser, link: string): Promise<void> {
     const bill = await longestDuring(browser, page, async () => {
       await page.evaluate("location.hash = '#/bill'");
       // It is not shown before.
-      await page.getByRole('heading', { name: 'What it is made of' }).waitFor();
+      await page.getByRole('heading', { name: 'Breakdown' }).waitFor();
     });
     tell('longest task while a bill is proved', bill.page, MOST_TASK_MS);
     tell('of its worker', bill.worker);

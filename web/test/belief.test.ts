@@ -166,9 +166,9 @@ const allProved = async (tab: Tab): Promise<void> =>
 test('what an honest node tells is proved', { skip: noBrowser }, async () => {
   const tab = await open('honest');
   await allProved(tab);
-  assert.equal(await tab.getByText('told something').count(), 0);
+  assert.equal(await tab.getByText('sent data that failed').count(), 0);
   await tab.getByRole('button', { name: 'Proved' }).first().click();
-  await tab.getByText(`This follows from block ${view.tip().height}.`).waitFor();
+  await tab.getByText(`This figure comes from block ${view.tip().height}.`).waitFor();
   const [file] = await Promise.all([
     tab.waitForEvent('download'),
     tab.getByRole('button', { name: 'Save the proof' }).click(),
@@ -182,7 +182,7 @@ test('what an honest node tells is proved', { skip: noBrowser }, async () => {
 
 test('what was believed of an earlier chain accuses nobody', { skip: noBrowser }, async () => {
   const tab = await open('honest', 'ab'.repeat(32));
-  await tab.getByText('told something').first().waitFor();
+  await tab.getByText('sent data that failed').first().waitFor();
   const kept = JSON.stringify({ chain: 'ab'.repeat(32), isFirstUse: false, trusted: null });
   await tab.evaluate(`localStorage.setItem('busbar.believed', '${kept}')`);
   const link = new URL(tab.url());
@@ -191,20 +191,22 @@ test('what was believed of an earlier chain accuses nobody', { skip: noBrowser }
   await tab.goto('about:blank');
   await tab.goto(link.href);
   await tab.locator('.seal.proved').waitFor();
-  assert.equal(await tab.getByText('told something').count(), 0);
+  assert.equal(await tab.getByText('sent data that failed').count(), 0);
 });
 
 test('the page of a node that lies asks another one', { skip: noBrowser }, async () => {
   const tab = await open('liar');
-  await tab.getByText(`${new URL(liar).host} told something`).waitFor();
-  await tab.getByText('Another node answers now').waitFor();
+  await tab.getByText(`${new URL(liar).host} sent data that failed`).waitFor();
+  await tab.getByText('The page has switched to another node').waitFor();
   await allProved(tab);
 });
 
 test('each lie is named before there is another block', { skip: noBrowser }, async (t) => {
   const tab = await open('home');
   for (const [place, [name]] of LIES.entries())
-    await t.test(name, () => tab.getByText(new RegExp(`^v${place} told something`)).waitFor());
+    await t.test(name, () =>
+      tab.getByText(new RegExp(`^v${place} sent data that failed`)).waitFor(),
+    );
   await allProved(tab);
   assert.deepEqual(
     blamed,

@@ -81,7 +81,7 @@ test('every view says that nobody answers, and guesses no other cause', {
     await tab.locator('main h1, main h2').first().waitFor();
   }
   await tab.context().setOffline(true);
-  const away = tab.getByText('Nobody answers at this address');
+  const away = tab.getByText('This address does not respond');
   await away.waitFor({ timeout: 15_000 });
   for (const name of views) {
     await open(name);
@@ -93,7 +93,7 @@ test('every view says that nobody answers, and guesses no other cause', {
   assert.equal(await tab.getByText(/cannot be proved|No new block/).count(), 0);
   await tab.context().setOffline(false);
   await away.waitFor({ state: 'detached' });
-  await tab.getByText('Nothing is settled in this time yet').waitFor();
+  await tab.getByText('Nothing is settled for these dates yet').waitFor();
 });
 
 test('a view that is opened first while nobody answers comes by itself later', {
@@ -103,7 +103,7 @@ test('a view that is opened first while nobody answers comes by itself later', {
   await tab.locator('main h1, main h2').first().waitFor();
   await tab.context().setOffline(true);
   await tab.getByRole('link', { name: 'Bill' }).click();
-  await tab.getByText('Nobody answers at this address').waitFor({ timeout: 15_000 });
+  await tab.getByText('This address does not respond').waitFor({ timeout: 15_000 });
   await tab.waitForTimeout(500);
   assert.equal(await tab.getByRole('link', { name: 'Bill' }).count(), 1, 'the page is still there');
   await tab.context().setOffline(false);

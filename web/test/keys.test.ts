@@ -100,7 +100,7 @@ test('an order outlives the page, and the key never leaves it', { skip: noBrowse
   await tab.getByRole('button', { name: 'Buy or sell' }).click();
   await tab.getByLabel('How much, kWh').fill('0.5');
   await tab.getByRole('button', { name: 'Buy', exact: true }).click();
-  await tab.getByText('Leave this page open until').waitFor();
+  await tab.getByText('Keep this page open (on a phone, in the foreground) until').waitFor();
   await untilOrder(view, 'sealed');
   await tab.reload();
   await tab.getByText('is sealed. Open your key before').waitFor();
@@ -143,9 +143,9 @@ test('a key is made before its account has a link', { skip: noBrowser }, async (
   await tab.goto(`${new URL(link).origin}/#/keys`);
   await tab.getByRole('button', { name: 'Make a new key' }).click();
   await tab.getByLabel('New passphrase').fill(PASSPHRASE);
-  await tab.getByLabel('The same again').fill(PASSPHRASE);
+  await tab.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
   await tab.getByRole('button', { name: 'Make the key' }).click();
-  await tab.getByRole('heading', { name: 'Your key is made' }).waitFor();
+  await tab.getByRole('heading', { name: 'Your key is ready' }).waitFor();
   const key = (await tab.locator('code').textContent()) ?? '';
   assert.match(key, /^[0-9a-f]{64}$/);
   // The link that the operator sends, in the same tab; this one is for somebody else.
@@ -153,7 +153,7 @@ test('a key is made before its account has a link', { skip: noBrowser }, async (
   await tab.getByRole('link', { name: 'Open my key' }).click();
   await tab.getByRole('heading', { name: 'Your key is locked' }).waitFor();
   await unlock(tab);
-  await tab.getByText('Next, your operator lets it in').waitFor();
+  await tab.getByText('Next, your operator admits the key').waitFor();
   assert.equal(await tab.locator('code').textContent(), key);
 });
 
@@ -179,11 +179,11 @@ test('no key is lost between tabs, and a forgotten one is gone', { skip: noBrows
   for (const one of [tab, other]) await one.goto(`${link}&view=keys`);
   await tab.getByRole('button', { name: 'Make a new key' }).click();
   await tab.getByLabel('New passphrase').fill(PASSPHRASE);
-  await tab.getByLabel('The same again').fill(PASSPHRASE);
+  await tab.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
   await tab.getByRole('button', { name: 'Make the key' }).click();
-  await tab.getByRole('heading', { name: 'Your key is made' }).waitFor();
+  await tab.getByRole('heading', { name: 'Your key is ready' }).waitFor();
   await other.getByText('Your key is locked').waitFor();
-  const alone = tab.getByText('Your key is in this browser alone');
+  const alone = tab.getByText('Your key exists only in this browser');
   await alone.waitFor();
   const saved = tab.waitForEvent('download');
   await tab.getByRole('button', { name: 'Save as a file' }).click();

@@ -212,7 +212,7 @@ async function run(setting: Setting): Promise<void> {
   const { dir, options, profiles, progress, stop } = setting;
   const { homes, source, startMs, periods } = profiles;
   const endMs = startMs + periods * periodMsOf(options.market);
-  const span = `from ${timeOfDay(startMs)} to ${timeOfDay(endMs)}`;
+  const span = `from ${timeOfDay(startMs)} to ${timeOfDay(endMs)} (all times UTC)`;
   progress.say(`${homes.length} homes, ${source}, ${span}; files in ${dir}`);
   const prepared = await bringUp(setting);
   // Not before: a machine that is too slow begins again, with another chain.

@@ -32,7 +32,7 @@ export async function fetchAuctions(
       for (const one of listOf(page.openings)) openings.push(one);
       // Each page but the last is full, so the bound on bids is one on questions.
       if (openings.length > MAX_ORDERS_PER_MARKET || openings.length <= ++pages * RPC_PAGE)
-        refuse('pages without end');
+        refuse('too many pages');
       ({ cursor } = page);
     }
     const [auctions, lines] = [listOf(first.auctions), linesOf(listOf(first.lines))];
@@ -44,19 +44,19 @@ export async function fetchAuctions(
 }
 
 function refuse(what: string): never {
-  throw new ProtocolError('BAD_ENCODING', `a node told of ${what}`);
+  throw new ProtocolError('BAD_ENCODING', `a node sent invalid auction data: ${what}`);
 }
 
 const listOf = <T>(told: readonly T[]): readonly T[] =>
   Array.isArray(told) && told.every((one) => typeof one === 'object' && one !== null)
     ? told
-    : refuse('a list that is none');
+    : refuse('a malformed list');
 
 /** A node may have made it up: what no bid or line has never reaches the rules. */
 function amountOf(text: string, least: bigint): bigint {
   const amount = /^-?\d{1,20}$/.test(text) ? BigInt(text) : least - 1n;
   if (amount >= least && amount <= MAX_AMOUNT) return amount;
-  return refuse('an amount that cannot be');
+  return refuse('an amount that is out of range');
 }
 
 const bidOf = ({ account, node, side, energyWh, price }: Told['openings'][number]): OpenedBid => ({

@@ -198,7 +198,7 @@ function guarded<T extends object>(
     if (value === undefined || value === null) return undefined;
     const numbers = Object.values(value).filter((one) => typeof one === 'number');
     const isWhole = numbers.length > 0 && numbers.every(Number.isFinite) && isGood(value);
-    return isWhole ? value : failed(`it answered ${JSON.stringify(value)}`);
+    return isWhole ? value : failed(`it returned the invalid value ${JSON.stringify(value)}`);
   } catch (error) {
     return failed(error instanceof Error ? error.message : String(error));
   }

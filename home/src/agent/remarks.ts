@@ -79,10 +79,12 @@ export function remarkSentences(
   const [sell, buy] = [sellFrom, buyUpTo].map(price);
   const [pays, charges] = [describe('feedIn'), describe('retail')];
   const sentences: Readonly<Record<Remark, string>> = {
-    nobodyBuys: `Nobody will buy from ${sell}: the grid charges ${charges}.`,
-    sellNeverLimits: `Selling from ${sell} never limits: the grid pays ${pays}.`,
-    buyNeverLimits: `Buying up to ${buy} never limits: the grid charges ${charges}.`,
-    nobodySells: `Nobody will sell for ${buy}: the grid pays ${pays}.`,
+    nobodyBuys: `Nobody will buy at ${sell} or more, because the grid charges ${charges}.`,
+    sellNeverLimits:
+      `A minimum selling price of ${sell} has no effect, ` + `because the grid pays ${pays}.`,
+    buyNeverLimits:
+      `A maximum buying price of ${buy} has no effect, ` + `because the grid charges ${charges}.`,
+    nobodySells: `Nobody will sell at ${buy} or less, because the grid pays ${pays}.`,
   };
   return remarksOn(prices, markets).map((remark) => sentences[remark]);
 }

@@ -1,5 +1,5 @@
 // What an agent did and why, in plain words: a sentence for each of its events. Times of day are
-// those of the machine, since a household reads them.
+// in UTC, like the timestamps of the log that these sentences go into.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.js';
 import type { AgentEvent, QuietReason } from './events.js';
@@ -9,22 +9,25 @@ export interface Writing {
   readonly currency: string;
   /** Of prices. */
   readonly priceDecimals: number;
-  /** Name of a time zone; absent: that of the machine. */
-  readonly timeZone?: string;
 }
 
 const REASONS: { readonly [W in QuietReason]: string } = {
   paused: 'trading is paused',
-  owner: 'you want none then',
-  suspended: 'the community has suspended this home, so it may open nothing new',
+  owner: 'you chose not to trade in this period',
+  suspended: 'the community has suspended this home, so it may not place new orders',
   arrears: 'this home owes money; it may trade again once that is paid',
-  unknown: 'it is not known yet what will be over or needed: the meter has not counted long enough',
-  nothing: 'too little is over or needed',
-  terms: 'nobody would trade at your limits: the grid is better for the neighbours',
-  green: 'this market does not let a home choose green sellers, and your terms ask for them',
-  money: 'too little money is free for what a bid would lock',
-  late: 'the network is too slow: a sealed bid might be opened too late',
+  unknown: 'the meter has not recorded enough data for a forecast yet',
+  nothing: 'the expected surplus or demand is too small',
+  terms:
+    'nobody would trade within your price limits: the grid offers the neighbours a better price',
+  green: 'your trading preferences allow only green sellers, and this market cannot select them',
+  money: 'the available balance does not cover the money that a bid would lock',
+  late: 'the network is too slow: a sealed bid might be revealed too late',
 };
+
+const LOST_OPENING =
+  'the home program cannot reveal a sealed bid of this account, so its bond will be forfeited: ' +
+  'check whether another program trades with the same key or a file is missing';
 
 /** Explains refusals that a bug in the network's program causes, and not the home. */
 const REFUSALS: Readonly<Record<string, string>> = {
@@ -43,11 +46,8 @@ export const describeRefusal = (kind: string, code: string): string =>
 export const QUIET_REASONS = Object.keys(REASONS) as readonly QuietReason[];
 
 export function sentenceOf(event: AgentEvent, writing: Writing): string {
-  const time = new Intl.DateTimeFormat('en-GB', {
-    ...{ hour: '2-digit', minute: '2-digit' },
-    timeZone: writing.timeZone,
-  }).format(event.startMs);
-  return `For ${time}: ${said(event, writing)}.`;
+  const time = new Date(event.startMs).toISOString().slice(11, 16);
+  return `For ${time} UTC: ${said(event, writing)}.`;
 }
 
 /** Compares a trade with the grid's price. A loss is worded as one, without a minus sign. */
@@ -68,67 +68,64 @@ function said(event: AgentEvent, writing: Writing): string {
   switch (event.what) {
     case 'bid':
       return event.side === 'sell'
-        ? `offers ${kWh(event.energyWh)} from ${price(event.price)}`
-        : `asks for ${kWh(event.energyWh)} up to ${price(event.price)}`;
+        ? `the home offers ${kWh(event.energyWh)} at ${price(event.price)} or more`
+        : `the home bids for ${kWh(event.energyWh)} at ${price(event.price)} or less`;
     case 'quiet':
       return `no bid, because ${REASONS[event.why]}`;
     case 'traded': {
       const gain = describeTradeGain(event, writing);
       const rest =
-        event.restWh > 0n ? `; the grid takes care of the other ${kWh(event.restWh)}` : '';
+        event.restWh > 0n ? `; the other ${kWh(event.restWh)} are traded with the grid` : '';
       const did = event.side === 'sell' ? 'sold' : 'bought';
-      return `${did} ${kWh(event.energyWh)} at ${price(event.price)}, ${gain}${rest}`;
+      return `the home ${did} ${kWh(event.energyWh)} at ${price(event.price)}, ${gain}${rest}`;
     }
     case 'untraded':
       return event.side === 'sell'
-        ? `nobody bought the ${kWh(event.energyWh)} on offer; the grid takes them`
-        : `nobody sold the ${kWh(event.energyWh)} asked for; the grid delivers them`;
+        ? `nobody bought the ${kWh(event.energyWh)} on offer, so the energy goes to the grid`
+        : `nobody sold the ${kWh(event.energyWh)} needed, so the grid supplies the energy`;
     case 'shared': {
-      if (event.energyWh === 0n) return 'shared nothing with neighbours';
+      if (event.energyWh === 0n) return 'the home shared no energy with neighbours';
       const to = event.boughtWh === undefined ? 'to' : `to and bought ${kWh(event.boughtWh)} from`;
       const did = event.side === 'sell' ? ['sold', to] : ['bought', 'from'];
       const isLoss = event.gain < 0n;
       const gain = moneyText(isLoss ? -event.gain : event.gain, writing);
       return (
-        `${did[0]} ${kWh(event.energyWh)} ${did[1]} neighbours at ${price(event.price)}, ` +
-        `${gain} ${isLoss ? 'worse' : 'better'} than with the grid alone`
+        `the home ${did[0]} ${kWh(event.energyWh)} ${did[1]} neighbours at ` +
+        `${price(event.price)}, ${gain} ${isLoss ? 'worse' : 'better'} than with the grid alone`
       );
     }
     case 'limits': {
       const { sellFrom, buyUpTo } = event;
-      const sells = sellFrom === undefined ? 'to the grid alone' : `from ${price(sellFrom)}`;
-      const buys = buyUpTo === undefined ? 'from the grid alone' : `up to ${price(buyUpTo)}`;
-      return `from then on it sells ${sells}, and buys ${buys}`;
+      const sells = sellFrom === undefined ? 'only to the grid' : `at ${price(sellFrom)} or more`;
+      const buys = buyUpTo === undefined ? 'only from the grid' : `at ${price(buyUpTo)} or less`;
+      return `from this period on, the home sells ${sells} and buys ${buys}`;
     }
     case 'right':
       return event.side === 'sell'
-        ? `offers ${kWh(event.energyWh)} that it bought and will not need, at ${price(event.price)}`
-        : `takes ${kWh(event.energyWh)} that another home will not need, at ${price(event.price)}`;
+        ? `the home offers to resell ${kWh(event.energyWh)} at ${price(event.price)}`
+        : `the home buys ${kWh(event.energyWh)} resold by a neighbour at ${price(event.price)}`;
     case 'void':
-      return 'the market did not take place; what was locked is free again';
+      return 'the market was cancelled for this period, and the locked money was released';
     case 'forfeited':
       return (
-        'a sealed bid was not opened in time, and its bond is lost: ' +
+        'a sealed bid was not revealed in time, so its bond is forfeited: ' +
         (event.wasSent
           ? 'the network or this computer was too slow'
-          : 'this program was off then, or reached no node')
+          : 'the home program was not running or could not reach a node')
       );
     case 'lostOpening':
-      return (
-        'the chain has a sealed bid of this home that this program cannot open, so its bond will ' +
-        'be lost: does another program trade with the same key, or is a file missing?'
-      );
+      return LOST_OPENING;
     case 'auction':
-      return `published the auction of ${event.node}; contracts: ${event.contracts}`;
+      return `the home published the auction of bus ${event.node}; contracts: ${event.contracts}`;
     case 'auctionDiffers':
       return (
-        `as auctioneer of ${event.node} this home found other contracts than the node told, and ` +
-        'published nothing; if that happens again, tell the operator'
+        `as auctioneer of bus ${event.node}, this home computed different contracts ` +
+        'than the node reported and published nothing; if that happens again, tell the operator'
       );
     case 'refused':
       return describeRefusal(event.kind, event.code);
     case 'ownFile':
-      return `your ${event.which} failed (${event.why}); the built-in one decided`;
+      return `your custom ${event.which} failed (${event.why}), so the built-in one was used`;
   }
 }
 

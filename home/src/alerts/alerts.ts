@@ -60,7 +60,8 @@ export function startAlerts(options: StartOptions): RunningAlerts {
   if (meterSilent !== undefined) events.condition('meterSilent', true, meterSilent);
   // What ended while the program was off is told by nobody: it is over unless it is told again.
   for (const name of CONDITION_NAMES)
-    if (!events.standing.has(name)) alerts.note(name, false, 'It ended while the home was off');
+    if (!events.standing.has(name))
+      alerts.note(name, false, 'The problem ended while the home program was not running');
   const stop = events.listen((event) => {
     if (event.kind === 'condition') alerts.note(event.name, event.isOn, event.text);
   });
@@ -151,7 +152,7 @@ export class Alerts {
       this.#board.forgetOthers(ways);
       await Promise.all(ways.map((way) => this.#tell(way, settings)));
     } catch (error) {
-      this.#say('Alerts do not work', error);
+      this.#say('Alerts cannot be sent', error);
     }
   }
 
@@ -164,12 +165,15 @@ export class Alerts {
         await send({ home, account, about, isOn, text, standing }, way, { dir, settings });
       } catch (error) {
         const pauseMs = this.#board.failed(way, this.#now());
-        this.#say(`No alert by ${way}, next try in ${Math.round(pauseMs / 60_000)} min`, error);
+        this.#say(
+          `Could not send an alert by ${way}, next try in ${Math.round(pauseMs / 60_000)} min`,
+          error,
+        );
         return;
       }
       this.#board.told(due);
       this.#keep();
-      say(`Told by ${way}: ${wordsOf(due)}`);
+      say(`Sent an alert by ${way}: ${wordsOf(due)}`);
     }
   }
 
@@ -177,7 +181,10 @@ export class Alerts {
     try {
       writeJsonDurably(homePaths(this.#options.dir).alerts, this.#board.kept());
     } catch (error) {
-      this.#say('After a new start, alerts may be told again', error);
+      this.#say(
+        'Could not save the list of sent alerts, so they may be repeated after a restart',
+        error,
+      );
     }
   }
 
@@ -190,7 +197,7 @@ export class Alerts {
 }
 
 const wordsOf = ({ condition, isOn }: Due): string =>
-  `${isOn ? '' : 'over: '}${CONDITIONS[condition].title}`;
+  `${isOn ? '' : 'resolved: '}${CONDITIONS[condition].title}`;
 
 /** In the words of a server, for a log or a terminal. */
 export const reasonOf = (error: unknown): string =>
@@ -203,8 +210,8 @@ function readKept({ dir, say }: Pick<AlertsOptions, 'dir' | 'say'>): Kept | unde
     const json = readJsonIfThere(path);
     return json === undefined ? undefined : keptForm.parse(json);
   } catch (error) {
-    const why = error instanceof ProtocolError ? error.message : `${path}: not what was kept`;
-    say(`What was told before is forgotten: ${why}`);
+    const why = error instanceof ProtocolError ? error.message : `${path}: the file is damaged`;
+    say(`Could not read the list of sent alerts, so they may be repeated: ${why}`);
     return undefined;
   }
 }

@@ -36,10 +36,10 @@ export function stayConnected(options: Connecting): Connected {
   });
   const trouble = (look: string) => (error: Error & { code?: unknown }) =>
     onTrouble(`${server}: ${error.message || String(error.code)}: ${look}`);
-  client.on('error', trouble('look at address, user and password'));
+  client.on('error', trouble('check the address, user and password'));
   client.on('close', () => onBreak?.());
   client.on('connect', () => {
-    client.subscribeAsync([...topics]).then(onReady, trouble('let this user read the topic'));
+    client.subscribeAsync([...topics]).then(onReady, trouble('allow this user to read the topic'));
   });
   client.on('message', (topic, bytes, { retain }) => hear(topic, bytes, retain));
   return {

@@ -25,8 +25,8 @@ export const oneLine = (text: string): string =>
     .slice(0, MAX_TEXT);
 
 export function subjectOf({ home, about, isOn }: Message): string {
-  const title = about === 'test' ? 'A test' : CONDITIONS[about].title;
-  return oneLine(`Busbar ${oneLine(home)}: ${isOn ? '' : 'over: '}${title}`);
+  const title = about === 'test' ? 'Test alert' : CONDITIONS[about].title;
+  return oneLine(`Busbar ${oneLine(home)}: ${isOn ? '' : 'resolved: '}${title}`);
 }
 
 /** For ways that have no subject: the same, and what was noted. */

@@ -23,7 +23,7 @@ export function serverForm(...schemes: readonly string[]) {
   return z
     .string()
     .max(MAX_ADDRESS)
-    .refine(isServer, `expected ${expected}; user and password stand apart`);
+    .refine(isServer, `expected ${expected}; give the user and password separately`);
 }
 const user = z.string().min(1).max(MAX_NAME).optional();
 const mailbox = z.email().max(MAX_NAME);

@@ -20,7 +20,7 @@ const isWeb = (text: string): boolean =>
 /** The address as it may be kept. Throws USAGE. */
 export function webAddress(text: string): string {
   if (isWeb(text)) return text;
-  throw new ProtocolError('USAGE', 'the address of a webhook begins with https:// or http://');
+  throw new ProtocolError('USAGE', 'the address of a webhook must begin with https:// or http://');
 }
 
 export function sendWebhook(message: Message, route: WebhookRoute): Promise<void> {
@@ -60,7 +60,10 @@ export function postTo(address: string, { type, body, stop }: Post): Promise<voi
       const { statusCode = 0 } = answer;
       answer.destroy();
       if (statusCode >= 200 && statusCode < 300) resolve();
-      else reject(new ProtocolError('ALERT_FAILED', `${url.host} answered ${statusCode}`));
+      else
+        reject(
+          new ProtocolError('ALERT_FAILED', `${url.host} responded with HTTP status ${statusCode}`),
+        );
     });
     sent.end(body);
   });

@@ -33,14 +33,15 @@ const SECOND_OPINION_MS = 600_000;
 /** Written down so often, wall ms: what was not is believed again from there. */
 const KEEP_EVERY_MS = 60_000;
 
-const CLOCK = 'is the clock of this computer right?';
+const CLOCK = 'check the clock of this computer';
 /** For people who have to do something about it. */
 const WORDS: Partial<Record<Disbelief, string>> = {
-  FROM_FUTURE: `has blocks of a later time than now; ${CLOCK}`,
-  UNKNOWN_VERSION: 'has blocks of rules that this program does not know: install the newest busbar',
+  FROM_FUTURE: `sent blocks dated in the future; ${CLOCK}`,
+  UNKNOWN_VERSION:
+    'sent blocks with a rules version that this program does not know: install the newest busbar',
   TRUST_EXPIRED:
-    'has other validators, and this home was off for too long to know them: ask your operator ' +
-    'for a block, then run busbar home trust HEIGHT HASH',
+    'reports different validators, and this home was offline for too long to verify the ' +
+    'change: ask your operator for a checkpoint, then run busbar home trust HEIGHT HASH',
 };
 
 export class Belief {
@@ -121,7 +122,10 @@ export class Belief {
       if (hops.length === 0) break;
       const way = follow(trusted, hops, now(), lasting(trusted, hops, believe));
       if (way.code !== 'ok')
-        throw new ProtocolError(way.code, `${link.name} ${WORDS[way.code] ?? 'leads astray'}`);
+        throw new ProtocolError(
+          way.code,
+          `${link.name} ${WORDS[way.code] ?? 'sent headers that failed verification'}`,
+        );
       trusted = way.trusted;
       newest = { ...(way.believed.at(-1) as SignedHeader), trusted };
       if (trusted.height >= tip) break;
@@ -143,7 +147,11 @@ export class Belief {
       const { code } = error as ProtocolError;
       if (code === 'CONFLICT') return this.#contradicted(link, this.#believed);
       // It is behind what is believed already.
-      if (code === 'NOT_FOUND') throw new ProtocolError('NOT_READY', `${link.name} is behind`);
+      if (code === 'NOT_FOUND')
+        throw new ProtocolError(
+          'NOT_READY',
+          `${link.name} is behind the newest block that this home has verified`,
+        );
       throw error;
     }
   }

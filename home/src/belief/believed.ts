@@ -49,7 +49,7 @@ export function readBelieved(path: string): Believed | undefined {
   if (headerBytes === undefined || header === undefined || !certificateBytes || !isWhole)
     throw new ProtocolError(
       'STORE_DAMAGED',
-      `${path} is damaged: delete it; the home then begins with its checkpoint again`,
+      `${path} is damaged: delete it, and the home will verify the chain again from its checkpoint`,
       { path },
     );
   const { height, time } = header;

@@ -23,14 +23,15 @@ export function beginAt(
   return nodes.ask(async (link) => {
     const { header, next } = await askStart(link, checkpoint).catch((error: ProtocolError) => {
       if (error.code !== 'CONFLICT') throw error;
-      const what = `${link.name} has another block ${height} than the one that this home trusts`;
+      const what = `block ${height} of ${link.name} differs from this home's checkpoint`;
       throw new ProtocolError(
         'NOT_READY',
-        `${what}: compare it with your operator, then run busbar home trust HEIGHT HASH`,
+        `${what}: confirm the checkpoint with your operator, then run busbar home trust HEIGHT ` +
+          'HASH',
       );
     });
     const found = trustedCheckpoint(checkpoint, header, next);
     if (!('code' in found)) return found;
-    throw new ProtocolError(found.code, `the header of checkpoint ${height}`);
+    throw new ProtocolError(found.code, `the header of checkpoint ${height} failed verification`);
   });
 }

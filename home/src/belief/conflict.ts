@@ -43,7 +43,8 @@ export async function contradictionOf(
   }
   throw new ProtocolError(
     'BAD_HEADER',
-    `no other header of height ${height} that the validators have signed`,
+    `the node reported a conflict at height ${height} but sent no conflicting header signed by ` +
+      'the validators',
   );
 }
 
@@ -58,8 +59,8 @@ async function setsOf(link: Link, from: TrustedHeader): Promise<readonly GivenSe
 }
 
 const textOf = (height: string, path: string): string =>
-  `the validators have signed two different blocks of height ${height}; both are in ${path}. ` +
-  'Nothing newer is believed: ask your operator which one holds, then run ' +
+  `the validators have signed two different blocks at height ${height}; both are saved in ` +
+  `${path}. The home accepts no newer blocks: ask your operator which block is valid, then run ` +
   'busbar home trust HEIGHT HASH';
 
 /** Gives the words for it. Throws STORE_WRITE. */

@@ -18,16 +18,16 @@ const EXAMPLES: Readonly<Record<DeviceName, string>> = {
 };
 
 const refuse = (name: DeviceName, why: string): ProtocolError =>
-  new ProtocolError('FILE_FORMAT', `${why}; a report of the ${name} is like ${EXAMPLES[name]}`);
+  new ProtocolError('FILE_FORMAT', `${why}; a report of the ${name} looks like ${EXAMPLES[name]}`);
 
 function parsed<F>(name: DeviceName, text: string, form: z.ZodType<F>): F {
   if (Buffer.byteLength(text) > DEVICE_MAX_REPORT_BYTES)
-    throw refuse(name, `more than ${DEVICE_MAX_REPORT_BYTES} bytes`);
+    throw refuse(name, `the report is larger than ${DEVICE_MAX_REPORT_BYTES} bytes`);
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch {
-    throw refuse(name, 'no JSON');
+    throw refuse(name, 'the report is not JSON');
   }
   const found = form.safeParse(json);
   if (found.success) return found.data;

@@ -16,6 +16,7 @@ import { batteryReport, carReport } from './report.js';
 import { type DeviceSettings, withoutDevice } from './settings.js';
 import {
   type DeviceStatus,
+  describeForLog,
   doingOf,
   type PlannedPeriod,
   periodOf,
@@ -182,7 +183,7 @@ export class RunningDevices {
     this.#sent.set(name, { what, atMs });
     for (const way of this.#ways) way.send(name, JSON.stringify(target));
     if (this.#reasons.get(name) !== target.reason)
-      events.tell('detail', 'devices', `the ${name} ${target.why}`);
+      events.tell('detail', 'devices', `the ${name} ${describeForLog(this.#showing, name)}`);
     this.#reasons.set(name, target.reason);
   }
 
@@ -196,7 +197,7 @@ export class RunningDevices {
         return [
           [
             `${name} refused`,
-            refused && `the newest report of the ${name} was left out: ${refused}`,
+            refused && `the newest report of the ${name} was ignored: ${refused}`,
           ],
           [`${name} silent`, silent],
           [`${name} astray`, silent === undefined ? whyAstray(device) : undefined],
@@ -214,8 +215,8 @@ export class RunningDevices {
     if (heard.standing(nowMs) !== undefined || nowMs - this.#beganMs <= DEVICE_SILENT_MS)
       return undefined;
     const since = timeText(clock.wallAt(heard.last?.atMs ?? this.#beganMs));
-    const what = `the ${name} has told nothing since ${since}, and gets no targets`;
+    const what = `the ${name} has sent no report since ${since}, so it gets no power targets`;
     const quiet = name === 'battery' ? '; the home makes no bids meanwhile' : '';
-    return `${what}${quiet}. Look at what reports it`;
+    return `${what}${quiet}. Check the program that sends its reports`;
   }
 }

@@ -12,7 +12,7 @@ const kW = z.number().min(0.1).max(MAX_CONNECTION_KW);
 const file = z.string().min(1).max(1000);
 const timeOfDay = z
   .string()
-  .refine((text) => (minuteOf(text) ?? 1440) < 1440, 'expected a time of day, as "06:30"');
+  .refine((text) => (minuteOf(text) ?? 1440) < 1440, 'expected a time of day, such as "06:30"');
 
 const battery = z.strictObject({
   /** What it gives from full to empty. */
@@ -21,7 +21,10 @@ const battery = z.strictObject({
   /** Of charging and giving together. */
   lossPercent: z.int().min(0).max(50).default(10),
   /** What each kWh that it gives costs of its life, in the currency. */
-  wearPerKwh: z.string({ error: 'expected a price in quotes, as "0.04"' }).max(40).default('0'),
+  wearPerKwh: z
+    .string({ error: 'expected a price in quotes, such as "0.04"' })
+    .max(40)
+    .default('0'),
   reservePercent: z.int().min(0).max(99).default(10),
 });
 

@@ -58,6 +58,10 @@ const clockOf =
       .map((part) => String(part).padStart(2, '0'))
       .join(':');
 
+/** Formats a planned time as a UTC timestamp. An accelerated chain plans by its own days. */
+const formatUtc = ({ home: { clock } }: Showing, chainMs: number): string =>
+  timeText(clock.rate === 1 ? clock.wallAt(chainMs) : chainMs);
+
 const percentOf = ({ battery }: Showing, storedWh: bigint): number =>
   Math.round((100 * Number(storedWh)) / Number(battery?.capacityWh));
 
@@ -89,6 +93,13 @@ export function doingOf(showing: Showing, name: DeviceName): Doing | undefined {
   return (step && periodOf(showing, step)[name]) ?? undefined;
 }
 
+/** Describes what a device does now for the log, whose times are in UTC. */
+export function describeForLog(showing: Showing, name: DeviceName): string | undefined {
+  const battery = showing.steward.plan?.steps[0]?.battery;
+  if (name !== 'battery' || battery === undefined) return doingOf(showing, name)?.why;
+  return batteryWords(battery, (chainMs: number): string => formatUtc(showing, chainMs));
+}
+
 export function statusOf(showing: Showing, { name, heard, targets }: Device): DeviceStatus {
   const { clock } = showing.home;
   const { last } = heard;
@@ -96,7 +107,7 @@ export function statusOf(showing: Showing, { name, heard, targets }: Device): De
   const plug = told?.isPlugged ? `plugged in, needs ${kWh(told.needsWh ?? 0n)} kWh` : 'unplugged';
   const state = told?.storedWh === undefined ? plug : `${percentOf(showing, told.storedWh)} % full`;
   const doing = told?.isPlugged === false ? undefined : doingOf(showing, name);
-  const silence = last === undefined ? 'nothing heard yet' : 'silent';
+  const silence = last === undefined ? 'no report received yet' : 'silent';
   return {
     device: name,
     text: told === undefined ? silence : [state, ...(doing ? [doing.why] : [])].join('; '),
@@ -113,9 +124,10 @@ const deedOf = (wh: bigint, [take, give]: readonly [string, string]): string =>
 export function whyAstray({ name, targets: { astray } }: Device): string | undefined {
   if (astray === undefined) return undefined;
   return (
-    `the ${name} does not follow its targets: in the last period it was to ` +
-    `${deedOf(astray.askedWh, ['take', 'give'])} and ${deedOf(astray.movedWh, ['took', 'gave'])}` +
-    '. Look at what switches it: trades that count on it may fail'
+    `the ${name} does not follow its power targets: in the last period it was asked to ` +
+    `${deedOf(astray.askedWh, ['take', 'give'])} but ` +
+    `${deedOf(astray.movedWh, ['took', 'gave'])}. Check the program that controls it, because ` +
+    'trades that rely on it may fail'
   );
 }
 
@@ -124,7 +136,7 @@ export function whyShort(showing: Showing): string | undefined {
   const { shortWh = 0n, stay } = showing.steward.plan ?? {};
   if (shortWh === 0n || stay === undefined) return undefined;
   return (
-    `the car will lack ${kWh(shortWh)} kWh at ${clockOf(showing)(stay.toMs)}: ` +
-    'the time is too short for its charger or for the connection of the house'
+    `the car will be ${kWh(shortWh)} kWh short at ${formatUtc(showing, stay.toMs)}: its charger ` +
+    "or the home's grid connection cannot deliver enough by then"
   );
 }

@@ -32,7 +32,7 @@ export async function openWays(options: WaysOptions): Promise<readonly Way[]> {
 }
 
 function addressIn(path: string): string {
-  const text = secretAt(path, 'write the address for targets into it');
+  const text = secretAt(path, 'write the URL that receives power targets into this file');
   try {
     return webAddress(text);
   } catch (cause) {
@@ -53,7 +53,7 @@ function byWebhook(path: string): Way {
       waiting.delete(name);
       trouble = await postTo(address, { type: 'application/json', body, stop: stop.signal }).then(
         () => undefined,
-        (error) => `targets do not reach ${new URL(address).host}: ${reasonOf(error)}`,
+        (error) => `cannot send power targets to ${new URL(address).host}: ${reasonOf(error)}`,
       );
     }
     underWay.delete(name);
@@ -78,7 +78,7 @@ async function byMqtt(
   const { server, user, passwordFile, topic = `busbar/${account}` } = settings;
   const password =
     passwordFile &&
-    secretAt(resolve(dir, passwordFile), 'write the password of the server into it');
+    secretAt(resolve(dir, passwordFile), 'write the password of the MQTT server into this file');
   const { stayConnected } = await import('../alerts/connected.js');
   const reports = new Map(names.map((name) => [`${topic}/${name}/report`, name]));
   let trouble: string | undefined;
@@ -93,7 +93,7 @@ async function byMqtt(
       trouble = undefined;
     },
     onTrouble: (why) => {
-      trouble = `targets do not reach ${why}`;
+      trouble = `cannot send power targets to ${why}`;
     },
   });
   return {

@@ -70,7 +70,7 @@ export class Diary {
 }
 
 const textOf = ({ text, isOn }: { readonly text: string; readonly isOn: boolean }): string =>
-  isOn ? text : `Over: ${text}`;
+  isOn ? text : `Resolved: ${text}`;
 
 /** The newest lines, oldest first; of the file before too, where this one is short. */
 export function readDiary(path: string, count: number): readonly DiaryLine[] {

@@ -19,8 +19,8 @@ export const PRIVATE = 0o600;
 export const writeFailed = (path: string, cause: unknown): ProtocolError =>
   new ProtocolError(
     'STORE_WRITE',
-    `${path}: ${(cause as Error).message}. Free some space or let this user write there; what ` +
-      'was stored before is intact',
+    `${path}: ${(cause as Error).message}. Free some disk space or give this user write ` +
+      'permission; data stored earlier is intact',
     { path },
   );
 
@@ -71,7 +71,8 @@ export function readIfThere(path: string): string | undefined {
     if (code === 'EACCES')
       throw new ProtocolError(
         'FILE_FORMAT',
-        `${path}: this user may not read it. Run the command as the user whose home it is`,
+        `${path}: this user may not read the file. Run the command as the user who owns the ` +
+          'home folder',
         { path },
       );
     throw new ProtocolError('FILE_FORMAT', `${path}: ${(cause as Error).message}`, { path });

@@ -88,7 +88,7 @@ export function readAccounts(dir: string): HomeAccounts {
   const idOf = (field: keyof HomeKeys): AccountId | undefined => {
     const id = accountIn(String(json[field]));
     if (id !== undefined || json[field] === undefined) return id;
-    const why = 'expected an account id: make the folder anew with busbar home recover';
+    const why = 'expected an account id: recreate the folder with busbar home recover';
     throw new ProtocolError('FILE_FORMAT', `${path}: ${field}: ${why}`, { path, field });
   };
   return { owner: idOf('owner'), meter: idOf('meter') };

@@ -115,7 +115,8 @@ function linesIn(path: string): Written {
 }
 
 function damaged(path: string, why: string): ProtocolError {
-  const way = 'Keep a copy of it, delete that line and start again: what stood there is forgotten';
+  const way =
+    'Keep a copy of the file, delete that line and start again; the data on that line will be lost';
   return new ProtocolError('STORE_DAMAGED', `${path}: ${why}. ${way}`, { path });
 }
 

@@ -59,7 +59,7 @@ export function readSettings(dir: string): HomeSettings {
   if (json === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      `${path} is not there: join a community first, with busbar home join FILE`,
+      `${path} does not exist: join a community first, with busbar home join FILE`,
       { path },
     );
   const parsed = form.safeParse(json);
@@ -68,7 +68,7 @@ export function readSettings(dir: string): HomeSettings {
   const field = issue?.path.join('.') ?? '';
   throw new ProtocolError(
     'FILE_FORMAT',
-    `${path}: ${field === '' ? '' : `${field}: `}${issue?.message ?? 'not the settings of a home'}`,
+    `${path}: ${field === '' ? '' : `${field}: `}${issue?.message ?? 'invalid home settings'}`,
     { path, field },
   );
 }

@@ -8,7 +8,7 @@ import { homePaths } from './paths.js';
 /** In the currency of the community, per kWh; null: whatever is better than the grid. */
 const limit = z
   .string()
-  .regex(/^(0|[1-9][0-9]{0,8})(\.[0-9]{1,6})?$/, 'expected a price per kWh, as 0.15')
+  .regex(/^(0|[1-9][0-9]{0,8})(\.[0-9]{1,6})?$/, 'expected a price per kWh, such as 0.15')
   .nullable()
   .default(null);
 
@@ -21,7 +21,7 @@ const form = z.strictObject({
   /** Money that trading leaves on the account. */
   reserve: z
     .string()
-    .regex(/^(0|[1-9][0-9]{0,8})(\.[0-9]{1,9})?$/, 'expected an amount, as 5')
+    .regex(/^(0|[1-9][0-9]{0,8})(\.[0-9]{1,9})?$/, 'expected an amount, such as 5')
     .default('0'),
 });
 
@@ -34,10 +34,14 @@ export function readTerms(dir: string): WrittenTerms {
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const field = issue?.path.join('.') ?? '';
-  throw new ProtocolError('FILE_FORMAT', `${path}: ${field}: ${issue?.message ?? 'no terms'}`, {
-    path,
-    field,
-  });
+  throw new ProtocolError(
+    'FILE_FORMAT',
+    `${path}: ${field}: ${issue?.message ?? 'invalid trading preferences'}`,
+    {
+      path,
+      field,
+    },
+  );
 }
 
 /** Changes some and keeps the rest. Throws AMOUNT_GRAMMAR, FILE_FORMAT, STORE_WRITE. */

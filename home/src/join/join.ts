@@ -133,7 +133,7 @@ async function settle(options: SettleOptions, links: readonly Link[]): Promise<A
   const text = await genesisText(link);
   const genesis = readGenesis(JSON.parse(text));
   if (toHex(genesis.chainId) !== toHex(chainId))
-    throw new ProtocolError('GENESIS', `${link.name} gave the genesis file of another chain`);
+    throw new ProtocolError('GENESIS', `${link.name} sent the genesis file of a different chain`);
   writeDurably(homePaths(dir).genesis, text);
   const own = { owner: publicKeyOf(keys.owner), meter: publicKeyOf(keys.meter) };
   const ids = await proveAdmission({ dir, chainId: toHex(chainId), checkpoint, links, ...own });

@@ -65,5 +65,5 @@ export async function askToJoin(
   const given = await link.callAny('join', z.encode(joinRequest, request as never));
   const parsed = answer.safeParse(given);
   if (parsed.success) return parsed.data;
-  throw new ProtocolError('RPC_FAULT', `${link.name} does not answer as a node of Busbar does`);
+  throw new ProtocolError('RPC_FAULT', `${link.name} did not respond like a Busbar node`);
 }

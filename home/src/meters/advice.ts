@@ -11,19 +11,21 @@ import type { MeterShows } from './meter.js';
 import { REGISTERS, type Register } from './usualPower.js';
 
 const printRegisters = ({ importWh, exportWh }: Omit<MeterShows, 'atMs'>): string =>
-  `${printMinimal(importWh, 3)} kWh drawn and ${printMinimal(exportWh, 3)} kWh fed in`;
+  `${printMinimal(importWh, 3)} kWh imported and ${printMinimal(exportWh, 3)} kWh exported`;
 
 /** `printTime` takes chain ms. */
 export function describeFinding(finding: Finding, printTime = timeText): string {
   if (finding.kind === 'discarded')
     return (
-      `the value of ${printTime(finding.value.atMs)} (${printRegisters(finding.value)}) does not ` +
-      'fit the values around it and was left out. If this happens often, check the meter adapter'
+      `the meter value at ${printTime(finding.value.atMs)} (${printRegisters(finding.value)}) ` +
+      'is inconsistent with the values before and after it and was ignored. If this happens ' +
+      'often, check the meter adapter'
     );
   const { sinceMs, untilMs, leapWh } = finding.stall;
   return (
-    `the registers stood still from ${printTime(sinceMs)} to ${printTime(untilMs)} and then ` +
-    `leapt by ${printMinimal(BigInt(leapWh), 3)} kWh: check the meter adapter, which may freeze`
+    `the meter registers did not change from ${printTime(sinceMs)} to ${printTime(untilMs)} ` +
+    `and then jumped by ${printMinimal(BigInt(leapWh), 3)} kWh: check whether the meter ` +
+    'adapter freezes'
   );
 }
 
@@ -45,18 +47,21 @@ export function describeFall(shown: MeterShows, chain: ChainMeter | undefined): 
   const fallen = REGISTERS.filter((name) => chain !== undefined && shown[name] < chain.known[name]);
   if (chain === undefined || fallen.every((name) => shown[name] === 0n))
     return (
-      `${shows}, less than before. Check the meter adapter: some show 0 while they start or ` +
-      'sleep. These values are left out, and readings resume with the next right one. Only if ' +
-      'the meter itself was exchanged or reset does the operator have to enter that'
+      `${shows}, which is less than before. Check the meter adapter: some report 0 while they ` +
+      'start or sleep. Such values are ignored, and readings resume with the next valid value. ' +
+      'The operator needs to act only if the meter itself was replaced or reset'
     );
-  const less = `${shows}, less than its newest reading (${printRegisters(chain.known)})`;
+  const less =
+    `${shows}, which is less than its newest reading on the chain ` +
+    `(${printRegisters(chain.known)})`;
   if (fallen.every((name) => isSlightlyBelow(chain, shown, name)))
     return (
       `${less}. If the meter's display agrees, that reading was wrong: ask the operator to ` +
-      `correct it (busbar correct, with --end ${chain.known.endMs}). Estimates count until then`
+      `correct it (busbar correct, with --end ${chain.known.endMs}). Until then, billing uses ` +
+      'estimates'
     );
   return (
-    `${less}. If the meter was exchanged or reset, ask the operator to enter that (busbar meter ` +
-    'replace). If its display shows more, check the meter adapter'
+    `${less}. If the meter was replaced or reset, ask the operator to record that (busbar ` +
+    'meter replace). If its display shows more, check the meter adapter'
   );
 }

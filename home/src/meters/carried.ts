@@ -30,17 +30,17 @@ export function whyNotCarried(
   const sinceMs = BigInt(Math.ceil(atMs)) - known.endMs;
   const ms = (sinceMs > 0n ? sinceMs : 0n) + SPARE_MS;
   const sides = [
-    { did: 'drawn', wh: importWh, before: known.importWh, watts: connection.pMaxImportW },
-    { did: 'fed in', wh: exportWh, before: known.exportWh, watts: connection.pMaxExportW },
+    { did: 'imported', wh: importWh, before: known.importWh, watts: connection.pMaxImportW },
+    { did: 'exported', wh: exportWh, before: known.exportWh, watts: connection.pMaxExportW },
   ];
   const wrong = sides.find(({ wh, before, watts }) => wh - before > mostWh(watts, ms) + SPARE_WH);
   if (wrong === undefined) return undefined;
   const { did, wh, before, watts } = wrong;
   const [shown, had, kW] = [wh, before, watts].map((value) => printMinimal(value, 3));
   return (
-    `the meter cannot show ${shown} kWh ${did}: your community has ${had} kWh of it, and a ` +
-    `connection of ${kW} kW carries less than the difference. This value is left out, and the ` +
-    'next right one counts. If the display of the meter agrees with it, ask your operator to ' +
-    'correct the earlier readings (busbar correct), or to enter an exchange of the meter'
+    `the meter value of ${shown} kWh ${did} is implausible: the community has recorded ${had} ` +
+    `kWh, and a ${kW} kW connection cannot carry the difference. The value is ignored, and the ` +
+    "next valid one is used. If the meter's display shows the same value, ask your operator to " +
+    'correct the earlier readings (busbar correct) or to record a meter replacement'
   );
 }

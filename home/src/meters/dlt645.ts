@@ -22,7 +22,7 @@ import type { Dlt645Settings } from './settings.js';
 import { insist, openAsked, openQuestions, silenceOf, type Talk } from './wire/asked.js';
 
 const MOST_ANSWER_BYTES = 1024;
-const LOOK = 'look at the address, swap the wires A and B, or try 1200 and 9600 baud';
+const LOOK = 'check the address, swap the wires A and B, or try 1200 and 9600 baud';
 
 /** A register, or the bits that say why the meter does not tell it. */
 type Answer = { readonly wh: bigint } | { readonly refusal: number };
@@ -68,8 +68,8 @@ export function openDlt645(settings: Dlt645Settings, context: MeterContext): Met
       if ('wh' in answer) return answer.wh;
       if ((answer.refusal & NO_SUCH_DATA) !== 0) return undefined;
       throw meterFault(
-        `${port}: the meter refuses to tell register ${id} (error ${answer.refusal}): ask its ` +
-          'owner to allow that, or set "hasExport": false if it has one register',
+        `${port}: the meter denied access to register ${id} (error ${answer.refusal}): ask the ` +
+          'meter\'s owner to allow access, or set "hasExport": false if it has only one register',
       );
     };
     const read = async () => ({

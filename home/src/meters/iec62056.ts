@@ -17,7 +17,9 @@ const NAME = /\/[A-Za-z]{3}(.)[^\r\n]*\r\n/;
 /** A meter need not listen earlier after it has spoken. */
 const REACTION_MS = 200;
 const MOST_READOUT_BYTES = 32_768;
-const LOOK = 'turn the reading head on the eye of the meter; one that sends by itself is sml or p1';
+const LOOK =
+  "align the optical reading head with the meter's infrared port; if the meter sends without " +
+  'being asked, use the kind sml or p1';
 
 /** undefined: its end has not come yet. */
 function readoutIn(text: string): Told | 'damaged' | undefined {

@@ -72,7 +72,10 @@ export function registerWh(value: unknown, unit: 'kWh' | 'Wh', what: string): bi
   const found = typeof text === 'string' ? AMOUNT.exec(text.trim()) : null;
   if (found === null) {
     const shown = JSON.stringify(value ?? null).slice(0, 40);
-    throw new ProtocolError('FILE_FORMAT', `${what}: expected a register in ${unit}, not ${shown}`);
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${what}: expected a register value in ${unit}, not ${shown}`,
+    );
   }
   const [, whole = '0', part = ''] = found;
   return BigInt(unit === 'Wh' ? whole : `${whole}${part.slice(0, 3).padEnd(3, '0')}`);

@@ -11,7 +11,8 @@ import { CONNECT_MS, notOpened, serialOptionsOf, tcpOf } from './wire/line.js';
 
 const Client = library.default;
 type Client = InstanceType<typeof Client>;
-const LOOK = 'look at the address, swap the wires A and B; behind a converter try "rtuOverTcp"';
+const LOOK =
+  'check the address or swap the wires A and B; behind a TCP converter, try "rtuOverTcp"';
 
 /** Throws METER_FAULT. */
 async function connected(settings: ModbusSettings): Promise<Client> {
@@ -46,7 +47,7 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
     });
     const wrong = ({ table, address: at }: Place, what: string) =>
       meterFault(
-        `${port}: ${table} register ${at} ${what}: hold ${settings.map} against the manual`,
+        `${port}: ${table} register ${at} ${what}: compare ${settings.map} with the meter's manual`,
       );
     const askOnce = async (place: Place): Promise<readonly number[] | undefined> => {
       const read = place.table === 'input' ? 'readInputRegisters' : 'readHoldingRegisters';
@@ -62,7 +63,7 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
         return isWhole ? data : undefined;
       } catch (error) {
         const { modbusCode, errno, message } = error as Error & Record<string, unknown>;
-        if (modbusCode !== undefined) throw wrong(place, `is refused (${message})`);
+        if (modbusCode !== undefined) throw wrong(place, `cannot be read (${message})`);
         // Silence and a closed port have an errno; a wrong CRC, length or sender has none.
         if (errno === undefined) counts.damaged++;
         return undefined;
@@ -84,7 +85,7 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
       let total: bigint | undefined;
       for (const place of places ?? []) {
         const wh = whAt(place, await wordsAt(place));
-        if (wh === undefined) throw wrong(place, 'holds no energy');
+        if (wh === undefined) throw wrong(place, 'does not contain a valid energy value');
         total = (total ?? 0n) + wh;
       }
       return total;

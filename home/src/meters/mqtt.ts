@@ -41,7 +41,10 @@ function whIn(text: string, { path, unit }: PublishedRegister): bigint {
   try {
     json = JSON.parse(text);
   } catch {
-    throw new ProtocolError('FILE_FORMAT', 'the message is no JSON: leave "path" out');
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      'the message is not JSON: remove "path" from the meter settings',
+    );
   }
   return registerWh(valueAt(json, path), unit, `at "${path}"`);
 }
@@ -50,7 +53,7 @@ function whIn(text: string, { path, unit }: PublishedRegister): bigint {
 function ofTopics(settings: MqttSettings, context: MeterContext): Listener {
   const { needs = 'import' } = context;
   if (settings[needs] === undefined)
-    throw new ProtocolError('FILE_FORMAT', `this meter needs "${needs}" with its topic`);
+    throw new ProtocolError('FILE_FORMAT', `this meter needs the setting "${needs}" with a topic`);
   const registers = [settings.import, settings.export].filter((one) => one !== undefined);
   const values = new Map<PublishedRegister | undefined, bigint>();
   let timer: NodeJS.Timeout | undefined;
@@ -95,7 +98,7 @@ export function openMqtt(settings: MqttSettings, context: MeterContext): Meter {
     hear(topic, bytes, isKept) {
       if (bytes.length > MOST_MESSAGE_BYTES)
         return context.trouble(
-          `${topic}: a message of a meter has at most ${MOST_MESSAGE_BYTES} bytes`,
+          `${topic}: a meter message may have at most ${MOST_MESSAGE_BYTES} bytes`,
         );
       try {
         listener.hear(topic, bytes.toString('utf8'), isKept);

@@ -47,6 +47,6 @@ export function p1Reader(counts: WireCounts): (bytes: Buffer) => readonly Told[]
 export const openP1 = (settings: WiredSettings, context: MeterContext): Meter =>
   openPushed(settings, context, {
     name: 'P1',
-    look: 'it takes a P1 cable, and the grid company may have to open the port',
+    look: 'use a P1 cable; the grid operator may have to enable the port',
     reader: p1Reader,
   });

@@ -22,13 +22,13 @@ const refuse = (url: string, why: string): ProtocolError =>
 async function textOf(url: string, response: IncomingMessage): Promise<string> {
   if (response.statusCode !== 200) {
     response.resume();
-    throw refuse(url, `answers with HTTP status ${response.statusCode ?? 0}`);
+    throw refuse(url, `responded with HTTP status ${response.statusCode ?? 0}`);
   }
   const parts: Buffer[] = [];
   let size = 0;
   for await (const part of response as AsyncIterable<Buffer>) {
     size += part.length;
-    if (size > MAX_ANSWER_BYTES) throw refuse(url, 'the answer is too long for a meter');
+    if (size > MAX_ANSWER_BYTES) throw refuse(url, 'the response is too large for a meter value');
     parts.push(part);
   }
   return new TextDecoder().decode(Buffer.concat(parts));
@@ -43,15 +43,17 @@ async function getJson(url: string, token: string | undefined): Promise<unknown>
   };
   const response = await new Promise<IncomingMessage>((done, fail) => {
     const signal = AbortSignal.timeout(ANSWER_MS);
-    get(url, { headers, signal }, done).once('error', () => fail(refuse(url, 'does not answer')));
+    get(url, { headers, signal }, done).once('error', () => fail(refuse(url, 'does not respond')));
   });
   const text = await textOf(url, response).catch((error: unknown) => {
-    throw error instanceof ProtocolError ? error : refuse(url, 'breaks off its answer');
+    throw error instanceof ProtocolError
+      ? error
+      : refuse(url, 'closed the connection before the response was complete');
   });
   try {
     return JSON.parse(text) as unknown;
   } catch {
-    throw refuse(url, 'does not answer with JSON');
+    throw refuse(url, 'did not respond with JSON');
   }
 }
 
@@ -96,5 +98,9 @@ export function openPolled(settings: PollSettings, context: MeterContext): Meter
   const timer = setInterval(turn, everySeconds * 1000);
   turn();
   const { url = '' } = forward ?? reverse ?? {};
-  return { about: `asked at ${shownUrl(url)}`, readAgain: turn, close: () => clearInterval(timer) };
+  return {
+    about: `polled at ${shownUrl(url)}`,
+    readAgain: turn,
+    close: () => clearInterval(timer),
+  };
 }

@@ -41,24 +41,25 @@ function parsed(text: string): Posted {
   try {
     json = JSON.parse(text);
   } catch {
-    throw refuse('the body is no JSON: expected {"importKwh": 1234.5, "exportKwh": 67.8}');
+    throw refuse('the body is not JSON: expected {"importKwh": 1234.5, "exportKwh": 67.8}');
   }
   const found = form.safeParse(json);
   if (found.success) return found.data;
   const [issue] = found.error.issues;
-  throw refuse(`${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'not what a meter shows'}`);
+  throw refuse(`${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'not a valid meter value'}`);
 }
 
 type Side = 'import' | 'export';
 const MISSING: Readonly<Record<Side, string>> = {
-  import: 'importKwh is missing: the register of what the home took from the grid',
-  export: 'exportKwh is missing: the register of what it gave',
+  import: 'importKwh is missing: send the register of energy imported from the grid',
+  export: 'exportKwh is missing: send the register of energy exported to the grid',
 };
 
 /** A home without a roof has one register, and a roof has one. */
 function energyOf(posted: Posted, side: Side, needed: Side): bigint {
   const [kWh, wh] = [posted[`${side}Kwh`], posted[`${side}Wh`]];
-  if (kWh !== undefined && wh !== undefined) throw refuse(`${side}: give it in kWh or in Wh`);
+  if (kWh !== undefined && wh !== undefined)
+    throw refuse(`${side}: give the value either in kWh or in Wh`);
   if (kWh !== undefined) return registerWh(kWh, 'kWh', `${side}Kwh`);
   if (wh !== undefined) return registerWh(wh, 'Wh', `${side}Wh`);
   if (side !== needed) return 0n;
@@ -69,7 +70,8 @@ function timeOf({ time }: Posted, { now, chainAt }: MeterContext): number {
   if (time === undefined) return now();
   const wallMs = typeof time === 'number' ? time : Date.parse(time);
   if (!Number.isFinite(wallMs)) throw refuse('time: expected ms since 1970, or RFC 3339');
-  if (wallMs > Date.now() + AHEAD_MS) throw refuse('time: lies in the future: set the clock');
+  if (wallMs > Date.now() + AHEAD_MS)
+    throw refuse("time: the value is in the future: check the sender's clock");
   return Math.min(chainAt(wallMs), now());
 }
 
@@ -87,8 +89,8 @@ export function openPosted(
       if (signedBy !== undefined && !isSigned(text, signature, signedBy))
         throw new ProtocolError(
           'BAD_SIGNATURE',
-          'the signature (header x-signature, or first line of an MQTT message) does not hold ' +
-            'for this body and the key of home.json',
+          'the signature (header x-signature, or first line of an MQTT message) does not match ' +
+            'this body and the key in home.json',
         );
       const posted = parsed(text);
       const registers = {

@@ -8,5 +8,8 @@ export function secretIn(dir: string, file: string): string {
   const path = resolve(dir, file);
   const text = readIfThere(path);
   if (text !== undefined) return text.split(/\r?\n/)[0] ?? '';
-  throw new ProtocolError('NOT_FOUND', `${path} is missing: write the secret of the meter there`);
+  throw new ProtocolError(
+    'NOT_FOUND',
+    `${path} is missing: write the meter's secret into this file`,
+  );
 }

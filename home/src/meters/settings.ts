@@ -46,7 +46,10 @@ const mqtt = z
     server: z
       .url({ protocol: /^mqtts?$/, hostname: /./, error: 'expected mqtt://HOST or mqtts://HOST' })
       .max(300)
-      .regex(/^[^@?]*$/, 'name and password belong into "user" and "passwordFile"'),
+      .regex(
+        /^[^@?]*$/,
+        'put the user name and password in "user" and "passwordFile", not in the address',
+      ),
     user: z.string().max(200).optional(),
     /** File whose first line is the password. */
     passwordFile: z.string().max(1000).optional(),
@@ -60,7 +63,7 @@ const mqtt = z
     error: 'give either "topic", or "import" and "export" with a topic each',
   })
   .refine((one) => one.signedBy === undefined || one.topic !== undefined, {
-    error: 'only what comes on "topic" can be signed',
+    error: 'only messages on "topic" can be signed',
   });
 
 /** A serial device, or a converter that hands its bytes on over TCP. */
@@ -81,7 +84,7 @@ const wired = (usual: { baud: number; bits: string; waitMs: number }) => ({
   /** Data bits, parity and stop bits. */
   bits: z
     .string()
-    .regex(/^[78][NEO][12]$/, 'expected data bits, parity and stop bits, as 8N1 or 7E1')
+    .regex(/^[78][NEO][12]$/, 'expected data bits, parity and stop bits, such as 8N1 or 7E1')
     .default(usual.bits),
   /** How long the meter may be silent before that is a fault. */
   waitMs: z.int().min(20).max(900_000).default(usual.waitMs),

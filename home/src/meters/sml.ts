@@ -32,6 +32,8 @@ export function smlReader(counts: WireCounts): (bytes: Buffer) => readonly Told[
 export const openSml = (settings: WiredSettings, context: MeterContext): Meter =>
   openPushed(settings, context, {
     name: 'SML',
-    look: 'turn the reading head on the eye of the meter; one that waits to be asked is iec62056',
+    look:
+      "align the optical reading head with the meter's infrared port; if the meter sends " +
+      'only on request, use the kind iec62056',
     reader: smlReader,
   });

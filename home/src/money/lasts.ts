@@ -52,5 +52,5 @@ export function balanceWarning(balance: Balance, isLow: boolean): BalanceWarning
   const isOn = days !== undefined && days < (isLow ? CALM_DAYS : WARN_DAYS);
   if (!isOn) return { isOn, text: `the account has ${print(available)}` };
   const left = days === 0n ? 'less than a day' : days === 1n ? 'a day' : `${days} days`;
-  return { isOn, text: `${print(available)} are left, enough for ${left}: ${NEXT}` };
+  return { isOn, text: `the account has ${print(available)} left, enough for ${left}: ${NEXT}` };
 }

@@ -66,7 +66,7 @@ export class AskedBills {
     const { height } = await call('node_status', {});
     const { headerBytes = '' } = await call('chain_header', { height: height.final, raw: true });
     const header = decodeHeader(fromHex(headerBytes) ?? new Uint8Array());
-    if (header === undefined) throw new ProtocolError('RPC_FAULT', 'a node gives no header');
+    if (header === undefined) throw new ProtocolError('RPC_FAULT', 'a node sent no block header');
     return proven(
       (leaves) =>
         due.flatMap((period) => {

@@ -10,19 +10,19 @@ import { BODIES, type BodyOf, type TxKind } from '../../../core/src/tx.js';
 type Json = Readonly<Record<string, unknown>>;
 type AnyField = Field<unknown>;
 
-const BIDS = 'is for the home: my_wish says what it bids';
+const BIDS = 'is sent only by the home program: use my_wish to place a manual order';
 /** The agent could not open a bid that it did not make, and meters sign for themselves. */
 const NOT_BY_HAND: ReadonlyMap<string, string> = new Map([
   ...['sealBid', 'revealBid', 'reading'].map((kind) => [kind, BIDS] as const),
-  ['terms', 'is for validators: busbar market propose makes it'],
-  ['evidence', 'is for nodes: whichever sees it sends it'],
+  ['terms', 'is sent only by validators: use busbar market propose'],
+  ['evidence', 'is sent only by nodes, when they detect misbehaviour'],
 ]);
 
 const isKind = (kind: string): kind is TxKind => Object.hasOwn(BODIES, kind);
 
 /** Throws USAGE, UNKNOWN_FIELD, NOT_ALLOWED. */
 export function bodyIn(kind: string, json: Json): { kind: TxKind; body: BodyOf<TxKind> } {
-  if (!isKind(kind)) throw new ProtocolError('USAGE', 'kind: no transaction is named so');
+  if (!isKind(kind)) throw new ProtocolError('USAGE', 'kind: unknown transaction kind');
   const why = NOT_BY_HAND.get(kind);
   if (why !== undefined) throw new ProtocolError('NOT_ALLOWED', `${kind} ${why}`);
   const fields = (BODIES[kind] as AnyField).parts ?? {};
@@ -30,7 +30,8 @@ export function bodyIn(kind: string, json: Json): { kind: TxKind; body: BodyOf<T
   if (unknown !== undefined)
     throw new ProtocolError(
       'UNKNOWN_FIELD',
-      `body: ${kind} has no field ${unknown.slice(0, 64)}, but ${Object.keys(fields).join(', ')}`,
+      `body: ${kind} has no field ${unknown.slice(0, 64)}; its fields are ` +
+        `${Object.keys(fields).join(', ')}`,
     );
   const body = Object.entries(fields).map(([name, field]) => {
     const value = valueIn(field, json[name]);

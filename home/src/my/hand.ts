@@ -54,8 +54,8 @@ export class Hand {
     if (GIVEN.has(kind) && 'amount' in body && agent()?.needs(body.amount) === true)
       throw new ProtocolError(
         'INSUFFICIENT_FUNDS',
-        'not sent: a sealed bid needs this money when it is opened, or its bond is lost. Send ' +
-          'less, or wait until it is opened',
+        'the transaction was not sent: a sealed bid needs this money when it is revealed, or ' +
+          'its bond is forfeited. Send less, or wait until the bid is revealed',
       );
     const nowMs = Math.floor(clock.now());
     // The newest block is a little behind the clock.
@@ -67,14 +67,14 @@ export class Hand {
     const signed = wallet.sign({ kind, body, name }, window);
     const until = { fromMs: nowMs, untilMs: Number(window.until) };
     const { status, code } = await handIn({ ...signed, kind: 'transaction', ...until });
-    if (status === 'rejected') refuse(codeIn(code), 'not taken');
+    if (status === 'rejected') refuse(codeIn(code), 'the transaction was rejected');
     return { id: signed.id };
   };
 
   readonly agree: MyKeeper['my_agree'] = async (asked) => {
     const { wallet, markets, tellAll } = this.#options;
     const market = markets.find(({ id }) => id === asked.market);
-    if (market === undefined) return refuse('UNKNOWN_MARKET', 'not signed');
+    if (market === undefined) return refuse('UNKNOWN_MARKET', 'the contract was not signed');
     const { seller, buyer } = asked;
     const terms: ListingTerms = {
       ...{ market: market.id, period: asked.period as PeriodIndex, seller, buyer, count: 1 },
@@ -83,7 +83,8 @@ export class Hand {
       ...{ replaces: undefined, noteHash: ZERO_HASH },
     };
     const code = this.#refuseTerms(market, terms);
-    if (code !== undefined) refuse(code, 'not signed, because it could not be listed');
+    if (code !== undefined)
+      refuse(code, 'the contract was not signed, because the chain would refuse to list it');
     const signature = toHex(wallet.countersign(terms));
     const told = {
       ...{ market: market.id, period: String(terms.period), signature },

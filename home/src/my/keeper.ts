@@ -132,10 +132,15 @@ export class Keeper implements MyKeeper {
     const { agent: find, market: ofMeter, markets, clock } = this.#options;
     const market = id === undefined ? ofMeter() : markets.find((one) => one.id === id);
     const [agent, nowMs] = [find(), clock.now()];
-    if (agent === undefined) throw new ProtocolError('NOT_READY', 'the chain is not known yet');
-    if (market === undefined) throw new ProtocolError('UNKNOWN_MARKET', `no market ${id ?? ''}`);
+    if (agent === undefined)
+      throw new ProtocolError(
+        'NOT_READY',
+        'the home has not verified the chain yet: try again shortly',
+      );
+    if (market === undefined)
+      throw new ProtocolError('UNKNOWN_MARKET', `unknown market ${id ?? ''}`);
     if (start % market.periodMs !== 0n)
-      throw new ProtocolError('WRONG_PERIOD', 'start: no delivery period begins then');
+      throw new ProtocolError('WRONG_PERIOD', 'start: no delivery period begins at that time');
     const place = { market: market.id, period: (start / market.periodMs) as PeriodIndex };
     const leadMs = LEAD_MS * clock.rate;
     const wished = side === 'auto' ? undefined : { bid: bidOf(side, energyWh, price) };
@@ -213,7 +218,10 @@ function bidOf(
 ): Bid | undefined {
   if (side === null) return undefined;
   if (energyWh !== undefined && price !== undefined) return { side, energyWh, price };
-  throw new ProtocolError('USAGE', 'energyWh, price: say how much, and at which price');
+  throw new ProtocolError(
+    'USAGE',
+    'energyWh, price: a manual order needs both an amount of energy and a price',
+  );
 }
 
 const shownTerms = ({ sellFrom, buyUpTo, onlyGreen, paused, reserve }: Terms): MyTerms => ({

@@ -58,7 +58,7 @@ export function checkSpan(
   stepMs: number,
 ): void {
   if ((toMs - fromMs) / stepMs > MY_MAX_PERIODS || toMs > MAX_TIME_MS)
-    throw new ProtocolError('RPC_LIMIT', `ask for at most ${MY_MAX_PERIODS} periods or days`, {
+    throw new ProtocolError('RPC_LIMIT', `request at most ${MY_MAX_PERIODS} periods or days`, {
       limit: MY_MAX_PERIODS,
     });
 }

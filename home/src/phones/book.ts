@@ -75,7 +75,7 @@ export class PhoneBook {
     if (this.phones.length >= MAX_PHONES)
       throw new ProtocolError(
         'RPC_LIMIT',
-        `a home knows ${MAX_PHONES} phones at most: remove one that nobody uses any more`,
+        `a home can pair at most ${MAX_PHONES} phones: remove one that is no longer used`,
       );
     const token = randomBytes(TOKEN_BYTES).toString('hex');
     const phone = {
@@ -92,7 +92,10 @@ export class PhoneBook {
   remove(id: string): Phone {
     const phone = this.phones.find((one) => one.id === id);
     if (phone === undefined)
-      throw new ProtocolError('NOT_FOUND', 'no phone has this id: it was removed already');
+      throw new ProtocolError(
+        'NOT_FOUND',
+        'no phone has this id: it may have been removed already',
+      );
     this.#write({ ...this.#kept, phones: this.phones.filter((one) => one !== phone) });
     return phone;
   }

@@ -65,11 +65,16 @@ function doorOf(options: PhoneDoorOptions): Door {
     refuseToken: (token, path) =>
       path === PAIR || isKnown(token)
         ? undefined
-        : refusal(401, 'PHONE_UNKNOWN', 'this phone is not known here: it needs a code'),
+        : refusal(
+            401,
+            'PHONE_UNKNOWN',
+            'this phone is not paired with the home: pair it with a code from busbar home phone',
+          ),
     async answer(asked) {
       if (asked.path === PAIR) return paired(options, asked.text);
       // What a meter posts and commands say is for this machine alone.
-      if (asked.path !== '/') return refusal(404, 'NOT_FOUND', 'phones ask at /');
+      if (asked.path !== '/')
+        return refusal(404, 'NOT_FOUND', 'phones must send their requests to /');
       return answer(asked);
     },
   };

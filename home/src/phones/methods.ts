@@ -5,10 +5,10 @@ import { integer, list, text } from '../../../rpc/src/methods/forms.js';
 import type { Scope } from '../../../rpc/src/server/access.js';
 
 const phone = z.object({
-  id: text('of the phone'),
-  name: text('that its owner gave it'),
-  since: integer('when it was added'),
-  seen: integer('the day on which it was used last'),
+  id: text('id of the phone'),
+  name: text('name that the owner gave the phone'),
+  since: integer('when the phone was paired'),
+  seen: integer('the day on which the phone was last used'),
 });
 
 const none = z.strictObject({});
@@ -17,32 +17,34 @@ const scope: Scope = 'trade';
 export const PHONE_METHODS = {
   my_phones: {
     scope,
-    summary: 'The phones that may open the page of this home in its network.',
+    summary: "Lists the phones that may open this home's web UI on the local network.",
     params: none,
     result: z.object({
       phones: list(phone),
-      address: text('at which they find the home; null: none has to').nullable(),
-      fingerprint: text('how the SHA-256 fingerprint of its certificate begins').nullable(),
-      until: integer('how long a code is still good; null: no phone is waited for').nullable(),
+      address: text(
+        'address at which phones reach the home; null: the home is not listening for phones',
+      ).nullable(),
+      fingerprint: text("start of the SHA-256 fingerprint of the home's certificate").nullable(),
+      until: integer('when the pairing code expires; null: no pairing is in progress').nullable(),
     }),
   },
   my_phone_add: {
     scope,
-    summary: 'Makes a code for one more phone; the one before is void.',
+    summary: 'Creates a pairing code for one more phone and invalidates the previous code.',
     params: none,
     result: z.object({
-      code: text('digits to type'),
-      until: integer('how long it is good'),
-      link: text('address with the code, for a QR code'),
-      address: text('to type by hand'),
-      fingerprint: text('how the SHA-256 fingerprint of the certificate of the home begins'),
+      code: text('pairing code to type on the phone'),
+      until: integer('when the pairing code expires'),
+      link: text('address that includes the code, for a QR code'),
+      address: text('address to type by hand'),
+      fingerprint: text("start of the SHA-256 fingerprint of the home's certificate"),
     }),
   },
   my_phone_remove: {
     scope,
-    summary: 'Puts a phone out: it gets nothing any more.',
-    params: z.strictObject({ id: text('of the phone') }),
-    result: z.object({ name: text('of the phone') }),
+    summary: 'Removes a phone and revokes its access.',
+    params: z.strictObject({ id: text('id of the phone') }),
+    result: z.object({ name: text('name of the phone') }),
   },
 };
 

@@ -38,7 +38,7 @@ export class Pairing {
     if (isRight) return;
     throw new ProtocolError(
       'PHONE_CODE',
-      'this code is wrong or over: let your home show a new one (busbar home phone)',
+      'this pairing code is wrong or has expired: get a new one with busbar home phone',
     );
   }
 }

@@ -81,7 +81,7 @@ export class Phones {
       if (typed === undefined)
         throw new ProtocolError(
           'NOT_READY',
-          'this computer is in no network at home: connect it to your router, then try again',
+          'this computer is not on a home network: connect it to your router, then try again',
           { missing: 'network' },
         );
       const opened = await this.#open();
@@ -96,7 +96,11 @@ export class Phones {
     },
     my_phone_remove: async ({ id }) => {
       const { name } = this.#book.remove(id);
-      this.#options.events.tell('news', 'phones', `${name} was removed: it gets nothing any more`);
+      this.#options.events.tell(
+        'news',
+        'phones',
+        `the phone ${name} was removed and no longer has access`,
+      );
       this.#closeLater(0);
       return { name };
     },
@@ -139,7 +143,7 @@ export class Phones {
     const wanted = this.#book.port;
     const port = await portFor(server, this.#network.host, wanted ?? PHONE_PORT);
     if (port === undefined)
-      throw new ProtocolError('NOT_READY', 'the system gives no port for phones: try again', {
+      throw new ProtocolError('NOT_READY', 'the home could not open a port for phones: try again', {
         missing: 'port',
       });
     if (wanted !== port) this.#book.port = port;
@@ -147,7 +151,8 @@ export class Phones {
       this.#options.events.tell(
         'warning',
         'phones',
-        `another program has port ${wanted}, where your phones look for this home: add them again`,
+        `another program is using port ${wanted}, where your phones expect this home: pair ` +
+          'them again',
       );
     const opened = { server, port, identity };
     this.#closeLater(DAY_MS);
@@ -174,7 +179,11 @@ export class Phones {
   #pair({ code, name }: PairRequest): object {
     this.#pairing.take(code);
     const { phone, token } = this.#book.add(name, this.#now());
-    this.#options.events.tell('news', 'phones', `${phone.name} may open the page of this home now`);
+    this.#options.events.tell(
+      'news',
+      'phones',
+      `the phone ${phone.name} is paired and can open this home's web UI`,
+    );
     return { token, chain: this.#options.chainId, phone: phone.id };
   }
 

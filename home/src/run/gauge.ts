@@ -46,7 +46,7 @@ const MOST_MS = 1000;
 const LEAST_MS = 50;
 const BEGAN = 'simulated';
 const PERIOD = 'periodMs';
-const UNHEARD = 'it was not heard of yet';
+const UNHEARD = 'no value has been received yet';
 
 export class Gauge {
   readonly counter: Counter;
@@ -101,7 +101,7 @@ export class Gauge {
   }
 
   get about(): string {
-    return this.#meter?.about ?? 'not opened yet';
+    return this.#meter?.about ?? 'not connected yet';
   }
 
   get counts(): Meter['counts'] {
@@ -214,7 +214,7 @@ export class Gauge {
     if (heardAt === undefined && !isSilent && fallen === undefined) return;
     const text =
       fallen === undefined || isSilent
-        ? `the meter has told nothing since ${timeText(since)}: ${this.#trouble}`
+        ? `the meter has sent no value since ${timeText(since)}: ${this.#trouble}`
         : describeFall(fallen, onChain());
     events.condition('meterSilent', isSilent || fallen !== undefined, text);
   }

@@ -4,8 +4,9 @@ import type { Parcel } from '../agent/outbox.js';
 import type { Wallet } from '../agent/wallet.js';
 
 export const OBJECTION =
-  'your operator has announced another key for this account, as for one that is lost. This home ' +
-  'has its key, and objects. If you asked for the new key, stop this program and ask again';
+  'your operator has announced a replacement key for this account, as is done when a key is ' +
+  'lost. This home still has its key and objects to the replacement. If you asked for the new ' +
+  'key, stop this program and ask the operator again';
 
 interface Objecting {
   readonly wallet: Pick<Wallet, 'sign'>;

@@ -125,7 +125,7 @@ export class Outbound {
   async #submit(all: readonly string[]) {
     const late = all.map((bytes) => this.#sent.get(bytes)?.takenBy).find((by) => by !== undefined);
     if (late !== undefined)
-      this.#options.nodes.leave(late, 'took a transaction that did not arrive');
+      this.#options.nodes.leave(late, 'accepted a transaction that did not reach the chain');
     const answers = await this.#options.nodes.ask((link) =>
       Promise.all(all.map((bytes) => this.#hand(link, bytes))),
     );

@@ -11,6 +11,7 @@ import { changeTerms, readTerms, type WrittenTerms } from '../folder/terms.js';
 import { Keeper } from '../my/keeper.js';
 import type { MyHomeAnswer } from '../my/my.js';
 import type { Nodes, NodeStanding } from '../nodes.js';
+import { getTimeZone } from '../timeZone.js';
 import type { Gauge } from './gauge.js';
 import type { Trading } from './trading.js';
 
@@ -27,10 +28,6 @@ export interface OwnerOptions {
   readonly nodes: Nodes;
 }
 
-/** Days of a chain that runs faster than life are nobody's: they are those of UTC. */
-const timeZoneOf = ({ clock }: HomeChain): string =>
-  clock.rate === 1 ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC';
-
 export function keeperOf(options: OwnerOptions): Keeper {
   const { dir, name, wallet, home, trading, gauge, past, news, events, nodes } = options;
   const { chain, currency, clock } = home;
@@ -39,7 +36,7 @@ export function keeperOf(options: OwnerOptions): Keeper {
     ...{ keeper: 'home', name, wallet, clock, markets, past, news, flows: gauge.flows },
     chain: {
       ...{ id: toHex(chainId), name: home.name, currency, priceDecimals },
-      timeZone: timeZoneOf(home),
+      timeZone: getTimeZone(home),
     },
     maxTxWindowMs: chain.consensus.maxTxWindowMs,
     agent: () => trading.agent,

@@ -192,14 +192,16 @@ export class Program {
       events.tell(
         'warning',
         'program',
-        `another program has port ${settings.port}: this home is at ${door.url ?? 'none'}. Give ` +
-          'it a "port" of its own in home.json, so that other programs find it there again',
+        `another program is using port ${settings.port}, so this home listens at ` +
+          `${door.url ?? 'none'}. Set a free "port" in home.json, so that other programs can ` +
+          'find the home at a fixed address',
       );
     this.#alerts = startAlerts({
       ...{ dir, events, account: this.account },
       balance: () => this.#balance,
     });
-    for (const file of loaded.own.files) events.tell('news', 'program', `${file} is in use`);
+    for (const file of loaded.own.files)
+      events.tell('news', 'program', `the home is using your custom file ${file}`);
     this.#turn();
   }
 
@@ -340,7 +342,11 @@ function answering(
       import('./owner.js'),
     ]);
     rpc ??= household({ ...asking, keeper: keeperOf(owner) }, (bug) =>
-      owner.events.tell('warning', 'program', `a question could not be answered: ${String(bug)}`),
+      owner.events.tell(
+        'warning',
+        'program',
+        `a request failed with an internal error: ${String(bug)}`,
+      ),
     );
     return rpc(text);
   };

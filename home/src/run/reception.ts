@@ -28,7 +28,10 @@ function postMeter({ post }: RunningHome, { text, signature }: Asked, behind?: B
   const take = post(behind);
   if (take === undefined)
     return refused(
-      new ProtocolError('NOT_READY', 'the meter of this home is not one that is posted: home.json'),
+      new ProtocolError(
+        'NOT_READY',
+        'this home does not accept posted meter values: check the kind of meter in home.json',
+      ),
       409,
     );
   const { importWh, exportWh } = take(text, signature);
@@ -50,7 +53,10 @@ export class Reception {
   readonly answer: Answer = async (asked) => {
     const home = this.#home;
     if (home === undefined)
-      return refused(new ProtocolError('NOT_READY', 'the home is starting: ask again'), 503);
+      return refused(
+        new ProtocolError('NOT_READY', 'the home is starting: try again shortly'),
+        503,
+      );
     try {
       return await answerAt(home, asked);
     } catch (error) {
@@ -82,6 +88,6 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
       home.restart();
       return json({});
     default:
-      return refused(new ProtocolError('NOT_FOUND', `nothing is at ${asked.path}`), 404);
+      return refused(new ProtocolError('NOT_FOUND', `unknown path ${asked.path}`), 404);
   }
 }

@@ -195,7 +195,11 @@ export class Trading {
       const { code, message } = error;
       // It stands already, with words of its own.
       if (code === 'CONFLICT') return;
-      events.condition('noNode', true, `cannot know what is true now: ${message}`);
+      events.condition(
+        'noNode',
+        true,
+        `the home cannot verify the current state of the chain: ${message}`,
+      );
       for (const news of this.#sealed) this.#warnOfBond(news);
     } finally {
       this.#isLooking = false;
@@ -212,10 +216,11 @@ export class Trading {
     const nowMs = home.clock.now();
     // Most breaks are shorter.
     if (nowMs < startMs + (endMs - startMs) * RISK_PART || nowMs >= endMs) return;
-    const time = new Date(home.clock.wallAt(endMs)).toTimeString().slice(0, 8);
+    const time = timeText(home.clock.wallAt(endMs));
     this.#isAtRisk = true;
-    const text = `a sealed bid has to be opened before ${time}, or its bond is lost, and no node`;
-    events.condition('bondAtRisk', true, `${text} answers: look at your internet link`);
+    const advice = 'check your internet connection';
+    const text = `a sealed bid must be revealed before ${time} or its bond is forfeited`;
+    events.condition('bondAtRisk', true, `${text}, but no node responds: ${advice}`);
   }
 
   async #see(): Promise<Seen> {
@@ -279,7 +284,11 @@ export class Trading {
     home.chain = { ...chain, terms, markets: withTerms(chain.markets, terms) };
     this.#options.onMarketTerms?.(terms);
     const from = timeText(home.clock.wallAt(Number(last.fromMs)));
-    events.tell('news', 'market', `${last.market.id} ${newsOf(home.chain, last)} from ${from} on`);
+    events.tell(
+      'news',
+      'market',
+      `market ${last.market.id} ${newsOf(home.chain, last)} from ${from} on`,
+    );
   }
 
   async #show(news: ProvenPeriod['news']): Promise<void> {
@@ -388,5 +397,5 @@ function newsOf(chain: Chain, { closed, market, fromMs }: MarketTerms): string {
   if (closed) return 'closes';
   if (before === undefined) return 'opens';
   const changes = differencesOf(before, market, chain.priceDecimals).join('; ');
-  return `has new terms (${changes})`;
+  return `has new parameters (${changes})`;
 }

@@ -85,8 +85,8 @@ export class AccountWatch {
     if (now() < this.#saidAt + SAID_MS) return;
     this.#saidAt = now();
     const text =
-      'another program trades with the key of this home. If it is this home on another ' +
-      'computer, stop one of them: together they lose bonds';
+      "another program is trading with this home's key. If this home also runs on another " +
+      'computer, stop one of the two: running both forfeits bonds';
     events.tell('warning', 'program', text);
   }
 }

@@ -34,7 +34,10 @@ function socketPath(path: string): string {
   if (Buffer.byteLength(path) <= MAX_SOCKET_PATH) return path;
   if (process.platform === 'linux')
     return `/proc/self/fd/${openSync(dirname(path), 'r')}/${basename(path)}`;
-  throw new ProtocolError('USAGE', `${path}: the path is too long: move the folder of the home up`);
+  throw new ProtocolError(
+    'USAGE',
+    `${path}: the path is too long for a socket: move the home folder to a shorter path`,
+  );
 }
 
 /** Asks the running program; undefined where none runs. */
@@ -62,11 +65,11 @@ const doorOf = (answer: Answer, token: string | undefined): Door => ({
   refuse: (head) =>
     refuseOrigin(head, { hosts: [LOCAL, 'localhost'], origins: [] }) === undefined
       ? undefined
-      : refusal(403, 'RPC_TOKEN', 'only for programs on this machine'),
+      : refusal(403, 'RPC_TOKEN', 'only programs on this computer may connect'),
   refuseToken: (given) =>
     token === undefined || same(given, token)
       ? undefined
-      : refusal(401, 'RPC_TOKEN', 'the token is missing or wrong: it stands in state/token'),
+      : refusal(401, 'RPC_TOKEN', 'the token is missing or wrong: use the one in state/token'),
 });
 
 const same = (a: string, b: string): boolean =>
@@ -77,7 +80,7 @@ const serverOf = (door: Door): Server => limited(createServer(PATIENCE, listener
 const inUse = (dir: string): ProtocolError =>
   new ProtocolError(
     'STORE_LOCKED',
-    `this home runs already: look at it with busbar home status --dir ${dir}`,
+    `this home is already running: check it with busbar home status --dir ${dir}`,
   );
 
 /** Also where the program does not answer: one that was stopped (Ctrl-Z) goes on one day. */
@@ -100,7 +103,7 @@ export async function hold(server: Server, socket: string, taken: ProtocolError)
   const failed = await listening(server, { path });
   if (failed === 'EADDRINUSE') throw taken;
   if (failed !== undefined)
-    throw new ProtocolError('STORE_WRITE', `${socket}: cannot be made (${failed})`);
+    throw new ProtocolError('STORE_WRITE', `${socket}: the socket cannot be created (${failed})`);
   chmodSync(path, 0o600);
 }
 

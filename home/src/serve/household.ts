@@ -48,7 +48,7 @@ function isOwnContract(told: Params, own: AccountId): boolean {
 
 function objectOf(value: unknown): Params {
   if (typeof value === 'object' && value !== null) return value as Params;
-  throw new ProtocolError('RPC_FAULT', 'a node answers with something else than an object');
+  throw new ProtocolError('RPC_FAULT', 'a node sent a response that is not a JSON object');
 }
 
 /** Who checks answers for itself has to know whose refusal it is, too. */

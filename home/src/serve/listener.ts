@@ -65,7 +65,7 @@ function refusalOf({ headers, method, url = '/' }: IncomingMessage, door: Door) 
   const given = /^Bearer (\S{1,256})$/i.exec(headers.authorization ?? '')?.[1] ?? '';
   const refused = door.refuseToken(given, url);
   if (refused !== undefined) return refused;
-  return method === 'POST' ? undefined : refusal(405, 'USAGE', 'expected a POST');
+  return method === 'POST' ? undefined : refusal(405, 'USAGE', 'expected a POST request');
 }
 
 async function serve(request: IncomingMessage, door: Door): Promise<Answered | PageFile> {
@@ -74,12 +74,15 @@ async function serve(request: IncomingMessage, door: Door): Promise<Answered | P
   if (foreign !== undefined) return foreign;
   if (isReading(request)) {
     const file = await page.at(url, headers['accept-encoding']?.toString());
-    return file ?? refusal(404, 'NOT_FOUND', 'the page is at /; everything else expects a POST');
+    return (
+      file ?? refusal(404, 'NOT_FOUND', 'the web UI is at /; all other paths expect a POST request')
+    );
   }
   const refused = refusalOf(request, door);
   if (refused !== undefined) return refused;
   const text = await textOf(request);
-  if (text === undefined) return refusal(413, 'RPC_LIMIT', `at most ${MAX_BODY_BYTES} bytes`);
+  if (text === undefined)
+    return refusal(413, 'RPC_LIMIT', `the request body may have at most ${MAX_BODY_BYTES} bytes`);
   const signature = headers['x-signature'];
   return door.answer({
     path: url,

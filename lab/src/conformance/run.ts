@@ -46,7 +46,7 @@ export function runConformance(document: unknown): Report {
   if (run !== undefined) return run(document);
   throw new ProtocolError(
     'NOT_SUPPORTED',
-    `vectors of the form ${name} are not supported in this version`,
+    `vector files of the format ${name} are not supported in this version`,
     {
       form: name,
     },

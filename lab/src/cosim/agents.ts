@@ -51,7 +51,9 @@ async function tradeHere(profiles: Profiles, market: MarketSetting, seed: number
     ...{ profiles, market, taste: { seed, error: 0 } },
     onSettled: (done) => working.show('trading, periods', done, profiles.periods),
   }).finally(() => working.end());
-  const notes = ["Each home ran its own program, on the chain's rules in one process."];
+  const notes = [
+    "Each home ran its own home program, against the chain's rules in a single process.",
+  ];
   return { ...outcomeOf(traded), homes: traded.homes, notes };
 }
 
@@ -81,14 +83,15 @@ export function agentSide(options: AgentOptions) {
 
 function wordsOf({ market, retail, feedIn, batteries }: AgentOptions): string {
   const parts = [
-    `Market: ${market}, between feed-in ${feedIn} and retail ${retail}; homes know their day.`,
+    `Market: ${market}, with prices between feed-in ${feedIn} and retail ${retail}; homes have ` +
+      'perfect forecasts.',
     market === INTERNAL_PRICE && USE_LESS,
     batteries > 0 &&
-      `Batteries of 10 kWh: ${batteries}. Without trading each holds the meter of its home at 0; ` +
-        "with trading it follows the home's plan. All begin at their reserve.",
+      `Batteries of 10 kWh: ${batteries}. Without trading, each battery keeps its home's net ` +
+        "power at 0; with trading, it follows the home's plan. All start at their reserve level.",
     market !== INTERNAL_PRICE &&
       batteries === 0 &&
-      'Nobody here can draw differently for a price: try --batteries.',
+      'No home in this run can shift its demand in response to prices: try --batteries.',
   ];
   return parts.filter((part) => part !== false).join(' ');
 }

@@ -37,7 +37,7 @@ export function chartsOf(compared: Compared, traded: Traded): readonly Chart[] {
     chart('reactive-power', ['Reactive power into the feeder', 'kvar'], kvar),
     chart(
       'voltage-difference',
-      ['Voltage with trading less voltage without', '% of rated voltage'],
+      ['Voltage with trading minus voltage without', '% of rated voltage'],
       [line('highest of all customers', most), line('lowest of all customers', least)],
     ),
     chart(

@@ -53,7 +53,10 @@ export const GRID_DEFAULTS = {
 function partOf({ from, periods }: GridOptions): Part {
   const rest = STEPS_PER_DAY - from + 1;
   if (periods !== undefined && periods > rest)
-    throw new ProtocolError('USAGE', `--periods ${periods}: the day has ${rest} from ${from} on`);
+    throw new ProtocolError(
+      'USAGE',
+      `--periods ${periods}: the day has only ${rest} periods from period ${from} on`,
+    );
   return { firstStep: from - 1, steps: periods ?? rest };
 }
 
@@ -63,7 +66,7 @@ function scriptOf({ feeder, seed, homes, out }: GridOptions): Script {
   if (out === undefined) return { path, text };
   if (existsSync(path) && !isInvented(readText(path, MAX_DSS_FILE_BYTES))) {
     const advice = 'run it with --feeder, remove it, or name another folder with --out';
-    throw new ProtocolError('USAGE', `${path} is not as it was invented: ${advice}`);
+    throw new ProtocolError('USAGE', `${path} differs from the generated feeder: ${advice}`);
   }
   writeText(path, text);
   return { path, text };
@@ -89,8 +92,8 @@ function followedIn({ branches }: Feeder, wanted: readonly string[], { steps }: 
   });
   const followed = [...new Set(places)];
   if (followed.length * steps <= MAX_COSIM_ROWS) return followed;
-  const why = `${followed.length} branches times ${steps} periods is above ${MAX_COSIM_ROWS}`;
-  throw new ProtocolError('TOO_LARGE', `--branches: ${why}: take fewer of either`);
+  const why = `${followed.length} branches times ${steps} periods exceeds ${MAX_COSIM_ROWS}`;
+  throw new ProtocolError('TOO_LARGE', `--branches: ${why}: choose fewer branches or periods`);
 }
 
 /**
@@ -132,7 +135,7 @@ export async function gridResult(
     const scenarios = [alone, await run('scenario 2', traded.homes)] as const;
     return reportOf({ feeder, day, limits, followed, scenarios }, traded, {
       feeder:
-        options.feeder ?? `an invented street of ${homes} homes and their loads, seed ${seed}`,
+        options.feeder ?? `a synthetic street of ${homes} homes and their loads, seed ${seed}`,
       equipment: options.day === undefined ? `from seed ${seed}` : `from ${options.day}`,
     });
   } finally {

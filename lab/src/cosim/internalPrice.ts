@@ -18,8 +18,8 @@ export interface Tariffs {
 }
 
 export const USE_LESS =
-  'Where the price is above feed-in, sellers use less and sell more; they do not catch up ' +
-  'later. That all their load is flexible is an assumption.';
+  'When the price is above the feed-in price, sellers consume less and sell more, and do not ' +
+  'make up for it later. The model assumes that all their load is flexible.';
 
 const E1 = 1000n as WattHour;
 const wattsOf = (kw = 0): WattHour => BigInt(Math.round(kw * 1000)) as WattHour;

@@ -65,7 +65,7 @@ export async function tradeOnNetwork(profiles: Profiles, options: NetworkOptions
     });
     const { network, endpoints } = running;
     const wallMs = ((profiles.periods + 2) * periodMsOf(setting.mechanism)) / network.genesis.rate;
-    say(`A network runs in ${dir}, for about ${Math.ceil(wallMs / 60_000)} min`);
+    say(`A network is running in ${dir} for about ${Math.ceil(wallMs / 60_000)} min`);
     const came: { homes?: Homes; summary?: Summary } = {};
     try {
       await runDemo({
@@ -84,12 +84,14 @@ export async function tradeOnNetwork(profiles: Profiles, options: NetworkOptions
 
 function notesOf({ rate, periods, checks, lost }: Summary): readonly string[] {
   const missed = periods.filter((one) => one.isVoid || one.isWithoutBids).length;
-  const late = `${lost} transactions came too late, and ${missed} periods went without a market`;
+  const late = `${lost} transactions arrived too late, and ${missed} periods had no market`;
   return [
-    `Each home ran its own program, on a network of ${DEFAULT_VALIDATORS} processes with its ` +
-      `clock ${rate} times as fast as life.`,
+    `Each home ran its own home program, on a network of ${DEFAULT_VALIDATORS} processes with ` +
+      `chain time ${rate} times as fast as real time.`,
     ...(missed + lost > 0 ? [`${late}: try a lower --rate.`] : []),
-    ...checks.filter(({ ok }) => !ok).map(({ name, detail }) => `Not true: ${name} (${detail}).`),
+    ...checks
+      .filter(({ ok }) => !ok)
+      .map(({ name, detail }) => `Check failed: ${name} (${detail}).`),
   ];
 }
 

@@ -28,7 +28,7 @@ const stepsIn = (periodMs: number): number => Math.round(periodMs / STEP_MS);
 export function profilesOf(day: Day, { periodMs, batteries, isFlexible }: Living): Profiles {
   const each = stepsIn(periodMs);
   if (day.firstStep % each !== 0 || day.steps % each !== 0) {
-    const why = `a period of this market is ${each} of 5 minutes`;
+    const why = `a period of this market spans ${each} steps of 5 minutes`;
     const how = `--periods has to be a multiple of ${each}, and --from one more than a multiple`;
     throw new ProtocolError('USAGE', `${why}: ${how}`);
   }

@@ -30,17 +30,17 @@ function inputNotes({ feeder, day }: Compared, origins: Origins): string[] {
   const cars = day.homes.filter(({ carKwh }) => carKwh > 0);
   return [
     `Feeder: ${origins.feeder}; ${customers.length} customers, ${branches.length} branches, ` +
-      `solved by ${engine === 'sweep' ? 'the sweep' : 'OpenDSS'}.`,
+      `solved by ${engine === 'sweep' ? 'the built-in sweep solver' : 'OpenDSS'}.`,
     cut.length === 0
       ? 'Customers without supply: none.'
       : `Customers without supply: ${namesOf(cut)}. They are at 0 V, draw and trade nothing, ` +
         'and do not count as under-voltage.',
-    flat.length > 0 && `Loads without a shape, the same all day: ${namesOf(flat)}.`,
+    flat.length > 0 && `Loads without a load shape, constant all day: ${namesOf(flat)}.`,
     generators > 0 &&
       `Generators of the feeder itself: ${generators}. They follow their shapes and do not trade.`,
-    `PV and cars are stand-ins, ${origins.equipment}: ${roofs.length} roofs of ` +
-      `${ratedKw.toFixed(0)} kW in all under one clear sky, ` +
-      `${cars.length} cars that charge on arrival.`,
+    `PV and cars are synthetic, ${origins.equipment}: ${roofs.length} roofs with ` +
+      `${ratedKw.toFixed(0)} kW in total under the same clear sky, and ${cars.length} cars that ` +
+      'charge on arrival.',
   ].filter((note) => note !== false);
 }
 
@@ -55,15 +55,17 @@ function outcomeNotes(compared: Compared, traded: Traded): string[] {
       ? 'No voltage differs between the scenarios'
       : `Voltages differ by at most ${size} % of rated, at ${clockOf(spanOf(step).fromMinute)}`;
   const listed = stepsOfCustomers(compared);
-  const rest = `customers.csv ends after ${listed} periods, for its size: --from gives the others.`;
+  const rest = `customers.csv ends after ${listed} periods to limit its size; use --from for more.`;
   return [
     ...(listed < day.steps ? [rest] : []),
     `Neighbours trade ${tradedKwh.toFixed(1)} kWh. ${effect}.`,
-    'Trading changes the physics only through what homes do: who pays whom moves no power.',
-    'The paper (papers/003, table 2) ran a whole day on the IEEE European LV feeder, with PV and ' +
-      'cars that are not published. Compare signs and sizes of the differences; closeness of ' +
-      'values is no evidence. Its PVUR row contradicts itself: 8.865 is probably meant.',
-    'Losses in % are of the energy of loads and cars; the paper does not say of what its own are.',
+    'Trading affects the power flow only if homes change their behaviour: payments alone move ' +
+      'no power.',
+    'The paper (papers/003, table 2) ran a whole day on the IEEE European LV feeder, with PV ' +
+      'and cars that are not published. Compare signs and sizes of the differences; close values ' +
+      "prove nothing. The paper's PVUR row is inconsistent: 8.865 is probably meant.",
+    'Losses in % are relative to the energy of loads and cars; the paper does not state its ' +
+      'own basis.',
   ];
 }
 

@@ -115,7 +115,6 @@ export class Community {
     const { pace, tell } = sittingOut(options, this.market, this.outbox);
     this.#pace = pace;
     const isLate = pace && (() => pace.isLate);
-    const writing = { ...genesis, timeZone: 'UTC' };
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0 } = options;
     const isWatched = options.forecast !== undefined || unreliable > 0;
@@ -135,7 +134,7 @@ export class Community {
       send: (parcel) => this.outbox.add(parcel),
       tell: (event, home) => {
         this.keepers.note(event, home);
-        appendFileSync(this.#log, `${home}  ${sentenceOf(event, writing)}\n`);
+        appendFileSync(this.#log, `${home}  ${sentenceOf(event, genesis)}\n`);
         tell?.(event);
       },
     });
@@ -252,8 +251,8 @@ function sittingOut(
       isSaid = true;
       const from = dayTime(event.startMs);
       say(
-        `This machine is too busy for --rate ${rate}; try --rate ${pace.slower(rate)}. Homes sit ` +
-          `out periods in which bids would be opened too late, the first from ${from}`,
+        `This machine is too busy for --rate ${rate}; try --rate ${pace.slower(rate)}. Homes ` +
+          `skip periods in which their bids would be revealed too late, starting with ${from}`,
       );
     },
   };

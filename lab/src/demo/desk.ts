@@ -54,7 +54,7 @@ export async function openDesk(homes: readonly DeskHome[]): Promise<Desk> {
   const server = await createRpcServer({
     methods: methodsOf(known, () => {
       if (running !== undefined) return running;
-      throw new ProtocolError('NOT_READY', 'the community is starting: ask again');
+      throw new ProtocolError('NOT_READY', 'the community is starting: try again shortly');
     }),
     // Accounts are made with the network: until then a home has only its name.
     tokens: known.map(({ token, name }) => ({ token, scopes: SCOPES, accounts: [name] })),
@@ -66,7 +66,7 @@ export async function openDesk(homes: readonly DeskHome[]): Promise<Desk> {
       finalHeight: () => 0n,
       onFinal: () => () => undefined,
     },
-    onBug: (error) => printDiagnostic(`the page could not be answered: ${String(error)}`),
+    onBug: (error) => printDiagnostic(`a request from the web UI failed: ${String(error)}`),
   });
   const url = await server.listen();
   const shown = present(known.find(({ hasRoof }) => hasRoof) ?? known[0], 'there is a home');

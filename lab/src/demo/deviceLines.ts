@@ -51,12 +51,12 @@ export function deviceColumns(priceDecimals: number): readonly Column<DeviceLine
   });
   return [
     { title: 'home', of: ({ home }) => home },
-    energy('battery took kWh', ({ battery }) => battery?.takenWh),
+    energy('battery charged kWh', ({ battery }) => battery?.takenWh),
     energy('gave', ({ battery }) => battery?.givenWh),
-    energy('held at first', ({ battery }) => battery?.firstWh),
-    energy('at last', ({ battery }) => battery?.lastWh),
+    energy('stored at start', ({ battery }) => battery?.firstWh),
+    energy('stored at end', ({ battery }) => battery?.lastWh),
     { title: 'wear', right: true, of: ({ battery }) => (battery ? currency(battery.wear) : '') },
-    energy('car took kWh', ({ carWh }) => carWh),
+    energy('car charged kWh', ({ carWh }) => carWh),
   ];
 }
 

@@ -3,9 +3,9 @@ import type { Duty } from './duty.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 function dutyWords({ isOnDuty, lostMs }: Duty): string {
-  if (lostMs === undefined) return 'all the time';
+  if (lostMs === undefined) return 'throughout';
   const lost = `lost at ${timeOfDay(lostMs)}`;
-  return isOnDuty ? `${lost}, has it again` : lost;
+  return isOnDuty ? `${lost}, since regained` : lost;
 }
 
 const figure = (title: string, of: (duty: Duty) => string | number) => ({
@@ -18,7 +18,7 @@ const figure = (title: string, of: (duty: Duty) => string | number) => ({
 export const dutyColumns = (duties: readonly Duty[]) => [
   { title: 'validator', of: (duty: Duty) => duty.validator },
   { title: 'home', of: (duty: Duty) => duty.home },
-  figure('drawn by lot', ({ drawn, blocks }) => `${drawn} of ${blocks} blocks`),
+  figure('in committee', ({ drawn, blocks }) => `${drawn} of ${blocks} blocks`),
   figure('defaults', ({ defaults }) => defaults),
   figure('credit', ({ credit }) => credit),
   ...(duties.some(({ right, wrong }) => right + wrong > 0)
@@ -27,7 +27,7 @@ export const dutyColumns = (duties: readonly Duty[]) => [
         figure('erred', ({ wrong }) => wrong),
       ]
     : []),
-  figure('weight in the lot', ({ weight }) => `${(weight * 100).toFixed(1)} %`),
+  figure('selection weight', ({ weight }) => `${(weight * 100).toFixed(1)} %`),
   { title: 'duty', of: dutyWords },
 ];
 

@@ -26,7 +26,7 @@ export function equip(profiles: Profiles, counts: Counts): Profiles {
     if (counts[option] > homes.length)
       throw new ProtocolError(
         'USAGE',
-        `--${option}: at most one for each of ${homes.length} homes`,
+        `--${option}: at most one for each of the ${homes.length} homes`,
       );
   const [roofs, others] = [homes.filter((one) => one.hasPv), homes.filter((one) => !one.hasPv)];
   const stores = [...roofs, ...others].slice(0, counts.batteries);

@@ -17,7 +17,7 @@ export function withReversed(profiles: Profiles, name: string | undefined): Prof
   const home = homes.find((one) => one.name === name);
   if (home === undefined || home.devices !== undefined) {
     const known = `${homes[0]?.name} to ${homes.at(-1)?.name}`;
-    const why = home ? 'has a battery or a car: take another' : `is none of ${known}`;
+    const why = home ? 'has a battery or a car: choose another home' : `is not one of ${known}`;
     throw new ProtocolError('USAGE', `--reversed-meter: ${name} ${why}`);
   }
   const { importWh, exportWh, before } = home;

@@ -9,7 +9,8 @@ import { balanceOf, type Profiles } from './profiles.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export const FEEDER_HELP =
-  'lines that trades are checked against: a file (JSON, .dss), or "thin" for a line too thin';
+  'feeder whose capacity limits trades: a file (JSON, .dss), or "thin" for one with an ' +
+  'undersized line';
 
 /** Percent of what homes could trade that the thin line carries. */
 const THIN_PERCENT = 60n;
@@ -31,7 +32,8 @@ export function layoutOf(
   if (!hasTrait(mechanism, 'checksBranches'))
     throw new ProtocolError(
       'USAGE',
-      `--feeder: a ${mechanism} market checks no lines; add --market reputation or neighbourhood`,
+      `--feeder: a ${mechanism} market does not check line capacity; add --market reputation ` +
+        'or neighbourhood',
     );
   const names = profiles.homes.map(({ name }) => name);
   return feeder === 'thin' ? thinFeeder(profiles, periodMsOf(market)) : readLayout(feeder, names);

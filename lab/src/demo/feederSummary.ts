@@ -71,7 +71,10 @@ export async function feederSummary(run: FeederRun): Promise<FeederSummary> {
     const fault = faultIn(grid, baseWh, checked);
     if (fault !== undefined) faults.push(`period ${period}, ${fault}`);
   }
-  const but = unknown === 0 ? '' : `; ${unknown} periods with forgotten base flows are left out`;
+  const but =
+    unknown === 0
+      ? ''
+      : `; ${unknown} periods whose base flows are no longer stored were not checked`;
   const check = {
     name: 'no accepted set of trades exceeds a line',
     ok: faults.length === 0,

@@ -79,7 +79,7 @@ export class FeederWatch {
     }
     if (this.#hasPointedToLog) return;
     this.#hasPointedToLog = true;
-    say('What happens on the lines in later periods is in homes.log, and on the map of the page.');
+    say('For line events in later periods, see homes.log and the map in the web UI.');
   };
 
   /** A mistake is said when it begins. */

@@ -28,7 +28,7 @@ export const fullness = ({ capacityWh, wantedWh, acceptedWh, finalWh }: LineRow)
 export const fullestLines = (feeder: FeederSummary): readonly LineRow[] =>
   [...lineRows(feeder)].sort((a, b) => fullness(b) - fullness(a)).slice(0, MOST_LINES);
 
-export const LINES_TITLE = 'Lines, the fullest first (kWh in a period, the most of the run)';
+export const LINES_TITLE = 'Lines, the fullest first (highest kWh in any period of the run)';
 
 export function lineColumns({ isReputation }: FeederSummary, decimals: number): Column<LineRow>[] {
   const { price } = moneyWords(decimals);
@@ -41,7 +41,7 @@ export function lineColumns({ isReputation }: FeederSummary, decimals: number): 
     figure('in the end', (line) => kWh(line.finalWh)),
     ...(isReputation
       ? [
-          figure<LineRow>('periods flagged', ({ flagged }) => (flagged > 0 ? `${flagged}` : '')),
+          figure<LineRow>('periods congested', ({ flagged }) => (flagged > 0 ? `${flagged}` : '')),
           figure<LineRow>('wanted', ({ flagged, wantedWh }) => (flagged > 0 ? kWh(wantedWh) : '')),
           figure<LineRow>('fee per kWh', ({ fee }) => (fee > 0n ? price(fee) : '')),
         ]
@@ -60,20 +60,20 @@ export function feederFacts(feeder: FeederSummary, decimals: number): [string, s
   const meters = last
     ? `in ${wrong.length} of ${counted(findings.length, 'period')}, last until ` +
       `${timeOfDay(Number(last.endMs))}, ${findingText(last)}`
-    : `fit that of the feeder in ${fitting} of ${counted(feeder.periods.length, 'period')}`;
+    : `agree with the feeder's meter in ${fitting} of ${counted(feeder.periods.length, 'period')}`;
   const lost = `${kWh(limitedWh)} kWh, LINE_LIMIT`;
   if (!isReputation)
     return [
-      ['met a full line', `${counted(limited, 'bid')}; left of them ${lost}`],
+      ['limited by a line', `${counted(limited, 'bid')}; unmatched energy ${lost}`],
       ['meters', meters],
     ];
   return [
     ['void', `${counted(limited, 'pair')} in all bidding rounds together (${lost})`],
-    ['congestion fees', `${currency(fees)} on the contracts that stand`],
+    ['congestion fees', `${currency(fees)} on the contracts that remain valid`],
     [
       'curtailed',
       `${kWh(cuts.curtailedWh)} kWh of ${counted(cuts.cutContracts, 'signed contract')}; ` +
-        `${currency(cuts.refund)} went back to the buyers`,
+        `${currency(cuts.refund)} was refunded to the buyers`,
     ],
     ['meters', meters],
   ];
@@ -123,7 +123,7 @@ export const AUCTIONEER_COLUMNS: readonly Column<Auctioneer>[] = [
   figure('homes', (one) => String(one.homes.length)),
   figure('bids held', (one) => String(one.bids)),
   figure('matched', (one) => kWh(one.matchedWh)),
-  { title: 'hands on to', of: (one) => one.parent ?? 'the grid' },
+  { title: 'passes bids to', of: (one) => one.parent ?? 'the grid' },
   figure('offers', (one) => kWh(one.handedOnWh.sell)),
   figure('demand', (one) => kWh(one.handedOnWh.buy)),
   figure('results agreed', (one) => String(one.agreed)),

@@ -44,10 +44,10 @@ export class LineWords {
     const [real, published] = [plantsWh, BigInt(line.baseWh ?? 0)].map(magnitude);
     const cause =
       real === published
-        ? 'its contracts are more than it carries'
-        : `solar plants that do not trade put ${kWh(real ?? 0n)} kWh on it, where the market ` +
-          `reckoned with ${kWh(published ?? 0n)}`;
-    this.#tell(period, `the grid company curtails ${kWh(energyWh)} kWh on ${line.id}: ${cause}`);
+        ? "the contracts exceed the line's capacity"
+        : `solar plants that do not trade put ${kWh(real ?? 0n)} kWh on the line, but the ` +
+          `market expected ${kWh(published ?? 0n)}`;
+    this.#tell(period, `the grid operator curtails ${kWh(energyWh)} kWh on ${line.id}: ${cause}`);
   }
 
   #tell(period: bigint, text: string): void {
@@ -68,14 +68,15 @@ export class LineWords {
       const made = `${counted(round.contracts, 'pair')} (${kWh(BigInt(round.contractWh))} kWh)`;
       const passed = round.contracts === '0' ? 'no pair' : made;
       const lost = `(${kWh(BigInt(round.limitedWh))} kWh, LINE_LIMIT)`;
-      const then = n < last ? `go into round ${n + 1}` : 'are left to the grid';
+      const then = n < last ? `go into round ${n + 1}` : 'go to the grid';
       yield [
         `check ${n}`,
         hasTrait(market.mechanism, 'hasBiddingRounds')
-          ? `round ${n}, the check of lines passes ${passed} and voids ${round.limited} ${lost}: ` +
-            `their quotes ${then}`
-          : `the lines carry ${passed}; ${counted(round.limited, 'bid')} met a full line and ` +
-            `left something to the grid ${lost}`,
+          ? `round ${n}, the capacity check accepts ${passed} and cancels ${round.limited} ` +
+            `${lost}: their bids ${then}`
+          : `the lines carry ${passed}; a full line limited ` +
+            `${counted(round.limited, 'bid')}, and the unmatched energy goes to the grid ` +
+            `${lost}`,
       ];
     }
     const { contracts, curtailedWh, refund } = of.cuts;
@@ -84,7 +85,7 @@ export class LineWords {
       yield [
         `cut ${curtailedWh}`,
         `${counted(contracts, 'signed contract')} cut by ${kWh(BigInt(curtailedWh))} kWh; ` +
-          `${back} goes back to the buyers`,
+          `${back} is refunded to the buyers`,
       ];
   }
 
@@ -95,7 +96,7 @@ export class LineWords {
         .filter(({ biddingRound }) => biddingRound === round)
         .map(
           ({ forecastWh, fee }) =>
-            `${id} is flagged: ${kWh(magnitude(BigInt(forecastWh)))} kWh wanted, it carries ` +
+            `${id} is congested: ${kWh(magnitude(BigInt(forecastWh)))} kWh requested, capacity ` +
             `${kWh(BigInt(capacityWh))}` +
             (fee === '0' ? '' : `; congestion fee ${price(BigInt(fee))} per kWh`),
         ),

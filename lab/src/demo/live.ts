@@ -56,7 +56,7 @@ export async function runLive(options: LiveOptions): Promise<void> {
     onNews(news) {
       if (!record.onNews(news) || hasTraded || soldIn(news).energyWh === 0n) return;
       hasTraded = true;
-      say(`Neighbours have begun to trade, ${sumOf(record)} from ${dayTime(startOf(news))}`);
+      say(`Neighbours have begun to trade, ${sumOf(record)} from ${dayTime(startOf(news))} UTC`);
     },
   });
   onHomes?.(community);

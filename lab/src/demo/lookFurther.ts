@@ -28,5 +28,5 @@ export function printLinks(
     { title: 'what', of: ({ what }) => what },
     { title: 'address', of: ({ view }) => linkTo(view) },
   ]);
-  printLine('The homes go on, day after day, and the page with them, until Ctrl-C.');
+  printLine('The homes keep trading and the web UI stays available until you press Ctrl-C.');
 }

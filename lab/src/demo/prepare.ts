@@ -76,7 +76,7 @@ export async function prepareNetwork(options: PrepareOptions): Promise<Prepared>
     rate = verdict.rate;
     startMs = Math.max(startMs, verdict.startMs ?? 0);
   }
-  throw new ProtocolError('NOT_READY', 'the nodes did not get connected before the clock started');
+  throw new ProtocolError('NOT_READY', 'the nodes did not connect before the clock started');
 }
 
 type Verdict =
@@ -105,7 +105,7 @@ async function judge(
   if ((await Promise.race([running.ready, stopped])) === 'stopped') return { ok: true };
   if (!(await untilConnected(running.endpoints, untilMs))) {
     const startMs = 2 * (Date.now() - began);
-    const why = 'The nodes came up too slowly for the start of the clock.';
+    const why = "The nodes were not ready when the chain's clock started.";
     return { ok: false, usable: false, rate, startMs, why };
   }
   const [first] = running.endpoints;
@@ -113,7 +113,7 @@ async function judge(
   const finalityMs = await measureFinality(first, untilMs);
   if (finalityMs === undefined) {
     const startMs = wallStartMs - began;
-    const why = 'Too few blocks were made before the start of the clock to time them.';
+    const why = "Too few blocks were made before the chain's clock started to measure their speed.";
     return { ok: false, usable: true, rate, startMs, why };
   }
   const fastest = fastestRate(finalityMs, options.phaseMs);
@@ -128,7 +128,7 @@ async function judge(
   // On a busy machine the next measurement may be worse: leave a margin for it.
   const margin = computeSlowdown(options.cpuShare) > 1 ? BUSY_MARGIN : 1;
   const lower = fastestRate(finalityMs * margin, options.phaseMs);
-  const why = `This machine is too slow for rate ${rate}: ${words}; it can hold ${lower}.`;
+  const why = `This machine is too slow for rate ${rate}: ${words}; it can sustain rate ${lower}.`;
   return { ok: false, usable: true, rate: lower, finalityMs, why };
 }
 

@@ -53,7 +53,8 @@ export function lostWords({ priceDecimals }: Summary, { forfeited }: Totals): st
   const amount = moneyWords(priceDecimals).currency(forfeited);
   return forfeited === 0n
     ? ''
-    : `; bonds of ${amount} were lost, since this machine was too busy to open bids in time`;
+    : `; bonds of ${amount} were forfeited because this machine was too busy to reveal bids ` +
+        'in time';
 }
 
 export const BILLS_UNKNOWN = 'a check below failed, so the bills are not complete';
@@ -167,7 +168,7 @@ export function printSummary(summary: Summary, report: string): void {
   printFeeder(summary);
   printTable(AUCTIONEERS_TITLE, summary.auctioneers ?? [], AUCTIONEER_COLUMNS);
   printTable(
-    'Validators, each on the credit of a home',
+    'Validators, each using the credit of one home',
     summary.duties,
     dutyColumns(summary.duties),
   );
@@ -220,10 +221,10 @@ function printFacts(summary: Summary): void {
   const late = Object.entries(summary.lostKinds).map(([kind, n]) => `${kind} ${n}`);
   const facts: readonly (readonly [string, string])[] = [
     ['energy traded', `${kWh(tradedWh)} of ${kWh(boundWh)} kWh (${percent(tradedWh, boundWh)} %)`],
-    ['self-sufficiency', `${summary.alone} % each alone, ${summary.community} % as one`],
+    ['self-sufficiency', `${summary.alone} % each alone, ${summary.community} % as a community`],
     [
       'bills',
-      `${isKnown ? currency(bill) : '?'} in place of ${currency(gridOnly)} with the grid alone`,
+      `${isKnown ? currency(bill) : '?'} instead of ${currency(gridOnly)} with the grid alone`,
     ],
     [
       'without a market',
@@ -235,7 +236,7 @@ function printFacts(summary: Summary): void {
       isKnown
         ? `${currency(gridOnly - bill)}, of which rewards ${currency(reward)}` +
           lostWords(summary, totals)
-        : `nobody knows: ${BILLS_UNKNOWN}`,
+        : `unknown: ${BILLS_UNKNOWN}`,
     ],
     [
       'blocks',
@@ -244,7 +245,7 @@ function printFacts(summary: Summary): void {
     ['final after', `p50 ${whole(finalityMs.p50)} ms, p99 ${whole(finalityMs.p99)} ms (wall)`],
     ['transactions', `${summary.txs}, ${summary.txPerSecond.toFixed(1)} per second`],
     [
-      'not taken',
+      'not accepted',
       `too late: ${late.join(', ') || 'none'}; refused: ${refused.join(', ') || 'none'}`,
     ],
     ['void periods', periodWords(without.voids, periods.length)],

@@ -326,7 +326,7 @@ function sameRoots({ collected }: SummaryInput): Check {
 function withinBound({ periods }: Lines): Check {
   const beyond = periods.filter(({ tradedWh, boundWh }) => tradedWh > boundWh);
   const ok = beyond.length === 0;
-  const detail = ok ? `${periods.length} periods` : `beyond in ${named(beyond)}`;
+  const detail = ok ? `${periods.length} periods` : `exceeded in ${named(beyond)}`;
   return { name: 'energy traded never exceeds min(surplus, deficit)', ok, detail };
 }
 
@@ -336,7 +336,7 @@ function reachesBound({ periods }: Lines): Check {
   const wrong = below.filter(({ bids, opened }) => opened >= bids);
   const late = below.filter(({ bids, opened }) => opened < bids);
   const ok = wrong.length === 0;
-  const missed = late.length === 0 ? '' : `, but where bids came too late: ${named(late)}`;
+  const missed = late.length === 0 ? '' : `, except where bids came too late: ${named(late)}`;
   const detail = ok ? `in every period that is not void${missed}` : `below in ${named(wrong)}`;
   return { name: 'energy traded reaches min(surplus, deficit)', ok, detail };
 }

@@ -21,8 +21,9 @@ const savedBy = ({ gridOnly, bill }: HomeOutcome): bigint => gridOnly - bill;
 export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>): Result {
   const notes = [
     ...about.notes,
-    'Possible is the most that the meters let neighbours sell each other, in the periods of each ' +
-      'market. Saved counts against the grid alone, with the same readings.',
+    '"Possible" is the most energy that neighbours could sell each other according to their ' +
+      'meter readings, in the periods of each market. "Saved" compares with the grid alone, for ' +
+      'the same readings.',
     ...runs.flatMap(troubleOf),
   ];
   const tables = [runsTable(runs), homesTable(runs), periodsTable(runs)];
@@ -30,15 +31,15 @@ export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>)
 }
 
 const UNITS =
-  'A strategy gives energyWh in Wh and price in currency per kWh, from feedIn to retail; with ' +
-  'forecast "own" homes need days before the first.';
+  'A strategy returns energyWh in Wh and a price in currency per kWh, from feedIn to retail; ' +
+  'with forecast "own", homes need data from earlier days.';
 
 function troubleOf({ name, suspended, counts, periods }: NamedOutcome): readonly string[] {
   const isIdle =
     periods.some(({ possibleWh }) => possibleWh > 0n) && periods.every(({ tradedWh }) => !tradedWh);
   const refused = Object.entries(counts.refused).map(([code, count]) => `${count} ${code}`);
   return [
-    ...(isIdle ? [`${name}: nothing was traded, though it could have been. ${UNITS}`] : []),
+    ...(isIdle ? [`${name}: nothing was traded, although trades were possible. ${UNITS}`] : []),
     ...(suspended > 0 ? [`${name}: homes suspended at the end: ${suspended}.`] : []),
     ...(refused.length > 0 ? [`${name}: the chain refused ${refused.join(', ')}.`] : []),
   ];

@@ -32,14 +32,14 @@ export function daysOf(wanted: DataWanted, seed: number, hasPast: boolean): Days
   const all = generateProfiles({ seed, homes, days: last, daysBefore });
   const [from, periods] = [(day - 1) * PERIODS_PER_DAY, days * PERIODS_PER_DAY];
   const cut = cutProfiles(all, { from, periods, periodMs: PROFILE_MS });
-  const notes = ['The homes are invented from the seed, not measured.'];
+  const notes = ['The homes are synthetic, generated from the seed, not measured.'];
   return { notes, profilesIn: (periodMs) => resample(cut, periodMs) };
 }
 
 function checkSize(homes: number, days: number): void {
   if (homes * days <= MAX_EXPERIMENT_HOME_DAYS) return;
-  const why = `${homes} homes times ${days} days is above ${MAX_EXPERIMENT_HOME_DAYS}`;
-  throw new ProtocolError('TOO_LARGE', `${why}: take fewer homes or days`);
+  const why = `${homes} homes times ${days} days exceeds ${MAX_EXPERIMENT_HOME_DAYS}`;
+  throw new ProtocolError('TOO_LARGE', `${why}: choose fewer homes or days`);
 }
 
 function readDays(data: Data, { day, days, homes, fill }: DataWanted, periodMs: number): Profiles {

@@ -57,7 +57,7 @@ const data = z
   })
   .refine(
     (given) => given.path !== undefined || Object.keys(ofFiles).every((name) => !(name in given)),
-    'says how a file is read, and has no path',
+    'has options for reading a file, but no path',
   );
 
 const run = z.strictObject({
@@ -106,12 +106,17 @@ export async function readExperiment(file: string): Promise<Experiment> {
   for (const { name, strategy, forecast, ...one } of given) {
     const own = name ?? one.market;
     const refusal =
-      (runs.some((other) => other.name === own) && 'stands twice: give each a name') ||
-      (one.followers !== undefined && strategy === undefined && 'has followers, and no strategy') ||
-      (one.forecastError > 0 && forecast !== 'known' && 'forecastError is for forecast "known"') ||
+      (runs.some((other) => other.name === own) &&
+        'the name is used twice: give each run its own name') ||
+      (one.followers !== undefined &&
+        strategy === undefined &&
+        'followers is set, but strategy is missing') ||
+      (one.forecastError > 0 &&
+        forecast !== 'known' &&
+        'forecastError applies only to forecast "known"') ||
       (hasTrait(one.market, 'sharesByMeter') &&
         strategy !== undefined &&
-        'nobody bids in a metered market');
+        'a metered market has no bids, so it takes no strategy');
     if (refusal)
       throw new ProtocolError('FILE_FORMAT', `${file}: run ${own}: ${refusal}`, { file });
     runs.push({
@@ -132,7 +137,7 @@ const FORECASTS: Readonly<Record<string, Forecast | undefined>> = {
 };
 
 async function codeIn<F>(path: string): Promise<F> {
-  const found = await functionIn<F>(path, 'Mend it');
+  const found = await functionIn<F>(path, 'Fix the file');
   if (found !== undefined) return found;
   throw new ProtocolError('NOT_FOUND', `${path}: file not found`, { file: path });
 }

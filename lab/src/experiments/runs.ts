@@ -14,8 +14,8 @@ import { outcomeOf } from './outcome.js';
 import { trade, type Trial } from './trade.js';
 
 const GIVES = {
-  strategy: 'It has to give { side: "sell" or "buy", energyWh, price }, or undefined',
-  forecast: 'It has to give { low, likely, high } in Wh, or undefined',
+  strategy: 'It must return { side: "sell" or "buy", energyWh, price }, or undefined',
+  forecast: 'It must return { low, likely, high } in Wh, or undefined',
 };
 
 /** Throws what is wrong with the data, a run or its code. */

@@ -11,11 +11,19 @@ import { tableOf } from '../results/result.js';
 import { figure, number, numbers, steps, type Values, word } from './figure.js';
 
 const parameters = {
-  users: numbers('a curve for each number', '20,55,200', { min: 2, max: 1000, isWhole: true }),
-  graph: word('how they are joined', ['tree', 'path']),
-  rule: word('of each auction', AUCTION_RULES),
-  sellers: number('part of the users who sell', 0.5, { min: 0, max: 1 }),
-  seed: number('for graph and bids', 1, { min: 0, max: 999_999_999, isWhole: true }),
+  users: numbers('numbers of users, one curve each', '20,55,200', {
+    min: 2,
+    max: 1000,
+    isWhole: true,
+  }),
+  graph: word('how the users are connected', ['tree', 'path']),
+  rule: word('pricing rule of each auction', AUCTION_RULES),
+  sellers: number('share of the users who sell', 0.5, { min: 0, max: 1 }),
+  seed: number('random seed for the graph and the bids', 1, {
+    min: 0,
+    max: 999_999_999,
+    isWhole: true,
+  }),
 };
 
 /** In price steps: those of the paper's example. */
@@ -63,11 +71,12 @@ export const convergence = figure(
     });
     return {
       notes: [
-        'The paper prints no values. Bids are invented. The bound is the radius of the graph: ' +
-          'a bid goes one hop towards its centre in each round, and from there to the grid.',
+        'The paper gives no values, and the bids here are synthetic. The bound is the radius ' +
+          "of the graph: a bid moves one hop towards the graph's centre in each round, and from " +
+          'there to the grid.',
       ],
       tables: [
-        tableOf({ name: 'streets', title: 'Until nobody holds a bid' }, streets, [
+        tableOf({ name: 'streets', title: 'Rounds until no bids remain' }, streets, [
           { name: 'users', title: 'users', of: ({ users }) => users },
           { name: 'rounds', title: 'rounds', of: ({ rounds }) => rounds.length - 1 },
           { name: 'bound', title: 'at most', of: ({ bound }) => bound },
@@ -88,7 +97,11 @@ export const convergence = figure(
           y: { title: 'contracts of a user, on average' },
         },
         {
-          ...chart('open', 'Bids that travel on', (one) => (100 * one.open) / one.users),
+          ...chart(
+            'open',
+            'Bids passed on to the next round',
+            (one) => (100 * one.open) / one.users,
+          ),
           y: { title: '% of all bids' },
         },
       ],

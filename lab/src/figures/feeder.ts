@@ -4,14 +4,14 @@ import type { Result } from '../results/result.js';
 import { figure, number, text, type Values } from './figure.js';
 
 const parameters = {
-  feeder: text("master file of an OpenDSS feeder; default: an invented street, not the paper's"),
-  homes: number('of the invented street', USUAL.homes, {
+  feeder: text("master file of an OpenDSS feeder; default: a synthetic street, not the paper's"),
+  homes: number('number of homes in the synthetic street', USUAL.homes, {
     min: 2,
     max: MAX_STREET_HOMES,
     isWhole: true,
   }),
-  day: text('PV and cars, as `sim grid --day` takes them; default: from the seed'),
-  seed: number('of the street, PV and cars', USUAL.seed, {
+  day: text('PV and cars, in the format of `sim grid --day`; default: generated from the seed'),
+  seed: number('random seed for the street, PV and cars', USUAL.seed, {
     min: 0,
     max: 999_999_999,
     isWhole: true,
@@ -57,5 +57,5 @@ export const FEEDER_FIGURES = [
   plotted('003-8', ['loads', 'load of five homes over a day'], []),
   plotted('003-9', ['active-power', 'active power without and with trading'], ['scenarios']),
   plotted('003-10', ['reactive-power', 'reactive power without and with trading'], ['scenarios']),
-  plotted('003-11', ['voltage-difference', 'what trading does to voltages'], []),
+  plotted('003-11', ['voltage-difference', 'effect of trading on voltages'], []),
 ];

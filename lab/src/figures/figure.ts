@@ -86,7 +86,7 @@ export const numbers = (about: string, usual: string, range: Range): Parameter<n
     const value = [...new Set(all.filter((one) => one !== undefined))];
     if (all.length <= MAX_LISTED && !all.includes(undefined)) return { value };
     const kind = range.isWhole === true ? 'whole numbers' : 'numbers';
-    return `up to ${MAX_LISTED} ${kind} ${rangeText(range)}, with commas between them`;
+    return `up to ${MAX_LISTED} ${kind} ${rangeText(range)}, separated by commas`;
   },
 });
 

@@ -9,7 +9,8 @@ interface Vectors {
   readonly claims_printed: Readonly<Record<string, string>>;
 }
 
-const OUTSIDE = 'the market takes no price outside feedIn to retail. For other orders set file.';
+const OUTSIDE =
+  'the market accepts only prices from feedIn to retail. To use other orders, set file.';
 
 export const incomes = figure(
   {
@@ -17,8 +18,8 @@ export const incomes = figure(
     title: 'income and expense with the auction and with the grid alone',
     parameters: {
       file: text('orders for `market clear`; default: table 1 of the paper'),
-      beta: text('step of an agent towards the other side'),
-      maxSteps: text('how often it adjusts its quote'),
+      beta: text("size of an agent's price step towards the other side"),
+      maxSteps: text('how many times an agent adjusts its quote'),
       retail: text('what the grid charges per kWh'),
       feedIn: text('what the grid pays per kWh'),
     },
@@ -48,13 +49,13 @@ export const incomes = figure(
     });
     return {
       notes: [
-        'The paper prints the two changes alone, for its own parameters.',
+        'The paper gives only the two changes, for its own parameters.',
         ...(rejected.length === 0
           ? []
           : [`${rejected.length} orders are left out (${rejected[0]?.code}): ${OUTSIDE}`]),
       ],
       tables: [
-        tableOf({ name: 'printed', title: 'In all' }, sides, [
+        tableOf({ name: 'printed', title: 'Totals' }, sides, [
           ...columnsOf('side'),
           { name: 'printedPercent', title: 'printed %', of: ({ printed }) => printed },
         ]),

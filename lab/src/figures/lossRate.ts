@@ -26,7 +26,7 @@ export const lossRate = figure(
     title: 'economic loss rate against deviation',
     parameters: {
       file: text('a period for `market settle`; default: that of the paper'),
-      users: text('accounts whose meters are off, one at a time', 'CPS,A'),
+      users: text('accounts whose meter readings deviate, one at a time', 'CPS,A'),
       range: number('largest deviation, percent of what was traded', 30, { min: 1, max: 100 }),
       rewardFactor: text('b of formula 7'),
       greenFactor: text('G of formula 7'),
@@ -48,11 +48,12 @@ export const lossRate = figure(
     const marks = printed.map(({ percent, paper }) => [percent, paper] as const);
     return {
       notes: [
-        'The loss is what balancing with the grid costs, less the reward, over the traded amount.',
+        'The loss rate is the cost of balancing with the grid, minus the reward, divided by ' +
+          'the traded amount.',
         ...(printed.length > 0 ? [MISPRINT] : []),
       ],
       tables: [
-        tableOf({ name: 'printed', title: 'Beside table 4 of the paper' }, printed, [
+        tableOf({ name: 'printed', title: 'Comparison with table 4 of the paper' }, printed, [
           ...COLUMNS,
           { name: 'printedPercent', title: 'printed %', decimals: 3, of: ({ paper }) => paper },
         ]),
@@ -75,8 +76,9 @@ export const lossRate = figure(
 );
 
 const MISPRINT =
-  'Printed values are for the parameters of the paper. It reckons CPS with 138 kWh, though its ' +
-  'trades add up to 154; with 138 our settlement gives its figures (docs/reference/misprints.md).';
+  'Printed values are for the parameters of the paper. The paper computes CPS with 138 kWh, ' +
+  "although that user's trades add up to 154; with 138, Busbar's settlement gives the paper's " +
+  'figures (docs/reference/misprints.md).';
 
 type Row = PaperAccount & { readonly percent: number };
 

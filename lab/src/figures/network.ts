@@ -16,19 +16,23 @@ import { figure, number, numbers } from './figure.js';
 const BOUNDS = { ...MINING_BOUNDS, ...SETTING_BOUNDS, ...WISH_BOUNDS };
 
 const ofBoth = (usual: typeof BY_LATENCY | typeof SIZING) => ({
-  nodes: number('of proof of work', usual.nodes, BOUNDS.nodes),
-  miners: number('among them', usual.miners, BOUNDS.miners),
-  intervalMs: number('between their blocks, on average', usual.intervalMs, BOUNDS.intervalMs),
-  blocks: number('that they mine', usual.blocks, BOUNDS.blocks),
-  validators: number('of Busbar', usual.validators, BOUNDS.validators),
-  heights: number('that they make final', usual.heights, BOUNDS.heights),
-  txPerSecond: number('offered to them', usual.txPerSecond, BOUNDS.txPerSecond),
-  uplinkMbps: number('of each', usual.uplinkMbps, BOUNDS.uplinkMbps),
-  seed: number('of both networks', usual.seed, BOUNDS.seed),
+  nodes: number('number of proof-of-work nodes', usual.nodes, BOUNDS.nodes),
+  miners: number('number of miners among those nodes', usual.miners, BOUNDS.miners),
+  intervalMs: number('mean time between proof-of-work blocks', usual.intervalMs, BOUNDS.intervalMs),
+  blocks: number('number of blocks to mine', usual.blocks, BOUNDS.blocks),
+  validators: number('number of Busbar validators', usual.validators, BOUNDS.validators),
+  heights: number('number of blocks that the validators make final', usual.heights, BOUNDS.heights),
+  txPerSecond: number('transactions offered per second', usual.txPerSecond, BOUNDS.txPerSecond),
+  uplinkMbps: number('uplink bandwidth of each node', usual.uplinkMbps, BOUNDS.uplinkMbps),
+  seed: number('random seed of both networks', usual.seed, BOUNDS.seed),
 });
 
 const byLatency = {
-  latenciesMs: numbers('of a link', BY_LATENCY.latenciesMs.join(), BOUNDS.latencyMs),
+  latenciesMs: numbers(
+    'link latencies to compare',
+    BY_LATENCY.latenciesMs.join(),
+    BOUNDS.latencyMs,
+  ),
   ...ofBoth(BY_LATENCY),
 };
 
@@ -50,15 +54,27 @@ export const confirmation = figure(
 export const sizing = figure(
   {
     id: '003-7',
-    title: 'the loop that sizes a network',
+    title: 'iterative sizing of a network',
     parameters: {
-      latencyMs: number('of a link, to begin with', SIZING.latencyMs, BOUNDS.latencyMs),
-      wantedMs: number('until a transaction is final', SIZING.wantedMs, BOUNDS.wantedMs),
-      maxForkPercent: number('that proof of work may have', SIZING.maxForkPercent, {
-        min: 0,
-        max: 100,
-      }),
-      mostValidators: number('to grow to', SIZING.mostValidators, BOUNDS.mostValidators),
+      latencyMs: number('initial link latency', SIZING.latencyMs, BOUNDS.latencyMs),
+      wantedMs: number(
+        'target time until a transaction is final',
+        SIZING.wantedMs,
+        BOUNDS.wantedMs,
+      ),
+      maxForkPercent: number(
+        'highest acceptable fork rate of proof of work',
+        SIZING.maxForkPercent,
+        {
+          min: 0,
+          max: 100,
+        },
+      ),
+      mostValidators: number(
+        'largest number of validators to try',
+        SIZING.mostValidators,
+        BOUNDS.mostValidators,
+      ),
       ...ofBoth(SIZING),
     },
   },

@@ -14,10 +14,10 @@ import { figure, number, numbers, steps } from './figure.js';
 const FACTOR = { min: 0, max: 99 };
 const CREDIT = { min: 0, max: 100, isWhole: true };
 const COUNT = { min: 0, max: 1000, isWhole: true };
-const price = number('of the contract, per kWh', 1, { min: 0, max: 1000 });
-const k1 = number('the reward for verifying at most', 5, FACTOR);
-const k2 = number('how much that reward counts', 5, FACTOR);
-const g = number('what everybody has of it', 3, FACTOR);
+const price = number('contract price per kWh', 1, { min: 0, max: 1000 });
+const k1 = number('maximum reward credit for verifying', 5, FACTOR);
+const k2 = number('weight of the reward credit', 5, FACTOR);
+const g = number('constant g, added to the reward credit of every user', 3, FACTOR);
 
 const ppm = (value: number): bigint => BigInt(Math.round(value * Number(PPM)));
 const plain = (ratio: bigint): number => Number(ratio) / Number(TRILLION);
@@ -29,7 +29,10 @@ function penaltyPrice(of: Default): number {
   const rules = { k1Ppm: ppm(of.k1), k2Ppm: ppm(of.k2), gPpm: ppm(of.g) };
   if (priceRulesHold(rules)) return of.price * plain(penaltyRatio(of.credit, of.n, rules));
   const given = `k2 = ${of.k2}, k1 = ${of.k1}, g = ${of.g}`;
-  throw new ProtocolError('USAGE', `${given}: k2 x (k1 + g) is at most 99; set smaller ones`);
+  throw new ProtocolError(
+    'USAGE',
+    `${given}: k2 x (k1 + g) must be at most 99; set smaller values`,
+  );
 }
 
 interface Curves {
@@ -74,7 +77,7 @@ export const penaltyByFactors = figure(
     id: '004-1',
     title: 'penalty price against the recovery factor k2 and the constant g',
     parameters: {
-      credit: numbers('a curve for each performance credit', '92,98', CREDIT),
+      credit: numbers('performance credits, one curve each', '92,98', CREDIT),
       n: number('verifications in a row', 10, COUNT),
       upTo: number('largest k2 and g', 10, { min: 2, max: 99, isWhole: true }),
       ...{ k1, k2, g, price },
@@ -97,14 +100,15 @@ export const verificationReward = figure(
     id: '004-A3',
     title: 'reward credit against verifications in a row',
     parameters: {
-      k1: numbers('a curve for each', '1,3,5,7', FACTOR),
-      upTo: number('most verifications', 20, { ...COUNT, min: 1 }),
+      k1: numbers('values of k1, one curve each', '1,3,5,7', FACTOR),
+      upTo: number('largest number of verifications', 20, { ...COUNT, min: 1 }),
     },
   },
   (values) =>
     curves(
-      'The paper prints no values: it says that the reward rises and converges, as here, to k1. ' +
-        'Who never verified has none, where formula 6 would give a quarter of k1.',
+      'The paper prints no values: it says that the reward rises and converges to k1, as it ' +
+        'does here. A user who has never verified gets no reward, although formula 6 would give ' +
+        'a quarter of k1.',
       [
         {
           ...{
@@ -130,7 +134,7 @@ export const penaltyByCredit = figure(
     id: '004-A5',
     title: 'penalty price against performance credit and verifications',
     parameters: {
-      n: numbers('a curve for each number of verifications in a row', '0,1,5,10', COUNT),
+      n: numbers('numbers of verifications in a row, one curve each', '0,1,5,10', COUNT),
       from: number('lowest credit', 80, { ...CREDIT, max: 99 }),
       ...{ k1, k2, g, price },
     },

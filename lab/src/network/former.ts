@@ -92,7 +92,7 @@ export async function removeFormer(dir: string, kind: NetworkKind, note: Note): 
   if (plan?.kind !== kind && !isUnfinished(dir))
     throw new ProtocolError(
       'CONFIG',
-      `${dir} does not hold a ${kind}: choose another directory with --dir`,
+      `${dir} does not contain a ${kind}: choose another directory with --dir`,
     );
   await endFormerRun(dir, note);
   removeTree(dir);

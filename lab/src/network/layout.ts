@@ -119,7 +119,7 @@ function atNodes(file: Fields, name: string, nodes: readonly string[]): Fields {
   const given = file.raw(name);
   const keys = typeof given === 'object' && !Array.isArray(given) ? Object.keys(given ?? {}) : [];
   const unknown = keys.find((key) => !nodes.includes(key));
-  if (unknown !== undefined) file.refuse(`${name}.${unknown}`, 'no line leads to such a node');
+  if (unknown !== undefined) file.refuse(`${name}.${unknown}`, 'no line leads to this bus');
   return file.object_(name, nodes);
 }
 
@@ -135,7 +135,7 @@ function homesIn(
       const known = `${names[0]} to ${names.at(-1)}, or 1 to ${names.length}`;
       if (names[index] === undefined)
         homes.refuse(node, `there is no home ${JSON.stringify(value)}, only ${known}`);
-      if (places.has(index)) homes.refuse(node, `${names[index]} is at ${places.get(index)}, too`);
+      if (places.has(index)) homes.refuse(node, `${names[index]} is also at ${places.get(index)}`);
       places.set(index, node);
     }
   return places;

@@ -234,4 +234,4 @@ async function untilAnswers(
 }
 
 const notReady = ({ name }: PlannedNode, log: string): ProtocolError =>
-  new ProtocolError('NOT_READY', `${name} does not answer; see ${log}`, { node: name });
+  new ProtocolError('NOT_READY', `${name} does not respond; see ${log}`, { node: name });

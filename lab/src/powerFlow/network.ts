@@ -28,7 +28,7 @@ export function malformed(place: Place, why: string): never {
 
 /** For whatever would change the physics and is not modelled. */
 export function unsupported(place: Place, what: string): never {
-  return refuse('FEEDER_UNSUPPORTED', place, `the sweep does not model ${what}`);
+  return refuse('FEEDER_UNSUPPORTED', place, `the sweep solver does not model ${what}`);
 }
 
 /** Three by three, row by row; 0 where an element has fewer conductors. */

@@ -26,23 +26,25 @@ const costText = ({ outcome }: Step): string =>
 function verdictOf(given: Setting, { advised }: Advice): string {
   const { setting } = advised.outcome;
   if (!advised.isSatisfying)
-    return 'Advice: nothing that was tried satisfies. It takes less latency, loss or load.';
+    return 'Advice: no tested configuration meets the target. Reduce latency, loss or load.';
   const { validators, uplinkMbps, proposeTimeoutMs, voteTimeoutMs } = setting;
   const changes = [
-    validators > given.validators && `grow: there is room for ${validators} validators`,
+    validators > given.validators &&
+      `grow to ${validators} validators, which still meets the target`,
     validators < given.validators && `shrink to ${validators} validators`,
     uplinkMbps > given.uplinkMbps && `more bandwidth: ${uplinkMbps} Mbit/s`,
     voteTimeoutMs > given.voteTimeoutMs &&
       `longer timeouts: proposeTimeoutMs ${proposeTimeoutMs}, voteTimeoutMs ${voteTimeoutMs}`,
   ].filter((change) => change !== false);
-  const then = `99 % are then final within ${secondsText(slowestMs(advised.outcome))}`;
-  return `Advice: ${changes.join('; ') || 'keep it as it is'}. ${then}.`;
+  const then =
+    `99 % of transactions are then final within ` + `${secondsText(slowestMs(advised.outcome))}`;
+  return `Advice: ${changes.join('; ') || 'keep the configuration as it is'}. ${then}.`;
 }
 
 function runningCostOf({ steps: [given], advised }: Advice): readonly string[] {
   if (!advised.isSatisfying) return [];
   const before = given !== advised && given?.outcome.ending === 'done';
-  const asGiven = before ? `, and ${costText(given)} as given` : '';
+  const asGiven = before ? `, compared with ${costText(given)} for the given configuration` : '';
   return [`Running cost: the busiest node sends ${costText(advised)} at this load${asGiven}.`];
 }
 
@@ -59,7 +61,7 @@ function chartOf({ steps }: Advice, wantedMs: number): Chart {
     return [`${i + 1}: ${nameOf(step)}`, Number.isFinite(ms) ? ms / 1000 : null] as const;
   });
   return {
-    ...{ name: 'sizing', title: 'Sizing Busbar: each step of the loop', x: { title: 'step' } },
+    ...{ name: 'sizing', title: 'Sizing Busbar: each iteration', x: { title: 'step' } },
     y: { title: 's', min: 0 },
     series: [
       { name: '99 % final within', kind: 'bars', points },
@@ -80,7 +82,7 @@ export function adviceResult(given: Setting, options: AdviceOptions): Result {
   const { finalP99, throughput, rounds, forks, day, ending } = COLUMNS;
   const figures = [{ ...finalP99, title: 'final p99 s' }, throughput, rounds, forks, day, ending];
   const yes = (is: boolean): string => (is ? 'yes' : 'no');
-  const table = tableOf({ name: 'sizing', title: 'Steps of the loop' }, steps, [
+  const table = tableOf({ name: 'sizing', title: 'Iterations' }, steps, [
     { name: 'change', title: 'change', of: ({ change }) => change },
     ...within(({ outcome }: Step) => outcome, [...inputs, ...figures]),
     { name: 'satisfies', title: 'satisfies', of: ({ isSatisfying }) => yes(isSatisfying) },

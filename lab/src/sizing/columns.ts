@@ -137,24 +137,25 @@ export function axisFor(title: string, values: readonly (number | null)[]): Axis
 
 export const miningText = ({ nodes, miners, intervalMs, blocks }: Mining): string =>
   `Proof of work: ${nodes} nodes with about 8 links each, ${miners} miners, ${blocks} blocks, ` +
-  `one every T = ${intervalMs / 1000} s. The latency is that of one link, and D the mean way ` +
-  'between two miners. A fork is a block off the longest chain. Confirmed is in a block of that ' +
-  'chain, which is never final. The paper prints no numbers: compare the shape.';
+  `one every T = ${intervalMs / 1000} s. The latency is that of one link, and D is the mean ` +
+  'delay between two miners. A fork is a block outside the longest chain. A transaction is ' +
+  'confirmed when it is in a block of that chain, and is never final. The paper prints no ' +
+  'numbers: compare the shape.';
 
 export const TIMES_TEXT =
-  'Confirmed (two thirds of the committee have checked it) and final (a quorum has precommitted ' +
-  'it) count from the sending of a transaction until a node sees that; "block" counts from the ' +
-  'first proposal of a height until it is final.';
+  'The times to confirmed (two thirds of the committee have checked a transaction) and final ' +
+  '(a quorum has precommitted it) run from sending the transaction until a node sees that ' +
+  'state; "block" runs from the first proposal at a height until the block is final.';
 
 export const MODEL_TEXTS: readonly string[] = [
-  'Real: the consensus code, the committee draw, encodings and signatures. Modelled: a full mesh ' +
-    `of the validators and two centres, links within ${100 * costs.LATENCY_SPREAD} % of the ` +
-    'latency, one uplink and one thread a node, repeats, fetching and catching up as the node ' +
-    `does them; ${costs.SIGNATURE_MS} ms a signature, ${costs.TX_MS} ms to execute a ` +
+  'Real: the consensus code, the committee draw, encodings and signatures. Modelled: a full ' +
+    `mesh of the validators and two centres, links within ${100 * costs.LATENCY_SPREAD} % of the ` +
+    'latency, one uplink and one thread a node, retransmission, fetching and catching up as the ' +
+    `node does them; ${costs.SIGNATURE_MS} ms a signature, ${costs.TX_MS} ms to execute a ` +
     `transaction of ${costs.TX_BYTES} bytes, ${costs.DISK_MS} ms a synced write. A lost message ` +
-    'is gone for good, which is harsher than lost packets under TCP.',
-  'Left out: nodes that fail or lie, homes and followers, downlinks, TCP itself and the pings of ' +
-    'quiet links, heralds, the inclusion rule, and the work of markets.',
+    'is never delivered, which is harsher than lost packets under TCP.',
+  'Not modelled: nodes that fail or lie, homes and full nodes, downlinks, TCP itself and the ' +
+    'pings of idle links, the randomness beacon, the inclusion rule, and the work of markets.',
 ];
 
 const LONGEST_MS = CONSENSUS_RANGES.voteTimeoutMs.max;
@@ -162,10 +163,10 @@ const LONGEST_MS = CONSENSUS_RANGES.voteTimeoutMs.max;
 const ENDINGS: { readonly [E in Exclude<Ending, 'done'>]: string } = {
   stalled: `no further block reached all nodes in ${SIZING_PATIENCE_MS / 60_000} simulated minutes`,
   flooded:
-    `one height took more than ${SIZING_MAX_FRAMES / 1e6} million messages, mostly repeats after ` +
-    `timeouts, and the run was given up; try --propose-timeout ${LONGEST_MS} --vote-timeout ` +
-    `${LONGEST_MS}, more bandwidth, or fewer validators`,
-  choked: 'passing transactions on fills the uplinks alone, and nothing becomes final',
+    `one height took more than ${SIZING_MAX_FRAMES / 1e6} million messages, mostly ` +
+    'retransmissions after timeouts, and the run was abandoned; try --propose-timeout ' +
+    `${LONGEST_MS} --vote-timeout ${LONGEST_MS}, more bandwidth, or fewer validators`,
+  choked: 'relaying transactions alone saturates the uplinks, and nothing becomes final',
 };
 
 /** A node names at most 2 x MAX_PEERS neighbours to its peers; two are centres. */
@@ -192,12 +193,12 @@ export function warningsOf(outcomes: readonly Outcome[]): readonly string[] {
     ),
     ...some(
       ({ setting: { committeePercent } }) => committeePercent < least || committeePercent > most,
-      `A genesis file takes committees of ${least} to ${most} % only.`,
+      `A genesis file allows only committees of ${least} to ${most} %.`,
     ),
     ...some(
       ({ setting }) => setting.validators > MOST_IN_MESH,
-      `With more than ${MOST_IN_MESH} validators real nodes pass each transaction on many times, ` +
-        'and have no link left for a follower; the model leaves that out.',
+      `With more than ${MOST_IN_MESH} validators, real nodes relay each transaction many times ` +
+        'and have no connection left for a full node; the model ignores this.',
     ),
   ];
 }

@@ -66,7 +66,8 @@ function sideBySide(options: LatencyFigureOptions) {
     ...{ name, kind },
     points: pairs.map((pair) => [pair.mined.mining.latencyMs / 1000, y(pair)]),
   });
-  const timeouts = 'Its timeouts are four latencies, from those of a genesis file up to 10 s.';
+  const timeouts =
+    "Busbar's timeouts are four times the latency, at least the genesis defaults and at most 10 s.";
   const notes = [miningText(mining), `${sameText(outcomes)} ${timeouts}`, ...MODEL_TEXTS];
   return { pairs, line, notes: [...warningsOf(outcomes), ...notes] };
 }
@@ -165,10 +166,10 @@ export function sizingFigure(options: SizingFigureOptions = {}): Result {
   ];
   const x = { title: 'latency of a link at each step, ms' };
   const loop =
-    `For proof of work the latency is halved until at most ${maxForkPercent} % of the blocks are ` +
-    'forks and the mean confirmation is within the wanted time.';
+    `For proof of work the latency is halved until at most ${maxForkPercent} % of the blocks ` +
+    'are forks and the mean confirmation is within the target time.';
   return {
-    title: 'The loop that sizes a network',
+    title: 'Iterative sizing of a network',
     notes: [...ours.notes, loop, miningText(mining)],
     tables: [table, ...ours.tables.map((one) => ({ ...one, title: 'Sizing Busbar' }))],
     charts: [{ ...about, x, y: { title: 'forks, % of blocks', min: 0 }, series }, ...ours.charts],

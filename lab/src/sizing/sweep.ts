@@ -32,8 +32,8 @@ const MAX_SERIES = 7;
 export function settingsOf(lists: Lists, fitsTimeouts: boolean): readonly Setting[] {
   const count = Object.values(lists).reduce((product, list) => product * list.length, 1);
   if (count > SIZING_MAX_SETTINGS) {
-    const why = `${count} combinations, and at most ${SIZING_MAX_SETTINGS} are simulated at once`;
-    throw new ProtocolError('PARAM_RANGE', `the lists make ${why}`, {
+    const why = `${count} combinations, but at most ${SIZING_MAX_SETTINGS} can be run at once`;
+    throw new ProtocolError('PARAM_RANGE', `the lists give ${why}`, {
       limit: 'SIZING_MAX_SETTINGS',
     });
   }
@@ -111,7 +111,7 @@ const PLOTS: readonly Plot[] = [
     },
   },
   {
-    ...{ name: 'messages', title: 'Messages a block, of all nodes', along: 'validators' },
+    ...{ name: 'messages', title: 'Messages per block, all nodes together', along: 'validators' },
     ...{ yTitle: 'messages', mayBeLog: true, y: COLUMNS.messages.of },
   },
   {

@@ -23,9 +23,10 @@ export const WISH_BOUNDS = {
 } as const satisfies Record<string, Bounds>;
 
 export function wantedText(wantedMs: number): string {
-  const wanted = `Wanted: 99 % final within ${wantedMs / 1000} s, no fork, no backlog.`;
+  const wanted =
+    `Target: 99 % of transactions final within ${wantedMs / 1000} s, ` + 'no fork, no backlog.';
   if (wantedMs !== WISH_BOUNDS.wantedMs.default) return wanted;
-  const phase = `the opening of bids (${SHORTEST_PHASE_MS / 1000} s)`;
-  const rest = `less ${CLEARING_MS / 1000} s for the clearing`;
+  const phase = `the reveal of bids (${SHORTEST_PHASE_MS / 1000} s)`;
+  const rest = `minus ${CLEARING_MS / 1000} s for clearing`;
   return `${wanted} That is the shortest phase of the five-minute interval, ${phase}, ${rest}.`;
 }

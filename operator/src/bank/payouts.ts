@@ -127,7 +127,7 @@ function printPayouts(actor: Actor, rows: readonly ListedPayout[], options: Payo
     printJson({ payouts: rows, currency });
     return;
   }
-  printFound(options.dryRun === true ? 'Asked for' : 'To be paid at your bank', rows, [
+  printFound(options.dryRun === true ? 'Requested payouts' : 'To be paid at your bank', rows, [
     { title: 'name', of: ({ name }) => name },
     { title: currency, of: ({ amount }) => amount, right: true },
     { title: 'IBAN', of: ({ iban }) => iban },
@@ -138,7 +138,10 @@ function printPayouts(actor: Actor, rows: readonly ListedPayout[], options: Payo
   for (const { reference, iban, nameSource, state } of rows) {
     if (state === 'redeemed before' || (iban !== '' && nameSource === 'statement')) continue;
     const missing = iban === '' ? "its IBAN and the account holder's name" : "the holder's name";
-    printLine(`${reference}: not certain from a statement; ask the home for ${missing}`);
+    printLine(
+      `${reference}: the bank statements do not reliably give the payee's details; ask the ` +
+        `home for ${missing}`,
+    );
   }
 }
 

@@ -99,6 +99,6 @@ function refuseSecondHeader(table: BankTable, options: ColumnOptions): void {
     (row) => !/\d/.test(row.cells[table.dateIndex] ?? '') && readHeader(row, options) !== undefined,
   );
   if (second === undefined) return;
-  const why = 'a second header row: save each export as a file of its own';
+  const why = 'the file has a second header row: save each export as a separate file';
   throw createRefusal(table.file, why, second.line);
 }

@@ -154,8 +154,8 @@ function printReport(actor: Actor, topups: readonly Topup[], skipped: readonly S
   const lines = topups.filter(({ state }) => state === 'no reference').map((t) => t.payment.line);
   if (lines.length > 0)
     printLine(
-      `${lines.length} more without a reference, in lines ${lines.join(', ')}: ` +
-        'busbar points issue, by hand',
+      `${lines.length} more without a reference, in lines ${lines.join(', ')}: issue their ` +
+        'points manually with busbar points issue',
     );
   const unlisted = skipped.length - listed.length;
   if (unlisted > 0)

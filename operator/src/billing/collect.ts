@@ -62,13 +62,13 @@ function sumBetween(older: Line, newer: Line): Sum {
 }
 
 const noTotals = (why: string): ProtocolError =>
-  new ProtocolError('NOT_SUPPORTED', `books are made of running totals, and ${why}`);
+  new ProtocolError('NOT_SUPPORTED', `billing needs running totals, and ${why}`);
 
 /** In each of its markets. */
 async function totalsOf(node: Caller, account: string, at: string[], anyMarket: string) {
   const first = await node.call('account_totals', { account, at, market: anyMarket });
   if (BigInt(at[0] ?? 0) < BigInt(first.since ?? 0))
-    throw noTotals('this chain took them up later: begin with a later day');
+    throw noTotals('this chain began to keep them later: choose a later first day');
   const all: Totals[] = [];
   for (const market of first.markets)
     all.push(
@@ -82,7 +82,7 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
   const { parameters, span, onProgress } = wish;
   const version = Number(parameters.version);
   if (!supports(version, 'keepsTotals'))
-    throw noTotals('the rules of this chain keep none: see busbar upgrade --help');
+    throw noTotals("this chain's rules version keeps none: see busbar upgrade --help");
   const { community } = toldBy(parameters);
   const edges = edgesOf(rowsOf(span), community);
   const [fromMs, toMs] = [largest(edges[0] ?? 0n, 0n), largest(edges.at(-1) ?? 0n, 0n)];

@@ -52,14 +52,15 @@ function checkAddresses(template: Template, members: readonly Member[], file: st
     if (key === undefined) continue;
     if (taken.has(key)) {
       const both = `${taken.get(key)} and ${member.account}`;
-      const why = `meter ${key} was of ${both}: give their addresses by account`;
+      const why = `meter ${key} belonged to both ${both}: give their addresses by account`;
       throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
     }
     taken.set(key, member.account);
   }
   const known = new Set(members.flatMap(namesOf));
   for (const key of Object.keys(template.address))
-    if (!known.has(key)) printDiagnostic(`${file}: the address of "${key}" is on no invoice`);
+    if (!known.has(key))
+      printDiagnostic(`${file}: the address of "${key}" is not used by any invoice`);
 }
 
 export async function writeInvoices(options: InvoiceOptions): Promise<void> {
@@ -67,7 +68,7 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
   const template = readTemplate(options.template);
   const first = wholeNumber('--first', options.first);
   if (existsSync(out) && !(statSync(out).isDirectory() && readdirSync(out).length === 0))
-    throw new ProtocolError('USAGE', `${out} is there: invoices go into a new folder`);
+    throw new ProtocolError('USAGE', `${out} already exists: choose a new folder for the invoices`);
   const { books } = await openBooks(options);
   const { span, community, members } = books;
   const date = options.date ?? localText(span.zone, Date.now()).slice(0, 10);
@@ -76,8 +77,8 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
   if (!books.isClosed)
     throw new ProtocolError(
       'NOT_READY',
-      `${span.to} is not settled to its end, so amounts may still change: wait for that, or ` +
-        'name earlier days',
+      `${span.to} is not fully settled, so amounts may still change: wait until it is, or ` +
+        'choose earlier days',
     );
   checkAddresses(template, members, options.template);
   makeFolder(out);
@@ -108,5 +109,5 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
       right: true,
     })),
   ]);
-  printLine(`written to ${out}, with their list in ${LIST}`);
+  printLine(`written to ${out} and listed in ${LIST}`);
 }

@@ -18,7 +18,7 @@ export async function openBooks(options: BooksOptions) {
   const onProgress = (done: number, of: number): void => {
     if (Date.now() - toldMs < PROGRESS_MS) return;
     toldMs = Date.now();
-    printDiagnostic(`${done} of ${of} homes are read`);
+    printDiagnostic(`read ${done} of ${of} homes`);
   };
   const span = spanOf(options, parameters);
   return {

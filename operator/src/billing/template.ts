@@ -62,7 +62,7 @@ const line = z
 const form = z.strictObject({
   language: z.enum(LANGUAGES).default('en'),
   sender: text,
-  number: text.includes('{n}', 'needs {n}, or all invoices have the same one'),
+  number: text.includes('{n}', 'must contain {n}, or all invoices get the same number'),
   footer: text.default(''),
   /** Of the smallest coin. */
   decimals: z.int().min(0).max(3).default(2),

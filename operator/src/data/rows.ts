@@ -138,7 +138,8 @@ class Reader {
       refuse(
         this.#layout,
         this.#longer,
-        'a comma too many: put numbers with a comma in quotes, or take the last comma away',
+        'the row has one comma too many: put numbers with a comma in quotes, or remove the ' +
+          'last comma',
       );
     if (unclear !== undefined && energies.some(({ unit }) => /^W/.test(said ?? unit ?? '')))
       refuse(this.#layout, unclear.line, unclearWhy(unclear.cell));

@@ -67,9 +67,10 @@ export function communityFindings(seats: readonly Seat[]): readonly Finding[] {
       warning(
         'validators',
         validators === 1
-          ? 'there is one validator: no block is made while it is away'
-          : `all ${validators} validators are needed: no block is made while one is away`,
-        'have at least 4, with different households',
+          ? 'the chain has only one validator, so it stops while that validator is offline'
+          : `all ${validators} validators are needed, so the chain stops while any of them ` +
+              'is offline',
+        'run at least 4 validators, in different households',
       ),
     );
   const { name, validators: held } = organisation;
@@ -78,8 +79,8 @@ export function communityFindings(seats: readonly Seat[]): readonly Finding[] {
       warning(
         'organisation',
         `${name || 'one organisation'} runs ${held} of ${validators} validators, and can ` +
-          `${held >= quorum ? 'decide every block' : 'stop the chain'} alone`,
-        `give it ${faulty} at most: more validators with others`,
+          `${held >= quorum ? 'finalise any block' : 'stop the chain'} alone`,
+        `let it run at most ${faulty}, or add validators run by other organisations`,
       ),
     );
   return found;
@@ -89,9 +90,12 @@ export function communityFindings(seats: readonly Seat[]): readonly Finding[] {
 export function communityLine(seats: readonly Seat[], params: DrawParams): string {
   const { validators, quorum, faulty } = toleranceOf(seats);
   const away = faulty === 0 ? 'none' : faulty === 1 ? 'one' : `any ${faulty}`;
-  const line = `${some(validators, 'validator')}, a block needs ${quorum}: ${away} may be away`;
+  const line = `${some(validators, 'validator')}, a block needs ${quorum}: ${away} may be offline`;
   const committee = committeeOf(seats, params);
   if (committee?.odds === undefined || committee.odds.part === 0n) return line;
   const often = `${committee.odds.isExact ? '' : 'at most '}once in ${oneIn(committee.odds)} draws`;
-  return `${line}. If they were bad, they had most of a committee ${often}: that only costs time`;
+  return (
+    `${line}. If that many were malicious, they would control a committee ${often}, which ` +
+    'only delays a block'
+  );
 }

@@ -138,22 +138,25 @@ export function diskFindings(
     found.push(
       warning(
         'disk',
-        `${gb(freeBytes)} are free, and a week on this fast clock takes ${gb(year / WEEKS)}`,
-        'delete this network before, and make another one',
+        `${gb(freeBytes)} are free, and one week at this chain's accelerated clock needs ` +
+          `${gb(year / WEEKS)}`,
+        'delete this network before the disk fills, and create a new one',
       ),
     );
   else if (rate === 1 && freeBytes < year) {
     const months = Math.floor((12 * freeBytes) / year);
     const left = months === 0 ? 'less than a month' : `${months} months`;
-    const what = `${gb(freeBytes)} are free, and a year takes ${gb(year)}: that is ${left}`;
+    const what =
+      `${gb(freeBytes)} are free and the chain needs ${gb(year)} a year, so the space lasts ` +
+      `${left}`;
     found.push(warning('disk', what, 'plan a larger disk'));
   }
   if (ms !== undefined && WRITES_OF_VOTE * ms > voteTimeoutMs)
     found.push(
       warning(
         'disk',
-        `a write takes ${ms.toFixed(0)} ms until it is safe: votes of this node come late`,
-        'use an SSD, and no network drive or memory card',
+        `a synced write takes ${ms.toFixed(0)} ms, so this node's votes arrive late`,
+        'use an SSD, not a network drive or memory card',
       ),
     );
   return found;
@@ -161,4 +164,4 @@ export function diskFindings(
 
 export const diskLine = ({ freeBytes, yearBytes: year, rate }: Disk): string =>
   `disk ${gb(freeBytes)} free, ` +
-  (rate === 1 ? `a year takes ${gb(year)}` : `a week takes ${gb(year / WEEKS)}`);
+  (rate === 1 ? `a year needs ${gb(year)}` : `a week needs ${gb(year / WEEKS)}`);

@@ -87,10 +87,10 @@ const unread = (name: string, { finding }: Refused): Examined => ({
 
 function genesisOf(file: string): Genesis | Refused {
   const next = 'copy the genesis file of the chain there';
-  if (!existsSync(file)) return { finding: fault('genesis', `there is no ${file}`, next) };
+  if (!existsSync(file)) return { finding: fault('genesis', `${file} does not exist`, next) };
   return orFinding(
     'genesis',
-    'all nodes need the same file: busbar genesis check names faults',
+    'all nodes need the same genesis file; busbar genesis check lists its errors',
     () => readGenesis(readGenesisJson(file)),
   );
 }
@@ -114,8 +114,10 @@ export async function examine({ config, genesis: file = '', tell }: Wish): Promi
 function strayGenesis(config: string): readonly Finding[] {
   const { genesis } = loadOptions(resolve(config));
   if (genesis === undefined || isAbsolute(genesis)) return [];
-  const what = `${genesis} is in the current folder only: from another the node does not start`;
-  return [warning('genesis', what, `copy it beside ${config}`)];
+  const what =
+    `${genesis} was found only in the current folder, so the node will not start from any ` +
+    'other folder';
+  return [warning('genesis', what, `copy it into the folder of ${config}`)];
 }
 
 interface Subject {
@@ -184,10 +186,11 @@ function listNotes({ genesis, options, running }: Subject): readonly string[] {
 }
 
 const rateLine = ({ rate }: Genesis): string =>
-  `time     ${rate} times as fast as in life, to try things out: it takes more disk`;
+  `time     chain time runs ${rate} times as fast as real time, for testing; this needs more ` +
+  'disk space';
 
 function centreFindings({ centres, consensus }: Genesis): readonly Finding[] {
   if (centres.length > 1 || consensus.fallbackProposers) return [];
-  const what = 'there is one centre, and no block is made while it is away';
+  const what = 'the chain has only one trading centre, so it stops while that centre is offline';
   return [warning('centres', what, 'add a standby: busbar genesis add-centre')];
 }

@@ -39,7 +39,7 @@ export function folderFindings(folder: NodeFolder): readonly Finding[] {
   const own = dirname(resolve(folder.config));
   const user = process.getuid?.() ?? 0;
   if (user !== 0 && user !== statSync(own).uid) {
-    const what = `this user does not own ${own}, and cannot see whether its files are right`;
+    const what = `this user does not own ${own}, so doctor cannot check the files in it`;
     return [fault('files', what, 'run this as the user of the node, or as root')];
   }
   return [
@@ -89,7 +89,7 @@ function keyFindings({ options, genesis }: NodeFolder): readonly Finding[] {
   const file = keyFileOf(options);
   if (!existsSync(file)) {
     const next = 'copy it from the backup, or set keys.file';
-    return [fault('key', `there is no key file ${file}`, next)];
+    return [fault('key', `the key file ${file} does not exist`, next)];
   }
   if ((statSync(file).mode & 0o077) !== 0)
     return [fault('key', `other users can read the key in ${file}`, `chmod 600 ${file}`)];
@@ -97,8 +97,10 @@ function keyFindings({ options, genesis }: NodeFolder): readonly Finding[] {
   if (refused !== undefined) return [fault('key', refused.message, 'copy it from the backup')];
   const { publicKey, plain } = readKeyInfo(file);
   if (plain && !(genesis.demo && options.keys.allowPlain)) {
-    const next = 'make one with a password: busbar keys new FILE';
-    return [fault('key', `the key in ${file} is not encrypted: only demo chains take it`, next)];
+    const next = 'create a key with a password: busbar keys new FILE';
+    return [
+      fault('key', `the key in ${file} is not encrypted, which only demo chains allow`, next),
+    ];
   }
   // Later the chain itself says who validates, and the running node tells.
   if (hasStore(options.dataDir)) return [];
@@ -118,8 +120,8 @@ function chainFindings({ options: { dataDir }, genesis }: NodeFolder): readonly 
   const note = firstStartOf(dataDir);
   if (!hasStore(dataDir) || !existsSync(note) || !isOpen(note)) return [];
   if (readFileSync(note, 'utf8').trim() === toHex(genesis.chainId)) return [];
-  const what = `the blocks in ${dataDir} are of a chain with another genesis file`;
-  return [fault('genesis', what, 'copy the right genesis file here, or take an empty dataDir')];
+  const what = `the blocks in ${dataDir} belong to a chain with a different genesis file`;
+  return [fault('genesis', what, 'copy the right genesis file here, or use an empty dataDir')];
 }
 
 /** Where to listen, but nobody to call. */
@@ -138,7 +140,7 @@ function addressFindings({ options, genesis }: NodeFolder): readonly Finding[] {
   const found: Finding[] = [];
   const others = [...byKey].filter(([key, address]) => key !== ownKey && address !== '');
   for (const [, address] of others.filter((one) => !isReachable(one[1])))
-    found.push(warning('addresses', `${address} is no address of a node`, ADDRESS_LOOKS_LIKE));
+    found.push(warning('addresses', `${address} is not a valid node address`, ADDRESS_LOOKS_LIKE));
   const members = [...genesis.centres, ...genesis.validators];
   const isAlone = members.every(({ publicKey }) => toHex(publicKey) === ownKey);
   if (!isAlone && !others.some(([, address]) => isReachable(address)))
@@ -155,8 +157,8 @@ function addressFindings({ options, genesis }: NodeFolder): readonly Finding[] {
     found.push(
       warning(
         'addresses',
-        `the others look for this node at ${told}, and it listens at port ${port}`,
-        'set listen in node.toml, or let the router pass that port on',
+        `other nodes expect this node at ${told}, but it listens on port ${port}`,
+        'set listen in node.toml, or forward that port in the router',
       ),
     );
   return found;

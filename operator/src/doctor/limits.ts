@@ -58,9 +58,9 @@ export function speedFindings(
     found.push(
       warning(
         'speed',
-        `a full block takes ${seconds(payments.ms)} on this machine, and should take ` +
-          `${seconds(most)} at most: when everybody sends at once, blocks come late`,
-        `take a faster machine; or begin the chain with maxBlockBytes=${Math.max(bytes, 100_000)}`,
+        `a full block takes ${seconds(payments.ms)} on this machine but should take at most ` +
+          `${seconds(most)}, so blocks will be late under heavy load`,
+        `use a faster machine, or create the chain with maxBlockBytes=${Math.max(bytes, 100_000)}`,
       ),
     );
   }
@@ -69,9 +69,9 @@ export function speedFindings(
     found.push(
       warning(
         'speed',
-        `this machine settles ${settled.count} homes in ${seconds(proposeTimeoutMs / 4)}, and ` +
-          `the chain has ${homes}: blocks come late after each period`,
-        `take a faster machine; or begin the chain with maxBoundaryWork=${Math.max(work, 1000)}`,
+        `this machine settles ${settled.count} homes in ${seconds(proposeTimeoutMs / 4)} but ` +
+          `the chain has ${homes}, so blocks will be late after each period`,
+        `use a faster machine, or create the chain with maxBoundaryWork=${Math.max(work, 1000)}`,
       ),
     );
   return found;

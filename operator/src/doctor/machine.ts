@@ -15,7 +15,7 @@ function isOlder(version: string, than: string): boolean {
 export function programFindings(version = process.versions.node): readonly Finding[] {
   const needed = neededNode();
   if (!isOlder(version, needed)) return [];
-  const what = `Node.js ${version} runs here, and busbar needs ${needed} or later`;
+  const what = `this machine has Node.js ${version}, but busbar needs ${needed} or later`;
   return [fault('program', what, 'install a newer Node.js: docs/install.md')];
 }
 
@@ -36,8 +36,10 @@ export function memoryBytes(): number {
 export function memoryFindings(homes: number, bytes = memoryBytes()): readonly Finding[] {
   const needed = NODE_BYTES + homes * HOME_BYTES;
   if (bytes >= TOLERANCE * needed) return [];
-  const what = `${gb(bytes)} of memory, and with ${homes} homes a node takes up to ${gb(needed)}`;
-  return [warning('memory', what, 'give the machine more memory, or it ends the node one day')];
+  const what =
+    `this machine has ${gb(bytes)} of memory, but a node with ${homes} homes needs up to ` +
+    `${gb(needed)}`;
+  return [warning('memory', what, 'add memory, or the system may kill the node')];
 }
 
 /** Whether the time service of the system keeps the clock; undefined: it does not tell. */
@@ -63,18 +65,24 @@ export interface Clock {
 }
 
 export function clockFindings({ isKept, aheadMs }: Clock, driftMs: number): readonly Finding[] {
-  const next = 'let the system keep it: timedatectl set-ntp true';
+  const next = 'turn on time synchronisation: timedatectl set-ntp true';
   if (aheadMs !== null && Math.abs(aheadMs) > driftMs) {
     const by = `${(Math.abs(aheadMs) / 1000).toFixed(1)} s ${aheadMs > 0 ? 'ahead of' : 'behind'}`;
-    return [fault('clock', `the clock is ${by} the other nodes: its votes do not count`, next)];
+    return [
+      fault(
+        'clock',
+        `this machine's clock is ${by} the other nodes, so its votes do not count`,
+        next,
+      ),
+    ];
   }
   if (isKept !== false) return [];
   const most = `a node whose clock is ${driftMs / 1000} s off cannot take part`;
-  const what = `nothing keeps the clock right, and ${most}`;
+  const what = `the clock is not synchronised, and ${most}`;
   return [warning('clock', what, next)];
 }
 
 export function clockLine({ isKept, aheadMs }: Clock): string {
-  if (aheadMs !== null) return `clock within ${Math.abs(aheadMs)} ms of the others`;
-  return isKept === true ? 'clock kept by the system' : 'clock not checked';
+  if (aheadMs !== null) return `clock within ${Math.abs(aheadMs)} ms of the other nodes`;
+  return isKept === true ? 'clock synchronised by the system' : 'clock not checked';
 }

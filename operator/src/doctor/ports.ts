@@ -36,21 +36,21 @@ const open = ({ host, port }: Port): Promise<Server | string> =>
 
 function refusal({ option, host, port }: Port, code: string): Finding {
   const at = `${host}, port ${port} (option ${option})`;
-  const other = `or choose another one with the option ${option}`;
+  const other = `or choose another port with the option ${option}`;
   if (code === 'EADDRINUSE')
     return fault(
       'ports',
       `${at} is in use by another program`,
-      `ss -ltnp 'sport = :${port}' names it: stop it, ${other}`,
+      `find the program with ss -ltnp 'sport = :${port}' and stop it, ${other}`,
     );
   if (code === 'EADDRNOTAVAIL')
     return fault(
       'ports',
-      `${at} is no address of this machine`,
-      `ip address lists them; 0.0.0.0 stands for all of them`,
+      `${at} is not an address of this machine`,
+      "list this machine's addresses with ip address, or use 0.0.0.0 for all of them",
     );
   if (code === 'EACCES')
-    return fault('ports', `${at} is only for root`, 'choose a port above 1023');
+    return fault('ports', `${at} can be opened only by root`, 'choose a port above 1023');
   return fault('ports', `${at} cannot be opened (${code})`, other.replace('or ', ''));
 }
 

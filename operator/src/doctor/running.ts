@@ -65,7 +65,7 @@ export function runningFindings({ status, why }: Running): readonly Finding[] {
   if (isWell && causes.length === 0) return [];
   const weigh = why.blocked ? fault : warning;
   const next = 'see docs/operators/troubleshooting.md';
-  if (causes.length === 0) return [weigh('running', 'no block is being made', next)];
+  if (causes.length === 0) return [weigh('running', 'the chain is not producing blocks', next)];
   return causes.map(({ code, detail }) =>
     weigh('running', `${code}: ${detail}`, BUGS.has(code) ? BUG_NEXT : next),
   );

@@ -66,7 +66,11 @@ function countsIn(csv: CsvText, head: Head): ReadonlyMap<string, CompanyCount> {
     const { line } = row;
     if (line <= head.line || isEmpty(row)) return;
     if (row.cells.slice(head.titles.length).some((cell) => cell !== ''))
-      refuse(file, line, 'more cells than columns: is a decimal comma outside of quotes?');
+      refuse(
+        file,
+        line,
+        'the row has more cells than the header: put numbers with a decimal comma in quotes',
+      );
     const cell = (column: number): string => (row.cells[column] ?? '').normalize('NFKC').trim();
     const digits = cell(head.number).replace(/^'|\s/g, '');
     if (isSum(cell(0)) || isSum(digits)) return;
@@ -74,12 +78,14 @@ function countsIn(csv: CsvText, head: Head): ReadonlyMap<string, CompanyCount> {
       refuse(file, line, `meter number: expected up to 12 digits, not "${digits.slice(0, 20)}"`);
     // A spreadsheet drops the zeros in front.
     const number = digits.padStart(12, '0');
-    if (counts.has(number)) refuse(file, line, `meter ${number} is there twice: one row for each`);
+    if (counts.has(number))
+      refuse(file, line, `meter ${number} appears twice: use one row per meter`);
     const whIn = (column: number): bigint | undefined => {
       if (isNothing(cell(column))) return undefined;
       const title = head.titles[column] ?? '';
       const { number: text, unit = UNIT.exec(title)?.[1] ?? 'kWh' } = unitApart(cell(column));
-      const per = PER_WH[unit.toLowerCase()] ?? refuse(file, line, `${unit} is no energy`);
+      const per =
+        PER_WH[unit.toLowerCase()] ?? refuse(file, line, `${unit} is not a unit of energy`);
       const wh = quantities.read(text, line, title) / per;
       // Some write what was fed in with a minus.
       return wh < 0n && column === head.exportWh ? -wh : wh;
@@ -88,7 +94,7 @@ function countsIn(csv: CsvText, head: Head): ReadonlyMap<string, CompanyCount> {
   });
   const { unclear } = quantities;
   if (unclear !== undefined) refuse(file, unclear.line, unclearWhy(unclear.cell));
-  return counts.size > 0 ? counts : refuse(file, head.line, 'no meter is in this file');
+  return counts.size > 0 ? counts : refuse(file, head.line, 'the file lists no meters');
 }
 
 /** By meter number. Throws NOT_FOUND, FILE_FORMAT with the line. */
@@ -99,5 +105,5 @@ export function readCompanyFile(file: string): ReadonlyMap<string, CompanyCount>
     const head = headIn(csv);
     if (head !== undefined) return countsIn(csv, head);
   }
-  return refuse(file, 1, 'expected columns that are called meter, import and export');
+  return refuse(file, 1, 'expected columns named meter, import and export');
 }

@@ -142,11 +142,11 @@ export function findingText({ fits, silent, suspects, ...rest }: Finding): strin
   const apart = `the feeder drew ${kWh} kWh ${wh < 0n ? 'less' : 'more'} than the homes`;
   const meterText = (meter: Named | null): string =>
     meter === null ? "the feeder's meter" : `meter ${meter.number} of ${meter.home}`;
-  if (fits === true) return `the meters fit: ${apart}`;
+  if (fits === true) return `the meters agree: ${apart}`;
   if (fits === undefined)
-    return `${apart} that were read; no reading of ${listOf(silent.map(meterText), ', ')}`;
+    return `${apart} that were read; no reading from ${listOf(silent.map(meterText), ', ')}`;
   if (suspects.length === 0)
-    return `WRONG: ${apart}, and no single meter explains it: is every home in the list?`;
+    return `WRONG: ${apart}, and no single meter explains it: check that every home is in the list`;
   const causes = suspects.map((one) => `${meterText(one.meter)} ${MISTAKE_WORDS[one.mistake]}`);
-  return `WRONG: ${apart}; that fits if ${listOf(causes, ', or ')}`;
+  return `WRONG: ${apart}; this would be explained if ${listOf(causes, ', or ')}`;
 }

@@ -25,6 +25,10 @@ export function readMeterFile(file: string): WrittenMeter {
   if (!parsed.success)
     throw new ProtocolError('FILE_FORMAT', `${file}: ${issueText(parsed.error)}`, { file });
   if (parsed.data.kind === 'post')
-    throw new ProtocolError('USAGE', 'a meter that posts needs a running home: busbar home status');
+    throw new ProtocolError(
+      'USAGE',
+      'a meter that posts its values needs a running home program: check it with busbar home ' +
+        'status',
+    );
   return { written, settings: parsed.data, dir: dirname(file) };
 }

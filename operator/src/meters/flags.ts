@@ -30,7 +30,7 @@ export function settingsOfFlags(fields: object): MeterSettings {
   const [issue] = parsed.error.issues;
   const [name = ''] = issue?.path ?? [];
   if (issue?.code === 'unrecognized_keys')
-    throw new ProtocolError('USAGE', `--${issue.keys[0]} is not for this kind of meter`);
+    throw new ProtocolError('USAGE', `--${issue.keys[0]} does not apply to this kind of meter`);
   if (name !== '' && !(name in withoutMissing(fields)))
     throw new ProtocolError('USAGE', `this kind of meter needs --${String(name)}`);
   throw new ProtocolError('USAGE', `${name === '' ? '' : '--'}${issueText(parsed.error)}`);

@@ -68,7 +68,13 @@ export class Forwarder {
     this.#events.listen((event) => {
       if (event.kind === 'told') say(event.weight, event.text);
       else if (event.isOn) say('warning', event.text);
-      else say('news', event.name === 'noNode' ? 'readings go out again' : 'it counts again');
+      else
+        say(
+          'news',
+          event.name === 'noNode'
+            ? 'readings are being submitted again'
+            : 'the meter is sending values again',
+        );
     });
     this.#gauge = new Gauge({
       ...{ dir, settings, home: { clock }, keep, past: this.#past, events: this.#events },
@@ -104,7 +110,11 @@ export class Forwarder {
         this.#events.condition('noNode', false);
       } catch (error) {
         if (!(error instanceof ProtocolError)) throw error;
-        this.#events.condition('noNode', true, `readings wait: ${error.code}: ${error.message}`);
+        this.#events.condition(
+          'noNode',
+          true,
+          `readings cannot be submitted yet: ${error.code}: ${error.message}`,
+        );
       }
       this.#gauge.check(this.#hasFallen);
       await pause(this.#turnMs, undefined, { signal }).catch(() => undefined);
@@ -145,11 +155,14 @@ export class Forwarder {
     if (found?.meter?.id !== account || !found.meter.market || market === undefined)
       throw new ProtocolError(
         'UNKNOWN_METER',
-        `${account} is no bound meter: see busbar meter bind`,
+        `${account} is not a bound meter: see busbar meter bind`,
       );
     const { meter, connection } = found;
     if (meter.importWh === undefined || meter.exportWh === undefined || !connection)
-      throw new ProtocolError('RPC_TOKEN', 'the token does not see this meter: add its home to it');
+      throw new ProtocolError(
+        'RPC_TOKEN',
+        "the token has no access to this meter: add the meter's home to the token",
+      );
     return {
       wallet,
       market: configOf(market),
@@ -181,9 +194,12 @@ export class Forwarder {
     this.#sent = answer.status === 'accepted' ? { id, turns: 0 } : undefined;
     const { code = '' } = answer;
     if (!isOver(answer) || OVERTAKEN.has(code)) return;
-    const refused = `the chain refuses the reading of ${timeText(endMs)} (${code})`;
+    const refused = `the chain refused the reading of ${timeText(endMs)} (${code})`;
     if (!WRONG_VALUE.has(code)) throw new ProtocolError('RPC_FAULT', refused);
     this.#refusedMs = endMs;
-    this.#options.say('warning', `${refused}: it is left out, and the next right one ends the gap`);
+    this.#options.say(
+      'warning',
+      `${refused}: the reading is skipped, and the next valid one closes the gap`,
+    );
   }
 }

@@ -37,7 +37,7 @@ const entryForm = z.strictObject({
   key: z.string().min(1).max(1000),
   meter: meterForm.refine(
     ({ kind }) => kind !== 'post' && kind !== 'simulated',
-    'a gateway takes no posts and makes nothing up: use mqtt, or busbar meter simulate',
+    'a gateway does not support posted or simulated meters: use mqtt, or busbar meter simulate',
   ),
 });
 const fileForm = z.strictObject({ meters: z.array(entryForm).min(1).max(MAX_METERS) });
@@ -91,7 +91,7 @@ async function keysOf(paths: readonly string[], demo: boolean, options: KeyOptio
     if (seen.has(toHex(publicKey)))
       throw new ProtocolError(
         'KEY_FILE',
-        `${path}: another meter has this key: each needs its own`,
+        `${path}: another meter uses this key, but each meter needs its own`,
       );
     seen.add(toHex(publicKey));
     return { seed: stored.secret, publicKey };
@@ -107,7 +107,10 @@ function parametersOf(client: RpcClient, chainId: string, state: string) {
   const ask = async (): Promise<Parameters> => {
     const parameters = await client.call('chain_parameters', {});
     if (parameters.chainId === chainId) return parameters;
-    throw new ProtocolError('GENESIS', `${state} is of another chain than the node: move it away`);
+    throw new ProtocolError(
+      'GENESIS',
+      `${state} belongs to a different chain than the node: move it elsewhere`,
+    );
   };
   return (): Promise<Parameters> => {
     if (asked === undefined || performance.now() - asked.atMs > PARAMETERS_MS) {
@@ -168,7 +171,10 @@ export async function startGateway(file: string, options: GatewayOptions): Promi
   const state = `${resolve(file)}.state`;
   makeFolder(state);
   const lock = createServer((_, response) => response.end());
-  const taken = new ProtocolError('STORE_LOCKED', `a gateway runs with ${file} already: stop it`);
+  const taken = new ProtocolError(
+    'STORE_LOCKED',
+    `a gateway is already running with ${file}: stop it first`,
+  );
   await hold(lock, join(state, 'running.sock'), taken);
   let forwarders: readonly Forwarder[] = [];
   const close = async (): Promise<void> => {

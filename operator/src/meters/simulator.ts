@@ -93,7 +93,7 @@ export async function startSimulator(options: SimulatorOptions): Promise<Simulat
   });
   await new Promise<void>((done, fail) => {
     server.once('error', ({ code }: NodeJS.ErrnoException) =>
-      fail(meterFault(`cannot listen at ${options.port} (${code}): take another port`)),
+      fail(meterFault(`cannot listen on ${options.port} (${code}): choose another port`)),
     );
     server.listen(tcp, done);
   });

@@ -11,14 +11,14 @@ export const SIGNERS = { unknown: '', operator: 'the operator', home: 'the home'
 export const kWhText = (wh: bigint): string => printMinimal(wh, ENERGY_DECIMALS);
 
 export const registersText = ({ importWh, exportWh }: Omit<MeterShows, 'atMs'>): string =>
-  `${kWhText(importWh)} kWh drawn, ${kWhText(exportWh)} kWh fed in`;
+  `${kWhText(importWh)} kWh imported, ${kWhText(exportWh)} kWh exported`;
 
 const COUNTED: Readonly<Record<keyof WireCounts, string>> = {
   good: 'good',
   damaged: 'damaged',
   strayBytes: 'stray bytes',
   echoes: 'echoes',
-  foreign: 'of others',
+  foreign: 'from other devices',
   unanswered: 'unanswered',
   doubted: 'doubted',
 };

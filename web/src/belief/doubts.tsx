@@ -10,19 +10,19 @@ import { check, LOOK_MS, news } from './belief.js';
 const words = wordsOf({
   en: {
     lied: ({ by }: Liar) =>
-      `${by} told something that does not follow from what the validators signed. The page does ` +
-      'not show it as true, and nothing was lost.',
+      `${by} sent data that failed verification. The page does not show it as verified, and ` +
+      'nothing was lost.',
     split: ({ by }: Liar) =>
-      `${by} has another history of the community than this page has seen. Nothing was lost. Ask ` +
-      'your operator which one holds, and for a new link.',
-    left: 'Another node answers now.',
-    stays: 'No other node can be asked from here: tell your operator.',
+      `${by} has a different chain history from the one this page has verified. Nothing was ` +
+      'lost. Ask your operator which is valid, and for a new link.',
+    left: 'The page has switched to another node.',
+    stays: 'This page cannot reach another node: tell your operator.',
     stale: (time: string) =>
-      `No new block since ${time}. What you see is from then. Nothing is lost; the page goes on ` +
-      'by itself.',
+      `No new block since ${time}, so the figures are from that time. Nothing is lost; the ` +
+      'page updates when blocks arrive.',
     clock:
-      'The clock of this device is behind that of the community. Set it right, and the page can ' +
-      'prove again what it shows.',
+      'This device’s clock is behind the community’s. Correct it so that the page can verify ' +
+      'data again.',
   },
   zh: {
     lied: ({ by }: Liar) =>

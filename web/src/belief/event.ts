@@ -23,16 +23,19 @@ async function prove(place: string, { headers, node }: Checking): Promise<Proven
   const height = BigInt(place.split(':')[0] ?? '');
   if (headers.newest.height <= height) await headers.look(node);
   if (headers.newest.height <= height)
-    throw new ProtocolError('NOT_READY', 'the next block proves what is in the newest one');
+    throw new ProtocolError(
+      'NOT_READY',
+      'the newest block can be verified only after the next block',
+    );
   const under = await headers.at(node, headers.newest.height);
   const { proof } = await node.call('event_proof', {
     ...{ place, under: String(under.header.height) },
   });
   const event = verifyEventProof(under.header, fromHex(proof) ?? new Uint8Array());
-  if (event.code !== 'ok') throw new ProtocolError(event.code, `${node.name}: line ${place}`);
+  if (event.code !== 'ok') throw new ProtocolError(event.code, `${node.name}: event ${place}`);
   const found = `${event.header.height}:${event.receiptIndex}:${event.lineIndex}`;
   if (found === place) return { event, under };
-  throw new ProtocolError('BAD_PROOF', `${node.name} proves ${found} in place of ${place}`);
+  throw new ProtocolError('BAD_PROOF', `${node.name} sent a proof of ${found} instead of ${place}`);
 }
 
 export function provenLine(place: string, checking: Checking): Promise<Proven> {

@@ -27,5 +27,5 @@ export async function genesisFrom(node: Asked, chain: string): Promise<Genesis> 
   const text = await genesisText(node);
   const genesis = readGenesis(JSON.parse(text));
   if (chain === '' || toHex(genesis.chainId) === chain) return genesis;
-  throw new ProtocolError('WRONG_CHAIN', `${node.name} gives the genesis file of another chain`);
+  throw new ProtocolError('WRONG_CHAIN', `${node.name} sent the genesis file of a different chain`);
 }

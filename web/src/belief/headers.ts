@@ -98,7 +98,10 @@ export class Headers {
       if (from.height > height) break;
       return { header: last.header, trusted: from, signers: last.signers.length, validators };
     }
-    throw new ProtocolError('BAD_HEADER', `${node.name} leads to no header of height ${height}`);
+    throw new ProtocolError(
+      'BAD_HEADER',
+      `${node.name} sent no verifiable header for height ${height}`,
+    );
   }
 
   #trust(header: TrustedHeader): void {

@@ -27,7 +27,7 @@ async function post({ url, token }: Place, question: object): Promise<Reply> {
     });
     return (await response.json()) as Reply;
   } catch {
-    throw new ProtocolError('RPC_UNREACHABLE', `nobody answers at ${url}`);
+    throw new ProtocolError('RPC_UNREACHABLE', `no response from ${url}`);
   }
 }
 

@@ -51,7 +51,7 @@ type Wanted = Extract<StatementTask, { is: 'statement' }>;
 /** Older rules keep no totals: the word of the node is all that there is of a sum. */
 function toldOnly(statement: Statement, { node, home: { chain } }: StatementNeeds): Verdict {
   if (supports(chain.version, 'keepsTotals'))
-    throw new ProtocolError('BAD_PROOF', `${node.name}: a statement without proofs`);
+    throw new ProtocolError('BAD_PROOF', `${node.name} sent a statement without proofs`);
   return { is: 'told', value: toJson({ statement }) as Answer };
 }
 
@@ -73,7 +73,7 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new ProtocolError('FILE_FORMAT', 'this file is no statement');
+    throw new ProtocolError('FILE_FORMAT', 'this file is not a statement');
   }
 }
 

@@ -60,7 +60,10 @@ export async function answerOf(
   params: Readonly<Record<string, Json>>,
 ): Promise<unknown> {
   if (!isAnswered(method))
-    throw new ProtocolError('NOT_SUPPORTED', `${method}: only the program of a home does that`);
+    throw new ProtocolError(
+      'NOT_SUPPORTED',
+      `${method}: only the home program supports this method`,
+    );
   const read = Object.entries(params)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => [

@@ -122,7 +122,7 @@ export class BrowserKeep implements Keep {
 }
 
 function refuse(error: unknown): never {
-  throw new ProtocolError('STORE_WRITE', `this browser keeps nothing: ${String(error)}`);
+  throw new ProtocolError('STORE_WRITE', `this browser cannot store data: ${String(error)}`);
 }
 
 /** All that is kept for an account, of whichever chain. */
@@ -140,6 +140,6 @@ async function valuesIn(locked: Locked | undefined, lock: CryptoKey): Promise<Ma
     const text = await crypto.subtle.decrypt({ name: 'AES-GCM', iv }, lock, bytes);
     return new Map(JSON.parse(new TextDecoder().decode(text)) as [string, string][]);
   } catch {
-    throw new ProtocolError('STORE_DAMAGED', 'what this browser kept is damaged');
+    throw new ProtocolError('STORE_DAMAGED', 'the data stored in this browser is damaged');
   }
 }

@@ -55,14 +55,14 @@ export function readForm(text: string): KeyForm {
     json = text.length > MAX_KEY_FILE_BYTES ? undefined : JSON.parse(text);
   } catch {
     // A key file that was cut off still begins as one.
-    if (/^\s*\{\s*"version"/.test(text)) throw refuse('damaged', 'the file is cut off');
+    if (/^\s*\{\s*"version"/.test(text)) throw refuse('damaged', 'the file is truncated');
   }
   const form = keyFormIn(json);
   if (form === undefined) {
     const isOne = typeof json === 'object' && json !== null && 'pubkey' in json;
     throw refuse(isOne ? 'damaged' : 'other', 'not a key file');
   }
-  if (form.kind !== 'ed25519') throw refuse('other', 'the key of a validator');
+  if (form.kind !== 'ed25519') throw refuse('other', 'this is the key of a validator');
   return form;
 }
 

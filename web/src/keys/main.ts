@@ -35,7 +35,7 @@ function alone<T>(work: () => Promise<T>): Promise<T> {
     });
     held.catch((error: unknown) => {
       const isTaken = error instanceof DOMException && error.name === 'TimeoutError';
-      reject(isTaken ? new ProtocolError('STORE_LOCKED', 'another tab has the key') : error);
+      reject(isTaken ? new ProtocolError('STORE_LOCKED', 'another tab is using the key') : error);
     });
   });
 }

@@ -18,7 +18,7 @@ export function newestOf(headers: Headers, nodes: Pick<Nodes, 'ask'>): Newest {
       const found = await nodes.ask(async (link) => {
         await headers.look(link);
         if (headers.isStale)
-          throw new ProtocolError('NOT_READY', `${link.name} has no new block for too long`);
+          throw new ProtocolError('NOT_READY', `${link.name} has had no new block for too long`);
         return headers.at(link, headers.newest.height);
       });
       last = { found, atMs };

@@ -45,6 +45,6 @@ export class OwnTerms {
   #metered(): MarketConfig {
     const { market } = this.#trading;
     if (market?.mechanism === 'metered') return market;
-    throw new ProtocolError('NOT_SUPPORTED', 'a home in a browser bids nothing by itself');
+    throw new ProtocolError('NOT_SUPPORTED', 'a browser does not bid automatically');
   }
 }

@@ -6,19 +6,22 @@ import { useMy, useTold } from '../source/live.js';
 
 const words = wordsOf<Readonly<Record<ConditionName, readonly [string, string]>>>({
   en: {
-    meterSilent: ['Your meter is silent.', 'Look at the meter and its link to your home.'],
-    balanceLow: ['Your money runs out soon.', 'Top up your account, and trading goes on.'],
+    meterSilent: [
+      'Your meter is not sending readings.',
+      'Check the meter and its connection to the home program.',
+    ],
+    balanceLow: ['Your balance is running low.', 'Top up your account to keep trading.'],
     bondAtRisk: [
-      'A sealed bid has to be opened, and no node can be reached.',
-      'Look at your internet link now: its deposit is at stake.',
+      'A sealed bid must be revealed, but no node can be reached.',
+      'Check your internet connection now, or you lose the bid’s bond.',
     ],
     noNode: [
-      'No node of your community answers.',
-      'Look at your internet link, then ask your operator. Nothing is lost.',
+      'No node of your community responds.',
+      'Check your internet connection, then ask your operator. Nothing is lost.',
     ],
     twoHeaders: [
       'There are two versions of the chain.',
-      'Ask your operator which one holds. Your home has stopped trading until then.',
+      'Ask your operator which one is valid. Your home has stopped trading until then.',
     ],
     suspended: ['Your community has suspended this account.', 'Ask your operator.'],
   },
@@ -60,9 +63,9 @@ interface MoneyWords {
 
 const moneyWords = wordsOf<MoneyWords>({
   en: {
-    owes: ['Your account owes money.', 'Top it up, and trading goes on.'],
+    owes: ['Your account owes money.', 'Top it up to resume trading.'],
     empty: ['There is no money on your account.', 'Your home trades as soon as you top it up.'],
-    how: 'What to pay, and with which reference, your computer at home says:',
+    how: 'For the payment details, run this on your computer at home:',
   },
   zh: {
     owes: ['您的账户有欠款。', '请充值，交易会继续。'],

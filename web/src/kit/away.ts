@@ -3,8 +3,8 @@
 
 export const AWAY = {
   en:
-    'Nobody answers at this address. Your home or node may be off, or this device has no ' +
-    'network. Nothing is lost; the page goes on by itself.',
+    'This address does not respond. Your home program or node may be off, or this device is ' +
+    'offline. Nothing is lost; the page keeps trying.',
   zh: '此地址没有应答。您的家庭程序或节点可能已关闭，或本设备没有网络。没有任何损失，页面会自动继续。',
   de:
     'Unter dieser Adresse antwortet niemand. Vielleicht ist Ihr Heimprogramm oder der Knoten ' +

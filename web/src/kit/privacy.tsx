@@ -4,9 +4,9 @@ import { wordsOf } from '../show/language.js';
 
 const describeStoredData = wordsOf({
   en:
-    'Every node of the community, each validator included, stores the meter number, all readings ' +
-    'and the bills of every home for good. Whoever runs a node can read them. They cannot be ' +
-    'deleted.',
+    'Every node of the community, each validator included, stores the meter number, all ' +
+    'readings and the bills of every home permanently. Whoever runs a node can read them. They ' +
+    'cannot be deleted.',
   zh:
     '社区的每个节点（包括每位验证者）都会永久保存各户的电表号、全部读数和账单。' +
     '运行节点的人都能查看，这些数据无法删除。',

@@ -8,32 +8,35 @@ const en = {
   RPC_TOKEN:
     'This page needs the link that your home or your operator gave you. Open that link ' +
     'once in this browser.',
-  NOT_READY: 'The program is just starting. The page goes on by itself.',
+  NOT_READY: 'The program is starting. The page retries automatically.',
   PHONE_UNKNOWN:
-    'Your home does not know this phone any more. Open this page again, and connect it with a ' +
-    'new code.',
-  RPC_LIMIT: 'Too many questions at once. The page asks again in a moment.',
+    'This phone is no longer paired with your home. Open this page again, and connect it with ' +
+    'a new code.',
+  RPC_LIMIT: 'Too many requests at once. The page retries in a moment.',
   ARREARS: 'Your account owes money, so it cannot trade yet. Nothing is lost. Top it up first.',
-  SUSPENDED: 'Your community has suspended this account. Your contracts go on. Ask your operator.',
-  NOT_SUPPORTED: 'The program of your home cannot do that yet. Nothing was changed.',
+  SUSPENDED:
+    'Your community has suspended this account. Your contracts remain valid. Ask your operator.',
+  NOT_SUPPORTED: 'Your home program does not support that yet. Nothing was changed.',
   RPC_UNREACHABLE:
-    'Your home reaches no node of your community. Nothing is lost; it goes on by itself. ' +
-    'If that lasts, look at your internet link, then ask your operator.',
+    'Your home cannot reach any node. Nothing is lost; it keeps trying. If this continues, ' +
+    'check your internet connection, then ask your operator.',
   HISTORY_PRUNED:
-    'This node no longer has that time. Nothing is lost: your bill still proves its sums.',
+    'This node no longer stores data for that time. Nothing is lost: your bill still proves ' +
+    'its totals.',
   STORE_WRITE:
-    'The disk of your home is full or broken, so nothing was changed. Make room on it, and ' +
-    'try again.',
-  NOT_ADMITTED: 'Your home is not a member yet. Nothing is lost. Ask your operator to let it in.',
-  NOT_ALLOWED: 'That is not for this home to do. Nothing was changed. Ask your operator.',
-  NOT_FOUND: 'This is not there any more: it is over, or was taken back. Nothing was changed.',
-  EXPIRED: 'That did not reach the chain in time. Nothing was locked. Try again.',
+    'The disk of your home computer is full or broken, so nothing was changed. Free some ' +
+    'space, and try again.',
+  NOT_ADMITTED: 'Your home is not a member yet. Nothing is lost. Ask your operator to admit it.',
+  NOT_ALLOWED: 'This home is not allowed to do that. Nothing was changed. Ask your operator.',
+  NOT_FOUND: 'This item has ended or was withdrawn. Nothing was changed.',
+  EXPIRED: 'The request did not reach the chain in time. Nothing was locked. Try again.',
   NOT_YET_VALID:
-    'The clock of your home is ahead of the others. Nothing was locked. Set it right, and ' +
-    'try again.',
-  QUOTA: 'You have sent a lot in a short time. Nothing more was locked. Try again in a minute.',
-  MEMPOOL_FULL:
-    'Your community has too much to do right now. Nothing was locked. Try again in a ' + 'minute.',
+    'Your home computer’s clock is ahead of the community’s. Nothing was locked. Correct it, ' +
+    'and try again.',
+  QUOTA:
+    'You have sent too many requests in a short time. Nothing more was locked. Try again in ' +
+    'a minute.',
+  MEMPOOL_FULL: 'Your community’s network is busy. Nothing was locked. Try again in a minute.',
   NOT_ENROLLED:
     'Your meter does not belong to this market at that time. Nothing was locked. Ask your ' +
     'operator.',

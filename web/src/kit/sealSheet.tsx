@@ -10,15 +10,18 @@ type Proved = Extract<Seal, { is: 'proved' }>;
 const words = wordsOf({
   en: {
     provedText: ({ height, signers, validators }: Proved) =>
-      `This follows from block ${height}. Your browser has checked the proof, and the signatures ` +
-      `of ${signers} of ${validators} validators: nobody has to be trusted.`,
+      `This figure comes from block ${height}. Your browser has verified its proof and the ` +
+      `signatures of ${signers} of ${validators} validators, so you need not trust any node.`,
     save: 'Save the proof',
-    firstUse: 'Your link named no community, so this browser took the first one that it was shown.',
+    firstUse:
+      'Your link did not name a community, so this browser trusted the first one that it was ' +
+      'shown.',
     toldText:
-      'A node of your community says so, and the block is final. Your browser has not proved it.',
+      'A node of your community reported this figure, and the block is final. Your browser has ' +
+      'not verified it.',
     brokenText: (by: string) =>
-      `${by} told something that does not follow from what the validators signed. ` +
-      'Nothing was lost. Another node is asked; tell your operator.',
+      `${by} sent data that failed verification. Nothing was lost. The page switches to ` +
+      'another node; tell your operator.',
   },
   zh: {
     provedText: ({ height, signers, validators }: Proved) =>

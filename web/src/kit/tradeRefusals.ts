@@ -10,62 +10,58 @@ const en = {
   MARKET_PAUSED:
     'The market is paused until a bug is fixed. Nothing was locked, and the grid supplies you. ' +
     'Your operator knows more.',
-  PHONE_CODE: 'This code is wrong, used or over. Let your home show a new one.',
+  PHONE_CODE: 'This code is wrong, already used or expired. Get a new one from your home.',
   WRONG_PHASE:
-    'That came too late: the market has closed for this time. Nothing was locked. Choose a ' +
-    'later time.',
+    'The market has already closed for this period. Nothing was locked. Choose a later time.',
   NOT_REVEALED:
-    'The bid was not opened in time, and its deposit is lost. Nothing else was locked. Keep ' +
-    'the program of your home running.',
+    'The bid was not revealed in time, and its bond is lost. Nothing else was locked. Keep ' +
+    'your home program running.',
   INSUFFICIENT_FUNDS:
-    'There is too little money on your account for that. Nothing was locked. Ask for less, or ' +
+    'There is too little money on your account for that. Nothing was locked. Choose less, or ' +
     'top up.',
   PRICE_BOUNDS:
-    'Nobody needs that price: the grid is better for one of you. Choose one between what the ' +
+    'At that price, the grid is the better deal for one side. Choose a price between what the ' +
     'grid pays and what it charges.',
   QUANTITY_LIMIT:
-    'Your connection cannot carry that much in so short a time. Nothing was locked. Choose ' +
-    'less.',
-  DUST: 'That is too little to trade. Nothing was locked. Choose more.',
+    'Your grid connection cannot carry that much energy in one period. Nothing was locked. ' +
+    'Choose less.',
+  DUST: 'That amount is too small to trade. Nothing was locked. Choose more.',
   WRONG_SIDE:
-    'You already trade the other way in this time. Nothing was changed. Take that back first, ' +
-    'or choose another time.',
-  WRONG_PERIOD:
-    'The market takes nothing for this time: it is over, or too far ahead. Nothing was locked. ' +
-    'Choose another time.',
-  RIGHT_SOLD:
-    'Somebody else was quicker: this is sold already. Nothing was locked. Choose another ' +
-    'offer.',
+    'You cannot both buy and sell in one period. Nothing was changed. Cancel your other order ' +
+    'first, or choose another time.',
+  WRONG_PERIOD: 'This period is over or too far ahead. Nothing was locked. Choose another time.',
+  RIGHT_SOLD: 'This offer is already sold. Nothing was locked. Choose another offer.',
   OPEN_LIMIT:
     'You have as many open offers as one home may have. Nothing was changed. Wait until one ' +
     'ends.',
-  BOOK_FULL: 'The market is full for this time. Nothing was locked. Choose another time.',
-  NO_ORDER: 'This order is not there any more. Nothing was changed.',
+  BOOK_FULL: 'The market is full for this period. Nothing was locked. Choose another time.',
+  NO_ORDER: 'This order no longer exists. Nothing was changed.',
   DUPLICATE_ORDER:
-    'You already have an order for this time. Nothing was changed. Take it back first, or ' +
+    'You already have an order for this period. Nothing was changed. Cancel it first, or ' +
     'choose another time.',
-  AMOUNT_RANGE: 'No contract can be over this amount. Nothing was changed. Choose another one.',
+  AMOUNT_RANGE:
+    'This amount is not allowed for a contract. Nothing was changed. Choose another amount.',
   BAD_TEXT:
-    'There is a sign in this text that nobody could read. Nothing was changed. Type it ' + 'anew.',
+    'This text contains a character that is not allowed. Nothing was changed. Type it again.',
   SUSPECT:
-    'What your meter counts is too far from what your home announces, so it cannot trade ' +
-    'for now. Nothing is lost. Look at your meter, or ask your operator.',
+    'Your meter readings differ too much from your home’s forecasts, so it cannot trade for ' +
+    'now. Nothing is lost. Check your meter, or ask your operator.',
   LINE_LIMIT:
-    'The lines of your street cannot carry that as well. Nothing was locked. Choose less, ' +
-    'or another time.',
+    'The power lines of your street have no capacity for this trade. Nothing was locked. ' +
+    'Choose less, or another time.',
   GRID_LIMIT:
-    'The grid company takes nothing new for now. Nothing was locked. Your operator knows ' +
+    'The grid operator accepts no new trades for now. Nothing was locked. Your operator knows ' +
     'more.',
   NO_NODE:
-    'Nobody has entered yet where your home is on the street’s lines. Nothing was locked. ' +
-    'Ask your operator.',
+    'Your home’s connection point on the street’s power lines is not registered yet. Nothing ' +
+    'was locked. Ask your operator.',
   NOT_ACTIVATED:
-    'One of you did not confirm this contract in time, so it does not hold. Nothing is ' +
-    'lost: the grid steps in.',
+    'One party did not confirm this contract in time, so it is cancelled. Nothing is lost: the ' +
+    'energy is traded with the grid.',
   NOT_APPROVED:
-    'This contract did not pass its review, or took too long. Nothing is locked. You can ' +
-    'agree anew.',
-  ALREADY_CONFIRMED: 'You have confirmed this already. Now it is the other one’s turn.',
+    'This contract failed its review, or took too long. Nothing is locked. You can agree again.',
+  ALREADY_CONFIRMED:
+    'You have already confirmed this contract. The other party must confirm it next.',
   NAME_TAKEN: 'A neighbour has this name already. Nothing was changed. Choose another one.',
 };
 

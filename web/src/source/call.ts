@@ -55,7 +55,7 @@ async function post({ url, method, params }: Question): Promise<Envelope> {
     return envelope;
   } catch {
     isAway.value = true;
-    throw new Refused('AWAY', 'nobody answers');
+    throw new Refused('AWAY', 'no response');
   }
 }
 

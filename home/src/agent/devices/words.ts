@@ -2,26 +2,26 @@
 import type { BatteryReason, BatteryStep, CarReason } from './plan.js';
 
 export const BATTERY_WORDS: Readonly<Record<BatteryReason, string>> = {
-  surplus: 'stores what the roof has over',
+  surplus: 'stores surplus energy from the roof',
   cheap: 'charges while energy is cheap',
   reserve: 'fills up its reserve',
   house: 'supplies the home, which is cheaper than buying',
-  dear: 'feeds in while energy fetches a good price',
-  promise: 'keeps to what was traded with neighbours',
+  dear: 'exports while the selling price is high',
+  promise: 'covers the trades agreed with neighbours',
   full: 'is full',
   empty: 'is down to its reserve',
-  saves: 'keeps what it has: buying is the better deal now',
-  sells: 'rests: selling is the better deal now',
-  idle: 'rests: nothing is over or needed',
+  saves: 'keeps its charge, because buying is cheaper now',
+  sells: 'is idle, because selling pays more now',
+  idle: 'is idle, because the home has no surplus and no demand',
 };
 
 export const CAR_WORDS: Readonly<Record<CarReason, string>> = {
-  surplus: 'charges with what the roof has over',
+  surplus: 'charges with surplus energy from the roof',
   cheap: 'charges while energy is cheap',
-  bought: 'charges with what was bought from neighbours',
+  bought: 'charges with energy bought from neighbours',
   due: 'charges to be ready in time',
   waits: 'waits for cheaper energy',
-  ready: 'has what it needs',
+  ready: 'is charged enough',
   away: 'is not expected to be plugged in',
 };
 

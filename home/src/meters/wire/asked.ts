@@ -44,7 +44,7 @@ export function openAsked(
       const told = await talk.read();
       if (isClosed || witness.hear(told)) return;
     }
-    throw meterFault(`${port}: the values of the meter do not fit together: look at the cable`);
+    throw meterFault(`${port}: the values from the meter are inconsistent: check the cable`);
   };
   const turn = (): void => {
     clearTimeout(timer);
@@ -99,9 +99,9 @@ export const silenceOf =
   (line: LineSettings, look: string) =>
   (wereBytes: boolean): string =>
     wereBytes
-      ? `${line.port}: bytes come, but no answer of this meter: look at its kind and address, ` +
-        `and whether it speaks at ${speedOf(line)}`
-      : `${line.port}: nothing answers at ${speedOf(line)}: ${look}`;
+      ? `${line.port}: data arrives, but it is not a response from this meter: check the ` +
+        `meter's kind and address, and whether it uses ${speedOf(line)}`
+      : `${line.port}: no meter responds at ${speedOf(line)}: ${look}`;
 
 export interface Questions {
   /**

@@ -26,7 +26,7 @@ export function tcpOf(port: string): { readonly host: string; readonly port: num
 
 /** For people; a converter has its speed in its own settings. */
 export const speedOf = ({ port, baud, bits }: LineSettings): string =>
-  tcpOf(port) === undefined ? `${baud} baud, ${bits}` : 'the speed that is set there';
+  tcpOf(port) === undefined ? `${baud} baud, ${bits}` : 'the speed set in the converter';
 
 export const serialOptionsOf = ({ baud, bits }: LineSettings) => ({
   baudRate: baud,
@@ -39,17 +39,24 @@ export const serialOptionsOf = ({ baud, bits }: LineSettings) => ({
 const ADVICE: readonly (readonly [said: RegExp, advice: string])[] = [
   [
     /No such file|File not found/i,
-    'is not there: plug the cable in, and look in /dev/serial/by-id',
+    'does not exist: plug the cable in, and look for the device in /dev/serial/by-id',
   ],
-  [/denied/i, 'is not for this user: add the user to the group dialout, and log in again'],
+  [
+    /denied/i,
+    'is not accessible to this user: add the user to the group dialout, and log in again',
+  ],
   [/lock|busy/i, 'is in use: stop the other program that reads this meter'],
-  [/ECONNREFUSED/, 'takes no connection: look at the port, and whether another program has it'],
+  [
+    /ECONNREFUSED/,
+    'refused the connection: check the port number, and whether another program is connected',
+  ],
 ];
 
 export function notOpened(port: string, cause: unknown): ProtocolError {
   const { code = '', message } = cause as NodeJS.ErrnoException;
   const known = ADVICE.find(([said]) => said.test(`${code} ${message}`));
-  const advice = known?.[1] ?? `cannot be reached (${code || message}): look at name and cable`;
+  const advice =
+    known?.[1] ?? `cannot be reached (${code || message}): check the name and the cable`;
   return meterFault(`${port} ${advice}`);
 }
 

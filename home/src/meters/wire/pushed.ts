@@ -63,14 +63,14 @@ function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> 
   const read = kind.reader(witness.counts);
   witness.forget();
   return new Promise((done) => {
-    const nothing = `nothing comes at ${speedOf(settings)}: ${kind.look}`;
-    const garbled = `bytes come, but no ${kind.name} telegram: look at kind, baud and bits`;
+    const nothing = `no data arrives at ${speedOf(settings)}: ${kind.look}`;
+    const garbled = `data arrives, but no ${kind.name} telegram: check kind, baud and bits`;
     let why = nothing;
     const silence = setTimeout(() => done(`${port}: ${why}`), waitMs);
     stream.on('data', (bytes: Buffer) => {
       if (why === nothing) why = garbled;
       for (const told of read(bytes)) {
-        why = 'too few telegrams come whole: look at the cable';
+        why = 'too few telegrams arrive intact: check the cable';
         try {
           if (!witness.hear(told)) continue;
         } catch (error) {
@@ -82,7 +82,7 @@ function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> 
     });
     stream.once('close', () => {
       clearTimeout(silence);
-      done(`${port}: the connection has ended: look at the cable`);
+      done(`${port}: the connection was closed: check the cable`);
     });
   });
 }

@@ -77,8 +77,8 @@ export class Witness {
     const [drawn, given] = swapped ? [exportWh, importWh] : [importWh, exportWh];
     if ((needs === 'import' ? drawn : given) === undefined)
       throw meterFault(
-        `${port}: the meter tells no ${needs} register. If it counts the other way round, ` +
-          `set "swapped": ${!swapped}`,
+        `${port}: the meter reports no ${needs} register. If its import and export are ` +
+          `reversed, set "swapped": ${!swapped}`,
       );
     const times = BigInt(factor);
     take({ atMs, importWh: (drawn ?? 0n) * times, exportWh: (given ?? 0n) * times });

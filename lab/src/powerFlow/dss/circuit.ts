@@ -18,7 +18,7 @@ export function readNetwork(script: Script): Network {
   const { hertz, loadFactor } = run;
   const source = run.elements.get(SOURCE);
   if (source === undefined || !source.isEnabled) {
-    const why = 'no New Circuit in it: name the master file of the feeder';
+    const why = 'the file has no New Circuit command: give the master file of the feeder';
     throw new ProtocolError('FILE_FORMAT', `${script.path}: ${why}`, { file: script.path });
   }
   const elements = [...run.elements.values()].filter(({ isEnabled }) => isEnabled);

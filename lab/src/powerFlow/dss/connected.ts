@@ -37,7 +37,11 @@ function connection(element: Element, { hertz, shapes }: Surroundings, margin: n
     ...{ basefreq: only(hertz), balanced: only(NO) },
     like: ({ place }) => {
       if (element.kind !== 'load' && all.phases < 3)
-        malformed(place, 'OpenDSS loses the neutral in like= of fewer than 3 phases: write it out');
+        malformed(
+          place,
+          'OpenDSS drops the neutral when like= is used with fewer than 3 phases: write the ' +
+            'properties out',
+        );
     },
   };
   const finish = () => {

@@ -56,7 +56,10 @@ export class Files {
         fail('TOO_LARGE', `file is larger than ${MAX_DSS_FILE_BYTES} bytes`);
       this.#bytes += stats.size;
       if (++this.#count > MAX_DSS_FILES || this.#bytes > MAX_DSS_BYTES)
-        fail('TOO_LARGE', `a script reads at most ${MAX_DSS_FILES} files, ${MAX_DSS_BYTES} bytes`);
+        fail(
+          'TOO_LARGE',
+          `a script may read at most ${MAX_DSS_FILES} files and ${MAX_DSS_BYTES} bytes`,
+        );
       return decoded(readFileSync(path));
     } catch (error) {
       if (error instanceof ProtocolError) throw error;

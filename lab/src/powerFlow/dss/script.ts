@@ -106,7 +106,7 @@ export class Interpreter {
     const [folder, path] = [this.#folder, located(this.#folder, name)];
     if (this.#reading.includes(resolve(path))) malformed(place, `${path} redirects to itself`);
     if (this.#reading.length > MAX_DSS_DEPTH)
-      refuse('TOO_LARGE', place, `more than ${MAX_DSS_DEPTH} redirects within each other`);
+      refuse('TOO_LARGE', place, `more than ${MAX_DSS_DEPTH} nested redirects`);
     this.run({ path }, place);
     this.#folder = stays ? dirname(path) : folder;
   }
@@ -126,11 +126,12 @@ export class Interpreter {
     const place = { file: at.file, line: at.line, element: object };
     const id = /^circuit\./i.test(object) ? SOURCE : object.toLowerCase();
     const dot = id.indexOf('.');
-    if (dot < 1 || dot === id.length - 1) malformed(at, `New ${object}: expected as Line.L1`);
+    if (dot < 1 || dot === id.length - 1)
+      malformed(at, `New ${object}: expected a name such as Line.L1`);
     const [kind, name] = [id.slice(0, dot), id.slice(dot + 1)];
     const before = this.elements.get(id)?.place;
     if (before !== undefined && !IDLE_KINDS.has(kind))
-      malformed(place, `it is there already, from ${before.file}:${before.line}`);
+      malformed(place, `the element is already defined at ${before.file}:${before.line}`);
     if (this.elements.size >= MAX_DSS_ELEMENTS)
       refuse('TOO_LARGE', place, `more than ${MAX_DSS_ELEMENTS} elements`);
     const element = { kind, name, place, edits: [], open: new Set<number>(), isEnabled: true };
@@ -151,9 +152,9 @@ export class Interpreter {
     try {
       pattern = new RegExp(object.slice(dot + 1), 'i');
     } catch {
-      malformed(place, `${object}: expected a kind and a regular expression, as Load..*`);
+      malformed(place, `${object}: expected a kind and a regular expression, such as Load..*`);
     }
-    if (dot < 1) malformed(place, `${object}: expected a kind and a pattern, as Load..*`);
+    if (dot < 1) malformed(place, `${object}: expected a kind and a pattern, such as Load..*`);
     for (const element of this.elements.values())
       if (element.kind === kind) {
         // A line that goes on is about the last of the kind, whether that fits or not.
@@ -163,7 +164,8 @@ export class Interpreter {
   }
 
   #edit(words: readonly Word[], at: Place): void {
-    const element = this.#active ?? malformed(at, 'no element before this line to go on with');
+    const element =
+      this.#active ?? malformed(at, 'there is no element before this line to continue');
     const place = { file: at.file, line: at.line, element: element.place.element };
     const names = PROPERTIES.get(element.kind);
     const edit: Setting[] = [];
@@ -238,7 +240,7 @@ function switchOver(
   );
   if (conductor !== 0) unsupported(place, 'single conductors that are opened or closed');
   if (element.kind !== 'line') unsupported(place, 'Open and Close of anything but a line');
-  if (terminal !== 1 && terminal !== 2) malformed(place, 'a line has the terminals 1 and 2');
+  if (terminal !== 1 && terminal !== 2) malformed(place, 'a line has only the terminals 1 and 2');
   if (isOpen) element.open.add(terminal);
   else element.open.delete(terminal);
 }

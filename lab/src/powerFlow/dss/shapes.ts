@@ -68,7 +68,7 @@ export class Shapes {
       },
     });
     if (resized !== undefined) unsupported(resized.place, `npts=${resized.value} after the values`);
-    if (p === undefined || p.length === 0) malformed(place, 'it has no values');
+    if (p === undefined || p.length === 0) malformed(place, 'the load shape has no values');
     if (q !== undefined && q.length !== p.length)
       malformed(place, 'mult and qmult differ in length');
     return { intervalMinutes, p, q, isActual };

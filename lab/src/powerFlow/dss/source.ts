@@ -62,7 +62,8 @@ export function sourceOf({ edits, place }: Element, hertz: number): Source {
   };
   complete(all, form);
   readEdits(edits, readers, () => complete(all, form));
-  if (Number.isNaN(all.r0)) malformed(place, 'its two short circuits do not fit each other');
+  if (Number.isNaN(all.r0))
+    malformed(place, "the source's two short-circuit values are inconsistent");
   return {
     ...terminalOf(bus, 3),
     ...{ volts: (all.basekv * 1000 * all.pu) / Math.sqrt(3), degrees: all.angle },

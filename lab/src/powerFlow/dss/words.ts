@@ -108,7 +108,7 @@ export function symmetricOf(given: Given, size: number): Matrix {
 export function terminalOf({ value, place }: Given, count: number): Terminal {
   const [bus = '', ...named] = value.toLowerCase().split('.');
   if (bus === '' || named.some((node) => !/^\d+$/.test(node)))
-    malformed(place, `${value}: expected a bus, as east or east.1`);
+    malformed(place, `${value}: expected a bus, such as east or east.1`);
   const phases = Array.from({ length: count }, (_, i) => Number(named[i] ?? i + 1));
   if (phases.some((phase) => phase < 1 || phase > 3) || new Set(phases).size < count)
     unsupported(place, `${value}: conductors other than the phases 1, 2 and 3, each once`);

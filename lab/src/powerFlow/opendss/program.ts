@@ -45,7 +45,7 @@ export class Program {
       const head = await this.#take(HEAD_BYTES);
       const kind = head.toString('latin1', 0, 1);
       if (!'FJE'.includes(kind))
-        throw missing(this.#python, `answers as no Python does: ${ADVICE}`);
+        throw missing(this.#python, `did not respond like a Python interpreter: ${ADVICE}`);
       const body = await this.#take(head.readUInt32LE(1));
       if (kind === 'F') onFlow?.(body);
       else if (kind === 'J') return JSON.parse(`${body}`, (_, value) => value ?? undefined);

@@ -44,7 +44,8 @@ function run(python: string, args: readonly string[], failure: string): void {
 /** The Python of the environment, an absolute path. Throws OPENDSS_MISSING. */
 export function install(environment: string, python = SYSTEM_PYTHON): string {
   const own = pythonIn(environment);
-  const noEnvironment = 'made no virtual environment (Debian needs the package python3-venv)';
+  const noEnvironment =
+    'could not create a virtual environment (Debian needs the package python3-venv)';
   run(python, ['-I', '-m', 'venv', environment], noEnvironment);
   const pip = ['-I', '-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', PACKAGE];
   run(own, pip, `pip could not install ${PACKAGE}`);

@@ -50,17 +50,17 @@ interface BillWords {
 export const billWords = wordsOf<BillWords>({
   en: {
     toPay: (time) => `{} to pay for ${time}`,
-    toGet: (time) => `{} to get for ${time}`,
+    toGet: (time) => `{} to receive for ${time}`,
     soFar: (time) => `${time} so far`,
     less: (amount) => `${amount} better than with the grid alone`,
     more: (amount) => `${amount} worse than with the grid alone`,
     settledUntil: (time) => `Settled until ${time}`,
-    proving: 'Adding up, and checking each sum …',
-    nothing: 'Nothing is settled in this time yet',
+    proving: 'Adding up and verifying each total …',
+    nothing: 'Nothing is settled for these dates yet',
     unproved: 'This bill cannot be proved right now',
     before: 'Earlier',
     after: 'Later',
-    madeOf: 'What it is made of',
+    madeOf: 'Breakdown',
     boughtNeighbours: 'Bought from neighbours',
     soldNeighbours: 'Sold to neighbours',
     boughtGrid: 'From the grid',
@@ -68,35 +68,36 @@ export const billWords = wordsOf<BillWords>({
     rewards: 'Rewards',
     penalties: 'Penalties',
     fees: 'Fees',
-    sum: 'Together',
+    sum: 'Total',
     gridOnly: 'With the grid alone',
     days: 'Day by day',
     hours: 'Hour by hour',
-    periods: 'How it came about',
-    used: (kWh) => `${kWh} from outside`,
-    gave: (kWh) => `${kWh} to others`,
-    keep: 'Keep it',
+    periods: 'Details by period',
+    used: (kWh) => `${kWh} imported`,
+    gave: (kWh) => `${kWh} exported`,
+    keep: 'Save a copy',
     keepWhy:
-      'The files to print and for programs have all proofs inside: anybody can check them, ' +
-      'without this page. The spreadsheet has the figures alone.',
+      'The files to print and for programs contain all proofs, so anybody can verify them ' +
+      'without this page. The spreadsheet has only the figures.',
     keepTold:
-      'As your node tells it. Your community began with older rules, under which nothing proves ' +
-      'a sum; each single line of it can still be proved.',
+      'These totals come from your node and are not verified. Your community began with older ' +
+      'rules, which can prove single entries but not totals.',
     page: 'To print',
     table: 'For a spreadsheet',
     data: 'For programs',
     check: 'Check a statement',
-    checkWhy: 'Drop a file here that somebody gave you. One changed digit is found.',
+    checkWhy: 'Drop a statement file here to verify it. Even one changed digit is detected.',
     choose: 'Choose a file',
     holds: (time, signers) =>
-      `Every figure holds: ${time}, signed by ${signers} ` +
+      `All figures are verified: ${time}, signed by ${signers} ` +
       `${signers === 1 ? 'validator' : 'validators'} of your community.`,
     changed: 'This file was changed.',
-    says: (where, says, proved) => `${where}: it says ${says}, and ${proved} is proved.`,
-    noStatement: 'This is no statement of your community, or it is damaged.',
+    says: (where, says, proved) =>
+      `${where}: the file says ${says}, but the proof shows ${proved}.`,
+    noStatement: 'This file is not a statement of your community, or it is damaged.',
     noProofs:
-      'Spreadsheets and printed pages have no proofs inside, so nobody can check them. Ask for ' +
-      'the file that the page saves under “To print” or “For programs”.',
+      'Spreadsheets and printed pages contain no proofs, so nobody can check them. Ask for the ' +
+      'file that the page saves under “To print” or “For programs”.',
     notNow: 'This cannot be checked right now. Try again in a moment.',
   },
   zh: {

@@ -34,14 +34,16 @@ interface CommunityWords {
 
 export const communityWords = wordsOf<CommunityWords>({
   en: {
-    shared: '{} of the energy that our homes took came from neighbours',
-    nothing: 'Nothing is settled in this time yet',
-    few: 'Sums are shown from three homes on: with fewer, each could work out the other.',
+    shared: '{} of the energy that our homes imported came from neighbours',
+    nothing: 'Nothing is settled for these dates yet',
+    few:
+      'Totals are shown only for three or more homes: with fewer, each home could work out ' +
+      'the other’s figures.',
     none: 'Nothing is settled yet.',
-    oldRules: 'Your community began with older rules, which keep no sums of all homes.',
+    oldRules: 'Your community began with older rules, which keep no community totals.',
     spans: 'Time',
     span: { day: 'Today', week: 'Week', month: 'Month' },
-    together: 'Together',
+    together: 'All homes together',
     sharedKwh: 'Shared among neighbours',
     fromGrid: 'From the grid',
     toGrid: 'To the grid',
@@ -50,13 +52,13 @@ export const communityWords = wordsOf<CommunityWords>({
     homes: (count) => `${count} homes`,
     co2: 'CO₂',
     co2Less: (kg) => `${kg} kg less from the grid`,
-    co2Ask: 'Your supplier writes on its bill how much CO₂ a kWh of its energy causes.',
+    co2Ask: 'Your supplier’s bill states how much CO₂ each kWh of its energy causes.',
     co2Label: 'Grams per kWh',
-    checks: 'Who checks the books',
+    checks: 'Who verifies the blocks',
     checksWhy:
-      'Validators are drawn by lot to check each block; who works well is drawn more often.',
-    checked: (right) => `${right} checks, all right`,
-    checkedWrong: (right, wrong) => `${right} checks right, ${wrong} wrong`,
+      'Validators are drawn at random to verify each block; reliable ones are drawn more often.',
+    checked: (right) => `${right} checks, all correct`,
+    checkedWrong: (right, wrong) => `${right} checks correct, ${wrong} wrong`,
     credit: (points) => `Credit ${points}`,
     greener: (percent) => `${percent} more weight for green energy`,
     suspended: 'suspended',

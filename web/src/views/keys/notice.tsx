@@ -17,10 +17,11 @@ interface NoticeWords {
 const words = wordsOf<NoticeWords>({
   en: {
     stay: (start, until) =>
-      `Leave this page open until ${until}, on a phone in front: it sees your order for ` +
-      `${start} through.`,
+      `Keep this page open (on a phone, in the foreground) until ${until} so that it can ` +
+      `complete your order for ${start}.`,
     waits: (start, until) =>
-      `Your order for ${start} is sealed. Open your key before ${until}, or its deposit is lost.`,
+      `Your order for ${start} is sealed. Open your key before ${until}, or you lose the ` +
+      'order’s bond.',
     open: 'Open my key',
   },
   zh: {

@@ -54,62 +54,64 @@ export const keyWords = wordsOf<KeyWords>({
     makeNew: 'Make a new key',
     passphrase: 'Passphrase',
     newPassphrase: 'New passphrase',
-    again: 'The same again',
+    again: 'Repeat the passphrase',
     ofFile: (name) => `Type the passphrase of ${name}.`,
     back: 'Back',
-    unprotected: 'This file has no passphrase yet. Choose one, and the key is kept with it.',
-    choose: 'Choose a few words that only you know. Nobody can give them back to you.',
+    unprotected: 'This file has no passphrase yet. Choose one to protect the key in this browser.',
+    choose: 'Choose a few words that only you know. Nobody can recover them if you forget them.',
     newName: 'my-key',
     open: 'Open',
     make: 'Make the key',
-    opening: 'Opening. This takes a moment, so that nobody can try many.',
-    tooShort: 'Take 8 characters or more.',
-    notSame: 'The two are not the same. Type them again.',
+    opening: 'Opening the key. This is slow on purpose, to hinder guessing.',
+    tooShort: 'Use 8 characters or more.',
+    notSame: 'The two passphrases do not match. Type them again.',
     locked: 'Your key is locked',
     ready: 'You can trade from here',
     readyTo:
-      'Buy and sell under Market. This browser does what you tell it and nothing by itself. ' +
-      'While an order is sealed, leave this page open: it opens the order in time.',
+      'Buy and sell under Market. This browser never trades automatically. While an order is ' +
+      'sealed, leave this page open so that it can reveal the order in time.',
     toMarket: 'To the market',
     save: 'Save as a file',
     lock: 'Lock',
     forget: 'Forget this key',
     forgetTitle: 'Forget this key?',
     forgetWhat:
-      'This browser then no longer has it. Without the file and its passphrase nobody can bring ' +
-      'it back, and your money stays out of reach. Save the file first. An order that is still ' +
-      'sealed loses its deposit.',
-    made: 'Your key is made',
+      'The key will be deleted from this browser. Without the key file and its passphrase, ' +
+      'nobody can restore it or reach your money. Save the file first. An order that is still ' +
+      'sealed loses its bond.',
+    made: 'Your key is ready',
     brought: 'Your key is in this browser',
-    next: 'Next, your operator lets it in',
+    next: 'Next, your operator admits the key',
     nextWhat:
-      'Send your operator the line below. It is no secret. You get a link in return: open it in ' +
-      'this browser, then open your key, and you can trade.',
+      'Send your operator the line below; it is not secret. You get a link in return: open it ' +
+      'in this browser, then open your key, and you can trade.',
     publicKey: 'Key',
     unsafe:
-      'This page came over a line that others can read, so browsers keep no keys here. Ask your ' +
-      'operator for a link that begins with https.',
+      'This page was loaded over an unencrypted connection, so the browser cannot store a key. ' +
+      'Ask your operator for a link that begins with https.',
     noTrade:
-      'With this link you can look, but not trade with this key. Nothing is lost. Ask your ' +
+      'This link lets you view data, but not trade with this key. Nothing is lost. Ask your ' +
       'operator for a link for your account.',
     anotherTab:
-      'Another tab of this browser is trading with your key. Nothing is lost. Go on there, or ' +
-      'close it and try again here.',
+      'Another tab of this browser is trading with your key. Nothing is lost. Continue there, ' +
+      'or close it and try again here.',
     damagedStore:
-      'What this browser remembered of your orders is damaged. Your key and your money are safe. ' +
-      'Save the key as a file, forget it here, then open that file again.',
+      'This browser’s record of your orders is damaged. Your key and your money are safe. Save ' +
+      'the key as a file, forget it here, then open that file again.',
     noStore:
-      'This browser keeps nothing here, so it could not open your sealed orders after a break. ' +
-      'Nothing is lost. Leave the private window, or make room on this device, and try again.',
+      'This browser cannot store data, so it could not reveal your sealed orders after an ' +
+      'interruption. Nothing is lost. Leave the private window, or free some space on this ' +
+      'device, and try again.',
     onlyHere:
-      'Your key is in this browser alone. It is gone when the browser is cleared, and some clear ' +
-      'a page by themselves that was not used for a week. Save it as a file now.',
+      'Your key exists only in this browser. It is lost when the browser’s data is cleared, ' +
+      'which some browsers do after a week without a visit. Save it as a file now.',
     files: {
       passphrase:
-        'This passphrase does not open the key. Nothing is lost. Look at capital letters, then ' +
+        'This passphrase does not open the key. Nothing is lost. Check capital letters, then ' +
         'type it again.',
       damaged:
-        'This key file is damaged or cut off. Your account is safe. Take another copy of the file.',
+        'This key file is damaged or incomplete. Your account is safe. Use another copy of the ' +
+        'file.',
       other:
         'This is not the key of a home. Nothing was changed. Choose the file that busbar keys ' +
         'new made, or that you saved here.',

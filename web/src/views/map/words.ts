@@ -53,46 +53,61 @@ interface MapWords {
 }
 
 const en: MapWords = {
-  noLines: 'No market here checks trades against lines',
+  noLines: 'No market here checks trades against the capacity of power lines',
   periods: 'Delivery period',
   now: 'Now',
-  fullest: '{} of the fullest line is taken',
-  room: 'All lines have room.',
-  tight: (n) => `Room is short on ${n === 1 ? 'one line' : `${n} lines`}.`,
-  eased: 'The grid company has cut contracts to keep room free.',
+  fullest: '{} of the busiest line’s capacity is used',
+  room: 'All lines have spare capacity.',
+  tight: (n) => `Capacity is tight on ${n === 1 ? 'one line' : `${n} lines`}.`,
+  eased: 'The grid operator has curtailed contracts to keep capacity free.',
   open: 'Trading for this period is not over yet.',
-  noBase: 'Only trades are shown: the node no longer knows what else flowed then.',
+  noBase: 'Only trades are shown: the node no longer stores the other flows of that period.',
   feeder: 'From the grid to our homes',
-  counted: 'Counted are trades between neighbours, and what the grid company has announced.',
+  counted:
+    'The flows include trades between neighbours and the load that the grid operator has ' +
+    'announced.',
   root: 'connection to the grid',
   home: 'Your home',
   line: (id, from) => `Line ${id} from ${from}`,
   of: (flow, capacity) => `${flow} of ${capacity}`,
   outwards: 'away from the grid',
   inwards: 'towards the grid',
-  flagged: (kWh) => `Flagged: ${kWh} wanted`,
+  flagged: (kWh) => `Congested: ${kWh} requested`,
   fee: (price) => `fee up to ${price} per kWh`,
-  voided: (n) => `${n} ${n === 1 ? 'pair' : 'pairs'} void`,
+  voided: (n) => `${n} ${n === 1 ? 'pair' : 'pairs'} cancelled`,
   cut: (kWh) => `${kWh} curtailed`,
-  skipped: (n) => `${n} more before it`,
-  hidden: (n) => `Lines with more room are in the table only: ${n}.`,
-  heads: ['Line', 'From', 'To', 'Flow', 'Capacity', 'Wanted', 'Fee', 'Void pairs', 'Curtailed'],
-  check: 'What the lines did not carry',
+  skipped: (n) => `${n} more upstream`,
+  hidden: (n) => `Lines with more spare capacity appear only in the table: ${n}.`,
+  heads: [
+    'Line',
+    'From',
+    'To',
+    'Flow',
+    'Capacity',
+    'Requested',
+    'Fee',
+    'Cancelled pairs',
+    'Curtailed',
+  ],
+  check: 'Trades that the lines could not carry',
   checkPairs:
-    'A pair for which a line has no room is void and costs nothing. Both bids go into the next ' +
-    'round, and after the last one to the grid.',
-  checkBids: 'A pair for which a line has no room is skipped. What is left goes to the grid.',
+    'A matched pair of bids that would overload a line is cancelled at no cost. Both bids go ' +
+    'into the next round, and after the last round to the grid.',
+  checkBids:
+    'A matched pair of bids that would overload a line is skipped. The remaining energy is ' +
+    'traded with the grid.',
   round: (n) => `Round ${n}`,
   passed: (n, kWh) => `${n} passed (${kWh})`,
   left: (n) => `${n} ${n === 1 ? 'bid' : 'bids'} held back`,
   couldNot: { sell: 'Could not sell:', buy: 'Could not buy:' },
-  curtailment: 'Cut by the grid company',
+  curtailment: 'Curtailed by the grid operator',
   cuts: (kWh, back) =>
-    `Signed contracts were cut by ${kWh} to protect a line. Their buyers got ${back} back, and ` +
-    'nobody’s reputation suffers.',
-  rest: (kWh, back) => `${kWh} left, ${back} back`,
-  fit: (time) => `Until ${time} the meters of the homes add up to that of the feeder.`,
-  silent: (time, n) => `The period until ${time} could not be checked. Silent meters: ${n}.`,
+    `Signed contracts were cut by ${kWh} to protect a line. Their buyers were refunded ` +
+    `${back}, and nobody’s reputation suffers.`,
+  rest: (kWh, back) => `${kWh} left, ${back} refunded`,
+  fit: (time) => `Up to ${time}, the homes’ meters add up to the feeder’s meter.`,
+  silent: (time, n) =>
+    `The period until ${time} could not be checked. Meters without a reading: ${n}.`,
   misfit: 'The meters do not add up',
   drewMore: (time, kWh) =>
     `In the period until ${time} the feeder drew ${kWh} more than its homes.`,

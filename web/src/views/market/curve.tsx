@@ -19,12 +19,12 @@ interface CurveWords {
 
 const words = wordsOf<CurveWords>({
   en: {
-    title: (from, to) => `Who wanted what, ${from} to ${to}`,
+    title: (from, to) => `Supply and demand, ${from} to ${to}`,
     offered: 'offered',
     wanted: 'wanted',
     own: 'you',
     sums: (offered, wanted) => `Neighbours offered ${offered} and wanted ${wanted}.`,
-    gone: 'This node no longer has the bids of this time.',
+    gone: 'This node no longer stores the bids of this period.',
   },
   zh: {
     title: (from, to) => `${from} 至 ${to} 的供需`,

@@ -22,13 +22,15 @@ interface MeteredWords {
 const words = wordsOf<MeteredWords>({
   en: {
     title: (from, to) => `Shared from ${from} to ${to}`,
-    shared: (kWh, part) => `Neighbours shared ${kWh}: ${part} of what all of them needed.`,
-    over: (kWh) => `Another ${kWh} were left over for the grid.`,
-    none: 'Nobody had anything left to share.',
-    sold: (kWh) => `You gave ${kWh}.`,
-    bought: (kWh) => `You got ${kWh}.`,
-    noPart: 'You had no part in it.',
-    how: 'Nobody bids here. Meters count, and neighbours share by themselves at a fixed price.',
+    shared: (kWh, part) => `Neighbours shared ${kWh}: ${part} of their total demand.`,
+    over: (kWh) => `Another ${kWh} went to the grid.`,
+    none: 'No home had a surplus to share.',
+    sold: (kWh) => `You sold ${kWh}.`,
+    bought: (kWh) => `You bought ${kWh}.`,
+    noPart: 'You neither sold nor bought.',
+    how:
+      'This market needs no bids. Energy is shared automatically, by meter readings, at a ' +
+      'fixed price.',
   },
   zh: {
     title: (from, to) => `${from} 至 ${to} 的共享`,

@@ -41,14 +41,17 @@ const words = wordsOf<OrderWords>({
     none: 'Nothing yet.',
     more: 'Show more',
     sealed: (sell, kWh) => `${sell ? 'Offers' : 'Asks for'} ${kWh}. Nobody sees the price yet.`,
-    open: (sell, kWh, at) => (sell ? `Offers ${kWh} from ${at}` : `Asks for ${kWh} up to ${at}`),
-    matched: 'All of it has found partners',
+    open: (sell, kWh, at) =>
+      sell ? `Offers ${kWh} at ${at} or more` : `Asks for ${kWh} at ${at} or less`,
+    matched: 'Fully matched',
     traded: (sell, kWh, at) => `${sell ? 'Sold' : 'Bought'} ${kWh} at ${at}`,
     partly: (sell, kWh, all, at) => `${sell ? 'Sold' : 'Bought'} ${kWh} of ${all} at ${at}`,
     unmatched: (sell, kWh) => `${sell ? 'Sold' : 'Bought'} none of ${kWh}`,
-    forfeited: 'The sealed bid was not opened in time',
-    cancelled: 'Taken back. Nothing was locked.',
-    void: 'The market did not take place. Nothing is lost: what was locked is free again.',
+    forfeited: 'The sealed bid was not revealed in time',
+    cancelled: 'Cancelled. Nothing was locked.',
+    void:
+      'The market was cancelled for this period. Nothing is lost: the locked money was ' +
+      'released.',
     grid: (sell, isAll) => `The grid ${sell ? 'takes' : 'delivers'} ${isAll ? 'it' : 'the rest'}.`,
     fillsAll: (sell, change) =>
       sell
@@ -62,9 +65,7 @@ const words = wordsOf<OrderWords>({
       sell
         ? 'Neighbours needed no more, at any price.'
         : 'Neighbours had no more to sell, at any price.',
-    bond:
-      'Its deposit went to the community. Keep the program of your home running, and this ' +
-      'does not happen.',
+    bond: 'The bid’s bond went to the community. Keep your home program running to avoid this.',
   },
   zh: {
     title: '我的订单',

@@ -21,14 +21,16 @@ interface PathWords {
 
 const words = wordsOf<PathWords>({
   en: {
-    title: (time) => `The way of your bid for ${time}`,
+    title: (time) => `How your bid for ${time} was matched`,
     you: 'You',
     grid: 'Grid',
     all: 'Everybody',
     sold: (kWh) => `sold ${kWh}`,
     bought: (kWh) => `bought ${kWh}`,
     none: 'nobody',
-    noBid: 'Your next bid goes to your nearest neighbours first, then from node to node.',
+    noBid:
+      'Your next bid goes to your nearest neighbours first, then to more distant parts of ' +
+      'the feeder.',
   },
   zh: {
     title: (time) => `您 ${time} 的出价经过的路径`,

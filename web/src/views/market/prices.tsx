@@ -32,7 +32,7 @@ const words = wordsOf<PriceWords>({
     spans: { day: 'Day', week: 'Week', month: 'Month' },
     grid: 'grid sells',
     gridPays: 'grid buys',
-    none: 'Nobody has traded in this time.',
+    none: 'There were no trades in this time.',
     range: (low, high) => `Between ${low} and ${high} per kWh`,
     same: (at) => `${at} per kWh all the time`,
     columns: ['Day', 'Lowest', 'Average', 'Highest', 'Traded'],

@@ -23,22 +23,24 @@ interface ReputationWords {
 
 const words = wordsOf<ReputationWords>({
   en: {
-    title: 'Who may deal with whom',
+    title: 'Who may trade with whom',
     grade: (grade) => `You are among the most reliable ${grade} % here.`,
-    range: (partners) => `So you may deal with ${partners} of your neighbours in this round.`,
-    noQuote: 'You have no bid on this board. Who keeps contracts may choose among more partners.',
-    found: 'All of your bid has found partners.',
+    range: (partners) => `So you may trade with ${partners} of your neighbours in this round.`,
+    noQuote:
+      'You have no bid in this round. Homes that fulfil their contracts can choose among ' +
+      'more partners.',
+    found: 'Your bid is fully matched.',
     sellers: 'Sellers',
     buyers: 'Buyers',
     contracts: 'My contracts',
     deal: (sell, kWh) => `${sell ? 'Sells' : 'Buys'} ${kWh}`,
     states: {
-      PROPOSED: 'waits for signatures',
-      ACTIVE: 'signed by all three',
-      CANCELLED: 'cancelled: a signature was missing. What was locked is free again',
+      PROPOSED: 'waiting for signatures',
+      ACTIVE: 'signed by seller, buyer and grid operator',
+      CANCELLED: 'cancelled because a signature was missing. The locked money was released',
       DELIVERED: 'delivered',
       SETTLED: 'paid',
-      REFUNDED: 'given back',
+      REFUNDED: 'refunded',
       DISPUTED: 'in dispute: the regulator decides',
     },
     until: (time) => `until ${time}`,

@@ -44,18 +44,18 @@ const words = wordsOf<WishWords>({
     upTo: 'At most, per kWh',
     from: 'At least, per kWh',
     costs: (most, grid) =>
-      `From neighbours this costs ${most} at most. What they do not have comes from the grid: ` +
-      `${grid} for all of it.`,
+      `From neighbours this costs ${most} at most. What they cannot supply comes from the ` +
+      `grid, where the whole amount would cost ${grid}.`,
     costsSame: (most) => `This costs ${most} at most, from neighbours or from the grid.`,
     brings: (least, grid) =>
-      `This brings ${least} at least, if neighbours take it. What you promise and do not ` +
+      `You earn at least ${least} if neighbours buy it. Energy that you sell but do not ` +
       `deliver, you buy from the grid at ${grid} per kWh.`,
     until: (time) => `You can change it until ${time}.`,
-    fill: 'Say how much, and at which price.',
-    none: 'Trade nothing then',
+    fill: 'Enter an amount and a price.',
+    none: 'Do not trade in this period',
     auto: 'Let my home decide',
-    stands: (time) => `Done. Your wish for ${time} stands.`,
-    noAmount: 'This is not an amount. Write it like 0.15.',
+    stands: (time) => `Done. Your choice for ${time} is saved.`,
+    noAmount: 'This is not a valid amount. Enter a number such as 0.15.',
   },
   zh: {
     title: '买电或卖电',

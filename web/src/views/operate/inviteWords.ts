@@ -18,17 +18,18 @@ export const inviteWords = wordsOf<InviteWords>({
     title: 'Invite a home',
     fields: {
       name: 'Name of the household',
-      maxImport: 'Most that it may draw, kW',
-      maxExport: 'Most that it may feed in, kW (0: no roof)',
-      money: 'Money that its account begins with',
+      maxImport: 'Maximum import, kW',
+      maxExport: 'Maximum export, kW (0: no roof)',
+      money: 'Opening balance',
     },
-    numbers: 'One of the numbers is none. Nobody was invited yet. Type it as 17 or 17.5.',
+    numbers: 'One of the numbers is not valid. Nobody was invited yet. Type it as 17 or 17.5.',
     invite: 'Invite',
     ready: (name) => `Invitation for ${name}`,
     only: (until) =>
-      `Give this to that household alone: who has it can join in its name, until ${until}.`,
+      'Give this invitation only to that household: anybody who has it can join in the ' +
+      `household’s name until ${until}.`,
     scan: 'Code of the invitation',
-    run: 'On their computer at home, where busbar is installed, they run',
+    run: 'The household runs this on its computer, with busbar installed',
     save: 'Save the file',
   },
   zh: {

@@ -10,7 +10,7 @@ type Step = 'save' | 'check' | 'retry' | 'unwind' | 'approve';
 const messages = wordsOf<Readonly<Record<Step | 'title', string>>>({
   en: {
     title: 'Release parked periods',
-    save: 'Save the case on the machine of the node. The file holds the meter data of all homes:',
+    save: 'Export the case on the node’s machine. The file contains the meter data of all homes:',
     check: 'Install a version that fixes the bug on all nodes, and check it:',
     retry: 'Propose to run the periods again:',
     unwind: 'Without a fix, propose to bill them at grid prices:',

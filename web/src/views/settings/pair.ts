@@ -18,7 +18,7 @@ async function post(code: string, name: string): Promise<Answer> {
     });
     return (await response.json()) as Answer;
   } catch {
-    throw new Refused('AWAY', 'nobody answers');
+    throw new Refused('AWAY', 'no response');
   }
 }
 
@@ -26,7 +26,10 @@ async function post(code: string, name: string): Promise<Answer> {
 export async function pair(code: string, name: string): Promise<void> {
   const { result, error } = await post(code, name);
   if (result === undefined)
-    throw new Refused(error?.code ?? 'RPC_FAULT', error?.message ?? 'not the answer of a home');
+    throw new Refused(
+      error?.code ?? 'RPC_FAULT',
+      error?.message ?? 'the response did not come from a home program',
+    );
   changeSession(result);
   phoneCode.value = '';
   whoTrouble.value = undefined;

@@ -25,26 +25,26 @@ interface PhoneWords {
 export const phoneWords = wordsOf<PhoneWords>({
   en: {
     title: 'Phones',
-    none: 'Add your phone, and it opens this page anywhere in your home network.',
+    none: 'Add your phone to open this page anywhere in your home network.',
     add: 'Add a phone',
     remove: 'Remove',
     removeNamed: (name) => `Remove ${name}`,
-    removed: (name) => `${name} gets nothing from your home any more.`,
+    removed: (name) => `${name} no longer has access to your home.`,
     thisOne: 'this phone',
     used: (day) => `last used ${day}`,
-    wait: 'Your home makes a code …',
+    wait: 'Your home is creating a code …',
     noNetwork:
-      'The computer of your home is in no network that a phone could reach. Connect it to your ' +
+      'Your home computer is not on a network that a phone can reach. Connect it to your ' +
       'router, then try again.',
-    noPort: 'The computer of your home lets no phone in at the moment. Try again.',
-    scan: 'Scan this with the camera of the phone. It has to be in your home network.',
+    noPort: 'Your home computer cannot accept phones at the moment. Try again.',
+    scan: 'Scan this code with the phone’s camera. The phone must be on your home network.',
     orType: (address) => `Or open ${address} there and type:`,
-    warning: 'A phone warns of this page?',
+    warning: 'Does the phone show a warning?',
     warns:
-      'The phone warns, at first and perhaps again after some days, because no authority knows ' +
-      'your home. It is your home if the SHA-256 fingerprint of the certificate that the phone ' +
-      'shows begins with',
-    over: 'This code is over, and no phone was added.',
+      'The phone shows a warning at first, and perhaps again after some days, because no ' +
+      'certificate authority has signed your home’s certificate. The page is your home’s if ' +
+      'the certificate’s SHA-256 fingerprint, as the phone shows it, begins with',
+    over: 'This code has expired, and no phone was added.',
     anew: 'New code',
     added: (name) => `${name} is connected.`,
   },

@@ -9,10 +9,10 @@ import { pair } from './pair.js';
 
 const words = wordsOf({
   en: {
-    title: 'Connect this phone with your home',
-    where: 'Your home shows a code: on its page under Settings, or with “busbar home phone”.',
+    title: 'Connect this phone to your home',
+    where: 'Get a code from your home’s page under Settings, or with “busbar home phone”.',
     code: 'Code',
-    name: 'What shall your home call this phone?',
+    name: 'Name for this phone',
     phone: 'Phone',
     connect: 'Connect',
   },

@@ -23,19 +23,19 @@ interface TermsWords {
 
 const words = wordsOf<TermsWords>({
   en: {
-    title: 'My terms',
-    sellFrom: 'Sell to neighbours from, per kWh',
-    buyUpTo: 'Buy from neighbours up to, per kWh',
+    title: 'My preferences',
+    sellFrom: 'Minimum selling price per kWh',
+    buyUpTo: 'Maximum buying price per kWh',
     whatever: 'whenever better than the grid',
     onlyGreen: 'Buy green energy only',
     reserve: 'Always leave on my account',
     save: 'Save',
-    saved: 'Saved. It holds from the next bid on.',
-    noAmount: 'This is not an amount. Write it like 0.15.',
+    saved: 'Saved. The change applies from the next bid.',
+    noAmount: 'This is not a valid amount. Enter a number such as 0.15.',
     remarks: {
       nobodyBuys: 'Nobody will buy at this price: the grid charges less.',
-      sellNeverLimits: 'This price limits nothing: the grid pays more.',
-      buyNeverLimits: 'This price limits nothing: the grid charges less.',
+      sellNeverLimits: 'This limit has no effect: the grid pays more.',
+      buyNeverLimits: 'This limit has no effect: the grid charges less.',
       nobodySells: 'Nobody will sell at this price: the grid pays more.',
     },
   },

@@ -30,10 +30,11 @@ const words = wordsOf<TermsWords>({
     answer: 'Answer',
     price: 'Price per kWh',
     open: 'to be agreed',
-    binds: 'Everybody sees it, and it binds you to nothing.',
-    signs: 'Your neighbour gets this with your signature. Both of you confirm it later.',
+    binds: 'Everybody can see this offer, and it is not binding.',
+    signs:
+      'Your neighbour receives this proposal with your signature. Both of you confirm it later.',
     send: 'Send',
-    noAmount: 'Say how much. Write it like 0.5.',
+    noAmount: 'Enter an amount, such as 0.5.',
   },
   zh: {
     offer: '发布供求',

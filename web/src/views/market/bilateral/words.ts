@@ -42,41 +42,45 @@ export const bilateralWords = wordsOf<BilateralWords>({
     all: 'All',
     toBuy: 'For sale',
     wanted: 'Wanted',
-    noOffers: 'Nobody offers anything at the moment. Be the first: it binds you to nothing.',
+    noOffers: 'There are no offers at the moment. Be the first: an offer is not binding.',
     sells: (kWh, at) => (at ? `Sells ${kWh} at ${at}` : `Sells ${kWh}, price to be agreed`),
     buys: (kWh, at) => (at ? `Wants ${kWh} at ${at}` : `Wants ${kWh}, price to be agreed`),
     own: 'Your offer',
     until: (time) => `until ${time}`,
     answer: 'Answer',
     publish: 'Offer something',
-    rights: 'Second hand',
-    noRights: 'Nobody sells on energy that was bought and is not needed.',
+    rights: 'Resale offers',
+    noRights: 'No neighbour is reselling energy at the moment.',
     right: (kWh, at) => `${kWh} at ${at}`,
     take: 'Take it',
     takeSure: (cost) => `This costs ${cost}. The contract is yours at once, and cannot be undone.`,
     agreements: 'My agreements',
     noAgreements: 'None yet. Answer an offer, and the other side sees it here.',
     deal: (sell, kWh, at) => `${sell ? 'You sell' : 'You buy'} ${kWh} at ${at}`,
-    asksYou: 'Your neighbour has signed this and waits for you.',
+    asksYou: 'Your neighbour has signed this proposal and is waiting for you.',
     agree: 'Agree',
     agreeSure: (sell, most) =>
-      `${sell ? `This brings up to ${most}.` : `This costs ${most} at most.`} Validators look at ` +
-      'it first; then both of you confirm. Until then nothing is locked.',
-    review: (votes, of) => `Validators look at it: ${votes} of ${of} have said yes.`,
-    confirmFirst: 'The validators let it pass. Both of you confirm it now.',
-    confirmSecond: 'Your neighbour has confirmed. It counts as soon as you do.',
-    confirmed: 'You have confirmed. Your neighbour has time until delivery begins.',
+      `${sell ? `You earn up to ${most}.` : `This costs ${most} at most.`} Validators review ` +
+      'the contract first; then both of you confirm. Until then nothing is locked.',
+    review: (votes, of) =>
+      `Validators are reviewing the contract: ${votes} of ${of} have approved.`,
+    confirmFirst: 'The validators approved the contract. Both of you must confirm it now.',
+    confirmSecond:
+      'Your neighbour has confirmed. The contract is binding as soon as you confirm too.',
+    confirmed: 'You have confirmed. Your neighbour can confirm until delivery begins.',
     confirm: 'Confirm',
     confirmSure: (sell, most) =>
       sell
-        ? `This brings up to ${most}. What you do not deliver can cost you a penalty.`
-        : `${most} are locked now. You pay what is delivered; the rest comes back.`,
+        ? `You earn up to ${most}. Energy that you do not deliver can cost you a penalty.`
+        : `${most} will be locked now. You pay for the energy delivered; the rest is released.`,
     states: {
-      REJECTED: 'The validators did not let it pass. Nothing was locked. Agree on other terms.',
-      EXPIRED: 'It was not confirmed by both in time. Nothing is lost: what was locked is free.',
-      CONTRACT: 'It is a contract.',
+      REJECTED: 'The validators rejected the contract. Nothing was locked. Agree on other terms.',
+      EXPIRED:
+        'The contract was not confirmed by both in time. Nothing is lost: the locked money ' +
+        'was released.',
+      CONTRACT: 'The contract is binding.',
     },
-    done: 'Sent. It shows here in a moment.',
+    done: 'Sent. It will appear here in a moment.',
   },
   zh: {
     offers: '邻居的供求',

@@ -1,0 +1,25 @@
+// The time zone of a household. The log and JSON use UTC; `busbar home status` and `plan` convert
+// their times to this zone and name it.
+import type { HomeChain } from './agent/homeChain.js';
+
+/** Returns this computer's time zone, or UTC on a chain that runs faster than real time. */
+export function getTimeZone({ clock }: Pick<HomeChain, 'clock'>): string {
+  return clock.rate === 1 ? Intl.DateTimeFormat().resolvedOptions().timeZone : 'UTC';
+}
+
+const UTC_TIMESTAMP = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g;
+const TIME_OF_DAY = /(^|\s)\d\d:\d\d\b/;
+
+/** Rewrites each UTC timestamp in a message as date and time in the zone: "2026-12-22 10:40:00". */
+export function convertTimes(text: string, timeZone: string): string {
+  // The Swedish locale writes dates in ISO order.
+  return text.replace(UTC_TIMESTAMP, (stamp: string): string =>
+    new Date(stamp).toLocaleString('sv-SE', { timeZone }),
+  );
+}
+
+/** Returns the line that names the zone, or undefined if no line contains a time of day. */
+export function describeTimeZone(lines: readonly string[], timeZone: string): string | undefined {
+  const hasTime = lines.some((line: string): boolean => TIME_OF_DAY.test(line));
+  return hasTime ? `Times are in the time zone ${timeZone}.` : undefined;
+}
