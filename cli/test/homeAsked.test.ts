@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Community, until } from '../../home/test/community.js';
+import { installSteadyClock } from '../../home/test/steadyClock.js';
 import { MeterPast } from '../../home/src/agent/past.js';
 import { makeFolder } from '../../home/src/folder/durable.js';
 import { Notebook } from '../../home/src/folder/notebook.js';
@@ -12,6 +13,8 @@ import * as home from '../src/commands/home.js';
 import * as order from '../src/commands/order.js';
 import * as points from '../src/commands/points.js';
 import { runCommand } from './run.js';
+
+installSteadyClock();
 
 const run = (...args: string[]) => runCommand([account, home, order, points], args);
 

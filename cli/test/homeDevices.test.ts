@@ -11,8 +11,11 @@ import { homePaths } from '../../home/src/folder/paths.js';
 import { askRunning } from '../../home/src/serve/door.js';
 import { closed, webServer } from '../../home/test/alertServers.js';
 import { Community, until } from '../../home/test/community.js';
+import { installSteadyClock } from '../../home/test/steadyClock.js';
 import * as home from '../src/commands/home.js';
 import { runCommand } from './run.js';
+
+installSteadyClock();
 
 /** Wall ms: the machine may have others to serve. */
 const PATIENCE_MS = 180_000;

@@ -10,6 +10,9 @@ import { person } from '../../state/test/harness.js';
 import { homePaths } from '../src/folder/paths.js';
 import { changeTerms } from '../src/folder/terms.js';
 import { Community, until } from './community.js';
+import { installSteadyClock } from './steadyClock.js';
+
+installSteadyClock();
 
 test('market-bilateral L2: two homes agree on a contract over real links', async (t) => {
   const params = { feedIn: '0.08', retail: '0.30' };

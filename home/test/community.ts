@@ -66,9 +66,11 @@ export class Community {
     return community;
   }
 
-  /** Chain ms. */
+  /** Chain ms; always later than the last block, even if the clock has not moved since. */
   get nowMs(): bigint {
-    return START_MS + BigInt((Date.now() - this.#wallStartMs) * this.#rate) + 1n;
+    const byClock = START_MS + BigInt((Date.now() - this.#wallStartMs) * this.#rate);
+    const { timeMs } = this.view.tip();
+    return (byClock > timeMs ? byClock : timeMs) + 1n;
   }
 
   /** Wall ms of a delivery period. */
@@ -135,7 +137,7 @@ export async function until<T>(
   ask: () => T | undefined | Promise<T | undefined>,
   limitMs = 30_000,
 ): Promise<T> {
-  for (const end = Date.now() + limitMs; Date.now() < end; ) {
+  for (const end = performance.now() + limitMs; performance.now() < end; ) {
     const answer = await ask();
     if (answer !== undefined) return answer;
     await new Promise((resolve) => setTimeout(resolve, 50));
