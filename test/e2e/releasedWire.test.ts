@@ -1,6 +1,6 @@
-// Nodes of each release and of this one form one network, and those of the last release are
-// updated one by one while it runs: blocks go on, no height has two hashes, and what is handed to
-// an old node is final on the new ones.
+// Nodes of the first release, the last release and this build form one network, and nodes of the
+// last release are updated one by one while it runs. Blocks continue, no height has two hashes,
+// and a transaction submitted to an old node becomes final on the new ones.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,8 +10,8 @@ import { PROGRAM } from '../../operator/src/installation.js';
 import { present } from '../../core/src/assert.js';
 import { firstBlock, heightOf, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';
-import { releases, unpackNetwork, unpackProgram } from '../released/stored.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
+import { listPackedReleases, releases, unpackNetwork, unpackProgram } from '../released/stored.js';
 
 const OLD = ['centre', 'validator-1', 'validator-2'] as const;
 const NEW = ['standby', 'validator-3', 'validator-4'] as const;
@@ -53,9 +53,12 @@ async function together(
 }
 
 /** A network that all of them can run: its rules are those of the first release. */
-test('nodes of every release form one network with those of today', async () => {
-  const all = releases();
-  await together(present(all[0], 'a release'), all.map(unpackProgram), async (net) => {
+test('nodes of the first and the last release form one network with this build', async () => {
+  const first = present(releases().at(0), 'a release');
+  const last = present(releases().at(-1), 'a release');
+  assert.deepEqual(listPackedReleases(), [first, last]);
+  const [oldest, newest] = [unpackProgram(first), unpackProgram(last)];
+  await together(first, [oldest, newest, oldest, newest, newest], async (net) => {
     for (const name of [...OLD, 'validator-3']) await pay(net, name, net.names);
   });
 });

@@ -1,7 +1,15 @@
 // Keeps what a release promises; run on the build of that release, whose stored networks lie in its
 // folder already: the reference pages, the answers about those networks, and the program, small.
-//   node dist/test/released/keep.js COMMIT [reference|program|answers|commands ...]
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+//   node dist/test/released/keep.js COMMIT [version|reference|program|answers|commands ...]
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -30,6 +38,7 @@ import {
   PROGRAM,
   unpackNetwork,
   unpackProgram,
+  VERSION_FILE,
 } from './stored.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
@@ -99,7 +108,14 @@ async function packReference(release: string): Promise<void> {
     cpSync(join(ROOT, 'docs/reference', page), fileOf(release, 'reference', page));
 }
 
+async function writeVersion(release: string): Promise<void> {
+  const text = readFileSync(join(ROOT, 'package.json'), 'utf8');
+  const { version } = JSON.parse(text) as { readonly version: string };
+  writeFileSync(fileOf(release, VERSION_FILE), `${version}\n`);
+}
+
 const PARTS: Readonly<Record<string, (release: string, dir: string) => Promise<void>>> = {
+  version: writeVersion,
   reference: packReference,
   program: packProgram,
   answers: packAnswers,

@@ -16,6 +16,8 @@ const ARCHIVE = '.tar.br';
 export const HOME = 'ann';
 /** The program of the release, small (keep.ts). */
 export const PROGRAM = 'busbar';
+/** Holds the package version of a release, by which releases are sorted. */
+export const VERSION_FILE = 'version.txt';
 /** Node whose answers are kept; the certificates in them are its own. */
 export const ASKED = 'validator-1';
 
@@ -27,15 +29,19 @@ export const releases = (): readonly string[] =>
     .sort((a, b) => a.version.localeCompare(b.version, 'en', { numeric: true }))
     .map(({ name }) => name);
 
-function versionOf(release: string): string {
-  const text = untar(release, PROGRAM, ['-O', 'package.json']);
-  return (JSON.parse(text.toString()) as { readonly version: string }).version;
-}
+const versionOf = (release: string): string =>
+  readFileSync(fileOf(release, VERSION_FILE), 'utf8').trim();
+
+/** The releases whose packed program is kept, oldest first. */
+export const listPackedReleases = (): readonly string[] =>
+  releases().filter((release) =>
+    [ARCHIVE, '.tgz'].some((ending) => existsSync(fileOf(release, `${PROGRAM}${ending}`))),
+  );
 
 export const fileOf = (release: string, ...name: readonly string[]): string =>
   join(HERE, release, ...name);
 
-/** Unpacks an archive as `args` of tar say. Programs of the first releases are packed with gzip. */
+/** Unpacks an archive as `args` of tar say. The first release's program is packed with gzip. */
 function untar(release: string, name: string, args: readonly string[]): Buffer {
   const packed = fileOf(release, `${name}${ARCHIVE}`);
   const input = existsSync(packed)
