@@ -6,9 +6,9 @@
 # Each is then run with: start.sh DIR/centre, DIR/standby, DIR/validator-1 and so on.
 # BUSBAR_PASSWORD_FILE names a file whose first line becomes the password of all keys.
 set -eu
-dir=${1:?a folder for the community}
+dir=${1:?give a folder for the community}
 network=${2:-172.30.84}
-password=${BUSBAR_PASSWORD_FILE:?a file with the password of the keys}
+password=${BUSBAR_PASSWORD_FILE:?set it to a file that holds the password for the keys}
 genesis=$dir/genesis.json
 
 fail() {
@@ -16,10 +16,10 @@ fail() {
   exit 1
 }
 command -v busbar >/dev/null ||
-  fail 'there is no command busbar: install it first (docs/install.md)'
+  fail 'the command busbar was not found: install it first (docs/install.md)'
 for file in genesis.json grid.json centre/node.toml; do
   [ ! -e "$dir/$file" ] ||
-    fail "$dir has nodes already: start them with start.sh, or name another folder"
+    fail "$dir already has nodes: start them with start.sh, or choose another folder"
 done
 
 # Makes the folder of a node, and prints its public key. A pipe would hide that init failed.

@@ -5,10 +5,10 @@
 # Its folder is /var/lib/busbar/node. A password for its key is made up and kept in
 # /etc/busbar/node.password, which only root reads. Its public key is written to NAME.json.
 set -eu
-name=${1:?a name for the node}
-role=${2:?centre, standby, validator or full}
+name=${1:?give a name for the node}
+role=${2:?give a role: centre, standby, validator or full}
 shift 2
-[ "$(id -u)" = 0 ] || { echo 'service.sh: only root can do this' >&2; exit 1; }
+[ "$(id -u)" = 0 ] || { echo 'service.sh: run this script as root' >&2; exit 1; }
 here=$(dirname "$(readlink -f "$0")")
 folder=/var/lib/busbar/node
 password=/etc/busbar/node.password
@@ -19,7 +19,7 @@ install -d -m 700 /etc/busbar
 install -m 755 "$here/start.sh" /usr/local/bin/busbar-node
 install -m 644 "$here/busbar@.service" /etc/systemd/system/
 if [ "$name" = --restore ]; then
-  [ ! -e "$folder" ] || { echo "$folder exists already" >&2; exit 1; }
+  [ ! -e "$folder" ] || { echo "$folder already exists" >&2; exit 1; }
   # Backups for releases up to 0.4.0 are made with tar.
   if tar -tzf "$role" var/lib/busbar/node >/dev/null 2>&1; then
     tar -C / -xzf "$role" var/lib/busbar/node etc/busbar
@@ -35,4 +35,4 @@ fi
 busbar init "$folder" --name "$name" --role "$role" --password-file "$password" "$@"
 chown -R busbar: "$folder"
 busbar keys show "$folder/keys/node.json" --json >"$name.json"
-echo "hand over   $name.json, to whoever makes the genesis file"
+echo "send $name.json to the person who creates the genesis file"

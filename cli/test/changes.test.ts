@@ -31,7 +31,7 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
     return out;
   };
   const list = await ask('changes');
-  assert.match(list, /version 7 of its rules from height 100 on/);
+  assert.match(list, /rules version 7 from height 100\b/);
   assert.match(list, /for: v1\n/);
   assert.match(list, /takes 2 more approvals before .*; not voted: v\d, v\d, v\d/);
 

@@ -35,22 +35,22 @@ const parkedRange = {
 export const CHANGE_BODIES = records({
   approve: {
     market,
-    /** Id of the transaction that proposed it. */
+    /** Id of the proposing transaction. */
     change: hash,
-    /** false: against it. Until it is decided a validator may vote again. */
+    /** false: a vote against. A validator may vote again until the proposal is decided. */
     yes: bool,
   },
   /** The proposer takes back a proposal that is still open (consensus 8.5h). */
   withdrawProposal: {
     market,
-    /** Id of the transaction that proposed it. */
+    /** Id of the proposing transaction. */
     change: hash,
   },
   upgrade: {
     market,
-    /** Of the rules. */
+    /** The new rules version. */
     version: u32,
-    /** Of the first block by them. */
+    /** Height of the first block under the new rules. */
     height: u64,
   },
   /** The sender becomes a validator. */
@@ -59,16 +59,16 @@ export const CHANGE_BODIES = records({
     name: label(64),
     organisation: label(64),
     ...beacon,
-    /** Whose credit counts, mostly the household that runs it; nil: its own. */
+    /** Account whose credit counts, usually the household that runs the node; nil: the sender. */
     creditOf: optional(account),
-    /** Of that account, over consentBytes('credit'); nil for its own. */
+    /** That account's signature over consentBytes('credit'); nil if it is the sender. */
     consent: optional(signature),
   },
   leave: {
     market,
     validator: account,
     reason: label(64),
-    /** Fewer than four stay, so that none of them may fail. */
+    /** Allows fewer than four validators to remain, so that one failure stops the chain. */
     allowSmall: bool,
   },
   /** Another key takes the place of the sender among the validators. */
@@ -76,29 +76,29 @@ export const CHANGE_BODIES = records({
     market,
     publicKey,
     ...beacon,
-    /** Of the new key, over consentBytes('newKey'). */
+    /** The new key's signature over consentBytes('newKey'). */
     consent: signature,
   },
   /** What a validator does alone: it has another beacon key (consensus 4.5f). */
   beaconKey: {
     market,
-    /** Of the sender, from `beaconDelay` heights on. */
+    /** The sender's new beacon key, effective after `beaconDelay` heights. */
     beaconKey: bin({ length: BEACON_KEY_BYTES }),
-    /** Shows that the sender has it. */
+    /** Proof that the sender holds the key. */
     beaconProof: bin({ length: BEACON_SIGNATURE_BYTES }),
   },
   /** A centre that signed twice has its office again. */
   reinstate: { market, centre: account },
   terms: {
     market,
-    /** First delivery period that they hold for. */
+    /** First delivery period to which the parameters apply. */
     period,
-    /** The whole market: a new one, or one of which prices, fees and rates are other ones. */
+    /** The complete market: a new one, or an existing one with other prices, fees or rates. */
     config: marketField,
   },
   closeMarket: {
     market,
-    /** First delivery period without it. */
+    /** First delivery period in which the market is closed. */
     period,
   },
   /** Parked periods resume at the part that failed. */

@@ -79,10 +79,10 @@ function checkMetered(market: MarketConfig): void {
   const fees = wheelingOf(market);
   if (periodMs > CHAIN_HOUR_MS) outside('periodMs', 'must not exceed one hour in a metered market');
   if (feedIn + fees > retail)
-    outside('wheeling', 'leaves no price for neighbours between feedIn and retail');
+    outside('wheeling', 'leaves no room for a price for neighbours between feedIn and retail');
   if (price % tick !== 0n) outside('price', 'must be a multiple of the tick');
   if (price < feedIn) outside('price', 'must not be below feedIn; a finer tick may help');
-  if (price + fees > retail) outside('price', 'with wheeling it must not exceed retail');
+  if (price + fees > retail) outside('price', 'plus wheeling must not exceed retail');
 }
 
 function checkOffsets(market: MarketConfig): void {

@@ -20,7 +20,7 @@ export type Statement = Evidence['first'];
 export const CONDUCT_BODIES = records({
   evidence: {
     market,
-    /** Who signed both. */
+    /** The key that signed both messages. */
     publicKey,
     height: u64,
     round: u32,

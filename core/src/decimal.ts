@@ -29,7 +29,7 @@ export function parseDecimal(text: unknown, grammar: DecimalGrammar): bigint {
   if (text.length > MAX_DECIMAL_CHARS) return refuse('too long');
   const negative = grammar.signed === true && text.startsWith('-');
   const digits = negative ? text.slice(1) : text;
-  if (!PLAIN.test(digits)) return refuse('expected a plain decimal number, as 1236.5');
+  if (!PLAIN.test(digits)) return refuse('expected a plain decimal number, such as 1236.5');
   const [whole = '', fraction = ''] = digits.split('.');
   if (fraction.length > grammar.decimals)
     return refuse(`at most ${grammar.decimals} decimals allowed`);

@@ -16,44 +16,57 @@ const code = (meaning: string, mender: Mender): CodeEntry => ({ meaning, mender 
 export const CODES = {
   // Files, commands, numbers
   AMOUNT_GRAMMAR: code(
-    'Not a plain decimal or integer string, or more decimals than allowed.',
+    'The amount is not a plain decimal or integer string, or it has too many decimals.',
     'sender',
   ),
   FILE_FORMAT: code(
     'The file does not have the expected format; the message names the field.',
     'sender',
   ),
-  UNKNOWN_FIELD: code('Unknown field; the message names it.', 'sender'),
-  PARAM_RANGE: code('A parameter is out of range or contradicts another one.', 'sender'),
-  NOT_FOUND: code('No object with this name, id or height.', 'sender'),
+  UNKNOWN_FIELD: code('The input has an unknown field; the message names it.', 'sender'),
+  PARAM_RANGE: code('A parameter is out of range or contradicts another parameter.', 'sender'),
+  NOT_FOUND: code('Nothing with this name, id or height was found.', 'sender'),
   NOT_SUPPORTED: code(
     'This mechanism, module or option is not implemented in this version.',
     'sender',
   ),
-  USAGE: code('Invalid command line arguments.', 'sender'),
+  USAGE: code('The command line arguments are invalid.', 'sender'),
 
   // Orders and markets
-  COMMITMENT_MISMATCH: code('The revealed bid does not match its commitment.', 'sender'),
-  QUANTITY_LIMIT: code('More energy than the connection can carry in one period.', 'sender'),
-  PRICE_BOUNDS: code(
-    'The price is not between feed-in and retail price, or not above the market floor price.',
+  COMMITMENT_MISMATCH: code(
+    'The revealed bid does not match the hash that was submitted as the sealed bid.',
     'sender',
   ),
-  DUPLICATE_ORDER: code('The account already has an order; only one is allowed here.', 'sender'),
-  RESERVE: code('The quote is worse than its own reservation price.', 'sender'),
-  DUST: code('Less energy than the minimum order size.', 'sender'),
+  QUANTITY_LIMIT: code(
+    'The order is for more energy than the grid connection can carry in one period.',
+    'sender',
+  ),
+  PRICE_BOUNDS: code(
+    'The price must be between the feed-in and retail prices, and above any floor price.',
+    'sender',
+  ),
+  DUPLICATE_ORDER: code(
+    'The account already has an order in this period, and only one is allowed.',
+    'sender',
+  ),
+  RESERVE: code(
+    "The quoted price is worse for the sender than the sender's own reservation price.",
+    'sender',
+  ),
+  DUST: code('The order is for less energy than the minimum order size.', 'sender'),
   STEP_QUOTE: code(
-    'An adjusted quote must lie between the previous quote and the one that the rule gives.',
+    "An adjusted quote must lie between the previous quote and the price that the market's " +
+      'adjustment rule gives.',
     'sender',
   ),
   SELF_TRADE: code(
-    'The order matched another one of the same account and was reduced by that energy.',
+    'The order matched another order of the same account and was reduced by that energy.',
     'sender',
   ),
   NOT_REVEALED: code('A sealed bid was not revealed in time; its bond is forfeited.', 'sender'),
-  WRONG_PERIOD: code('This delivery period does not accept orders now.', 'sender'),
+  WRONG_PERIOD: code('This delivery period is not accepting orders at the moment.', 'sender'),
   WRONG_PHASE: code(
-    'The period is in another phase: the transaction came too early or too late.',
+    'The transaction came too early or too late for this phase of the delivery period.',
     'sender',
   ),
   WRONG_SIDE: code(
@@ -67,7 +80,7 @@ export const CODES = {
   ),
   NO_TOKEN: code('The account has used all its information tokens for today.', 'sender'),
   SUSPECT: code(
-    'Too many recent periods were flagged: metered and declared energy differ.',
+    "The account's metered energy differed from its declared energy in too many recent periods.",
     'sender',
   ),
   NOT_ACTIVATED: code(
@@ -78,94 +91,141 @@ export const CODES = {
     'The published auction result differs from the one that the chain computed.',
     'sender',
   ),
-  NO_ORDER: code('The account has no live order in this market and period.', 'sender'),
-  QUOTE_ORDER: code('Later quotes in a period may only improve: asks fall, bids rise.', 'sender'),
+  NO_ORDER: code('The account has no open order in this market and period.', 'sender'),
+  QUOTE_ORDER: code(
+    "A later quote in a period may only improve: a seller's price must not rise, and a buyer's " +
+      'must not fall.',
+    'sender',
+  ),
   PARTNERS: code(
-    'The list names partners that are not feasible, or more than the matchable range.',
+    'The list of trading partners is too long, has duplicates, or names an account that cannot ' +
+      'trade with the sender.',
     'sender',
   ),
   NO_NODE: code(
-    'The account has no grid node; markets that check line capacity need one.',
+    'The account is not assigned to a bus of the feeder, which this market needs to check ' +
+      'branch capacity.',
     'centre',
   ),
-  LINE_LIMIT: code('The trade would overload a line; both quotes stay as they were.', 'nobody'),
-  BOOK_FULL: code('The market has reached its limit of live orders for this period.', 'sender'),
+  LINE_LIMIT: code(
+    'The trade would overload a branch of the feeder, so it was not made; both orders are ' +
+      'unchanged.',
+    'nobody',
+  ),
+  BOOK_FULL: code('The market has reached its limit of open orders for this period.', 'sender'),
   NOT_ENROLLED: code(
-    'The meter of the account is not enrolled in this market for this period.',
+    "The account's meter is not enrolled in this market for this period.",
     'sender',
   ),
   RIGHT_SOLD: code(
-    'This energy is already resold or on offer, or exceeds what the contract has.',
+    'This energy is already resold or offered for resale, or is more than the contract covers.',
     'sender',
   ),
   OPEN_LIMIT: code(
     'The account has reached its limit of open offers, listings or recent enrolments.',
     'sender',
   ),
-  NOT_APPROVED: code('The listing was not approved in its review, or has expired.', 'sender'),
-  ALREADY_CONFIRMED: code('This party has already confirmed the listing.', 'sender'),
-  ALREADY_VOTED: code('The validator has already voted on this listing.', 'sender'),
+  NOT_APPROVED: code(
+    'The validators did not approve the listing (a proposed contract), or it has expired.',
+    'sender',
+  ),
+  ALREADY_CONFIRMED: code(
+    'This party has already confirmed the listing (a proposed contract).',
+    'sender',
+  ),
+  ALREADY_VOTED: code(
+    'The validator has already voted on this listing (a proposed contract).',
+    'sender',
+  ),
   UNKNOWN_MARKET: code('There is no market with this id on this chain.', 'sender'),
   GRID_LIMIT: code(
-    'The grid company has reached its credit limit; no new orders are accepted.',
+    "The grid operator's account has reached its overdraft limit, so no new orders are accepted.",
     'operator',
   ),
 
   // Money
   INSUFFICIENT_FUNDS: code(
-    'The available balance does not cover the amount or the lock.',
+    'The available balance does not cover the payment or the money that must be locked.',
     'sender',
   ),
   ARREARS: code(
-    'The account owes money: it cannot place orders or transfer points until that is paid.',
+    'The account is in arrears: it cannot place orders or transfer points until its debt is paid.',
     'sender',
   ),
   AMOUNT_RANGE: code('The amount is zero, or larger than the ledger can hold.', 'sender'),
   POINTS_RESERVED: code('The points on offer are reserved for another account.', 'sender'),
   NOT_RESERVED: code(
-    'The offer is not reserved for anybody, or the time to release the points has passed.',
+    'Nobody has reserved this offer of points, or the time to release the points has passed.',
     'sender',
   ),
 
   // Green certificates
   CERTIFICATE_RETIRED: code(
-    'The certificate is already retired and cannot be used again.',
+    'The green certificate is already retired and cannot be used again.',
     'sender',
   ),
 
   // Transactions
   BAD_ENCODING: code('The bytes are not the canonical encoding of the expected type.', 'sender'),
   BAD_TEXT: code(
-    'Control characters, or non-ASCII letters on a chain of format 1: write ue for \u00fc.',
+    'The text has control characters, or non-ASCII letters on a chain of rules version 1: ' +
+      'write ue for \u00fc.',
     'sender',
   ),
   TOO_LARGE: code(
-    'More bytes or items than the limit allows; the message names the limit.',
+    'The input has more bytes or items than allowed; the message names the limit.',
     'sender',
   ),
-  WRONG_CHAIN: code('Signed for another chain, or belongs to one.', 'sender'),
-  BAD_SIGNATURE: code('The signature does not match the public key of the sender.', 'sender'),
+  WRONG_CHAIN: code(
+    'The data was signed for a different chain or belongs to a different chain.',
+    'sender',
+  ),
+  BAD_SIGNATURE: code("The signature does not match the sender's public key.", 'sender'),
   UNKNOWN_SENDER: code('The sending account was never admitted to this chain.', 'sender'),
   UNKNOWN_ACCOUNT: code('An account named in the transaction does not exist.', 'sender'),
   SUSPENDED: code('The account is suspended, or its admission has expired.', 'centre'),
   NOT_ALLOWED: code('The sender does not have the role that this transaction requires.', 'sender'),
-  NOT_YET_VALID: code('validFrom is too far in the future.', 'sender'),
-  EXPIRED: code('validUntil has passed.', 'sender'),
-  WINDOW_TOO_LONG: code('validUntil is too long after validFrom.', 'sender'),
+  NOT_YET_VALID: code(
+    'The transaction is not valid yet: its validFrom time is too far in the future.',
+    'sender',
+  ),
+  EXPIRED: code('The transaction has expired: its validUntil time has passed.', 'sender'),
+  WINDOW_TOO_LONG: code(
+    "The transaction's validUntil time is too long after its validFrom time.",
+    'sender',
+  ),
   DUPLICATE_TX: code('This transaction is already in the chain.', 'sender'),
   ALREADY_ADMITTED: code('The key, account or meter number is already in use.', 'sender'),
   NAME_TAKEN: code(
-    'Another home, centre or validator has this name: choose another one.',
+    'Another home, centre or validator already has this name: choose a different name.',
     'sender',
   ),
-  UNKNOWN_CHANGE: code('No such change was proposed: busbar changes lists them.', 'sender'),
-  CHANGE_ENDED: code('This change is decided, or its time is over.', 'sender'),
-  NOT_AWAY: code('Nobody stands in for this centre: there is nothing to take back.', 'sender'),
-  BAD_EVIDENCE: code('These are not two signatures of one key over different things.', 'sender'),
-  EVIDENCE_KNOWN: code('The chain has judged this already.', 'sender'),
-  EVIDENCE_AGE: code('The height lies ahead, or too far back for evidence to count.', 'sender'),
-  TOO_SOON: code('A centre can take its turn back once an hour of chain time.', 'sender'),
-  ALREADY_DISPUTED: code('This contract is disputed already.', 'sender'),
+  UNKNOWN_CHANGE: code(
+    'There is no such governance proposal; `busbar changes` lists the proposals.',
+    'sender',
+  ),
+  CHANGE_ENDED: code('This governance proposal has already been decided or has expired.', 'sender'),
+  NOT_AWAY: code(
+    'This trading centre has not lost its turn to propose blocks, so it has nothing to reclaim.',
+    'sender',
+  ),
+  BAD_EVIDENCE: code(
+    'The evidence does not show that one key signed two conflicting messages.',
+    'sender',
+  ),
+  EVIDENCE_KNOWN: code(
+    'The chain has already processed this evidence of double signing.',
+    'sender',
+  ),
+  EVIDENCE_AGE: code(
+    'The evidence of double signing is for a future height, or is too old to count.',
+    'sender',
+  ),
+  TOO_SOON: code(
+    'A trading centre can reclaim its turn to propose blocks only once per hour of chain time.',
+    'sender',
+  ),
+  ALREADY_DISPUTED: code('This contract is already disputed.', 'sender'),
   EXECUTION_FAULT: code(
     'The transaction hit a bug in the program and was dropped without effect. Report it to the ' +
       'operator, whose log has the details.',
@@ -181,33 +241,50 @@ export const CODES = {
       'read, and orders are accepted again once the validators have retried or unwound them.',
     'operator',
   ),
-  NOT_PARKED: code('No period in this range is parked; `busbar parked` lists them.', 'sender'),
+  NOT_PARKED: code(
+    'No delivery period in this range is parked; `busbar parked` lists the parked periods.',
+    'sender',
+  ),
   MARKET_NOT_EMPTY: code(
-    'Homes are enrolled in this market: it can be closed once they have moved to another one.',
+    'The market cannot be closed while homes are enrolled in it: move them to another market ' +
+      'first.',
     'sender',
   ),
   UPGRADE_HEIGHT: code(
-    'The height of an upgrade must lie further ahead, and so must that of one that it replaces.',
+    'The upgrade height is too close to the current height, or a planned upgrade is too close ' +
+      'to be replaced.',
     'sender',
   ),
-  ALREADY_VALIDATOR: code('This account is a validator already, or will be one soon.', 'sender'),
-  NO_VALIDATOR: code('This account is not a validator, or is about to leave.', 'sender'),
-  CREDIT_TAKEN: code('Another validator counts on the credit of this account.', 'sender'),
-  SET_FULL: code('The chain has as many validators as its parameters allow.', 'sender'),
+  ALREADY_VALIDATOR: code(
+    'This account is already a validator, or has been approved to become one.',
+    'sender',
+  ),
+  NO_VALIDATOR: code(
+    'This account is not a validator, or is about to leave the validator set.',
+    'sender',
+  ),
+  CREDIT_TAKEN: code("Another validator already uses this account's credit score.", 'sender'),
+  SET_FULL: code(
+    'The chain already has the maximum number of validators that its parameters allow.',
+    'sender',
+  ),
   SET_LIMIT: code(
-    'No more validators may join, or leave, on this day of chain time: try again tomorrow.',
+    'The daily limit of validators that join or leave has been reached: try again on the next ' +
+      'day of chain time.',
     'sender',
   ),
   SET_SMALL: code(
-    'Fewer than four validators would stay, so that none may fail: allow it expressly.',
+    'Fewer than four validators would remain, so one failure would stop the chain. This must ' +
+      'be allowed explicitly.',
     'sender',
   ),
   METER_ACCOUNT: code(
-    'This is the account of a meter, which cannot spend points: use the account of its home.',
+    "This account belongs to a meter and cannot spend points: use the household's account.",
     'sender',
   ),
   VALIDATORS_FIXED: code(
-    'An admission makes no validators: admit the key with the role full, then let it join.',
+    'An admission cannot create a validator: admit the key with the role full, then propose ' +
+      'that it joins the validators.',
     'sender',
   ),
   BAD_KEY: code(
@@ -215,12 +292,16 @@ export const CODES = {
     'sender',
   ),
   KEY_WAITS: code(
-    'The new key is announced, and the old one can still object: send it again when that is over.',
+    'The new key was announced, but the old key can still object: send the replacement again ' +
+      'after the notice period.',
     'centre',
   ),
-  KEY_KEPT: code('The old key has objected to this new one, so it is not lost.', 'centre'),
+  KEY_KEPT: code(
+    'The holder of the old key objected to the replacement, so the key cannot be replaced as lost.',
+    'centre',
+  ),
   KEY_FIXED: code(
-    'Only keys of homes and meters are replaced, and none that validates: a node has its own key.',
+    'Only the key of a home or a meter can be replaced, and not if the account is a validator.',
     'sender',
   ),
   OPEN_CONTRACTS: code(
@@ -228,10 +309,14 @@ export const CODES = {
     'sender',
   ),
   METER_BOUND: code(
-    'The meter or the participant is already bound, or its last period is not settled yet.',
+    'The meter or the household is already bound to another, or its last period is not settled ' +
+      'yet.',
     'centre',
   ),
-  METER_ENDED: code('The meter is not bound any more: a centre can bind it again.', 'centre'),
+  METER_ENDED: code(
+    'The meter is no longer bound to a household; a trading centre can bind it again.',
+    'centre',
+  ),
   QUOTA: code('The sender has reached its limit of pending transactions.', 'sender'),
   MEMPOOL_FULL: code(
     'The node has reached its limit of pending transactions; try again later.',
@@ -240,7 +325,7 @@ export const CODES = {
 
   // Readings
   UNKNOWN_METER: code(
-    'The meter is not bound, or the reading is not signed with its key.',
+    "The meter is not bound to a household, or the reading is not signed with the meter's key.",
     'sender',
   ),
   READING_REPLAYED: code('A reading for this period was already accepted.', 'sender'),
@@ -249,40 +334,69 @@ export const CODES = {
     'sender',
   ),
   READING_ORDER: code(
-    'The sequence number or period is not later than that of the previous reading.',
+    "The reading's sequence number or period is not later than that of the previous reading.",
     'sender',
   ),
   READING_FALLING: code('A cumulative register is lower than in the previous reading.', 'sender'),
-  READING_IMPLAUSIBLE: code('More energy than the connection can carry in that time.', 'sender'),
+  READING_IMPLAUSIBLE: code(
+    'The reading shows more energy than the grid connection can carry in that time.',
+    'sender',
+  ),
   READING_PERIOD: code(
-    'The reading does not end at the end of a market period, or ends in the future.',
+    "The reading's time is not the end of a delivery period, or is in the future.",
     'sender',
   ),
 
   // Blocks, headers, certificates, proofs
-  BAD_HEADER: code('The header is not canonical or has wrong fields.', 'peer'),
-  UNKNOWN_VERSION: code('The header has a version that this program does not know.', 'operator'),
-  NOT_NEWER: code('The header is not above the trusted height.', 'peer'),
-  TIME_NOT_AFTER: code('The header is not later than the trusted header.', 'peer'),
-  FROM_FUTURE: code('The header time is in the future.', 'peer'),
-  TRUST_EXPIRED: code('The trusted header is older than the trusting period.', 'operator'),
-  SET_MISMATCH: code('The validator set does not match the root in the header.', 'peer'),
-  BAD_CERTIFICATE: code(
-    'The certificate has a wrong format, step, height or hash, or an invalid signature.',
+  BAD_HEADER: code('The block header is not canonically encoded or has invalid fields.', 'peer'),
+  UNKNOWN_VERSION: code(
+    'The block header uses a rules version that this program does not support: install a newer ' +
+      'program.',
+    'operator',
+  ),
+  NOT_NEWER: code(
+    'The block header is not above the height that the light client already trusts.',
     'peer',
   ),
-  NO_QUORUM: code('Fewer signatures than a quorum of the validator set.', 'peer'),
-  TOO_LITTLE_OVERLAP: code('Too few of the trusted validators signed.', 'peer'),
-  CONFLICT: code('Two trusted headers have the same height.', 'nobody'),
-  BAD_PROOF: code('The proof does not lead to the trusted root, or proves something else.', 'peer'),
-  BAD_BLOCK: code('The block contradicts its header or its parent.', 'peer'),
+  TIME_NOT_AFTER: code(
+    "The block header's time is not later than that of the trusted header.",
+    'peer',
+  ),
+  FROM_FUTURE: code("The block header's time is in the future.", 'peer'),
+  TRUST_EXPIRED: code(
+    "The light client's trusted header is older than the trusting period, so it needs a newer " +
+      'checkpoint.',
+    'operator',
+  ),
+  SET_MISMATCH: code('The validator set does not match its hash in the block header.', 'peer'),
+  BAD_CERTIFICATE: code(
+    'The commit certificate has a wrong format, step, height or hash, or an invalid signature.',
+    'peer',
+  ),
+  NO_QUORUM: code('Too few validators signed: a quorum is more than two thirds of them.', 'peer'),
+  TOO_LITTLE_OVERLAP: code(
+    'Too few of the validators that the light client trusts have signed this header.',
+    'peer',
+  ),
+  CONFLICT: code('Two different verified block headers have the same height.', 'nobody'),
+  BAD_PROOF: code(
+    'The proof does not match the trusted root hash, or it proves different data.',
+    'peer',
+  ),
+  BAD_BLOCK: code('The block contradicts its header or the previous block.', 'peer'),
   BAD_TIME: code('The time of a new block is too far from the local clock.', 'peer'),
-  BAD_ROOT: code('Executing the block gives a different state root than its header has.', 'peer'),
+  BAD_ROOT: code(
+    'Executing the block gives a state root that differs from the one in its header.',
+    'peer',
+  ),
   BAD_PROPOSER: code('The block was not made by the proposer of its round.', 'peer'),
-  BAD_BEACON: code('A value of the beacon, or the proof of a beacon key, does not verify.', 'peer'),
+  BAD_BEACON: code(
+    'A randomness beacon value, or the proof of a beacon key, failed verification.',
+    'peer',
+  ),
   TX_FAILS: code('A transaction in the block fails when it is executed.', 'peer'),
   BOUNDARY_MISMATCH: code(
-    'The block does not have exactly the system transactions that are due.',
+    'The block does not contain exactly the boundary steps that are due.',
     'peer',
   ),
   CENSORED: code(
@@ -290,7 +404,7 @@ export const CODES = {
     'peer',
   ),
 
-  // The node and its edges
+  // Nodes, connections and tools
   GENESIS: code('The genesis file is invalid; the message names the field.', 'operator'),
   CONFIG: code('A node option is invalid; the message names it.', 'operator'),
   KEY_FILE: code(
@@ -307,29 +421,30 @@ export const CODES = {
     'operator',
   ),
   SIGN_STATE: code(
-    'The sign-state is lost or damaged: the node does not vote for now.',
+    "The sign-state (the node's record of what it has signed) is lost or damaged, so the node " +
+      'is not voting.',
     'operator',
   ),
   SIGN_STATE_ASSERTED: code(
-    'The node votes because its operator asserted that no copy of its key is running.',
+    'The node resumed voting because its operator asserted that no other process uses its key.',
     'operator',
   ),
   DOUBLE_SIGN: code(
-    'Refused to sign a second, different message for the same height, round and step.',
+    'The node refused to sign a second, different message for the same height, round and step.',
     'operator',
   ),
   CLOCK_OFF: code(
-    'The clock of this machine differs from those of the other nodes: set it, best with NTP.',
+    "This machine's clock differs from those of the other nodes: correct it, preferably with NTP.",
     'operator',
   ),
   NOT_ADMITTED: code('The key of this node or home is not admitted on the chain.', 'centre'),
   SAFETY_ALARM: code(
-    'A quorum signed two blocks at one height, or an invalid one; see `busbar why`.',
+    'A quorum signed two different blocks at one height, or an invalid block; run `busbar why`.',
     'operator',
   ),
-  KEY_IN_USE: code('Another process is signing with the key of this node.', 'operator'),
+  KEY_IN_USE: code("Another process is signing with this node's key.", 'operator'),
   INVITATION_USED: code(
-    'Another home has already used this invitation: tell the operator, who can invite again.',
+    'Another home has already used this invitation: ask the operator for a new one.',
     'operator',
   ),
   INVITATION_OVER: code(
@@ -338,17 +453,18 @@ export const CODES = {
   ),
   PEER_REFUSED: code('The peer is not admitted on this chain.', 'peer'),
   WIRE_FORMAT: code('A peer sent a malformed message.', 'peer'),
-  WIRE_LIMIT: code('A peer exceeded a limit; the message names it.', 'peer'),
+  WIRE_LIMIT: code('A peer exceeded a limit; the message names the limit.', 'peer'),
   RPC_TOKEN: code(
-    'The token is missing or unknown, or lacks the scope that the method requires.',
+    'The access token is missing or unknown, or lacks the scope that the method requires.',
     'sender',
   ),
   PHONE_UNKNOWN: code(
-    'The home does not know this phone, or no longer: add it with a new code of the home.',
+    'This phone is not paired with the home program: pair it with a new code from the home ' +
+      'program.',
     'sender',
   ),
   PHONE_CODE: code(
-    'The code for a phone is wrong, used or over: let the home show a new one.',
+    'The phone pairing code is wrong, used or expired: get a new code from the home program.',
     'sender',
   ),
   RPC_LIMIT: code(
@@ -356,35 +472,36 @@ export const CODES = {
     'sender',
   ),
   RPC_FAULT: code(
-    'The node and its caller do not understand each other; the message says why.',
+    'The request or the response was not understood; the message says why.',
     'sender',
   ),
-  RPC_UNREACHABLE: code('No node answers at this address.', 'operator'),
+  RPC_UNREACHABLE: code('No node responds at this address.', 'operator'),
   HISTORY_PRUNED: code(
-    'The node no longer keeps this height or period; `from` is the oldest that it has.',
+    'The node no longer stores this height or period; `from` gives the oldest that it has.',
     'operator',
   ),
   CHECK_FAILED: code(
-    'The run finished, but a check of its result failed; the message names it.',
+    'The run finished, but a check of its result failed; the message names the check.',
     'operator',
   ),
   FEEDER_UNSUPPORTED: code(
-    'The sweep does not model this part of the feeder; `--engine opendss` does.',
+    'The built-in power flow solver does not model this part of the feeder: use `--engine ' +
+      'opendss`.',
     'sender',
   ),
   FEEDER_DIVERGES: code(
-    'The power flow has no solution in a step: the feeder cannot carry what is drawn.',
+    'The power flow has no solution in one time step: the feeder cannot carry the load.',
     'sender',
   ),
   OPENDSS_MISSING: code(
-    'Python or its OpenDSS package is missing or does not run: `busbar sim opendss install`.',
+    'Python or its OpenDSS package is missing or does not run: run `busbar sim opendss install`.',
     'operator',
   ),
-  METER_FAULT: code('The meter gives no value; the message says what to look at.', 'operator'),
-  ALERT_FAILED: code('An alert did not go out; the message says why.', 'operator'),
+  METER_FAULT: code('The meter could not be read; the message says what to check.', 'operator'),
+  ALERT_FAILED: code('An alert could not be sent; the message says why.', 'operator'),
   NOT_READY: code('The node is starting, syncing or stopping.', 'operator'),
   OWN_FAULT: code(
-    'A bug in the program; the log shows where. Stored data is intact: delete nothing, report ' +
+    'The program hit a bug; the log shows where. Stored data is intact: delete nothing, report ' +
       'the bug, and install a version that fixes it.',
     'nobody',
   ),

@@ -5,149 +5,169 @@ import { assert } from './assert.js';
 const KIB = 1024;
 const MIB = 1024 * KIB;
 
-/** Validators of a set; upper end of the parameter maxValidators. */
+/** Validators in a set; the largest value of the parameter maxValidators. */
 export const MAX_VALIDATORS = 1000;
-/** A header takes about 500 bytes. */
+/** Size of a block header; a typical one takes about 500 bytes. */
 export const MAX_HEADER_BYTES = 1 * KIB;
-/** A certificate that every validator signed. */
+/** Size of a commit certificate that every validator signed. */
 export const MAX_CERTIFICATE_BYTES = 72 * KIB;
-/** Upper end of the parameter maxBlockBytes. */
+/** Largest value of the parameter maxBlockBytes. */
 export const MAX_BLOCK_BYTES = 4_000_000;
-/** A whole block: transactions with their lengths, header, certificate, system transactions. */
+/** Size of a whole block: transactions with their lengths, header, certificate, boundary steps. */
 export const MAX_ENCODED_BLOCK_BYTES = MAX_BLOCK_BYTES + 512 * KIB;
-/** Upper end of the parameter maxTxBytes. */
+/** Largest value of the parameter maxTxBytes. */
 export const MAX_TX_BYTES = 64 * KIB;
 /** Ordinary transactions in a block, whatever their size. */
 export const MAX_TXS_PER_BLOCK = 20_000;
-/** One message on a direct stream between validators. */
+/** Size of one message on a direct stream between validators. */
 export const MAX_DIRECT_MESSAGE_BYTES = 5 * MIB;
-/** One gossip message; a batch of transactions stays below it. */
+/** Size of one gossip message; a batch of transactions stays below it. */
 export const MAX_GOSSIP_BYTES = 1 * MIB;
 /** Transactions in one gossip message. */
 export const MAX_GOSSIP_BATCH = 500;
 /** Ids in one Open message. */
 export const MAX_OPEN_IDS = 64;
-/** Pending transactions that a node holds, and their bytes. */
+/** Transactions in a node's mempool. */
 export const MEMPOOL_MAX_TXS = 20_000;
+/** Total size of the transactions in a node's mempool. */
 export const MEMPOOL_MAX_BYTES = 32 * MIB;
 /** Markets of a chain. */
 export const MAX_MARKETS = 64;
-/** Accounts that the genesis file may open. */
+/** Accounts that the genesis file may create. */
 export const MAX_ACCOUNTS_AT_GENESIS = 100_000;
-/** Boundary transactions in a block. */
+/** Boundary steps in a block. */
 export const MAX_SYSTEM_TXS_PER_BLOCK = 1024;
-/** Body of one JSON-RPC request, and how many calls a batch holds. */
+/** Size of the body of one JSON-RPC request. */
 export const RPC_MAX_BODY_BYTES = 1 * MIB;
+/** Calls in one JSON-RPC batch. */
 export const RPC_MAX_BATCH = 1000;
-/** Items in one page of an answer. */
+/** Items in one page of a response. */
 export const RPC_PAGE = 100;
-/** Meters of feeders of which a node keeps the last finding, for the page of its operator. */
+/** Feeder meters whose last finding a node keeps for the operator's web UI. */
 export const MAX_FEEDER_FINDINGS = 64;
-/** Meters that one such finding names. */
+/** Suspect meters that one finding of a feeder meter names. */
 export const MAX_FEEDER_SUSPECTS = 20;
-/** Letters of each name in it. */
+/** Characters of each name in a finding of a feeder meter. */
 export const MAX_FINDING_NAME = 64;
-/** Moments of one question for running totals. */
+/** Points in time in one request for a household's running totals. */
 export const MAX_TOTALS = 64;
-/** Likewise for all homes together: each moment is a look-up a home. */
+/** Points in time in one request for community totals; each costs one lookup per household. */
 export const MAX_COMMUNITY_TOTALS = 40;
-/** Periods that a node adds up at once for a chain without running totals: a month of quarters. */
+/** Periods that a node adds up in one request on a chain without running totals: a month. */
 export const MAX_BILL_PERIODS = 3000n;
-/** Arrays and objects within each other in a request. */
+/** Nesting depth of arrays and objects in a request. */
 export const RPC_MAX_DEPTH = 32;
-/** Answers of one batch. */
+/** Total size of the responses to one batch. */
 export const RPC_MAX_REPLY_BYTES = 32 * MIB;
-/** How long a client of JSON-RPC may take to send a request, its body included. */
+/** How long a JSON-RPC client may take to send a request, including its body. */
 export const RPC_SENDING_MS = 15_000;
-/** Connections of all clients of JSON-RPC. */
+/** Connections of all JSON-RPC clients together. */
 export const RPC_MAX_CONNECTIONS = 1000;
 /** WebSockets of one token. */
 export const RPC_MAX_SOCKETS = 64;
 /**
- * How often a node asks a WebSocket whether its client is there; one without an answer by the next
- * time is ended. And how long a client that follows events waits for a sign of its node.
+ * Interval between a node's pings on a WebSocket; it closes a socket that has not replied by the
+ * next ping. Also how long a subscribed client waits for a sign of life from its node.
  */
 export const RPC_PING_MS = 30_000;
-/** How long the typed client waits for an answer. */
+/** How long the typed client waits for a response. */
 export const RPC_ANSWER_MS = 60_000;
-/** Calls under way on one WebSocket; above it, no more are read. */
+/** Concurrent calls on one WebSocket; further calls are not read until some finish. */
 export const RPC_MAX_CALLS = 64;
-/** Bytes that may wait for a slow reader of a WebSocket before more is made for it. */
+/** Unread bytes on a WebSocket at which the node stops producing more for it. */
 export const RPC_MAX_UNREAD_BYTES = 1 * MIB;
 /** Subscriptions of one WebSocket. */
 export const RPC_MAX_SUBSCRIPTIONS = 64;
-/** Part of the event loop that all clients have together, in equal parts (decision 0018). */
+/** Share of the event loop for all JSON-RPC clients together, divided equally (decision 0018). */
 export const RPC_SHARE_PERCENT = 25;
-/** Time of the event loop that a token may use at once, if it was quiet before. */
+/** Event loop time that a previously idle token may use in one burst. */
 export const RPC_BURST_MS = 100;
 /** How long a call waits for its turn before it is refused. */
 export const RPC_PATIENCE_MS = 2000;
-/** Charged for a request of HTTP: 126 us in a warm process, up to 750 in a fresh one. */
+/**
+ * Time charged for an HTTP request, which takes 126 us in a warm process and up to 750 in a new
+ * one.
+ */
 export const RPC_REQUEST_US = 300;
 /**
- * And for a transaction or a question for status. Not measured: on a busy machine transactions were
- * refused because others had the core.
+ * Time charged for a transaction or a status request. It is fixed, because measured times made a
+ * busy machine refuse transactions.
  */
 export const RPC_VITAL_US = 50;
-/** Connections of homes to one node (joining 1), and those that one key may have. */
+/** Connections from home programs to one node (joining 1). */
 export const HOME_MAX_CONNECTIONS = 2048;
+/** Connections to one node with the same household key. */
 export const HOME_MAX_CONNECTIONS_OF_KEY = 4;
-/** Of them, connections with keys that no home has: they are told so, and nothing else. */
+/** Connections with keys that belong to no household; they get only a refusal. */
 export const HOME_MAX_STRANGERS = 32;
-/** Streams of one such connection, and calls under way on each. */
+/** Streams on one connection of a home program. */
 export const HOME_MAX_STREAMS = 4;
+/** Concurrent calls on one stream of a home program. */
 export const HOME_MAX_CALLS = 16;
-/** A request of a home: the largest transaction in hex, and what stands around it. */
+/** Size of a home program's request: the largest transaction in hex, plus its envelope. */
 export const HOME_MAX_TEXT_BYTES = 256 * KIB;
-/** And what it takes of an answer. */
+/** Largest response that a home program accepts. */
 export const HOME_MAX_ANSWER_BYTES = 4 * MIB;
-/** Answers that wait for one home to read them, over all its connections. */
+/** Unread responses for one home program, over all its connections. */
 export const HOME_MAX_UNREAD_BYTES = 16 * MIB;
-/** How long a home waits for an answer. */
+/** How long a home program waits for a response. */
 export const HOME_ANSWER_MS = 20_000;
-/** Invitations that one node keeps, and a request to join with its signatures (joining 2, 3). */
+/** Invitations that one node stores (joining 2). */
 export const MAX_INVITATIONS = 1000;
+/** Size of a request from a key without an account, such as a request to join (joining 3). */
 export const JOIN_MAX_BYTES = 4 * KIB;
-/** Part of the event loop that all homes have together, beside that of JSON-RPC. */
+/** Share of the event loop for all home programs together, in addition to that of JSON-RPC. */
 export const HOME_SHARE_PERCENT = 15;
-/** What a home is charged for a transaction: its whole way takes about so long (decision 0018). */
+/**
+ * Time charged to a home program for one transaction: about its processing time (decision 0018).
+ */
 export const HOME_VITAL_US = 150;
-/** The code that lets a phone open the page of a home: short enough to type, so it is soon over. */
+/**
+ * Digits of the code that pairs a phone with a home program; short to type, so it expires quickly.
+ */
 export const PHONE_CODE_DIGITS = 6;
+/** Attempts allowed for one phone pairing code. */
 export const PHONE_CODE_TRIES = 5;
+/** Lifetime of a phone pairing code. */
 export const PHONE_CODE_MS = 5 * 60_000;
+/** Phones paired with one home program. */
 export const MAX_PHONES = 32;
+/** Characters of a paired phone's name. */
 export const MAX_PHONE_NAME = 40;
-/** Heights whose state a node can prove (light-clients 4.1). */
+/** Recent heights whose state a node can prove (light-clients 4.1). */
 export const PROOF_HEIGHTS = 128;
-/** Value of one leaf of the state. */
+/** Size of the value of one state leaf. */
 export const MAX_LEAF_BYTES = 1 * MIB;
-/** Leaves that a light client asks for at once, and headers that lead it on (light-clients 3.5). */
+/** State leaves that a light client may request at once. */
 export const MAX_LIGHT_LEAVES = 64;
+/** Headers in one response to a light client (light-clients 3.5). */
 export const MAX_LIGHT_HOPS = 32;
-/** The name that a home chooses for its neighbours: 32 Latin letters, 10 Chinese ones. */
+/** Size of the name that a household shows to neighbours: 32 Latin or 10 Chinese characters. */
 export const MAX_NICKNAME_BYTES = 32;
-/** Changes that one account has proposed and that are not decided. */
+/** Undecided governance proposals of one account. */
 export const MAX_OPEN_CHANGES = 8;
-/** A change lapses if it has no quorum by then, and stays in the state as long; chain ms. */
+/**
+ * Chain ms after which a governance proposal without a quorum expires; it then stays in the state
+ * for as long again.
+ */
 export const CHANGE_OPEN_MS = 2_592_000_000n;
-/** Least blocks between the last approval of an upgrade and its height; commands leave more. */
+/** Fewest blocks between an upgrade's last approval and its height; the commands leave more. */
 export const UPGRADE_NOTICE_BLOCKS = 10n;
-/** Heights in a row at which a centre may miss its turn before others stand in for it. */
+/** Consecutive heights at which a centre may miss its turn before others propose in its place. */
 export const MISSED_TURNS = 4;
-/** A proposer puts so many transactions into a block, however slow the others are. */
+/** Transactions that a proposer may always put into a block, however slow the other nodes are. */
 export const LEAST_BLOCK_TXS = 100;
-/** A proposer answers for reveals that came so long before their window closes, wall ms. */
+/** A proposer must include reveals that arrived this long before their deadline, real ms. */
 export const REVEAL_NOTICE_MS = 2000;
-/** How often it can take its turn back by itself, chain ms. */
+/** Shortest interval at which a centre can reclaim its turn to propose, chain ms. */
 export const RECLAIM_EVERY_MS = 3_600_000n;
-/** Bands of a tariff: four seasons with 24 hours of their own. */
+/** Time bands of a tariff: 24 hours in each of four seasons. */
 export const MAX_TARIFF_BANDS = 96;
-/** Later terms of all markets of a chain that its state still needs. */
+/** Changes of market parameters, over all markets, that the state holds at one time. */
 export const MAX_MARKET_TERMS = 64;
-/** Lines of one receipt. */
+/** Events in one receipt. */
 export const MAX_RECEIPT_LINES = 1_000_000;
-/** Reads and writes of the state that every transaction and step may make, whatever its size. */
+/** State reads and writes that any transaction or step may make, whatever its size. */
 export const BASE_STATE_OPERATIONS = 200_000;
 /** Further reads and writes for each account, and for each order and trade of the period. */
 export const STATE_OPERATIONS_PER_ITEM = 1000;
@@ -157,43 +177,47 @@ export const STATE_OPERATIONS_PER_RECORD = 32;
 export const MAX_WASTED_OPERATIONS = 1_600_000;
 /** Parked periods at which a market stops taking new orders. */
 export const PAUSE_AT_PARKED_PERIODS = 3;
-/** One line of a receipt. */
+/** Size of one event in a receipt. */
 export const MAX_LINE_BYTES = 1 * KIB;
-/** An event proof, and the longest path in it: a list of 2^53 items. */
+/** Hashes in the longest path of an event proof: enough for a list of 2^53 items. */
 export const MAX_PATH_HASHES = 53;
+/** Size of an event proof. */
 export const MAX_EVENT_PROOF_BYTES = 8 * KIB;
-/** Blocks asked for in one sync request, and bytes of one answer. */
+/** Blocks in one sync request. */
 export const SYNC_MAX_BLOCKS = 64;
+/** Size of one sync response. */
 export const SYNC_MAX_BYTES = 4 * MIB;
-/** Of a snapshot that a new node fetches from its peers, in one answer. */
+/** Size of one piece of a snapshot that a new node downloads from a peer. */
 export const SNAPSHOT_PIECE_BYTES = 1 * MIB;
-/** Newest blocks that no pruning touches: a start looks into them, and peers that were away. */
+/** Newest blocks that are never pruned: a restart reads them, and so do peers that were offline. */
 export const PRUNE_LEAST_BLOCKS = 1000n;
-/** Peers that a node keeps links with. */
+/** Peers that a node stays connected to. */
 export const MAX_PEERS = 256;
-/** A file of `market clear|settle`: 100,000 orders take about 25 MB. */
+/** Size of a file for `market clear|settle`; 100,000 orders take about 25 MB. */
 export const MAX_MARKET_FILE_BYTES = 64 * MIB;
-/**
- * A file of loads and generation: a year of 200 homes in quarters of an hour takes about 250 MB.
- */
+/** Size of a load and generation file; a year of quarter hours for 200 homes takes about 250 MB. */
 export const MAX_DATA_FILE_BYTES = 256 * MIB;
-/** Homes in such files. */
+/** Homes in the load and generation files. */
 export const MAX_DATA_HOMES = 1000;
-/** A file of `busbar sim market`. */
+/** Size of an experiment file for `busbar sim market`. */
 export const MAX_EXPERIMENT_BYTES = 1 * MIB;
-/** Its runs. */
+/** Runs in one experiment. */
 export const MAX_EXPERIMENT_RUNS = 100;
-/** Homes times days of each: all their bills are in memory. */
+/** Homes times days in one run of an experiment; all their bills are held in memory. */
 export const MAX_EXPERIMENT_HOME_DAYS = 10_000;
-/** What the connection of a member may carry, kW; a value above it in such a file is a mistake. */
+/** Capacity of a member's grid connection, kW; a larger value in a file is treated as a mistake. */
 export const MAX_CONNECTION_KW = 1000;
-/** Settings that one `sim network` simulates. */
+/** Configurations that one `sim network` run simulates. */
 export const SIZING_MAX_SETTINGS = 256;
-/** Frames of one height after which `sim network` gives up; 1,000 validators need 2.6 million. */
+/**
+ * Messages for one height after which `sim network` gives up; 1,000 validators need 2.6 million.
+ */
 export const SIZING_MAX_FRAMES = 5_000_000;
-/** Simulated ms without a further final block after which it does. */
+/** Simulated ms without a new final block after which `sim network` gives up. */
 export const SIZING_PATIENCE_MS = 600_000;
-/** Feasible partners that the printed board of a bidding round lists; above it, none. */
+/**
+ * Feasible partners that the printout of a bidding round lists; above this number it lists none.
+ */
 export const MAX_BOARD_PARTNERS = 1_000_000;
 
 assert(MAX_CERTIFICATE_BYTES >= MAX_VALIDATORS * 67 + 256, 'a full certificate fits its limit');
@@ -210,90 +234,101 @@ assert(
 );
 assert(SYNC_MAX_BYTES <= MAX_DIRECT_MESSAGE_BYTES, 'a sync answer fits a message');
 assert(SNAPSHOT_PIECE_BYTES < SYNC_MAX_BYTES, 'a piece of a snapshot fits a message');
-/** Delivery periods, or days, of one answer of a home to its owner: a month of quarter hours. */
+/** Delivery periods, or days, in one response of a home program: a month of quarter hours. */
 export const MY_MAX_PERIODS = 3000;
-/** So far ahead an owner may buy and sell by hand, chain ms: a week. */
+/** How far ahead a household may place manual orders, chain ms: a week. */
 export const MY_WISH_AHEAD_MS = 604_800_000;
-/** How often what was bid for one period may be changed by hand. */
+/** Manual changes to a household's bid for one period. */
 export const MY_MAX_CHANGES = 32;
-/** Events of one such answer. */
+/** Notifications in one response of a home program. */
 export const MY_MAX_NEWS = 200;
-/** A battery or charger that has told nothing for so long is left out of the plan, chain ms. */
+/** Chain ms without a report after which a battery or charger is left out of the plan. */
 export const DEVICE_SILENT_MS = 1_200_000;
-/** What it tells at a time. */
+/** Size of one report from a battery or charger. */
 export const DEVICE_MAX_REPORT_BYTES = 4 * KIB;
-/** Most that `maxOrders` of a market may be. */
+/** Largest value of a market's `maxOrders`. */
 export const MAX_ORDERS_PER_MARKET = 100_000;
-/** Live orders of one account in a period of a market of continuous. */
+/** Open orders of one account in one period of a `continuous` market. */
 export const MAX_ORDERS_OF_ACCOUNT = 32;
 /** Contracts that one transaction may name (settlement 8). */
 export const MAX_CONTRACTS_PER_TX = 64;
-/** Prices that the scan of the internal price may try on a chain. */
+/** Prices that the search for the internal price may try on a chain. */
 export const MAX_PRICE_STEPS = 1000n;
-/** Requests times the hops that one may travel: what the clearing of an interval may cost. */
+/** Work of clearing one `neighbourhood` period: bids times the hops that each may travel. */
 export const MAX_AUCTION_WORK = 200_000;
 /**
- * Lines that the check of one interval may look at: pairs that may meet, times the hops of a
- * request, times the lines between two nodes; below a second where every pair is refused.
+ * Branches that the capacity check of one period may examine: possible pairs, times the hops of a
+ * bid, times the branches between two buses. It takes under a second if every pair is refused.
  */
 export const MAX_CHECK_WORK = 2_000_000;
 /** Edges of the trading graph of a neighbourhood market: room for a feeder of 1000 buses. */
 export const MAX_EDGES = 1024;
-/** Lines of the feeder that genesis may give; by its maxTxBytes fewer (state/src/genesis). */
+/** Feeder branches in a genesis file; its maxTxBytes may allow fewer (state/src/genesis). */
 export const MAX_FEEDER_LINES = 7_000;
-/** Bytes of `gridData`: of one base flow, and of all that stands beside them. */
+/** Bytes of one base flow in a `gridData` transaction. */
 export const BASE_FLOW_BYTES = 9;
+/** Bytes of a `gridData` transaction without its base flows. */
 export const GRID_DATA_REST_BYTES = 256;
-/** Scalars and arrays of one transaction: its longest list, and what stands beside it. */
+/** Scalars and arrays in one transaction: its longest list, plus its other fields. */
 export const MAX_TX_ITEMS = 7_064;
-/** One file of an OpenDSS script, and all that a script reads. */
+/** Size of one file of an OpenDSS script. */
 export const MAX_DSS_FILE_BYTES = 64 * MIB;
+/** Total size of the files that an OpenDSS script reads. */
 export const MAX_DSS_BYTES = 512 * MIB;
-/** Files that an OpenDSS script reads, each time counted, and how deep it may redirect. */
+/** Files that an OpenDSS script reads, counting repeated reads. */
 export const MAX_DSS_FILES = 50_000;
+/** Depth of nested redirects in an OpenDSS script. */
 export const MAX_DSS_DEPTH = 16;
-/** Elements of an OpenDSS script, and properties that it sets. */
+/** Elements of an OpenDSS script. */
 export const MAX_DSS_ELEMENTS = 200_000;
+/** Properties that an OpenDSS script sets. */
 export const MAX_DSS_SETTINGS = 4_000_000;
 /** Customers of a co-simulation. */
 export const MAX_COSIM_CUSTOMERS = 5000;
-/** Customers or branches times steps in one of its files; a row takes 2 kB of memory. */
+/**
+ * Rows in one co-simulation file (customers or branches, times steps); a row takes 2 kB of memory.
+ */
 export const MAX_COSIM_ROWS = 300_000;
-/** Iterations of the power flow in one step; a sound feeder takes fewer than 20. */
+/** Iterations of the power flow in one step; a healthy feeder takes fewer than 20. */
 export const MAX_FLOW_ITERATIONS = 300;
-/** Partners that one choice may name. */
+/** Partners that one `choose` transaction may name. */
 export const MAX_PARTNERS = 256;
 /** How many periods ahead a listing of a bilateral market may begin. */
 export const MAX_PERIODS_AHEAD = 2976;
-/** How far ahead new terms of a market may begin, chain ms: ten years. */
+/** How far ahead new market parameters may take effect, chain ms: ten years. */
 export const MAX_TERMS_AHEAD_MS = 315_576_000_000n;
 /** Periods of one listing. */
 export const MAX_LISTING_PERIODS = 96;
-/** Coarsest step of a register, Wh: no shortfall up to the step of its meter costs a home. */
+/**
+ * Coarsest resolution of a meter, Wh; a shortfall up to its meter's resolution costs a household
+ * nothing.
+ */
 export const MAX_RESOLUTION_WH = 1000n;
-/** Least value at which a register may roll over, Wh. */
+/** Smallest value at which a register may roll over, Wh. */
 export const MIN_WRAP_WH = 1_000_000n;
 /** Enrolments of one meter that corrections can still reach: more than one move a day. */
 export const MAX_ENROLMENTS = 512;
-/** How long the key of a home has to object to another one in its place, chain ms: three days. */
+/** Chain ms in which a household's old key can object to its replacement: three days. */
 export const KEY_NOTICE_MS = 259_200_000n;
-/** How long after that the other one can be put in, chain ms: a week. */
+/** Chain ms after the notice period in which the new key can be activated: a week. */
 export const KEY_WINDOW_MS = 604_800_000n;
-/** Labels of one certificate, and so the most ranges that it can list as its origin. */
+/** Guarantees of origin in one green certificate, and so the most ranges that it can list. */
 export const LABELS_PER_CERTIFICATE = 1000;
-/** Ranges of labels in one leaf of a queue: a producer may keep thousands for years. */
+/**
+ * Ranges of guarantees of origin in one leaf of a queue; a producer may keep thousands for years.
+ */
 export const LABEL_RANGES_PER_LEAF = 64;
-/** Longest that an offer of points may stand, chain ms (market-reputation 1.11). */
+/** Longest lifetime of an offer of points, chain ms (market-reputation 1.11). */
 export const MAX_POINT_OFFER_MS = 604_800_000n;
-/** How long points that were taken wait for the seller to release them, chain ms. */
+/** How long reserved points wait for the seller to release them, chain ms. */
 export const POINT_RESERVATION_MS = 86_400_000n;
 /** Size of a bank statement that `busbar points` reads, bytes. */
 export const MAX_BANK_STATEMENT_BYTES = 16 * 1024 * 1024;
-/** Live offers of points of one account. */
+/** Open offers of points of one account. */
 export const MAX_POINT_OFFERS = 64;
-/** Live offers, and open listings, of one account in the bilateral markets. */
+/** Open offers, and open listings, of one account in the bilateral markets. */
 export const MAX_OPEN_OF_ACCOUNT = 64;
-/** Signatures of listings that a node keeps for those who agree, 300 bytes each. */
+/** Listing signatures that a node stores for the other party, 300 bytes each. */
 export const MAX_LISTING_SIGNATURES = 4096;
 
 assert(

@@ -83,15 +83,16 @@ export function faultOf({ tariffs, utcOffset }: Tariffs): string | undefined {
   if (offsetMinutes(utcOffset) === undefined) return 'utcOffset: expected an offset like +01:00';
   for (const [i, { season, fromMinute, retail, feedIn }] of tariffs.entries()) {
     const days = LONGEST_MONTHS[Math.floor(season / 100) - 1] ?? 0;
-    if (season % 100 < 1 || season % 100 > days) return `tariffs[${i}]: no day of a year`;
-    if (fromMinute >= 1440) return `tariffs[${i}]: no time of day`;
+    if (season % 100 < 1 || season % 100 > days)
+      return `tariffs[${i}]: not a valid day of the year`;
+    if (fromMinute >= 1440) return `tariffs[${i}]: not a valid time of day`;
     if (feedIn > retail) return `tariffs[${i}]: feedIn must not exceed retail`;
     const before = tariffs[i - 1];
     const isLater =
       before === undefined ||
       season > before.season ||
       (season === before.season && fromMinute > before.fromMinute);
-    if (!isLater) return `tariffs[${i}]: must be later than the one before it`;
+    if (!isLater) return `tariffs[${i}]: must start later than the previous band`;
   }
   return undefined;
 }

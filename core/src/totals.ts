@@ -3,22 +3,22 @@
 
 /** In the order of the line; energy in Wh, money in base units. */
 export const TOTAL_FIELDS = {
-  importWh: 'what the meter counted as used',
-  exportWh: 'what the meter counted as fed in',
-  soldWh: 'sold to neighbours',
-  boughtWh: 'bought from neighbours',
-  soldMoney: 'got from neighbours',
-  boughtMoney: 'paid to neighbours',
-  gridCharge: 'paid for energy from the grid',
-  gridCredit: 'got for energy to the grid',
+  importWh: 'metered import',
+  exportWh: 'metered export',
+  soldWh: 'energy sold to neighbours',
+  boughtWh: 'energy bought from neighbours',
+  soldMoney: 'money received from neighbours',
+  boughtMoney: 'money paid to neighbours',
+  gridCharge: 'money paid for energy from the grid',
+  gridCredit: 'money received for energy exported to the grid',
   reward: 'rewards and subsidies',
-  fine: 'fines for forecasts',
+  fine: 'fines for inaccurate forecasts',
   penalty: 'penalties paid',
-  penaltyShare: 'got of the penalties of others',
-  fees: 'fees of grid and market',
-  forfeited: 'bonds of bids that were not opened',
-  gridOnlyCharge: 'what the grid alone would have charged',
-  gridOnlyCredit: 'what the grid alone would have paid',
+  penaltyShare: "share received of other accounts' penalties",
+  fees: 'grid and market fees',
+  forfeited: 'forfeited bonds of sealed bids that were not revealed',
+  gridOnlyCharge: 'what the grid would have charged without local trading',
+  gridOnlyCredit: 'what the grid would have paid without local trading',
 } as const;
 export type TotalField = keyof typeof TOTAL_FIELDS;
 export const TOTAL_NAMES = Object.keys(TOTAL_FIELDS) as readonly TotalField[];

@@ -78,12 +78,12 @@ const TRADE_BODIES = records({
     publicKey,
     role: oneOf('prosumer', 'full', 'validator'),
     organisation: label(64),
-    /** Connection, W. */
+    /** Capacity of the grid connection, W. */
     pMaxImportW: u64,
     pMaxExportW: u64,
     green: bool,
     node: str(32),
-    /** Chain ms; 0: does not run out. */
+    /** When the admission expires, chain ms; 0: never. */
     expiresMs: chainMs,
     /** Salted commitment to the household's name and address, which stay off the chain. */
     commitment: optional(hash),
@@ -122,7 +122,7 @@ const TRADE_BODIES = records({
     period,
     biddingRound: u32,
     hash,
-    /** Open at declaration in `call` (conventions "Sealed bid"), else nil. */
+    /** Public from the start in a `call` market (conventions "Sealed bid"); otherwise nil. */
     side: optional(side),
     energyWh: optional(energyWh),
   },
@@ -142,18 +142,18 @@ const TRADE_BODIES = records({
     side,
     energyWh,
     price,
-    /** Generation type; "" where the market trades one. */
+    /** Generation type; "" if the market trades only one. */
     type: str(32),
     /** Commitment to the reservation price (market-two-round 4.12). */
     reserve: optional(hash),
-    /** Contract whose energy is sold on (settlement 7.4). */
+    /** Contract whose energy is resold (settlement 7.4). */
     right: optional(hash),
   },
   reduce: {
     market,
     period,
     order: hash,
-    /** What shall stand of it, less than now. */
+    /** The order's new, smaller energy. */
     energyWh,
   },
   adjust: {
@@ -189,16 +189,16 @@ const TRADE_BODIES = records({
   forecast: {
     market,
     period,
-    /** Import less export of the delivery period, Wh. */
+    /** Import minus export in the delivery period, Wh. */
     netWh: i64,
   },
   /** Seller [g, k, emin, emax], demand 0; buyer [demand], the rest 0. */
   flex: {
     market,
     period,
-    /** Energy for use or sale. */
+    /** Energy available for own use or sale. */
     g: energyWh,
-    /** Weight of own use, in money. */
+    /** Weight given to own use, in money units. */
     k: money,
     emin: energyWh,
     emax: energyWh,
@@ -208,16 +208,16 @@ const TRADE_BODIES = records({
     market,
     period,
     biddingRound: u32,
-    /** Of the auction of the sender's own node. */
+    /** Hash of the result of the auction at the sender's own node. */
     result: hash,
   },
   choose: {
     market,
     period,
     biddingRound: u32,
-    /** nil: all that stands. */
+    /** nil: all the energy that is still open. */
     energyWh: optional(energyWh),
-    /** In the order of preference; none: any. */
+    /** In order of preference; empty: any partner. */
     partners: list(account, MAX_PARTNERS),
     decline: bool,
   },
@@ -228,20 +228,20 @@ const TRADE_BODIES = records({
     market,
     period,
     contract: hash,
-    /** false: it counts as not delivered. */
+    /** false: the contract counts as not delivered. */
     settled: bool,
   },
   rate: { market, period, contract: hash, good: bool },
   gridData: {
     market,
-    /** By line of the feeder, Wh of one period, away from the grid positive. */
+    /** Base flow of each feeder branch, Wh per period, positive away from the grid. */
     baseWh: list(i64, MAX_FEEDER_LINES),
     c1: price,
     c2: price,
     c3: price,
     cUp: price,
     cDown: price,
-    /** Currency per clean kWh, and in all of a period. */
+    /** Subsidy per clean kWh, and the total budget per period. */
     subsidy: price,
     budget: money,
   },
@@ -250,22 +250,22 @@ const TRADE_BODIES = records({
     market,
     side,
     energyWh,
-    /** nil: to be talked about. */
+    /** nil: negotiable. */
     price: optional(price),
     firstPeriod: period,
     lastPeriod: period,
-    /** Chain ms at which it lapses. */
+    /** Expiry time, chain ms. */
     until: chainMs,
   },
   list: {
     ...listingFields,
-    /** Of the party that does not send it, over the same fields (tag "listing"). */
+    /** The other party's signature over the same fields (tag "listing"). */
     signature,
   },
   ballot: {
     market,
     period,
-    /** A: before delivery, of a listing; B: after it, of a contract. */
+    /** A: vote on a listing, before delivery; B: vote on a contract, after delivery. */
     phase: oneOf('A', 'B'),
     contract: hash,
     /** Phase A: 1 for, 0 against. */
@@ -279,16 +279,16 @@ const TRADE_BODIES = records({
     contract: hash,
     energyWh,
     price,
-    /** Chain ms at which it lapses. */
+    /** Expiry time, chain ms. */
     until: chainMs,
   },
   takeRight: { market, period, offer: hash },
   offerPoints: {
     market,
     amount: money,
-    /** SHA-256 of the text that says what legal money is asked for, and how it is paid. */
+    /** SHA-256 of the text that states the payment asked for and how to make it. */
     terms: hash,
-    /** Chain ms at which it lapses. */
+    /** Expiry time, chain ms. */
     until: chainMs,
   },
   takePoints: { market, offer: hash },
@@ -297,34 +297,36 @@ const TRADE_BODIES = records({
   retireCertificate: { market, serial: u64 },
   limits: {
     market,
-    /** Sells to neighbours where they pay at least that; nil: sells to the grid alone. */
+    /** Lowest price for selling to neighbours; nil: sell only to the grid. */
     sellFrom: optional(price),
-    /** Buys from neighbours where they ask at most that, with wheeling; nil: the grid alone. */
+    /**
+     * Highest price for buying from neighbours, including wheeling; nil: buy only from the grid.
+     */
     buyUpTo: optional(price),
-    /** Green energy of neighbours comes to those first who prefer it. */
+    /** Households that set this get their neighbours' green energy first. */
     preferGreen: bool,
   },
   unbindMeter: {
     market,
     participant: account,
-    /** What the meter shows last. */
+    /** The meter's final register value. */
     importWh: energyWh,
     exportWh: energyWh,
   },
   nickname: {
     market,
-    /** Under which neighbours see the home; empty: under none. */
+    /** The name under which neighbours see the household; empty: none. */
     name: label(MAX_NICKNAME_BYTES),
   },
   verify: {
     market,
     period,
-    /** Of all deliveries, and of its sender (market-bilateral V4). */
+    /** Hash over all deliveries and the sender (market-bilateral V4). */
     result: hash,
   },
   replaceKey: {
     market,
-    /** Of a home or a meter. */
+    /** The account of a household or a meter. */
     account,
     publicKey,
   },

@@ -255,7 +255,10 @@ test('decode says why; an absent optional is no misfit', () => {
   };
   assert.equal(codeOf(encode(sample, good), 5), 'TOO_LARGE: sample: more than 5 bytes');
   assert.equal(codeOf(Uint8Array.of(0xc1)), 'BAD_ENCODING: sample: type not allowed');
-  assert.equal(codeOf(Uint8Array.of(0x90)), 'BAD_ENCODING: sample: fields do not fit');
+  assert.equal(
+    codeOf(Uint8Array.of(0x90)),
+    'BAD_ENCODING: sample: the fields do not match the expected type',
+  );
   assert.equal(optional(u32).fromWire(null), undefined);
   assert.equal(optional(u32).fromWire('x'), MISFIT);
   assert.equal(str(4).fromWire('é'), MISFIT);

@@ -1,5 +1,5 @@
-# What an operator wants to be woken for, with what to do. Prometheus reads it by `rule_files`;
-# docs/operators/monitoring.md says how. `busbar why` on the node in question always has the details.
+# Prometheus alert rules, each with what to do. Load this file with `rule_files`, as described in
+# docs/operators/monitoring.md. `busbar why` on the affected node gives the details.
 groups:
   - name: busbar
     rules:
@@ -8,29 +8,29 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} does not respond"
           description: >-
-            The process is down, its machine is off, or its token has no scope `read`. Look at the end
-            of its log: the last error says why it stopped. The chain goes on without one of four
-            validators, and stands still without two.
+            The process or its machine is down, or the monitoring token lacks the scope `read`. The
+            last error in the node's log says why it stopped. A chain of four validators continues
+            if one is down and halts if two are.
       - alert: BusbarNoBlock
         expr: busbar_trouble{kind="halted"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "No block is made, as {{ $labels.node }} sees it"
+          summary: "{{ $labels.node }} reports that the chain has halted"
           description: >-
-            Run `busbar why` on this node: it names the validators that are missing. Bring those back
-            first; more than two thirds of the validators have to be connected.
+            Run `busbar why` on this node: it names the missing validators. Restart those first;
+            more than two thirds of the validators must be connected.
       - alert: BusbarNodeCutOff
         expr: busbar_trouble{kind="cut off"} == 1
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node }} is connected to no other node"
+          summary: "{{ $labels.node }} is not connected to any other node"
           description: >-
-            Look whether its line and its firewall let port 9000 through, and whether the others are up.
-            `busbar why` tells where the genesis file or the key is the cause.
+            Check that its network and firewall allow port 9000, and that the other nodes are
+            running. `busbar why` reports if the genesis file or the key is the cause.
       - alert: BusbarNodeBehind
         expr: busbar_trouble{kind="behind"} == 1
         for: 10m
@@ -38,8 +38,9 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is behind the others"
           description: >-
-            After a long absence it catches up by itself: see whether busbar_height grows. If it does
-            not, look for `bad block` in its log and compare its version with that of the others.
+            After a long outage a node catches up automatically: check that busbar_height is rising.
+            If it is not, look for `invalid block` in its log and compare its version with the other
+            nodes'.
       - alert: BusbarClockOff
         expr: busbar_degraded{code="CLOCK_OFF"} == 1 or abs(busbar_clock_offset_seconds) > 0.5
         for: 5m
@@ -47,8 +48,8 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.node }} differs from the others"
           description: >-
-            Set it by NTP (`timedatectl set-ntp true`). A validator whose clock is off by more than a
-            second takes good blocks for wrong and does not vote.
+            Synchronise the clock with NTP (`timedatectl set-ntp true`). A validator whose clock is
+            off by more than a second rejects valid blocks and does not vote.
       - alert: BusbarDiskNearlyFull
         expr: busbar_disk_free_bytes < 0.1 * busbar_disk_size_bytes
         for: 10m
@@ -56,54 +57,56 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} is nearly full"
           description: >-
-            Make room, or move the data directory to a larger disk while the node is stopped. When the
-            disk is full the node stops; nothing that was stored is lost.
+            Free some space, or stop the node and move the data directory to a larger disk. When the
+            disk is full the node stops; no stored data is lost.
       - alert: BusbarKeyInUse
         expr: busbar_degraded{code="KEY_IN_USE"} == 1
         labels: { severity: critical }
         annotations:
-          summary: "Another process has the key of {{ $labels.node }}"
+          summary: "Another process is using the key of {{ $labels.node }}"
           description: >-
-            Somebody started a copy of its folder. Find the other process and end it; never run both.
-            If nobody made a copy, the key was stolen: stop the node and tell the other operators.
+            A copy of the node's folder is probably running. Find the other process and stop it;
+            never run both. If nobody made a copy, the key was stolen: stop the node and tell the
+            other operators.
       - alert: BusbarStoreDamaged
         expr: busbar_degraded{code="STORE_DAMAGED"} == 1
         labels: { severity: critical }
         annotations:
           summary: "The store of {{ $labels.node }} is damaged"
           description: >-
-            `busbar why` on this node names the folder to delete; the node gets its blocks again from
-            the others. Delete nothing else, and have a look at the disk: it may be failing.
+            `busbar why` on this node names the folder to delete; the node then downloads its blocks
+            again from its peers. Delete nothing else, and check the disk: it may be failing.
       - alert: BusbarSignState
         expr: busbar_degraded{code="SIGN_STATE"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node }} does not vote: its sign-state is in doubt"
+          summary: "{{ $labels.node }} is not voting: its sign-state may be incomplete"
           description: >-
-            While the chain goes on, it votes again by itself after a few blocks. If the chain stands
-            still, `busbar why` on this node has the way out.
+            The node cannot be sure what it has already signed. If the chain is running, the node
+            votes again after a few blocks. If the chain has halted, run `busbar why` on this node.
       - alert: BusbarSafetyAlarm
         expr: busbar_degraded{code="SAFETY_ALARM"} == 1
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node }} signs nothing: blocks contradict each other"
+          summary: "{{ $labels.node }} has stopped signing: blocks contradict each other"
           description: >-
-            Delete nothing. `busbar why` on each node says what it saw; agree with the other operators
-            before any of them does something.
+            Delete nothing. `busbar why` on each node reports what that node saw. Agree with the
+            other operators before anyone acts.
       - alert: BusbarPeriodParked
         expr: busbar_parked_periods > 0
         labels: { severity: critical }
         annotations:
-          summary: "Market {{ $labels.market }} has parked periods, as {{ $labels.node }} sees it"
+          summary: "{{ $labels.node }} reports parked periods in market {{ $labels.market }}"
           description: >-
-            A step hit a bug. Blocks go on and no money is lost. `busbar parked` lists the periods;
-            docs/operators/parked-periods.md says how to update and vote. Delete nothing.
+            A boundary step hit a bug. The chain continues and no money is lost. `busbar parked`
+            lists the periods; docs/operators/parked-periods.md says how to update and vote. Delete
+            nothing.
       - alert: BusbarMarketPaused
         expr: busbar_market_paused == 1
         labels: { severity: critical }
         annotations:
-          summary: "Market {{ $labels.market }} takes no new orders, as {{ $labels.node }} sees it"
+          summary: "{{ $labels.node }} reports that market {{ $labels.market }} takes no new orders"
           description: >-
             Three or more of its periods are parked. It takes orders again once the validators have
             voted on `busbar parked retry` or `busbar parked unwind`.
@@ -122,8 +125,8 @@ groups:
         annotations:
           summary: "{{ $labels.node }} hit a bug ({{ $labels.site }}) and keeps running"
           description: >-
-            Its log has the stack trace, under the code OWN_FAULT or EXECUTION_FAULT. Report that line,
-            and run `busbar why` to see whether anything waits. Delete nothing.
+            Its log has the stack trace, under the code OWN_FAULT or EXECUTION_FAULT. Report that
+            log line, and run `busbar why` to see whether anything is blocked. Delete nothing.
       - alert: BusbarMisbehaviour
         expr: increase(busbar_evidence_total[10m]) > 0
         labels: { severity: warning }
@@ -137,16 +140,16 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "The admission of a validator ends within a week, as {{ $labels.node }} sees it"
+          summary: "{{ $labels.node }} reports that a validator's admission expires within a week"
           description: >-
-            `busbar why` names it. A centre runs `busbar readmit` with its account. After the end it
-            is drawn no more; its votes go on to count.
+            `busbar why` names the validator; a centre renews the admission with `busbar readmit`.
+            After expiry the validator is not drawn for committees, but its votes still count.
       - alert: BusbarVoteWanted
         expr: busbar_votes_wanted > 0
         for: 1d
         labels: { severity: info }
         annotations:
-          summary: "A change of the chain waits for the vote of {{ $labels.node }}"
+          summary: "A governance proposal awaits the vote of {{ $labels.node }}"
           description: >-
-            `busbar changes` shows it, `busbar approve` votes. Without enough votes it lapses after
-            30 days.
+            Read it with `busbar changes` and vote with `busbar approve`. Without enough votes it
+            expires after 30 days.

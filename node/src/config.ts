@@ -41,21 +41,25 @@ const rpc = z.strictObject({
   exposed: z
     .boolean()
     .optional()
-    .describe('Allow a host beyond loopback. Traffic is not encrypted: put a TLS proxy in front.'),
+    .describe(
+      'Allow `rpc.host` to be reachable from the network. Traffic is not encrypted: put a TLS ' +
+        'proxy in front.',
+    ),
   hosts: z
     .array(text(255))
     .max(16)
     .optional()
     .describe(
-      'Host names, without port, by which clients reach JSON-RPC; host itself is always one.',
+      'Host names, without port, by which clients may reach JSON-RPC; `rpc.host` is always ' +
+        'allowed.',
     ),
   others: z
     .array(text(255).refine(isOrigin, { error: 'expected an address like http://10.0.0.2:9100' }))
     .max(64)
     .optional()
     .describe(
-      'Where browsers reach the JSON-RPC of other nodes of this chain: the page of each may ask ' +
-        'the others, where its token holds there, too. List them at every node.',
+      "JSON-RPC addresses of the chain's other nodes, as browsers reach them. The web UI may " +
+        'query those that accept its token. List them on every node.',
     ),
 });
 
@@ -63,14 +67,15 @@ const homes = z.strictObject({
   listen: address
     .optional()
     .describe(
-      'Address on which the node listens for homes, for example /ip4/0.0.0.0/tcp/9200; ' +
-        'default: it serves none.',
+      'Address on which the node listens for home programs, for example /ip4/0.0.0.0/tcp/9200. ' +
+        'By default the node serves no homes.',
     ),
   address: address
     .optional()
     .describe(
-      'Address by which homes reach it, written into invitations; default: homes.listen, with ' +
-        'the host that the genesis file gives for this node where it listens everywhere.',
+      'Address at which home programs reach the node; it is written into invitations. Default: ' +
+        "homes.listen, or, if that listens on all interfaces, its port on this node's host in " +
+        'the genesis file.',
     ),
 });
 
@@ -83,7 +88,7 @@ const keys = z.strictObject({
   file: text(4096).optional().describe('Key file of the node; default keys/node.json in dataDir.'),
   beaconFile: text(4096)
     .optional()
-    .describe('Not used: the beacon key of a validator is made of the key of its node.'),
+    .describe('Not used: a validator derives its beacon key from its node key.'),
   allowPlain: z
     .boolean()
     .default(false)
@@ -95,13 +100,19 @@ const approval = z.strictObject({
     .array(z.enum(CHANGE_KINDS))
     .min(1)
     .optional()
-    .describe(`Kinds of changes: ${CHANGE_KINDS.join(', ')}; default: all.`),
+    .describe(
+      `Kinds of governance proposal that the rule matches: ${CHANGE_KINDS.join(', ')}; ` +
+        'default: all.',
+    ),
   proposers: z
     .array(text(64))
     .min(1)
     .max(256)
     .optional()
-    .describe('Who proposed it: names of centres and validators, or accounts; default: anybody.'),
+    .describe(
+      'Proposers that the rule matches: names of centres or validators, or account ids; ' +
+        'default: anybody.',
+    ),
 });
 
 export const optionsSchema = z.strictObject({
@@ -109,9 +120,10 @@ export const optionsSchema = z.strictObject({
   role: z
     .enum(ROLES)
     .default('full')
-    .describe('Intended role, for people to read: what the node does follows from its key.'),
+    .describe("Intended role, for information: the node's key determines what it actually does."),
   dataDir: text(4096).describe(
-    'Directory of store, sign-state and journal. Relative paths start at the folder of this file.',
+    'Directory for the store, sign-state and journal. A relative path starts at the folder of ' +
+      'this file.',
   ),
   genesis: text(4096).optional().describe('Genesis file; default genesis.json in dataDir.'),
   listen: address
@@ -123,13 +135,14 @@ export const optionsSchema = z.strictObject({
     .describe('How transactions spread: over direct streams, or by gossipsub.'),
   keys: keys.prefault({}).describe('Keys of the node.'),
   rpc: rpc.prefault({}).describe('JSON-RPC.'),
-  homes: homes.prefault({}).describe('The port for homes.'),
+  homes: homes.prefault({}).describe('Settings of the port for home programs.'),
   peers: z
     .array(peer)
     .max(256)
     .optional()
     .describe(
-      'Peers in addition to those of genesis; for the same key the address given here is used.',
+      'Peers in addition to those in the genesis file; an address given here overrides the one ' +
+        'there.',
     ),
   logLevel: z.enum(LOG_LEVELS).default('info').describe('Lowest level that is logged.'),
   verifyWorkers: z
@@ -138,7 +151,8 @@ export const optionsSchema = z.strictObject({
     .max(64)
     .optional()
     .describe(
-      'Worker threads that verify signatures; 0: none. Default: cores - 1, none on two cores.',
+      'Number of worker threads that verify signatures. Default: the number of cores minus 1, ' +
+        'or 0 on two cores.',
     ),
   pruneAfterDays: z
     .int()
@@ -146,20 +160,23 @@ export const optionsSchema = z.strictObject({
     .max(36_500)
     .optional()
     .describe(
-      'Drop the transactions of blocks that are older than so many days. Headers, certificates ' +
-        'and receipts stay, and with them all bills and proofs. Default: never.',
+      'Delete the transactions of blocks older than this many days. Headers, certificates and ' +
+        'receipts are kept, so bills and proofs remain available. Default: never delete.',
     ),
   review: z
     .boolean()
     .default(true)
-    .describe('Let a validator vote automatically on the listings that it has to review.'),
+    .describe(
+      'Let a validator vote automatically on the listings (proposed contracts) that it has to ' +
+        'review.',
+    ),
   approve: z
     .array(approval)
     .max(32)
     .default([])
     .describe(
-      'Changes of the chain that a validator approves automatically: those that fit one of these ' +
-        'rules. An empty rule fits all.',
+      'Rules for governance proposals that this validator approves automatically. An empty ' +
+        'rule matches every proposal.',
     ),
   metrics: z.boolean().default(true).describe('Serve /metrics on the JSON-RPC port.'),
 });

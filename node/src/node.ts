@@ -276,7 +276,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
 
 function logUpgradeAdvice({ executor, upgrades, options }: RunningParts): void {
   const advice = adviseUpgrade(executor.at.chain.version, upgrades.next?.version);
-  if (advice !== undefined) options.log.info({ advice }, 'newer rules are available');
+  if (advice !== undefined) options.log.info({ advice }, 'a newer rules version is available');
 }
 
 /** What a node does after each block about how it and others behave. */

@@ -26,5 +26,5 @@ export function rolesIn({ centres, validators }: Posts, key: PublicKey): readonl
 export const otherRole = (roles: readonly string[], meant: Role = 'full'): string | undefined =>
   meant === 'full' || roles.includes(meant)
     ? undefined
-    : `the options say role = "${meant}", but the key belongs to a node with the role ` +
-      `${roles.join(', ')}: set the right keys.file, or use the genesis file that names this key`;
+    : `the configuration sets role = "${meant}", but the key belongs to a node with the role ` +
+      `${roles.join(', ')}: correct keys.file, or use the genesis file that names this key`;

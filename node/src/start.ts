@@ -44,7 +44,7 @@ export async function openStoredState(
     onProgress: ({ height, tip }) =>
       log.info(
         { height: `${height}`, tip: `${tip}` },
-        'checking all blocks, once after an upgrade',
+        'checking all stored blocks once after the program update',
       ),
   });
   const bytes = store.block(stored.height);
@@ -55,7 +55,7 @@ export async function openStoredState(
   if (!equalBytes(block.head.chainId, genesis.chainId))
     throw new ProtocolError(
       'WRONG_CHAIN',
-      'the data directory belongs to a chain with another genesis file',
+      'the data directory belongs to a chain with a different genesis file',
     );
   const imaged =
     dataDir === undefined ? undefined : await loadImage({ store, dataDir }, block.head, log);
@@ -66,8 +66,8 @@ export async function openStoredState(
   if (chain === undefined)
     throw new ProtocolError(
       'UNKNOWN_VERSION',
-      `the chain follows version ${block.head.version} of its rules, and this program knows them ` +
-        `up to ${NEWEST_VERSION}: install a newer one`,
+      `the chain uses rules version ${block.head.version}, but this program supports versions ` +
+        `up to ${NEWEST_VERSION}: install a newer busbar`,
     );
   const at: StateAt = { ...fresh, ...restored, chain, parent: parentOf(block) };
   return { at, genesisWrites: writes, tip: { headerBytes: block.header, certificateBytes } };

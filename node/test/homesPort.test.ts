@@ -121,5 +121,5 @@ test('joining 1.5: who has a place keeps it when all are taken', async () => {
   assert.match(await ask(first), /"name":"v1"/);
   await sleep(200);
   assert.equal(first.status, 'open');
-  assert.match(await ask(await dial('bob', homes)), /all places for homes are taken/);
+  assert.match(await ask(await dial('bob', homes)), /reached its limit of connected homes/);
 });

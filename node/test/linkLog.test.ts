@@ -20,19 +20,19 @@ test('links by name, at info; duplicates and failed dials at debug', () => {
   assert.ok(v1 && other);
   const info = { key: v1, address: '', connectedSinceMs: 0, direction: 'inbound' } as const;
   links.stands(info);
-  links.note('link ended', v1, DUPLICATE);
-  links.note('link ended', v1, REPLACED);
+  links.note('peer disconnected', v1, DUPLICATE);
+  links.note('peer disconnected', v1, REPLACED);
   links.stands(info);
-  links.note('link ended', v1, 'silent for too long');
+  links.note('peer disconnected', v1, 'silent for too long');
   links.note('dial failed', other, 'nobody there');
   links.stands({ ...info, key: other });
   assert.deepEqual(lines, [
-    'info v1 link stands',
-    'debug v1 link ended',
-    'debug v1 link ended',
-    'debug v1 link stands',
-    'info v1 link ended',
+    'info v1 peer connected',
+    'debug v1 peer disconnected',
+    'debug v1 peer disconnected',
+    'debug v1 peer connected',
+    'info v1 peer disconnected',
     `debug ${other.slice(0, 8)} dial failed`,
-    `info ${other.slice(0, 8)} link stands`,
+    `info ${other.slice(0, 8)} peer connected`,
   ]);
 });

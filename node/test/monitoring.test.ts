@@ -20,7 +20,7 @@ function faultsOf(text: string): readonly string[] {
     const row = ROWS[name];
     if (row === undefined || (row.type === 'histogram') !== (suffix !== undefined))
       faults.push(`${name}${suffix ?? ''}: no such series`);
-    else if (row.help.startsWith('Old name')) faults.push(`${name}: an old name`);
+    else if (row.help.startsWith('Deprecated name')) faults.push(`${name}: an old name`);
     for (const [, label = ''] of labels.matchAll(/(\w+) *=/g))
       if (label !== 'node' && row?.labels?.includes(label) !== true)
         faults.push(`${name}: no label ${label}`);

@@ -163,7 +163,7 @@ test('each altered byte is found, and nothing is written', async () => {
     'BAD_PROOF',
     /the list of parts/,
   );
-  await refused(withHead({ parts: [] }), 'FILE_FORMAT', /no snapshot/);
+  await refused(withHead({ parts: [] }), 'FILE_FORMAT', /not a snapshot/);
   for (let at = 40; at < head.receipts.length; at += 97)
     await refused(withHead({ receipts: flipped(head.receipts, at) }), 'BAD_PROOF', /receipts/);
   const { header, parentCertificate } = present(decodeBlock(head.block), 'a block');
@@ -171,7 +171,7 @@ test('each altered byte is found, and nothing is written', async () => {
   assert.equal(parentCertificate.length, 0);
   await refused(withHead({ block: encode(blockField, body) }), 'BAD_PROOF', /the block/);
   for (const cut of [good.length - 1, partEnd, 3, 0])
-    await refused(good.subarray(0, cut), 'FILE_FORMAT', /no snapshot/);
+    await refused(good.subarray(0, cut), 'FILE_FORMAT', /not a snapshot/);
   await assert.rejects(
     loadSnapshot(dir, new Kept().store, BELIEVE),
     codeIs('FILE_FORMAT', /cannot read file/),
@@ -180,7 +180,7 @@ test('each altered byte is found, and nothing is written', async () => {
     saveSnapshot(both.whole.store, join(dir, 'none', 'file')),
     codeIs('STORE_WRITE', /cannot write file \(ENOENT\)/),
   );
-  await refused(concatBytes(Uint8Array.of(0), good), 'FILE_FORMAT', /no snapshot/);
+  await refused(concatBytes(Uint8Array.of(0), good), 'FILE_FORMAT', /not a snapshot/);
 });
 
 test('consensus 5b.6: a snapshot with a half-settled, parked period can be retried', async () => {

@@ -24,7 +24,7 @@ const BLOCK = { block: new Uint8Array(1), certificate: new Uint8Array(1) };
 
 for (const [blocks, told] of [
   [[], ['sync: no peer has the next block']],
-  [[BLOCK], ['sync: bad block']],
+  [[BLOCK], ['sync: a peer sent an invalid block']],
 ] as const)
   test(`peers answer with ${blocks.length} blocks`, async () => {
     const said: string[] = [];

@@ -63,7 +63,7 @@ test('consensus 8.6: nodes change their rules as they run, or wait for approvals
   assert.ok(await cluster.until((node) => node.executor.at.parent.height >= height - 4n));
   assert.match(
     why(cluster, 'v1'),
-    new RegExp(`version ${NEWEST_VERSION} of the rules holds from height ${height}`),
+    new RegExp(`rules version ${NEWEST_VERSION} takes effect at height ${height}`),
   );
 
   const others = cluster.names.filter((name) => name !== 'v4');

@@ -66,7 +66,7 @@ test('without a quorum the chain stands still: why says so at once, the log once
     lookOften();
     assert.deepEqual(
       warnings.map((text) => text.split(':')[0]),
-      ['the chain stands still', 'blocks come again'],
+      ['the chain has halted', 'blocks are arriving again'],
     );
     standing.stop();
   });
@@ -159,7 +159,7 @@ test('two certified blocks of a height: why says what happened and what to do', 
     assert.ok(await cluster.until(() => view.degraded().includes('SAFETY_ALARM'), 10_000));
     assert.match(
       detailOf(view, 'SAFETY_ALARM'),
-      /two different blocks of height \d+ .* Delete nothing/,
+      /two different blocks at height \d+: .* Delete nothing/,
     );
     assert.equal(view.trouble(), 'halted');
   });

@@ -329,7 +329,10 @@ function replayBlock(
   if (wrong !== undefined) return wrong;
   const { round, time: timeMs, proposer, beaconProof: heraldValue } = head;
   if (!mayCarry(at, heraldValue, verifies))
-    return { code: 'BAD_BEACON', detail: 'not of the herald of the height before' };
+    return {
+      code: 'BAD_BEACON',
+      detail: "the beacon value is not from the previous height's contributor",
+    };
   const marks = { given: block.systemTxs, triesMarked: checks.isFinal !== true };
   const opening = open(at, { round, timeMs, proposer, ...marks }, supervision);
   const { supervisor, run } = opening;
@@ -337,7 +340,8 @@ function replayBlock(
   const same =
     run.systemTxs.length === block.systemTxs.length &&
     run.systemTxs.every((bytes, i) => equalBytes(bytes, block.systemTxs[i] as Uint8Array));
-  if (!same) return { code: 'BOUNDARY_MISMATCH', detail: `due: ${run.systemTxs.length}` };
+  if (!same)
+    return { code: 'BOUNDARY_MISMATCH', detail: `boundary steps due: ${run.systemTxs.length}` };
   const limit = run.leftOver ? 0 : limitsOf(at.chain, head.round).maxBytes;
   const size = block.txs.reduce((sum, tx) => sum + tx.length, 0);
   if (size > limit) return { code: 'TOO_LARGE', detail: `${size} bytes of transactions` };
@@ -367,8 +371,9 @@ function checkHead(at: StateAt, head: Header): Invalid | undefined {
     return { code: 'UNKNOWN_VERSION', detail: `${head.version}` };
   if (!equalBytes(head.chainId, at.chain.chainId)) return { code: 'WRONG_CHAIN', detail: '' };
   if (head.height !== at.parent.height + 1n || !equalBytes(head.parentHash, at.parent.hash))
-    return { code: 'BAD_BLOCK', detail: 'does not follow the tip' };
-  if (head.time <= at.parent.timeMs) return { code: 'BAD_TIME', detail: 'not after its parent' };
+    return { code: 'BAD_BLOCK', detail: 'the block does not follow the newest block' };
+  if (head.time <= at.parent.timeMs)
+    return { code: 'BAD_TIME', detail: "the block's time is not after that of the previous block" };
   return undefined;
 }
 

@@ -125,7 +125,7 @@ test('what nothing reads: format 1 takes and names it, later ones refuse it', ()
   const refused = (file: object, field: string): void =>
     assert.throws(() => readGenesis({ ...file, format: 4 }), {
       code: 'GENESIS',
-      message: `${field}: has no effect yet: remove it`,
+      message: `${field}: this parameter has no effect: remove it`,
     });
   for (const [name, { min }] of idle)
     refused({ ...fileOf(2, 'call'), consensus: { [name]: min } }, `consensus.${name}`);

@@ -68,7 +68,7 @@ async function runBoth(net: Processes): Promise<void> {
   assert.deepEqual(signStateOf(net, 'copy'), before, 'it has signed nothing');
   assert.deepEqual((await statusOf(net, FIRST)).degraded, ['KEY_IN_USE']);
   await stopsAndTells(net, 'moved');
-  assert.ok(!net.logOf(FIRST).includes('the node stops'));
+  assert.ok(!net.logOf(FIRST).includes('the node is stopping'));
 }
 
 /** Copied while it ran, and only then stopped: what it signed in between is no other process. */

@@ -77,7 +77,7 @@ test('a community made by the script is run by the script', {
 }, async () => {
   assert.match(await refusedBy({ PATH: '/usr/bin:/bin' }), /^community.sh: .* install it first/);
   await promisify(execFile)('deploy/community.sh', [dir, '127.84.0'], { env });
-  assert.match(await refusedBy({}), /has nodes already: start them with start.sh/);
+  assert.match(await refusedBy({}), /already has nodes: start them with start.sh/);
   const clients = await Promise.all(NAMES.map(start));
   for (const client of clients)
     await until('a final block', async () => {

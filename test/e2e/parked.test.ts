@@ -186,6 +186,6 @@ test(
     });
     assert.equal(BigInt(bill.gridCharge), 1000n * BigInt(String(parameters.params.retail)));
     assert.ok(available <= before.available - BigInt(bill.gridCharge));
-    assert.match(readFileSync(nodePaths(net.dir, name).log, 'utf8'), /parked period is released/);
+    assert.match(readFileSync(nodePaths(net.dir, name).log, 'utf8'), /period is no longer parked/);
   }),
 );

@@ -99,7 +99,7 @@ async function comesBack(net: Processes, file: string): Promise<void> {
   await net.start(LOST, PROGRAM);
   // Nobody knows what it has signed since. It says so once it has listened to the others.
   await until('it is in doubt', async () =>
-    /sign-state in doubt: follows without signing/.test(net.logOf(LOST)) ? true : undefined,
+    /sign-state may be incomplete: not voting/.test(net.logOf(LOST)) ? true : undefined,
   );
 }
 

@@ -58,10 +58,10 @@ function fileOf(kind: string): string {
 export function transactions(): Page {
   const kinds = Object.entries(BODIES as Readonly<Record<string, unknown>>);
   const body = [
-    'On the wire: `[kind, sender, validFrom, validUntil, salt, body, signature]`. The id is',
-    'SHA-256 of `["tx", chainId, kind, sender, validFrom, validUntil, salt, body]`, and the',
-    'signature is over those bytes. Amounts are in base units: Wh, 10^-p currency per kWh,',
-    '10^-(p+3) currency.',
+    'A transaction is encoded as `[kind, sender, validFrom, validUntil, salt, body, signature]`.',
+    'Its id is SHA-256 of `["tx", chainId, kind, sender, validFrom, validUntil, salt, body]`, and',
+    'the signature covers the same bytes. Amounts are in base units: energy in Wh, prices in 10^-p',
+    'currency per kWh, and money in 10^-(p+3) currency, where p is `priceDecimals`.',
     '',
     `Roles: ${ROLES.map(code).join(', ')}.`,
     '',
@@ -79,9 +79,9 @@ export function transactions(): Page {
 
 export function lines(): Page {
   const body = [
-    'A line is `[kind, account, n, ...fields, availableBefore, lockedBefore, availableAfter,',
-    'lockedAfter, creditAfter]`; lines of a receipt stand in ascending (kind, account, n)',
-    '(light-clients 4.2). A number once used keeps its meaning.',
+    'An event (`line`) is `[kind, account, n, ...fields, availableBefore, lockedBefore,',
+    "availableAfter, lockedAfter, creditAfter]`. A receipt's events are sorted by kind, account",
+    'and n (light-clients 4.2). The number of a kind is never reused.',
     '',
     ...table(
       ['kind', 'name', 'fields'],
@@ -92,7 +92,7 @@ export function lines(): Page {
       ]),
     ),
   ];
-  return { file: 'lines.md', title: 'Lines of receipts', source: 'core/src/receipt.ts', body };
+  return { file: 'lines.md', title: 'Events in receipts', source: 'core/src/receipt.ts', body };
 }
 
 const PARAMS = 'core/src/params.ts';
@@ -175,14 +175,14 @@ export function parameters(): Page {
   const body = [
     '## Formats',
     '',
-    'The `format` of a genesis file says which version of the rules its chain has.',
+    'The `format` of a genesis file is the rules version with which its chain starts.',
     `\`busbar genesis\` writes ${NEWEST_VERSION}.`,
-    'A file of a released format makes the same chain for good. Defaults that differ, in',
-    'base units:',
+    'A file in a released format always produces the same chain. These defaults, in base units,',
+    'differ between formats:',
     '',
     ...table(['parameter', ...VERSIONS.map((version) => `format ${version}`)], changedDefaults()),
-    `Chains of formats 1 to 4 read none of these: ${idleNames()}.`,
-    'Files of format 1 may name them, without an effect; formats 2 to 4 refuse them.',
+    `Chains of formats 1 to 4 ignore these parameters: ${idleNames()}.`,
+    'A format 1 file may set them, with no effect; formats 2 to 4 reject them.',
     '',
     '## Consensus',
     '',
@@ -207,8 +207,10 @@ export function parameters(): Page {
     ),
     '## Offsets',
     '',
-    'Chain ms from the start of the period before delivery; of `continuous` from the start of',
-    'delivery. Of `bilateral`: periods before delivery; ms after the reading deadline.',
+    'Offsets are chain ms from the start of the period before delivery, or for `continuous` ' +
+      'from the',
+    'start of delivery. For `bilateral` they are periods before delivery, and ms after the ' +
+      'reading\ndeadline.',
     '',
     ...table(
       ['mechanism', 'offset', 'default', '`demo` and `dev`'],
@@ -216,8 +218,8 @@ export function parameters(): Page {
     ),
     '## Parameters and modules of a market',
     '',
-    'The genesis file writes decimals; defaults and ranges here are in base units, as in the state',
-    'and in `chain_parameters`, with three decimals of prices.',
+    'The genesis file uses decimals. The defaults and ranges below are in base units, as in the',
+    'state and in `chain_parameters`, and assume prices with three decimals.',
     '',
     ...table(
       ['in files', 'in the state', 'unit', 'default', 'range', 'mechanisms', 'part of'],
@@ -238,7 +240,7 @@ export function limits(): Page {
   const file = 'core/src/limits.ts';
   const titles = ['limit', 'value', 'what'];
   const body = [
-    'Equal on every node; what a chain may choose is a parameter.',
+    'These limits are the same on every node. Values that a chain can choose are in parameters.md.',
     '',
     ...table(titles, limitRows(coreLimits, file)),
     '## Network layer',

@@ -26,7 +26,7 @@ export function misprints(): Page {
     ];
   });
   const intro = [
-    'Cells of the printed tables that do not follow from the rest of their paper. The files in',
+    "These cells of the papers' printed tables contradict the rest of their paper. The files in",
     `${code('test/vectors')} say why; ${code('busbar conformance FILE')} compares every cell.`,
     '',
   ];

@@ -21,8 +21,9 @@ const SCHEMA = 'state/src/schema.ts';
 
 export function state(): Page {
   const body = [
-    'Leaves of the state tree: path = SHA-256(0x02, kind, key) (light-clients 2.1). Text in a key',
-    'is preceded by its length, numbers are 8 bytes. A kind once used keeps its meaning.',
+    "The state is a Merkle tree. A leaf's path is SHA-256(0x02, kind, key) (light-clients " +
+      '2.1). In a',
+    'key, text is preceded by its length and a number takes 8 bytes. A kind is never reused.',
     '',
     ...TABLES.flatMap(({ kind, name, about, value }) => {
       const field = value as Field<unknown>;
@@ -139,30 +140,38 @@ function methodsOf(methods: Methods): readonly string[] {
 
 export function home(): Page {
   const body = [
-    'What a running home tells its owner, and does for them: JSON-RPC 2.0 over HTTP POST `/` of',
-    '`busbar home`, with the token in `state/token`. Energies are in Wh, prices and money in base',
-    'units, times in ms of the chain. Beside these it answers those of a node (rpc.md) that are',
-    'marked *home*: with `proved`, or with the name of the node in `toldBy`.',
+    'A running `busbar home` serves these methods to its owner as JSON-RPC 2.0 over HTTP POST `/`,',
+    'with the token in `state/token`. Energy is in Wh, prices and money are in base units, and ' +
+      'times',
+    'are in chain ms. It also serves the node methods marked *home* in rpc.md; such a response has',
+    '`proved` if the home program verified it, or else the name of the node in `toldBy`.',
     '',
     ...methodsOf({ ...MY_METHODS, ...PHONE_METHODS }),
   ];
-  return { file: 'home.md', title: 'Methods of a home', source: 'home/src/my/my.ts', body };
+  return {
+    file: 'home.md',
+    title: 'JSON-RPC methods of the home program',
+    source: 'home/src/my/my.ts',
+    body,
+  };
 }
 
 export function rpc(): Page {
   const body = [
-    'JSON-RPC 2.0 over HTTP POST `/` and WebSocket `/ws`; params by name, integers as decimal',
-    'strings in base units, bytes as lower-case hex. Tokens (`Authorization: Bearer`) carry the',
-    'scopes `read`, `trade`, `operate`. Errors beside those of the protocol: -32000 with',
-    '`data.code` of errors.md.',
+    'A node serves JSON-RPC 2.0 over HTTP POST `/` and WebSocket `/ws`. Parameters are passed by',
+    'name, integers as decimal strings in base units, and bytes as lower-case hex. A token',
+    '(`Authorization: Bearer`) has one or more of the scopes `read`, `trade` and `operate`. Errors',
+    'other than protocol errors have the code -32000, with a code from errors.md in `data.code`.',
     '',
-    'A token that names `accounts` in the file `rpc.tokens` is that of a home: of other homes it',
-    'sees what the market publishes, and neither meter, load, name nor money. One that names none',
-    'and lacks `operate` sees no meter and no load at all (decision 0021).',
+    'A token that lists `accounts` in the file `rpc.tokens` belongs to a household. Of other ' +
+      'homes it',
+    'sees only what the market publishes: no meter, load, name or money. A token that lists no',
+    'accounts and lacks `operate` sees no meter or load data at all (decision 0021).',
     '',
-    '`at` is the state that an answer speaks of: height and status (`final`, `confirmed`) of its',
-    'block. A page of a longer list has a `cursor`, which gets the next page; it may be empty.',
-    'Methods marked *home* are those that a home may ask over its link to a node.',
+    '`at` gives the height and status (`final`, `confirmed`) of the block that a response ' +
+      'refers to.',
+    'A long list comes in pages, which may be empty; pass the returned `cursor` to get the next.',
+    'A home program may call the methods marked *home* over its connection to a node.',
     '',
     ...methodsOf(METHODS),
   ];

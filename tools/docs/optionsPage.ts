@@ -30,10 +30,11 @@ function rowsOf({ properties = {}, required = [] }: Schema, prefix = ''): readon
 export function options(): Page {
   const schema = z.toJSONSchema(optionsSchema, { io: 'input' }) as Schema;
   const body = [
-    'The file of `busbar start --config FILE`, in TOML; `busbar init` writes one. A name that is',
-    'not here is refused. What the chain decides is in the genesis file (parameters.md).',
+    '`busbar start --config FILE` reads these options from a TOML file, which `busbar init` ' +
+      'writes.',
+    'Unknown options are rejected. Settings of the chain are in the genesis file (parameters.md).',
     '',
     ...table(['option', 'default', 'what'], rowsOf(schema)),
   ];
-  return { file: 'options.md', title: 'Options of a node', source: 'node/src/config.ts', body };
+  return { file: 'options.md', title: 'Node options', source: 'node/src/config.ts', body };
 }

@@ -29,7 +29,7 @@ test('every warning and error of a node is on the page of the log', () => {
   const page = readFileSync(join('docs', 'operators', 'log.md'), 'utf8');
   const all = messages();
   assert.ok(all.length >= 15, `${all.length} found`);
-  assert.ok(all.includes('the chain stands still'));
+  assert.ok(all.includes('the chain has halted'));
   const missing = all.filter((message) => message.includes(' ') && !page.includes(message));
   assert.deepEqual(missing, [], 'docs/operators/log.md: say what an operator does');
 });

@@ -208,7 +208,8 @@ export function decode<T>(schema: Field<T>, bytes: Uint8Array, limits: ReadLimit
     throw new ProtocolError('TOO_LARGE', `${schema.name}: more than ${limits.maxBytes} bytes`);
   const value = tryDecode(schema, bytes, limits);
   if (value === undefined) {
-    const why = scan(bytes, limits.maxItems ?? 100_000) ?? 'fields do not fit';
+    const why =
+      scan(bytes, limits.maxItems ?? 100_000) ?? 'the fields do not match the expected type';
     throw new ProtocolError('BAD_ENCODING', `${schema.name}: ${why}`);
   }
   return value;

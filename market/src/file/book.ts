@@ -54,7 +54,11 @@ export function readBook(
   const commitment = commitmentOf(given, params.scale, seal);
   const cep = cepParams(given);
   if (!checksLines && given.values.security === true)
-    refuse('NOT_SUPPORTED', 'params.security', 'this mechanism does not check lines');
+    refuse(
+      'NOT_SUPPORTED',
+      'params.security',
+      'this mechanism does not check the capacity of feeder lines',
+    );
   const network = checksLines ? fileGridOf(given, false) : undefined;
   const read = readOrders(fields.list('orders'), params);
   const rules = { ...params, commitment, severalOrders, interval: intervalOf(given) };

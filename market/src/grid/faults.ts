@@ -32,7 +32,7 @@ export function lineFault(grid: Grid, baseWh: Flows, trades: readonly GridTrade[
   for (const [line, { id, capacityWh }] of grid.lines.entries()) {
     const [base, flow] = [magnitude(baseWh[line] as bigint), magnitude(flows[line] as bigint)];
     const most = base > capacityWh ? base : capacityWh;
-    if (flow > most) return `line ${id}: ${flow} Wh where ${most} may flow`;
+    if (flow > most) return `line ${id}: the flow of ${flow} Wh exceeds the limit of ${most} Wh`;
   }
   return undefined;
 }

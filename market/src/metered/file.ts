@@ -68,7 +68,7 @@ export function sharePricesOf(given: Fields, params: MarketParams): ShareRules {
     ? priceOf(given, 'price', scale)
     : (middlePrice({ feedIn, retail, tick: scale.tick, ...fees }) as Price);
   if (price < feedIn || price + wheeling > retail)
-    refuse('PARAM_RANGE', given.at('price'), 'must lie between feedIn and retail less wheeling');
+    refuse('PARAM_RANGE', given.at('price'), 'must lie between feedIn and retail minus wheeling');
   return { price, wheeling, isNetted: paramIn(given, 'netting') };
 }
 

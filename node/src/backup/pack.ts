@@ -98,7 +98,7 @@ export async function writePack(file: string, files: readonly PackedFile[]): Pro
   }
 }
 
-const NO_BACKUP = 'it is no backup of a node, or damaged';
+const NO_BACKUP = 'the file is not a node backup, or it is damaged';
 const damaged = (why: string): ProtocolError => new ProtocolError('FILE_FORMAT', why);
 
 class Source {
@@ -113,7 +113,7 @@ class Source {
     for (let missing = size; missing > 0; ) {
       if (this.#left.length === 0) {
         const next = await this.#chunks.next();
-        if (next.done === true) throw damaged('it ends too early');
+        if (next.done === true) throw damaged('the backup file is truncated');
         this.#left = next.value;
       }
       const part = this.#left.subarray(0, missing);

@@ -36,7 +36,10 @@ export async function restoreBackup<State>(
 ): Promise<Restored<State>> {
   const to = resolve(dir);
   if (existsSync(to) && readdirSync(to).length > 0)
-    throw new ProtocolError('CONFIG', `${to} is not empty: a backup makes a folder of its own`);
+    throw new ProtocolError(
+      'CONFIG',
+      `${to} is not empty: restore the backup into a new or empty folder`,
+    );
   const owner = ownerOf(to);
   const beside = `${to}.part`;
   try {
@@ -44,7 +47,7 @@ export async function restoreBackup<State>(
     makeDirectory(join(beside, DATA));
     const names = await unpack(file, beside);
     if (!names.has(OPTIONS))
-      throw refuse(`${file}: it has no ${OPTIONS}, and is no backup of a node`);
+      throw refuse(`${file}: not a node backup: it does not contain ${OPTIONS}`);
     // Before it has its name: a folder without the state would not be made again.
     const snapshot = join(beside, SNAPSHOT);
     const state = names.has(SNAPSHOT) ? await begin(beside, snapshot) : undefined;
@@ -65,9 +68,9 @@ async function unpack(file: string, beside: string): Promise<ReadonlySet<string>
   await readPack(file, async ({ name, size }, content) => {
     const isLarge = size > MAX_FILE_BYTES && name !== SNAPSHOT;
     if (![PASSWORD, SNAPSHOT].includes(name) && !isOfNode(name))
-      throw refuse(`it has ${name.slice(0, 100)}, and is no backup of a node`);
+      throw refuse(`not a node backup: it contains the unexpected file ${name.slice(0, 100)}`);
     if (isLarge || names.has(name) || names.size === MAX_FILES)
-      throw refuse(`${name} is too large, or there twice`);
+      throw refuse(`${name} is too large, or appears twice in the backup`);
     names.add(name);
     const path = join(beside, name);
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });

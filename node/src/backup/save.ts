@@ -21,7 +21,8 @@ export async function saveBackup(
   { config, password, snapshot }: BackupParts,
 ): Promise<readonly string[]> {
   const key = keyFileOf(loadOptions(config));
-  if (!existsSync(key)) throw new ProtocolError('KEY_FILE', `${key}: there is no key to save`);
+  if (!existsSync(key))
+    throw new ProtocolError('KEY_FILE', `${key}: there is no key file to back up`);
   // A password that does not fit would be noticed when it is too late.
   if (password !== undefined) readKeyFile(key, { password, allowPlain: true });
   const files = [

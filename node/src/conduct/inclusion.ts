@@ -119,7 +119,7 @@ export class Inclusion {
     const { head } = executed.block;
     const facts = { height: `${head.height}`, round: head.round };
     if (heralds.isLeftOutBy(head, arrival.monotonicMs)) {
-      log.warn(facts, 'a block leaves out the value of its herald: not voted for');
+      log.warn(facts, 'did not vote for a block that omits a beacon value');
       return true;
     }
     const heldMs = (id: Hash): number | undefined => {
@@ -135,7 +135,7 @@ export class Inclusion {
     if (missing.length === 0) return false;
     for (const { id } of missing) this.#missed.add(toHex(id));
     const ids = missing.map(({ id }) => toHex(id));
-    log.warn({ ...facts, ids }, 'a block leaves out what has waited: not voted for');
+    log.warn({ ...facts, ids }, 'did not vote for a block that omits long-pending transactions');
     return true;
   }
 }

@@ -59,8 +59,8 @@ export class OwnTxs {
     this.#isSending = false;
     if (result.status === 'rejected') this.#refused.set(name, parent.timeMs);
     if (result.status === 'rejected')
-      log.warn({ kind, code: result.code }, 'a transaction of this node is refused');
-    else log.info({ kind }, 'this node has sent a transaction of its own');
+      log.warn({ kind, code: result.code }, "this node's own transaction was rejected");
+    else log.info({ kind }, 'this node sent a transaction of its own');
     return true;
   }
 

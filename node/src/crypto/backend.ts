@@ -138,7 +138,9 @@ export const fastestBackend = (): CryptoBackend =>
 export function openCrypto(notice: (message: string) => void): CryptoBackend {
   const backend = fastestBackend();
   if (backend.name === 'node:crypto')
-    notice('sodium-native does not load here: node:crypto verifies, at half the speed');
+    notice(
+      'sodium-native failed to load: verifying signatures with node:crypto, at half the speed',
+    );
   installSha256(nativeSha256());
   return backend;
 }

@@ -98,7 +98,7 @@ class PoolVerifier implements Verifier {
   }
 
   #run(items: readonly VerifyItem[]): Promise<boolean[]> {
-    if (this.#closed) throw new ProtocolError('NOT_READY', 'the verifier is closed');
+    if (this.#closed) throw new ProtocolError('NOT_READY', 'the signature verifier is closed');
     return new Promise((done) => this.#place({ id: this.#nextId++, items, done }));
   }
 

@@ -51,7 +51,7 @@ const signedOf = ({ height, round, step, blockHash }: VoteSubject): Signed => ({
 });
 
 const inUse = (): ProtocolError =>
-  new ProtocolError('KEY_IN_USE', 'another process signs with the key of this node');
+  new ProtocolError('KEY_IN_USE', "another process is signing with this node's key");
 
 export class KeyUse {
   readonly #needs: KeyUseNeeds;
@@ -112,7 +112,10 @@ export class KeyUse {
     const { signer, log } = this.#needs;
     if (signer.last !== undefined && signer.last.height > mayBeOld) return;
     const height = mayBeOld + LOOKING;
-    log.warn({ height: `${height}` }, 'the sign-state is older than the chain: signs above this');
+    log.warn(
+      { height: `${height}` },
+      'the sign-state is older than the chain: signing only at later heights',
+    );
     signer.found(height);
     signer.watch.founded(mayBeOld);
   }

@@ -238,7 +238,10 @@ export class Loop {
         return void outbound.resend(effect);
       case 'noteRefusal':
         counters.nilVote(effect.code);
-        return void log.info({ ...effect, blockHash: undefined }, 'votes nil');
+        return void log.info(
+          { ...effect, blockHash: undefined },
+          'voted for no block (nil) in this round',
+        );
       case 'equivocation':
         return void this.#tellOfTwo(effect);
       case 'alarm':
@@ -317,7 +320,7 @@ export class Loop {
     const input = { kind: 'verdict', height, blockHash: hash } as const;
     if (verdict.valid) return this.#feed({ ...input, valid: true, ...this.#findObjections(block) });
     const { code, detail, fault } = verdict;
-    if (fault === undefined) log.warn({ height: `${height}`, code, detail }, 'block refused');
+    if (fault === undefined) log.warn({ height: `${height}`, code, detail }, 'rejected a block');
     else faults.report('block', fault);
     return this.#feed({ ...input, valid: false, code });
   }
@@ -412,7 +415,7 @@ export class Loop {
     const { blocks, executor } = this.#needs;
     const block = blocks.get(effect.blockHash) ?? executor.outcomeOf(effect.blockHash)?.block;
     if (block !== undefined) return this.#makeFinal(block, effect.certificate);
-    this.#needs.log.warn({ height: `${effect.height}` }, 'the decided block is fetched again');
+    this.#needs.log.warn({ height: `${effect.height}` }, 'downloading the final block again');
     this.#undelivered = effect;
     this.#fetch.seek(effect.blockHash);
   }

@@ -99,7 +99,10 @@ export class Outbound {
     } catch (cause) {
       if (!(cause instanceof ProtocolError) || cause.code === 'STORE_WRITE') throw cause;
       const { height, round, step } = place;
-      this.#needs.log.warn({ code: cause.code, height: `${height}`, round, step }, 'not signed');
+      this.#needs.log.warn(
+        { code: cause.code, height: `${height}`, round, step },
+        'refused to sign a vote',
+      );
       return undefined;
     }
   }

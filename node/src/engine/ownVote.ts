@@ -36,7 +36,8 @@ export function unvotedText(needs: VoterNeeds): WhyView['causes'] {
   return ownUnvoted(needs).map(({ key, value }) => ({
     code: 'vote',
     detail:
-      `the vote of this validator is asked for: ${changeWords(value, { nameOf, chain })}. ` +
-      `Vote with busbar approve ${toHex(key.id).slice(0, DIGITS)}`,
+      "a governance proposal awaits this validator's vote: " +
+      `${changeWords(value, { nameOf, chain })}. Vote with busbar approve ` +
+      `${toHex(key.id).slice(0, DIGITS)}`,
   }));
 }

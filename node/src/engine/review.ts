@@ -108,7 +108,7 @@ export class ReviewDuty {
     this.#sending.delete(name);
     const facts = { listing: name, bits: body.bits };
     if (result.status === 'rejected')
-      log.warn({ ...facts, code: result.code }, 'the ballot is refused');
+      log.warn({ ...facts, code: result.code }, "this node's vote on a listing was rejected");
     else log.info(facts, 'voted on a listing');
   }
 }

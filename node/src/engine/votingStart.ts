@@ -141,7 +141,7 @@ export class VotingStart {
     // Heights that the others have decided need no vote of this node, and another process with its
     // key may have voted there: it would be seen in their blocks, but only after a vote here.
     if (fresh || state === 'good') this.#signsFrom = (this.#listener.decidedHeight() ?? 0n) + 1n;
-    else log.warn({ state }, 'sign-state in doubt: follows without signing');
+    else log.warn({ state }, 'the sign-state may be incomplete: not voting');
     loop.startHeight();
     loop.push({ kind: 'resume', ...resumeOf(signer, blocks, this.#listener) });
     reasons.look();
@@ -168,7 +168,7 @@ export class VotingStart {
     }
     this.#isKnown = true;
     void this.#needs.isKeyElsewhere();
-    this.#needs.log.info({ height: `${height}` }, 'the key of this node is one of a validator');
+    this.#needs.log.info({ height: `${height}` }, "this node's key belongs to a validator");
     if (this.#wasEmpty && height <= highestAtFirst) {
       this.#signsFrom = NEVER;
       this.#needs.signer.distrust();
@@ -236,6 +236,6 @@ export class VotingStart {
     const from = known >= safe ? known + 1n : safe;
     signer.found(from - 1n);
     this.#signsFrom = from;
-    log.info({ from: `${from}` }, 'votes again from this height on');
+    log.info({ from: `${from}` }, 'voting resumes at this height');
   }
 }

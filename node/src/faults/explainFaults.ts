@@ -19,7 +19,8 @@ type Parts = Pick<RunningParts, 'executor' | 'faults'>;
 const ID_DIGITS = 12;
 
 function describePeriods(market: string, periods: readonly ParkedPeriod[], first: ParkedPeriod) {
-  if (market === '') return 'the step expire hit a bug and is parked, so old records are kept';
+  if (market === '')
+    return 'the boundary step "expire" hit a bug and is parked, so old records are not being deleted';
   const start = new Date(Number(first.start)).toISOString();
   const which = `period ${first.period} (${start})`;
   const subject =
@@ -32,14 +33,20 @@ function describePeriods(market: string, periods: readonly ParkedPeriod[], first
 function adviseOn(market: string, periods: readonly ParkedPeriod[]): string {
   const waiting = periods.filter(({ status }) => status === 'parked');
   if (waiting.length === 0)
-    return 'The validators have voted; an unwind runs once the reading deadline has passed';
+    return (
+      'The validators have voted; an unwind runs once the deadline for meter readings has ' +
+      'passed'
+    );
   const [open] = waiting.flatMap(({ proposals }) => proposals);
   if (open !== undefined)
-    return `Vote on the open ${open.kind}: busbar approve ${toHex(open.id).slice(0, ID_DIGITS)}`;
+    return (
+      `Vote on the open ${open.kind} proposal: busbar approve ` +
+      `${toHex(open.id).slice(0, ID_DIGITS)}`
+    );
   const retry =
-    'Save the case with busbar parked export FILE and report the bug. After an update of the ' +
-    `validators run busbar parked retry ${market === '' ? '--expire' : market}`;
-  return market === '' ? retry : `${retry}; without a fix, busbar parked unwind ${market}`;
+    'Save the case with busbar parked export FILE and report the bug. After the validators are ' +
+    `updated, run busbar parked retry ${market === '' ? '--expire' : market}`;
+  return market === '' ? retry : `${retry}; if there is no fix, run busbar parked unwind ${market}`;
 }
 
 /** One cause for each market with parked periods, and one for each paused market. */
@@ -67,10 +74,11 @@ export function explainParking({ executor }: Parts): Causes {
 export function explainOwnFault({ faults }: Parts): string {
   const place = faults.blocking === undefined ? '' : ` in ${describeUnit(faults.blocking.unit)}`;
   return (
-    `this program hits a bug${place}, so this node can neither make the next block nor vote for ` +
-    'it. The stored data is intact: delete nothing. If other nodes run a newer version, install ' +
-    'it. Otherwise save the case with busbar parked export FILE and report the bug; the chain ' +
-    'goes on once more than two thirds of the validators run a version that fixes it'
+    `this program hits a bug${place}, so this node can neither propose the next block nor vote ` +
+    'for it. The stored data is intact: delete nothing. If other nodes run a newer version, ' +
+    'install it. Otherwise save the case with busbar parked export FILE and report the bug; ' +
+    'the chain continues once more than two thirds of the validators run a version that fixes ' +
+    'it'
   );
 }
 
@@ -78,13 +86,13 @@ export function explainOwnFault({ faults }: Parts): string {
 export function explainDisagreement({ executor, faults }: Parts, isBlocked: boolean): Causes {
   const code = 'STEP_SUCCEEDS';
   const advice =
-    'Compare busbar status on all validators and update those with the older program; the chain ' +
-    'goes on once more than two thirds agree. Delete nothing';
+    'Compare busbar status on all validators and update those with the older program; the ' +
+    'chain continues once more than two thirds agree. Delete nothing';
   if (faults.objection !== undefined) {
     const step = describeUnit({ kind: 'step', due: faults.objection });
     const detail =
-      `a proposal parks ${step}, which succeeds on this node, so this node votes nil: the ` +
-      `validators run different versions. ${advice}`;
+      `a proposed block parks ${step}, which succeeds on this node, so this node does not vote ` +
+      `for it: the validators run different versions. ${advice}`;
     return [{ code, detail }];
   }
   const unit = (faults.failedStep ?? faults.blocking)?.unit;
@@ -92,6 +100,7 @@ export function explainDisagreement({ executor, faults }: Parts, isBlocked: bool
     return [];
   const detail =
     `${describeUnit(unit)} fails on this node, and no quorum has voted to park it. Unless ` +
-    `validators are missing, it succeeds on others: they run different versions. ${advice}`;
+    'validators are missing, the step succeeds on the others, which means that they run ' +
+    `different versions. ${advice}`;
   return [{ code, detail }];
 }

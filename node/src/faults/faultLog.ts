@@ -18,9 +18,10 @@ const MESSAGES: Readonly<Record<FaultSite, string>> = {
   transaction: 'a transaction hit a bug and was dropped',
   step: 'a boundary step hit a bug',
   block: 'a block hit a bug: this node cannot propose it or vote for it',
-  duty: 'a duty of this node hit a bug and was skipped',
+  duty: 'a background task hit a bug and was skipped',
 };
-export const ADVICE = 'Delete nothing. Report this line, and install a version that fixes the bug';
+export const ADVICE =
+  'Delete nothing. Report this log line, and install a version that fixes the bug';
 
 /** The same bug is logged once in this time, wall ms: rounds and senders repeat it. */
 const REPEAT_MS = 60_000;
@@ -97,7 +98,7 @@ export class FaultLog {
     if (this.objection === undefined)
       this.#dependencies.log.warn(
         { code: 'STEP_SUCCEEDS', where: describeUnit({ kind: 'step', due }) },
-        'a proposal parks a step that succeeds on this node: not voted for',
+        'did not vote for a block that parks a step that succeeds on this node',
       );
     this.objection = due;
   }

@@ -32,7 +32,7 @@ export function startParkingLog(executor: Pick<Executor, 'world' | 'at'>, log: L
       if (current.has(id)) continue;
       const isUnwound = world.get(UNWOUND, { market, period: period as PeriodIndex }) !== undefined;
       const fields = { market, period: `${period}`, height: `${parent.height}` };
-      log.info({ ...fields, by: isUnwound ? 'unwind' : 'retry' }, 'a parked period is released');
+      log.info({ ...fields, by: isUnwound ? 'unwind' : 'retry' }, 'a period is no longer parked');
     }
     const pausedNow = listPausedMarkets(world, chain);
     for (const market of pausedNow.filter((id) => !paused.includes(id)))

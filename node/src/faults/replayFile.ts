@@ -60,7 +60,7 @@ export function readTrailer(file: string): Trailer & { readonly snapshotBytes: n
   } finally {
     if (fd !== undefined) closeSync(fd);
   }
-  const why = 'this is no complete file of busbar parked export; export or copy it again';
+  const why = 'this is not a complete file from busbar parked export; export or copy it again';
   throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`);
 }
 
@@ -72,13 +72,17 @@ export function readTrailer(file: string): Trailer & { readonly snapshotBytes: n
 export function loadState(file: string, snapshotBytes: number, genesis: Genesis): StateAt {
   const tooNew = new ProtocolError(
     'UNKNOWN_VERSION',
-    `${file}: the state follows newer rules than this program knows; install the newest busbar`,
+    `${file}: the state uses a newer rules version than this program supports; install the ` +
+      'newest busbar',
   );
   const reader = new SnapshotReader(file, snapshotBytes);
   try {
     const snapshot = reader.base(({ block }) => {
       if (Buffer.compare(block.head.chainId, genesis.chainId) !== 0)
-        throw new ProtocolError('WRONG_CHAIN', `${file}: its genesis file is of another chain`);
+        throw new ProtocolError(
+          'WRONG_CHAIN',
+          `${file}: its genesis file belongs to a different chain`,
+        );
     });
     const restoring = new Restoring();
     for (const leaves of reader.parts(snapshot))

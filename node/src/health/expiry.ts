@@ -56,6 +56,9 @@ export const expiryText = (needs: VoterNeeds): WhyView['causes'] =>
   endingSoon(needs).map(({ name, account, endMs }) => {
     const date = new Date(Number(endMs)).toISOString().slice(0, 10);
     const verb = endMs > needs.executor.at.parent.timeMs ? 'ends' : 'ended';
-    const end = `the admission of ${name} ${verb} on ${date}`;
-    return { code: 'expiry', detail: `${end}: a centre renews it by busbar readmit ${account}` };
+    const end = `the admission of ${name} ${verb} on ${date} (UTC)`;
+    return {
+      code: 'expiry',
+      detail: `${end}: a centre can renew it with busbar readmit ${account}`,
+    };
   });

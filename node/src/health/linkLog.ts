@@ -31,6 +31,6 @@ export class LinkLog {
   stands({ key, address, direction }: PeerInfo): void {
     const isQuiet = this.#replaced.delete(key);
     const fields = { peer: this.#nameOf(key), address, direction };
-    this.#log[isQuiet ? 'debug' : 'info'](fields, 'link stands');
+    this.#log[isQuiet ? 'debug' : 'info'](fields, 'peer connected');
   }
 }

@@ -36,18 +36,20 @@ const histogram = (help: string, buckets: readonly number[] = TIMES): RowOf<'his
 /** The same in milliseconds, as the first release had it: dashboards of that time go on. */
 const inMs = (name: string, times: readonly number[] = TIMES): RowOf<'histogram'> =>
   histogram(
-    `Old name of ${name}, in milliseconds.`,
+    `Deprecated name of ${name}, in milliseconds.`,
     times.map((seconds) => Math.round(1000 * seconds)),
   );
 
 export const METRICS = {
   // Chain
   busbar_height: gauge('Height of the last final block.'),
-  busbar_round: gauge('Round of the height being decided.'),
-  busbar_rounds_total: counter('Rounds entered above round 0.'),
-  busbar_finality_seconds: histogram('Time from the proposal (or its arrival) to the decision.'),
+  busbar_round: gauge('Current consensus round.'),
+  busbar_rounds_total: counter('Consensus rounds started after the first round of a height.'),
+  busbar_finality_seconds: histogram(
+    "Time from a block's proposal (or its arrival) until it is final.",
+  ),
   busbar_finality_ms: inMs('busbar_finality_seconds'),
-  busbar_block_interval_seconds: histogram('Time between two decisions.', LONG_TIMES),
+  busbar_block_interval_seconds: histogram('Time between two final blocks.', LONG_TIMES),
   busbar_block_interval_ms: inMs('busbar_block_interval_seconds', LONG_TIMES),
   busbar_block_txs: histogram('Transactions per block.', [0, 1, 10, 100, 500, 1000, 5000, 20_000]),
   busbar_block_bytes: histogram('Bytes per block.', [1e3, 1e4, 1e5, 5e5, 1e6, 2e6, 4e6]),
@@ -57,33 +59,30 @@ export const METRICS = {
   busbar_build_seconds: histogram('Time the proposer takes to build a block.'),
   busbar_build_ms: inMs('busbar_build_seconds'),
   busbar_votes_total: counter('Votes received.', 'step'),
-  busbar_nil_votes_total: counter('Nil votes of this node, by reason.', 'code'),
-  busbar_evidence_total: counter('Misbehaviour detected.'),
-  busbar_centres_away: gauge('Centres for which others stand in.'),
+  busbar_nil_votes_total: counter('Votes of this node for no block (nil), by reason.', 'code'),
+  busbar_evidence_total: counter('Cases of validator misbehaviour detected.'),
+  busbar_centres_away: gauge('Trading centres that have lost their turn to propose blocks.'),
   busbar_sync_blocks_total: counter('Blocks received by sync.'),
   busbar_syncing: gauge('1 while the node is behind the other nodes.'),
-  busbar_clock_offset_seconds: gauge('Clock of this machine minus the median clock of its peers.'),
-  busbar_clock_offset_ms: gauge('Old name of busbar_clock_offset_seconds, in milliseconds.'),
+  busbar_clock_offset_seconds: gauge("This machine's clock minus the median clock of its peers."),
+  busbar_clock_offset_ms: gauge('Deprecated name of busbar_clock_offset_seconds, in milliseconds.'),
   busbar_trouble: gauge(
     '1 while this node receives no blocks, by kind: cut off, behind, halted.',
     'kind',
   ),
-  busbar_degraded: gauge(
-    '1 while something is wrong with this node, by code (node_status).',
-    'code',
-  ),
+  busbar_degraded: gauge('1 while this node has a fault, by error code (see node_status).', 'code'),
   busbar_admission_ends: gauge(
-    '1 while the admission of this node or of a validator ends within so many days: 30, 7, 1.',
+    '1 while the admission of this node or of a validator expires within `days` days: 30, 7 or 1.',
     'days',
   ),
-  busbar_votes_wanted: gauge('Changes of the chain that wait for the vote of this validator.'),
+  busbar_votes_wanted: gauge("Governance proposals that await this validator's vote."),
   busbar_parked_periods: gauge(
     'Delivery periods that are parked after a bug, by market; "(expire)" for the step expire.',
     'market',
   ),
   busbar_market_paused: gauge('1 while parked periods keep a market from taking orders.', 'market'),
   busbar_faults_total: counter(
-    'Bugs that this node met and survived, by site: transaction, step, block, duty.',
+    'Bugs that this node hit without stopping, by site: transaction, step, block, duty.',
     'site',
   ),
 
@@ -103,17 +102,22 @@ export const METRICS = {
   busbar_net_faults_total: counter('Links closed and failed dials, by reason.', 'reason'),
   busbar_net_gossip_total: counter('Gossip messages received, by verdict.', 'verdict'),
   busbar_net_requests_total: counter('Requests from peers, by result.', 'result'),
-  busbar_homes: gauge('Connections of homes (homes.listen).'),
-  busbar_homes_refused_total: counter('Connections of homes that were refused, by code.', 'code'),
+  busbar_homes: gauge('Open connections from home programs (homes.listen).'),
+  busbar_homes_refused_total: counter(
+    'Refused connections from home programs, by error code.',
+    'code',
+  ),
 
   // Process
-  busbar_disk_write_seconds: histogram('Time to write and sync a batch of a block.'),
+  busbar_disk_write_seconds: histogram("Time to write one block's data and flush it to disk."),
   busbar_disk_write_ms: inMs('busbar_disk_write_seconds'),
-  busbar_sign_state_seconds: histogram('Time to write and sync the sign-state or lock.'),
+  busbar_sign_state_seconds: histogram(
+    'Time to write the sign-state or the consensus lock and flush it to disk.',
+  ),
   busbar_sign_state_ms: inMs('busbar_sign_state_seconds'),
   busbar_store_bytes: gauge('Size of the store on disk.'),
   busbar_disk_free_bytes: gauge('Free space on the disk of the store.'),
-  busbar_disk_size_bytes: gauge('Total size of that disk.'),
+  busbar_disk_size_bytes: gauge('Total size of the disk of the store.'),
   busbar_loop_lag_seconds: histogram('Delay of timers in the event loop.'),
   busbar_loop_lag_ms: inMs('busbar_loop_lag_seconds'),
   busbar_rss_bytes: gauge('Resident memory of the process.'),

@@ -101,7 +101,7 @@ export class OtherChains {
         chain: toHex(chainId),
         other: toHex(other),
       },
-      'a peer has another genesis file: all nodes of a chain need the same',
+      'a peer has a different genesis file',
     );
     onOther(peer);
   }

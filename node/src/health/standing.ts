@@ -137,8 +137,8 @@ export class Standing {
     this.#told = trouble;
     const height = `${this.#needs.executor.at.parent.height}`;
     const away = this.away().join(', ') || undefined;
-    if (trouble === undefined) this.#needs.log.warn({ height }, 'blocks come again');
-    else this.#needs.log.warn({ height, away }, `${TEXTS[trouble]}: busbar why has the cause`);
+    if (trouble === undefined) this.#needs.log.warn({ height }, 'blocks are arriving again');
+    else this.#needs.log.warn({ height, away }, `${TEXTS[trouble]}: run busbar why for the cause`);
   }
 
   stop(): void {
@@ -150,5 +150,5 @@ export class Standing {
 const TEXTS: { readonly [trouble in Trouble]: string } = {
   'cut off': 'no other node of the chain is connected',
   behind: 'this node is behind the others',
-  halted: 'the chain stands still',
+  halted: 'the chain has halted',
 };

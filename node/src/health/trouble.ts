@@ -11,9 +11,9 @@ const REFUSALS: readonly (readonly [says: RegExp, why: string])[] = [
   ],
   [
     /Permission denied|EACCES|not permitted|EPERM|Read-only file system|EROFS/,
-    'the node has no write permission there: grant it to its user',
+    "the node has no write permission there: grant it to the node's user",
   ],
-  [/Too many open files|EMFILE|ENFILE/, 'too many open files: raise the limit of the process'],
+  [/Too many open files|EMFILE|ENFILE/, "too many open files: raise the process's limit"],
 ];
 
 /** STORE_WRITE where the cause is such a refusal; undefined for anything else. */

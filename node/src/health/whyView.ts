@@ -27,9 +27,10 @@ type Cause = WhyView['causes'][number];
 
 const MEANS: { readonly [code in ErrorCode]?: string } = {
   SIGN_STATE:
-    'the sign-state is lost, damaged or older than the chain: this node follows without voting ' +
-    'and votes again a few blocks above the height that the other validators have reported',
-  SIGN_STATE_ASSERTED: 'an operator asserted that no copy of the key of this node is running',
+    'the sign-state (the record of what this node has signed) is lost, damaged or older than ' +
+    'the chain: this node follows the chain without voting, and votes again a few blocks above ' +
+    'the height that the other validators have reported',
+  SIGN_STATE_ASSERTED: "an operator asserted that no other process uses this node's key",
 };
 
 /**
@@ -48,9 +49,9 @@ function wayOut({ signer, executor, pulse, standing }: NodeParts): string | unde
   const height = tips.reduce((a, b) => (a > b ? a : b), executor.at.parent.height);
   const away = others.filter((other) => !isHeard(other)).map(({ name }) => name);
   return (
-    'the sign-state is lost or damaged, and the chain cannot go on without this node: ' +
-    'stop it, make sure that no copy of its key runs, then run ' +
-    `busbar keys assert-unused --config FILE --height ${height}` +
+    'the sign-state is lost or damaged, and the chain cannot continue without this node: stop ' +
+    'the node, make sure that no other process uses its key, then run busbar keys ' +
+    `assert-unused --config FILE --height ${height}` +
     (away.length === 0 ? '' : ` (or the last height of ${away.join(', ')}, if that is higher)`)
   );
 }
@@ -59,12 +60,13 @@ function wayOut({ signer, executor, pulse, standing }: NodeParts): string | unde
 function rulesText({ upgrades }: NodeParts): string {
   const { what, upgrade } = present(upgrades.fault, 'told of where there is one');
   const { height, version } = upgrade;
-  const from = `from height ${height} on the chain follows version ${version} of its rules`;
+  const from = `from height ${height} the chain uses rules version ${version}`;
   return what === 'program'
-    ? `${from}, and this program knows them up to ${NEWEST_VERSION}: install a newer busbar and ` +
-        'restart this node. Until then it stops there'
-    : `${from}, and this node has no approvals of that upgrade: copy the file of approvals from ` +
-        'another node, and run busbar upgrade install on it. The node then goes on by itself';
+    ? `${from}, but this program supports versions up to ${NEWEST_VERSION}: install a newer ` +
+        'busbar and restart this node. Until then the node cannot pass that height'
+    : `${from}, but this node has no approvals for that upgrade: copy the approval file from ` +
+        'another node, and run busbar upgrade install on it. The node then continues ' +
+        'automatically';
 }
 
 /** An upgrade that is ahead is no fault, and nobody should be surprised by it. */
@@ -72,7 +74,7 @@ function upgradeAhead({ upgrades, executor }: NodeParts): readonly Cause[] {
   const { next } = upgrades;
   if (next === undefined || upgrades.fault !== undefined) return [];
   const blocks = next.height - executor.at.parent.height;
-  const detail = `version ${next.version} of the rules holds from height ${next.height} on`;
+  const detail = `rules version ${next.version} takes effect at height ${next.height}`;
   return [{ code: 'upgrade', detail: `${detail}, in ${blocks} blocks` }];
 }
 
@@ -84,23 +86,24 @@ function oldBlocks({ sync, firstBlocks, executor }: NodeParts): readonly Cause[]
       {
         code: 'HISTORY_PRUNED',
         detail:
-          `no connected node has block ${next} any more: begin with the newest state instead, ` +
-          'with busbar snapshot export on another node and busbar snapshot import here',
+          `no connected node stores block ${next} any more: start from a snapshot instead, ` +
+          'with busbar snapshot export on another node and busbar snapshot import on this one',
       },
     ];
   if (firstBlocks.lackedBy === undefined) return [];
   const detail =
-    `neither this node nor the ${firstBlocks.lackedBy} connected ones have the first blocks: new ` +
-    'nodes begin with a snapshot. Transactions of that time are gone, bills and proofs are not';
+    `neither this node nor its ${firstBlocks.lackedBy} peers have the first blocks, so new ` +
+    'nodes must start from a snapshot. The transactions of those blocks are gone; bills and ' +
+    'proofs are still available';
   return [{ code: 'old blocks', detail }];
 }
 
 /** consensus 8.3: one of the two goes on. */
 const twinText = (isNewer: boolean): string =>
   isNewer
-    ? 'another process is already signing with the key of this node: this one stops signing ' +
+    ? "another process is already signing with this node's key, so this process stops signing " +
       'and shuts down'
-    : 'another process was started later with the key of this node: find it and stop it';
+    : "another process was started later with this node's key: find it and stop it";
 
 function clockText(
   { options, executor }: NodeParts,
@@ -112,22 +115,25 @@ function clockText(
   const [more, less] = isOwn ? ['ahead of', 'behind'] : ['behind', 'ahead of'];
   const place = offsetMs > 0n ? `${by(offsetMs)} ${more}` : `${by(-offsetMs)} ${less}`;
   return isOwn
-    ? `the clock of this machine is ${place} those of ${names}: set it, best with NTP. ` +
-        'Until then this node rejects valid new blocks, and the others reject its own'
-    : `the clock of ${names} is ${place} that of this machine: its operator should set it`;
+    ? `the clock of this machine is ${place} those of ${names}: correct it, preferably with ` +
+        'NTP. Until then this node rejects valid new blocks, and the other nodes reject its ' +
+        'blocks'
+    : `the clock of ${names} is ${place} that of this machine: its operator should correct it`;
 }
 
 function alarmText({ loop, options }: NodeParts): string {
   const { alarm } = loop;
   const at = `height ${alarm?.height ?? loop.context.height}`;
   return alarm?.what === 'certifiedInvalid'
-    ? `a quorum signed the block of ${at}, but it is invalid here, so this node does not ` +
-        'sign it. Compare the version and the state of the previous height with those of the ' +
-        'other nodes (busbar status). If they agree with each other, stop this node, delete the ' +
-        `folder ${options.dataDir}/store and nothing else, and start it with their version`
-    : `two different blocks of ${at} have a quorum: more validators signed twice than the chain ` +
-        'tolerates. This node signs nothing at that height. Delete nothing: stop all nodes, find ' +
-        'out which keys signed twice, and agree with the other operators on the block to keep';
+    ? `a quorum signed the block at ${at}, but this node finds it invalid and does not sign ` +
+        'it. Compare the program version and the state at the previous height with those of the ' +
+        'other nodes (busbar status). If the others agree with each other, stop this node, ' +
+        `delete the folder ${options.dataDir}/store and nothing else, and start it with their ` +
+        'version'
+    : `a quorum signed two different blocks at ${at}: more validators signed twice than the ` +
+        'chain tolerates. This node signs nothing at that height. Delete nothing: stop all ' +
+        'nodes, find out which keys signed twice, and agree with the other operators on the ' +
+        'block to keep';
 }
 
 function meaningOf(parts: NodeParts, code: ErrorCode): string {
@@ -188,7 +194,9 @@ function absences(parts: NodeParts, isBlocked: boolean): Cause[] {
   if (trouble === 'behind')
     causes.push({
       code: 'behind',
-      detail: `at height ${executor.at.parent.height}, other nodes are at ${standing.toldHeight()}`,
+      detail:
+        `this node is at height ${executor.at.parent.height}, other nodes are at ` +
+        `${standing.toldHeight()}`,
     });
   const { step, missing } = machine.why();
   const isVoting = isBlocked && (step === 'prevote' || step === 'precommit');
@@ -222,10 +230,11 @@ function centresAway({ executor }: NodeParts): readonly Cause[] {
     const account = printAccount(accountIdOf(executor.at.chain.chainId, publicKey));
     const detail =
       standIn?.cause === 'evidence'
-        ? `${name} has no office ${since}: its key signed twice. Look for a second machine with ` +
-          `that key, and stop it. Then propose to the validators: busbar reinstate ${account}`
-        : `${name} is away ${since}, and others propose in its place. Start its node: it comes ` +
-          'back by itself';
+        ? `${name} has been barred from proposing blocks ${since} because its key signed ` +
+          'twice. Find and stop any second machine with that key. Then propose its ' +
+          `reinstatement to the validators: busbar reinstate ${account}`
+        : `${name} has been offline ${since}, and other nodes propose blocks in its place. ` +
+          'Start its node: it resumes automatically';
     return { code: 'centre', detail };
   });
 }
@@ -270,13 +279,13 @@ export function whyView(parts: NodeParts, options: WhyOptions): WhyView {
   if (why.lastRefusal !== undefined && trouble !== 'cut off')
     causes.push({
       code: why.lastRefusal.code,
-      detail: `voted nil in round ${why.lastRefusal.round}`,
+      detail: `this node voted for no block (nil) in round ${why.lastRefusal.round}`,
     });
   causes.push({
     code: why.waitsFor,
     detail:
       why.waitsFor === 'work'
-        ? `nothing to do: block ${why.height} is made once there is something to put into it`
+        ? `idle: block ${why.height} will be made once there is something to put into it`
         : `height ${why.height}, round ${why.round}, ${why.step}: ` +
           `${why.votes} of ${why.quorum} votes`,
   });

@@ -73,8 +73,8 @@ export class HomePort implements HomeInvitations {
     if (host === undefined || EVERYWHERE.test(`${host}/`))
       throw new ProtocolError(
         'CONFIG',
-        'by which address do homes reach this node? Set homes.address in its node.toml, for ' +
-          'example to /dns4/node.example/tcp/9200, and start it again',
+        'this node does not know the address at which homes can reach it. Set homes.address in ' +
+          'its node.toml, for example to /dns4/node.example/tcp/9200, and restart it',
         { option: 'homes.address' },
       );
     return `${host}/tcp/${this.#listening.split('/').at(-1)}`;

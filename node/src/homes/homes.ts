@@ -143,7 +143,7 @@ class Door {
     const guests = this.#isServed(connection.key) ? this.#homes : this.#strangers;
     // Several may have been heard before the first of them came in.
     if (guests === this.#strangers && guests.size >= HOME_MAX_STRANGERS)
-      return connection.end('all places for strangers are taken');
+      return connection.end('too many connections with unknown keys');
     const guest: Guest = { connection, streams: 0 };
     guests.set(connection, guest);
     this.#options.counters.homes(this.#homes.size);
@@ -167,7 +167,7 @@ class Door {
     guest.streams += 1;
     stream.on('close', () => {
       guest.streams -= 1;
-      if (guest.streams === 0) connection.end('no stream is left');
+      if (guest.streams === 0) connection.end('the connection has no open stream');
     });
     if (this.#strangers.has(connection)) return this.#refuse(connection, stream);
     createConnection(stream, {
@@ -192,13 +192,18 @@ class Door {
   }
 
   readonly #onBug = (error: unknown): void =>
-    this.#options.log.error({ error: String(error) }, 'homes: our own mistake');
+    this.#options.log.error({ error: String(error) }, 'homes: a request hit a bug');
 
   #refuse({ key, address, end }: HomeConnection, stream: TextStream): void {
     const code = this.#refusalOf(key) ?? 'RPC_LIMIT';
     this.#options.counters.homeRefused(code);
-    this.#options.log.debug({ key, address, code }, 'a home was refused');
-    stream.send(faultText(null, refusal(code, WHY[code] ?? 'come again later')));
+    this.#options.log.debug({ key, address, code }, 'refused a connection from a home');
+    stream.send(
+      faultText(
+        null,
+        refusal(code, WHY[code] ?? 'the node refused the connection: try again later'),
+      ),
+    );
     stream.close();
     this.#after(() => end('refused'));
   }
@@ -216,9 +221,10 @@ class Door {
 
 const WHY: { readonly [code in ErrorCode]?: string } = {
   NOT_ADMITTED: 'this key is not admitted on the chain: ask the operator for an invitation',
-  INVITATION_USED: 'this invitation was used already: ask the operator for a new one',
+  INVITATION_USED: 'this invitation has already been used: ask the operator for a new one',
   INVITATION_OVER: 'the invitation has expired or was withdrawn: ask the operator for a new one',
-  RPC_LIMIT: 'all places for homes are taken at this node: use another one, or come again later',
+  RPC_LIMIT:
+    'this node has reached its limit of connected homes: use another node, or try again later',
 };
 
 const publicKeyIn = (hex: string): PublicKey =>

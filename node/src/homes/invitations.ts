@@ -83,7 +83,7 @@ export class Invitations {
     if (count > MAX_INVITATIONS)
       throw new ProtocolError(
         'RPC_LIMIT',
-        `a node keeps at most ${MAX_INVITATIONS} invitations: withdraw some`,
+        `a node stores at most ${MAX_INVITATIONS} invitations: withdraw some first`,
         { limit: MAX_INVITATIONS },
       );
     if (expiresMs <= now) throw new ProtocolError('EXPIRED', 'expiresMs must be in the future');
@@ -133,7 +133,7 @@ export class Invitations {
     if (found.isUsed || (before !== null && !isSame(before)))
       throw new ProtocolError(
         'INVITATION_USED',
-        'another home has already used this invitation: tell the operator, who can invite again',
+        'another home has already used this invitation: ask the operator for a new one',
       );
     // All who wait ask every few seconds: what was looked at once is not looked at again.
     if (before === null) checkKeys(request);
@@ -165,7 +165,10 @@ export class Invitations {
     const statement = { ...fields, invitation } as unknown as JoinStatement;
     const bytes = joinBytes(chainId, statement);
     if (!verify(home, bytes, homeSignature) || !verify(meter, bytes, meterSignature))
-      throw new ProtocolError('BAD_SIGNATURE', 'the request is not signed by both keys');
+      throw new ProtocolError(
+        'BAD_SIGNATURE',
+        "the request to join must be signed by both the home's key and the meter's key",
+      );
   }
 
   #find(key: Uint8Array): Invitation | undefined {
@@ -191,7 +194,7 @@ export class Invitations {
 
 function checkKeys({ home, meter }: JoinRequest): void {
   if (!checkKey(home) || !checkKey(meter) || equalBytes(home, meter))
-    throw new ProtocolError('BAD_KEY', 'home and meter need a valid key each');
+    throw new ProtocolError('BAD_KEY', 'the home and the meter each need a valid key');
 }
 
 function read(path: string): Stored | undefined {
@@ -209,7 +212,8 @@ function read(path: string): Stored | undefined {
   } catch {
     throw new ProtocolError(
       'STORE_DAMAGED',
-      `${path} is damaged: delete it, and invite those again who have not joined yet`,
+      `${path} is damaged: delete it, and send new invitations to the homes that have not ` +
+        'joined yet',
       { path },
     );
   }

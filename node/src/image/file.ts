@@ -65,7 +65,10 @@ export async function writePieces(
 }
 
 const misfit = (): ProtocolError =>
-  new ProtocolError('FILE_FORMAT', 'it is damaged, or of another version');
+  new ProtocolError(
+    'FILE_FORMAT',
+    'the state checkpoint is damaged or was written by another version',
+  );
 
 export class PieceReader {
   readonly #fd: number;

@@ -54,7 +54,10 @@ export async function loadImage(
   if (!existsSync(imageIn(place.dataDir))) return undefined;
   const found = await read(place, tip).catch((error: Error) => error.message);
   if (typeof found !== 'string') return found;
-  log.info({ why: found }, 'the image of the state is of no use: reading all leaves');
+  log.info(
+    { why: found },
+    'the state checkpoint is unusable: loading the whole state from the store',
+  );
   await dropImage(place);
   return undefined;
 }
@@ -65,7 +68,8 @@ async function read({ store, dataDir }: ImagePlace, tip: Header): Promise<HeldSt
   const reader = new PieceReader(imageIn(dataDir));
   try {
     const changes = await store.changes.since(readU64be(reader.next()), { tip: tip.height, most });
-    if (changes === undefined) return 'it is too old, or another version has run since';
+    if (changes === undefined)
+      return 'the checkpoint is too old, or another version has run since it was saved';
     // In the order in which they lie on the disk.
     const writes = [...changes.keys].sort().map((text) => {
       const [name, stored] = [keyBytes(text), store.state(keyBytes(text))];
@@ -77,7 +81,8 @@ async function read({ store, dataDir }: ImagePlace, tip: Header): Promise<HeldSt
     });
     const old = stateOfImage(() => reader.next());
     const state = caughtUp(old, writes);
-    if (!equalBytes(rootOf(state.tree), tip.stateRoot)) return 'it leads to another root';
+    if (!equalBytes(rootOf(state.tree), tip.stateRoot))
+      return 'the checkpoint gives a different state root';
     store.changes.count = changes.count;
     return state;
   } finally {

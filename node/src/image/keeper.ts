@@ -74,7 +74,10 @@ export class ImageKeeper {
     if (error.name === 'AbortError') return;
     const { log, onDamage } = this.#needs;
     const warn = ({ message }: Error) =>
-      log.warn({ error: message }, 'no image of the state: a start takes longer');
+      log.warn(
+        { error: message },
+        'could not save a state checkpoint: the next start will be slower',
+      );
     if (error instanceof ProtocolError && error.code === 'STORE_DAMAGED') {
       this.#notBeforeMs = Number.POSITIVE_INFINITY;
       onDamage(error);

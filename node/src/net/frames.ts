@@ -55,9 +55,9 @@ export class FrameDecoder {
     this.#headFilled += count;
     if (this.#headFilled < FRAME_HEAD_BYTES) return count;
     const length = new DataView(this.#head.buffer).getUint32(0);
-    if (length === 0) throw new ProtocolError('WIRE_FORMAT', 'a frame without a type');
+    if (length === 0) throw new ProtocolError('WIRE_FORMAT', 'a network message has no type');
     if (length > this.#maxBytes)
-      throw new ProtocolError('WIRE_LIMIT', 'a frame above the limit', { length });
+      throw new ProtocolError('WIRE_LIMIT', 'a network message exceeds the size limit', { length });
     this.#payload = new Uint8Array(length - 1);
     this.#payloadFilled = 0;
     if (length === 1) this.#finish();

@@ -30,7 +30,7 @@ export async function openLinks(options: LinkOptions, events: PeerEvents): Promi
     },
     onDirect: (peer, type, bytes) => {
       if (!events.onFrame(keyOf(peer), type, bytes))
-        throw new ProtocolError('WIRE_FORMAT', 'a frame of a form this node does not know', {
+        throw new ProtocolError('WIRE_FORMAT', 'received a network message of an unknown type', {
           type,
         });
     },

@@ -160,10 +160,10 @@ class MemoryTransport implements Transport {
   async request(peer: PeerKey, bytes: Uint8Array, options: RequestOptions): Promise<Uint8Array> {
     assert(bytes.length < MAX_REQUEST_BYTES, 'a request fits its limit');
     const target = this.#links.has(peer) ? this.#network.node(peer) : undefined;
-    if (target === undefined) throw new ProtocolError('PEER_REFUSED', 'not connected');
+    if (target === undefined) throw new ProtocolError('PEER_REFUSED', 'the peer is not connected');
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
-      const error = new ProtocolError('PEER_REFUSED', 'no answer in time');
+      const error = new ProtocolError('PEER_REFUSED', 'the peer did not respond in time');
       timer = setTimeout(() => reject(error), options.timeoutMs);
     });
     try {

@@ -54,7 +54,7 @@ export class MetPeers {
     try {
       swapText(this.#file, text);
     } catch (cause) {
-      this.#log.warn({ error: String(cause) }, 'where a validator listens could not be noted');
+      this.#log.warn({ error: String(cause) }, "could not save a validator's address");
     }
   }
 }

@@ -23,7 +23,7 @@ export function catchTheRest(log: Log): void {
     const error = cause instanceof ProtocolError ? cause : createOwnFault(cause);
     log.error(
       { code: error.code, error: what, advice: ADVICE },
-      'the node stops at once: nobody caught this',
+      'the node is stopping after an uncaught error',
     );
     process.exit(exitStatusOf(error));
   };

@@ -145,7 +145,7 @@ async function openFiles(run: ProcessOptions): Promise<Opened> {
   const genesis = openGenesis(genesisFile, dataDir);
   const log = portLog(createLogger({ name, level: logLevel }));
   for (const parameter of genesis.idle)
-    log.warn({ parameter }, 'this parameter of the genesis file has no effect');
+    log.warn({ parameter }, 'a genesis parameter has no effect');
   return { run, genesisFile, genesis, seed: readSeed(run, genesis), log };
 }
 
@@ -207,7 +207,7 @@ async function start(
     counters: countersOf(metrics),
     metrics: options.metrics ? () => metrics.expose() : undefined,
     onFatal: (error) => {
-      log.error({ code: error.code, error: error.message }, 'the node stops');
+      log.error({ code: error.code, error: error.message }, 'the node is stopping after an error');
       ending.with(exitStatusOf(error));
     },
   });

@@ -45,7 +45,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   const keyPair = backend.keyPair(seed);
   const workers = options.verifyWorkers ?? defaultWorkers();
   const verifier = createVerifier({ backend, workers });
-  log.info({ signatures: backend.name, threads: workers }, 'verifies signatures');
+  log.info({ signatures: backend.name, threads: workers }, 'signature verifier started');
   const linkLog = new LinkLog(log, peerNames(genesis));
   const others = new OtherHomes();
   const shared = new SharedSnapshot(options.dataDir, log);

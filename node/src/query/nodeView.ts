@@ -148,7 +148,7 @@ async function committeeAt(
   };
   const before = headOf(height - 1n);
   if (before === undefined && height > 1n)
-    throw new ProtocolError('HISTORY_PRUNED', 'this node no longer keeps the block before', {
+    throw new ProtocolError('HISTORY_PRUNED', 'this node no longer stores the previous block', {
       height: String(height),
     });
   const beacon = before?.beacon ?? firstBeacon(chain.chainId);

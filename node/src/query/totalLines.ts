@@ -75,7 +75,7 @@ export class TotalLines {
     if (before > 0n)
       throw new ProtocolError(
         'HISTORY_PRUNED',
-        'this node began later than that: ask one that has all blocks',
+        "this node's history starts after that time: query a node that has all blocks",
       );
   }
 

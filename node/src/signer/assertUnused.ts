@@ -34,7 +34,10 @@ export async function assertKeyUnused(dataDir: string, height: bigint): Promise<
     const isIntact = stateOf(files, tipHeight) === 'good' && !isAhead(signState, tipHeight);
     // What was founded before the first block says nothing about those that came since.
     if (isIntact && !(isBlank(signState) && tipHeight > 0n))
-      throw new ProtocolError('SIGN_STATE', 'the sign-state is intact: there is nothing to assert');
+      throw new ProtocolError(
+        'SIGN_STATE',
+        'the sign-state is intact, so assert-unused is not needed',
+      );
     files.signState.vouch(height);
   } finally {
     files.signState.close();

@@ -117,7 +117,10 @@ function parseForm(path: string, text: string): KeyForm {
 
 function decrypt(path: string, file: EncryptedForm, password: string | undefined): Uint8Array {
   if (password === undefined)
-    throw refuse(path, 'its password is needed: --password-file FILE, or BUSBAR_PASSWORD');
+    throw refuse(
+      path,
+      'the key is encrypted: give its password with --password-file FILE or BUSBAR_PASSWORD',
+    );
   const { kdf, cipher } = file.crypto;
   const derived = derive(password, bytesIn(kdf.params.salt), kdf.params.n);
   if (!isOpenedBy(file, derived)) throw refuse(path, 'wrong password, or the file is damaged');

@@ -126,10 +126,14 @@ export class SignState {
    */
   found(height: bigint): void {
     if (this.#last !== undefined && this.#last.height > height)
-      throw new ProtocolError('SIGN_STATE', 'the file knows a signature above that height', {
-        height: String(height),
-        last: String(this.#last.height),
-      });
+      throw new ProtocolError(
+        'SIGN_STATE',
+        'the sign-state records a signature above that height',
+        {
+          height: String(height),
+          last: String(this.#last.height),
+        },
+      );
     this.#write(foundedAt(height, new Uint8Array(0)));
     this.#state = 'good';
   }
@@ -178,8 +182,12 @@ const isSame = (a: SignEntry, b: SignEntry): boolean =>
 
 function doubleSign(wanted: SignEntry, last: SignEntry): ProtocolError {
   const place = (e: SignEntry) => `${e.height}/${e.round}/${e.step}`;
-  return new ProtocolError('DOUBLE_SIGN', 'another message of this or a later step was signed', {
-    wanted: place(wanted),
-    last: place(last),
-  });
+  return new ProtocolError(
+    'DOUBLE_SIGN',
+    'this node has already signed a different message for this or a later step',
+    {
+      wanted: place(wanted),
+      last: place(last),
+    },
+  );
 }

@@ -141,7 +141,10 @@ export function createSigner(options: SignerOptions): Signer {
     writeLock: (lock) => lockFile.write(lock),
     signVote(place, bytes) {
       if (doubtful)
-        throw new ProtocolError('SIGN_STATE', 'it lacks signatures, or the lock that it names');
+        throw new ProtocolError(
+          'SIGN_STATE',
+          'the sign-state is missing signatures or the consensus lock that it refers to',
+        );
       const lockChecksum = lockFile.checksumAt(place.height);
       const locked = place.step === 'precommit' ? precommitOf(lockFile, chainId) : undefined;
       signState.guard({ ...place, digest: sha256(bytes), lockChecksum }, locked);

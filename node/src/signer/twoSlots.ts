@@ -97,7 +97,7 @@ export class TwoSlots {
       this.#isUnsynced = false;
     } catch (cause) {
       this.#broken = true;
-      throw writeFailed('the files of the signer', cause);
+      throw writeFailed("the signer's files", cause);
     }
   }
 
@@ -155,7 +155,7 @@ export class TwoSlots {
       this.#device.write(place.at, concatBytes(prefix, checksum, payload));
     } catch (cause) {
       this.#broken = true;
-      throw writeFailed('the files of the signer', cause);
+      throw writeFailed("the signer's files", cause);
     }
     this.#isUnsynced = true;
     const slot = { sequence, payload: payload.slice(), checksum };

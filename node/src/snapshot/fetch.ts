@@ -67,7 +67,7 @@ export async function fetchFromPeers<T>(needs: FetchNeeds<T>): Promise<T> {
     }
     throw new ProtocolError(
       'PEER_REFUSED',
-      'no other node gave its state: are they connected, and of this version?',
+      'no peer supplied a snapshot: check that the other nodes are connected and run this version',
     );
   } finally {
     rmSync(file, { force: true });
@@ -121,10 +121,13 @@ async function fetchFrom<T>(
     for (;;) {
       const question = encode(snapshotRequest, { what: 'snapshot', from: BigInt(done) });
       const answer = readMessage(snapshotAnswer, await links.request(peer, question));
-      if (answer === undefined) throw refused('it has none to give, or is of an earlier version');
-      if (height !== 0n && answer.height !== height) throw refused('it began another file');
+      if (answer === undefined)
+        throw refused('the peer has no snapshot to offer, or runs an older version');
+      if (height !== 0n && answer.height !== height)
+        throw refused('the peer switched to a different snapshot during the download');
       if (answer.height === 0n) {
-        if (performance.now() - started > MAKING_MS) throw refused('its file is never ready');
+        if (performance.now() - started > MAKING_MS)
+          throw refused('the peer did not finish its snapshot in time');
         await pause(AGAIN_MS);
         continue;
       }
@@ -133,7 +136,7 @@ async function fetchFrom<T>(
       done += answer.piece.length;
       onPiece(done, Number(answer.size));
       if (done >= Number(answer.size)) return;
-      if (answer.piece.length === 0) throw refused('its file ends too early');
+      if (answer.piece.length === 0) throw refused("the peer's snapshot is truncated");
     }
   } finally {
     await out.close();

@@ -23,7 +23,10 @@ const MAKING = 'import';
 
 function checkEmpty(store: BlockStore): void {
   if (store.tip() !== undefined)
-    throw new ProtocolError('USAGE', 'this node has blocks: a snapshot is for one without');
+    throw new ProtocolError(
+      'USAGE',
+      'this node already has blocks: a snapshot can only be imported into an empty node',
+    );
 }
 
 /** Throws STORE_LOCKED while the node runs, USAGE where it has blocks. */

@@ -79,7 +79,8 @@ export class SnapshotReader {
     const bytes = new Uint8Array(length);
     for (let done = 0; done < length; ) {
       const count = this.#asked(() => readSync(this.#fd, bytes, done, length - done, at + done));
-      if (count === 0) throw this.#refused('FILE_FORMAT', 'the file became shorter');
+      if (count === 0)
+        throw this.#refused('FILE_FORMAT', 'the file became shorter while it was being read');
       done += count;
     }
     return bytes;
@@ -100,7 +101,10 @@ export class SnapshotReader {
     const head = this.#head();
     const block = head && decodeBlock(head.block);
     if (head === undefined || block === undefined)
-      throw this.#refused('FILE_FORMAT', 'this is no snapshot, or it is damaged or not complete');
+      throw this.#refused(
+        'FILE_FORMAT',
+        'this file is not a snapshot, or it is damaged or incomplete',
+      );
     const { certificate, set, beaconListRoot, parts } = head;
     believe({ block, certificate, set, beaconListRoot });
     const { txRoot, commitHash, receiptRoot, stateRoot } = block.head;

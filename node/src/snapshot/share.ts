@@ -82,7 +82,7 @@ export class SharedSnapshot {
     } catch (cause) {
       this.#failedMs = performance.now();
       const { message } = cause as Error;
-      this.#log.warn({ error: message }, 'no snapshot for a node that joins');
+      this.#log.warn({ error: message }, 'could not create a snapshot for a joining node');
     }
   }
 

@@ -40,7 +40,7 @@ export class Ageing {
     this.#cancel = timers.after(LOOK_MS, () => {
       this.#work = this.#step().then(
         () => this.start(),
-        (error: Error) => log.error({ error: error.message }, 'pruning and archiving have ended'),
+        (error: Error) => log.error({ error: error.message }, 'pruning and archiving stopped'),
       );
     });
   }

@@ -86,7 +86,7 @@ export class Archive {
     const index = ids.findIndex((one) => equalBytes(one, id));
     if (index >= 0) return { height, index };
     if (ids.some((one) => equalBytes(shortKey(one), key))) return undefined;
-    throw new ProtocolError('STORE_DAMAGED', `block ${height}: a transaction is missing in it`, {
+    throw new ProtocolError('STORE_DAMAGED', `block ${height}: a transaction is missing`, {
       height: `${height}`,
     });
   }

@@ -28,7 +28,11 @@ function openError(path: string, cause: unknown): ProtocolError {
   const inner = (cause as { cause?: { code?: string; message?: string } }).cause;
   const text = inner?.message ?? String(cause);
   if (inner?.code === 'LEVEL_LOCKED')
-    return new ProtocolError('STORE_LOCKED', `${path}: another process is using it`, { path });
+    return new ProtocolError(
+      'STORE_LOCKED',
+      `${path}: another process is using this data directory`,
+      { path },
+    );
   return refusedBy(path, text) ?? new ProtocolError('STORE_DAMAGED', `${path}: ${text}`, { path });
 }
 

@@ -156,7 +156,10 @@ export class Sync {
         break;
       }
       if (refusal !== undefined) {
-        log.warn({ peer: nameOf(toHex(peer)), code: refusal }, 'sync: bad block');
+        log.warn(
+          { peer: nameOf(toHex(peer)), code: refusal },
+          'sync: a peer sent an invalid block',
+        );
         this.#shun(peer);
         break;
       }

@@ -5,9 +5,8 @@ import { supports, type Version } from '../../../core/src/rules.js';
 export function adviseUpgrade(version: Version, planned?: number): string | undefined {
   if (supports(Math.max(version, planned ?? 0), 'parksSteps')) return undefined;
   return (
-    `this chain follows version ${version} of the rules; upgrade it to version 6. That version ` +
-    'corrects bills after a move to another market, a meter exchange or a late reading, and a ' +
-    'bug in a market then holds one period instead of stopping the chain. ' +
-    'See docs/operators/upgrade.md'
+    `this chain uses rules version ${version}; upgrade it to version 6. That version corrects ` +
+    'bills after a move to another market, a meter exchange or a late reading, and a bug in a ' +
+    'market then parks one period instead of stopping the chain. See docs/operators/upgrade.md'
   );
 }

@@ -14,7 +14,7 @@ import { readTextFile } from '../textFile.js';
 
 const form = z.strictObject({
   form: z.literal('busbar-upgrade/1'),
-  chainId: hash('id of the chain'),
+  chainId: hash('chain id'),
   version: z.int().min(2).max(0xffff_ffff).describe('of the rules'),
   height: integer('of the first block by them'),
   approvals: z
@@ -41,7 +41,7 @@ export function readUpgradeFile(path: string): UpgradeFile {
   const read = form.safeParse(json);
   if (read.success) return read.data;
   const [issue] = read.error.issues;
-  throw refuse(`${issue?.path.join('.') || 'not a file of approvals'}: ${issue?.message}`);
+  throw refuse(`${issue?.path.join('.') || 'not an upgrade approval file'}: ${issue?.message}`);
 }
 
 export const upgradeText = (file: UpgradeFile): string =>
@@ -50,13 +50,13 @@ export const upgradeText = (file: UpgradeFile): string =>
 /** All approvals of one upgrade. Throws USAGE where the files are of several. */
 export function merged(files: readonly UpgradeFile[]): UpgradeFile {
   const [first, ...others] = files;
-  if (first === undefined) throw new ProtocolError('USAGE', 'no file of approvals');
+  if (first === undefined) throw new ProtocolError('USAGE', 'no upgrade approval file was given');
   const about = ({ chainId, version, height }: UpgradeFile): string =>
     `${toHex(chainId)} ${version} ${height}`;
   if (others.some((one) => about(one) !== about(first)))
     throw new ProtocolError(
       'USAGE',
-      'these files are of different upgrades: chain, version and height have to be the same',
+      'these files approve different upgrades: chain, version and height must be the same',
     );
   const all = files.flatMap(({ approvals }) => approvals);
   const byKey = new Map(all.map((one) => [`${toHex(one.publicKey)}${toHex(one.signature)}`, one]));
@@ -70,7 +70,7 @@ export function approvedIn(
   verify: VerifySignature,
 ): Counted<Genesis['validators'][number]> {
   if (toHex(file.chainId) !== toHex(chainId))
-    throw new ProtocolError('WRONG_CHAIN', 'these approvals are of another chain');
+    throw new ProtocolError('WRONG_CHAIN', 'these approvals are for a different chain');
   const approvals = file.approvals.map(({ publicKey, signature }) => ({
     publicKey: publicKey as PublicKey,
     signature,

@@ -91,7 +91,7 @@ export class Upgrades {
     if (version <= executor.at.chain.version || this.#met?.height === height) return;
     this.#met = { version, height };
     const facts = { height: `${height}`, version };
-    log.error(facts, 'the chain goes on by other rules: busbar why has the cause');
+    log.error(facts, 'the chain has moved to other rules: run busbar why for the cause');
   }
 
   /** Tells of the change, or that it did not come. */
@@ -100,7 +100,8 @@ export class Upgrades {
     const plan = this.#plans().find((one) => one.height === height);
     if (plan === undefined) return;
     const facts = { height: `${height}`, version };
-    if (plan.version === version) this.#needs.log.info(facts, 'new rules hold from this block on');
+    if (plan.version === version)
+      this.#needs.log.info(facts, 'the new rules version applies from this block');
     else this.#needs.log.error(facts, UNCHANGED);
   }
 
@@ -128,14 +129,17 @@ export class Upgrades {
       const { version, height, ...file } = readUpgradeFile(path);
       const { approved, quorum } = approvedIn({ ...file, version, height }, genesis, verify);
       if (approved.length < quorum)
-        throw new ProtocolError('NO_QUORUM', `${approved.length} of ${quorum} approvals`);
+        throw new ProtocolError(
+          'NO_QUORUM',
+          `only ${approved.length} of the ${quorum} required approvals`,
+        );
       this.#tell({ version, height });
       return { version, height };
     } catch (cause) {
       if (!(cause instanceof ProtocolError)) throw cause;
       log.error(
         { path, code: cause.code, error: cause.message },
-        'a file of approvals does not count',
+        'ignored an upgrade approval file',
       );
       return undefined;
     }
@@ -147,13 +151,16 @@ export class Upgrades {
     const facts = { version, height: `${height}` };
     const isDone = chain.upgrades.some((one) => one.height === height);
     if (height <= parent.height && !isDone) log.error(facts, UNCHANGED);
-    else if (!isDone) log.info(facts, 'an upgrade of the rules is approved');
+    else if (!isDone) log.info(facts, 'a rules upgrade is approved');
     if (!isVersion(version))
-      log.error({ ...facts, newest: NEWEST_VERSION }, 'this program lacks the rules of an upgrade');
+      log.error(
+        { ...facts, newest: NEWEST_VERSION },
+        'this program does not support an approved upgrade',
+      );
   }
 }
 
-const UNCHANGED = 'the rules did not change: most nodes lacked the approvals';
+const UNCHANGED = 'the upgrade did not happen: most nodes lacked the approvals';
 
 /** None where there is no folder, or somebody else's: a node does not stop for that. */
 function filesIn(folder: string) {

@@ -23,14 +23,14 @@ export { EVIDENCE_FORM };
 
 export const evidence = z.strictObject({
   form: z.literal(EVIDENCE_FORM),
-  chainId: hash('of the chain'),
-  hops: z.array(lightHop).min(1).max(MAX_LIGHT_HOPS).describe('as light_path gives them'),
+  chainId: hash('chain id'),
+  hops: z.array(lightHop).min(1).max(MAX_LIGHT_HOPS).describe('as `light_path` returns them'),
   question: z
-    .strictObject({ method: text('of JSON-RPC'), params: z.record(z.string(), z.json()) })
-    .describe('what the leaves answer')
+    .strictObject({ method: text('JSON-RPC method'), params: z.record(z.string(), z.json()) })
+    .describe('the request that the leaves answer')
     .optional(),
   leaves: list(leafProof).optional(),
-  events: list(bytes('as event_proof gives them')).optional(),
+  events: list(bytes('as `event_proof` returns them')).optional(),
 });
 export type Evidence = z.output<typeof evidence>;
 
@@ -58,13 +58,14 @@ export function lastHeader(
   const way = follow(genesis, hops, now, { chainId, trustingPeriodMs: NEVER });
   if (way.code !== 'ok') {
     const which = `header ${way.hop + 1} of ${hops.length}`;
-    throw new ProtocolError(way.code, `${which} is not to be believed`);
+    throw new ProtocolError(way.code, `${which} failed verification`);
   }
   const isUnchanged = hops.every(({ set }) => sameSet(set, genesis.nextSet));
   if (!isUnchanged && now - genesis.time >= BigInt(consensus.trustingPeriodMs))
     throw new ProtocolError(
       'TRUST_EXPIRED',
-      'validators have left since: begin with a newer header',
+      'validators have left the set since genesis, too long ago to trust it: start from a ' +
+        'newer header',
     );
   return present(way.believed.at(-1), 'a way has a header');
 }
@@ -85,7 +86,10 @@ export interface Shown {
 export async function checkEvidence(given: Evidence, known: KnownChain): Promise<Shown> {
   const { chain } = known;
   if (toHex(given.chainId) !== toHex(chain.chainId))
-    throw new ProtocolError('WRONG_CHAIN', 'this proof is of another chain than the genesis file');
+    throw new ProtocolError(
+      'WRONG_CHAIN',
+      'this proof is for a different chain than the genesis file',
+    );
   const signed = lastHeader(given, known);
   const { header } = signed;
   const { leaves = [], events = [], question } = given;
@@ -94,7 +98,7 @@ export async function checkEvidence(given: Evidence, known: KnownChain): Promise
     if (!verifyTreeProof(claim, proof))
       throw new ProtocolError(
         'BAD_PROOF',
-        `leaf ${kind}/${toHex(key)} does not stand in the state`,
+        `the proof of leaf ${kind}/${toHex(key)} does not match the state root`,
       );
   }
   const found = events.map((proof, place) => {
@@ -119,6 +123,9 @@ async function answerOf(
   const asked = METHODS[method]?.params.safeParse(params);
   const question = asked?.success ? leafQuestion(chain, method, asked.data) : undefined;
   if (question === undefined)
-    throw new ProtocolError('FILE_FORMAT', `no leaves answer the question for ${method}`);
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `the method ${method} cannot be answered from state leaves`,
+    );
   return proven(question, { chain, header: signed.header }, async () => leaves);
 }

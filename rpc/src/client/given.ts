@@ -33,7 +33,7 @@ type Path = ResultOf<'light_path'>;
 type Standing = Pick<TrustedHeader, 'height' | 'hash'>;
 
 export const nonsense = (name = 'the node'): ProtocolError =>
-  new ProtocolError('RPC_FAULT', `${name} does not answer as a node of Busbar does`);
+  new ProtocolError('RPC_FAULT', `${name} does not respond like a Busbar node`);
 
 /** Reads an answer. A node that gives something else than it should is one that has failed. */
 function readAnswer<T>({ name }: Asked, read: () => T): T {

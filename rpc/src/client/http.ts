@@ -59,10 +59,10 @@ const misfit = (why: string): ProtocolError => new ProtocolError('RPC_FAULT', wh
 
 function outcomeOf(answer: unknown): Answer<unknown> {
   if (typeof answer !== 'object' || answer === null)
-    return { ok: false, error: misfit('the answer is not JSON-RPC') };
+    return { ok: false, error: misfit('the response is not JSON-RPC') };
   const { error, result } = answer as WireAnswer;
   if (error !== undefined) return { ok: false, error: errorOf(error) };
-  if (result === undefined) return { ok: false, error: misfit('the answer has no result') };
+  if (result === undefined) return { ok: false, error: misfit('the response has no result') };
   return { ok: true, result };
 }
 
@@ -98,14 +98,14 @@ async function post(
   } catch (error) {
     // Else the connection broke, or the rest never came.
     if (!(error instanceof SyntaxError)) throw silent();
-    throw misfit(`HTTP ${response.status} without a JSON answer`);
+    throw misfit(`HTTP ${response.status} without a JSON response`);
   }
 }
 
 function inOrder(count: number, answer: unknown): readonly Answer<unknown>[] {
   if (!Array.isArray(answer)) {
     const only = outcomeOf(answer);
-    throw only.ok ? misfit('one answer to many calls') : only.error;
+    throw only.ok ? misfit('the node sent a single response to a batch of calls') : only.error;
   }
   const byId = new Map(answer.map((one: WireAnswer) => [one.id, one]));
   return Array.from({ length: count }, (_, id) => outcomeOf(byId.get(id)));

@@ -66,8 +66,8 @@ const LINE = 76;
 
 /** What a household has to know before it joins (reliability D29). */
 export const PRIVACY_NOTICE: readonly string[] = [
-  'Before you join: your meter number, all its readings and your bills will be stored for good on',
-  'every node of the community. Whoever runs a node can read them, and they cannot be deleted.',
+  'Before you join: your meter number, all its readings and your bills will be stored permanently',
+  'on every node of the community. Anyone who runs a node can read them; they cannot be deleted.',
 ];
 
 /** What the household gets; `busbar home join` finds the invitation in it. */
@@ -75,7 +75,7 @@ export function invitationFile({ name, text, expiresMs }: Invited): string {
   const until = new Date(expiresMs).toISOString().slice(0, 10);
   const lines = [
     `Invitation for ${name.replace(/\p{Cc}/gu, ' ')}, until ${until}.`,
-    'Whoever has this file can join in this name: keep it to yourself.',
+    'Anyone who has this file can join under this name, so keep it private.',
     'On the computer at home, where busbar is installed, run:  busbar home join THIS-FILE',
     '',
     ...PRIVACY_NOTICE,

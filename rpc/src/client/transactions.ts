@@ -22,7 +22,7 @@ export { parseAccount, printAccount, toHex };
 /** Bytes of lower-case hex; throws ProtocolError where the text is anything else. */
 export function bytesOf(hex: string): Uint8Array {
   const bytes = fromHex(hex);
-  if (bytes === undefined) throw new ProtocolError('FILE_FORMAT', 'not lower-case hex');
+  if (bytes === undefined) throw new ProtocolError('FILE_FORMAT', 'expected lower-case hex digits');
   return bytes;
 }
 

@@ -37,22 +37,22 @@ const answer = stated({
 });
 
 const listed = z.object({
-  account: accountText('its id'),
-  role: text('what it may do'),
+  account: accountText('account id'),
+  role: text("the account's role"),
   status: z.enum(['active', 'suspended']),
-  organisation: text('name, or the organisation it belongs to'),
+  organisation: text("the account's name, or its organisation"),
   nickname: profile.nickname,
-  available: signed('money that it may use'),
+  available: signed('money available to spend'),
 });
 
 export const accountMethods = {
   account_get: method({
     scope: 'read',
     household: true,
-    summary: 'An account: roles, balance, credit, meter and market.',
+    summary: 'Returns an account: roles, balance, credit, meter and market.',
     params: z.strictObject({
       account: account('the account'),
-      proof: flag('include proofs of its leaves').optional(),
+      proof: flag('include proofs of the state leaves').optional(),
       height: integer('a recent height; default: the newest').optional(),
     }),
     result: answer,
@@ -64,15 +64,18 @@ export const accountMethods = {
     },
     forHomes: accountFor,
     hidden:
-      'Of other homes, a token without `operate` gets no meter number and registers, and the ' +
-      'token of a home no organisation, connection, available, locked, arrears.',
+      'For other households, a token without `operate` gets no meter number or registers, and ' +
+      "a household's token also gets no `organisation`, `connection`, `available`, `locked` or " +
+      '`arrears`.',
   }),
   account_find: method({
     scope: 'read',
     household: true,
-    summary: 'The account that a key signs for. Its id is made of that key, unless one was lost.',
-    params: z.strictObject({ publicKey: bytes('the key', PUBLIC_KEY_BYTES) }),
-    result: stated({ account: accountText('null: the key signs for none').nullable() }),
+    summary:
+      "Returns the account that a key signs for. An account id derives from the account's " +
+      'first key, so it differs after a lost key was replaced.',
+    params: z.strictObject({ publicKey: bytes('the public key', PUBLIC_KEY_BYTES) }),
+    result: stated({ account: accountText('null: the key belongs to no account').nullable() }),
     run(view, { publicKey }) {
       const id = view.world().get(KEYS, publicKey as PublicKey)?.account;
       return { account: id === undefined ? null : printAccount(id), at: atTip(view) };
@@ -81,9 +84,9 @@ export const accountMethods = {
   }),
   account_list: method({
     scope: 'operate',
-    summary: 'All accounts that somebody has a key of, in the order of their ids.',
+    summary: 'Lists all accounts that have a key, ordered by id.',
     params: z.strictObject({
-      cursor: bytes('of the previous page', ACCOUNT_ID_BYTES).optional(),
+      cursor: bytes('cursor returned with the previous page', ACCOUNT_ID_BYTES).optional(),
     }),
     result: paged({ accounts: list(listed) }),
     run(view, { cursor }) {

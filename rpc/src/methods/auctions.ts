@@ -37,19 +37,21 @@ import type { NodeView } from './view.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const auction = z.object({
-  node: text('of the graph'),
-  biddingRound: count('of the distributed auction'),
-  result: hash('of its contracts, as the chain computed them'),
-  auctioneer: accountText('whose turn it is to publish; null: nobody at the node bid').nullable(),
+  node: text('node of the trading graph'),
+  biddingRound: count('round of the distributed auction'),
+  result: hash("hash of the auction's contracts, as the chain computed them"),
+  auctioneer: accountText(
+    'account that must publish the result; null: nobody bid at this node',
+  ).nullable(),
 });
 type Auction = z.output<typeof auction>;
 
 const opening = z.object({
-  account: accountText('who bid'),
-  node: text('where it sits'),
+  account: accountText('the bidder'),
+  node: text("the bidder's node in the trading graph"),
   side,
-  energyWh: integer('at most'),
-  price: integer('at least, or at most, per kWh'),
+  energyWh: integer('maximum energy'),
+  price: integer("limit price per kWh: a seller's minimum or a buyer's maximum"),
 });
 
 const line = feederLine.extend({
@@ -66,12 +68,16 @@ export const auctionMethods = {
   market_auctions: method({
     scope: 'read',
     household: true,
-    summary: 'The auctions of a cleared neighbourhood period, and the bids they were made of.',
+    summary: 'Returns the auctions of a cleared `neighbourhood` period, and their bids.',
     params: question,
     result: paged({
-      auctions: list(auction).describe('all that made contracts'),
-      lines: list(line).describe('that pairs were checked against; on the first page'),
-      openings: list(opening).describe('by account id; none where there are no auctions'),
+      auctions: list(auction).describe('all auctions that produced contracts'),
+      lines: list(line).describe(
+        'feeder branches against which trades were checked; first page only',
+      ),
+      openings: list(opening).describe(
+        'the bids, ordered by account id; empty if there are no auctions',
+      ),
     }),
     run: auctionsView,
     forHomes(answer, sight) {
@@ -79,7 +85,9 @@ export const auctionMethods = {
       if (auctions.length > 0) return { ...answer, auctions };
       return { auctions, lines: [], openings: [], at: answer.at };
     },
-    hidden: 'A home gets its own auctions alone, and bids and lines only where it has one.',
+    hidden:
+      'A household gets only its own auctions, and gets bids and branches only if it has an ' +
+      'auction.',
   }),
 };
 
@@ -90,7 +98,7 @@ function auctionsView(view: NodeView, query: z.output<typeof question>) {
   const period = query.period as PeriodIndex;
   const market = knownMarket(view, query.market, period);
   if (!hasTrait(market.mechanism, 'hasAuctioneers') || market.params.pricing === 'internal')
-    throw new ProtocolError('WRONG_MECHANISM', 'this market has no auctioneers', {
+    throw new ProtocolError('WRONG_MECHANISM', 'this market has no auctions', {
       mechanism: market.mechanism,
     });
   const [world, { chain }] = [view.world(), view];
@@ -124,7 +132,10 @@ function bidsOf(view: NodeView, market: MarketConfig, period: PeriodIndex): read
   if (newest?.period === period) return newest.bids;
   const txs = txsOfPhase(view, market, { period, name: 'reveal' });
   if (txs === undefined)
-    throw new ProtocolError('HISTORY_PRUNED', 'this node cannot tell the bids of this period');
+    throw new ProtocolError(
+      'HISTORY_PRUNED',
+      'this node cannot reconstruct the bids of this period',
+    );
   const world = view.world();
   const bids = txs
     .flatMap(({ kind, sender: account, body }) => {

@@ -27,16 +27,17 @@ export const billMethods = {
     scope: 'read',
     household: true,
     summary:
-      'What a home used, traded and paid in a time, as this node adds it up. Where the chain ' +
-      'keeps running totals, `account_totals` tells it with proofs, and for any time.',
+      "Returns a household's energy use, trades and payments in a time range, as this node " +
+      'adds them up. If the chain keeps running totals, `account_totals` returns them with ' +
+      'proofs, for any range.',
     params: z.strictObject({
-      account: account('the home'),
-      from: integer('delivery periods that begin from then on, chain ms'),
-      to: integer('and before then, chain ms'),
+      account: account("the household's account"),
+      from: integer('include delivery periods that begin at or after this time, chain ms'),
+      to: integer('include delivery periods that begin before this time, chain ms'),
     }),
     result: stated({
-      periods: integer('that are settled'),
-      until: integer('end of the newest of them, chain ms; 0: there is none'),
+      periods: integer('number of settled periods'),
+      until: integer('end of the newest settled period, chain ms; 0: none'),
       ...sums,
     }),
     run(view, { account: of, from, to }) {
@@ -47,7 +48,10 @@ export const billMethods = {
       });
       const count = spans.reduce((so, { first, end }) => so + (end > first ? end - first : 0n), 0n);
       if (count > MAX_BILL_PERIODS)
-        throw new ProtocolError('TOO_LARGE', `at most ${MAX_BILL_PERIODS} periods at a time`);
+        throw new ProtocolError(
+          'TOO_LARGE',
+          `request at most ${MAX_BILL_PERIODS} periods at a time`,
+        );
       let sum: Bill = { ...amountsBy(() => 0n), periods: 0n, until: 0n };
       for (const { market, first, end } of spans) {
         if (end > first) checkKept(view, { market: market.id, period: first });
@@ -62,7 +66,7 @@ export const billMethods = {
       if (sight.meter(printAccount(of))) return answer;
       throw refused('the bill of this account');
     },
-    hidden: 'Without `operate`: own accounts only.',
+    hidden: 'Without `operate`, a token can query only its own accounts.',
   }),
 };
 

@@ -23,44 +23,44 @@ import type { NodeView } from './view.js';
 
 /** By their names in light-clients 1. */
 const headerFields = {
-  version: count('of the rules that made the block'),
-  chainId: hash('id of the chain'),
-  height: integer('of the block'),
-  round: count('in which it was decided'),
+  version: count('rules version of the block'),
+  chainId: hash('chain id'),
+  height: integer('block height'),
+  round: count('round in which the block was proposed'),
   time: integer('block time, chain ms'),
-  proposer: bytes('key of who made it', 32),
-  parentHash: hash('of the header before'),
-  commitHash: hash('of the commit certificate of the block before'),
-  txRoot: hash('of the transactions'),
-  receiptRoot: hash('of the receipts'),
-  stateRoot: hash('of the state after the block'),
-  setRoot: hash('of the validators of the block'),
-  nextSetRoot: hash('of the validators of the next block'),
-  drawRoot: hash('of what the committees are drawn from'),
-  paramsRoot: hash('of the parameters of the chain'),
-  historyRoot: hash('of the headers before'),
-  beacon: hash('by which committees are drawn'),
-  beaconProof: bytes('that it is right; empty: none'),
-  flags: count('1: few were eligible; 2: a small set'),
+  proposer: bytes('public key of the proposer', 32),
+  parentHash: hash('hash of the previous header'),
+  commitHash: hash("hash of the previous block's commit certificate"),
+  txRoot: hash('Merkle root of the transactions'),
+  receiptRoot: hash('Merkle root of the receipts'),
+  stateRoot: hash('state root after the block'),
+  setRoot: hash("hash of the block's validator set"),
+  nextSetRoot: hash("hash of the next block's validator set"),
+  drawRoot: hash('hash of the data from which committees are drawn'),
+  paramsRoot: hash('hash of the chain parameters'),
+  historyRoot: hash('Merkle root of all earlier headers'),
+  beacon: hash('randomness beacon from which committees are drawn'),
+  beaconProof: bytes('proof of the beacon value; empty: none'),
+  flags: count('1: few validators were eligible; 2: the validator set is small'),
 };
 
 const certificate = z.object({
-  height: integer('of the block'),
-  round: count('in which it was signed'),
-  blockHash: bytes('what was signed; empty: no block'),
+  height: integer('block height'),
+  round: count('round in which the certificate was signed'),
+  blockHash: bytes('hash of the signed block; empty: no block'),
   step: count('1: prevote; 2: precommit'),
-  bitmap: bytes('who of the set signed'),
-  signatures: list(bytes('in the order of the set', 64)),
+  bitmap: bytes('which validators of the set signed'),
+  signatures: list(bytes('signatures, in the order of the validator set', 64)),
 });
 
 const ref = {
   height: integer('height of a final block').optional(),
-  hash: hash('hash of its header').optional(),
+  hash: hash('hash of the block header').optional(),
   raw: flag('include the raw bytes').optional(),
 };
 const raw = {
   headerBytes: bytes('with `raw`: canonical bytes of the header').optional(),
-  certificateBytes: bytes('with `raw`: who signed it').optional(),
+  certificateBytes: bytes('with `raw`: the commit certificate').optional(),
 };
 
 function refOf({ height, hash: of }: { height?: bigint; hash?: Uint8Array }): BlockRef {
@@ -80,9 +80,9 @@ export const blockMethods = {
   chain_header: method({
     scope: 'read',
     household: true,
-    summary: 'A block header, by height or hash.',
+    summary: 'Returns a block header, by height or hash.',
     params: z.strictObject(ref),
-    result: stated({ ...headerFields, hash: hash('of the header'), ...raw }),
+    result: stated({ ...headerFields, hash: hash('hash of the block header'), ...raw }),
     run(view, query) {
       const height = heightOf(view, refOf(query));
       const { head, hash: of, bytes: headerBytes } = headerOf(view, height);
@@ -98,14 +98,16 @@ export const blockMethods = {
   }),
   chain_block: method({
     scope: 'read',
-    summary: 'A block, by height or hash, with one page of its transactions.',
+    summary: 'Returns a block, by height or hash, with one page of its transactions.',
     params: question,
     result: paged({
-      hash: hash('of its header'),
-      header: z.object(headerFields).describe('by their names in light-clients 1'),
-      transactionCount: count('of the whole block, boundary steps first'),
+      hash: hash('hash of the block header'),
+      header: z.object(headerFields).describe('header fields, named as in light-clients 1'),
+      transactionCount: count(
+        'number of transactions in the whole block; boundary steps come first',
+      ),
       transactions: list(transaction),
-      receipts: list(receipt).describe('of the page; marks of time have none'),
+      receipts: list(receipt).describe('receipts of this page; time marks have no receipt'),
       commitCertificate: certificate.nullable(),
       committeeCertificate: certificate.nullable(),
       ...raw,
@@ -124,8 +126,9 @@ export const blockMethods = {
       };
     },
     hidden:
-      'Without `operate` raw is refused, and data of other homes is left out: their receipt ' +
-      'lines, and bodies except validFrom, validUntil, market, period.',
+      "Without `operate`, `raw` is refused and other households' data is omitted: their " +
+      'events, and their transaction bodies except `validFrom`, `validUntil`, `market` and ' +
+      '`period`.',
   }),
 };
 

@@ -38,38 +38,38 @@ import type { NodeView } from './view.js';
 
 /** Labels of one meter and period: from where the kWh of a certificate are. */
 const origin = z.object({
-  meter: accountText('of the meter'),
-  number: text('on the meter'),
+  meter: accountText("the meter's account"),
+  number: text('the number printed on the meter'),
   market: marketId,
   period: integer('delivery period'),
-  from: integer('first serial within the meter; one is a kWh'),
-  to: integer('last serial'),
+  from: integer('first serial number within the meter; each stands for one kWh'),
+  to: integer('last serial number'),
 });
 
 const certificate = z.object({
-  serial: integer('its number on the chain'),
-  owner: accountText('who holds it, or retired it'),
+  serial: integer('serial number on the chain'),
+  owner: accountText('the account that holds or retired the certificate'),
   state: z.enum(['held', 'retired']),
-  madeMs: integer('when it was made, chain ms'),
-  kwh: integer('green energy that it stands for'),
+  madeMs: integer('time of issue, chain ms'),
+  kwh: integer('green energy that the certificate represents'),
   origin: list(origin),
   proof: own(z.object({ certificate: leafProof, origin: leafProof }).optional()),
 });
 
 /** kWh that are in no certificate. */
 const labels = z.object({
-  made: integer('of its own meter, and not sold'),
+  made: integer("guarantees of origin from the account's own meter that are not sold"),
   held: integer('bought'),
-  owed: integer('sold, and not made yet: after a correction downwards'),
-  minted: integer('all that its meter has ever made'),
-  openWh: integer('not a whole kWh yet'),
+  owed: integer('sold but not issued yet, after a downward correction'),
+  minted: integer("total ever issued for the account's meter"),
+  openWh: integer('remainder below one kWh'),
 });
 
 const question = z.strictObject({
   account: account('whose').optional(),
   serial: integer('serial number of one certificate').optional(),
   cursor: cursor.optional(),
-  proof: flag('include proofs of its leaves').optional(),
+  proof: flag('include proofs of the state leaves').optional(),
 });
 type Question = z.output<typeof question>;
 type Certificate = z.output<typeof certificate>;
@@ -78,14 +78,15 @@ export const certificateMethods = {
   certificate_list: method({
     scope: 'read',
     household: true,
-    summary: 'Green certificates with their origin: of one account, by serial number, or all.',
+    summary:
+      'Lists green certificates with their origin: for one account, by serial number, or all.',
     params: question,
     result: paged({
       certificates: list(certificate),
-      labels: labels.nullable().describe('of the account'),
-      made: integer('certificates of the whole chain'),
-      retired: integer('of them'),
-      anchor: anchor.describe('with proof').optional(),
+      labels: labels.nullable().describe("the account's guarantees of origin"),
+      made: integer('certificates issued on the whole chain'),
+      retired: integer('certificates retired on the whole chain'),
+      anchor: anchor.describe('present with `proof`').optional(),
     }),
     run: certificatesView,
     forHomes: (answer, sight, { account: of }) => ({
@@ -94,8 +95,8 @@ export const certificateMethods = {
       labels: of !== undefined && sight.meter(printAccount(of)) ? answer.labels : null,
     }),
     hidden:
-      'Without `operate`: origin, proof and labels of own accounts only, and no number of the ' +
-      'meters of others.',
+      'Without `operate`, a token gets origin, proof and labels only for its own accounts, and ' +
+      'no meter numbers of other accounts.',
   }),
 };
 

@@ -30,19 +30,19 @@ const none = z.strictObject({});
 
 const grants = z.object({
   paid: integer('points'),
-  unpaid: integer('due, and not covered by the pool'),
+  unpaid: integer('grants that were due but that the pool could not cover'),
 });
 
 const supply = stated({
-  issued: integer('points, in all'),
-  redeemed: integer('points, in all'),
+  issued: integer('total points issued'),
+  redeemed: integer('total points redeemed'),
   accounts: signed('available and locked money of all accounts'),
-  arrears: integer('sum of what is owed'),
+  arrears: integer('total arrears'),
   pools: z.object({
-    reward: signed('what the pool has'),
-    grants: signed('what the pool has'),
-    reserve: signed('what the pool has'),
-    fees: signed('what was taken'),
+    reward: signed('balance of the pool'),
+    grants: signed('balance of the pool'),
+    reserve: signed('balance of the pool'),
+    fees: signed('total fees collected'),
   }),
   grants: z.object({
     registration: grants,
@@ -53,42 +53,44 @@ const supply = stated({
 });
 
 const validator = z.object({
-  id: accountText('its account'),
-  publicKey: bytes('with which it signs', 32),
-  beaconKey: bytes('of its part of the beacon; empty: none'),
-  name: text('as genesis or its admission has it'),
-  organisation: text('whose it is'),
-  creditOf: accountText('whose credit counts; null: it validates no more').nullable(),
+  id: accountText("the validator's account"),
+  publicKey: bytes("the validator's signing key", 32),
+  beaconKey: bytes("the validator's randomness beacon key; empty: none"),
+  name: text('name from the genesis file or the admission'),
+  organisation: text('the organisation that runs the validator'),
+  creditOf: accountText(
+    'account whose credit score counts; null: no longer a validator',
+  ).nullable(),
   status: z.enum(['active', 'suspended']),
-  eligible: flag('whether it may be drawn'),
-  credit: count('by which it is drawn'),
-  correct: count('right verifications'),
-  wrong: count('wrong verifications'),
-  greenPpm: count('by how much green energy raises its weight in the draw, ppm'),
+  eligible: flag('whether the validator can be drawn for a committee'),
+  credit: count('credit score that weights the draw'),
+  correct: count('correct verifications'),
+  wrong: count('incorrect verifications'),
+  greenPpm: count('increase of the draw weight for green energy, ppm'),
 });
 
 export const chainMethods = {
   chain_parameters: method({
     scope: 'read',
     household: true,
-    summary: 'The chain parameters in force.',
+    summary: 'Returns the chain parameters in force.',
     params: none,
     result: stated({
-      version: count('of the rules'),
-      chainId: hash('id of the chain'),
-      name: text('of the chain'),
-      demo: flag('whether it is for trying things out'),
+      version: count('rules version'),
+      chainId: hash('chain id'),
+      name: text('name of the chain'),
+      demo: flag('whether this is a demo chain'),
       money: z.object({
-        currency: text('in which prices are told'),
+        currency: text('currency of prices'),
         priceDecimals: count('p: prices are integers in 10^-p currency per kWh'),
-        gridCreditLimit: integer('how far the grid company may owe'),
+        gridCreditLimit: integer("the most that the grid operator's account may owe"),
       }),
       clock: z.object({
-        wallStartMs: integer('wall time of the start'),
-        chainStartMs: integer('chain time of the start'),
-        rate: count('chain seconds in a second'),
+        wallStartMs: integer('real time at which the chain starts'),
+        chainStartMs: integer('chain time at which the chain starts'),
+        rate: count('seconds of chain time per real second'),
       }),
-      consensus: named<number | boolean>('by their names in parameters.md'),
+      consensus: named<number | boolean>('named as in parameters.md'),
       markets: list(marketConfig),
       paramsRoot: hash('of the parameters, as in headers'),
     }),
@@ -113,7 +115,7 @@ export const chainMethods = {
   chain_supply: method({
     scope: 'read',
     household: true,
-    summary: 'Supply of points: issued, redeemed, and where they are now.',
+    summary: 'Returns the supply of points: issued, redeemed, and where they are now.',
     params: none,
     result: supply,
     run: (view) => supplyOf(view)(),
@@ -122,11 +124,11 @@ export const chainMethods = {
   chain_validators: method({
     scope: 'read',
     household: true,
-    summary: 'The validators at a height, in set order; default: those of the next block.',
+    summary: 'Lists the validators at a height, in set order; by default those of the next block.',
     params: z.strictObject({ height: integer('height of the validator set').optional() }),
-    result: stated({ height: integer('of the set'), validators: list(validator) }),
+    result: stated({ height: integer('height of the validator set'), validators: list(validator) }),
     async run(view, { height = view.tip().height + 1n }) {
-      const set = (await view.validators(height)) ?? notHere('the set of that height');
+      const set = (await view.validators(height)) ?? notHere('the validator set at that height');
       const now = new Map(networkOf(view.world()).validators.map((v) => [keyText(v.id), v]));
       const creditOf = (id: AccountId): string | null => {
         const own = now.get(keyText(id));
@@ -152,24 +154,31 @@ export const chainMethods = {
   }),
   chain_committee: method({
     scope: 'read',
-    summary: 'The committee at a height and round, including past ones, and what it follows from.',
+    summary:
+      'Returns the committee of a height and round, including past ones, with the inputs of ' +
+      'its draw.',
     params: z.strictObject({
       height: integer('height of the block'),
       round: count('round; default 0').optional(),
     }),
     result: stated({
-      height: integer('as asked for'),
-      round: count('as asked for'),
-      beacon: hash('in the header before, from which the seed is made'),
-      seed: hash('from which it was drawn'),
-      size: count('how many members it has'),
+      height: integer('as requested'),
+      round: count('as requested'),
+      beacon: hash('beacon value in the previous header, from which the seed derives'),
+      seed: hash('seed of the draw'),
+      size: count('number of committee members'),
       eligible: list(
-        z.object({ id: accountText('of a validator'), weight: integer('in the draw') }),
+        z.object({
+          id: accountText("the validator's account"),
+          weight: integer('weight in the draw'),
+        }),
       ),
       members: list(accountText('ids')).describe('ids of the members'),
       order: list(accountText('ids')).describe('ids of all validators, in the order of the draw'),
-      herald: accountText('who may add to the beacon at this height; null: nobody').nullable(),
-      drawRoot: hash('of what was drawn from, as in the header'),
+      herald: accountText(
+        'the randomness beacon contributor at this height; null: none',
+      ).nullable(),
+      drawRoot: hash("hash of the draw's inputs, as in the header"),
     }),
     async run(view, { height, round = 0 }) {
       const committee = await view.committee(height, round);

@@ -49,19 +49,19 @@ interface About<K extends ChangeKind> {
 
 const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
   upgrade: ({ body: { version, height } }) =>
-    `the chain follows version ${version} of its rules from height ${height} on`,
+    `the chain uses rules version ${version} from height ${height}`,
   join({ body, proposer }) {
-    const credit = body.creditOf && `, on the credit of ${printAccount(body.creditOf)}`;
+    const credit = body.creditOf && `, using the credit score of ${printAccount(body.creditOf)}`;
     const who = `${body.name} of ${body.organisation} (${printAccount(proposer)})`;
     return `${who} becomes a validator${credit ?? ''}`;
   },
   leave({ body, name }) {
-    const rest = body.allowSmall ? ', though fewer than four may stay' : '';
-    return `${name(body.validator)} is no validator any more${rest}: ${body.reason}`;
+    const rest = body.allowSmall ? ', even if fewer than four validators remain' : '';
+    return `${name(body.validator)} is removed from the validators${rest}: ${body.reason}`;
   },
   reinstate: ({ body, name }) =>
-    `the centre ${name(body.centre)}, which signed twice, has its office again`,
-  newKey: ({ proposer, name }) => `${name(proposer)} validates with a new key from then on`,
+    `the centre ${name(body.centre)}, which signed twice, may propose blocks again`,
+  newKey: ({ proposer, name }) => `${name(proposer)} switches to a new validator key`,
   terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;
     const laterStarts = laterTerms
@@ -72,20 +72,21 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
       market,
       laterStarts.reduce((a, b) => least(a, b), fromMs),
     );
-    const at = `from ${timeOf(fromMs)} UTC on`;
+    const at = `from ${timeOf(fromMs)} UTC`;
     // The chain may have forgotten the terms that this proposal would have replaced.
     if (before === undefined && laterStarts.length > 0)
-      return `new terms for the market ${market} ${at}`;
+      return `new parameters for the market ${market} ${at}`;
     if (before === undefined) return `the market ${market} (${config.mechanism}) opens ${at}`;
     const changes = differencesOf(before, config, chain.priceDecimals).join('; ');
     return `in the market ${market} ${at}: ${changes || 'nothing changes'}`;
   },
   closeMarket({ body: { market, period }, chain }) {
     const { periodMs } = marketOf(chain, market) ?? { periodMs: 0n };
-    return `the market ${market} is closed from ${timeOf(period * periodMs)} UTC on`;
+    return `the market ${market} closes at ${timeOf(period * periodMs)} UTC`;
   },
-  retry: (about) => `${describeParked(about)} again from the part that failed`,
-  unwind: (about) => `${describeParked(about)} without trading: locks return, grid prices apply`,
+  retry: (about) => `${describeParked(about)} again, starting at the part that failed`,
+  unwind: (about) =>
+    `${describeParked(about)} without trading: locked money is released and grid prices apply`,
 };
 
 function describeParked({ body, chain }: About<'retry' | 'unwind'>): string {

@@ -25,30 +25,30 @@ import { atTip } from './read.js';
 import { showBody, type ShownValue } from './show.js';
 
 const who = {
-  account: accountText('its account'),
-  name: text('of a validator or centre; null: it is neither').nullable(),
+  account: accountText('account id'),
+  name: text('name of the validator or centre; null: the account is neither').nullable(),
 };
 
 const change = z.object({
-  id: hash('of the transaction that proposed it'),
-  kind: text('of that transaction'),
-  about: text('what it does, in words'),
-  body: named<ShownValue>('by kind: transactions.md'),
+  id: hash('id of the proposing transaction'),
+  kind: text('kind of the proposing transaction'),
+  about: text('description of the proposal'),
+  body: named<ShownValue>('fields by kind: see transactions.md'),
   proposer: z.object(who),
-  proposed: integer('when, chain ms'),
-  until: integer('when it lapses if it is not decided by then, chain ms'),
+  proposed: integer('time of the proposal, chain ms'),
+  until: integer('time at which an undecided proposal expires, chain ms'),
   status: z
     .enum(['open', 'accepted', 'refused', 'called off', 'withdrawn'])
     .describe(
-      'called off: other terms for the same market were approved first; withdrawn: by its ' +
-        'proposer, from version 6 of the rules on',
+      'called off: other parameters for the same market were approved first; withdrawn: by its ' +
+        'proposer, from rules version 6',
     ),
-  rivals: list(hash('of another one')).describe(
-    'open changes that are called off if this one is approved first',
+  rivals: list(hash('id of another proposal')).describe(
+    'open proposals that are called off if this one is approved first',
   ),
-  height: integer('of the block that decided it; null: none has').nullable(),
-  votes: list(z.object({ ...who, yes: flag('false: against it') })),
-  missing: count('approvals that it still takes'),
+  height: integer('height of the block that decided the proposal; null: undecided').nullable(),
+  votes: list(z.object({ ...who, yes: flag('false: a vote against') })),
+  missing: count('approvals still needed'),
   silent: list(z.object(who)).describe('validators that have not voted'),
 });
 
@@ -56,13 +56,14 @@ export const changeMethods = {
   chain_changes: method({
     scope: 'read',
     household: true,
-    summary: 'What the validators vote on or have decided in the last 30 days, newest first.',
+    summary:
+      'Lists governance proposals that are open or were decided in the last 30 days, newest first.',
     params: z.strictObject({
-      open: flag('true: only what is open').optional(),
+      open: flag('true: only open proposals').optional(),
       cursor: cursor.optional(),
     }),
     result: paged({
-      quorum: count('approvals that a change takes'),
+      quorum: count('approvals that a proposal needs'),
       changes: list(change),
     }),
     run(view, { open = false, cursor: from }) {

@@ -20,14 +20,14 @@ import type { NodeView, TotalLineAt } from './view.js';
 
 /** Of fewer homes each could work out the other. */
 const LEAST_HOMES = 3;
-const FEW = `null: of fewer than ${LEAST_HOMES} homes`;
+const FEW = `null: fewer than ${LEAST_HOMES} homes contribute`;
 
 const sums = z.object({
-  importWh: integer('what meters counted as used'),
-  exportWh: integer('what meters counted as fed in').nullable().describe(FEW),
+  importWh: integer('metered import'),
+  exportWh: integer('metered export').nullable().describe(FEW),
   soldWh: integer('sold to neighbours'),
   boughtWh: integer('bought from neighbours'),
-  saved: signed('how much better off all are than with the grid alone'),
+  saved: signed('total saving compared with using only the grid'),
 });
 type Sums = z.output<typeof sums>;
 
@@ -35,16 +35,24 @@ export const communityMethods = {
   community_totals: method({
     scope: 'read',
     household: true,
-    summary: 'Running totals of all homes together, of all periods that began before each moment.',
+    summary:
+      "Returns the community's running totals at each given time, over all periods that began " +
+      'before it.',
     params: z.strictObject({
-      at: z.array(integer('chain ms')).min(1).max(MAX_COMMUNITY_TOTALS).describe('the moments'),
+      at: z
+        .array(integer('chain ms'))
+        .min(1)
+        .max(MAX_COMMUNITY_TOTALS)
+        .describe('the times to query'),
     }),
     result: stated({
-      homes: count('that have totals'),
-      since: integer('chain ms; there are no sums of moments before')
+      homes: count('number of homes that have totals'),
+      since: integer('chain ms; there are no sums for earlier times')
         .nullable()
-        .describe('where the rules of the chain brought totals later; null: from its beginning'),
-      sums: list(sums.nullable()).describe(`one for each moment; ${FEW}`),
+        .describe(
+          'set if running totals began with a rules upgrade; null: they exist since genesis',
+        ),
+      sums: list(sums.nullable()).describe(`one entry for each time; ${FEW}`),
     }),
     async run(view, { at: moments }) {
       const at = atTip(view);

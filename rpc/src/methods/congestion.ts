@@ -44,47 +44,55 @@ import type { NodeView } from './view.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const lineFlag = z.object({
-  biddingRound: count('whose board flagged it'),
-  forecastWh: signed('flow if every pair of that round passed'),
-  fee: integer('per kWh that pushes it; 0: it is only near its capacity'),
-  voidPairs: count('that would have pushed it, less those that would have eased it'),
+  biddingRound: count('bidding round in which the branch was flagged'),
+  forecastWh: signed('flow if every pair of that round traded'),
+  fee: integer('fee per kWh that adds to the flow; 0: the branch is only near its capacity'),
+  voidPairs: count(
+    'pairs that would have increased the flow, minus those that would have reduced it',
+  ),
 });
 
 const loadedLine = feederLine.extend({
-  baseWh: signed('flow without trades, away from the grid positive; null: forgotten').nullable(),
-  tradedWh: signed('what the contracts add that stand'),
-  curtailedWh: signed('what they added more before they were curtailed'),
-  flags: list(lineFlag).describe('reputation: kept until the ratings of the period have ended'),
+  baseWh: signed(
+    'flow without trades, positive away from the grid; null: no longer stored',
+  ).nullable(),
+  tradedWh: signed('flow added by the remaining contracts'),
+  curtailedWh: signed('additional flow of the contracts before they were curtailed'),
+  flags: list(lineFlag).describe(
+    "`reputation` markets: kept until the period's ratings have ended",
+  ),
 });
 
 const roundSums = z.object({
-  biddingRound: count('its number; a neighbourhood has one'),
-  contracts: count('that passed the check and were not cancelled'),
-  contractWh: integer('of them, before curtailment'),
-  limited: count('pairs that were void; in a neighbourhood, bids of which something was left'),
-  limitedWh: integer('of them'),
+  biddingRound: count('round number; a `neighbourhood` market has one round'),
+  contracts: count('contracts that passed the capacity check and were not cancelled'),
+  contractWh: integer('energy of those contracts, before curtailment'),
+  limited: count(
+    'pairs rejected by the capacity check; in a `neighbourhood` market, bids left partly unmatched',
+  ),
+  limitedWh: integer('energy of those pairs or bids'),
 });
 
 /** Failed with LINE_LIMIT. */
 const limited = z.object({
-  biddingRound: count('in which it failed'),
-  account: accountText('whose bid it was'),
-  side: side.describe('null: forgotten').nullable(),
-  energyWh: integer('that no line carried'),
+  biddingRound: count('round in which the bid failed the check'),
+  account: accountText('the bidder'),
+  side: side.describe('null: no longer stored').nullable(),
+  energyWh: integer('energy that the feeder could not carry'),
 });
 
 const curtailed = z.object({
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
-  energyWh: integer('that is left of the contract'),
-  curtailedWh: integer('that was cut'),
-  refund: integer('what the buyer got back of its lock'),
+  seller: accountText('the seller'),
+  buyer: accountText('the buyer'),
+  energyWh: integer('energy that remains in the contract'),
+  curtailedWh: integer('energy that was curtailed'),
+  refund: integer('locked money returned to the buyer'),
 });
 
 const question = z.strictObject({
   market: marketId,
   period: integer('delivery period'),
-  account: account('only `limited` and `curtailed` of this account').optional(),
+  account: account('return `limited` and `curtailed` for this account only').optional(),
   cursor: cursor.optional(),
 });
 
@@ -93,21 +101,22 @@ export const congestionMethods = {
     scope: 'read',
     household: true,
     summary:
-      'Flow against capacity of each line in a period: flags, fees, void pairs, curtailment.',
+      "Returns each feeder branch's flow and capacity in a period, with congestion flags, " +
+      'fees, rejected pairs and curtailment.',
     params: question,
     result: paged({
       market: marketId,
       period: integer('delivery period'),
-      isMatched: flag('whether no more contracts can come'),
-      lines: list(loadedLine).describe('a page of them, in the order of the feeder'),
-      rounds: list(roundSums).describe('those in which something was matched'),
+      isMatched: flag('whether matching has ended'),
+      lines: list(loadedLine).describe('one page of branches, in feeder order'),
+      rounds: list(roundSums).describe('rounds in which orders were matched'),
       cuts: z.object({
-        contracts: count('that were curtailed'),
-        curtailedWh: integer('of all of them'),
-        refund: integer('that their buyers got back'),
+        contracts: count('number of curtailed contracts'),
+        curtailedWh: integer('total curtailed energy'),
+        refund: integer('total refunded to the buyers'),
       }),
-      fees: integer('congestion fees of the contracts that stand, if all is delivered'),
-      limited: list(limited).describe(`the first ${RPC_PAGE} bids; a void pair is two`),
+      fees: integer('congestion fees of the remaining contracts, if all energy is delivered'),
+      limited: list(limited).describe(`the first ${RPC_PAGE} bids; a rejected pair counts as two`),
       curtailed: list(curtailed).describe(`the first ${RPC_PAGE} contracts`),
     }),
     run: linesView,
@@ -116,7 +125,7 @@ export const congestionMethods = {
       limited: answer.limited.filter((one) => sight.home(one.account)),
       curtailed: answer.curtailed.filter((one) => isParty(one, sight)),
     }),
-    hidden: 'The token of a home gets `limited` and `curtailed` of its own accounts only.',
+    hidden: "A household's token gets `limited` and `curtailed` only for its own accounts.",
   }),
 };
 
@@ -172,9 +181,13 @@ function linesView(view: NodeView, query: z.output<typeof question>) {
   const market = knownMarket(view, query.market, query.period);
   const grid = checkedGrid(view.chain, market);
   if (grid === undefined)
-    throw new ProtocolError('WRONG_MECHANISM', 'this market does not check lines', {
-      mechanism: market.mechanism,
-    });
+    throw new ProtocolError(
+      'WRONG_MECHANISM',
+      'this market does not check the capacity of feeder branches',
+      {
+        mechanism: market.mechanism,
+      },
+    );
   const world = view.world();
   const key = { market: market.id, period: query.period as PeriodIndex };
   const record = world.get(CLOSED, key) ?? world.get(PERIODS, key);

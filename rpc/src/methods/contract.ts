@@ -31,26 +31,29 @@ import type { NodeView } from './view.js';
 const creditMove = z.object({
   market: marketId,
   period: integer('delivery period'),
-  credit: count('C after the period'),
-  contractWh: integer('of all its contracts'),
-  shortfallWh: integer('what was missing of them'),
-  penalty: integer('that it paid'),
-  penaltyShare: integer('that it got of the penalties of others'),
+  credit: count('credit score after the period'),
+  contractWh: integer("energy of all the account's contracts"),
+  shortfallWh: integer('contracted energy that was not delivered or taken'),
+  penalty: integer('penalties paid'),
+  penaltyShare: integer("share received of other accounts' penalties"),
 });
 
 export const contractMethods = {
   contract_get: method({
     scope: 'read',
     household: true,
-    summary: 'A contract by its id, or a listing by the id of its transaction.',
+    summary:
+      'Returns a contract by its id, or a listing (a proposed contract) by its transaction id.',
     params: z.strictObject({
       id: hash('id of the contract or the listing'),
-      alone: flag('leave out what its buyer offers for resale: the rest can be proved').optional(),
+      alone: flag("omit the buyer's resale offers, so that the rest can be proved").optional(),
     }),
     result: stated({
       contract: contract.nullable(),
-      listing: listing.describe('by its own id, or of the contract').nullable(),
-      signed: signedContract.describe('of a market of reputation, where three sign').nullable(),
+      listing: listing.describe("the listing with this id, or the contract's listing").nullable(),
+      signed: signedContract
+        .describe('contract of a `reputation` market, which three parties sign')
+        .nullable(),
     }),
     run(view, { id, alone = false }) {
       const leaves = leavesAt(view);
@@ -63,17 +66,18 @@ export const contractMethods = {
       contract: answer.contract && contractFor(answer.contract, sight),
       signed: answer.signed && signedFor(answer.signed, sight),
     }),
-    hidden: 'The token of a home gets no delivery and deliveredWh for contracts of others.',
+    hidden:
+      "A household's token gets no `delivery` or `deliveredWh` for other households' contracts.",
   }),
   account_contracts: method({
     scope: 'read',
     household: true,
-    summary: 'Contracts and listings of an account, newest period first.',
+    summary: "Lists an account's contracts and listings, newest period first.",
     params: z.strictObject(periodsOf),
     result: paged({
       contracts: list(contract),
-      signed: list(signedContract).describe('of markets of reputation'),
-      listings: list(listing).describe('with the first page'),
+      signed: list(signedContract).describe('contracts of `reputation` markets'),
+      listings: list(listing).describe('first page only'),
     }),
     run: (view, { account, ...past }) => contractsView(view, account, past),
     forHomes: (answer, sight) => ({
@@ -81,13 +85,14 @@ export const contractMethods = {
       contracts: answer.contracts.map((one) => contractFor(one, sight)),
       signed: answer.signed.map((one) => signedFor(one, sight)),
     }),
-    hidden: 'The same is left out as by contract_get.',
+    hidden: 'The same fields are omitted as in `contract_get`.',
   }),
   credit_history: method({
     scope: 'read',
     household: true,
     summary:
-      'Settled periods with contracts of an account, newest first, with the effect on its credit.',
+      'Lists the settled periods in which an account had contracts, newest first, with their ' +
+      'effect on its credit.',
     params: z.strictObject(periodsOf),
     result: paged({
       credit: credit.pick({ C: true, D: true, i: true, n: true }),
@@ -96,7 +101,7 @@ export const contractMethods = {
     run: (view, { account, ...past }) => creditView(view, account, past),
     forHomes: (answer, sight, { account }) =>
       sight.home(printAccount(account)) ? answer : { ...answer, periods: [] },
-    hidden: 'The token of a home gets no periods of others.',
+    hidden: "A household's token gets no periods of other households.",
   }),
 };
 

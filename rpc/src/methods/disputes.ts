@@ -10,18 +10,18 @@ import { pageFrom } from './page.js';
 import { atTip } from './read.js';
 
 const dispute = z.object({
-  id: hash('of the contract'),
+  id: hash('contract id'),
   market: marketId,
   period: integer('delivery period'),
-  by: accountText('the party that disputes it'),
-  time: integer('when it said so, chain ms'),
+  by: accountText('the party that disputes the contract'),
+  time: integer('time of the dispute, chain ms'),
 });
 
 export const disputeMethods = {
   contract_disputes: method({
     scope: 'read',
     household: true,
-    summary: 'Settled contracts that a party disputes, until somebody has judged them.',
+    summary: 'Lists settled contracts with an unresolved dispute.',
     params: z.strictObject({ cursor: cursor.optional() }),
     result: paged({ disputes: list(dispute) }),
     run(view, { cursor: from }) {
@@ -38,6 +38,6 @@ export const disputeMethods = {
       ...answer,
       disputes: answer.disputes.filter(({ by }) => sight.home(by)),
     }),
-    hidden: 'The token of a home gets its own disputes.',
+    hidden: "A household's token gets only its own disputes.",
   }),
 };

@@ -20,13 +20,13 @@ const question = z.strictObject({
   place: z
     .string()
     .regex(/^[1-9][0-9]{0,17}:[0-9]{1,9}:[0-9]{1,9}$/)
-    .describe('of the line, as account_journal gives it; or what follows')
+    .describe('position of the event, as `account_journal` returns it; or use the other parameters')
     .optional(),
-  id: hash('of the transaction or the boundary step').optional(),
-  height: integer('of its block; needed for a boundary step').optional(),
-  kind: z.enum(kinds).describe('of the line').optional(),
-  account: account('of the line').optional(),
-  n: count('number of the line of this kind and account; default 0').optional(),
+  id: hash('id of the transaction or boundary step').optional(),
+  height: integer('block height; required for a boundary step').optional(),
+  kind: z.enum(kinds).describe('kind of event').optional(),
+  account: account("the event's account").optional(),
+  n: count('index among the events of this kind and account; default 0').optional(),
   under: integer('height of the header that you trust; default: the newest').optional(),
 });
 type Question = z.output<typeof question>;
@@ -41,11 +41,11 @@ export const eventProofMethods = {
   event_proof: method({
     scope: 'read',
     household: true,
-    summary: 'Proof that a line of a receipt stands in the chain, however long ago.',
+    summary: 'Returns a proof that an event of any age is in the chain.',
     params: question,
     result: stated({
-      place: text('of the line: "height:receipt:line"'),
-      proof: bytes('leads from the line to the historyRoot of the header'),
+      place: text('position of the event: "height:receipt:line"'),
+      proof: bytes("proof from the event to the header's `historyRoot`"),
       ...anchor.shape,
     }),
     async run(view, asked) {
@@ -53,8 +53,8 @@ export const eventProofMethods = {
       const { under = at.height } = asked;
       const place = placeOf(view, asked);
       const { height, receiptIndex, lineIndex } = place;
-      if (under > at.height) return notHere('the header to prove it under');
-      if (height >= under) return notHere(`a newer header than that of block ${height}`);
+      if (under > at.height) return notHere('the header for the proof');
+      if (height >= under) return notHere(`a header newer than that of block ${height}`);
       const proof = buildEventProof({
         ...{ receiptIndex, lineIndex },
         receipts: receiptsAt(view, height),
@@ -64,7 +64,7 @@ export const eventProofMethods = {
       });
       return {
         place: `${height}:${receiptIndex}:${lineIndex}`,
-        proof: proof ?? notHere('the line'),
+        proof: proof ?? notHere('the event'),
         headerBytes: headerOf(view, under).bytes,
         certificateBytes: view.certificateBytes(under) ?? notHere('the certificate'),
         at,
@@ -74,9 +74,9 @@ export const eventProofMethods = {
       const proof = present(decodeEventProof(answer.proof), 'a proof that was just made decodes');
       const { kind, account: of } = showLine(proof.line);
       if (sight.line(kind, of)) return answer;
-      throw refused('this line');
+      throw refused('this event');
     },
-    hidden: 'Without `operate`: lines as in chain_block.',
+    hidden: 'Without `operate`, events are restricted as in `chain_block`.',
   }),
 };
 
@@ -95,16 +95,13 @@ function placeOf(view: NodeView, asked: Question): Place {
     return { height: BigInt(height), receiptIndex: Number(receipt), lineIndex: Number(line) };
   }
   if (id === undefined || kind === undefined || of === undefined)
-    throw new ProtocolError(
-      'NOT_FOUND',
-      'give either the place of a line, or id, kind and account',
-    );
+    throw new ProtocolError('NOT_FOUND', "give either the event's place, or id, kind and account");
   const height = asked.height ?? heightOfTx(view, id);
   const receipts = receiptsAt(view, height);
   const receiptIndex = receipts.findIndex((one) => toHex(one.id) === toHex(id));
   const lines = receipts[receiptIndex]?.lines ?? notHere('the transaction in that block');
   const lineIndex = lines.findIndex((line) => isLineOf(line, kind, of) && showLine(line).n === n);
-  return lineIndex < 0 ? notHere('the line') : { height, receiptIndex, lineIndex };
+  return lineIndex < 0 ? notHere('the event') : { height, receiptIndex, lineIndex };
 }
 
 function heightOfTx(view: NodeView, id: Uint8Array): bigint {

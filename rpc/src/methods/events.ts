@@ -66,8 +66,8 @@ export const eventMethods = {
       cursor: eventCursor.optional(),
     }),
     result: z.object({
-      subscription: text('its id on this connection'),
-      cursor: text('from which it goes on'),
+      subscription: text('subscription id on this connection'),
+      cursor: text('cursor from which the events continue'),
     }),
     run: (_, { topics, cursor }, caller) =>
       subscriberOf(caller).subscribe(
@@ -75,14 +75,14 @@ export const eventMethods = {
         cursor === undefined ? undefined : parseCursor(cursor),
       ),
     forHomes: 'same',
-    hidden: 'Events with lines of other homes are left out as in chain_block.',
+    hidden: "Other households' events are omitted as in `chain_block`.",
   }),
   events_unsubscribe: method({
     scope: 'read',
     household: true,
     summary: 'Ends a subscription on this connection.',
-    params: z.strictObject({ subscription: z.string().max(20).describe('its id') }),
-    result: z.object({ unsubscribed: flag('false: there was none of that id') }),
+    params: z.strictObject({ subscription: z.string().max(20).describe('subscription id') }),
+    result: z.object({ unsubscribed: flag('false: no subscription has that id') }),
     run: (_, { subscription }, caller) => ({
       unsubscribed: subscriberOf(caller).unsubscribe(subscription),
     }),

@@ -14,19 +14,24 @@ import { keptFor } from './read.js';
 const name = (about: string) => z.string().max(MAX_FINDING_NAME).describe(about);
 
 const suspect = z.strictObject({
-  number: name('on the meter; null: it is that of the feeder').nullable(),
-  home: name('whose it is'),
-  node: name('where that is on the feeder'),
+  number: name("the meter number; null: the feeder's own meter").nullable(),
+  home: name('the household that the meter belongs to'),
+  node: name("the meter's bus on the feeder"),
   mistake: z.enum(['reversed', 'too high', 'too low']),
 });
 
 const finding = z.strictObject({
-  feeder: name('tells it from other meters of feeders'),
-  endMs: integer('of the period, chain ms'),
-  fits: flag('null: it cannot be told, since meters are silent').nullable(),
-  unaccountedWh: signed('what the feeder has drawn more than the homes that were read'),
+  feeder: name("name that identifies the feeder's meter"),
+  endMs: integer('end of the period, chain ms'),
+  fits: flag('whether the meters agree; null: unknown, because readings are missing').nullable(),
+  unaccountedWh: signed(
+    'energy that the feeder drew beyond the sum of the household meters that were read',
+  ),
   silent: count('meters without a reading'),
-  suspects: z.array(suspect).max(MAX_FEEDER_SUSPECTS).describe('any one would explain it'),
+  suspects: z
+    .array(suspect)
+    .max(MAX_FEEDER_SUSPECTS)
+    .describe('meters of which any one could explain the difference'),
 });
 
 /** By feeder, the one that was told last at the end. */
@@ -35,9 +40,11 @@ const findingsOf = keptFor(() => new Map<string, z.output<typeof finding>>());
 export const feederMeterMethods = {
   meter_report: method({
     scope: 'operate',
-    summary: "Tells this node what a feeder's own meter says of those of its homes, for the page.",
+    summary:
+      "Stores on this node, for the web UI, a comparison of a feeder's meter with its " +
+      "households' meters.",
     params: finding,
-    result: z.object({ kept: count('findings that the node has now') }),
+    result: z.object({ kept: count('number of findings that the node now holds') }),
     run(view, told) {
       const kept = findingsOf(view);
       kept.delete(told.feeder);
@@ -49,7 +56,7 @@ export const feederMeterMethods = {
   }),
   meter_findings: method({
     scope: 'operate',
-    summary: 'The last `meter_report` of each feeder since this node was started.',
+    summary: 'Returns the last `meter_report` of each feeder since this node started.',
     params: z.strictObject({}),
     result: z.object({ findings: list(finding) }),
     run: (view) => ({ findings: [...findingsOf(view).values()] }),

@@ -83,10 +83,10 @@ export const text = (about: string) => z.string().describe(about);
 
 /** A line of the feeder, as every answer about lines begins it. */
 export const feederLine = z.object({
-  id: text('of the line'),
-  from: text('the node nearer to the grid'),
-  to: text('the other node'),
-  capacityWh: integer('of one period, in either direction'),
+  id: text('branch id'),
+  from: text('the bus nearer to the grid'),
+  to: text('the other bus'),
+  capacityWh: integer('capacity per period, in either direction'),
 });
 
 /** A list in an answer; code may have made it of anything that reads like one. */
@@ -101,10 +101,10 @@ export const named = <T>(where: string, value: z.ZodType<T> = z.custom<T>()) =>
 /** Of which state an answer speaks. */
 const at = z
   .object({
-    height: integer('height of its block'),
+    height: integer('block height'),
     status: z.enum(['final', 'confirmed']),
   })
-  .describe('the state that the answer speaks of');
+  .describe('the state that the response refers to');
 
 export type At = z.output<typeof at>;
 
@@ -118,7 +118,9 @@ export const cursor = z
   .describe('cursor returned with the previous page');
 
 /** Part of what is a page of a longer list. */
-export const next = { cursor: text('gets the next page; missing on the last').optional() };
+export const next = {
+  cursor: text('pass this to get the next page; absent on the last page').optional(),
+};
 
 /** An answer that is one. */
 export const paged = <T extends z.ZodRawShape>(fields: T) => stated({ ...fields, ...next });

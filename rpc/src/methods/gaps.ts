@@ -26,10 +26,10 @@ import { type Leaves, leavesAt, notHere, numberIn } from './read.js';
 
 const billed = z.object({
   importWh: integer('drawn'),
-  exportWh: integer('fed in'),
-  money: signed('all that the periods come to, income positive'),
-  fine: integer('of it: for forecasts that did not come true'),
-  penalty: integer('of it: for contracts that were not kept'),
+  exportWh: integer('metered export'),
+  money: signed('net amount of the periods; income is positive'),
+  fine: integer('the part that is fines for inaccurate forecasts'),
+  penalty: integer('the part that is penalties for unfulfilled contracts'),
 });
 type Billed = z.output<typeof billed>;
 
@@ -37,17 +37,17 @@ const gap = z.object({
   market: marketId,
   startMs: integer('start of its first period, chain ms'),
   endMs: integer('end of its last period, chain ms'),
-  periods: count('how many'),
+  periods: count('number of periods'),
   why: z
     .enum(['silent', 'spread', 'corrected'])
     .describe(
-      'silent: settled with a substitute; spread: a reading was missing, and the next one came ' +
-        'in time; corrected: the centre replaced registers',
+      'silent: settled with a substitute value; spread: a reading was missing, but the next ' +
+        'arrived in time; corrected: the centre replaced the register values',
     ),
-  waits: flag('no later reading has come: the substitute still counts'),
-  first: billed.describe('as the periods were settled first'),
+  waits: flag('no later reading has arrived, so the substitute value still applies'),
+  first: billed.describe('as first settled'),
   now: billed.describe('with all corrections'),
-  creditLost: count('in these periods; no correction gives it back'),
+  creditLost: count('credit lost in these periods; corrections do not restore it'),
 });
 type Gap = z.output<typeof gap>;
 
@@ -56,23 +56,25 @@ export const gapMethods = {
     scope: 'read',
     household: true,
     summary:
-      'Periods of a home that were not settled by readings of their own, and what they cost; ' +
-      'oldest first, as far back as corrections go.',
+      "Lists a household's periods that were settled without their own meter reading, and what " +
+      'they cost; oldest first, as far back as corrections reach.',
     params: z.strictObject({
-      account: account('the home'),
-      from: integer('delivery periods that begin from then on, chain ms').optional(),
-      to: integer('and before then, chain ms').optional(),
+      account: account("the household's account"),
+      from: integer(
+        'include delivery periods that begin at or after this time, chain ms',
+      ).optional(),
+      to: integer('include delivery periods that begin before this time, chain ms').optional(),
       cursor: cursor.optional(),
     }),
     result: paged({
-      since: integer('periods that begin before may be forgotten, chain ms'),
+      since: integer('periods that begin earlier may no longer be stored, chain ms'),
       measured: count(
-        'periods of this page that were settled by their own readings, stalls excluded',
+        'periods on this page that were settled from their own readings, excluding stalls',
       ),
       gaps: list(gap),
       stalls: list(stallForm)
         .optional()
-        .describe('where all registers stood still and then leapt; absent: nowhere'),
+        .describe('spans in which all registers stood still and then jumped; absent: none'),
     }),
     run(view, { account: id, from = 0n, to, cursor: next }) {
       const leaves = leavesAt(view);
@@ -101,7 +103,7 @@ export const gapMethods = {
       if (sight.meter(printAccount(of))) return answer;
       throw refused('the readings of this meter');
     },
-    hidden: 'Without `operate`: own accounts only.',
+    hidden: 'Without `operate`, a token can query only its own accounts.',
   }),
 };
 

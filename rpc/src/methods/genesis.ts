@@ -12,16 +12,16 @@ export const genesisMethods = {
     scope: 'read',
     household: true,
     forHomes: 'same',
-    summary: 'The genesis file as text, in parts.',
-    params: z.strictObject({ from: count('place of the first character').optional() }),
+    summary: 'Returns the genesis file as text, in parts.',
+    params: z.strictObject({ from: count('offset of the first character').optional() }),
     result: z.object({
-      text: text('from there on'),
-      total: count('characters of the whole file'),
+      text: text('the text from that offset'),
+      total: count('length of the whole file in characters'),
     }),
     run(view, { from = 0 }) {
       const whole = view.genesisText?.();
       if (whole === undefined)
-        throw new ProtocolError('NOT_FOUND', 'this node has no genesis file at hand');
+        throw new ProtocolError('NOT_FOUND', 'this node does not have its genesis file available');
       return { text: whole.slice(from, from + PART), total: whole.length };
     },
   }),

@@ -12,8 +12,8 @@ function homePortOf({ homes }: NodeView): HomeInvitations {
   if (homes !== undefined) return homes;
   throw new ProtocolError(
     'CONFIG',
-    'this node serves no homes: set homes.listen in its node.toml, for example to ' +
-      '/ip4/0.0.0.0/tcp/9200, and start it again',
+    'this node does not serve homes: set homes.listen in its node.toml, for example to ' +
+      '/ip4/0.0.0.0/tcp/9200, and restart it',
     { option: 'homes.listen' },
   );
 }
@@ -22,14 +22,14 @@ export const invitationMethods = {
   home_invite: method({
     scope: 'operate',
     forHomes: 'same',
-    summary: 'Lets homes ask to join, each with a one-time key.',
+    summary: 'Registers invitations, each with a one-time key that lets a household ask to join.',
     params: z.strictObject({
       invitations: z.array(newInvitation).min(1).max(MAX_INVITATIONS),
-      expiresMs: integer('until when, UTC ms'),
+      expiresMs: integer('expiry time, UTC ms'),
     }),
     result: z.object({
-      numbers: list(count('of an invitation, in the order of the question')),
-      nodes: list(homeNode).describe('that serve homes; the first keeps the invitations'),
+      numbers: list(count('invitation number, in the order of the request')),
+      nodes: list(homeNode).describe('nodes that serve homes; the first stores the invitations'),
     }),
     run(view, { invitations, expiresMs }) {
       const port = homePortOf(view);
@@ -41,7 +41,7 @@ export const invitationMethods = {
     scope: 'read',
     household: true,
     forHomes: 'same',
-    summary: 'Nodes that serve homes, the one that answers first.',
+    summary: 'Lists the nodes that serve homes, the responding node first.',
     params: z.strictObject({}),
     result: z.object({ nodes: list(homeNode) }),
     run: (view) => ({ nodes: homePortOf(view).nodes() }),
@@ -49,7 +49,8 @@ export const invitationMethods = {
   home_invitations: method({
     scope: 'operate',
     forHomes: 'same',
-    summary: 'Invitations that this node keeps, and the homes that wait to be admitted.',
+    summary:
+      'Lists the invitations that this node stores, and the households that await admission.',
     params: z.strictObject({}),
     result: z.object({ invitations: list(invitation) }),
     run: (view) => ({ invitations: homePortOf(view).list() }),
@@ -58,8 +59,8 @@ export const invitationMethods = {
     scope: 'operate',
     forHomes: 'same',
     summary: 'Withdraws an invitation: its one-time key is refused from now on.',
-    params: z.strictObject({ number: count('of the invitation') }),
-    result: z.object({ number: count('of the invitation') }),
+    params: z.strictObject({ number: count('invitation number') }),
+    result: z.object({ number: count('invitation number') }),
     run(view, { number }) {
       if (homePortOf(view).withdraw(number)) return { number };
       throw new ProtocolError('NOT_FOUND', `invitation ${number} was not found`);

@@ -10,32 +10,32 @@ const meterNumber = z
 
 /** What the operator knows of the home already: `busbar admit --request` takes it over. */
 export const homePlan = z.strictObject({
-  maxImportW: integer('most that the house may draw').optional(),
-  maxExportW: integer('most that it may feed in').optional(),
-  green: flag('whether it makes green energy').optional(),
-  gridNode: z.string().max(64).describe('its node of the grid').optional(),
+  maxImportW: integer('maximum import power').optional(),
+  maxExportW: integer('maximum export power').optional(),
+  green: flag('whether the household generates green energy').optional(),
+  gridNode: z.string().max(64).describe("the household's bus on the feeder").optional(),
   number: meterNumber.optional(),
   market: marketId.optional(),
   money: z
     .string()
     .regex(/^[0-9]{1,12}(\.[0-9]{1,9})?$/)
-    .describe('what it begins with, decimal')
+    .describe('opening balance, as a decimal')
     .optional(),
 });
 
-const signature = (whose: string) => bytes(`signature of the key of the ${whose}`, 64);
+const signature = (whose: string) => bytes(`signature by the key of the ${whose}`, 64);
 
 /** What a home sends with its one-time key, and signs with its own (core/src/joining.ts). */
 export const joinRequest = z.strictObject({
   home: hash('public key of the home'),
   meter: hash('public key of its meter'),
   number: meterNumber,
-  maxImportW: integer('most that the house may draw'),
-  maxExportW: integer('most that it may feed in'),
-  green: flag('whether it makes green energy'),
-  importWh: integer('register of the meter at readMs'),
-  exportWh: integer('register of the meter at readMs'),
-  readMs: integer('when it was read, UTC ms'),
+  maxImportW: integer('maximum import power'),
+  maxExportW: integer('maximum export power'),
+  green: flag('whether the household generates green energy'),
+  importWh: integer('meter register at `readMs`'),
+  exportWh: integer('meter register at `readMs`'),
+  readMs: integer('time of the reading, UTC ms'),
   homeSignature: signature('home'),
   meterSignature: signature('meter'),
 });
@@ -43,32 +43,32 @@ export const joinRequest = z.strictObject({
 export type JoinRequest = z.output<typeof joinRequest>;
 
 export const invitation = z.object({
-  number: count('by which commands name it'),
-  name: text('for whom it is'),
-  publicKey: bytes('of the one-time key', 32),
+  number: count('number that identifies the invitation in commands'),
+  name: text('name of the invited household'),
+  publicKey: bytes('public part of the one-time key', 32),
   expiresMs: integer('UTC ms'),
   state: z
     .enum(['open', 'waiting', 'joined', 'expired'])
     .describe('waiting: a home has asked to join'),
   plan: homePlan,
   request: joinRequest.nullable(),
-  home: hash('public key of the home that waits or has joined; null: not known').nullable(),
+  home: hash('public key of the home that is waiting or has joined; null: unknown').nullable(),
 });
 
 export type InvitationView = z.output<typeof invitation>;
 
 export const newInvitation = z.strictObject({
-  name: z.string().min(1).max(64).describe('for whom it is'),
-  publicKey: hash('public half of the one-time key'),
+  name: z.string().min(1).max(64).describe('name of the invited household'),
+  publicKey: hash('public part of the one-time key'),
   plan: homePlan.default({}),
 });
 
 export type NewInvitation = z.output<typeof newInvitation>;
 
 export const homeNode = z.object({
-  name: text('of the node'),
-  publicKey: bytes('by which it is known', 32),
-  address: text('of its port for homes'),
+  name: text('name of the node'),
+  publicKey: bytes("the node's public key", 32),
+  address: text("address of the node's port for homes"),
 });
 
 export type HomeNodeView = z.output<typeof homeNode>;

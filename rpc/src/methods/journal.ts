@@ -10,15 +10,15 @@ import { isLineOf, showLine } from './show.js';
 
 const entry = lineAt.extend({
   type: text('why money moved'),
-  market: text('empty: of none'),
+  market: text('empty: no market'),
   period: integer('delivery period'),
-  counterparty: accountText('on the other side').nullable(),
-  available: signed('change of the money that may be used'),
-  locked: signed('change of the money that is held'),
-  cause: bytes('transaction, or boundary step'),
+  counterparty: accountText('the other party').nullable(),
+  available: signed('change of the available balance'),
+  locked: signed('change of the locked balance'),
+  cause: bytes('id of the transaction or boundary step'),
   after: z.object({
-    available: signed('what the account had then'),
-    locked: signed('and what was held of it'),
+    available: signed('available balance at that point'),
+    locked: signed('locked balance at that point'),
   }),
 });
 
@@ -26,7 +26,7 @@ export const journalMethods = {
   account_journal: method({
     scope: 'read',
     household: true,
-    summary: 'Journal entries of an account, newest first.',
+    summary: "Lists an account's journal entries, newest first.",
     params: z.strictObject({ account: account('the account'), ...linesOf }),
     result: paged({ entries: list(entry) }),
     run: (view, { account: of, ...query }) =>
@@ -37,7 +37,7 @@ export const journalMethods = {
       if (sight.home(printAccount(of))) return answer;
       throw refused('the journal of this account');
     },
-    hidden: 'The token of a home gets only the journal of its own accounts.',
+    hidden: "A household's token gets only the journal of its own accounts.",
   }),
 };
 

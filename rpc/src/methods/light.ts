@@ -21,21 +21,21 @@ const validatorSet = z.object({
   set: list(
     z.object({
       id: bytes('account of a validator', 20),
-      publicKey: bytes('with which it signs', 32),
+      publicKey: bytes("the validator's signing key", 32),
     }),
-  ).describe('in ascending id'),
-  beaconListRoot: hash('root of the list of their beacon keys'),
+  ).describe('ordered by ascending id'),
+  beaconListRoot: hash("root of the list of the validators' beacon keys"),
 });
 
 export const lightHop = validatorSet.extend({
   header: bytes('the header'),
-  certificate: bytes('a quorum of its set that signed it, and no more'),
-  next: validatorSet.describe('the set of the height after; missing: the same').optional(),
+  certificate: bytes("signatures of exactly a quorum of the header's validator set"),
+  next: validatorSet.describe('validator set of the next height; absent: unchanged').optional(),
 });
 
 const start = z.object({
   header: bytes('the header of that height'),
-  next: validatorSet.describe('the set of the height after'),
+  next: validatorSet.describe('validator set of the next height'),
 });
 
 export const lightMethods = {
@@ -43,16 +43,18 @@ export const lightMethods = {
     scope: 'read',
     household: true,
     summary:
-      'The headers that lead a light client from one that it trusts to the newest: ' +
-      `at most ${MAX_LIGHT_HOPS}; where the last is older than \`at\`, ask again from there.`,
+      `Returns at most ${MAX_LIGHT_HOPS} headers that take a light client from a trusted ` +
+      'header to the newest. If the last is older than `at`, call again from there.',
     params: z.strictObject({
       fromHeight: integer('height of the trusted header; 0: genesis'),
-      fromHash: hash('its hash; of genesis the chain id'),
-      toHeight: integer('lead to this height; default: to the newest').optional(),
-      start: flag('include that header itself: for who knows no more than its hash').optional(),
+      fromHash: hash('hash of the trusted header; for genesis, the chain id'),
+      toHeight: integer('target height; default: the newest').optional(),
+      start: flag(
+        'include the trusted header itself, for a client that knows only its hash',
+      ).optional(),
     }),
     result: stated({
-      hops: list(lightHop).describe('to believe one after the other; none: there is no newer one'),
+      hops: list(lightHop).describe('headers to verify in order; empty: there is no newer header'),
       start: start.optional(),
     }),
     async run(view, { fromHeight, fromHash, toHeight, start: wanted }) {
@@ -74,7 +76,7 @@ export const lightMethods = {
   light_leaves: method({
     scope: 'read',
     household: true,
-    summary: 'Leaves of the state, each proven to be present or absent under one header.',
+    summary: 'Returns state leaves, each proved present or absent under one header.',
     params: z.strictObject({
       leaves: z
         .array(
@@ -85,10 +87,13 @@ export const lightMethods = {
         )
         .min(1)
         .max(MAX_LIGHT_LEAVES)
-        .describe('which ones'),
+        .describe('the leaves to prove'),
       height: integer('a recent height; default: the newest').optional(),
     }),
-    result: stated({ leaves: list(leafProof).describe('in the order asked for'), ...anchor.shape }),
+    result: stated({
+      leaves: list(leafProof).describe('in the order of the request'),
+      ...anchor.shape,
+    }),
     run(view, { leaves: asked, height = view.tip().height }) {
       const { tree, headerBytes, certificateBytes } = provable(view, height);
       const leaves = asked.map(({ kind, key }) => proveLeaf(tree, kind, key));
@@ -98,7 +103,7 @@ export const lightMethods = {
       if (answer.leaves.every((leaf) => sight.leaf(leaf))) return answer;
       throw refused('one of these leaves');
     },
-    hidden: 'Without `operate`: no leaves with data of other homes.',
+    hidden: "Without `operate`, leaves with other households' data are refused.",
   }),
 };
 
@@ -108,7 +113,7 @@ function checkShared(view: NodeView, height: bigint, hashThere: Uint8Array): voi
   if (height > 0n && view.headerBytes(height) === undefined) return;
   const own = height === 0n ? view.chain.chainId : headerOf(view, height).hash;
   if (equalBytes(own, hashThere)) return;
-  throw new ProtocolError('CONFLICT', 'this node has another header at that height', {
+  throw new ProtocolError('CONFLICT', 'this node has a different header at that height', {
     height: height.toString(),
   });
 }

@@ -29,14 +29,14 @@ function placeOf(cursor: string): Place {
 /** Where a line stands; begins every answer that is made of one. */
 export const lineAt = z.object({
   place: text('"height:receipt:line" in the chain'),
-  height: integer('of its block'),
-  time: integer('of its block, chain ms'),
+  height: integer('block height'),
+  time: integer('block time, chain ms'),
 });
 export type LineAt = z.output<typeof lineAt>;
 
 /** A question for lines of a time. */
 export const linesOf = {
-  from: integer('from this block time on, chain ms').optional(),
+  from: integer('at or after this block time, chain ms').optional(),
   to: integer('before this block time, chain ms').optional(),
   cursor: cursor.optional(),
 };

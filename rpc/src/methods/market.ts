@@ -36,17 +36,17 @@ import type { NodeView } from './view.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const openOrder = z.object({
-  id: hash('id of its transaction'),
-  account: accountText('whose it is'),
+  id: hash('transaction id'),
+  account: accountText("the order's account"),
   side,
-  energyWh: integer('what still stands of it'),
+  energyWh: integer('energy still open'),
   price: integer('per kWh'),
   type: text('generation type'),
-  place: integer('its time: height x 2^32 + index in the block'),
+  place: integer('time priority: height x 2^32 + index in the block'),
 });
 
 const gridLine = feederLine.extend({
-  baseWh: signed('flow without trades, away from the grid positive'),
+  baseWh: signed('flow without trades, positive away from the grid'),
 });
 
 const gridQuestion = z.strictObject({
@@ -59,14 +59,14 @@ export const marketMethods = {
   market_list: method({
     scope: 'read',
     household: true,
-    summary: 'The markets of the chain.',
+    summary: "Lists the chain's markets.",
     params: z.strictObject({}),
     result: stated({
       markets: list(
         marketConfig.extend({
-          homes: count('that are enrolled'),
+          homes: count('number of enrolled homes'),
           terms: list(marketTerms)
-            .describe('those that hold, and those that are approved for later')
+            .describe('market parameters in force, and those approved for later')
             .optional(),
         }),
       ),
@@ -84,7 +84,8 @@ export const marketMethods = {
   market_book: method({
     scope: 'read',
     household: true,
-    summary: 'Open orders of a period, oldest first; only for markets with an open order book.',
+    summary:
+      "Lists a period's open orders, oldest first; only for markets with an open order book.",
     params: z.strictObject({
       market: marketId,
       period: integer('delivery period'),
@@ -112,19 +113,23 @@ export const marketMethods = {
   market_grid: method({
     scope: 'read',
     household: true,
-    summary: 'Data published by the grid company for a market that checks lines, and the lines.',
+    summary:
+      "Returns the feeder's branches and the data that the grid operator published for a " +
+      'market that checks their capacity.',
     params: gridQuestion,
     result: paged({
       market: marketId,
-      period: integer('from which it holds; null: nothing published yet').nullable(),
-      c1: integer('operation, per kWh'),
-      c2: integer('market and congestion management, per kWh'),
-      c3: integer('ancillary services, per kWh'),
-      cUp: integer('redispatch upwards'),
-      cDown: integer('redispatch downwards'),
-      subsidy: integer('per clean kWh'),
-      budget: integer('for subsidies, in all of a period'),
-      lines: list(gridLine).describe('in the order of the feeder'),
+      period: integer(
+        'first period to which the data applies; null: nothing published yet',
+      ).nullable(),
+      c1: integer('grid operation cost per kWh'),
+      c2: integer('market and congestion management cost per kWh'),
+      c3: integer('ancillary services cost per kWh'),
+      cUp: integer('cost of upward redispatch'),
+      cDown: integer('cost of downward redispatch'),
+      subsidy: integer('subsidy per clean kWh'),
+      budget: integer('total subsidy budget per period'),
+      lines: list(gridLine).describe('in feeder order'),
     }),
     run: gridView,
     forHomes: 'same',
@@ -139,7 +144,8 @@ function gridView(
   { market: id, period, cursor: from }: z.output<typeof gridQuestion>,
 ) {
   const market = knownMarket(view, id);
-  if (!looksAtLines(market)) throw wrongMechanism(market, 'this market does not check lines');
+  if (!looksAtLines(market))
+    throw wrongMechanism(market, 'this market does not check the capacity of feeder branches');
   const world = view.world();
   const published = publishedFor(world, market, period);
   const [oldest] = world.entries(GRID_DATA, market.id);

@@ -19,17 +19,17 @@ type Shown =
 
 export const marketConfig = z.object({
   id: marketId,
-  mechanism: text('how it trades'),
+  mechanism: text("the market's mechanism"),
   periodMs: integer('length of a delivery period, chain ms'),
-  offsets: named('by their names in parameters.md', signed('chain ms')),
-  params: named<Shown>('by their names in parameters.md'),
-  since: integer('from when on these hold, chain ms; absent: since genesis').optional(),
+  offsets: named('named as in parameters.md', signed('chain ms')),
+  params: named<Shown>('named as in parameters.md'),
+  since: integer('when these parameters take effect, chain ms; absent: at genesis').optional(),
 });
 
 export const marketTerms = z.object({
-  from: integer('start of their first delivery period, chain ms; 0: those of genesis'),
-  closed: flag('nothing is traded from then on'),
-  params: named<Shown>('by their names in parameters.md; `tariffs` has the prices by the clock'),
+  from: integer('start of their first delivery period, chain ms; 0: the parameters of genesis'),
+  closed: flag('the market is closed from that time'),
+  params: named<Shown>('named as in parameters.md; `tariffs` has the time-of-use prices'),
 });
 
 /** The terms that hold, and those that the validators have approved for later, oldest first. */

@@ -13,8 +13,8 @@ export const stallForm = z.object({
   market: marketId,
   startMs: integer('start of its first period within this page, chain ms'),
   endMs: integer('end of its last period within this page, chain ms'),
-  periods: count('how many of them would otherwise count as measured'),
-  leapWh: integer('energy of the period in which the registers leapt'),
+  periods: count('number of periods that would otherwise count as measured'),
+  leapWh: integer('energy of the period in which the registers jumped'),
 });
 type Stall = z.output<typeof stallForm>;
 

@@ -14,25 +14,25 @@ import { accountText, flag, integer } from './forms.js';
 import type { Sight } from './sight.js';
 
 export const metered = z.object({
-  price: integer('what neighbours pay each other, per kWh'),
+  price: integer('price between neighbours, per kWh'),
   community: z
     .object({
-      surplusWh: integer('what homes had left after their own use'),
-      needWh: integer('what homes needed beside their own generation'),
-      sharedWh: integer('of it between neighbours'),
+      surplusWh: integer("the homes' surplus after their own use"),
+      needWh: integer("the homes' demand beyond their own generation"),
+      sharedWh: integer('energy shared between neighbours'),
     })
     .describe('null: not settled yet')
     .nullable(),
   limits: z
     .object({
-      account: accountText('whose they are'),
-      sellFrom: integer('least price to sell at; null: to the grid alone').nullable(),
+      account: accountText('the account that set these limits'),
+      sellFrom: integer('lowest selling price; null: sell only to the grid').nullable(),
       buyUpTo: integer(
-        'highest price to buy at, with wheeling; null: from the grid alone',
+        'highest buying price, including the network fee (wheeling); null: buy only from the grid',
       ).nullable(),
-      preferGreen: flag('whether green energy comes to it first'),
+      preferGreen: flag('whether the account gets green energy first'),
     })
-    .describe('those of the account that hold for the period; missing where they are forgotten')
+    .describe("the account's price limits for the period; absent if they are no longer stored")
     .optional(),
 });
 type Metered = z.output<typeof metered>;

@@ -12,20 +12,20 @@ import { pageAfter } from './page.js';
 import { leavesAt } from './read.js';
 
 const listed = meter.extend({
-  bound: flag('false: its binding has ended'),
-  pMaxImportW: integer('most that its connection may draw'),
-  pMaxExportW: integer('most that its connection may feed in'),
-  node: text('node of the grid at which its home is'),
+  bound: flag('false: the meter is no longer bound'),
+  pMaxImportW: integer('maximum import power'),
+  pMaxExportW: integer('maximum export power'),
+  node: text("the household's bus on the feeder"),
 });
 
 export const meterMethods = {
   meter_list: method({
     scope: 'operate',
     summary:
-      'All meters in the order of their accounts: whose they are, who holds their keys, and what ' +
-      'they showed last.',
+      'Lists all meters, ordered by account, with their households, key holders and latest ' +
+      'readings.',
     params: z.strictObject({
-      cursor: bytes('of the previous page', ACCOUNT_ID_BYTES).optional(),
+      cursor: bytes('cursor returned with the previous page', ACCOUNT_ID_BYTES).optional(),
     }),
     result: paged({ meters: list(listed) }),
     run(view, { cursor }) {

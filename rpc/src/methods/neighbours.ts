@@ -15,18 +15,18 @@ import { isLineOf } from './show.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const SUMS = {
-  soldWh: 'what contracts to sell were about',
-  soldFor: 'and what it was worth by them',
-  soldMoney: 'got for what was delivered',
-  boughtWh: 'what contracts to buy were about',
-  boughtFor: 'and what it was worth by them',
-  boughtMoney: 'paid for what was delivered',
+  soldWh: 'contracted energy sold',
+  soldFor: 'contract value of the energy sold',
+  soldMoney: 'money received for the energy delivered',
+  boughtWh: 'contracted energy bought',
+  boughtFor: 'contract value of the energy bought',
+  boughtMoney: 'money paid for the energy delivered',
 } as const;
 type Sums = Record<keyof typeof SUMS, bigint>;
 
 const sum = (name: keyof Sums) => integer(SUMS[name]);
 const neighbour = z.object({
-  account: accountText('of the neighbour'),
+  account: accountText("the neighbour's account"),
   soldWh: sum('soldWh'),
   soldFor: sum('soldFor'),
   soldMoney: sum('soldMoney'),
@@ -39,12 +39,11 @@ export const neighbourMethods = {
   account_neighbours: method({
     scope: 'read',
     household: true,
-    summary:
-      'With whom a home traded, as sums over delivery periods; to be added up over all pages.',
+    summary: "Returns a household's trades summed by neighbour; add up all pages for the totals.",
     params: z.strictObject({
-      account: account('the home'),
-      from: integer('periods that begin from then on, chain ms'),
-      to: integer('and before then, chain ms'),
+      account: account("the household's account"),
+      from: integer('include delivery periods that begin at or after this time, chain ms'),
+      to: integer('include delivery periods that begin before this time, chain ms'),
       cursor: cursor.optional(),
     }),
     result: paged({ neighbours: list(neighbour) }),
@@ -77,7 +76,7 @@ export const neighbourMethods = {
       if (sight.home(printAccount(of))) return answer;
       throw refused('the trades of this account');
     },
-    hidden: 'The token of a home gets only those of its own accounts.',
+    hidden: "A household's token gets only the trades of its own accounts.",
   }),
 };
 

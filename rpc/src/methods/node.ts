@@ -9,10 +9,10 @@ import type { NodeView } from './view.js';
 const none = z.strictObject({});
 
 const peer = z.object({
-  publicKey: bytes('its key', 32),
+  publicKey: bytes("the node's public key", 32),
   role: text('centre, standby, validator or full'),
-  address: text('where it is connected'),
-  height: integer('newest height that it told of'),
+  address: text('address of the connection'),
+  height: integer('newest height that the peer reported'),
 });
 
 /** Status is asked for with every order; what takes time in it is at most so old, ms. */
@@ -40,36 +40,43 @@ export const nodeMethods = {
   node_status: method({
     scope: 'read',
     household: true,
-    summary: 'Status of this node.',
+    summary: "Returns this node's status.",
     params: none,
     result: stated({
-      chainId: hash('id of the chain'),
-      name: text('of the node'),
-      version: text('of its program'),
+      chainId: hash('chain id'),
+      name: text('name of the node'),
+      version: text('program version'),
       rules: z
         .object({
-          version: count('that holds for the next block'),
+          version: count('rules version of the next block'),
           next: z
-            .object({ version: count('of the rules'), height: integer('of the first block') })
+            .object({
+              version: count('rules version'),
+              height: integer('height of the first block under the new rules'),
+            })
             .nullable()
             .describe('the approved upgrade; null: there is none'),
         })
-        .describe('of the chain'),
-      roles: list(text('names')).describe('what its key is for on the chain'),
+        .describe("the chain's rules version"),
+      roles: list(text('names')).describe("roles of the node's key on the chain"),
       height: z.object({
-        final: integer('of the newest final block'),
-        confirmed: integer('of the newest block that most of the committee has confirmed'),
+        final: integer('height of the newest final block'),
+        confirmed: integer('height of the newest block that most of the committee has confirmed'),
       }),
-      finalHash: hash('of the newest final block'),
-      stateRoot: hash('of the state after it'),
-      time: integer('of the newest final block, chain ms'),
-      syncing: flag('whether it catches up'),
-      peers: integer('connected nodes'),
-      clockOffsetMs: signed('own clock against the peers, wall ms; null: not known').nullable(),
-      votes: count('changes of the chain that wait for the vote of this validator'),
-      degraded: list(text('codes')).describe('codes of what does not work'),
-      trouble: text('while no blocks come: "cut off", "behind" or "halted"').optional(),
-      centresAway: list(text('names')).describe('centres for which others stand in').optional(),
+      finalHash: hash('hash of the newest final block'),
+      stateRoot: hash('state root after the newest final block'),
+      time: integer('time of the newest final block, chain ms'),
+      syncing: flag('whether the node is catching up'),
+      peers: integer('number of connected nodes'),
+      clockOffsetMs: signed(
+        "offset of this node's clock from its peers', real ms; null: unknown",
+      ).nullable(),
+      votes: count("governance proposals that await this validator's vote"),
+      degraded: list(text('codes')).describe("error codes of the node's current faults"),
+      trouble: text('set while no blocks arrive: "cut off", "behind" or "halted"').optional(),
+      centresAway: list(text('names'))
+        .describe('centres that have lost their turn to propose blocks')
+        .optional(),
     }),
     isVital: true,
     run(view) {
@@ -97,7 +104,7 @@ export const nodeMethods = {
   }),
   node_peers: method({
     scope: 'operate',
-    summary: 'The nodes that this node is connected to.',
+    summary: 'Lists the nodes that this node is connected to.',
     params: none,
     result: z.object({ peers: list(peer) }),
     isVital: true,
@@ -110,12 +117,12 @@ export const nodeMethods = {
   }),
   node_snapshot: method({
     scope: 'operate',
-    summary: 'Writes the newest state to a file, from which another node can begin.',
+    summary: 'Writes the newest state to a snapshot file, from which another node can start.',
     params: none,
     result: z.object({
-      file: text('on the machine of the node; the next snapshot replaces it'),
-      height: integer('of its block'),
-      hash: hash('of its block'),
+      file: text("path on the node's machine; the next snapshot replaces the file"),
+      height: integer('block height'),
+      hash: hash('block hash'),
       bytes: integer('size of the file'),
     }),
     async run(view) {
@@ -126,15 +133,20 @@ export const nodeMethods = {
   }),
   node_why: method({
     scope: 'read',
-    summary: 'Why no blocks are being made.',
+    summary: 'Explains why no blocks are being made.',
     params: none,
     result: stated({
-      blocked: flag('whether none are'),
+      blocked: flag('whether block production has stopped'),
       causes: list(
-        z.object({ code: text('of the cause: errors.md'), detail: text('in words, for people') }),
+        z.object({
+          code: text('code of the cause: see errors.md'),
+          detail: text('human-readable explanation'),
+        }),
       ),
-      notes: list(z.object({ code: text('its subject'), detail: text('in words, for people') }))
-        .describe('advice that is no fault; absent where there is none')
+      notes: list(
+        z.object({ code: text('subject of the note'), detail: text('human-readable explanation') }),
+      )
+        .describe('advice that does not indicate a fault; absent if there is none')
         .optional(),
     }),
     isVital: true,

@@ -31,11 +31,11 @@ const cursor = (length: number) =>
   bytes('cursor returned with the previous page', length).optional();
 
 const offer = z.object({
-  id: hash('id of its transaction'),
-  account: accountText('who offers or asks'),
+  id: hash('transaction id'),
+  account: accountText('the account that offers or requests energy'),
   market: marketId,
   side,
-  energyWh: integer('of each period'),
+  energyWh: integer('energy per period'),
   price: integer('null: negotiable').nullable(),
   firstPeriod: integer('first delivery period'),
   lastPeriod: integer('last delivery period'),
@@ -43,13 +43,13 @@ const offer = z.object({
 });
 
 const right = z.object({
-  id: hash('id of its transaction'),
-  contract: hash('whose energy it is'),
-  account: accountText('who bought the energy and offers it'),
+  id: hash('transaction id'),
+  contract: hash('contract whose energy is offered'),
+  account: accountText("the contract's buyer, who offers the energy"),
   market: marketId,
   period: integer('delivery period'),
-  energyWh: integer('on offer'),
-  price: integer('asked for'),
+  energyWh: integer('energy on offer'),
+  price: integer('asking price'),
   until: integer('end of the offer, chain ms'),
 });
 
@@ -57,7 +57,7 @@ export const offerMethods = {
   offer_list: method({
     scope: 'read',
     household: true,
-    summary: 'Open offers and requests in bilateral markets.',
+    summary: 'Lists open offers and requests in `bilateral` markets.',
     params: z.strictObject({
       ...filter,
       cursor: cursor(ACCOUNT_ID_BYTES + HASH_BYTES),
@@ -87,7 +87,7 @@ export const offerMethods = {
   right_list: method({
     scope: 'read',
     household: true,
-    summary: 'Energy from contracts that its buyers offer for resale.',
+    summary: 'Lists contracted energy that its buyers offer for resale.',
     params: z.strictObject({ ...filter, cursor: cursor(HASH_BYTES) }),
     result: paged({ rights: list(right) }),
     run(view, { market, period, account: of, cursor: after }) {

@@ -94,8 +94,9 @@ export function openRpc(methods: Readonly<Record<string, Described>>): unknown {
       title: 'Busbar',
       version: '1.0.0',
       description:
-        'Params by name. Integers are decimal strings in base units, bytes are lower-case hex. ' +
-        'Errors other than protocol errors have code -32000 and the reason in data.code.',
+        'Parameters are passed by name. Integers are decimal strings in base units, and bytes ' +
+        'are lower-case hex. Errors other than JSON-RPC protocol errors have code -32000 and ' +
+        'the reason in data.code.',
     },
     methods: Object.entries(methods).map(([name, method]) => ({
       name,

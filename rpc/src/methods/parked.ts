@@ -21,20 +21,20 @@ export const parking = z.object({
     .enum(['parked', 'retry', 'unwind'])
     .describe('parked: waits for a vote; retry, unwind: approved and not finished yet'),
   step: text('the step that failed; during a retry, the next one'),
-  biddingRound: count('of that step; 1 where it has none'),
-  part: count('of that step, from 0'),
+  biddingRound: count('bidding round of that step; 1 if it has no rounds'),
+  part: count('part of that step, from 0'),
   since: integer('when the period was first parked, chain ms'),
-  height: integer('of the block that parked it last'),
+  height: integer('height of the block that last parked the period'),
 });
 
 const parkedPeriod = z.object({
-  market: text('its id; empty for the step `expire`'),
+  market: text('market id; empty for the step `expire`'),
   period: integer('delivery period; for `expire`, the quarter hour'),
-  start: integer('of the period, chain ms'),
-  end: integer('of the period, chain ms'),
+  start: integer('start of the period, chain ms'),
+  end: integer('end of the period, chain ms'),
   ...parking.shape,
   proposals: list(
-    z.object({ id: hash('of the proposal'), kind: z.enum(['retry', 'unwind']) }),
+    z.object({ id: hash('proposal id'), kind: z.enum(['retry', 'unwind']) }),
   ).describe('open proposals that cover the period; chain_changes has their votes'),
 });
 export type ParkedPeriod = z.output<typeof parkedPeriod>;
@@ -87,15 +87,15 @@ export const parkedMethods = {
   market_parked: method({
     scope: 'read',
     household: true,
-    summary: 'Delivery periods that wait for a vote because one of their steps hit a bug.',
+    summary: 'Lists the delivery periods that await a vote because one of their steps hit a bug.',
     params: z.strictObject({ cursor: cursor.optional() }),
     result: paged({
       periods: list(parkedPeriod),
       markets: list(
         z.object({
           market: marketId,
-          parked: count('how many of its periods are parked'),
-          paused: flag('whether it refuses new orders'),
+          parked: count("number of the market's parked periods"),
+          paused: flag('whether the market refuses new orders'),
         }),
       ).describe('markets that have parked periods'),
     }),

@@ -58,35 +58,35 @@ import type { NodeView } from './view.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const trade = z.object({
-  index: integer('place in the order of matching'),
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
+  index: integer('index in matching order'),
+  seller: accountText('the seller'),
+  buyer: accountText('the buyer'),
   energyWh: integer('traded'),
   price: integer('per kWh'),
-  biddingRound: count('in which it was matched'),
+  biddingRound: count('round in which the trade was matched'),
   queue: z.enum(['green', 'non-green']),
-  auctioneer: text('neighbourhood: node of the grid where it was').optional(),
+  auctioneer: text('`neighbourhood` markets: the node at which the auction ran').optional(),
 });
 
 const clearing = z.object({
-  void: flag('whether it was void'),
-  price: integer('mean of all trades, to the tick; null: no trade').nullable(),
-  energyWh: integer('of all trades'),
-  tradeCount: count('of all trades'),
-  trades: list(trade).describe('a page of them; of the account where one is given'),
-  rejected: list(z.object({ account: accountText('whose bid it was'), code: text('why') })),
+  void: flag('whether the trade was void'),
+  price: integer('mean price of all trades, rounded to the tick; null: no trade').nullable(),
+  energyWh: integer('total traded energy'),
+  tradeCount: count('number of trades'),
+  trades: list(trade).describe("one page of trades; only the account's if one is given"),
+  rejected: list(z.object({ account: accountText('the bidder'), code: text('why') })),
   ...next,
 });
 
 /** Of a neighbourhood: cancelled at `until` unless the account activates it. */
 const waitingContract = z.object({
-  id: hash('of the contract'),
+  id: hash('contract id'),
   side,
-  counterparty: accountText('on the other side'),
-  energyWh: integer('of the contract'),
-  price: integer("of the account's own side"),
-  biddingRound: count('in which it was matched'),
-  auctioneer: text('node of the grid where it was'),
+  counterparty: accountText('the other party'),
+  energyWh: integer('energy of the contract'),
+  price: integer("price on the account's side"),
+  biddingRound: count('round in which the trade was matched'),
+  auctioneer: text('the node at which the auction ran'),
   until: integer('chain ms'),
 });
 
@@ -102,19 +102,19 @@ export const periodMethods = {
   market_period: method({
     scope: 'read',
     household: true,
-    summary: 'A delivery period of a market; default: the one that accepts orders now.',
+    summary: "Returns a market's delivery period; by default the one that is accepting orders.",
     params: question,
     result: stated({
       market: marketId,
-      mechanism: text('how it trades'),
+      mechanism: text("the market's mechanism"),
       parameters: marketConfig,
       period: integer('delivery period'),
-      time: integer('of the final state, chain ms'),
-      phase: z.enum(PHASES).describe('by the final state, not by the clock'),
+      time: integer('time of the final state, chain ms'),
+      phase: z.enum(PHASES).describe('phase according to the final state, not the clock'),
       phases: list(
         z.object({
           name: z.enum(PHASES),
-          biddingRound: count('where there is more than one').optional(),
+          biddingRound: count('present if there is more than one round').optional(),
           start: signed('chain ms'),
           end: signed('chain ms'),
         }),
@@ -122,21 +122,23 @@ export const periodMethods = {
       steps: named('when each boundary step is due', signed('chain ms')),
       counts: z.object({
         sealed: count('orders'),
-        revealed: count('of them'),
-        live: count('not cancelled'),
-        readings: count('of meters'),
+        revealed: count('number of revealed orders'),
+        live: count('number of orders that are not cancelled'),
+        readings: count('number of meter readings'),
       }),
       void: flag('whether the period is void'),
       parked: parking.describe('only while the period is parked').optional(),
       unwound: z
-        .object({ height: integer('of the block that finished it') })
+        .object({ height: integer('height of the block that finished the unwind') })
         .describe('only if the period was unwound: billed at grid prices after a bug')
         .optional(),
       paused: flag('only while the market refuses new orders').optional(),
-      order: order.describe('of the account').optional(),
-      tokens: count('neighbourhood: information tokens that the account has left today').optional(),
+      order: order.describe("the account's order").optional(),
+      tokens: count(
+        '`neighbourhood` markets: information tokens that the account has left today',
+      ).optional(),
       contracts: list(waitingContract)
-        .describe('neighbourhood: contracts that wait for the account to activate them')
+        .describe('`neighbourhood` markets: contracts that the account has yet to activate')
         .optional(),
       clearing: clearing.describe('null: not cleared').nullable(),
       references: list(
@@ -146,11 +148,11 @@ export const periodMethods = {
           bidMin: integer('lowest bid of round 1 that traded').nullable(),
         }),
       )
-        .describe('two-round, between its rounds')
+        .describe('`two-round` markets only, between the rounds')
         .optional(),
-      reputation: reputation.describe('only in a market of reputation').optional(),
-      metered: metered.describe('only in a metered market').optional(),
-      verification: verification.describe('while validators verify deliveries').optional(),
+      reputation: reputation.describe('`reputation` markets only').optional(),
+      metered: metered.describe('`metered` markets only').optional(),
+      verification: verification.describe('present while validators verify deliveries').optional(),
       settlement: z.object({
         versions: count('0: not settled yet'),
         settleAt: integer('chain ms'),
@@ -164,7 +166,8 @@ export const periodMethods = {
       const contracts = own.contracts.map((one) => signedFor(one, sight));
       return { ...answer, reputation: { ...own, contracts } };
     },
-    hidden: 'The same is left out as by contract_get, and the `limits` of other accounts.',
+    hidden:
+      "The same fields are omitted as in `contract_get`, and so are other accounts' `limits`.",
   }),
 };
 

@@ -15,9 +15,9 @@ import { isLineOf, showLine } from './show.js';
 import type { NodeView } from './view.js';
 
 const line = lineAt.extend({
-  cause: hash('of the transaction or the boundary step'),
-  kind: text('kind of the line: lines.md'),
-  fields: named<bigint | number | string | Uint8Array>('by kind: lines.md'),
+  cause: hash('id of the transaction or boundary step'),
+  kind: text('kind of event: see lines.md'),
+  fields: named<bigint | number | string | Uint8Array>('fields by kind: see lines.md'),
 });
 
 const KINDS = Object.keys(LINE_KINDS) as readonly LineKind[];
@@ -26,9 +26,9 @@ export const periodLineMethods = {
   account_period: method({
     scope: 'read',
     household: true,
-    summary: 'All lines of an account about one delivery period, newest first.',
+    summary: "Lists all of an account's events for one delivery period, newest first.",
     params: z.strictObject({
-      account: account('the home'),
+      account: account("the household's account"),
       market: marketId,
       period: integer('delivery period'),
       cursor: cursor.optional(),
@@ -41,9 +41,9 @@ export const periodLineMethods = {
     },
     forHomes(answer, sight, { account: of }) {
       if (sight.meter(printAccount(of))) return answer;
-      throw refused('the lines of this account');
+      throw refused('the events of this account');
     },
-    hidden: 'Without `operate`: own accounts only.',
+    hidden: 'Without `operate`, a token can query only its own accounts.',
   }),
 };
 

@@ -15,31 +15,31 @@ import { entryType, showLine } from './show.js';
 import type { NodeView } from './view.js';
 
 const offer = z.object({
-  id: hash('id of its transaction'),
-  seller: accountText('whose points they are'),
+  id: hash('transaction id'),
+  seller: accountText('the account that offers the points'),
   amount: integer('points'),
-  terms: hash('SHA-256 of the text that says what legal money is asked for'),
+  terms: hash('SHA-256 of the text that states the payment asked for'),
   until: integer('end of the offer, chain ms'),
-  taker: accountText('who has taken it and waits for its release').nullable(),
-  reservedUntil: integer('for the taker, chain ms; 0: not taken'),
+  taker: accountText('the account that has reserved the offer and awaits its release').nullable(),
+  reservedUntil: integer('end of the reservation, chain ms; 0: not reserved'),
 });
 
 const AUDITED = ['issue', 'redeem', 'grant'] as const;
 const entry = lineAt.extend({
   type: z.enum(AUDITED),
-  account: accountText('whose points they became, or were'),
+  account: accountText('the account that received or gave up the points'),
   amount: integer('points'),
-  market: text('of a grant; else empty'),
+  market: text('market of a grant; otherwise empty'),
   period: integer('delivery period of a grant'),
-  cause: bytes('transaction, or boundary step'),
-  reference: bytes('of the payment, as the centre gave it; empty: none'),
+  cause: bytes('id of the transaction or boundary step'),
+  reference: bytes('payment reference given by the centre; empty: none'),
 });
 
 export const pointsMethods = {
   points_offers: method({
     scope: 'read',
     household: true,
-    summary: 'Points offered for legal money, and who has reserved them.',
+    summary: 'Lists points offered for sale for ordinary money, and who has reserved them.',
     params: z.strictObject({
       seller: account('only offers of this account').optional(),
       cursor: hash('id of the last offer on the previous page').optional(),
@@ -69,7 +69,9 @@ export const pointsMethods = {
   }),
   points_audit: method({
     scope: 'read',
-    summary: 'All issues, redemptions and grants of points, newest first. The sums: chain_supply.',
+    summary:
+      'Lists all issues, redemptions and grants of points, newest first; `chain_supply` has ' +
+      'the sums.',
     params: z.strictObject(linesOf),
     result: paged({ entries: list(entry) }),
     run(view, query) {
@@ -83,7 +85,7 @@ export const pointsMethods = {
       ...answer,
       entries: answer.entries.filter(({ account: of }) => sight.home(of)),
     }),
-    hidden: 'The token of a home gets entries of its own accounts.',
+    hidden: "A household's token gets only the entries of its own accounts.",
   }),
 };
 

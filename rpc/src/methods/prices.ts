@@ -112,7 +112,7 @@ function listGridPrices(view: NodeView, { market, to, count }: Span): GridPrices
 
 const question = z.strictObject({
   market: marketId,
-  periods: count('how many, at most 3000; default: 96').optional(),
+  periods: count('number of periods, at most 3000; default: 96').optional(),
   to: integer(
     'before this delivery period; default: up to the next one to be delivered',
   ).optional(),
@@ -123,20 +123,22 @@ export const priceMethods = {
   market_prices: method({
     scope: 'read',
     household: true,
-    summary: 'Prices and traded energy of delivery periods in a row, a month in one answer.',
+    summary:
+      'Returns prices and traded energy for consecutive delivery periods, up to a month in one ' +
+      'response.',
     params: question,
     result: paged({
       market: marketId,
-      from: integer('the first delivery period that is told'),
+      from: integer('the first delivery period returned'),
       prices: list(integer('per kWh').nullable()).describe(
-        'mean of all trades of each period from there on, to the tick; null: no trade',
+        'mean trade price of each period, rounded to the tick; null: no trade',
       ),
-      energies: list(integer('Wh')).describe('of all trades of each of them'),
+      energies: list(integer('Wh')).describe('traded energy of each period'),
       gridPrices: list(
         z.object({
-          from: integer('the first of the periods told that has these prices'),
-          retail: integer('what the grid charges, per kWh'),
-          feedIn: integer('what the grid pays, per kWh'),
+          from: integer('the first returned period that has these prices'),
+          retail: integer('retail price per kWh'),
+          feedIn: integer('feed-in price per kWh'),
         }),
       )
         .describe('one entry for each change, oldest first; missing on nodes of 0.6.0 and earlier')

@@ -13,13 +13,13 @@ export const leafProof = z.object({
   kind: count('number of the state table'),
   key: bytes('key of the leaf'),
   value: bytes('canonical bytes; null: proven to be absent').nullable(),
-  proof: bytes('folds to the state root of the header'),
+  proof: bytes("proof from the leaf to the header's state root"),
 });
 
 /** What a proof folds to: the header whose stateRoot it is, and who signed that. */
 export const anchor = z.object({
-  headerBytes: bytes('header of the state'),
-  certificateBytes: bytes('who signed it'),
+  headerBytes: bytes('the header that contains the state root'),
+  certificateBytes: bytes("the header's commit certificate"),
 });
 
 export const proveLeaf = (
@@ -35,7 +35,7 @@ export const proofMethods = {
   proof_get: method({
     scope: 'read',
     household: true,
-    summary: 'Proof that a leaf of the state tree is present or absent at a recent height.',
+    summary: 'Returns a proof that a state leaf is present or absent at a recent height.',
     params: z.strictObject({
       kind: count('number of the state table'),
       key: bytes('key of the leaf, as bytes'),
@@ -51,6 +51,6 @@ export const proofMethods = {
       if (sight.leaf(answer)) return answer;
       throw refused('this leaf');
     },
-    hidden: 'Without `operate`: no leaves with data of other homes.',
+    hidden: "Without `operate`, leaves with other households' data are refused.",
   }),
 };

@@ -18,10 +18,10 @@ import type { NodeView } from './view.js';
 
 const quote = z.object({
   side,
-  price: integer('at least, or at most, per kWh'),
-  energyWh: integer('of all orders at this price'),
-  green: flag('whether they were of green users'),
-  own: flag('whether it is the order of the account'),
+  price: integer("limit price per kWh: a seller's minimum or a buyer's maximum"),
+  energyWh: integer('energy of all orders at this price'),
+  green: flag('whether the orders came from green users'),
+  own: flag("whether this is the account's order"),
 });
 type Quote = z.output<typeof quote>;
 
@@ -35,13 +35,15 @@ export const quoteMethods = {
   market_quotes: method({
     scope: 'read',
     household: true,
-    summary: 'Supply and demand of a cleared period, where one auction matches all.',
+    summary:
+      'Returns the supply and demand curves of a cleared period, for markets with a single ' +
+      'auction.',
     params: question,
     result: stated({
       market: marketId,
-      period: integer('delivery period; null: none was cleared lately').nullable(),
+      period: integer('delivery period; null: none was cleared recently').nullable(),
       quotes: list(quote)
-        .describe('best price first; null: this node no longer has the blocks with them')
+        .describe('best price first; null: this node no longer has the blocks with the orders')
         .nullable(),
     }),
     run: quotesView,
@@ -67,9 +69,13 @@ const MAX_KEPT = 256;
 function quotesView(view: NodeView, query: z.output<typeof question>) {
   const market = knownMarket(view, query.market);
   if (!(market.mechanism in PHASE))
-    throw new ProtocolError('WRONG_MECHANISM', 'no single auction matches all orders here', {
-      mechanism: market.mechanism,
-    });
+    throw new ProtocolError(
+      'WRONG_MECHANISM',
+      'this market does not match all orders in a single auction',
+      {
+        mechanism: market.mechanism,
+      },
+    );
   const period = query.period ?? lastCleared(view, market);
   const answer = { market: market.id, period: period ?? null, at: atTip(view) };
   if (period === undefined) return { ...answer, quotes: [] };

@@ -11,23 +11,25 @@ import { leavesAt } from './read.js';
 const corrected = z.object({
   market: marketId,
   period: integer('delivery period'),
-  version: integer('of the line that was replaced'),
-  importWh: integer('as it was'),
-  exportWh: integer('as it was'),
+  version: integer('version of the settlement that was replaced'),
+  importWh: integer('value before the correction'),
+  exportWh: integer('value before the correction'),
 });
 
 export const readingMethods = {
   meter_readings: method({
     scope: 'read',
     household: true,
-    summary: "Readings of a meter: for the operator, or with the household's own token.",
+    summary: "Lists a meter's readings; requires the operator's or the household's own token.",
     params: readingQuestion,
     result: stated({
-      meter: accountText('of the meter'),
-      participant: accountText('whose it is'),
+      meter: accountText("the meter's account"),
+      participant: accountText('the household that the meter belongs to'),
       readings: list(registers),
-      periods: list(readPeriod).describe('how settlement took each period of the range'),
-      corrections: list(corrected).describe('what corrections replaced'),
+      periods: list(readPeriod).describe(
+        'the energy that settlement used for each period of the range',
+      ),
+      corrections: list(corrected).describe('values that corrections replaced'),
     }),
     run(view, query) {
       const leaves = leavesAt(view);
@@ -37,6 +39,6 @@ export const readingMethods = {
       if (sight.meter(answer.participant)) return answer;
       throw refused('the readings of this meter');
     },
-    hidden: 'Without `operate`: of own accounts only.',
+    hidden: 'Without `operate`, a token can query only its own accounts.',
   }),
 };

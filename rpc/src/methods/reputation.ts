@@ -31,38 +31,44 @@ import type { Leaves } from './read.js';
 import { signedView } from './leaves/signed.js';
 
 const quote = z.object({
-  account: accountText('whose quote it is'),
-  energyWh: integer('what still stands of it'),
+  account: accountText('the quoting account'),
+  energyWh: integer('energy still open'),
   price: integer('per kWh'),
-  grade: count('percent from the top of the ranking; 0 before its first board'),
-  range: count('partners that it may have in this bidding round'),
+  grade: count(
+    "percentile from the top of the ranking; 0 before the account's first bidding round",
+  ),
+  range: count('number of partners allowed in this bidding round'),
 });
 
 export const reputation = z.object({
   board: z
     .object({ buyers: list(quote), sellers: list(quote) })
-    .describe('standing quotes, best price first'),
+    .describe('open quotes, best price first'),
   rounds: list(
     z.object({
-      biddingRound: count('its number'),
-      void: flag('whether it was void'),
-      flags: list(text('ids')).describe('lines near their capacity'),
-      fees: list(z.object({ line: text('id of the line'), fee: integer('per kWh pushed') })),
+      biddingRound: count('round number'),
+      void: flag('whether the round was void'),
+      flags: list(text('ids')).describe('branches near their capacity'),
+      fees: list(
+        z.object({ line: text('branch id'), fee: integer('fee per kWh that adds to the flow') }),
+      ),
     }),
   ),
-  wheeling: integer('P_T per kWh of the period'),
-  floor: integer('of the last closed period, told of the newest periods alone').nullable(),
-  cep: integer('equilibrium price; likewise').nullable(),
-  cepAlarm: flag('whether `cep` has moved far'),
+  wheeling: integer("the period's network fee (P_T) per kWh"),
+  floor: integer(
+    'floor price of the last closed period; returned only for the newest periods',
+  ).nullable(),
+  cep: integer('equilibrium price; returned only for the newest periods').nullable(),
+  cepAlarm: flag('whether `cep` has changed sharply'),
   seals: list(
     z.object({
-      biddingRound: count('in which it counts'),
-      id: hash('id of its transaction'),
-      hash: hash('its commitment'),
-      revealed: flag('whether it is opened'),
+      biddingRound: count('round to which the bid applies'),
+      id: hash('transaction id'),
+      hash: hash('hash of the sealed bid'),
+      revealed: flag('whether the bid is revealed'),
     }),
   ).describe('sealed bids of the account'),
-  contracts: list(signedContract).describe('of the account, in the order of matching'),
+  contracts: list(signedContract).describe("the account's contracts, in matching order"),
   ...next,
 });
 

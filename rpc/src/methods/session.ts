@@ -10,11 +10,13 @@ export const sessionMethods = {
   session_get: method({
     scope: 'read',
     household: true,
-    summary: 'What the token of the caller may do.',
+    summary: "Returns what the caller's token may do.",
     params: z.strictObject({}),
     result: z.object({
       scopes: list(z.enum(SCOPES)),
-      accounts: list(accountText('an account')).describe('its own; none: it names no home'),
+      accounts: list(accountText('an account')).describe(
+        "the token's own accounts; empty: it names no household",
+      ),
     }),
     isVital: true,
     run: (_, __, { session }) => ({

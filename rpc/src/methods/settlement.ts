@@ -22,7 +22,7 @@ import type { NodeView } from './view.js';
 const question = z.strictObject({
   market: marketId,
   period: integer('delivery period'),
-  account: account('only the line of this account').optional(),
+  account: account("only this account's settlement").optional(),
   version: integer('version; default: the newest').optional(),
   cursor: cursor.optional(),
 });
@@ -31,14 +31,14 @@ export const settlementMethods = {
   market_settlement: method({
     scope: 'read',
     household: true,
-    summary: 'Settlement lines of a delivery period.',
+    summary: 'Returns the settlement of a delivery period, one entry for each account.',
     params: question,
     result: paged({
       market: marketId,
       period: integer('delivery period'),
-      version: count('the newest of its lines; 0: not settled yet'),
+      version: count('newest version of the settlement; 0: not settled yet'),
       lines: list(settlementLine).describe(
-        'with a version given: that one, or the one that stood then',
+        'if a version is given: each entry in that version, or the one in force at that time',
       ),
     }),
     run(view, query) {
@@ -50,7 +50,7 @@ export const settlementMethods = {
       ...answer,
       lines: answer.lines.filter(({ account: of }) => sight.meter(of)),
     }),
-    hidden: 'Without `operate`: lines of own accounts only.',
+    hidden: 'Without `operate`, a token gets only the entries of its own accounts.',
   }),
 };
 

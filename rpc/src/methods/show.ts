@@ -18,8 +18,8 @@ import type { Sight } from './sight.js';
 import { accountText, hash, list, named, text } from './forms.js';
 
 export const receipt = z.object({
-  id: hash('of the transaction or the boundary step'),
-  code: text('OK, or why it did nothing'),
+  id: hash('id of the transaction or boundary step'),
+  code: text('OK, or the code that says why it had no effect'),
   lines: list(receiptLine),
 });
 
@@ -36,10 +36,12 @@ export type ShownValue =
   | z.output<typeof marketConfig>;
 
 export const transaction = z.object({
-  id: hash('its id'),
-  kind: text('its kind, or `system` for a boundary step'),
+  id: hash('transaction id'),
+  kind: text('transaction kind, or `system` for a boundary step'),
   sender: accountText('null: a boundary step').nullable(),
-  body: named<ShownValue>('by kind: transactions.md; a step that was not executed has `parked`'),
+  body: named<ShownValue>(
+    'fields by kind: see transactions.md; a step that was not executed has `parked`',
+  ),
 });
 
 export type ReceiptView = z.output<typeof receipt>;

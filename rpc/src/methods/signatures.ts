@@ -24,14 +24,14 @@ import type { NodeView } from './view.js';
 const agreed = {
   market: marketId,
   period: integer('delivery period'),
-  energyWh: integer('of the contract'),
+  energyWh: integer('energy of the contract'),
   price: integer('per kWh'),
-  signature: bytes('over the listing, of one of the two', SIGNATURE_BYTES),
+  signature: bytes("the seller's or the buyer's signature over the listing", SIGNATURE_BYTES),
 };
 const question = z.strictObject({
   ...agreed,
-  seller: account('who sells'),
-  buyer: account('who buys'),
+  seller: account('the seller'),
+  buyer: account('the buyer'),
 });
 type Agreed = z.output<typeof question>;
 
@@ -48,7 +48,7 @@ export const signatureMethods = {
     scope: 'trade',
     household: true,
     summary:
-      'Leaves the signature of a listing (one period, no note) at this node, for the other party.',
+      'Stores the signature of a listing (one period, no note) on this node for the other party.',
     params: question,
     result: stated({}),
     run(view, asked) {
@@ -60,15 +60,16 @@ export const signatureMethods = {
   listing_signed: method({
     scope: 'read',
     household: true,
-    summary: 'Signatures of listings that others have left at this node for an account.',
+    summary:
+      'Lists the listing signatures that other parties have stored on this node for an account.',
     params: z.strictObject({
       market: marketId,
       period: integer('delivery period; default: all').optional(),
-      account: account('for whom they are'),
+      account: account('the account that the signatures are meant for'),
     }),
     result: stated({
       signatures: list(
-        z.object({ ...agreed, seller: accountText('who sells'), buyer: accountText('who buys') }),
+        z.object({ ...agreed, seller: accountText('the seller'), buyer: accountText('the buyer') }),
       ),
     }),
     run(view, { market, period, account: of }) {
@@ -97,10 +98,10 @@ function keep(view: NodeView, asked: Agreed): void {
   const { timeMs } = view.tip();
   const startMs = periodTimes(market, asked.period as PeriodIndex).deliveryStart;
   if (startMs <= timeMs)
-    throw new ProtocolError('WRONG_PERIOD', 'delivery of that period has begun already');
+    throw new ProtocolError('WRONG_PERIOD', 'delivery of that period has already begun');
   // It would wait here for as long.
   if (startMs > timeMs + BigInt(MAX_PERIODS_AHEAD) * market.periodMs)
-    throw new ProtocolError('WRONG_PERIOD', 'that period takes no listings yet');
+    throw new ProtocolError('WRONG_PERIOD', 'that period does not accept listings yet');
   const signer = signerOf(view, asked);
   if (signer === undefined)
     throw new ProtocolError('BAD_SIGNATURE', 'neither seller nor buyer has signed this listing');
@@ -111,7 +112,10 @@ function keep(view: NodeView, asked: Agreed): void {
   const name = [asked.market, asked.period, ...parties, printAccount(signer)].join('/');
   const isFull = own.length >= MAX_OPEN_OF_ACCOUNT || all.size >= MAX_LISTING_SIGNATURES;
   if (isFull && !all.has(name))
-    throw new ProtocolError('OPEN_LIMIT', 'too many signatures wait here: list some of them first');
+    throw new ProtocolError(
+      'OPEN_LIMIT',
+      'too many listing signatures are waiting on this node: submit some of those listings first',
+    );
   all.set(name, { ...asked, signer, startMs });
 }
 

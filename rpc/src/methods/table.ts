@@ -86,7 +86,7 @@ const called = {
 const discover = {
   'rpc.discover': method({
     scope: 'read',
-    summary: 'This interface as an OpenRPC document.',
+    summary: 'Returns this interface as an OpenRPC document.',
     params: z.strictObject({}),
     result: z.custom<Verbatim>().describe('an OpenRPC 1.3 document'),
     run: () => discovered(),

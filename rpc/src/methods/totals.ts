@@ -25,16 +25,19 @@ import type { NodeView } from './view.js';
 type Shape = { readonly [F in keyof Totals]: ReturnType<typeof integer> };
 const sums = Object.fromEntries([
   ...TOTAL_NAMES.map((name) => [name, integer(TOTAL_FIELDS[name])]),
-  ...TOTAL_NAMES.map((name) => [backOf(name), integer(`taken back of \`${name}\` by corrections`)]),
+  ...TOTAL_NAMES.map((name) => [
+    backOf(name),
+    integer(`amount of \`${name}\` that corrections reversed`),
+  ]),
 ]) as Shape;
 
 const totalLine = lineAt.extend({
   market: marketId,
-  period: integer('the newest delivery period in it'),
-  number: integer('of the line, from 1 on'),
-  periods: integer('settled periods in it'),
-  late: integer('those of them that were settled after a newer one'),
-  closed: flag('a later period is settled: what is corrected from now on counts there'),
+  period: integer('the newest delivery period included'),
+  number: integer('sequence number of the event, from 1'),
+  periods: integer('number of settled periods included'),
+  late: integer('number of those that were settled after a newer period'),
+  closed: flag('a later period is settled, so further corrections count there'),
   ...sums,
 });
 
@@ -43,19 +46,24 @@ export const totalsMethods = {
     scope: 'read',
     household: true,
     summary:
-      'Running totals of a home: for each moment the line of all periods that began before it.',
+      "Returns a household's running totals at each given time, over all periods that began " +
+      'before it.',
     params: z.strictObject({
-      account: account('the home'),
-      market: marketId.optional().describe('default: the one of its meter'),
-      at: z.array(integer('chain ms')).min(1).max(MAX_TOTALS).describe('the moments'),
+      account: account("the household's account"),
+      market: marketId.optional().describe("default: the market of the household's meter"),
+      at: z.array(integer('chain ms')).min(1).max(MAX_TOTALS).describe('the times to query'),
     }),
     result: stated({
       market: marketId,
-      markets: list(marketId).describe('all in which the home has totals'),
-      since: integer('chain ms; no delivery period that began earlier is in them')
+      markets: list(marketId).describe('all markets in which the household has totals'),
+      since: integer('chain ms; the totals include no delivery period that began earlier')
         .nullable()
-        .describe('where the rules of the chain brought totals later; null: from its beginning'),
-      lines: list(totalLine.nullable()).describe('one for each moment; null: nothing was settled'),
+        .describe(
+          'set if running totals began with a rules upgrade; null: they exist since genesis',
+        ),
+      lines: list(totalLine.nullable()).describe(
+        'one entry for each time; null: nothing was settled',
+      ),
     }),
     async run(view, { account: of, at: moments, ...asked }) {
       const at = atTip(view);
@@ -74,7 +82,7 @@ export const totalsMethods = {
       if (sight.meter(printAccount(of))) return answer;
       throw refused('the totals of this account');
     },
-    hidden: 'Without `operate`: own accounts only.',
+    hidden: 'Without `operate`, a token can query only its own accounts.',
   }),
 };
 

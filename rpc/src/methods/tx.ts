@@ -9,13 +9,13 @@ import { atTip, keptFor } from './read.js';
 import { receipt, receiptFor, showReceipt } from './show.js';
 
 const submitted = stated({
-  id: hash('null: the bytes are no transaction').nullable(),
+  id: hash('null: the bytes are not a transaction').nullable(),
   status: z
     .enum(['accepted', 'rejected', 'unknown'])
     .describe(
       'accepted: valid now, stored, forwarded; unknown: check with tx_get, or send it again',
     ),
-  code: text('why it was rejected').optional(),
+  code: text('why the transaction was rejected').optional(),
 });
 
 /** The schema of tx_submit by hand: a tenth of the time, and it is called for every order. */
@@ -65,14 +65,16 @@ export const txMethods = {
   tx_get: method({
     scope: 'read',
     household: true,
-    summary: 'Status of a transaction.',
+    summary: 'Returns the status of a transaction.',
     params: z.strictObject({ id: hash('id of the transaction') }),
     result: stated({
-      id: hash('as asked for'),
+      id: hash('as requested'),
       status: z.enum(['unknown', 'pending', 'confirmed', 'final', 'rejected']),
-      code: text('OK, or why it was refused or did nothing').optional(),
-      height: integer('of its block').optional(),
-      index: count('its place in the block').optional(),
+      code: text(
+        'OK, or the code that says why the transaction was rejected or had no effect',
+      ).optional(),
+      height: integer('block height').optional(),
+      index: count('index in the block').optional(),
       receipt: receipt.optional(),
     }),
     run(view, { id }) {
@@ -95,6 +97,6 @@ export const txMethods = {
       answer.receipt === undefined
         ? answer
         : { ...answer, receipt: receiptFor(answer.receipt, sight) },
-    hidden: 'Lines of other homes are left out as in chain_block.',
+    hidden: "Other households' events are omitted as in `chain_block`.",
   }),
 };

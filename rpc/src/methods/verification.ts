@@ -8,11 +8,11 @@ import type { World } from '../../../state/src/world.js';
 import { accountText, integer, list } from './forms.js';
 
 export const verification = z.object({
-  until: integer('when it ends, chain ms'),
+  until: integer('end of the verification, chain ms'),
   committee: list(
     z.object({
-      account: accountText('of a validator'),
-      said: z.enum(['right', 'wrong', 'nothing']).describe('so far'),
+      account: accountText("the validator's account"),
+      said: z.enum(['right', 'wrong', 'nothing']).describe("the validator's verdict so far"),
     }),
   ),
 });

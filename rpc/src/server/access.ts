@@ -39,9 +39,9 @@ export function doubtsOf(tokens: readonly TokenEntry[]): readonly string[] {
     const unknown = accounts.filter((text) => accountIn(text) === undefined);
     const isOpen = scopes.includes('trade') && !scopes.includes('operate') && accounts.length === 0;
     return [
-      ...unknown.map((text) => `token ${i + 1}: ${text} is no account id`),
+      ...unknown.map((text) => `token ${i + 1}: ${text} is not an account id`),
       ...(isOpen
-        ? [`token ${i + 1} names no account: who has it sees the money of all homes`]
+        ? [`token ${i + 1} names no account: its holder can see the balances of all homes`]
         : []),
     ];
   });

@@ -125,7 +125,7 @@ export class Budget {
 
   /** What a client is told whose turn did not come. */
   refusal(): Fault {
-    const why = "this client has used up its share of the node's time";
+    const why = "this client has used up its share of the node's processing time";
     return refusal('RPC_LIMIT', why, {
       limit: this.#share.percent,
       retryAfterMs: Math.max(1, this.waitMs()),

@@ -135,7 +135,7 @@ export function createConnection(socket: ClientSocket, needs: ConnectionNeeds): 
     bytes += text.length;
     if (isAhead()) socket.pause();
     const reply = await needs.dispatch(text, { session, subscriber: subscriptions });
-    if (reply !== undefined && !hasRoom(reply)) return drop('too many answers are not read');
+    if (reply !== undefined && !hasRoom(reply)) return drop('too many responses are unread');
     if (reply !== undefined) send(reply);
     while (isFull(reader)) {
       socket.pause();

@@ -101,7 +101,9 @@ function readJson(text: string): unknown {
     return new CallFault(fault(PARSE_ERROR, 'invalid JSON'));
   }
   if (deeperThan(json, RPC_MAX_DEPTH))
-    return new CallFault(refusal('RPC_LIMIT', 'nested too deep', { limit: RPC_MAX_DEPTH }));
+    return new CallFault(
+      refusal('RPC_LIMIT', 'the request is nested too deeply', { limit: RPC_MAX_DEPTH }),
+    );
   if (!Array.isArray(json)) return json;
   if (json.length === 0) return new CallFault(fault(INVALID_REQUEST, 'the batch is empty'));
   if (json.length > RPC_MAX_BATCH)
@@ -158,7 +160,7 @@ async function startAll(
 }
 
 const tooMuch = (limit: number): Fault =>
-  refusal('RPC_LIMIT', 'the answers of the batch are too large', { limit });
+  refusal('RPC_LIMIT', 'the responses to the batch are too large', { limit });
 
 const methodOf = ({ methods }: Table, request: unknown): Method | undefined =>
   isObject(request) ? methods.get(request.method as string) : undefined;

@@ -30,7 +30,7 @@ export async function drained(reader: Reader): Promise<boolean> {
       since = performance.now();
     }
     if (performance.now() - since > (reader.patienceMs ?? UNREAD_PATIENCE_MS)) {
-      reader.drop('what was sent is not read');
+      reader.drop('the client is not reading the messages sent to it');
       return false;
     }
   }

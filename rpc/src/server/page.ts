@@ -57,7 +57,7 @@ async function pack(folder: string): Promise<Packed> {
   );
 }
 
-const NOT_BUILT = 'The page is not built yet: npm run build, then start this program again.\n';
+const NOT_BUILT = 'The web UI is not built: run npm run build, then restart this program.\n';
 
 export class Page {
   readonly #others: readonly string[];

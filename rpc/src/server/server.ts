@@ -130,7 +130,7 @@ export async function createRpcServer(options: RpcOptions): Promise<RpcServer> {
   };
 }
 
-const NOT_HERE = 'use POST / or a WebSocket at /ws; the page for browsers is at /';
+const NOT_HERE = 'use POST / or a WebSocket at /ws; the web UI is at /';
 
 function refuse(reply: FastifyReply, status: number, why: string) {
   const code = status === 401 ? 'RPC_TOKEN' : 'RPC_LIMIT';
@@ -158,7 +158,7 @@ function addGuards(app: FastifyInstance, shared: Shared): void {
     if (isPipelined(request, reply)) {
       // What waits for its turn is bounded by the number of connections.
       request.raw.socket.destroy();
-      return refuse(reply, 400, 'one request at a time on a connection');
+      return refuse(reply, 400, 'only one request at a time is allowed on a connection');
     }
     reply.header('cache-control', 'no-store');
     const why = refuseOrigin(request.headers, guard);

@@ -155,9 +155,9 @@ export class TextStream extends EventEmitter implements ClientSocket {
 
   #begin(length: number): void {
     this.#head.filled = 0;
-    if (length === 0) this.terminate('a text without a character');
+    if (length === 0) this.terminate('received an empty message');
     else if (length > this.#options.maxBytes)
-      this.terminate(`a text above ${this.#options.maxBytes} bytes`);
+      this.terminate(`a message is larger than ${this.#options.maxBytes} bytes`);
     else this.#body = partOf(length);
   }
 
@@ -167,7 +167,7 @@ export class TextStream extends EventEmitter implements ClientSocket {
     try {
       text = utf8.decode(bytes);
     } catch {
-      return this.terminate('a text that is not UTF-8');
+      return this.terminate('a message is not valid UTF-8');
     }
     this.emit('message', text, false);
   }

@@ -15,12 +15,13 @@ const refuse = (why: string): never => {
 
 /** Chain ms from which on the totals are whole. Throws BAD_PROOF. */
 export function provedSince({ stateRoot }: Header, given: Statement['proof']['upgrades']): bigint {
-  if (given === undefined) return refuse('it is missing: from when on the totals are whole');
+  if (given === undefined)
+    return refuse('missing, so the start of the running totals cannot be verified');
   const value = given.value === '' ? undefined : bytesOf(given.value, 'proof.upgrades.value');
   const claim = { ...UPGRADES_LEAF, root: stateRoot, value };
   if (!verifyTreeProof(claim, bytesOf(given.proof, 'proof.upgrades.proof')))
-    return refuse('it does not lead to a signed header');
+    return refuse('the proof does not match a signed header');
   if (value === undefined) return 0n;
   const read = tryDecode(upgradesField, value, { maxBytes: MAX_LEAF_BYTES });
-  return totalsSince(read?.all ?? refuse('this program does not know its form'));
+  return totalsSince(read?.all ?? refuse('this program does not support its format'));
 }

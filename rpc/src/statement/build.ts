@@ -121,7 +121,7 @@ async function told(node: Caller, facts: Facts, edges: readonly bigint[]): Promi
 }
 
 const nothingSettled = (): ProtocolError =>
-  new ProtocolError('NOT_FOUND', 'nothing is settled in that time');
+  new ProtocolError('NOT_FOUND', 'no delivery period in that time range is settled');
 
 interface TotalsOf {
   readonly market: string;
@@ -194,7 +194,7 @@ async function wayBeyond(
     if (BigInt(from.fromHeight) > height) return { hops, height: BigInt(from.fromHeight) };
     await pause();
   }
-  throw new ProtocolError('NOT_READY', 'no newer block comes: try again in a moment');
+  throw new ProtocolError('NOT_READY', 'no newer block has arrived: try again in a moment');
 }
 
 function standing(hex: string): { fromHeight: string; fromHash: string } {

@@ -70,20 +70,26 @@ export interface Checked {
 export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader): Checked {
   const statement = readStatement(json);
   if (statement.proof.marks.length === 0)
-    throw new ProtocolError('BAD_PROOF', 'a node told this statement, and nothing in it is proved');
+    throw new ProtocolError(
+      'BAD_PROOF',
+      'this statement is unverified: it came from a node without proofs',
+    );
   const way = 'genesis' in known ? fromGenesis(statement, known) : fromHeader(statement, known);
   const { header } = way;
   const rows = rowsIn(statement);
   const marks = statement.proof.marks.map(({ market, lines }, place): Marks => {
     if (lines.length !== rows.length + 1)
-      throw new ProtocolError('BAD_PROOF', `proof.marks.${place}: not one for each row`);
+      throw new ProtocolError('BAD_PROOF', `proof.marks.${place}: expected one entry for each row`);
     return {
       market,
       lines: lines.map((hex, i) => provedLine(header, { hex, market, row: rows[i] })),
     };
   });
   if (statement.rows.length !== rows.length)
-    throw new ProtocolError('FILE_FORMAT', `rows: ${statement.rows.length}, not ${rows.length}`);
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `rows: found ${statement.rows.length}, expected ${rows.length}`,
+    );
   checkOrder(marks);
   checkTimes(statement, rows, marks);
   if (!('genesis' in known && known.isWhole)) checkBegin(statement, rows, header);
@@ -101,13 +107,13 @@ function fromGenesis({ proof, community }: Statement, known: KnownGenesis): Way 
   if (!equalBytes(bytesOf(community.chainId, 'community.chainId'), chainId))
     throw new ProtocolError(
       'WRONG_CHAIN',
-      'this statement is of another chain than the genesis file',
+      'this statement is for a different chain than the genesis file',
     );
   const hops = hopsOf(proof.hops);
   const options = { chainId, trustingPeriodMs: BigInt(trustingPeriodMs) };
   const way = follow(genesis, hops, now, lasting(genesis, hops, options));
   if (way.code !== 'ok')
-    throw new ProtocolError(way.code, `proof.hops.${way.hop}: this header is not to be believed`);
+    throw new ProtocolError(way.code, `proof.hops.${way.hop}: this header failed verification`);
   return wayTo(way.believed.at(-1) ?? noHeader());
 }
 
@@ -116,7 +122,7 @@ const wayTo = ({ header, hash, signers }: SignedHeader): Way => ({
 });
 
 const noHeader = (): never => {
-  throw new ProtocolError('BAD_PROOF', 'proof.hops: no header');
+  throw new ProtocolError('BAD_PROOF', 'proof.hops: no block header is included');
 };
 
 function fromHeader({ proof, community }: Statement, { header: wanted }: KnownHeader): Way {
@@ -127,10 +133,13 @@ function fromHeader({ proof, community }: Statement, { header: wanted }: KnownHe
   if (hop === undefined || header === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      'the statement does not lead over the header that you trust',
+      "the statement's proof does not include the header that you trust",
     );
   if (toHex(header.chainId) !== community.chainId)
-    throw new ProtocolError('WRONG_CHAIN', 'this statement is of another chain than the header');
+    throw new ProtocolError(
+      'WRONG_CHAIN',
+      'this statement is for a different chain than the trusted header',
+    );
   // Its hash says which validators there were: they, too, have to have signed it.
   const before = {
     ...{ height: header.height - 1n, time: header.time - 1n },
@@ -141,7 +150,8 @@ function fromHeader({ proof, community }: Statement, { header: wanted }: KnownHe
   // As long as the same validators sign: of others the reader knows nothing.
   const options = lasting(before, rest, { chainId: header.chainId, trustingPeriodMs: 0n });
   const way = follow(before, rest, now, options);
-  if (way.code !== 'ok') throw new ProtocolError(way.code, 'proof.hops: not to be believed');
+  if (way.code !== 'ok')
+    throw new ProtocolError(way.code, 'proof.hops: the headers failed verification');
   return wayTo(present(way.believed.at(-1), 'there are hops'));
 }
 
@@ -153,7 +163,8 @@ function rowsIn({ span, rows: told, proof }: Statement): readonly RowOf[] {
   const [first, last] = [told[0]?.of, told.at(-1)?.of];
   throw new ProtocolError(
     'BAD_PROOF',
-    `span: it says ${span.from} to ${span.to}, and proves ${first} to ${last}`,
+    `span: the statement claims ${span.from} to ${span.to}, but its proofs cover ${first} to ` +
+      `${last}`,
     { field: 'span', says: `${span.from} ${span.to}`, proved: `${first} ${last}` },
   );
 }
@@ -180,7 +191,7 @@ function provedLine(header: Header, { hex, market, row }: GivenLine): NamedLine 
   const event = verifyEventProof(header, bytesOf(hex, `proof of ${where}`));
   const line = event.code === 'ok' ? readLine(event.line) : undefined;
   if (line?.kind === 'total' && line.fields.market === market) return line;
-  throw new ProtocolError('BAD_PROOF', `the proof for ${where} does not lead to a signed header`, {
+  throw new ProtocolError('BAD_PROOF', `the proof for ${where} does not match a signed header`, {
     row: row?.of ?? '',
   });
 }
@@ -199,7 +210,7 @@ function checkOrder(marks: readonly Marks[]): void {
   if (markets.size === marks.length && marks.every(isRising)) return;
   throw new ProtocolError(
     'BAD_PROOF',
-    'proof.marks: expected lines that follow each other, once for each market',
+    'proof.marks: expected consecutive events, once for each market',
   );
 }
 
@@ -225,9 +236,13 @@ function checkTimes(statement: Statement, rows: readonly RowOf[], marks: readonl
       if (newest * periodMs < to && periods >= 0n && (inTime === 0n || inTime <= room)) continue;
       const end = Number((newest + 1n) * periodMs + BigInt(community.aheadMs));
       const proved = localText(span.zone, end);
-      throw new ProtocolError('BAD_PROOF', `${row.of}: its proof is of another time: ${proved}`, {
-        ...{ row: row.of, field: 'of', proved },
-      });
+      throw new ProtocolError(
+        'BAD_PROOF',
+        `${row.of}: its proof is for a different time: ${proved}`,
+        {
+          ...{ row: row.of, field: 'of', proved },
+        },
+      );
     }
   }
 }
@@ -239,7 +254,7 @@ function checkBegin({ community, proof }: Statement, rows: readonly RowOf[], hea
   const since = localText('UTC', Number(sinceMs + BigInt(community.aheadMs)));
   throw new ProtocolError(
     'BAD_PROOF',
-    `span: the chain keeps running totals since ${since} UTC, and this begins before`,
+    `span: the statement begins before ${since} UTC, when the chain started to keep running totals`,
     { field: 'span', proved: since },
   );
 }
@@ -262,7 +277,7 @@ function factsOf(statement: Statement, { known, marks }: Proven) {
     lines.map((line) => printAccount(line.account)),
   );
   if (others.length > 0)
-    throw new ProtocolError('BAD_PROOF', 'proof.marks: they are of several homes');
+    throw new ProtocolError('BAD_PROOF', 'proof.marks: the entries belong to more than one home');
   if (!('genesis' in known)) return { account, ...pick(statement) };
   const isKnown = (id: string): boolean => known.markets.some((market) => market.id === id);
   // A market that was opened later is in no genesis file: its name is in the proofs.

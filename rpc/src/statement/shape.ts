@@ -41,7 +41,7 @@ function check(shape: Shape, value: unknown, path: string): void {
     return refuse('expected an object');
   const under = (name: string): string => (path === '' ? name : `${path}.${name}`);
   for (const name of Object.keys(value))
-    if (!Object.hasOwn(shape, name)) refuse(`${name.slice(0, 40)} is no field of it`);
+    if (!Object.hasOwn(shape, name)) refuse(`${name.slice(0, 40)} is an unknown field`);
   for (const [name, inner] of Object.entries(shape))
     check(inner, (value as Readonly<Record<string, unknown>>)[name], under(name));
 }

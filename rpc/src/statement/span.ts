@@ -56,9 +56,7 @@ export function clockIn(zone: string): (ms: number) => number {
       ...{ hour: two, minute: two, second: two },
     });
   } catch {
-    return refuse(
-      `no time zone is called ${zone.slice(0, 40)}: expected one such as Europe/Berlin`,
-    );
+    return refuse(`unknown time zone ${zone.slice(0, 40)}: expected a name such as Europe/Berlin`);
   }
   return (ms) => {
     const part = Object.fromEntries(
@@ -86,7 +84,7 @@ export function rowsOf({ from, to, zone }: Span): readonly RowOf[] {
   const [first, end] = [dayOf(from), dayOf(to) + DAY_MS];
   const days = (end - first) / DAY_MS;
   if (days < 1) refuse('the last day is before the first one');
-  if (days > MAX_SPAN_DAYS) refuse(`a statement is about at most ${MAX_SPAN_DAYS} days`);
+  if (days > MAX_SPAN_DAYS) refuse(`a statement can cover at most ${MAX_SPAN_DAYS} days`);
   const at = (shown: number): number => momentOf(clock, shown);
   const rows: RowOf[] = [];
   if (days === 1) {

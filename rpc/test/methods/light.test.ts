@@ -105,7 +105,7 @@ test('a line of a receipt is proven under any newer header', async () => {
     assert.deepEqual(await asks.event_proof({ place: found.place, under }), found);
   }
   const early = async () => asks.event_proof({ ...asked, under: 4n });
-  await assert.rejects(early, /newer header/);
+  await assert.rejects(early, /header newer than/);
 });
 
 test('a checkpoint is its height and hash; another hash is a conflict', async () => {

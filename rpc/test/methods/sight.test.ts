@@ -334,8 +334,8 @@ test('tokens that are odd are named to the operator, and never printed', () => {
     { token, scopes: ['trade'] },
   ]);
   assert.deepEqual(doubts, [
-    `token 4: ${account.slice(0, -1)} is no account id`,
-    'token 5 names no account: who has it sees the money of all homes',
+    `token 4: ${account.slice(0, -1)} is not an account id`,
+    'token 5 names no account: its holder can see the balances of all homes',
   ]);
 });
 

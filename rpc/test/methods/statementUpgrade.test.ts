@@ -60,7 +60,7 @@ test('settlement 9.7: half a day that a node proves as a whole one is refused', 
   } as unknown as Caller;
   const half = await buildStatement(lying, wishFor('1970-01-01'));
   assert.ok(half.proof.marks.length > 0);
-  assert.match(faultsIn(half, known), /BAD_PROOF .*running totals since 1970-01-01/);
+  assert.match(faultsIn(half, known), /BAD_PROOF .*begins before 1970-01-01.* running totals/);
   const { upgrades, ...proof } = half.proof;
   assert.match(faultsIn({ ...half, proof }, known), /BAD_PROOF proof\.upgrades/);
   const never = {

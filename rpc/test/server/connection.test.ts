@@ -107,7 +107,7 @@ test('a client that asks and reads no answers is not read from, then dropped', a
   }
   assert.equal(socket.sent.length, 5);
   await until(() => socket.closed !== '');
-  assert.equal(socket.closed, '1013 RPC_LIMIT: what was sent is not read');
+  assert.equal(socket.closed, '1013 RPC_LIMIT: the client is not reading the messages sent to it');
 });
 
 test('a client that is ahead of its answers waits, and loses none', async () => {

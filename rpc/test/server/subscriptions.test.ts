@@ -84,7 +84,7 @@ test('a client that reads nothing is dropped', async () => {
   });
   subscriptions.subscribe(headers, start);
   await until(() => why !== '');
-  assert.equal(why, 'what was sent is not read');
+  assert.equal(why, 'the client is not reading the messages sent to it');
 });
 
 test('events that cannot be made end the connection and not the process', async () => {

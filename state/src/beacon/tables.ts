@@ -20,7 +20,7 @@ export const HERALD = single(
   { kind: 105, broughtBy: 5 },
   'herald',
   heraldField,
-  'Herald of the newest height that had one; the next block may carry its value.',
+  'The beacon contributor of the newest height that had one; the next block may carry its value.',
 );
 
 export const NEXT_KEYS = table({
@@ -32,7 +32,7 @@ export const NEXT_KEYS = table({
     /** First height at which it counts. */
     from: u64,
   }),
-  about: 'key: account id of a validator. The beacon key that it has registered, until it counts.',
+  about: "key: a validator's account id. A beacon key that is registered but not yet in effect.",
 });
 
 export const BEACON_TABLES = [HERALD, NEXT_KEYS] as const;

@@ -15,7 +15,7 @@ export const MISSED = single(
   { kind: 108, broughtBy: 5 },
   'missed turns',
   missedField,
-  'The centre that should have proposed first, and at how many heights in a row it did not.',
+  'The centre that should have proposed first, and the number of consecutive heights it missed.',
 );
 
 export const STOOD_IN = table({
@@ -31,7 +31,7 @@ export const STOOD_IN = table({
     returnedMs: chainMs,
   }),
   about:
-    'key: public key of a centre. Why it proposes last, since when, and when it last returned.',
+    "key: a centre's public key. Why and since when it proposes last, and when it last returned.",
 });
 export type StandIn = ValueOf<typeof STOOD_IN.value>;
 
@@ -46,7 +46,8 @@ export const OFFENCES = table({
     /** What was signed up to this height has been judged. */
     settled: u64,
   }),
-  about: 'key: account id. At how many heights it was shown to have signed twice.',
+  about:
+    'key: account id. The number of heights at which the account was proved to have signed twice.',
 });
 export type Offences = ValueOf<typeof OFFENCES.value>;
 
@@ -62,7 +63,8 @@ export const SEATS = table({
     /** First one without; 0: it has one. */
     until: u64,
   }),
-  about: 'key: public key. From when until when it validated, if not since genesis until now.',
+  about:
+    'key: public key. The span in which the key validated, unless that is from genesis until now.',
 });
 
 export const CENTRE_TABLES = [MISSED, STOOD_IN, OFFENCES, SEATS] as const;

@@ -36,7 +36,9 @@ export const LABEL_METERS = table({
   broughtBy: 1,
   key: keyIs(account),
   value: record('labels of a meter', { openWh: i64, minted: u64 }),
-  about: 'key: account of the meter. Labels it has made; Wh that wait, below 0 after a correction.',
+  about:
+    "key: the meter's account. Guarantees of origin issued, and the remaining Wh, which can be " +
+    'negative after a correction.',
 });
 export const QUEUES = table({
   kind: 71,
@@ -48,7 +50,9 @@ export const QUEUES = table({
     /** Labels, not ranges. */
     count: u64,
   }),
-  about: 'key: account id, queue (0 made, 1 held). First and next index of its leaves, labels.',
+  about:
+    "key: account id, queue (0 generated, 1 held). The queue's first and next index, and its " +
+    'number of guarantees of origin.',
 });
 export type Queue = ValueOf<typeof QUEUES.value>;
 export type QueueKey = KeyOf<typeof QUEUES>;
@@ -57,7 +61,9 @@ export const LABELS = table({
   broughtBy: 1,
   key: keyOf({ account, queue, index: u64 }),
   value: record('labels', { ranges: list(rangeField, LABEL_RANGES_PER_LEAF) }),
-  about: 'key: account id, queue, index. Ranges of labels of one meter and period, oldest first.',
+  about:
+    'key: account id, queue, index. Ranges of guarantees of origin, each from one meter and ' +
+    'period, oldest first.',
 });
 export type LabelKey = KeyOf<typeof LABELS>;
 export const OWED = table({
@@ -66,14 +72,16 @@ export const OWED = table({
   key: keyOf({ seller: account, index: u64 }),
   value: record('labels owed', { buyer: account, count: u64 }),
   group: (k) => keyText(k.seller),
-  about: 'key: seller, index. Labels that it delivered and has not made yet, oldest first.',
+  about:
+    'key: seller, index. Guarantees of origin owed for delivered energy but not issued yet, ' +
+    'oldest first.',
 });
 export const CLEAN_PAIRS = table({
   kind: 74,
   broughtBy: 1,
   key: keyOf({ market, seller: account, buyer: account }),
   value: record('clean energy of a pair', { openWh: i64 }),
-  about: 'key: market, seller, buyer. Delivered clean Wh that are no whole kWh yet; absent: 0.',
+  about: 'key: market, seller, buyer. Delivered clean Wh below one whole kWh; absent: 0.',
 });
 export const CERTIFICATES = table({
   kind: 75,
@@ -86,7 +94,9 @@ export const CERTIFICATES = table({
     /** Chain ms. */
     madeMs: chainMs,
   }),
-  about: 'key: serial. Owner; whether it is retired; chain ms at which it was made.',
+  about:
+    "key: serial. The certificate's owner, whether it is retired, and its time of issue in " +
+    'chain ms.',
 });
 export type Certificate = ValueOf<typeof CERTIFICATES.value>;
 export const ORIGINS = table({
@@ -95,7 +105,8 @@ export const ORIGINS = table({
   name: 'origin of a certificate',
   key: keyIs(u64),
   value: record('origin', { ranges: list(rangeField, LABELS_PER_CERTIFICATE) }),
-  about: 'key: serial. Its 1,000 labels by meter and period; never changes.',
+  about:
+    "key: serial. The certificate's 1,000 guarantees of origin by meter and period; never changes.",
 });
 export const HOLDINGS = table({
   kind: 77,
@@ -104,13 +115,13 @@ export const HOLDINGS = table({
   key: keyOf({ owner: account, serial: u64 }),
   value: record('holding', { retired: bool }),
   group: (k) => keyText(k.owner),
-  about: 'key: account id, serial. The certificates that it has, or has retired.',
+  about: 'key: account id, serial. The certificates that the account holds or has retired.',
 });
 export const CERTIFIED = single(
   { kind: 78, broughtBy: 1 },
   'certificates',
   record('certificates', { made: u64, retired: u64 }),
-  'How many certificates were made (the newest serial), and how many are retired.',
+  'The numbers of certificates issued (the newest serial) and retired.',
 );
 
 export const CERTIFICATE_TABLES = [

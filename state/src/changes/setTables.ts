@@ -12,7 +12,7 @@ export const COMING = table({
   name: 'coming validators',
   key: keyIs(u64),
   value: setField,
-  about: 'key: height. The validators from that height on, where a change waits for it.',
+  about: 'key: height. The validator set from that height, while an approved change is pending.',
 });
 
 const todayField = record('changes of validators', {
@@ -29,14 +29,14 @@ export const TODAY = single(
   { kind: 101, broughtBy: 5 },
   'changes of validators',
   todayField,
-  'How many validators have joined and left on the last day on which any did.',
+  'The number of validators that joined and left on the last day on which the set changed.',
 );
 
 export const BEFORE = single(
   { kind: 102, broughtBy: 5 },
   'validators before',
   setField,
-  'The validators that decided the last block, where the next one has others.',
+  'The validators that signed the last block, if the next block has a different set.',
 );
 
 export const SET_TABLES = [COMING, TODAY, BEFORE] as const;

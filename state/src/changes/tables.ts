@@ -41,7 +41,7 @@ export const CHANGES = table({
     height: u64,
   }),
   group: (key) => (endOf(key) / ENDS_EVERY_MS).toString(),
-  about: 'key: transaction id. A change that validators vote on, or have decided.',
+  about: 'key: transaction id. An open or decided governance proposal.',
 });
 export type Change = ValueOf<typeof CHANGES.value>;
 export type ChangeKey = KeyOf<typeof CHANGES>;
@@ -50,14 +50,14 @@ export const PLANNED = single(
   { kind: 99, broughtBy: 5 },
   'planned upgrade',
   record('planned upgrade', { version: u32, height: u64 }),
-  'The last upgrade of the rules that the validators have approved by transactions.',
+  'The last rules upgrade that the validators approved by transactions.',
 );
 
 export const MARKET_TERMS = single(
   { kind: MARKET_TERMS_LEAF.kind, broughtBy: 5 },
   'terms of markets',
   allTermsField,
-  'Terms of markets that changed, and from when on they hold; absent where none did.',
+  'Changed market parameters and when they take effect; absent if none have changed.',
 );
 
 export const CHANGE_TABLES = [CHANGES, PLANNED, MARKET_TERMS] as const;

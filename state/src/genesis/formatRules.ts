@@ -14,7 +14,8 @@ export class FormatRules {
 
   /** For a field that is there although nothing reads it. */
   takeIdle(f: Fields, name: string): void {
-    if (supports(this.version, 'refusesIdle')) f.refuse(name, 'has no effect yet: remove it');
+    if (supports(this.version, 'refusesIdle'))
+      f.refuse(name, 'this parameter has no effect: remove it');
     this.idle.push(f.at(name));
   }
 }

@@ -255,7 +255,10 @@ function readValidator(
   const f = new Fields(value, path, Object.keys(validatorField.parts ?? {}));
   const isEmpty = ['beaconKey', 'beaconProof'].every((name) => f.text(name, '', 192) === '');
   if (!isEmpty && !hasHeralds)
-    f.refuse('beaconKey', 'heralds are not supported in this version: leave it empty');
+    f.refuse(
+      'beaconKey',
+      'a list of beacon contributors is not supported in this version: leave it empty',
+    );
   return {
     name: f.label('name', letters, ''),
     organisation: f.label('organisation', letters, ''),
@@ -374,7 +377,7 @@ function checkCreditOf(top: Fields, g: Parts): void {
     const of = toHex(v.creditOf ?? v.publicKey);
     const at = `validators[${i}].creditOf`;
     if (!known.has(of)) top.refuse(at, 'unknown key: no validator or account in this file has it');
-    if (seen.has(of)) top.refuse(at, 'another validator already uses the credit of this account');
+    if (seen.has(of)) top.refuse(at, "another validator already uses this account's credit score");
     seen.add(of);
   });
 }
@@ -412,6 +415,9 @@ function checkBeaconKeys(top: Fields, g: Parts, { ownsBeaconKey }: GenesisOption
     if (seen.has(name)) top.refuse(`validators[${i}].beaconKey`, 'another validator has this key');
     seen.add(name);
     if (ownsBeaconKey?.(v.publicKey, v) === false)
-      top.refuse(`validators[${i}].beaconProof`, 'does not prove that this validator has the key');
+      top.refuse(
+        `validators[${i}].beaconProof`,
+        'does not prove that this validator holds the key',
+      );
   });
 }

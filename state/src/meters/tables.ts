@@ -25,7 +25,9 @@ export const METER_FACTS = table({
     carriedImportWh: i64,
     carriedExportWh: i64,
   }),
-  about: 'key: account of the meter. Who holds its key, its make, what was counted before it.',
+  about:
+    "key: the meter's account. Who holds the meter's key, its properties, and the energy " +
+    'carried over from earlier meters.',
 });
 export type MeterFacts = ValueOf<typeof METER_FACTS.value>;
 
@@ -55,5 +57,7 @@ export const ENROLMENTS = table({
   broughtBy: 6,
   key: keyIs(account),
   value: record('enrolments of a meter', { spans: list(enrolment, MAX_ENROLMENTS) }),
-  about: 'key: account of the meter. Which market bills it when; absent: as its record says.',
+  about:
+    "key: the meter's account. Which market bills the meter at which time; absent: the market " +
+    "in the meter's record.",
 });

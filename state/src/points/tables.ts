@@ -17,14 +17,14 @@ export const GRANTED = single(
   { kind: 80, broughtBy: 1 },
   'grants',
   grantedField,
-  'By cause: what pool:grants has paid, and what was due and the pool did not cover.',
+  'For each cause, what pool:grants has paid, and what was due but not covered by the pool.',
 );
 export const PACKED = table({
   kind: 81,
   broughtBy: 1,
   key: keyIs(account),
   value: record('blocks packed', { blocks: u64 }),
-  about: 'key: proposer. Final blocks of it whose grant waits for the next settlement.',
+  about: "key: proposer. The proposer's final blocks whose grant is paid at the next settlement.",
 });
 export const VERIFIED = table({
   kind: 82,
@@ -32,7 +32,9 @@ export const VERIFIED = table({
   key: keyOf({ market, period, biddingRound: u64, node: str(32) }),
   value: record('verified auction', { by: account }),
   group: (k) => `${k.market}/${k.period}`,
-  about: 'key: market, period, bidding round, node. Who gave the first right result of an auction.',
+  about:
+    "key: market, period, bidding round, node. The account that first published an auction's " +
+    'correct result.',
 });
 
 export type TaskKey = KeyOf<typeof VERIFIED>;
@@ -53,7 +55,7 @@ export const POINT_OFFERS = table({
     reservedUntil: chainMs,
   }),
   group: (k) => keyText(k.seller),
-  about: 'key: transaction id. Locked points that another account may take for legal money.',
+  about: 'key: transaction id. Locked points that another account may buy for ordinary money.',
 });
 export type PointOffer = ValueOf<typeof POINT_OFFERS.value>;
 export type OfferKey = KeyOf<typeof POINT_OFFERS>;
@@ -67,7 +69,8 @@ export const OFFER_ENDS = table({
   key: keyOf({ endMs: chainMs, id: hash }),
   value: record('end of an offer', { seller: account }),
   group: (k) => (k.endMs / ENDS_EVERY_MS).toString(),
-  about: 'key: chain ms, transaction id. When an offer, and any reservation of it, is over.',
+  about:
+    'key: chain ms, transaction id. When an offer of points, and any reservation of it, expires.',
 });
 
 export const POINT_TABLES = [GRANTED, PACKED, VERIFIED, POINT_OFFERS, OFFER_ENDS] as const;

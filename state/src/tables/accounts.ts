@@ -49,7 +49,7 @@ export const ACCOUNTS = table({
     correct: u32,
     wrong: u32,
   }),
-  about: 'key: account id. Who it is and what it may do.',
+  about: "key: account id. The account's identity and permissions.",
 });
 export type Account = ValueOf<typeof ACCOUNTS.value>;
 
@@ -58,7 +58,7 @@ export const BALANCES = table({
   broughtBy: 1,
   key: keyIs(account),
   value: record('balance', { available: i64, locked: u64, arrears: u64 }),
-  about: 'key: account id. Available, locked, sum of arrears (money units).',
+  about: 'key: account id. Available balance, locked balance and total arrears, in money units.',
 });
 export type Balance = ValueOf<typeof BALANCES.value>;
 
@@ -76,7 +76,7 @@ export const KEYS = table({
   name: 'key',
   key: keyIs(publicKey),
   value: record('key owner', { account }),
-  about: 'key: public key. The account it signs for.',
+  about: 'key: public key. The account that the key signs for.',
 });
 
 export const KEY_CHANGES = table({
@@ -89,7 +89,8 @@ export const KEY_CHANGES = table({
     fromMs: chainMs,
     objected: bool,
   }),
-  about: 'key: account id of a home. The key that a centre has announced in place of a lost one.',
+  about:
+    "key: a household's account id. The key that a centre has announced to replace a lost key.",
 });
 export type KeyChange = ValueOf<typeof KEY_CHANGES.value>;
 
@@ -111,7 +112,7 @@ export const METERS = table({
     importWh: energyWh,
     exportWh: energyWh,
   }),
-  about: 'key: account of the meter. Binding, enrolment, newest registers.',
+  about: "key: the meter's account. The meter's binding, enrolment and newest register values.",
 });
 export type Meter = ValueOf<typeof METERS.value>;
 
@@ -137,7 +138,8 @@ export const REGISTERS = table({
   }),
   group: (k) => k.endMs.toString(),
   about:
-    'key: meter, end of period. Cumulative registers, counted on over rollovers and exchanges.',
+    'key: meter, end of period. Cumulative registers, continued across rollovers and meter ' +
+    'exchanges.',
 });
 export type Registers = ValueOf<typeof REGISTERS.value>;
 
@@ -146,7 +148,9 @@ export const RECENT = table({
   broughtBy: 1,
   key: keyIs(account),
   value: record('recent imports', { importsWh: list(energyWh, 96) }),
-  about: 'key: meter. Imports of its last 96 valid periods, for substitutes.',
+  about:
+    'key: meter. The imports of the last 96 valid periods, from which missing readings are ' +
+    'estimated.',
 });
 
 export const arrearGroup = (debtor: AccountId): string => keyText(debtor);
@@ -156,7 +160,7 @@ export const ARREARS = table({
   key: keyOf({ debtor: account, number: u64 }),
   value: record('arrear', { debtor: account, creditor: account, amount: money, market, period }),
   group: (k) => arrearGroup(k.debtor),
-  about: 'key: debtor, number. What is owed to whom, oldest first.',
+  about: 'key: debtor, number. A debt and its creditor, oldest first.',
 });
 
 export const ENROLLED = table({
@@ -165,7 +169,7 @@ export const ENROLLED = table({
   name: 'enrolled meters',
   key: keyIs(market),
   value: record('enrolled', { meters: u32 }),
-  about: 'key: market id. How many meters it has.',
+  about: 'key: market id. The number of meters enrolled in the market.',
 });
 
 export const CREDITS = table({
@@ -179,7 +183,7 @@ export const CREDITS = table({
     /** Chain ms from which it may be readmitted, after it fell below `suspendBelow`; else 0. */
     readmitMs: chainMs,
   }),
-  about: 'key: account id. D, i and n of market-bilateral; absent: zeros.',
+  about: 'key: account id. The credit counters D, i and n of market-bilateral; absent: all zero.',
 });
 export type Credits = ValueOf<typeof CREDITS.value>;
 
@@ -189,7 +193,7 @@ export const NICKNAMES = table({
   broughtBy: 4,
   key: keyIs(account),
   value: record('nickname', { name: nickname }),
-  about: 'key: account id. The name that a home chose for its neighbours.',
+  about: 'key: account id. The name under which neighbours see the household.',
 });
 export const NICKNAMED = table({
   kind: 31,
@@ -197,5 +201,5 @@ export const NICKNAMED = table({
   name: 'home of a nickname',
   key: { keyBytes: utf8ToBytes, readKey: (_, { name }) => name },
   value: record('home of nickname', { account, name: nickname }),
-  about: 'key: nickname. The account that has it.',
+  about: 'key: nickname. The account that uses the nickname.',
 });

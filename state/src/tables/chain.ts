@@ -26,7 +26,7 @@ export const CURSOR = single(
   { kind: 4, broughtBy: 1 },
   'cursor',
   cursor,
-  'The last boundary step taken.',
+  'The last boundary step that was executed.',
 );
 
 const history = record('history', { count: u64, peaks: list(hash, 64) });
@@ -34,7 +34,7 @@ export const HISTORY = single(
   { kind: 5, broughtBy: 1 },
   'history',
   history,
-  'Peaks over the header hashes 1..h-1.',
+  'The peaks of the Merkle tree over the header hashes 1..h-1.',
 );
 
 export const validatorField = record('validator', {
@@ -55,7 +55,7 @@ export const NETWORK = single(
   { kind: 6, broughtBy: 1 },
   'network',
   network,
-  'Centres in order; validators by id.',
+  'The centres in their order, and the validators ordered by id.',
 );
 
 export const MARKETS = table({
@@ -81,7 +81,7 @@ export const REPLAY = table({
   }),
   group: (k) => (k.lastMs / EXPIRE_EVERY_MS).toString(),
   members: ({ ids }) => idTexts(ids),
-  about: 'key: height. Ids of the transactions of a block, until the last window has ended.',
+  about: "key: height. The ids of a block's transactions, until all of them have expired.",
 });
 
 function* idTexts(ids: Uint8Array): Iterable<string> {

@@ -50,7 +50,7 @@ export const PERIODS = table({
     settleAtMs: chainMs,
   }),
   group: (k) => k.market,
-  about: 'key: market, delivery period. Counts, status, whether it is void.',
+  about: "key: market, delivery period. The period's counts and status, and whether it is void.",
 });
 export type PeriodRecord = ValueOf<typeof PERIODS.value>;
 
@@ -77,7 +77,7 @@ export const ORDERS = table({
     lock: money,
   }),
   group: periodGroup,
-  about: 'key: market, period, account. The live sealed or revealed order.',
+  about: "key: market, period, account. The account's current sealed or revealed order.",
 });
 export type Order = ValueOf<typeof ORDERS.value>;
 export type OrderKey = KeyOf<typeof ORDERS>;
@@ -95,7 +95,7 @@ export const TRADES = table({
     green: bool,
   }),
   group: periodGroup,
-  about: 'key: market, period, index in the order of matching.',
+  about: 'key: market, period, index in matching order. A trade.',
 });
 export type Trade = ValueOf<typeof TRADES.value>;
 export type TradeKey = KeyOf<typeof TRADES>;
@@ -116,7 +116,7 @@ export const POSITIONS = table({
     outcome: str(32),
   }),
   group: periodGroup,
-  about: 'key: market, period, account. What an order came to, and its lock.',
+  about: 'key: market, period, account. The result of an order, and its lock.',
 });
 export type Position = ValueOf<typeof POSITIONS.value>;
 
@@ -173,8 +173,8 @@ export const SETTLEMENTS = table({
   value: settlementField,
   group: periodGroup,
   about:
-    'key: market, period, account. The settled period of a meter. `otherSideWh` is present only ' +
-    'where a home both sold and bought (market-metered 4).',
+    "key: market, period, account. A meter's settlement for the period. `otherSideWh` is " +
+    'present only if the household both sold and bought (market-metered 4).',
 });
 export type Settlement = ValueOf<typeof SETTLEMENTS.value>;
 
@@ -193,7 +193,7 @@ export const SETTLING = table({
     /** First trade that is not done in this barrier. */
     trade: u64,
   }),
-  about: 'key: market, period. How far a long step has come.',
+  about: 'key: market, period. The progress of a step that runs in several parts.',
 });
 export type Settling = ValueOf<typeof SETTLING.value>;
 
@@ -233,7 +233,8 @@ export const BOOK = table({
   key: accountKey,
   value: record('open orders', { orders: list(openOrderField, MAX_ORDERS_OF_ACCOUNT) }),
   group: periodGroup,
-  about: 'key: market, period, account. Its open orders (two-round, uniform, continuous).',
+  about:
+    "key: market, period, account. The account's open orders (two-round, uniform, continuous).",
 });
 
 export const REFERENCES = table({
@@ -262,7 +263,7 @@ export const DELIVERIES = table({
     wheeling: money,
   }),
   group: periodGroup,
-  about: 'key: market, period, index of the trade. What was delivered of it, and its penalties.',
+  about: "key: market, period, index of the trade. The trade's delivered energy and penalties.",
 });
 export type Delivery = ValueOf<typeof DELIVERIES.value>;
 
@@ -282,5 +283,5 @@ export const OLD_SETTLEMENTS = table({
   key: keyOf({ market, period, version: u64, account }),
   value: SETTLEMENTS.value,
   group: periodGroup,
-  about: 'key: market, period, version, account. What a correction replaced.',
+  about: 'key: market, period, version, account. The settlement that a correction replaced.',
 });

@@ -27,7 +27,8 @@ export const TOTALS = table({
     /** What corrections took back. */
     back: amounts('taken back', u64),
   }),
-  about: 'key: market, account. Running totals of all its settled periods (settlement 9).',
+  about:
+    "key: market, account. Running totals of all the account's settled periods (settlement 9).",
 });
 export type TotalsRecord = ValueOf<typeof TOTALS.value>;
 export type TotalsKey = KeyOf<typeof TOTALS>;
@@ -40,7 +41,9 @@ export const NOTED = table({
   key: keyOf({ market, account, period }),
   value: amounts('noted', i64),
   group: notedGroup,
-  about: 'key: market, account, period. What its next total line adds to its settlement line.',
+  about:
+    'key: market, account, period. Amounts that the next `total` event adds to those of the ' +
+    'settlement event.',
 });
 
 export const TOTAL_TABLES = [TOTALS, NOTED] as const;

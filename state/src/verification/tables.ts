@@ -18,7 +18,8 @@ export const VERIFYING = table({
     ballots: list(ballot, MAX_VALIDATORS),
     endMs: chainMs,
   }),
-  about: 'key: market, period. Who verifies what was delivered, what they said, and until when.',
+  about:
+    'key: market, period. The validators that verify deliveries, their verdicts, and the deadline.',
 });
 
 export const DISPUTES = table({
@@ -27,5 +28,5 @@ export const DISPUTES = table({
   key: keyOf({ market, period, index: u64 }),
   value: record('dispute', { by: account, atMs: chainMs }),
   group: (k) => `${k.market}/${k.period}`,
-  about: 'key: market, period, index of the trade. Which party disputes what was delivered.',
+  about: 'key: market, period, index of the trade. The party that disputes the delivery.',
 });

@@ -7,5 +7,5 @@ export const UPGRADES = single(
   { kind: UPGRADES_LEAF.kind, broughtBy: 2 },
   'upgrades',
   upgradesField,
-  'When the rules changed, from which version to which; absent where they never did.',
+  'When the rules version changed, and from which to which; absent if it never did.',
 );

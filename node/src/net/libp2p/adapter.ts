@@ -64,7 +64,7 @@ export interface Libp2pOptions extends TransportOptions {
 export async function createLibp2pTransport(options: Libp2pOptions): Promise<Transport> {
   const gate = new Gate();
   const { seed, listen, topic } = options;
-  const onOwnKey = (): void => options.note?.(OWN_KEY_SEEN, '', 'another process has it');
+  const onOwnKey = (): void => options.note?.(OWN_KEY_SEEN, '', 'another process is using it');
   const host = await createHost({ seed, listen, gate, topic, onOwnKey });
   return new Libp2pTransport({ options, host, gate });
 }
@@ -168,7 +168,7 @@ class Libp2pTransport implements Transport {
   async stop(): Promise<void> {
     clearInterval(this.#watchdog);
     this.#dialler.stop();
-    for (const link of [...this.#links.values()]) link.end('this node stops');
+    for (const link of [...this.#links.values()]) link.end('this node is stopping');
     // The connections of the links end first: libp2p would wait for their streams.
     await new Promise((resolve) => setImmediate(resolve));
     await this.#host.stop();
@@ -201,7 +201,8 @@ class Libp2pTransport implements Transport {
 
   seekNews(isSeeking: boolean): void {
     this.#places.isSeeking = isSeeking;
-    for (const key of this.#places.surplus()) this.#links.get(key)?.end('enough others');
+    for (const key of this.#places.surplus())
+      this.#links.get(key)?.end('this node has enough other peers');
     this.#dialler.wake();
   }
 
@@ -240,7 +241,7 @@ class Libp2pTransport implements Transport {
 
   async #ask(protocol: string, peer: PeerKey, question: Question): Promise<Uint8Array> {
     const link = this.#links.get(peer);
-    if (link === undefined) throw new ProtocolError('PEER_REFUSED', 'not connected');
+    if (link === undefined) throw new ProtocolError('PEER_REFUSED', 'the peer is not connected');
     const { bytes, timeoutMs } = question;
     return ask(link.connection, bytes, { protocol, timeoutMs });
   }
@@ -304,14 +305,23 @@ class Libp2pTransport implements Transport {
       const signal = AbortSignal.timeout(CONNECT_TIMEOUT_MS);
       link.widen(await link.connection.newStream(LARGE_PROTOCOL, { signal }));
     } catch (error) {
-      this.#note('no stream for large frames', link.info.key, (error as Error).message);
+      this.#note(
+        'could not open a stream for large messages',
+        link.info.key,
+        (error as Error).message,
+      );
     }
   }
 
   readonly #onLargeStream = (stream: Stream, connection: Connection): void => {
     const link = this.#links.get(peerKeyOf(connection.remotePeer) ?? '');
     if (connection.direction === 'outbound')
-      stream.abort(new ProtocolError('PEER_REFUSED', 'only the one who dialled opens the stream'));
+      stream.abort(
+        new ProtocolError(
+          'PEER_REFUSED',
+          'only the peer that opened the connection may open this stream',
+        ),
+      );
     else if (link?.connection === connection) link.widen(stream);
     else this.#early.set(connection, stream);
   };
@@ -319,7 +329,12 @@ class Libp2pTransport implements Transport {
   readonly #onStream = (stream: Stream, connection: Connection): void => {
     const key = peerKeyOf(connection.remotePeer);
     if (key === undefined || !this.#gate.admits(key) || connection.direction === 'outbound') {
-      stream.abort(new ProtocolError('PEER_REFUSED', 'only the one who dialled opens the stream'));
+      stream.abort(
+        new ProtocolError(
+          'PEER_REFUSED',
+          'only the peer that opened the connection may open this stream',
+        ),
+      );
       return;
     }
     this.#adopt(key, connection, stream);
@@ -329,7 +344,7 @@ class Libp2pTransport implements Transport {
     return (stream, connection) => {
       const key = peerKeyOf(connection.remotePeer);
       if (key === undefined || !this.#gate.admits(key)) {
-        stream.abort(new ProtocolError('PEER_REFUSED', 'not admitted'));
+        stream.abort(new ProtocolError('PEER_REFUSED', 'the peer is not admitted'));
         return;
       }
       void answerer.handle(key, stream);
@@ -381,7 +396,7 @@ class Libp2pTransport implements Transport {
     onEnd: (link: Link, why: string) => {
       if (why === OVERFLOW) this.#count('linksOverflowed');
       if (why.startsWith('WIRE')) this.#count('wireFaults');
-      this.#note('link ended', link.info.key, why);
+      this.#note('peer disconnected', link.info.key, why);
       if (this.#links.get(link.info.key) !== link) return;
       this.#links.delete(link.info.key);
       this.#spread?.onPeersChanged();
@@ -407,7 +422,7 @@ class Libp2pTransport implements Transport {
       link.tick();
       if (link.silentTicks < DEAD_AFTER_TICKS) continue;
       this.#count('linksDead');
-      link.end('silent for too long');
+      link.end('the peer was silent for too long');
     }
   }
 

@@ -72,7 +72,10 @@ export function limitFrames(muxer: FrameMuxer, allowed: Allowance): void {
   muxer.handleFrame = (frame) => {
     const { type, flag } = frame.header;
     if (!allowed.take((flag & SYN) !== 0 && type !== PING ? OPENING : 1))
-      throw new ProtocolError('WIRE_LIMIT', 'too many frames for so few texts');
+      throw new ProtocolError(
+        'WIRE_LIMIT',
+        'the client sent too many frames for the number of messages',
+      );
     handle(frame);
   };
   muxer.sendFrame = (header, data) => {

@@ -166,7 +166,7 @@ export async function openHomeHost(options: HomeHostOptions): Promise<HomeHost> 
     address: present(address, 'listening after start').decapsulateCode(P2P_CODE).toString(),
     remembered: async () => (await host.peerStore.all()).length,
     async close() {
-      for (const connection of host.getConnections()) hangUp(connection, 'this node stops');
+      for (const connection of host.getConnections()) hangUp(connection, 'this node is stopping');
       await new Promise((resolve) => setImmediate(resolve));
       await host.stop();
     },

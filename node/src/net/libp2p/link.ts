@@ -18,7 +18,7 @@ export const LARGE_PROTOCOL = '/busbar/large/1';
  */
 const SIGN_TYPE = 0;
 /** Why a link ends whose peer reads too slowly. */
-export const OVERFLOW = 'the peer does not keep up';
+export const OVERFLOW = 'the peer reads too slowly';
 /** Of two connections with a peer this one is not kept. */
 export const DUPLICATE = 'already connected';
 export const REPLACED = 'replaced by another connection';

@@ -80,7 +80,7 @@ class Exchange {
 function refusalOf(cause: unknown): ProtocolError {
   const { name, message } = Object(cause) as Partial<Error>;
   if (name === 'TimeoutError' || name === 'AbortError')
-    return new ProtocolError('PEER_REFUSED', 'no answer in time');
+    return new ProtocolError('PEER_REFUSED', 'the peer did not respond in time');
   return new ProtocolError('PEER_REFUSED', message ?? 'the stream ended');
 }
 
@@ -102,7 +102,7 @@ export async function ask(
     const signal = AbortSignal.timeout(silenceMs);
     stream = await connection.newStream(protocol, { signal });
   } catch (error) {
-    throw new ProtocolError('PEER_REFUSED', `no stream: ${(error as Error).message}`);
+    throw new ProtocolError('PEER_REFUSED', `could not open a stream: ${(error as Error).message}`);
   }
   const exchange = new Exchange(stream, silenceMs);
   try {
@@ -138,7 +138,7 @@ export class Answerer {
     if (!isTooMuch) this.#count(peer, 1);
     const exchange = new Exchange(stream, ANSWER_TIMEOUT_MS);
     try {
-      if (isTooMuch) await exchange.write(this.#refuse(peer, 'too many requests at a time'));
+      if (isTooMuch) await exchange.write(this.#refuse(peer, 'too many concurrent requests'));
       else await exchange.write(await this.#answer(peer, await exchange.read(MAX_REQUEST_BYTES)));
       await exchange.close();
     } catch (cause) {
@@ -156,7 +156,8 @@ export class Answerer {
   }
 
   async #answer(peer: PeerKey, request: Frame): Promise<Frame> {
-    if (request.type !== REQUEST) throw new ProtocolError('WIRE_FORMAT', 'not a request');
+    if (request.type !== REQUEST)
+      throw new ProtocolError('WIRE_FORMAT', 'the message is not a valid request');
     try {
       return { type: ANSWER, payload: await this.#options.answer(peer, request.payload) };
     } catch (error) {

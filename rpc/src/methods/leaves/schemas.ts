@@ -22,219 +22,223 @@ import { own } from '../hide.js';
 export const keyHolder = z.enum(KEY_HOLDERS);
 
 export const meter = z.object({
-  id: accountText('its account'),
-  number: own(text('the number on it')),
-  participant: accountText('whose it is'),
-  market: text('where it is enrolled from `fromPeriod` on; empty: nowhere'),
-  fromPeriod: integer('first period in `market`; of a meter that is not bound any more: chain ms'),
-  previousMarket: text('where it is enrolled before; empty: nowhere'),
+  id: accountText("the meter's account"),
+  number: own(text('the number printed on the meter')),
+  participant: accountText('the household that the meter belongs to'),
+  market: text('market in which the meter is enrolled from `fromPeriod`; empty: none'),
+  fromPeriod: integer('first period in `market`; for an unbound meter, a time in chain ms'),
+  previousMarket: text('market in which the meter is enrolled before `fromPeriod`; empty: none'),
   sequence: integer('number of the newest accepted reading'),
   endMs: integer('end of the newest accepted period, or `replacedMs` if that is later; chain ms'),
-  importWh: own(integer('what it showed then')),
-  exportWh: own(integer('what it showed then')),
-  keyHolder: keyHolder.describe('who signs its readings: a gateway of the operator, or the home'),
-  resolutionWh: integer('step in which it counts; 0: not known'),
-  wrapWh: own(integer('at which its registers begin again with 0; 0: never')),
-  replacedMs: own(integer('when it took the place of another one, chain ms; 0: it did not')),
-  carriedImportWh: own(signed('added to what it shows: of earlier meters and rollovers')),
-  carriedExportWh: own(signed('added to what it shows: of earlier meters and rollovers')),
+  importWh: own(integer('register value at `endMs`')),
+  exportWh: own(integer('register value at `endMs`')),
+  keyHolder: keyHolder.describe("who signs the readings: the operator's gateway or the home"),
+  resolutionWh: integer('resolution of the registers; 0: unknown'),
+  wrapWh: own(integer('value at which the registers roll over to 0; 0: never')),
+  replacedMs: own(integer('when this meter replaced another, chain ms; 0: it did not')),
+  carriedImportWh: own(signed('offset added to the register, from earlier meters and rollovers')),
+  carriedExportWh: own(signed('offset added to the register, from earlier meters and rollovers')),
 });
 
 export const credit = z
   .object({
-    C: count('credit, at most 100'),
-    D: count('performed periods in a row'),
+    C: count('credit score, at most 100'),
+    D: count('consecutive periods with fulfilled contracts'),
     i: count('defaults since the last compensation'),
-    n: count('right verifications in a row'),
-    correct: count('right verifications'),
-    wrong: count('wrong verifications'),
+    n: count('consecutive correct verifications'),
+    correct: count('correct verifications'),
+    wrong: count('incorrect verifications'),
   })
-  .describe('null: an account of the chain itself');
+  .describe('null: a system account');
 
 const connection = z
   .object({
-    pMaxImportW: integer('most that it may draw'),
-    pMaxExportW: integer('most that it may feed in'),
-    green: flag('whether it makes green energy'),
-    node: text('its node of the grid'),
+    pMaxImportW: integer('maximum import power'),
+    pMaxExportW: integer('maximum export power'),
+    green: flag('whether the household generates green energy'),
+    node: text("the household's bus on the feeder"),
   })
-  .describe('null: an account of the chain itself');
+  .describe('null: a system account');
 
 const keyChange = z
   .object({
     publicKey: bytes('the new key'),
-    fromMs: integer('from when on the centre can put it in, chain ms'),
-    untilMs: integer('when the announcement lapses, chain ms'),
-    objected: flag('the old key has objected'),
+    fromMs: integer('earliest time at which the centre can activate the key, chain ms'),
+    untilMs: integer('when the announcement expires, chain ms'),
+    objected: flag('the holder of the old key has objected'),
   })
-  .describe('a key that a centre has announced in place of a lost one; null: none');
+  .describe('a key that a centre has announced to replace a lost key; null: none');
 
 export const profile = {
-  account: accountText('its id'),
-  publicKey: bytes('null: an account of the chain itself').nullable(),
+  account: accountText('account id'),
+  publicKey: bytes('null: a system account').nullable(),
   keyChange: keyChange.nullable(),
-  roles: list(text('names')).describe('what it may do; one each'),
+  roles: list(text('names')).describe("the account's role; each account has one"),
   status: z.enum(['active', 'suspended', 'system']),
-  nickname: text('name that it chose for its neighbours; empty: none'),
-  organisation: own(text('name, or the organisation it belongs to')),
-  available: own(signed('money that it may use')),
-  locked: own(integer('money that is held for orders and contracts')),
-  arrears: own(integer('money that it owes')),
+  nickname: text('name shown to neighbours; empty: none'),
+  organisation: own(text("the account's name, or its organisation")),
+  available: own(signed('money available to spend')),
+  locked: own(integer('money locked for orders and contracts')),
+  arrears: own(integer('money that the account owes')),
   credit: credit.nullable(),
-  green: flag('whether it makes green energy; null: an account of the chain itself').nullable(),
-  reputation: integer('ppm; null: its market keeps none').nullable(),
-  activity: signed('null: its market keeps none').nullable(),
+  green: flag('whether the household generates green energy; null: a system account').nullable(),
+  reputation: integer("ppm; null: the account's market does not track it").nullable(),
+  activity: signed("null: the account's market does not track it").nullable(),
   connection: own(connection.nullable()),
-  expiresMs: integer('end of its admission, chain ms; 0: none'),
+  expiresMs: integer('when the admission expires, chain ms; 0: never'),
   meter: meter.nullable(),
-  market: text('market of its meter for the period that takes orders now').nullable(),
+  market: text("market of the account's meter for the period that is accepting orders").nullable(),
 };
 
 export type Profile = z.output<z.ZodObject<typeof profile>>;
 
 const delivery = z.object({
-  deliveredWh: integer('of the contract'),
-  shortSellerWh: integer('what the seller did not deliver'),
-  shortBuyerWh: integer('what the buyer did not take'),
-  energyMoney: integer('to the seller'),
-  surplus: integer('where a market has two prices: what the buyer pays above it, to the reserve'),
-  penaltySeller: integer('of the seller'),
-  penaltyBuyer: integer('of the buyer'),
-  wheeling: integer('of the buyer; in a negotiated contract the seller pays as much'),
+  deliveredWh: integer('energy delivered under the contract'),
+  shortSellerWh: integer('energy that the seller did not deliver'),
+  shortBuyerWh: integer('energy that the buyer did not take'),
+  energyMoney: integer('payment to the seller'),
+  surplus: integer(
+    "in a market with two prices, the buyer's extra payment, which goes to the reserve",
+  ),
+  penaltySeller: integer("the seller's penalty"),
+  penaltyBuyer: integer("the buyer's penalty"),
+  wheeling: integer("the buyer's network fee; in a negotiated contract the seller pays the same"),
 });
 
 const right = z.object({
-  id: hash('id of its transaction'),
-  energyWh: integer('on offer'),
-  price: integer('asked for'),
+  id: hash('transaction id'),
+  energyWh: integer('energy on offer'),
+  price: integer('asking price'),
   until: integer('end of the offer, chain ms'),
 });
 
 export const contract = z.object({
-  id: hash('of the contract'),
+  id: hash('contract id'),
   kind: z.enum(['bilateral', 'trade', 'replacement']),
   state: z.enum(['open', 'settled']),
   market: marketId.describe('the market that settles it'),
   period: integer('delivery period'),
-  index: integer('place among the trades of the period'),
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
-  energyWh: integer('what is left of it where a right was sold on'),
+  index: integer("index among the period's trades"),
+  seller: accountText('the seller'),
+  buyer: accountText('the buyer'),
+  energyWh: integer('energy that remains after any resale'),
   price: integer('per kWh'),
-  after: hash('contract that its right was sold on from').nullable(),
-  listing: hash('listing that it was made from').nullable(),
-  rights: list(right).describe('what its buyer offers for resale'),
+  after: hash('contract from which this energy was resold').nullable(),
+  listing: hash('listing from which the contract was made').nullable(),
+  rights: list(right).describe('energy that the buyer offers for resale'),
   delivery: delivery.describe('null: not settled').nullable(),
-  disputed: flag('a party says that something else was delivered').optional(),
+  disputed: flag('a party disputes the delivery').optional(),
 });
 
 export type Contract = z.output<typeof contract>;
 
 export const listing = z.object({
-  id: hash('id of its transaction'),
+  id: hash('transaction id'),
   state: z.enum(['LISTED', 'APPROVED', 'REJECTED', 'EXPIRED', 'CONTRACT']),
   market: marketId,
   period: integer('first delivery period'),
-  count: count('of periods; one contract each'),
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
-  energyWh: integer('of each period'),
+  count: count('number of periods, with one contract each'),
+  seller: accountText('the seller'),
+  buyer: accountText('the buyer'),
+  energyWh: integer('energy per period'),
   price: integer('per kWh'),
-  replaces: hash('contract in whose place it stands').nullable(),
-  noteHash: hash('of what the two agreed on beside this'),
-  committee: list(accountText('ids')).describe('validators that review it'),
+  replaces: hash('contract that this listing replaces').nullable(),
+  noteHash: hash("hash of the parties' side agreement"),
+  committee: list(accountText('ids')).describe('validators that review the listing'),
   ballots: list(
     z.object({
-      validator: accountText('who voted'),
+      validator: accountText('the voting validator'),
       bits: count('1: for, 0: against'),
     }),
   ),
-  sellerConfirmed: flag('whether the seller has'),
-  buyerConfirmed: flag('whether the buyer has'),
-  sellerLock: integer('money of the seller that is held'),
-  buyerLock: integer('money of the buyer that is held'),
-  contracts: list(hash('ids')).describe('ids of the contracts made from it'),
+  sellerConfirmed: flag('whether the seller has confirmed'),
+  buyerConfirmed: flag('whether the buyer has confirmed'),
+  sellerLock: integer("the seller's locked money"),
+  buyerLock: integer("the buyer's locked money"),
+  contracts: list(hash('ids')).describe('ids of the contracts made from the listing'),
 });
 
 export type ListingView = z.output<typeof listing>;
 
 export const signedContract = z.object({
-  id: hash('of the contract'),
+  id: hash('contract id'),
   market: marketId,
   period: integer('delivery period'),
-  number: integer('place in the order of matching'),
-  biddingRound: count('in which it was matched'),
+  number: integer('index in matching order'),
+  biddingRound: count('round in which the trade was matched'),
   state: text('PROPOSED, ACTIVE, CANCELLED, DELIVERED, SETTLED, REFUNDED or DISPUTED'),
-  seller: accountText('who sells'),
-  buyer: accountText('who buys'),
-  energyWh: integer('as curtailment lowered it'),
-  curtailedWh: integer('by how much'),
-  deliveredWh: own(integer('once it is settled')),
+  seller: accountText('the seller'),
+  buyer: accountText('the buyer'),
+  energyWh: integer('energy after curtailment'),
+  curtailedWh: integer('energy that was curtailed'),
+  deliveredWh: own(integer('delivered energy, once the contract is settled')),
   priceSum: integer('bid + ask'),
   wheeling: integer('per kWh'),
   congestion: integer('per kWh'),
-  lock: integer('money of the buyer that is held'),
+  lock: integer("the buyer's locked money"),
   signed: z.object({
-    buyer: flag('has signed'),
-    seller: flag('has signed'),
-    grid: flag('the grid company has signed'),
+    buyer: flag('the buyer has signed'),
+    seller: flag('the seller has signed'),
+    grid: flag('the grid operator has signed'),
   }),
-  waits: z.enum(WAITS).describe('what for; null: nobody').nullable(),
-  deadline: integer('until when it waits, chain ms').nullable(),
+  waits: z.enum(WAITS).describe('what the contract is waiting for; null: nothing').nullable(),
+  deadline: integer('end of the wait, chain ms').nullable(),
 });
 
 export type SignedContract = z.output<typeof signedContract>;
 
 const money = z.object({
-  available: signed('money that the account could use'),
-  locked: signed('money that was held'),
+  available: signed('available balance'),
+  locked: signed('locked balance'),
 });
 
 export const receiptLine = z.object({
-  kind: text('kind of the line'),
-  account: accountText('whose line it is'),
-  n: count('number of the line of this kind and account'),
-  fields: named<bigint | number | string | Uint8Array>('by kind: lines.md'),
+  kind: text('kind of event'),
+  account: accountText("the event's account"),
+  n: count('index among the events of this kind and account'),
+  fields: named<bigint | number | string | Uint8Array>('fields by kind: see lines.md'),
   before: money,
   after: money,
-  creditAfter: count('credit then; null: an account of the chain itself').nullable(),
+  creditAfter: count('credit score after the event; null: a system account').nullable(),
 });
 
 export type LineView = z.output<typeof receiptLine>;
 
 export const settlementLine = z.object({
-  account: accountText('whose line it is'),
-  version: count('1 as it was settled first; each correction makes a new one'),
+  account: accountText("the event's account"),
+  version: count('1 for the first settlement; each correction adds 1'),
   side: side.describe('null: no order').nullable(),
-  declaredWh: integer('what was ordered'),
-  tradedWh: integer('what was traded'),
+  declaredWh: integer('energy ordered'),
+  tradedWh: integer('energy traded'),
   otherSideWh: integer(
-    'traded on the other side too; only in `metered` with `netting` off',
+    'energy also traded on the other side; only in `metered` markets with `netting` off',
   ).optional(),
-  importWh: integer('what the meter counted'),
-  exportWh: integer('what the meter counted'),
+  importWh: integer('metered import'),
+  exportWh: integer('metered export'),
   quality: text('metered, substitute or corrected'),
-  gridCharge: integer('for energy from the grid'),
-  gridCredit: integer('for energy to the grid'),
-  energyMoney: signed('of its contracts; 0 where they were paid before'),
-  shortfallWh: integer('what was missing of its contracts'),
-  penalty: integer('that it paid'),
-  penaltyShare: integer('that it got of the penalties of others'),
-  fees: integer('that it paid'),
-  credit: count('after the period'),
-  rewardDue: signed('before scaling; negative: a fine'),
-  reward: signed('as paid'),
+  gridCharge: integer('paid for energy from the grid'),
+  gridCredit: integer('received for energy exported to the grid'),
+  energyMoney: signed("payment for the account's contracts; 0 if they were paid earlier"),
+  shortfallWh: integer('contracted energy that was not delivered or taken'),
+  penalty: integer('penalties paid'),
+  penaltyShare: integer("share received of other accounts' penalties"),
+  fees: integer('fees paid'),
+  credit: count('credit score after the period'),
+  rewardDue: signed('reward before scaling; negative: a fine'),
+  reward: signed('reward as paid'),
 });
 
 export type SettlementLine = z.output<typeof settlementLine>;
 
 export const registers = z.object({
   endMs: integer('end of the period, chain ms'),
-  importWh: integer('register there, counted on over rollovers and exchanges'),
-  exportWh: integer('register there, counted on over rollovers and exchanges'),
-  sequence: integer('number of the reading'),
-  spread: flag('estimated: a gap was spread over its periods'),
-  keyHolder: keyHolder.describe('who held the key of the meter then; home: signed at home'),
+  importWh: integer('register value at `endMs`, continued across rollovers and meter exchanges'),
+  exportWh: integer('register value at `endMs`, continued across rollovers and meter exchanges'),
+  sequence: integer('sequence number of the reading'),
+  spread: flag('estimated: the energy of a gap was spread over its periods'),
+  keyHolder: keyHolder.describe(
+    "who held the meter's key at the time; home: the reading was signed at home",
+  ),
 });
 
 export type ReadRegisters = z.output<typeof registers>;
@@ -242,10 +246,10 @@ export type ReadRegisters = z.output<typeof registers>;
 export const readPeriod = z.object({
   market: marketId,
   period: integer('delivery period'),
-  endMs: integer('its end, chain ms'),
+  endMs: integer('end of the period, chain ms'),
   quality: text('metered, substitute or corrected'),
-  importWh: integer('in the period'),
-  exportWh: integer('in the period'),
+  importWh: integer('import in the period'),
+  exportWh: integer('export in the period'),
 });
 
 export type ReadPeriod = z.output<typeof readPeriod>;
@@ -254,9 +258,9 @@ export const readingQuestion = z.strictObject({
   meter: z
     .string()
     .regex(/^([0-9]{12}|bb1[02-9ac-hj-np-z]{1,60})$/)
-    .describe('meter number, account of the meter, or account of its participant'),
-  from: integer('from this end of period on, chain ms').optional(),
-  to: integer('before this end of period, chain ms').optional(),
+    .describe("meter number, the meter's account, or the household's account"),
+  from: integer('include periods that end at or after this time, chain ms').optional(),
+  to: integer('include periods that end before this time, chain ms').optional(),
 });
 
 export type ReadingQuestion = z.output<typeof readingQuestion>;

@@ -43,7 +43,7 @@ export const OFFERS = table({
     until: chainMs,
   }),
   group: (k) => offerGroup(k.account),
-  about: 'key: account, id. A published offer or request; binds nobody.',
+  about: 'key: account, id. A published, non-binding offer or request.',
 });
 
 const ballotField = record('ballot', {
@@ -75,7 +75,7 @@ export const LISTINGS = table({
     contracts: list(hash, MAX_LISTING_PERIODS),
   }),
   group: (k) => k.startMs.toString(),
-  about: 'key: transaction id. A negotiated contract from its listing on: review, confirmations.',
+  about: 'key: transaction id. A listing (a proposed contract) with its review and confirmations.',
 });
 export type Listing = ValueOf<typeof LISTINGS.value>;
 
@@ -94,7 +94,8 @@ export const CONTRACTS = table({
     place: u64,
   }),
   group: periodGroup,
-  about: 'key: market, period, index of the trade. What it is beside a trade of its market.',
+  about:
+    'key: market, period, index of the trade. The additional data of a trade that was negotiated.',
 });
 export type ContractOrigin = ValueOf<typeof CONTRACTS.value>;
 
@@ -103,7 +104,7 @@ export const LISTED = table({
   broughtBy: 1,
   key: keyIs(account),
   value: record('open listings', { listings: u32 }),
-  about: 'key: account id. How many listings of it are neither contract nor at their end.',
+  about: "key: account id. The number of the account's listings that are still open.",
 });
 
 export const rightGroup = (k: TradeKey): string => `${periodGroup(k)}/${k.index}`;
@@ -121,7 +122,7 @@ export const RIGHTS = table({
     until: chainMs,
   }),
   group: rightGroup,
-  about: 'key: transaction id. Energy of a contract that its buyer offers to sell on.',
+  about: 'key: transaction id. Contracted energy that its buyer offers for resale.',
 });
 export type Right = ValueOf<typeof RIGHTS.value>;
 
@@ -136,7 +137,7 @@ export const DUTIES = table({
     /** Listings of the block before the draw, which wait for it. */
     waiting: list(hash, 20_000),
   }),
-  about: 'key: market id. Who verifies in the running period of a bilateral market.',
+  about: 'key: market id. The validators that verify in the current period of a bilateral market.',
 });
 
 export const BILATERAL_TABLES = [OFFERS, LISTINGS, CONTRACTS, LISTED, RIGHTS, DUTIES] as const;

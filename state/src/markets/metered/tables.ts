@@ -31,7 +31,9 @@ export const LIMITS = table({
     /** Oldest first; the last ones hold until they are replaced. */
     terms: list(termsField, MAX_TERMS),
   }),
-  about: 'key: market, account. Prices at which a home shares with neighbours (market-metered 1).',
+  about:
+    "key: market, account. A household's price limits for trading with neighbours " +
+    '(market-metered 1).',
 });
 export type LimitsKey = KeyOf<typeof LIMITS>;
 
@@ -43,7 +45,8 @@ export const SHARES = table({
   value: record('share', { seller: account, buyer: account, energyWh }),
   group: (k) => `${k.market}/${k.period}`,
   about:
-    'key: market, period, index. Energy of one home that another one pays (market-metered 12).',
+    'key: market, period, index. Energy that one household supplied to another (market-metered ' +
+    '12).',
 });
 export type Share = ValueOf<typeof SHARES.value>;
 

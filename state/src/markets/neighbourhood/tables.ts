@@ -48,7 +48,7 @@ export const REQUESTS = table({
     activate: bool,
   }),
   group: periodGroup,
-  about: 'key: market, period, account. A sealed or opened request, until it is cleared.',
+  about: 'key: market, period, account. A sealed or revealed bid, until it is cleared.',
 });
 export type SealedRequest = ValueOf<typeof REQUESTS.value>;
 
@@ -70,7 +70,9 @@ export const FLEXES = table({
     lock: money,
   }),
   group: periodGroup,
-  about: 'key: market, period, account. What plays for the internal price, until it is cleared.',
+  about:
+    'key: market, period, account. Flexible energy that takes part in setting the internal ' +
+    'price, until it is cleared.',
 });
 export type Flex = ValueOf<typeof FLEXES.value>;
 

@@ -45,7 +45,7 @@ export const SEALS = table({
     revealed: bool,
   }),
   group: sealGroup,
-  about: 'key: market, period, bidding round, account. A sealed quote of reputation.',
+  about: 'key: market, period, bidding round, account. A sealed quote in a reputation market.',
 });
 export type SealedQuote = ValueOf<typeof SEALS.value>;
 export type SealKey = KeyOf<typeof SEALS>;
@@ -96,7 +96,9 @@ export const QUOTES = table({
     notConfirmed: bool,
   }),
   group: periodGroup,
-  about: 'key: market, period, account. The standing quote of reputation, and how it behaved.',
+  about:
+    "key: market, period, account. The account's open quote in a reputation market, and its " +
+    'bidding behaviour.',
 });
 export type Quote = ValueOf<typeof QUOTES.value>;
 
@@ -150,7 +152,7 @@ export const CONTRACTS = table({
     buyerIsGood: optional(bool),
   }),
   group: periodGroup,
-  about: 'key: contract id. A matched pair, from its proposal to the end.',
+  about: 'key: contract id. A matched pair in a reputation market, from proposal to completion.',
 });
 export type Contract = ValueOf<typeof CONTRACTS.value>;
 export type ContractKey = KeyOf<typeof CONTRACTS>;
@@ -169,7 +171,7 @@ export const BIDDINGS = table({
     flagged: list(u32, MAX_FEEDER_LINES),
   }),
   group: periodGroup,
-  about: 'key: market, period, bidding round. Flows, flags and fees of its board.',
+  about: "key: market, period, bidding round. The round's flows, congestion flags and fees.",
 });
 export type Bidding = ValueOf<typeof BIDDINGS.value>;
 export type RoundKey = KeyOf<typeof BIDDINGS>;
@@ -194,7 +196,9 @@ export const DELIVERY_PERIODS = table({
     isCounted: bool,
   }),
   group: (k) => k.market,
-  about: 'key: market, period. From the first quote until its ratings are in the window.',
+  about:
+    "key: market, period. A reputation market's period, from its first quote until its ratings " +
+    'are counted.',
 });
 export type DeliveryPeriod = ValueOf<typeof DELIVERY_PERIODS.value>;
 
@@ -219,7 +223,8 @@ export const STANDINGS = table({
     ),
   }),
   group: (k) => k.market,
-  about: 'key: market, account. Reputation, and the counters it comes from.',
+  about:
+    "key: market, account. The account's reputation and the counters from which it is computed.",
 });
 export type Standing = ValueOf<typeof STANDINGS.value>;
 
@@ -257,7 +262,8 @@ export const GRID_DATA = table({
     budget: money,
   }),
   group: (k) => k.market,
-  about: 'key: market, first delivery period. Base flows and prices of the grid company.',
+  about:
+    'key: market, first delivery period. Base flows and prices published by the grid operator.',
 });
 export type GridData = ValueOf<typeof GRID_DATA.value>;
 
@@ -273,7 +279,7 @@ export const FEEDER = single(
   { kind: 48, broughtBy: 1 },
   'feeder',
   record('feeder', { lines: list(feederLineField, MAX_FEEDER_LINES) }),
-  'Lines of the grid, as genesis gives them.',
+  "The feeder's branches, as the genesis file defines them.",
 );
 
 export const REGISTERED = table({
@@ -281,7 +287,7 @@ export const REGISTERED = table({
   broughtBy: 1,
   key: keyIs(account),
   value: record('registration', { place: u64 }),
-  about: 'key: account id. When it was registered, where a market of reputation ranks by it.',
+  about: "key: account id. The account's registration time, if a reputation market ranks by it.",
 });
 
 export const REPUTATION_TABLES = [
