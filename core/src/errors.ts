@@ -24,7 +24,7 @@ export const CODES = {
     'sender',
   ),
   UNKNOWN_FIELD: code('The input has an unknown field; the message names it.', 'sender'),
-  PARAM_RANGE: code('A parameter is out of range or contradicts another parameter.', 'sender'),
+  PARAM_RANGE: code('A parameter is out of range or contradicts another one.', 'sender'),
   NOT_FOUND: code('Nothing with this name, id or height was found.', 'sender'),
   NOT_SUPPORTED: code(
     'This mechanism, module or option is not implemented in this version.',
@@ -49,10 +49,7 @@ export const CODES = {
     'The account already has an order in this period, and only one is allowed.',
     'sender',
   ),
-  RESERVE: code(
-    "The quoted price is worse for the sender than the sender's own reservation price.",
-    'sender',
-  ),
+  RESERVE: code("The quote is worse than the sender's own reservation price.", 'sender'),
   DUST: code('The order is for less energy than the minimum order size.', 'sender'),
   STEP_QUOTE: code(
     "An adjusted quote must lie between the previous quote and the price that the market's " +
@@ -125,18 +122,9 @@ export const CODES = {
     'The account has reached its limit of open offers, listings or recent enrolments.',
     'sender',
   ),
-  NOT_APPROVED: code(
-    'The validators did not approve the listing (a proposed contract), or it has expired.',
-    'sender',
-  ),
-  ALREADY_CONFIRMED: code(
-    'This party has already confirmed the listing (a proposed contract).',
-    'sender',
-  ),
-  ALREADY_VOTED: code(
-    'The validator has already voted on this listing (a proposed contract).',
-    'sender',
-  ),
+  NOT_APPROVED: code('The proposed contract was not approved, or has expired.', 'sender'),
+  ALREADY_CONFIRMED: code('This party has already confirmed the proposed contract.', 'sender'),
+  ALREADY_VOTED: code('The validator has already voted on this proposed contract.', 'sender'),
   UNKNOWN_MARKET: code('There is no market with this id on this chain.', 'sender'),
   GRID_LIMIT: code(
     "The grid operator's account has reached its overdraft limit, so no new orders are accepted.",
@@ -160,10 +148,7 @@ export const CODES = {
   ),
 
   // Green certificates
-  CERTIFICATE_RETIRED: code(
-    'The green certificate is already retired and cannot be used again.',
-    'sender',
-  ),
+  CERTIFICATE_RETIRED: code('This green certificate has already been retired.', 'sender'),
 
   // Transactions
   BAD_ENCODING: code('The bytes are not the canonical encoding of the expected type.', 'sender'),
@@ -200,27 +185,15 @@ export const CODES = {
     'Another home, centre or validator already has this name: choose a different name.',
     'sender',
   ),
-  UNKNOWN_CHANGE: code(
-    'There is no such governance proposal; `busbar changes` lists the proposals.',
-    'sender',
-  ),
-  CHANGE_ENDED: code('This governance proposal has already been decided or has expired.', 'sender'),
+  UNKNOWN_CHANGE: code('No such governance proposal exists; see `busbar changes`.', 'sender'),
+  CHANGE_ENDED: code('This governance proposal is already decided or has expired.', 'sender'),
   NOT_AWAY: code(
     'This trading centre has not lost its turn to propose blocks, so it has nothing to reclaim.',
     'sender',
   ),
-  BAD_EVIDENCE: code(
-    'The evidence does not show that one key signed two conflicting messages.',
-    'sender',
-  ),
-  EVIDENCE_KNOWN: code(
-    'The chain has already processed this evidence of double signing.',
-    'sender',
-  ),
-  EVIDENCE_AGE: code(
-    'The evidence of double signing is for a future height, or is too old to count.',
-    'sender',
-  ),
+  BAD_EVIDENCE: code('The evidence does not show that a key signed twice.', 'sender'),
+  EVIDENCE_KNOWN: code('This evidence of double signing was already processed.', 'sender'),
+  EVIDENCE_AGE: code('The evidence of double signing is too old or in the future.', 'sender'),
   TOO_SOON: code(
     'A trading centre can reclaim its turn to propose blocks only once per hour of chain time.',
     'sender',
@@ -241,10 +214,7 @@ export const CODES = {
       'read, and orders are accepted again once the validators have retried or unwound them.',
     'operator',
   ),
-  NOT_PARKED: code(
-    'No delivery period in this range is parked; `busbar parked` lists the parked periods.',
-    'sender',
-  ),
+  NOT_PARKED: code('No period in this range is parked; `busbar parked` lists them.', 'sender'),
   MARKET_NOT_EMPTY: code(
     'The market cannot be closed while homes are enrolled in it: move them to another market ' +
       'first.',
@@ -374,15 +344,9 @@ export const CODES = {
     'peer',
   ),
   NO_QUORUM: code('Too few validators signed: a quorum is more than two thirds of them.', 'peer'),
-  TOO_LITTLE_OVERLAP: code(
-    'Too few of the validators that the light client trusts have signed this header.',
-    'peer',
-  ),
+  TOO_LITTLE_OVERLAP: code('Too few trusted validators signed this block header.', 'peer'),
   CONFLICT: code('Two different verified block headers have the same height.', 'nobody'),
-  BAD_PROOF: code(
-    'The proof does not match the trusted root hash, or it proves different data.',
-    'peer',
-  ),
+  BAD_PROOF: code('The proof does not match the trusted root, or proves other data.', 'peer'),
   BAD_BLOCK: code('The block contradicts its header or the previous block.', 'peer'),
   BAD_TIME: code('The time of a new block is too far from the local clock.', 'peer'),
   BAD_ROOT: code(

@@ -20,7 +20,7 @@ const ID_DIGITS = 12;
 
 function describePeriods(market: string, periods: readonly ParkedPeriod[], first: ParkedPeriod) {
   if (market === '')
-    return 'the boundary step "expire" hit a bug and is parked, so old records are not being deleted';
+    return 'the step "expire" hit a bug and is parked, so old records are not deleted';
   const start = new Date(Number(first.start)).toISOString();
   const which = `period ${first.period} (${start})`;
   const subject =
