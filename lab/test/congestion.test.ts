@@ -126,7 +126,10 @@ test('the check of the summary counts what was accepted, before any curtailment'
   const asked = { market: 'spot', period: '1', account: village.accountOf('grid') };
   const deals = await dealsOf(village.client, asked, places);
   assert.equal(faultIn(grid, [-100n, 0n], deals), undefined);
-  assert.match(faultIn(grid, [-101n, 0n], deals) ?? '', /line thin: 2001 Wh where 2000/);
+  assert.match(
+    faultIn(grid, [-101n, 0n], deals) ?? '',
+    /line thin: the flow of 2001 Wh exceeds the limit of 2000/,
+  );
 });
 
 test('market-neighbourhood 1.3.6: bids that met a full line, and what lines carry', async () => {

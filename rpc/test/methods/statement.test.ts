@@ -45,7 +45,7 @@ test('a chain of older rules tells the same, and says that nothing proves it', a
   assert.deepEqual(old.built.sum, statement.sum);
   assert.deepEqual(old.built.rows, statement.rows);
   assert.equal(old.built.settledUntil, statement.settledUntil);
-  assert.match(faultsIn(old.built, old.known), /^BAD_PROOF a node told/);
+  assert.match(faultsIn(old.built, old.known), /^BAD_PROOF this statement is unverified/);
 });
 
 const changed = (text: string, at: number): string =>
