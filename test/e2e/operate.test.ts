@@ -49,7 +49,8 @@ test('the first page for operators makes a community', {
   const names = own.map(({ name }) => name);
   const [[, , centre = '']] = [...PAGE.matchAll(MACHINES)] as [RegExpExecArray];
   const [, network = '', first = ''] = /^(.*\.)(\d+)$/.exec(centre) ?? [];
-  const [invite = '', ask = '', admit = ''] = blocksOf(5);
+  const shell = commandsOf(4);
+  const [invite = '', ask = '', admit = ''] = blocksOf(6);
   const script = [
     `. test/e2e/machines.sh ${dir} ${process.cwd()}`,
     ...names.map((name, i) => `machine ${name} ${network}${Number(first) + i}`),
@@ -61,13 +62,13 @@ test('the first page for operators makes a community', {
     ...names.map((name) => on(name, commandsOf(3))),
     on('v1', 'until curl -sf http://127.0.0.1:9100/ready; do sleep 0.2; done'),
     // The household has the computer of v4 for its home.
-    on('centre', invite),
+    on('centre', `${shell}${invite}`),
     `on centre cat invitation-1-oak.txt | ${on('v4', 'cat >invitation-1-oak.txt')}`,
     `${on('v4', `${ask.trim()} --simulated 2>digits`)} &\nhome=$!`,
     on('v4', 'until grep -q Waiting digits; do sleep 0.2; done'),
-    on('centre', `${invite.replace(/^busbar invite.*\n/m, '')}${admit}`),
+    on('centre', `${shell}${admit}`),
     'wait $home',
-    on('v1', commandsOf(4)),
+    on('v1', `${shell}${commandsOf(5)}`),
   ].join('\n');
   const inside = ['--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const run = spawnSync('unshare', [...inside, 'bash', '-euc', script], {
@@ -76,6 +77,7 @@ test('the first page for operators makes a community', {
     env: OWN_ENV,
   });
   assert.equal(run.status, 0, `${run.stdout}\n${run.stderr}`);
+  assert.match(run.stdout, /\bmetered\b/);
   assert.match(run.stdout, /100 EUR issued/);
   assert.match(run.stdout, /Admitted as bb1/);
   assert.match(run.stdout, /peers {6}5\n/);
