@@ -1,29 +1,36 @@
 // The HTML of `busbar market compare`: one file that needs nothing from anywhere, with the table
 // and a plot of each of its quantities.
 import type { CompareReport } from '../../market/src/file/compare.js';
-import { BLUE, GREEN, GREY, ORANGE, page, table } from '../../lab/src/demo/page.js';
-import { plot, type PlotSeries } from '../../lab/src/demo/plot.js';
 import { type Compared, comparedLines, COMPARISON, comparisonRows } from './printMarket.js';
+import {
+  BLUE,
+  GREEN,
+  GREY,
+  ORANGE,
+  renderFigure,
+  type FigureSeries,
+} from '../../lab/src/results/figure.js';
+import { renderPage, renderTable } from '../../lab/src/results/html.js';
 
 export function compareReport(report: CompareReport, file: string): string {
   const compared = comparedLines(report).flatMap(({ name, result }) =>
     result === undefined ? [] : [{ name, ...result }],
   );
   const series = (
-    look: Omit<PlotSeries, 'values'>,
+    look: Omit<FigureSeries, 'values'>,
     of: (one: Compared) => string | null,
-  ): PlotSeries => ({
+  ): FigureSeries => ({
     ...look,
     // For the screen only.
     values: compared.map((one) => (of(one) === null ? undefined : Number(of(one)))),
   });
-  const figure = (title: string, unit: string, shown: readonly PlotSeries[]): string =>
-    plot({ title, unit, label: (i) => compared[i]?.name ?? '', series: shown });
+  const figure = (title: string, unit: string, shown: readonly FigureSeries[]): string =>
+    renderFigure({ title, unit, label: (i) => compared[i]?.name ?? '', series: shown });
   const bars = (name: string, colour: string) => ({ name, colour, kind: 'bars' }) as const;
   const points = (name: string, colour: string) => ({ name, colour, kind: 'points' }) as const;
-  return page('Markets compared', [
-    table(['orders'], [[file]]),
-    table(COMPARISON, comparisonRows(report)),
+  return renderPage('Markets compared', [
+    renderTable(['orders'], [[file]]),
+    renderTable(COMPARISON, comparisonRows(report)),
     figure('Traded between neighbours', 'kWh', [
       series(bars('volume', GREEN), ({ volume }) => volume),
     ]),

@@ -31,7 +31,6 @@ import {
 } from '../../../lab/src/demo/profiles.js';
 import { Progress } from '../../../lab/src/demo/progress.js';
 import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
-import { reportOf } from '../../../lab/src/demo/report.js';
 import { runDemo } from '../../../lab/src/demo/run.js';
 import type { Summary } from '../../../lab/src/demo/summary.js';
 import { isAtTerminal, showPage } from '../../../operator/src/connection/showPage.js';
@@ -196,13 +195,24 @@ async function demo(options: Options): Promise<void> {
   const clock = { rate: rateOf(wantedOf(options, profiles)), wallStartMs: Date.now() };
   await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
   const dir = await dirOf(options, (text) => progress.say(text));
+  // The chart library is large: load it before the clock runs, and not for `busbar help`.
+  const { reportOf: renderReport } = await import('../../../lab/src/demo/report.js');
   // Measure before the browser starts: its start is no lasting load.
   const cpuShare = options.rate === undefined ? await measureCpuShare() : 1;
   const desk = await openDesk(profiles.homes);
   progress.say(`The page of a home: ${desk.url}`);
   await showPage(desk.url, { open: options.open && options.json !== true });
   try {
-    await run({ dir, options, profiles, progress, stop: stop.signal, desk, cpuShare });
+    await run({
+      dir,
+      options,
+      profiles,
+      progress,
+      stop: stop.signal,
+      desk,
+      cpuShare,
+      renderReport,
+    });
   } finally {
     await desk.close();
   }
@@ -232,6 +242,7 @@ interface Setting {
   readonly stop: AbortSignal;
   readonly desk: Desk;
   readonly cpuShare: number;
+  readonly renderReport: (summary: Summary) => string;
 }
 
 const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
@@ -299,7 +310,7 @@ async function day({ running, finalityMs }: Prepared, setting: Setting): Promise
     onHomes: ({ keepers }) => desk.begin(network, keepers),
     onSummary(summary) {
       const report = join(dir, 'report.html');
-      writeFileSync(report, reportOf(summary));
+      writeFileSync(report, setting.renderReport(summary));
       if (json === true) printJson(summaryDocument(summary, report));
       else printSummary(summary, report);
       if (goesOn) printLinks(summary, desk);

@@ -8,7 +8,6 @@ import { clearDocument } from '../../../market/src/file/clear.js';
 import { compareDocument } from '../../../market/src/file/compare.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { settleDocument } from '../../../market/src/file/settle.js';
-import { compareReport } from '../compareReport.js';
 import { atLines, readOrders } from '../../../operator/src/data/orders.js';
 import { decodeText } from '../../../operator/src/data/text.js';
 import { printDiagnostic, printJson } from '../../../operator/src/print.js';
@@ -90,14 +89,18 @@ interface CompareOptions {
   readonly json?: boolean;
 }
 
-function compare(file: string, { params, html, json }: CompareOptions): void {
+async function compare(file: string, { params, html, json }: CompareOptions): Promise<void> {
   const isCsv = extname(file).toLowerCase() === '.csv';
   if (!isCsv && params !== undefined)
     throw new ProtocolError('USAGE', '--params can only be used with a CSV file of orders');
   const report = isCsv
     ? withDocument(file, { mechanism: 'call', params }, compareDocument)
     : compareDocument(readJson(file));
-  if (html !== undefined) writeText(html, compareReport(report, file));
+  if (html !== undefined) {
+    // The chart library is large, so it is loaded only for a report.
+    const { compareReport } = await import('../compareReport.js');
+    writeText(html, compareReport(report, file));
+  }
   if (json === true) printJson(report);
   else printComparison(report);
 }

@@ -3,10 +3,10 @@ import type { BatteryReason, CarReason } from '../../../home/src/agent/devices/p
 import { BATTERY_WORDS, CAR_WORDS } from '../../../home/src/agent/devices/words.js';
 import { type DeviceLine, deviceColumns } from './deviceLines.js';
 import type { DevicePeriod } from './devices.js';
-import { BLUE, GREEN, GREY, ORANGE, table } from './page.js';
-import { type PlotSeries, plot } from './plot.js';
 import type { Summary } from './summary.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { BLUE, GREEN, GREY, ORANGE, type FigureSeries, renderFigure } from '../results/figure.js';
+import { renderTable } from '../results/html.js';
 
 const [PURPLE, RED, BROWN] = ['#8456b5', '#c8452f', '#8a6a4a'];
 const BATTERY_COLOURS: Partial<Record<BatteryReason, string>> = {
@@ -33,7 +33,7 @@ export function deviceParts({ devices, periods, priceDecimals }: Summary): reado
     '<h2>Batteries and cars</h2>',
     ...shown(({ battery }) => battery).flatMap((line) => batteryPlots(line, label)),
     ...shown(({ carWh }) => carWh).map((line) => carPlot(line, label)),
-    table(
+    renderTable(
       columns.map(({ title }) => title),
       devices.map((line) => columns.map(({ of }) => of(line))),
     ),
@@ -46,7 +46,7 @@ interface Reasons<R extends string> {
   readonly of: (period: DevicePeriod) => readonly [wh: bigint, why: R | undefined];
 }
 
-function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readonly PlotSeries[] {
+function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readonly FigureSeries[] {
   const bars = line.periods.map((period) => {
     const [wh, why] = reasons.of(period);
     const colour = why && reasons.colours[why];
@@ -60,7 +60,7 @@ function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readon
 }
 
 /** What house and roof alone had over. */
-const overOf = ({ periods }: DeviceLine): PlotSeries => ({
+const overOf = ({ periods }: DeviceLine): FigureSeries => ({
   ...{ name: 'what the house had over, or needed (below 0)', colour: '#333', kind: 'line' },
   values: periods.map((one) => kilo(one.exportWh - one.importWh + one.batteryWh + one.carWh)),
 });
@@ -72,11 +72,11 @@ function batteryPlots(line: DeviceLine, label: (i: number) => string): readonly 
   });
   const values = line.periods.map(({ storedWh }) => kilo(storedWh));
   return [
-    plot({
+    renderFigure({
       title: `Battery of ${line.home}: when it charged and gave (below 0), and why`,
-      ...{ unit: 'kWh per period', label, sharesPlace: true, series: [...bars, overOf(line)] },
+      ...{ unit: 'kWh per period', label, isStacked: true, series: [...bars, overOf(line)] },
     }),
-    plot({
+    renderFigure({
       ...{ title: `What the battery of ${line.home} held`, unit: 'kWh', label },
       series: [{ name: 'at the end of the period', colour: BLUE, kind: 'line', values }],
     }),
@@ -88,8 +88,8 @@ function carPlot(line: DeviceLine, label: (i: number) => string): string {
     ...{ colours: CAR_COLOURS, words: CAR_WORDS },
     of: ({ carWh, carWhy }) => [carWh, carWhy],
   });
-  return plot({
+  return renderFigure({
     title: `Car of ${line.home}: when it charged, and why`,
-    ...{ unit: 'kWh per period', label, sharesPlace: true, series: [...bars, overOf(line)] },
+    ...{ unit: 'kWh per period', label, isStacked: true, series: [...bars, overOf(line)] },
   });
 }

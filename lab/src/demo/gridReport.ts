@@ -12,11 +12,19 @@ import {
   lineColumns,
 } from './gridWords.js';
 import { counted } from './lineWords.js';
-import { BLUE, GREEN, GREY, ORANGE, RED, table } from './page.js';
-import { escapeHtml, type PlotSeries, plot } from './plot.js';
 import { kWh, moneyWords } from './show.js';
 import { type Branch, treePicture } from './treePicture.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import {
+  BLUE,
+  GREEN,
+  GREY,
+  ORANGE,
+  RED,
+  type FigureSeries,
+  renderFigure,
+} from '../results/figure.js';
+import { renderTable, escapeHtml } from '../results/html.js';
 
 /** A larger tree is no picture any more. */
 const MOST_DRAWN = 120;
@@ -26,7 +34,7 @@ const MOST_NAMES = 3;
 const NEARLY_FULL = 0.8;
 
 const tableOf = <T>(rows: readonly T[], columns: readonly Column<T>[]): string =>
-  table(
+  renderTable(
     columns.map(({ title }) => title),
     rows.map((row) => columns.map(({ of }) => of(row))),
   );
@@ -87,12 +95,12 @@ function feederPicture(feeder: FeederSummary, decimals: number): string {
 
 function flowPlot({ periods, isReputation }: FeederSummary, line: LineRow): string {
   const loads = periods.map((period) => loadOf(period, line.index));
-  const bars = (name: string, colour: string, part: keyof Load): PlotSeries => ({
+  const bars = (name: string, colour: string, part: keyof Load): FigureSeries => ({
     ...{ name, colour, kind: 'bars' },
     values: loads.map((load) => Number(load[part]) / 1000),
   });
   const last = isReputation ? 'after curtailment, with' : 'with';
-  return plot({
+  return renderFigure({
     title: `Flow on ${line.id} against its capacity`,
     unit: 'kWh per period',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
@@ -100,7 +108,12 @@ function flowPlot({ periods, isReputation }: FeederSummary, line: LineRow): stri
       ...(isReputation ? [bars('wanted, where it was flagged', ORANGE, 'wantedWh')] : []),
       bars('accepted by the check', BLUE, 'acceptedWh'),
       bars(`${last} the plants as they were`, GREEN, 'finalWh'),
-      { name: 'capacity', colour: RED, kind: 'level', values: [Number(line.capacityWh) / 1000] },
+      {
+        name: 'capacity',
+        colour: RED,
+        kind: 'dashed',
+        values: periods.map(() => Number(line.capacityWh) / 1000),
+      },
     ],
   });
 }
@@ -124,7 +137,7 @@ function roundsTable({ periods }: FeederSummary, decimals: number): string {
     }),
   );
   const head = ['delivery', 'round', 'flagged (fee per kWh)', 'contracts', 'kWh', 'void', 'kWh'];
-  return table([...head, 'curtailed later, kWh', 'refund'], rows);
+  return renderTable([...head, 'curtailed later, kWh', 'refund'], rows);
 }
 
 export function auctioneerParts(all: readonly Auctioneer[] = []): string[] {

@@ -4,11 +4,11 @@ import type { Duty } from './duty.js';
 import { dutyColumns } from './dutyWords.js';
 import { auctioneerParts, feederParts } from './gridReport.js';
 import { BILLS_UNKNOWN, lostWords, totalsOf } from './printSummary.js';
-import { BLUE, GREEN, GREY, ORANGE, page, table } from './page.js';
-import { escapeHtml, plot } from './plot.js';
 import { dayTime, kWh, moneyWords, percent, whole } from './show.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { BLUE, GREEN, GREY, ORANGE, renderFigure } from '../results/figure.js';
+import { renderPage, renderTable, escapeHtml } from '../results/html.js';
 
 const KWH = 1000;
 
@@ -33,7 +33,7 @@ export function reportOf(summary: Summary): string {
     finalityPlot(summary),
     checksTable(summary),
   ];
-  return page(title, body);
+  return renderPage(title, body);
 }
 
 /** docs/markets/README.md, "Without a market". */
@@ -81,7 +81,7 @@ function facts(summary: Summary): string {
 }
 
 function energyPlot({ periods }: Summary): string {
-  return plot({
+  return renderFigure({
     title: 'Energy traded between neighbours, and the most that physics allows',
     unit: 'kWh per period',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
@@ -109,7 +109,7 @@ function energyPlot({ periods }: Summary): string {
 }
 
 function pricePlot({ periods, priceDecimals }: Summary): string {
-  return plot({
+  return renderFigure({
     title: 'Mean price of the trades',
     unit: 'currency per kWh',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
@@ -139,9 +139,8 @@ function billsPlot(summary: Summary): string {
   const isDay = periods.length * (spacingOf(periods) ?? 0) >= DAY_MS;
   const of = (value: (home: HomeLine) => bigint): readonly number[] =>
     homes.map((home) => Number(value(home)) / 10 ** (priceDecimals + 3));
-  return plot({
+  return renderFigure({
     title: `Bill of ${isDay ? 'the day' : spanWords(periods)}; below zero the home is paid`,
-    isNamed: true,
     unit: 'currency',
     label: (i) => homes[i]?.name ?? '',
     series: [
@@ -173,9 +172,8 @@ function billsPlot(summary: Summary): string {
 }
 
 function sufficiencyPlot({ homes, community }: Summary): string {
-  return plot({
+  return renderFigure({
     title: 'Load that needs no grid',
-    isNamed: true,
     unit: 'percent',
     label: (i) => homes[i]?.name ?? '',
     series: [
@@ -204,7 +202,7 @@ function finalityPlot({ latenciesMs }: Summary): string {
     const bin = Math.min(BINS - 1, Math.floor((ms / most) * BINS));
     bins[bin] = (bins[bin] ?? 0) + 1;
   }
-  return plot({
+  return renderFigure({
     title: 'Wall time from handing in to seen in a final block',
     unit: 'transactions by ms',
     label: (i) => whole((i * most) / BINS),
@@ -216,7 +214,7 @@ function homesTable(summary: Summary): string {
   const { homes, priceDecimals } = summary;
   const isKnown = areBillsKnown(summary);
   const { currency } = moneyWords(priceDecimals);
-  return table(
+  return renderTable(
     [
       ...['home', 'PV', 'import kWh', 'export kWh', 'bought', 'sold', 'grid only', 'static'],
       ...['dynamic', 'bill', 'reward'],
@@ -242,7 +240,7 @@ const LINES = [BLUE, ORANGE, GREEN, GREY];
 /** Of the homes whose credit fell lowest, as many as can be told apart. */
 function creditPlot({ duties, periods }: Summary): string {
   const lowest = [...duties].sort((a, b) => lowestOf(a) - lowestOf(b)).slice(0, LINES.length);
-  return plot({
+  return renderFigure({
     title: 'Credit of the homes behind the validators',
     unit: 'of 100',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
@@ -256,7 +254,7 @@ const lowestOf = ({ credits, credit }: Duty): number =>
   Math.min(credit, ...credits.filter((one) => one !== undefined));
 
 const dutiesTable = ({ duties }: Summary): string =>
-  table(
+  renderTable(
     dutyColumns(duties).map(({ title }) => title),
     duties.map((duty) => dutyColumns(duties).map(({ of }) => of(duty))),
   );
@@ -280,6 +278,7 @@ function checksTable({ checks, roots, periods, priceDecimals }: Summary): string
   const head = ['period', 'delivery from', 'bound kWh', 'traded kWh', 'price', ''];
   return (
     `<div class="wide"><table>${rows.join('')}</table></div><h2>State roots</h2>` +
-    `${table(['node', 'height', 'state root'], nodes)}<h2>Periods</h2>${table(head, detail)}`
+    `${renderTable(['node', 'height', 'state root'], nodes)}` +
+    `<h2>Periods</h2>${renderTable(head, detail)}`
   );
 }

@@ -1,7 +1,7 @@
 // A tree as inline SVG, from its root on the left to its leaves on the right, with words at nodes
 // and on the branches. Coordinates are for the screen only.
-import { GREY } from './page.js';
-import { escapeHtml } from './plot.js';
+import { GREY } from '../results/figure.js';
+import { escapeHtml } from '../results/html.js';
 
 export interface Branch {
   readonly node: string;

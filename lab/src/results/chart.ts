@@ -21,20 +21,26 @@ const INK = '#333333';
 const MAX_UPRIGHT = 12;
 const HOURS_BETWEEN_MARKS = [0.25, 0.5, 1, 2, 3, 6, 12, 24, 48, 168];
 const MAX_MARKS = 12;
+const LEGEND_ROW_CHARACTERS = 130;
 /** With one of these in a name no browser shows the file. */
 const NOT_XML = /(?![\t\n\r])[\p{Cc}\ufffe\uffff]/gu;
 
-export function svgOf(chart: Chart): string {
+export function svgOf(chart: Omit<Chart, 'name'>): string {
+  const hasZero = chart.y.includesZero === true || chart.series.some(({ kind }) => kind === 'bars');
   const drawing = init(null, null, { renderer: 'svg', ssr: true, ...SIZE });
   drawing.setOption({
     ...{ animation: false, backgroundColor: '#ffffff', color: COLOURS },
     textStyle: { fontFamily: 'sans-serif', color: INK },
     title: { text: chart.title, left: 'center', top: 8, textStyle: { fontSize: 15 } },
-    legend: { show: chart.series.length > 1, bottom: 6, formatter: withRoom },
-    grid: { left: 70, right: 30, top: 44, bottom: chart.series.length > 4 ? 96 : 76 },
+    legend: {
+      show: chart.hasLegend ?? chart.series.length > 1,
+      bottom: 6,
+      formatter: withRoom,
+    },
+    grid: { left: 70, right: 30, top: chart.title === '' ? 16 : 44, bottom: measureBottom(chart) },
     xAxis: { ...across(chart), nameGap: 28 },
-    yAxis: { ...axisOf(chart.y), scale: !chart.series.some(({ kind }) => kind === 'bars') },
-    series: chart.series.map(seriesOf),
+    yAxis: { ...axisOf(chart.y), scale: !hasZero },
+    series: chart.series.map((series) => seriesOf(series, chart)),
   });
   const svg = drawing.renderToSVGString();
   drawing.dispose();
@@ -43,6 +49,13 @@ export function svgOf(chart: Chart): string {
 
 /** ECharts lays out for Arial; who looks may have a font that is a fifth wider. */
 const withRoom = (name: string): string => name + ' '.repeat(2 + Math.ceil(name.length / 3));
+
+/** Returns the pixels below the plot area: labels of the x axis, and the rows of the legend. */
+function measureBottom({ series }: Pick<Chart, 'series'>): number {
+  const characters = series.reduce((sum, { name }) => sum + withRoom(name).length, 0);
+  const rows = Math.max(series.length > 4 ? 2 : 1, Math.ceil(characters / LEGEND_ROW_CHARACTERS));
+  return 56 + 20 * rows;
+}
 
 /** ECharts numbers its drawings and their styles through: a file would depend on those before. */
 function withOwnNames(svg: string): string {
@@ -61,8 +74,10 @@ const axisOf = ({ title, scale, min, max, isWhole }: Axis) => ({
   ...(isWhole === true && { minInterval: 1 }),
 });
 
-function across({ x, series }: Chart): object {
-  const places = [...new Set(series.flatMap(({ points }) => points.map(([place]) => place)))];
+function across({ x, series }: Pick<Chart, 'x' | 'series'>): object {
+  const places = x.labels?.slice() ?? [
+    ...new Set(series.flatMap(({ points }) => points.map(([place]) => place))),
+  ];
   if (places.some((place) => typeof place === 'string')) {
     const axisLabel = places.length > MAX_UPRIGHT ? { rotate: 45 } : { interval: 0 };
     return { ...axisOf(x), type: 'category', data: places, axisLabel };
@@ -83,9 +98,18 @@ const two = (n: number): string => String(Math.floor(n)).padStart(2, '0');
 const clockText = (hours: number): string => `${two(hours % 24)}:${two((hours * 60) % 60)}`;
 const dayText = (hours: number): string => `day ${Math.floor(hours / 24) + 1}`;
 
-function seriesOf({ name, kind, points }: Series): object {
-  const all = { name, data: points, silent: true, emphasis: { disabled: true } };
-  if (kind === 'bars') return { ...all, type: 'bar' };
+function seriesOf(
+  { name, kind, points, colour }: Series,
+  { isStacked }: Pick<Chart, 'isStacked'>,
+): object {
+  const all = {
+    name,
+    data: points,
+    silent: true,
+    emphasis: { disabled: true },
+    ...(colour !== undefined && { color: colour }),
+  };
+  if (kind === 'bars') return { ...all, type: 'bar', ...(isStacked === true && { stack: 'all' }) };
   if (kind === 'points') return { ...all, type: 'scatter', symbolSize: 8 };
   const lineStyle = { width: 1.75, type: kind === 'dashed' ? 'dashed' : 'solid' };
   return { ...all, type: 'line', lineStyle, symbol: kind === 'marked' ? 'circle' : 'none' };
