@@ -11,7 +11,7 @@ import { licencesOf } from './licences.js';
 const DIST = fileURLToPath(new URL('../', import.meta.url));
 const OUT = `${DIST}bundle/cli`;
 /** They find their binary beside their own files. */
-const NATIVE = ['@chainsafe/hashtree', 'level', 'serialport', 'sodium-native'];
+const NATIVE = ['@chainsafe/hashtree', 'level', 'libsql', 'serialport', 'sodium-native'];
 /** Libraries in the older module format ask for `require`, which ES modules do not have. */
 const REQUIRE = `import { createRequire as requireOf } from 'node:module';
 const require = requireOf(import.meta.url);`;

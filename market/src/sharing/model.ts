@@ -1,0 +1,47 @@
+// The values of energy sharing (docs/spec/market-sharing.md). Its units do not depend on the chain's
+// `priceDecimals`: energy is in 10^-6 kWh, a price in 10^-5 currency per kWh, an exact amount of
+// money in 10^-11 currency, and a fraction in ppm.
+
+export type Direction = 'consumption' | 'generation';
+
+/** The order is that of the numbers in commitments. */
+export const SHARING_KEYS = ['dynamic', 'static', 'priority', 'as-delivered'] as const;
+export type SharingKey = (typeof SHARING_KEYS)[number];
+
+/** What decides a metering point's share, apart from its values. */
+export interface PointSettings {
+  /** The fixed fraction of the generation under the key `static`. */
+  readonly fractionPpm: bigint;
+  /** Under the key `priority`, lower ranks are served first, and equal ranks pro rata. */
+  readonly rank: number;
+  /** The part of the metered energy that takes part in this community. */
+  readonly factorPpm: bigint;
+}
+
+/** One direction of one metering point over consecutive intervals, usually those of a day. */
+export interface PointValues extends PointSettings {
+  readonly id: string;
+  readonly direction: Direction;
+  /** As metered, before the participation factor. */
+  readonly metered: readonly bigint[];
+  /** What the DSO booked as shared, where it delivered that. */
+  readonly delivered?: readonly bigint[] | undefined;
+}
+
+export interface PointShares {
+  readonly id: string;
+  readonly direction: Direction;
+  /** The metered values times the participation factor, rounded down. */
+  readonly measured: readonly bigint[];
+  readonly shared: readonly bigint[];
+}
+
+/** A local calendar day. The caller computes it from a time zone, which pure code cannot read. */
+export interface LocalDay {
+  /** Days since 1970-01-01 in the local calendar. */
+  readonly day: number;
+  readonly startMs: number;
+  readonly intervalMs: number;
+  /** For each interval, the minutes after midnight that a local clock shows at its start. */
+  readonly clockMinutes: readonly number[];
+}
