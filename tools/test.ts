@@ -1,50 +1,43 @@
-// `npm test`: everything that a change must pass, cheapest first, stopping at the first red stage.
-// Its last line is 'N passed, N failed'. A stage that ran no test is a failure.
-//   node dist/tools/test.js [stage ...]     stages: tidy lint docs unit sim e2e
-// One more, by name only: `engine`, the unit tests for a second version of Node.js.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { type Count, endAllFiles, runTestFiles } from './testFiles.js';
+// The test runner behind `npm test` and `npm run test:long`. It runs the cheapest stage first and
+// stops after a failed stage. Its last line is 'N passed, N failed'; running no test is a failure.
+import { parseArgs } from 'node:util';
+import { summariseFailures } from './testFailures.js';
+import {
+  endAllFiles,
+  formatSecondsSince,
+  type Outcome,
+  runTestFiles,
+  runTool,
+  sumOutcomes,
+  type TestRun,
+} from './testFiles.js';
+import { readSuites, type Suite } from './testSuites.js';
+
+const USAGE = `Usage: node dist/tools/test.js [--long | --all] [--keep-going] [--list] [STAGE ...]
+  (no option)   run the short suite, with the stages tidy, lint, docs, unit and e2e
+  --long        run the long suite, with the stages unit, sim and e2e
+  --all         run both suites
+  --keep-going  continue after a stage has failed
+  --list        print the commands of each stage instead of running them
+The stage "engine" runs only if it is named. It has the unit tests for a second Node.js version.`;
 
 interface Stage {
   readonly name: string;
-  readonly run: () => Promise<Count>;
+  /** Compiled test files, slowest first. */
+  readonly files?: readonly string[];
+  /** How many of the files run at the same time. */
+  readonly atOnce?: number;
+  /** Arguments of Node.js for programs that check one thing each, and run at the same time. */
+  readonly tools?: readonly (readonly string[])[];
 }
 
-const dist = (...parts: string[]): string => join('dist', ...parts);
+/** The silence is over twice as long as the longest test takes on two slow cores. */
+const RUN: TestRun = { atOnce: 2, silenceMs: 10 * 60_000, print: console.log };
 
-/** Over twice as long as the longest test takes on two slow cores. */
-const SILENCE_MS = 10 * 60_000;
+/** Many unit tests wait for timers or sockets, so a third file keeps two cores busy. */
+const UNIT_AT_ONCE = 3;
 
-/** Whether the tool ends with 0, and in time. */
-async function succeeds(args: readonly string[]): Promise<boolean> {
-  const child = spawn(process.execPath, args, {
-    stdio: ['ignore', 'inherit', 'inherit'],
-    timeout: SILENCE_MS,
-    killSignal: 'SIGKILL',
-  });
-  const [status, signal] = await once(child, 'exit');
-  if (status !== 0) console.log(`== failed (${signal ?? status}): node ${args.join(' ')}`);
-  return status === 0;
-}
-
-const testFiles = (dir: string): readonly string[] =>
-  existsSync(dir)
-    ? readdirSync(dir, { recursive: true, encoding: 'utf8' })
-        .filter((name) => name.endsWith('.test.js'))
-        .sort()
-        .map((name) => join(dir, name))
-    : [];
-
-/** Of every room, and of the second model of the rules. */
-const unitFiles = (): readonly string[] =>
-  [
-    ...readdirSync('dist').map((room) => dist(room, 'test')),
-    dist('tools', 'sim', 'test'),
-    dist('test', 'naive'),
-  ].flatMap(testFiles);
+const END_TO_END = /^dist\/test\/e2e\//;
 
 /** Many cases of pure rules: a quarter of the time, and the same on every engine. */
 const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test|parking|whole/;
@@ -52,55 +45,76 @@ const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test|
 /** What runs in a browser, or is no part of the program. */
 const NOT_ON_NODE = /^dist.(web|tools)./;
 
-const nodeTests = (files: readonly string[]): Promise<Count> =>
-  runTestFiles(files, { atOnce: 2, silenceMs: SILENCE_MS, print: console.log });
-
-/** Tools that check one thing each, at the same time: a pass or a failure of each. */
-const tools =
-  (...commands: readonly (readonly string[])[]) =>
-  async (): Promise<Count> => {
-    const ended = await Promise.all(commands.map(succeeds));
-    const passed = ended.filter(Boolean).length;
-    return { passed, failed: ended.length - passed };
-  };
-
-const seeds = (from: number, count: number): readonly string[] => [
-  ...[dist('tools', 'sim', 'src', 'main.js'), '--from', `${from}`, '--seeds', `${count}`],
+const SIMULATIONS = [
+  ['dist/tools/sim/src/main.js', '--from', '1', '--seeds', '50'],
+  ['dist/tools/sim/src/main.js', '--from', '51', '--seeds', '50'],
+  ['dist/tools/sim/src/search/main.js'],
 ];
 
-const STAGES: readonly Stage[] = [
-  { name: 'tidy', run: tools([dist('tools', 'tidy.js')]) },
-  { name: 'lint', run: tools([dist('tools', 'lint.js')]) },
-  { name: 'docs', run: tools([dist('tools', 'docs.js'), '--check']) },
-  { name: 'unit', run: () => nodeTests(unitFiles()) },
-  {
-    name: 'sim',
-    run: tools(seeds(1, 50), seeds(51, 50), [dist('tools', 'sim', 'src', 'search', 'main.js')]),
-  },
-  // Most of their time they wait for blocks, periods and processes.
-  { name: 'e2e', run: () => nodeTests(testFiles(dist('test', 'e2e'))) },
-];
+function listStages(suites: readonly Suite[]): readonly Stage[] {
+  const files = readSuites('.')
+    .filter(({ suite }) => suites.includes(suite))
+    .map(({ path }) => `dist/${path.replace(/\.tsx?$/, '.js')}`);
+  const unit = files.filter((file) => !END_TO_END.test(file));
+  const onEngine = unit.filter((file) => !MANY_CASES.test(file) && !NOT_ON_NODE.test(file));
+  const checks = [
+    { name: 'tidy', tools: [['dist/tools/tidy.js']] },
+    { name: 'lint', tools: [['dist/tools/lint.js']] },
+    { name: 'docs', tools: [['dist/tools/docs.js', '--check']] },
+  ];
+  return [
+    ...(suites.includes('short') ? checks : []),
+    { name: 'unit', files: unit, atOnce: UNIT_AT_ONCE },
+    ...(suites.includes('long') ? [{ name: 'sim', tools: SIMULATIONS }] : []),
+    { name: 'e2e', files: files.filter((file) => END_TO_END.test(file)) },
+    { name: 'engine', files: onEngine, atOnce: UNIT_AT_ONCE },
+  ];
+}
 
-const ENGINE: Stage = {
-  name: 'engine',
-  run: () =>
-    nodeTests(unitFiles().filter((file) => !MANY_CASES.test(file) && !NOT_ON_NODE.test(file))),
-};
+async function runStage({ name, files, atOnce = RUN.atOnce, tools = [] }: Stage): Promise<Outcome> {
+  console.log(`\n== ${name}`);
+  const startMs = performance.now();
+  const outcome = files
+    ? await runTestFiles(files, { ...RUN, atOnce })
+    : sumOutcomes(await Promise.all(tools.map((args) => runTool(args, RUN))));
+  console.log(`== ${name}: ${formatSecondsSince(startMs)}`);
+  return outcome;
+}
 
-async function main(names: readonly string[]): Promise<void> {
-  let [passed, failed] = [0, 0];
-  const chosen = [...STAGES, ENGINE].filter(({ name }) => names.includes(name));
-  for (const stage of names.length === 0 ? STAGES : chosen) {
-    console.log(`\n== ${stage.name}`);
-    const started = performance.now();
-    const count = await stage.run();
-    passed += count.passed;
-    failed += count.failed;
-    console.log(`== ${stage.name}: ${((performance.now() - started) / 1000).toFixed(1)} s`);
-    if (count.failed > 0) break;
+async function runStages(stages: readonly Stage[], keepsGoing: boolean): Promise<number> {
+  const outcomes: Outcome[] = [];
+  for (const stage of stages) {
+    const outcome = await runStage(stage);
+    outcomes.push(outcome);
+    if (outcome.failed > 0 && !keepsGoing) break;
   }
+  const { passed, failed, failures } = sumOutcomes(outcomes);
+  const skipped = stages.slice(outcomes.length).map(({ name }) => name);
+  if (skipped.length > 0) console.log(`== not run without --keep-going: ${skipped.join(', ')}`);
+  for (const report of summariseFailures(failures)) console.log(`\n${report}`);
   console.log(`${passed} passed, ${failed} failed`);
-  process.exitCode = failed === 0 && passed > 0 ? 0 : 1;
+  return failed === 0 && passed > 0 ? 0 : 1;
+}
+
+async function main(): Promise<number> {
+  const flag = { type: 'boolean', default: false } as const;
+  const options = { long: flag, all: flag, 'keep-going': flag, list: flag, help: flag };
+  const { values, positionals: names } = parseArgs({ options, allowPositionals: true });
+  const stages = listStages(values.all ? ['short', 'long'] : [values.long ? 'long' : 'short']);
+  const unknown = names.find((name) => !stages.some((stage) => stage.name === name));
+  if (unknown !== undefined) console.log(`The chosen suite has no stage "${unknown}".`);
+  if (unknown !== undefined || values.help) {
+    console.log(USAGE);
+    return values.help ? 0 : 2;
+  }
+  const chosen = stages.filter(({ name }) =>
+    names.length === 0 ? name !== 'engine' : names.includes(name),
+  );
+  if (!values.list) return runStages(chosen, values['keep-going']);
+  for (const { name, files = [], tools = [] } of chosen)
+    for (const args of [...files.map((file) => ['--test', file]), ...tools])
+      console.log(`${name}: node ${args.join(' ')}`);
+  return 0;
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
@@ -108,4 +122,4 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     endAllFiles();
     process.kill(process.pid, signal);
   });
-await main(process.argv.slice(2));
+process.exitCode = await main();

@@ -2,11 +2,16 @@
 // would wait for it for ever, and not say for which: Node.js can lock itself up when a process ends
 // while V8 still compiles (nodejs/node issue 54918), and so can a test.
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FailureLog } from './testFailures.js';
 
-export interface Count {
+export interface Outcome {
   readonly passed: number;
   readonly failed: number;
+  /** A short report of each failure, to be repeated at the end of the output. */
+  readonly failures: readonly string[];
 }
 
 export interface TestRun {
@@ -16,8 +21,16 @@ export interface TestRun {
   readonly print: (line: string) => void;
 }
 
+interface Exit {
+  readonly status: number | string;
+  readonly isSilent: boolean;
+}
+
 /** The closing lines of the spec reporter. */
 const TOTAL = /^\S* ?(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) ([\d.]+)$/;
+
+/** How long to wait for the rest of stderr, which a process left behind may keep open. */
+const STDERR_MS = 1000;
 
 /** Process groups of the files under way. */
 const groups = new Set<number>();
@@ -35,72 +48,103 @@ export function endAllFiles(): void {
   for (const pid of groups) endGroup(pid);
 }
 
-function runOnce(file: string, { silenceMs, print }: TestRun): Promise<Count | 'silent'> {
+export const sumOutcomes = (outcomes: readonly Outcome[]): Outcome => ({
+  passed: outcomes.reduce((sum, { passed }) => sum + passed, 0),
+  failed: outcomes.reduce((sum, { failed }) => sum + failed, 0),
+  failures: outcomes.flatMap(({ failures }) => failures),
+});
+
+export const formatSecondsSince = (startMs: number): string =>
+  `${((performance.now() - startMs) / 1000).toFixed(1)} s`;
+
+/** Runs Node.js with `args`, and passes every line of its stdout and stderr to `print`. */
+async function runNode(args: readonly string[], { silenceMs, print }: TestRun): Promise<Exit> {
   // Where a test calls this, its files must not report to that test's runner.
   const { NODE_TEST_CONTEXT: _, ...env } = process.env;
-  const child = spawn(process.execPath, ['--test-reporter=spec', file], {
+  const child = spawn(process.execPath, args, {
     env,
     detached: true,
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const { pid } = child;
+  const { pid, stdout, stderr } = child;
   if (pid !== undefined) groups.add(pid);
-  const totals = new Map<string, number>();
   let isSilent = false;
   const watch = setTimeout(() => {
     isSilent = true;
     if (pid !== undefined) endGroup(pid);
-    child.stdout.destroy();
+    stdout.destroy();
   }, silenceMs);
-  createInterface({ input: child.stdout }).on('line', (line) => {
+  createInterface({ input: stdout }).on('line', (line) => {
     watch.refresh();
-    const [, name, number] = TOTAL.exec(line) ?? [];
-    if (name === undefined) print(line);
-    else totals.set(name, Number(number));
+    print(line);
   });
-  return new Promise((resolve, reject) => {
-    child.on('error', reject).on('close', (status) => {
-      clearTimeout(watch);
-      if (pid !== undefined) groups.delete(pid);
-      const passed = totals.get('pass') ?? 0;
-      const failed = (totals.get('fail') ?? 0) + (totals.get('cancelled') ?? 0);
-      const isBroken = failed === 0 && (status !== 0 || !totals.get('tests'));
-      resolve(isSilent ? 'silent' : { passed, failed: isBroken ? 1 : failed });
-    });
-  });
+  createInterface({ input: stderr }).on('line', print);
+  const stderrClosed = once(stderr, 'close');
+  const [[status, signal]] = await Promise.all([once(child, 'exit'), once(stdout, 'close')]);
+  clearTimeout(watch);
+  await Promise.race([stderrClosed, sleep(STDERR_MS, undefined, { ref: false })]);
+  stderr.destroy();
+  if (pid !== undefined) groups.delete(pid);
+  return { status: signal ?? status, isSilent };
+}
+
+/** Runs a program that checks one thing. It counts as one test, which passes with exit status 0. */
+export async function runTool(args: readonly string[], run: TestRun): Promise<Outcome> {
+  const log = new FailureLog();
+  const print = (line: string): void => {
+    log.add(line);
+    run.print(line);
+  };
+  const { status } = await runNode(args, { ...run, print });
+  if (status === 0) return { passed: 1, failed: 0, failures: [] };
+  const failures = log.describe(`== failed (${status}): node ${args.join(' ')}`);
+  return { passed: 0, failed: 1, failures };
 }
 
 /** Only silence earns a second try: a test that has failed is never run again. */
-async function runFile(file: string, run: TestRun): Promise<Count> {
+async function runFile(file: string, run: TestRun, isRetry = false): Promise<Outcome> {
+  const log = new FailureLog();
+  const totals = new Map<string, number>();
   let hasFailed = false;
   const print = (line: string): void => {
+    const [, name, number] = TOTAL.exec(line) ?? [];
+    if (name !== undefined) return void totals.set(name, Number(number));
     hasFailed ||= line.trimStart().startsWith('✖');
+    log.add(line);
     run.print(line);
   };
-  for (let tries = 1; ; tries++) {
-    const count = await runOnce(file, { ...run, print });
-    if (count !== 'silent') return count;
+  const { status, isSilent } = await runNode(['--test-reporter=spec', file], { ...run, print });
+  const heading = `== failed: node --test ${file}`;
+  if (isSilent) {
     const silent = `== ${file} printed nothing for ${run.silenceMs / 1000} s and was ended`;
-    const isLast = hasFailed || tries === 2;
+    const isLast = hasFailed || isRetry;
     run.print(isLast ? silent : `${silent}; it runs once more`);
-    if (isLast) return { passed: 0, failed: 1 };
+    if (!isLast) return runFile(file, run, true);
+    return { passed: 0, failed: 1, failures: log.describe(`${heading} (it stopped printing)`) };
   }
+  const passed = totals.get('pass') ?? 0;
+  const failed = (totals.get('fail') ?? 0) + (totals.get('cancelled') ?? 0);
+  if (failed > 0) return { passed, failed, failures: log.describe(heading) };
+  if (status === 0 && totals.get('tests')) return { passed, failed, failures: [] };
+  const reason = status === 0 ? 'it ran no test' : `it ended with ${status}`;
+  return { passed, failed: 1, failures: log.describe(`${heading} (${reason})`) };
 }
 
-/** No test at all is a failure too. */
-export async function runTestFiles(files: readonly string[], run: TestRun): Promise<Count> {
+/** Starts the files in the given order. No test at all is a failure too. */
+export async function runTestFiles(files: readonly string[], run: TestRun): Promise<Outcome> {
   const waiting = files.values();
-  const failing: string[] = [];
-  let [passed, failed] = [0, 0];
+  const outcomes: Outcome[] = [];
   const work = async (): Promise<void> => {
     for (const file of waiting) {
-      const count = await runFile(file, run);
-      passed += count.passed;
-      failed += count.failed;
-      if (count.failed > 0) failing.push(file);
+      const startMs = performance.now();
+      const outcome = await runFile(file, run);
+      outcomes.push(outcome);
+      const result = `${formatSecondsSince(startMs)}${outcome.failed > 0 ? ', FAILED' : ''}`;
+      run.print(`== [${outcomes.length}/${files.length}] ${file}: ${result}`);
     }
   };
   await Promise.all(Array.from({ length: run.atOnce }, work));
-  for (const file of failing) run.print(`== failed: node --test ${file}`);
-  return passed + failed === 0 ? { passed, failed: 1 } : { passed, failed };
+  const sum = sumOutcomes(outcomes);
+  if (sum.passed + sum.failed > 0) return sum;
+  return { passed: 0, failed: 1, failures: ['== failed: no test ran'] };
 }
