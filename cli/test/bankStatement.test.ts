@@ -139,7 +139,7 @@ test('a damaged or repeated row is named, and a file of another kind is refused'
   assert.deepEqual(read(['2025-03-04,@,70', 'Date,Text,Amount']), [UNCLEAR]);
   assert.deepEqual(readWith('ID', ['17', '18', '17']), ['500', '500', UNCLEAR]);
   const one = ['Date,Text,Amount', '2025-03-04,@,70'];
-  assert.throws(() => read([...one, ...one]), /:3: a second header row/);
+  assert.throws(() => read([...one, ...one]), /:3: the file has a second header row/);
   assert.throws(() => read(['<?xml version="1.0"?>']), /XML.*export the statement as CSV/);
 });
 

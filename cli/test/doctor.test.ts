@@ -87,7 +87,7 @@ test('a genesis file that is found from the current folder only is named', async
 test('a fast clock is told of, and frightens nobody', () => {
   const disk = { freeBytes: 82e9, syncedWriteMs: 1, yearBytes: 433e9 };
   const { consensus: params } = readGenesis(chain());
-  assert.match(diskFindings({ ...disk, rate: 1 }, params)[0]?.what ?? '', /a year needs 433 GB/);
+  assert.match(diskFindings({ ...disk, rate: 1 }, params)[0]?.what ?? '', /needs 433 GB a year/);
   assert.deepEqual(diskFindings({ ...disk, rate: 60 }, params), []);
   assert.match(diskLine({ ...disk, rate: 60 }), /a week needs 8.3 GB/);
   const genesis = readGenesis(chain({ clock: { wallStartMs: 0, chainStartMs: 0, rate: 60 } }));

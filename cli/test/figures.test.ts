@@ -172,7 +172,7 @@ test('what is no figure, no parameter or no value of it is refused with what is'
     [['--set', 'k1=1'], /name a figure/],
     [['004-1', '--set', 'k1'], /name=value/],
     [['004-1', '--set', 'beta=1'], /beta: expected one of credit, n/],
-    [['004-1', '--set', 'credit=92;98'], /whole numbers from 0 to 100, with commas/],
+    [['004-1', '--set', 'credit=92;98'], /whole numbers from 0 to 100, separated by commas/],
     [['004-1', '--set', 'k1=50'], /must be at most 99/],
     [['000-3', '--set', 'users=Z'], /Z: expected an account of the file/],
   ];

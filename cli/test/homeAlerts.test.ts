@@ -43,7 +43,7 @@ test('a webhook is set up, tried, found broken and forgotten', async (t) => {
   status.code = 500;
   const failed = await run('test', '--json');
   assert.equal(failed.code, 'ALERT_FAILED');
-  assert.match(failed.out, /answered 500/);
+  assert.match(failed.out, /responded with HTTP status 500/);
   assert.doesNotMatch(settings() + failed.out, /nobody-guesses/);
 
   const secret = join(homePaths(dir).keys, 'alerts-webhook');

@@ -110,6 +110,10 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
 
   clearInterval(reporting);
   await logged(/the battery has sent no report since .*, so it gets no power targets/);
+  await printed(
+    'status',
+    /no report since [\d-]{10} [\d:]{8}, .*\nTimes are in the time zone UTC/s,
+  );
   await until('silence', () => program.status.devices?.[0]?.isSilent || undefined);
   assert.equal((await post('battery', {})).error?.code, 'FILE_FORMAT');
   assert.match(program.status.attention.join(), /battery has sent no report/);

@@ -196,7 +196,7 @@ test('more roofs are those of fewer and some more', () => {
 test('options and files that do not fit are refused by name', async () => {
   const late = write('late.json', '{"pv_rating_kw":[0,0],"ev_kwh":[1,1],"ev_first_step":[0,288]}');
   const cases: readonly (readonly [string[], string, RegExp])[] = [
-    [['--from', '280', '--periods', '10'], 'USAGE', /the day has 9/],
+    [['--from', '280', '--periods', '10'], 'USAGE', /the day has only 9/],
     [['--pv', '3'], 'USAGE', /--pv 3: the feeder has 2 customers/],
     [['--feed-in', '0.4'], 'USAGE', /below --retail/],
     [['--retail', '0,3'], 'AMOUNT_GRAMMAR', /decimal point/],

@@ -8,7 +8,7 @@ export function getTimeZone({ clock }: Pick<HomeChain, 'clock'>): string {
 }
 
 const UTC_TIMESTAMP = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g;
-const TIME_OF_DAY = /(^|\s)\d\d:\d\d\b/;
+const TIME_OF_DAY = /(^|\s|\dT)\d\d:\d\d\b/;
 
 /** Rewrites each UTC timestamp in a message as date and time in the zone: "2026-12-22 10:40:00". */
 export function convertTimes(text: string, timeZone: string): string {
@@ -18,8 +18,12 @@ export function convertTimes(text: string, timeZone: string): string {
   );
 }
 
-/** Returns the line that names the zone, or undefined if no line contains a time of day. */
-export function describeTimeZone(lines: readonly string[], timeZone: string): string | undefined {
-  const hasTime = lines.some((line: string): boolean => TIME_OF_DAY.test(line));
-  return hasTime ? `Times are in the time zone ${timeZone}.` : undefined;
+/** Returns whether a text contains a time of day, alone or in a timestamp. */
+export function containsTime(text: string): boolean {
+  return TIME_OF_DAY.test(text);
+}
+
+/** Returns the line that names the zone of the times printed above it. */
+export function describeTimeZone(timeZone: string): string {
+  return `Times are in the time zone ${timeZone}.`;
 }

@@ -94,7 +94,7 @@ test('webhook: JSON or text; the address stays secret and its file private', asy
   chmodSync(secretFile(dir, 'webhook'), 0o600);
   clock.nowMs += 60_000;
   await alerts.look();
-  assert.match(log[1] ?? '', /answered 500/);
+  assert.match(log[1] ?? '', /responded with HTTP status 500/);
   status.code = 200;
   clock.nowMs += 120_000;
   await alerts.look();

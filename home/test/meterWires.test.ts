@@ -186,7 +186,7 @@ test('Modbus by TCP: the shipped mapping, tariffs that are added, a wrong regist
     importWh: 0x2_0004n,
     exportWh: 0n,
   });
-  await (await withMap({ import: place(8) })).says(/holding register 8 is refused.*map\.json/);
+  await (await withMap({ import: place(8) })).says(/holding register 8 cannot be read.*map\.json/);
   await assert.rejects(withMap({ import: { ...place(0), type: 'x' } }), /map.json: import.0.type/);
   await assert.rejects(opened(t, at('none.json')), { code: 'NOT_FOUND' });
 });

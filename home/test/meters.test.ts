@@ -114,7 +114,7 @@ test('what the connection cannot have carried is left out; the next value counts
   for (let i = 0; i < 3; i++) assert.throws(() => post(20_000), { code: 'READING_IMPLAUSIBLE' });
   assert.match(
     gauge.wrong ?? '',
-    /20000 kWh imported is implausible: .* recorded 10234 kWh .* 17 kW/,
+    /20000 kWh imported is implausible: .* recorded 10234 kWh, .* 17 kW/,
   );
   assert.equal(said.length, 1);
   clock.nowMs = 2.5 * PERIOD_MS;

@@ -59,7 +59,7 @@ test('light-clients 3.1: a node with another checkpoint is left, a person told',
   const asked = beginAt(nodesOf({ v1: other }), new Uint8Array(32) as never, {
     ...{ height: '7', hash: 'ab'.repeat(32) },
   });
-  await assert.rejects(asked, { code: 'NOT_READY', message: /another block 7 .*home trust/ });
+  await assert.rejects(asked, { code: 'NOT_READY', message: /block 7 of v1 differs .*home trust/ });
 });
 
 test('settlement 2.2: an opening that one node refuses goes to the others', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { convertTimes, describeTimeZone } from '../src/timeZone.js';
+import { containsTime, convertTimes } from '../src/timeZone.js';
 
 test('timestamps in a message are converted to the zone, in winter and in summer', () => {
   const text = 'no value from 2026-12-21T23:40:05Z to 2027-06-01T10:00:00Z: check the cable';
@@ -10,9 +10,8 @@ test('timestamps in a message are converted to the zone, in winter and in summer
   );
 });
 
-test('the zone is named if the output contains a time of day', () => {
-  const named = 'Times are in the time zone Asia/Shanghai.';
-  assert.equal(describeTimeZone(['ok', 'for use from 18:00 on'], 'Asia/Shanghai'), named);
-  assert.equal(describeTimeZone(['18:00'], 'Asia/Shanghai'), named);
-  assert.equal(describeTimeZone(['http://10.0.0.12:80/meter', '3 s ago'], 'UTC'), undefined);
+test('a time of day is recognised, and a port number is not mistaken for one', () => {
+  assert.ok(containsTime('for use from 18:00 on'));
+  assert.ok(containsTime('no value since 2026-12-21T23:40:05Z'));
+  assert.ok(!containsTime('post to http://10.0.0.12:80/meter'));
 });

@@ -4,9 +4,9 @@ import { sumOf } from '../../../core/src/amount.js';
 import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
 import type { ShownPlan } from '../../../home/src/devices/running.js';
 import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
-import { convertTimes } from '../../../home/src/timeZone.js';
+import { containsTime, convertTimes, describeTimeZone } from '../../../home/src/timeZone.js';
 import { type Column, printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { answerOf, type HomeOptions, printTimeZone, readTimeZone } from './homeRun.js';
+import { answerOf, type HomeOptions, readTimeZone } from './homeRun.js';
 
 const HELP = `
 Periods with the same reason are one line; --json has each period, with the forecast and the prices
@@ -63,5 +63,5 @@ async function plan({ dir, json }: HomeOptions): Promise<void> {
     printLine('No plan yet: it takes a report of a device and a node. See busbar home status');
   printTable('Battery', runsOf(periods, 'battery'), [FROM, FULL, ENERGY, WHY]);
   printTable('Car', runsOf(periods, 'car'), [FROM, ENERGY, WHY]);
-  printTimeZone([...attention, ...periods.map(({ at }) => at)], zone);
+  if (periods.length > 0 || attention.some(containsTime)) printLine(describeTimeZone(zone));
 }

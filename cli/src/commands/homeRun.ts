@@ -10,7 +10,12 @@ import { trustCheckpoint } from '../../../home/src/folder/trust.js';
 import { staySmall } from '../../../home/src/run/small.js';
 import type { HomeStatus } from '../../../home/src/run/status.js';
 import { askRunning } from '../../../home/src/serve/door.js';
-import { convertTimes, describeTimeZone, getTimeZone } from '../../../home/src/timeZone.js';
+import {
+  containsTime,
+  convertTimes,
+  describeTimeZone,
+  getTimeZone,
+} from '../../../home/src/timeZone.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';
@@ -129,24 +134,18 @@ export async function answerOf<T extends object>(dir: string, path: string): Pro
 async function status({ dir, json }: HomeOptions): Promise<void> {
   const found = await statusIn(dir);
   if (json === true) return printJson(found);
-  const zone = readTimeZone(dir);
   const lines = [
-    ...found.attention.map((text) => `!  ${convertTimes(text, zone)}`),
+    ...found.attention.map((text) => `!  ${text}`),
     ...linesOf(found).map(([name, text]) => `${name.padEnd(NAME_WIDTH - 1)} ${text}`),
   ];
-  for (const line of lines) printLine(line);
-  printTimeZone(lines, zone);
+  const zone = lines.some(containsTime) ? readTimeZone(dir) : undefined;
+  for (const line of lines) printLine(zone === undefined ? line : convertTimes(line, zone));
+  if (zone !== undefined) printLine(describeTimeZone(zone));
 }
 
 /** Returns the time zone in which the home in `dir` shows times to its household. */
 export function readTimeZone(dir: string): string {
   return getTimeZone(readChain(homePaths(dir).genesis, readSettings(dir).chainId));
-}
-
-/** Names the zone if any of the printed texts contains a time of day. */
-export function printTimeZone(texts: readonly string[], zone: string): void {
-  const line = describeTimeZone(texts, zone);
-  if (line !== undefined) printLine(line);
 }
 
 const NAME_WIDTH = 10;
