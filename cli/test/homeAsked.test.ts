@@ -74,7 +74,7 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   assert.match(out, /corrected +1 periods, by which you get 1.50 CNY more/);
   assert.match(
     (await run(...at, '2024-10-01')).out,
-    /no delivery period in that time range is settled/,
+    /nothing is settled/,
   );
   for (const wrong of ['2024-02-30', 'today', '2024-1-1'])
     assert.equal((await run(...at, wrong)).code, 'USAGE');

@@ -9,9 +9,9 @@ const DIST = new URL('../../', import.meta.url).href;
 function run(line: string) {
   const program = `
     import { ProtocolError } from '${DIST}core/src/errors.js';
-    import { catchTheRest } from '${DIST}node/src/lastResort.js';
-    import { createLogger } from '${DIST}node/src/log.js';
-    import { portLog } from '${DIST}node/src/observe.js';
+    import { catchTheRest } from '${DIST}node/src/process/lastResort.js';
+    import { createLogger } from '${DIST}node/src/health/log.js';
+    import { portLog } from '${DIST}node/src/health/observe.js';
     catchTheRest(portLog(createLogger({ name: 'v1', level: 'error' })));
     setInterval(() => undefined, 1000);
     ${line}`;
