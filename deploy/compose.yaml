@@ -42,7 +42,7 @@ services:
     <<: *node
     command: [/community/centre]
     volumes: ["./community/centre:/community/centre"]
-    # For homes, from anywhere (docs/operators/members.md).
+    # For homes, from anywhere (docs/operators/ports.md).
     ports: ["${BUSBAR_HOMES_PORT:-9200}:9200"]
     networks: { community: { ipv4_address: 172.30.84.11 } }
   standby:

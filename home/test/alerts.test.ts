@@ -16,7 +16,7 @@ const NASTY = 'Müllers "home"\r\nBcc: all@example.org\n\u202e';
 const SECRET = 'a-word-that-nobody-guesses';
 
 /** A home with alerts whose clock the test moves. */
-function homeOf(t: TestContext, settings: object) {
+function homeOf(t: TestContext, settings: object, timeZone?: string) {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-alerts-'));
   const { keys, state } = homePaths(dir);
   for (const folder of [keys, state]) mkdirSync(folder);
@@ -26,6 +26,7 @@ function homeOf(t: TestContext, settings: object) {
     dir,
     home: NASTY,
     account: 'bb1test',
+    timeZone,
     settings: () => alertsForm.parse(settings),
     say: (text) => log.push(text),
     now: () => clock.nowMs,
@@ -135,4 +136,17 @@ test('settings with a secret in them are refused', () => {
   assert.equal(alertsForm.safeParse({ mqtt: { server } }).success, false);
   assert.equal(alertsForm.safeParse({ mqtt: { server: 'mqtt://a.example/x' } }).success, false);
   assert.equal(alertsForm.safeParse({ mqtt: { server: 'mqtt://[::1]:1883' } }).success, true);
+});
+
+test("a message gives a deadline in the household's time zone, and names the zone", async (t) => {
+  const server = await webServer();
+  t.after(() => server.stop());
+  const { alerts, dir } = homeOf(t, { webhook: { as: 'text' } }, 'Europe/Vienna');
+  writeSecret(dir, 'webhook', `http://${server.address}/`);
+  alerts.note('bondAtRisk', true, 'reveal before 2026-07-01T12:03:20Z');
+  await alerts.look();
+  assert.match(
+    server.got[0]?.body ?? '',
+    /before 2026-07-01 14:03:20 \(time zone Europe\/Vienna\)/,
+  );
 });

@@ -12,12 +12,15 @@ import { CONDITION_NAMES, CONDITIONS } from './conditions.js';
 import { oneLine } from './message.js';
 import { send } from './send.js';
 import { type AlertSettings, WAYS, type WayName } from './settings.js';
+import { convertTimes } from '../timeZone.js';
 
 export interface AlertsOptions {
   /** Folder of the home. */
   readonly dir: string;
   readonly home: string;
   readonly account: string;
+  /** The zone in which messages give times; the default is UTC. */
+  readonly timeZone?: string | undefined;
   /** Read again for each round of messages, so that a change needs no new start. */
   settings(): AlertSettings;
   /** For the log of the home. */
@@ -33,6 +36,7 @@ export interface StartOptions {
   readonly dir: string;
   readonly account: string;
   readonly events: HomeEvents;
+  readonly timeZone?: string;
   /** The account as it was proven last; undefined while nothing is known. */
   balance(): Balance | undefined;
 }
@@ -53,6 +57,7 @@ export function startAlerts(options: StartOptions): RunningAlerts {
     dir,
     home: readSettings(dir).name,
     account,
+    timeZone: options.timeZone,
     settings: () => readSettings(dir).alerts ?? {},
     say: (text) => events.tell('news', 'alerts', text),
   });
@@ -157,9 +162,11 @@ export class Alerts {
   }
 
   async #tell(way: WayName, settings: AlertSettings): Promise<void> {
-    const { dir, home, account, say } = this.#options;
+    const { dir, home, account, say, timeZone = 'UTC' } = this.#options;
     for (const due of this.#board.due(way, this.#now())) {
-      const { condition: about, isOn, text } = due;
+      const { condition: about, isOn } = due;
+      const local = convertTimes(due.text, timeZone);
+      const text = local === due.text ? local : `${local} (time zone ${timeZone})`;
       const standing = [...this.#board.standing.keys()];
       try {
         await send({ home, account, about, isOn, text, standing }, way, { dir, settings });

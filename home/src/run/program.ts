@@ -42,6 +42,7 @@ import { Reception } from './reception.js';
 import { type HomeStatus, statusOf } from './status.js';
 import { Trading } from './trading.js';
 import { AccountWatch } from './watch.js';
+import { getTimeZone } from '../timeZone.js';
 
 export interface ProgramOptions {
   readonly dir: string;
@@ -198,6 +199,7 @@ export class Program {
       );
     this.#alerts = startAlerts({
       ...{ dir, events, account: this.account },
+      timeZone: getTimeZone(loaded.home),
       balance: () => this.#balance,
     });
     for (const file of loaded.own.files)

@@ -57,7 +57,8 @@ export const gapMethods = {
     household: true,
     summary:
       "Lists a household's periods that were settled without their own meter reading, and what " +
-      'they cost; oldest first, as far back as corrections reach.',
+      'they cost; oldest first, as far back as corrections reach. Each period appears in ' +
+      'the market that billed it.',
     params: z.strictObject({
       account: account("the household's account"),
       from: integer(

@@ -20,7 +20,9 @@ export const readingMethods = {
   meter_readings: method({
     scope: 'read',
     household: true,
-    summary: "Lists a meter's readings; requires the operator's or the household's own token.",
+    summary:
+      "Lists a meter's readings; requires the operator's or the household's own token. Each " +
+      "period appears in the market that billed it, with that market's period length.",
     params: readingQuestion,
     result: stated({
       meter: accountText("the meter's account"),
