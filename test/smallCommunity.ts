@@ -20,7 +20,7 @@ export async function openCommunity(rate: number): Promise<SmallCommunity> {
     until(`${what}`, () => what.exec(readFileSync(net.logFile, 'utf8'))?.[1]);
   try {
     await net.up();
-    const home = await said(/The page of a home: (\S+)/);
+    const home = await said(/Web UI of a home: (\S+)/);
     await said(/(Neighbours have begun to trade)/);
     const page = [PROGRAM, 'page', '--no-open', '--dir', net.dir];
     const node = execFileSync(process.execPath, page, { encoding: 'utf8' }).trim();

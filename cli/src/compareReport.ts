@@ -39,14 +39,18 @@ export function compareReport(report: CompareReport, file: string): string {
       series(points('least', BLUE), ({ prices }) => prices.least),
       series(points('most', ORANGE), ({ prices }) => prices.most),
     ]),
-    figure('Welfare: what trades are worth to both sides', 'currency', [
+    figure('Welfare: the value of the trades to buyers and sellers together', 'currency', [
       series(bars('welfare', GREEN), ({ welfare }) => welfare),
     ]),
-    figure('What buyers pay and sellers get, the rest of the grid included', 'currency', [
-      series(bars('buyers with the grid alone', GREY), (one) => one.gridOnlyBuyersPay),
-      series(bars('buyers pay', BLUE), (one) => one.buyersPay),
-      series(bars('sellers with the grid alone', GREY), (one) => one.gridOnlySellersGet),
-      series(bars('sellers get', ORANGE), (one) => one.sellersGet),
-    ]),
+    figure(
+      'What buyers pay and sellers receive, including energy traded with the grid',
+      'currency',
+      [
+        series(bars('buyers with the grid alone', GREY), (one) => one.gridOnlyBuyersPay),
+        series(bars('buyers pay', BLUE), (one) => one.buyersPay),
+        series(bars('sellers with the grid alone', GREY), (one) => one.gridOnlySellersGet),
+        series(bars('sellers get', ORANGE), (one) => one.sellersGet),
+      ],
+    ),
   ]);
 }

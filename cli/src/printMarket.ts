@@ -81,7 +81,7 @@ export function printClearing(report: ClearReport): void {
     field('code'),
     field('energy', true),
   ]);
-  printTable('Rest with the grid (kWh, price per kWh)', report.grid, [
+  printTable('Remainder traded with the grid (kWh, price per kWh)', report.grid, [
     field('account'),
     field('side'),
     field('energy', true),
@@ -137,7 +137,7 @@ export const COMPARISON = [
   'mechanism',
   'volume',
   'average price',
-  'least - most',
+  'price range',
   'welfare',
   'buyers pay',
   'sellers get',
@@ -154,7 +154,7 @@ function cellsOf({ volume, prices, welfare, ...money }: Compared): readonly stri
 
 export function printComparison(report: CompareReport): void {
   printTable(
-    'Mechanisms (kWh, price per kWh, money with the rest of the grid)',
+    'Mechanisms (kWh, price per kWh; money includes trade with the grid)',
     comparisonRows(report),
     COMPARISON.map((title, i) => ({ title, of: (row) => row[i] ?? '', right: i > 0 })),
   );

@@ -19,7 +19,7 @@ test('consensus 8.4: the command wants a yes, a height, and a node in doubt', as
     assert.equal((await vouch('7')).code, 'USAGE');
     assert.equal((await vouch('-7', '--yes')).code, 'USAGE');
     assert.ok(!existsSync(join(dir, 'v1', 'data', 'sign-state')));
-    assert.match((await vouch('7', '--yes')).out, /v1 votes again from height 8/);
+    assert.match((await vouch('7', '--yes')).out, /v1 will vote again from height 8/);
     assert.ok(existsSync(join(dir, 'v1', 'data', 'sign-state')));
   } finally {
     rmSync(dir, { recursive: true });

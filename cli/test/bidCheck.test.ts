@@ -186,7 +186,7 @@ for (const [name, { id, genesis, cases }] of Object.entries(MARKETS))
       const { height } = node.view.tip();
       const { code, message } = await bidding.command(bid, n);
       assert.equal(code, one.code, message);
-      assert.match(message, /^not sent, since you could not open it later: /);
+      assert.match(message, /^the order was not sent, because you could not reveal it later: /);
       assert.equal(node.view.tip().height, height, 'nothing was sent');
       assert.ok(!existsSync(node.file('ann.json.bids.json')), 'nothing was kept');
 
@@ -212,7 +212,11 @@ const REFUSED: readonly (readonly [ErrorCode, Bid, RegExp])[] = [
   ['DUST', ['sell', 9n, 100n], /minimum order is 0.01 kWh/],
   ['QUANTITY_LIMIT', ['sell', 4251n, 100n], /can carry at most 4.25 kWh in a period of 15 minutes/],
   ['PRICE_BOUNDS', ['buy', 1000n, 301n], /from 0.08 to 0.3 in steps of 0.001/],
-  ['INSUFFICIENT_FUNDS', ['buy', 4250n, 100n], /^not sent: it needs more money than the 1 CNY/],
+  [
+    'INSUFFICIENT_FUNDS',
+    ['buy', 4250n, 100n],
+    /^the order was not sent: it needs more money than the 1 CNY/,
+  ],
 ];
 for (const mechanism of ['two-round', 'uniform', 'continuous'] as const)
   test(`${mechanism}: an order that cannot stand is not sent`, async (t) => {

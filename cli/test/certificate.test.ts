@@ -48,7 +48,7 @@ test('certificate list, show, transfer, retire', async (t) => {
   assert.equal(again, 'CERTIFICATE_RETIRED');
   const table = await node.run(['certificate', 'list', coal, '--dir', node.dir]);
   assert.match(table.out, /1 +retired +1000/);
-  assert.match(table.out, /1 made, 1 retired/);
+  assert.match(table.out, /1 created, 1 retired/);
   const all = await node.json('certificate', 'list', '--all', '--proof');
   assert.equal((all.certificates as unknown[]).length, 1);
   assert.ok((all.anchor as { headerBytes: string }).headerBytes.length > 0);

@@ -33,7 +33,7 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
   const list = await ask('changes');
   assert.match(list, /rules version 7 from height 100\b/);
   assert.match(list, /for: v1\n/);
-  assert.match(list, /takes 2 more approvals before .*; not voted: v\d, v\d, v\d/);
+  assert.match(list, /needs 2 more approvals before .*; not voted yet: v\d, v\d, v\d/);
 
   const vote = (name: string, ...more: string[]) =>
     ['approve', id.slice(0, 8), '--key', node.file(`${name}.json`), ...more] as const;
@@ -45,10 +45,10 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
     'UNKNOWN_CHANGE',
   );
   await node.json(...vote('v2', '--yes', '--against'));
-  assert.match(await ask('changes'), /against: v2\n {2}takes 2 more/);
+  assert.match(await ask('changes'), /against: v2\n {2}needs 2 more/);
   await node.json(...vote('v3', '--yes'));
   await node.json(...vote('v4', '--yes'));
-  assert.equal(await ask('changes'), 'changes: none\n');
+  assert.equal(await ask('changes'), 'proposals: none\n');
   assert.match(await ask('changes', '--all'), /accepted in block \d+/);
 });
 

@@ -65,7 +65,7 @@ test('consensus 4: a program in Python draws the committees that a node names', 
     assert.equal(await drawnBy(node.dir, ...at), wanted);
   }
   const { out } = await node.run(['committee', '2', '--dir', node.dir]);
-  assert.match(out, /height 2, round 0: 4 of 7 check first/);
+  assert.match(out, /height 2, round 0: 4 of 7 validators verify the block first/);
   assert.match(out, /v1 +16\.6 % +100 +0 +0 +\+20\.0 %/);
-  assert.match(out, /herald +v[4-7]: no value came/);
+  assert.match(out, /beacon contributor +v[4-7]: its random value did not arrive/);
 });

@@ -190,7 +190,7 @@ test('reputation: who finds what waits for it, and until when', async (t) => {
   assert.deepEqual(await waiting(desk, 'bob', 'spot', '--period', '2'), []);
   const table = await desk.prints('bob', 'contract', 'waiting', ...SPOT);
   for (const shown of [first, ann, '0.175', deadline, 'sign']) assert.ok(table.includes(shown));
-  assert.match(await desk.prints('eve', 'contract', 'waiting', ...SPOT), /nothing is waiting/);
+  assert.match(await desk.prints('eve', 'contract', 'waiting', ...SPOT), /no contract is waiting/);
   const asked = ['contract', 'waiting', ...SPOT];
   assert.equal((await desk.node.json(...asked, '--account', bob)).account, bob);
   assert.equal(await desk.node.refused(...asked), 'USAGE');

@@ -23,7 +23,7 @@ test('a wrong price or market leaves the last demo where it is', async () => {
     assert.equal(await refused('--retail', '0.05'), 'PARAM_RANGE');
     assert.equal(await refused('--market', 'bazaar'), 'USAGE');
     const idle = await runCommand([demo], ['demo', '--season', 'summer']);
-    assert.match(idle.message, /^--season: only with --data/);
+    assert.match(idle.message, /^--season can only be used with --data/);
     assert.ok(existsSync(networkPaths(last).plan));
   } finally {
     process.chdir(cwd);

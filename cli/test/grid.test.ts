@@ -79,7 +79,10 @@ test('admit: a node of no line and a connection of 0 kW are pointed out', async 
   };
   const connected = ['--max-import', '10'];
   assert.equal(await said('a', ...connected, '--grid-node', 'n7'), '');
-  assert.match(await said('b', ...connected, '--grid-node', 'n777'), /^no line leads to .* n777/);
-  assert.match(await said('c'), /^the connection has 0 kW/);
+  assert.match(
+    await said('b', ...connected, '--grid-node', 'n777'),
+    /^no branch of the feeder leads to bus n777/,
+  );
+  assert.match(await said('c'), /^the grid connection is permanently set to 0 kW/);
   assert.equal(await said('d', '--role', 'full'), '');
 });

@@ -31,9 +31,12 @@ test('a household asks its home: no key, no token, and whose word it is', async 
   const shown = await run('account', 'show', '--dir', dir);
   assert.equal(shown.code, undefined, shown.message);
   assert.ok(shown.out.startsWith(ann.account));
-  assert.match(shown.said, /^proved/);
+  assert.match(shown.said, /^verified/);
   const journal = await run('account', 'journal', '--dir', dir);
-  assert.deepEqual([journal.code, journal.said], [undefined, 'told by v1, not proved\n']);
+  assert.deepEqual(
+    [journal.code, journal.said],
+    [undefined, 'not verified: this result was reported by v1 without a proof\n'],
+  );
   const audit = await run('points', 'audit', '--dir', dir);
   assert.deepEqual([audit.code, /operator/.test(audit.message)], ['RPC_TOKEN', true]);
   const orders = await run('order', 'list', '--dir', dir, '--json');
@@ -70,12 +73,9 @@ test('home bill: what neighbours and grid had of a day, up to what is settled', 
   bill.take(0n, { ...counted, startMs: day + 49 * HOUR, cameBack: 1_500_000n });
   const { out } = await run(...at, '2024-10-06');
   assert.match(out, /grid +sold 0 kWh, bought 1.4 kWh\n/);
-  assert.match(out, /estimated +1 periods .* you pay 2.00 CNY until it comes\n/);
-  assert.match(out, /corrected +1 periods, by which you get 1.50 CNY more/);
-  assert.match(
-    (await run(...at, '2024-10-01')).out,
-    /nothing is settled/,
-  );
+  assert.match(out, /estimated +1 periods .* until it arrives, you pay 2.00 CNY for them\n/);
+  assert.match(out, /corrected +1 periods were corrected, so you get 1.50 CNY more/);
+  assert.match((await run(...at, '2024-10-01')).out, /no period of this day has been settled/);
   for (const wrong of ['2024-02-30', 'today', '2024-1-1'])
     assert.equal((await run(...at, wrong)).code, 'USAGE');
 });

@@ -40,7 +40,7 @@ test('terms with more decimals than prices of the chain are refused at once', as
   const refused = await run('terms', '--sell-from', '0.12345', '--dir', root);
   assert.deepEqual([refused.code, /sellFrom/.test(refused.message)], ['AMOUNT_GRAMMAR', true]);
   const changed = await run('terms', '--sell-from', '0,12', '--reserve', '5', '--dir', root);
-  assert.match(changed.out, /from 0\.12\n[^]*leaves +5 on the account/);
+  assert.match(changed.out, /from 0\.12\n[^]*reserve +5 stays in the account/);
   assert.equal(changed.said, '');
 });
 
@@ -70,7 +70,7 @@ test('without a node the status and a payout say so in one line', async (t) => {
   writeKeys(dir, { owner: person('ann').seed, meter: person('ann meter').seed }, undefined);
   const paid = await run('payout', '5', '--dir', dir);
   assert.deepEqual([paid.code, paid.said], ['RPC_UNREACHABLE', '']);
-  assert.match(paid.message, /^none of the 2 nodes in home\.json answers/);
+  assert.match(paid.message, /^none of the 2 nodes in home\.json responds/);
 
   const status = {
     ...{ name: 'Oak', attention: [], isPaused: false, market: null, money: null },
@@ -83,7 +83,7 @@ test('without a node the status and a payout say so in one line', async (t) => {
   const door = await openDoor({ dir, paths, port: 0, answer });
   t.after(() => door.close());
   const { out } = await run('status', '--dir', dir);
-  assert.match(out, /up to block 570, made \d+ s ago; no node answers now\n/);
+  assert.match(out, /up to block 570, made \d+ s ago; no node is responding\n/);
   assert.match(out, /post to +http:\/\/127\.0\.0\.1:9111\/meter\n/);
   assert.match(out, /today +no trade is settled yet\n/);
   const todayAt = async (earned: string): Promise<string> => {
@@ -146,7 +146,7 @@ test('who mistypes is asked again, and a home is called as it was invited', asyn
   const { said, message } = await run('join', file, '--dir', join(root, 'typed'));
   assert.match(message, /names no node/, 'everything was answered');
   assert.equal(said.match(/Number on your meter: /g)?.length, 2);
-  assert.equal(said.match(/as drawn from the grid, kWh: /g)?.length, 2);
+  assert.equal(said.match(/drawn from the grid, as your meter shows it, in kWh: /g)?.length, 2);
   const recovery = readdirSync(root).find((name) => name.startsWith('typed-recovery')) ?? '';
-  assert.match(readFileSync(join(root, recovery), 'utf8'), /^Recovery of Bea, the home in /);
+  assert.match(readFileSync(join(root, recovery), 'utf8'), /^Recovery file of Bea, the home in /);
 });

@@ -81,7 +81,7 @@ test('who lost its keys has its account again, and objects to a third key', asyn
   await until('its request', () => isWaiting, PATIENCE_MS);
   const ask = ['admit', '--request', '1', '--key', file('centre.json')];
   const anew = await node.run([...ask, '--dir', node.dir]);
-  assert.match(anew.message, new RegExp(`lost its keys: add --account ${idOf('ann')}`));
+  assert.match(anew.message, new RegExp(`lost its keys, add --account ${idOf('ann')}`));
   assert.equal(await node.refused(...ask, '--account', idOf('bob')), 'USAGE');
   const again = () => node.json(...ask, '--account', idOf('ann'));
   assert.equal((await again()).state, 'announced');
@@ -123,13 +123,19 @@ test('commands act for the account of a key that has replaced another', async (t
   ];
   assert.equal(await desk.refused('centre', ...replace('v1', 'new')), 'KEY_FIXED');
   assert.match(await desk.prints('centre', ...replace('ann', 'new')), /between 1970-01-04T/);
-  assert.match(await desk.prints('ann', 'account', 'show'), /to object: busbar account keep-key/);
+  assert.match(
+    await desk.prints('ann', 'account', 'show'),
+    /to object, run busbar account keep-key/,
+  );
   await desk.does('centre', ...replace('bob', 'other'));
   await desk.does('bob', 'account', 'keep-key');
   assert.match(await desk.prints('bob', 'account', 'show'), /has objected/);
   for (let i = 0; i < 10; i++) view.block(BigInt(3.5 * DAY_MS + i));
-  assert.match(await desk.prints('centre', ...replace('ann', 'new')), /^replaced/);
-  assert.match(await desk.prints('centre', ...replace('ann meter', 'new meter')), /^replaced/);
+  assert.match(await desk.prints('centre', ...replace('ann', 'new')), /^the key was replaced/);
+  assert.match(
+    await desk.prints('centre', ...replace('ann meter', 'new meter')),
+    /^the key was replaced/,
+  );
   assert.equal((await desk.does('new', 'account', 'show')).account, idOf('ann'));
   const pays = ['points', 'transfer', idOf('bob'), '1'];
   assert.equal((await desk.does('new', ...pays)).sender, idOf('ann'));

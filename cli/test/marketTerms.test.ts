@@ -25,11 +25,11 @@ test('a later change leaves what was approved before it and does not hold yet', 
   assert.equal(await node.refused(...same, '--key', node.file('v1.json')), 'USAGE');
   const early = ['market', 'propose', 'spot', '--param', 'retail=0.4', '--from', '1970-01-02'];
   const { message } = await node.run([...early, '--key', node.file('v1.json'), '--dir', node.dir]);
-  assert.match(message, /other terms are approved/);
+  assert.match(message, /other parameters are already approved/);
   for (const from of ['03.04.2027', '2027-02-30', '2027-04', '1.5', '2027-04-03T25:00']) {
     const wrong = ['market', 'propose', 'spot', '--param', 'retail=0.4', '--from', from];
     const told = await node.run([...wrong, '--key', node.file('v1.json'), '--dir', node.dir]);
-    assert.match(told.message, /expected year-month-day/, from);
+    assert.match(told.message, /expected a date or time, such as 2027-01-31/, from);
   }
   const dated = await propose('--param', 'retail=0.4', '--from', '1970-01-12T06:00+02:00');
   assert.equal(dated.from, '1970-01-12 04:00 UTC');

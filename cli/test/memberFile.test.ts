@@ -40,9 +40,9 @@ test('a plain list of names, and what is none', () => {
   assert.deepEqual(read('Ann\nBob\n'), [{ name: 'Ann' }, { name: 'Bob' }]);
   const table = 'sep=;\r\nMembers of 2026\r\n\r\nMember;Balance\r\nAnn;１２,5\r\nTotal;12,5\r\n';
   assert.deepEqual(read(table), [{ name: 'Ann', money: '12.5' }]);
-  assert.throws(() => read('street,town\n1,2\n'), /no column is called name/);
+  assert.throws(() => read('street,town\n1,2\n'), /no column called "name"/);
   assert.throws(() => read('name,meter\nAnn,abc\n'), /:2: meter number/);
-  assert.throws(() => read(''), /nobody/);
+  assert.throws(() => read(''), /lists no households/);
   const rich = (money: string) => `Name;Bezug;Guthaben\nAnn;17,5;20\nBob;;${money}\n`;
   assert.throws(() => read(rich('1,000')), /:3: money: "1,000" is ambiguous/);
   assert.throws(() => read(rich('1.000')), /:3: money: "1.000" is ambiguous/);
@@ -83,7 +83,7 @@ test('a list of members that is used again invites those who are new', async (t)
   assert.deepEqual(await invited(`${money}Eve,20\n`), ['Eve', 'Ann,Bob']);
   assert.deepEqual(await invited(money, '--again'), ['Ann,Bob', '']);
   const { out } = await node.run(['invite', '--csv', csv, '--dir', node.dir]);
-  assert.match(out, /left out: Ann \(open\), Bob \(open\)\. .*--again/);
+  assert.match(out, /already invited: Ann \(open\), Bob \(open\)\. .*--again/);
 });
 
 test('an invitation is typed with a decimal comma or point', async (t) => {

@@ -92,12 +92,12 @@ test('meter replace: a time with its offset, and a refusal that says why', async
   const as = ['--key', file('centre.json'), '--dir', dir];
   const early = await desk.node.run([...replace('1970-01-01T00:10Z', '2.5'), ...as]);
   assert.equal(early.code, 'READING_ORDER');
-  assert.match(early.message, /showed 2.4 kWh in and 0 kWh out at 1970-01-01T00:15/);
+  assert.match(early.message, /showed 2.4 kWh of import and 0 kWh of export at 1970-01-01T00:15/);
   await desk.does('centre', ...replace('1970-01-01T01:20+01:00', '2.5'));
   view.block(2n * PERIOD + 1n);
   await desk.does('ann meter', 'meter', 'read', '--import', '0.5', '--export', '0');
   const shown = await desk.shows('meter', 'show', '000000000077');
-  assert.match(shown, /2.3 kWh in and 0 kWh out more than it shows now/);
+  assert.match(shown, /exceed the meter's display by 2.3 kWh of import and 0 kWh of export/);
   assert.match(shown, /00:30:00.000Z +2.8 /);
   assert.equal(listed(desk, 'ann')?.replacedMs, 1_200_000n);
 });

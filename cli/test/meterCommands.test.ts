@@ -60,9 +60,13 @@ const REFUSED: readonly (readonly [line: readonly string[], code: string, why: R
     'USAGE',
     /--address does not apply to this kind/,
   ],
-  [['try', absent, '--baud', '1200'], 'USAGE', /--baud: write it into/],
+  [
+    ['try', absent, '--baud', '1200'],
+    'USAGE',
+    /--baud cannot be combined with a settings file: put the setting into/,
+  ],
   [['simulate', 'p1', '--port', port], 'METER_FAULT', /choose another port/],
-  [['simulate', 'p1', '--port', port, '--faults', 'rain'], 'USAGE', /some of noise, half/],
+  [['simulate', 'p1', '--port', port, '--faults', 'rain'], 'USAGE', /one or more of noise, half/],
   [gateway('twice.json', entry, entry), 'KEY_FILE', /another meter uses this key/],
   [gateway('post.json', { ...entry, meter: { kind: 'post' } }), 'FILE_FORMAT', /meters.0.meter: /],
   [

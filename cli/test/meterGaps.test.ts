@@ -39,9 +39,12 @@ test('a gap costs a substitute, a fine and a penalty; the reading brings them ba
   const gaps = () => desk.prints('ann', 'meter', 'gaps');
   const during = await gaps();
   assert.match(during, /^1 periods measured, 1 substituted, 0 corrected\n/);
-  assert.match(during, /00:15:00Z to 1970-01-01T00:30:00Z: the meter was silent/);
-  assert.match(during, /0.4 kWh in, 0 kWh out: you pay .* a fine of .* and a penalty of/);
-  assert.match(during, /settled again when the next reading comes\n {2}credit +fell by \d/);
+  assert.match(during, /00:15:00Z to 1970-01-01T00:30:00Z: the meter sent no readings/);
+  assert.match(
+    during,
+    /0.4 kWh imported, 0 kWh exported: you pay .* a fine of .* and a penalty of/,
+  );
+  assert.match(during, /settled again when the next reading arrives\n {2}credit +fell by \d/);
 
   const account = chain.id(person('ann'));
   const before = chain.balance(account).available;
@@ -52,7 +55,10 @@ test('a gap costs a substitute, a fine and a penalty; the reading brings them ba
   assert.deepEqual([gap.now.exportWh, gap.now.fine, gap.now.penalty], [1000n, 0n, 0n]);
   const back = gap.now.money - gap.first.money;
   assert.equal(chain.balance(account).available - before, back + spread.now.money);
-  assert.match(await gaps(), /now +0 kWh in, 1 kWh out: you get .*\n {2}came back +0\.\d+ CNY/);
+  assert.match(
+    await gaps(),
+    /now +0 kWh imported, 1 kWh exported: you get .*\n {2}refunded +0\.\d+ CNY/,
+  );
 
   const market = view.chain.markets[0] ?? assert.fail();
   const own = billedIn({ read: readerOf(view.world()) }, market, { period: 1n, account });

@@ -28,10 +28,10 @@ test('a stall is named by gaps, show, list and statement; an idle home is measur
   }
   const gaps = await desk.prints('ann', 'meter', 'gaps');
   assert.match(gaps, /^4 periods measured, 0 substituted, 0 corrected, 8 stalled\n/);
-  assert.match(gaps, /00:30:00Z to \S+02:30:00Z: the registers stood still.* 3.903 kWh/);
+  assert.match(gaps, /00:30:00Z to \S+02:30:00Z: the meter's registers stood still.* 3.903 kWh/);
   assert.match(gaps, /busbar correct/);
   assert.equal((await desk.shows('meter', 'show', idOf('ann'))).match(/ stalled$/gm)?.length, 8);
-  assert.match(await desk.shows('meter', 'list'), /1 of 2 stood still and then leapt/);
+  assert.match(await desk.shows('meter', 'list'), /1 of 2 meters stood still and then jumped/);
   const day = ['statement', idOf('ann'), '--day', '1970-01-01', '--zone', 'UTC'];
   assert.match(await desk.shows(...day), /4 periods measured.* 8 stalled.*see busbar meter gaps/);
 

@@ -165,7 +165,7 @@ test('netting on version 5 names the upgrade; a dry run of close checks for home
   const node = await start(t, {}, 5);
   const at = ['--key', node.file('v1.json'), '--dir', node.dir];
   const early = await node.run(['market', 'propose', 'spot', '--param', 'netting=off', ...at]);
-  assert.match(early.message, /requires version 6 .* busbar upgrade propose/);
+  assert.match(early.message, /requires rules version 6, .* busbar upgrade propose/);
   for (const more of [[], ['--dry-run']])
     assert.equal(
       (await node.run(['market', 'close', 'spot', ...more, ...at])).code,

@@ -106,7 +106,10 @@ test('account show --proof ends in proved or in a code; verify needs no node', a
   ];
   const show = (...more: string[]) =>
     run(['account', 'show', idOf('ann'), '--proof', '--dir', dir, ...more]);
-  assert.match((await show()).out, /available +100 CNY[^]*not checked: give the genesis file/);
+  assert.match(
+    (await show()).out,
+    /available +100 CNY[^]*not verified: give the chain's genesis file/,
+  );
   assert.equal((await show('--out', out)).code, 'NOT_FOUND');
   writeFileSync(own, JSON.stringify(testGenesis(['ann', 'bob'])));
   const proved = /proved +block 1 of 1970-01-01T00:00:01.000Z, signed by 1 of 1 validators/;
@@ -167,7 +170,7 @@ test('an order: sealed, opened when the chain has closed the declaration', async
   const { said } = await run(['order', 'submit', ...terms, ...ann, '--dir', dir]);
   assert.match(
     said,
-    /^open it from 00:05 to 00:..* \(busbar order reveal --market spot\), or its bond/,
+    /^reveal .* 00:05 and 00:.. UTC.* \(busbar order reveal --market spot\); otherwise its bond/,
   );
   const kept = readFileSync(file('ann.json.bids.json'), 'utf8');
   assert.match(kept, /"price": "150"/);

@@ -19,15 +19,15 @@ test('the phase that is, and the one that is needed', () => {
     `period 3 of spot is in phase ${phase} at 1970-01-01T00:0${minute}:00.000Z`;
   assert.equal(
     phaseText(view('0', 'declare'), of('revealBid')),
-    `${now(0, 'declare')}; reveal opens at 1970-01-01T00:01:00.000Z`,
+    `${now(0, 'declare')}; phase reveal opens at 1970-01-01T00:01:00.000Z`,
   );
   assert.equal(
     phaseText(view('60000', 'reveal'), of('sealBid')),
-    `${now(1, 'reveal')}; declare closed at 1970-01-01T00:01:00.000Z: use a later period`,
+    `${now(1, 'reveal')}; phase declare closed at 1970-01-01T00:01:00.000Z: use a later period`,
   );
   assert.match(
     phaseText(view('60000', 'closing'), of('revealBid')),
-    /not finished yet, try again$/,
+    /not finished yet: try again$/,
   );
   assert.equal(phaseText(view('60000', 'reveal'), of('rate')), now(1, 'reveal'));
 });

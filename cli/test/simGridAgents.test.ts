@@ -64,7 +64,7 @@ test('a market moves power through batteries alone, which give what they took', 
 
 test('options that do not go together are refused', async () => {
   const cases: readonly (readonly [string[], RegExp])[] = [
-    [['--rate', '60'], /only with --chain/],
+    [['--rate', '60'], /only be used with --chain/],
     [['--market', 'reputation', '--from', '5'], /multiple of 12/],
     [['--batteries', '4'], /at most one for each of 3 homes/],
   ];

@@ -65,8 +65,8 @@ for (const [line, code, says] of [
   ['--loss=-1', 'USAGE', /^--loss/],
   ['--vote-timeout 2000', 'PARAM_RANGE', /must not exceed proposeTimeoutMs/],
   [`--validators ${SEVENTEEN} --seed ${SEVENTEEN}`, 'PARAM_RANGE', /289 combinations.* 256/],
-  ['--advise --latency 1,2', 'USAGE', /no lists/],
-  ['--wanted 5000', 'USAGE', /go with --advise/],
+  ['--advise --latency 1,2', 'USAGE', /not a list/],
+  ['--wanted 5000', 'USAGE', /only be used with --advise/],
 ] as const)
   test(`${line.slice(0, 30)} is refused before any work`, async () => {
     const ran = await run(line, join(dir, 'none'));

@@ -62,7 +62,7 @@ test('a household gives its credit to its node, which joins and leaves by votes'
   ]);
   assert.match(
     message,
-    /It is oak, which has to leave first: busbar validator leave bb1\w+ --reason/,
+    /validator oak, which must leave first: busbar validator leave bb1\w+ --reason/,
   );
   const leave = ['validator', 'leave', '--reason', 'moved away'];
   assert.equal(await node.refused(...leave, 'nobody', ...key('v1')), 'NO_VALIDATOR');

@@ -116,5 +116,8 @@ test('a node that is started again is gone on with, and its absence told once', 
       .map((line) => (JSON.parse(line) as Line).cursor),
     ['1:0', '2:0'],
   );
-  assert.equal(said, 'connection lost; continuing after the last event\n');
+  assert.equal(
+    said,
+    'the connection to the node was lost; reconnecting to continue after the last event\n',
+  );
 });

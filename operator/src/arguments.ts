@@ -8,7 +8,7 @@ import {
   type WattHour,
 } from '../../core/src/amount.js';
 import { fromHex } from '../../core/src/bytes.js';
-import { type DecimalGrammar, parseDecimal } from '../../core/src/decimal.js';
+import { type DecimalGrammar, MAX_DECIMAL_CHARS, parseDecimal } from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { asHash, type Hash, ZERO_HASH } from '../../core/src/hash.js';
 import type { Side } from '../../core/src/tx.js';
@@ -35,7 +35,7 @@ export function moneyPointed(text: string, field: string): string {
 function amountIn(text: string | undefined, grammar: DecimalGrammar): bigint {
   const value = parseDecimal(text, grammar);
   if (value <= MAX_AMOUNT && value >= -MAX_AMOUNT) return value;
-  throw new ProtocolError('AMOUNT_RANGE', `${grammar.field}: too large`);
+  throw new ProtocolError('AMOUNT_RANGE', `${grammar.field}: the value is too large`);
 }
 
 export function wholeNumber(option: string, text: string): bigint {
@@ -43,8 +43,13 @@ export function wholeNumber(option: string, text: string): bigint {
   throw new ProtocolError('USAGE', `${option}: expected a whole number`);
 }
 
-export const wholeOf = (text: string | undefined, field: string): bigint =>
-  amountIn(text, { field, decimals: 0 });
+export function wholeOf(text: string | undefined, field: string): bigint {
+  if (text === undefined || /^(0|[1-9][0-9]*)$/.test(text))
+    return amountIn(text, { field, decimals: 0 });
+  const value = text.slice(0, MAX_DECIMAL_CHARS);
+  const why = 'expected a whole number, such as 12';
+  throw new ProtocolError('AMOUNT_GRAMMAR', `${field}: ${why}`, { value });
+}
 
 export const periodIn = (text: string, field = 'period'): PeriodIndex =>
   wholeOf(text, field) as PeriodIndex;
@@ -53,7 +58,8 @@ const MAX_COUNT = 0xffff_ffffn;
 
 export function countIn(text: string, field: string): number {
   const value = wholeOf(text, field);
-  if (value > MAX_COUNT) throw new ProtocolError('AMOUNT_RANGE', `${field}: too large`);
+  if (value > MAX_COUNT)
+    throw new ProtocolError('AMOUNT_RANGE', `${field}: the value is too large`);
   return Number(value);
 }
 

@@ -30,7 +30,7 @@ export function momentIn(chain: OnChain, text: string, option: string): ChainMs 
     return (BigInt(wallMs) - aheadMs(chain)) as ChainMs;
   throw new ProtocolError(
     'USAGE',
-    `--${option}: expected a time with its offset from UTC, as 2026-12-22T10:40+01:00`,
+    `--${option}: expected a time with its offset from UTC, such as 2026-12-22T10:40+01:00`,
   );
 }
 

@@ -23,7 +23,7 @@ before(async () => {
   [browser] = await Promise.all([openBrowser(), net.up()]);
   link = await until(
     'the link of the page',
-    () => /The page of a home: (\S+)/.exec(readFileSync(net.logFile, 'utf8'))?.[1],
+    () => /Web UI of a home: (\S+)/.exec(readFileSync(net.logFile, 'utf8'))?.[1],
   );
 });
 after(async () => {
@@ -199,7 +199,10 @@ async function checkBill(page: Page, words: Words): Promise<void> {
   await page.getByText(words.changed).waitFor();
   await page.getByText(words.says(wrong, kWh)).waitFor();
   const refused = await run(net.dir, 'verify', file);
-  assert.match(refused.out, new RegExp(`boughtKwh: it says ${wrong}, proved is ${kWh}`));
+  assert.match(
+    refused.out,
+    new RegExp(`boughtKwh: the file says ${wrong}, but the proofs show ${kWh}`),
+  );
   assert.notEqual(refused.code, 0);
 }
 

@@ -284,7 +284,7 @@ test(
     writeFileSync(page, text.replace(shown, other));
     const forged = await verify();
     assert.equal(forged.code, 1);
-    assert.match(forged.out, /^total: it says /m);
+    assert.match(forged.out, /^total: the file says /m);
   }),
 );
 

@@ -67,7 +67,7 @@ test('the network starts as the page says, and names an account', async () => {
   network.stdout?.on('data', (chunk: Buffer) => (printed += chunk.toString()));
   const { endpoints } = networkPaths(join(dir, 'my-net'));
   await until('it answers', () => readJson(endpoints) ?? undefined);
-  await until('it says so', () => (/^Tokens/m.test(printed) ? true : undefined));
+  await until('it says so', () => (/^Access tokens/m.test(printed) ? true : undefined));
   assert.match(printed, /^Account bb1\w+ belongs to home-1/m);
 });
 
@@ -135,6 +135,6 @@ test('a stranger is admitted and trades within three minutes, by the page alone'
   await until('a bid', async () => (bid.test((await log()).out) ? true : undefined), MINUTES_MS);
   const status = await run(look);
   assert.ok(!status.failed, `${status.said}\n${home.said()}`);
-  assert.match(status.out, /^money +[0-9.]+ EUR free/m);
+  assert.match(status.out, /^money +[0-9.]+ EUR available/m);
   assert.ok(performance.now() - began < MINUTES_MS);
 });

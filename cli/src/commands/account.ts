@@ -48,9 +48,10 @@ interface AccountOptions extends PageOptions {
 }
 
 const REPLACE_HELP = `
-Account, money and history stay. A meter has its new key at once. That of a home is announced first:
-the old key can object for three days, then run this again. For a household with busbar home, see
-busbar admit --request 1 --account bb1...
+The account keeps its id, money and history. A meter's key is replaced at once. A household's new
+key is announced first: the holder of the old key can object for three days, after which you repeat
+this command. For a household that runs the home program, use "busbar admit --request NUMBER
+--account bb1..." instead.
 
 Example:
   $ busbar account replace-key bb1... --key-of new.json --key centre.json --dir ./net`;
@@ -60,19 +61,22 @@ export function register(program: Command): void {
     .command('account')
     .description('show an account and its journal, rename it or replace its key');
   withAccount(account.command('show'))
-    .description('balance, credit, meter and market of an account')
-    .option('--proof', 'believe only what the validators have signed; --json: print proofs, too')
-    .option('--genesis <file>', 'genesis file for --proof; default: the one beside the node')
-    .option('--out <file>', 'with --proof: write the proofs, for busbar verify')
-    .option('--height <n>', 'state at this recent height; default: the newest')
+    .description("show an account's balance, credit, meter and market")
+    .option(
+      '--proof',
+      "verify the result against the validators' signatures; with --json, also print the proofs",
+    )
+    .option('--genesis <file>', "genesis file for --proof; default: the node's own")
+    .option('--out <file>', 'with --proof: write the proofs to this file, for busbar verify')
+    .option('--height <n>', 'show the state at this recent height; default: the newest')
     .addHelpText('after', '\nExample:\n  $ busbar account show --key home.json --dir ./net')
     .action(show);
   withPages(account.command('journal'))
-    .description('journal entries of an account, newest first')
-    .option('--from <ms>', 'from this block time on, chain ms')
-    .option('--to <ms>', 'before this block time, chain ms')
-    .option('--out <file>', 'write a proof of each entry, for busbar verify')
-    .option('--genesis <file>', 'genesis file for --out; default: the one beside the node')
+    .description("list an account's journal entries, newest first")
+    .option('--from <ms>', 'only entries at or after this block time, in ms of chain time')
+    .option('--to <ms>', 'only entries before this block time, in ms of chain time')
+    .option('--out <file>', 'write a proof of each entry to this file, for busbar verify')
+    .option('--genesis <file>', "genesis file for --out; default: the node's own")
     .addHelpText('after', '\nExample:\n  $ busbar account journal bb1... --dir ./net --json')
     .action(journal);
   // An empty name takes it back.
@@ -84,14 +88,14 @@ export function register(program: Command): void {
     )
     .action(sends('nickname'));
   withSubmit(account.command('replace-key'))
-    .description('give a home or a meter that has lost its key another one (centre only)')
-    .argument('<account>', 'account of the home or the meter (bb1...)')
-    .option('--public-key <hex>', 'the new key')
-    .option('--key-of <file>', 'its key file, instead of --public-key; only the public key is read')
+    .description('replace the lost key of a household or a meter (centre only)')
+    .argument('<account>', 'account of the household or the meter (bb1...)')
+    .option('--public-key <hex>', 'the new public key')
+    .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
     .addHelpText('after', REPLACE_HELP)
     .action(replace);
   withSubmit(account.command('keep-key'))
-    .description('object to a key that the centre has announced in place of yours')
+    .description('object to a replacement of your key that the trading centre has announced')
     .addHelpText('after', '\nExample:\n  $ busbar account keep-key --key home.json --dir ./net')
     .action(sends('keepKey'));
 }
@@ -108,7 +112,7 @@ async function replace(text: string, options: SubmitOptions & GivenKey): Promise
 async function show(given: string | undefined, options: AccountOptions): Promise<void> {
   const { proof, height, json, out, genesis } = options;
   if (proof !== true && (out ?? genesis) !== undefined)
-    throw new ProtocolError('USAGE', '--out and --genesis are about proofs: give --proof, too');
+    throw new ProtocolError('USAGE', '--out and --genesis can only be used with --proof');
   const { client, parameters, page } = await openAccount(given, options);
   const at = { account: page.account, ...(height !== undefined && { height }) };
   const isChecked =
@@ -118,7 +122,7 @@ async function show(given: string | undefined, options: AccountOptions): Promise
   if (json === true) return printJson({ ...found, ...moneyOf(parameters) });
   printAccountView(found, parameters);
   if (proof === true)
-    printLine('proof      not checked: give the genesis file of the chain with --genesis FILE');
+    printLine("proof      not verified: give the chain's genesis file with --genesis FILE");
 }
 
 /** What is shown follows from leaves with proofs; the node could have made up anything else. */
@@ -155,8 +159,10 @@ function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): v
   if (a.keyChange) {
     const { objected, fromMs } = a.keyChange;
     const from = timeOf({ parameters }, fromMs);
-    const open = `can be put in from ${from} on; to object: busbar account keep-key`;
-    printLine(`new key    ${objected ? 'was announced, and the old one has objected' : open}`);
+    const open = `can replace the current key from ${from}; to object, run busbar account keep-key`;
+    printLine(
+      `new key    ${objected ? 'was announced, but the holder of the old key has objected' : open}`,
+    );
   }
   if (a.credit !== null) printLine(`credit     ${a.credit.C}`);
   if (a.meter?.number !== undefined) {
@@ -173,7 +179,7 @@ function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): v
 
 async function journal(given: string | undefined, options: AccountOptions): Promise<void> {
   if (options.genesis !== undefined && options.out === undefined)
-    throw new ProtocolError('USAGE', '--genesis is about proofs: give --out, too');
+    throw new ProtocolError('USAGE', '--genesis can only be used with --out');
   const { client, scale, page } = await openAccount(given, options);
   const { from, to } = options;
   const found = await client.call('account_journal', {
@@ -205,7 +211,7 @@ async function writeProofs(
 ): Promise<void> {
   const known = ownGenesisOf(options);
   const way = await askWay(client, known);
-  const { height } = lastHeader(readEvidence(way, 'the answer of the node'), known).header;
+  const { height } = lastHeader(readEvidence(way, "the node's response"), known).header;
   const old = entries.filter((entry) => BigInt(entry.height) < height);
   const events: string[] = [];
   for (const { place } of old)
@@ -214,5 +220,9 @@ async function writeProofs(
   await check(evidence, known);
   writeEvidence(options.out ?? '', evidence);
   const left = entries.length - old.length;
-  if (left > 0) printDiagnostic(`${left} left out: they can be proven after the next block`);
+  if (left > 0)
+    printDiagnostic(
+      `${left} of the entries were left out of the file: they can be proved only after the next ` +
+        'block',
+    );
 }

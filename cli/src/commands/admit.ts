@@ -53,8 +53,8 @@ interface AdmitOptions extends SubmitOptions, FactOptions {
 }
 
 const HELP = `
-Homes that were invited (busbar invite) are admitted by the number of their request, with their
-meter and the money that they begin with; give only what is to differ from the invitation.
+Admit an invited household (see "busbar invite") by the number of its request. This also binds its
+meter and issues its opening balance. Give only the options that should differ from the invitation.
 
 Examples:
   $ busbar admit --requests --dir ./net
@@ -66,30 +66,36 @@ Examples:
 
 export function register(program: Command): void {
   withFacts(withSubmit(program.command('admit')))
-    .description('admit an account, or bind a meter to one (centre only)')
+    .description('admit an account, or bind a meter to an account (centre only)')
     .option('--public-key <hex>', 'public key of the account or meter')
-    .option('--key-of <file>', 'its key file, instead of --public-key; only the public key is read')
-    .option('--role <role>', 'prosumer, full (a node) or meter', 'prosumer')
-    .option('--organisation <name>', 'organisation that runs it', '')
+    .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
+    .option('--role <role>', 'prosumer, full (a full node) or meter', 'prosumer')
+    .option('--organisation <name>', 'organisation that runs the account', '')
     .option('--max-import <kW>', 'connection', '0')
     .option('--max-export <kW>', 'connection', '0')
-    .option('--green', 'has green generation')
-    .option('--grid-node <id>', 'grid node (place on the feeder) of the account', '')
-    .option('--expires <ms>', 'when the admission expires, chain ms; 0: never', '0')
+    .option('--green', 'the household generates green energy')
+    .option('--grid-node <id>', 'bus of the feeder to which the account is connected', '')
+    .option('--expires <ms>', 'when the admission expires, in ms of chain time; 0 for never', '0')
     .option('--commitment <hex>', 'salted hash of personal data, 32 bytes')
-    .option('--participant <account>', 'home that the meter belongs to (bb1..., or its key file)')
+    .option(
+      '--participant <account>',
+      'household that the meter belongs to (bb1..., or its key file)',
+    )
     .option('--number <digits>', 'meter number, 12 digits')
     .option('--market <id>', 'market in which to enrol the meter', '')
     .option('--import <kWh>', 'current import register of the meter', '0')
     .option('--export <kWh>', 'current export register of the meter', '0')
-    .option('--requests', 'show the homes that wait to be admitted')
+    .option('--requests', 'list the households that are waiting for admission')
     .option(
       '--request <number>',
-      'admit the home that waits with this number',
+      'admit the household that made this request',
       wholeOption('--request', { min: 1, max: 999_999_999 }),
     )
-    .option('--money <amount>', 'with --request: what the account begins with')
-    .option('--account <account>', 'with --request: the account whose keys the household has lost')
+    .option('--money <amount>', "with --request: the account's opening balance")
+    .option(
+      '--account <account>',
+      'with --request: the existing account whose keys the household has lost',
+    )
     .addHelpText('after', HELP)
     .action(admit);
   withSubmit(program.command('suspend'))
@@ -103,7 +109,7 @@ export function register(program: Command): void {
     .action(sends('suspend', { open: openCentre, about: whom }));
   withSubmit(program.command('readmit'))
     .description(
-      'let a suspended account back in, or take away the end of an admission (centre only)',
+      "lift an account's suspension, or remove the expiry of its admission (centre only)",
     )
     .argument('<account>', 'account id (bb1...), or its key file')
     .addHelpText('after', '\nExample:\n  $ busbar readmit bb1... --key centre.json --dir ./net')
@@ -129,7 +135,10 @@ async function admit(options: AdmitOptions, command: Command): Promise<void> {
   if (options.requests === true) return listRequests(openClient(options), options.json === true);
   if (options.request !== undefined) return admitWaiting(options.request, options, command);
   if (options.account !== undefined)
-    throw new ProtocolError('USAGE', '--account: give the request of the household with --request');
+    throw new ProtocolError(
+      'USAGE',
+      "--account also needs the household's request: give --request NUMBER",
+    );
   if (options.role === 'meter') return admitMeter(options);
   const actor = await openCentre(options);
   const publicKey = givenKey(options);
@@ -183,8 +192,8 @@ async function warn(actor: Actor, body: BodyOf<'admit'>): Promise<void> {
   const { role, pMaxImportW, pMaxExportW, node } = body;
   if (role === 'prosumer' && pMaxImportW === 0n && pMaxExportW === 0n)
     printDiagnostic(
-      'the connection has 0 kW both ways, permanently: the account can hold points but not trade ' +
-        '(--max-import, --max-export)',
+      'the grid connection is permanently set to 0 kW in both directions, so the account can ' +
+        'hold points but cannot trade (see --max-import and --max-export)',
     );
   await warnOfNode(actor, node);
 }

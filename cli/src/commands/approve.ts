@@ -24,8 +24,8 @@ interface ApproveOptions extends SubmitOptions {
 }
 
 const HELP = `
-The key of the validator signs; on its machine --config or --dir finds it. The last approval that
-was missing carries the change out. Until then you may vote again.
+The vote is signed with the validator's key, which --config or --dir finds on the node's machine.
+The proposal is carried out as soon as it has enough approvals. Until then you can change your vote.
 
 Examples:
   $ busbar changes --config node.toml
@@ -34,10 +34,10 @@ Examples:
 
 export function register(program: Command): void {
   withSubmit(program.command('approve'))
-    .description('vote on a change of the chain, as a validator')
-    .argument('<id>', 'the change: the beginning of its id is enough')
-    .option('--against', 'vote against it')
-    .option('--yes', 'do not ask')
+    .description('vote on a governance proposal, as a validator')
+    .argument('<id>', 'id of the proposal; its first digits are enough')
+    .option('--against', 'vote against the proposal')
+    .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', HELP)
     .action(approve);
 }
@@ -49,9 +49,9 @@ async function approve(id: string, options: ApproveOptions): Promise<void> {
   const isFor = options.against !== true;
   if (options.yes !== true) {
     printChange(change);
-    const word = isFor ? 'approve it' : 'vote against it';
+    const word = isFor ? 'approve this proposal' : 'vote against this proposal';
     if ((await confirmed(`Type yes to ${word}: `)) !== true)
-      throw new ProtocolError('USAGE', 'nothing was signed: answer yes, or use --yes');
+      throw new ProtocolError('USAGE', 'no vote was sent: type yes to confirm, or use --yes');
   }
   const body = { market: '', change: idOf(change.id), yes: isFor };
   const about = { vote: isFor ? 'for' : 'against', change: change.id, about: change.about };
@@ -63,5 +63,8 @@ async function checkVote({ client, account }: Actor): Promise<void> {
   const { validators } = await client.call('chain_validators', {});
   if (validators.some(({ id }) => id === printAccount(account))) return;
   const names = validators.map(({ name }) => name).join(', ');
-  throw new ProtocolError('NOT_ALLOWED', `this key is that of no validator; they are ${names}`);
+  throw new ProtocolError(
+    'NOT_ALLOWED',
+    `this key does not belong to a validator; the validators are ${names}`,
+  );
 }

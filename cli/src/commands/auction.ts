@@ -42,9 +42,11 @@ Examples:
 
 export function register(program: Command): void {
   withSubmit(program.command('auction'))
-    .description('publish the result of the auction that your node ran as auctioneer')
+    .description(
+      'publish the result of an auction that you ran as auctioneer in a neighbourhood market',
+    )
     .requiredOption('--market <id>', 'a neighbourhood market')
-    .option('--period <n>', 'delivery period; default: the one that is traded now')
+    .option('--period <n>', 'delivery period; default: the period being traded now')
     .option('--round <n>', 'round of the auction; default: 1')
     .option('--trades <file>', 'output of `market clear --json`')
     .option('--result <hex>', 'hash of the result, instead of --trades')

@@ -18,12 +18,12 @@ interface BackupOptions extends NodeOptions, KeyOptions {
 }
 
 const HELP = `
-In the file are the key of the node, its options and tokens, the genesis file, approvals of
-upgrades and invitations. The node may run. With --password-file the password of the key is in it,
-too: who has the file then has the key.
+The backup contains the node's key, configuration and tokens, the genesis file, upgrade approvals
+and invitations. You can make it while the node is running. With --password-file it also contains
+the key's password, so anybody who has the backup can use the key.
 
-Blocks are not in it, since the other nodes have them. With --state a restored node need not get
-them all: it begins with the newest state.
+The backup contains no blocks, because a restored node downloads them from its peers. With --state,
+the restored node starts from the saved state and downloads only later blocks.
 
 Example:
   $ busbar backup node.backup --dir /var/lib/busbar/node \\
@@ -32,8 +32,8 @@ Example:
 export function register(program: Command): void {
   withPassword(withNode(program.command('backup')))
     .description('save the files needed to restore a node')
-    .argument('<file>', 'where to write it; only you can read it')
-    .option('--state', 'with the newest state of the chain')
+    .argument('<file>', 'file to write; only you will be able to read it')
+    .option('--state', 'include the newest state of the chain')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(backup);
@@ -44,7 +44,10 @@ async function backup(file: string, options: BackupOptions): Promise<void> {
   const config =
     options.config ?? (options.dir === undefined ? '' : join(options.dir, 'node.toml'));
   if (!existsSync(config))
-    throw new ProtocolError('USAGE', 'which node? Give --dir DIR with its node.toml');
+    throw new ProtocolError(
+      'USAGE',
+      'no node was named: give --dir DIR, the directory that contains its node.toml',
+    );
   const password =
     options.passwordFile === undefined ? undefined : firstLineOf(options.passwordFile);
   const snapshot = options.state === true ? `${file}.state` : undefined;
@@ -53,9 +56,11 @@ async function backup(file: string, options: BackupOptions): Promise<void> {
     const files = await saveBackup(file, { config, password, snapshot });
     if (options.json === true) return printJson({ file, files, state });
     printLine(`file       ${file}: ${files.join(', ')}`);
-    if (state !== null) printLine(`state      of block ${state.height}`);
+    if (state !== null) printLine(`state      at block ${state.height}`);
     if (password === undefined)
-      printLine('password   not in it: keep the password of the key, too, or give --password-file');
+      printLine(
+        "password   not included: keep the key's password separately, or give --password-file",
+      );
   } finally {
     if (snapshot !== undefined) rmSync(snapshot, { force: true });
   }

@@ -50,25 +50,36 @@ export function register(program: Command): void {
     .command('books')
     .description("billing: export accounts, check the DSO's bill, write invoices");
   withBooks(books.command('export'))
-    .description('all homes and their counterparts, added up to zero')
+    .description(
+      'export the accounts of all households and their counterparties, which must add up to zero',
+    )
     .option('--out <files...>', 'write new .csv or .json files')
-    .option('--language <language>', `of .csv: ${LANGUAGES.join(', ')}; default: of this machine`)
+    .option(
+      '--language <language>',
+      `language of .csv files: ${LANGUAGES.join(', ')}; default: this machine's language`,
+    )
     .addHelpText('after', example('export --month 2026-12 --out december.csv'))
     .action(exportBooks);
   withTolerance(withBooks(books.command('grid')))
-    .description("compare what was booked for the grid with the grid company's bill")
-    .option('--import <kWh>', 'energy that the bill has from the grid')
-    .option('--export <kWh>', 'energy that it has to the grid')
-    .option('--charged <amount>', 'what it charges for energy')
-    .option('--credited <amount>', 'what it credits for energy')
-    .option('--fees <amount>', 'what it charges for carrying energy between neighbours')
+    .description("compare the chain's totals for the grid with the DSO's bill")
+    .option('--import <kWh>', 'energy imported from the grid, according to the bill')
+    .option('--export <kWh>', 'energy exported to the grid, according to the bill')
+    .option('--charged <amount>', 'amount that the bill charges for imported energy')
+    .option('--credited <amount>', 'amount that the bill credits for exported energy')
+    .option(
+      '--fees <amount>',
+      'amount that the bill charges for carrying energy between neighbours',
+    )
     .addHelpText('after', example('grid --month 2026-12 --import 4120 --charged 1236.00'))
     .action(compareWithGrid);
   withBooks(books.command('invoices'))
-    .description('an invoice for each member, with the fees and taxes of a template')
-    .requiredOption('--template <file>', 'TOML; begin with examples/books/invoice.toml')
-    .requiredOption('--out <folder>', 'new folder for the invoices')
-    .option('--first <n>', 'count of the first invoice', '1')
+    .description('write an invoice for each household, with the fees and taxes of a template')
+    .requiredOption(
+      '--template <file>',
+      'invoice template (TOML); start from examples/books/invoice.toml',
+    )
+    .requiredOption('--out <folder>', 'new directory for the invoices')
+    .option('--first <n>', 'sequence number of the first invoice', '1')
     .option('--date <day>', 'date of the invoices; default: today')
     .addHelpText('after', example('invoices --month 2026-12 --template invoice.toml --out dec'))
     .action(writeInvoices);
@@ -81,9 +92,9 @@ async function exportBooks(options: ExportOptions): Promise<void> {
   const language = languageOf(options);
   for (const file of out) {
     const refuse = (why: string) => new ProtocolError('USAGE', `${file.slice(0, 80)}: ${why}`);
-    if (!/\.(csv|json)$/i.test(file)) throw refuse('expected .csv or .json at its end');
+    if (!/\.(csv|json)$/i.test(file)) throw refuse('the file name must end in .csv or .json');
     // Keys are in .json files, too.
-    if (existsSync(file)) throw refuse('is there already: name a new file');
+    if (existsSync(file)) throw refuse('the file already exists: name a new file');
   }
   const { books, parameters } = await openBooks(options);
   const reconciled = reconcile(books, parameters);
@@ -91,15 +102,18 @@ async function exportBooks(options: ExportOptions): Promise<void> {
   for (const file of out)
     writeText(file, isCsv(file) ? booksCsv(json, language) : `${JSON.stringify(json, null, 1)}\n`);
   if (options.json === true) printJson(json);
-  else printBooks(`Books of ${titleOf(books)}, in ${books.community.currency}`, json);
+  else printBooks(`Accounts for ${titleOf(books)}, in ${books.community.currency}`, json);
   if (options.json !== true && parameters.markets.some(({ params }) => params.netting === false))
     printLine("Netting is off: the figures for neighbours can include a home's own feed-in.");
   if (reconciled.residue === 0n && reconciled.residueWh === 0n) return;
   const next = books.isClosed
-    ? 'ask another node; if it says the same, see "A residue" in docs/operators/billing.md'
+    ? 'try another node; if it gives the same result, see "A residue" in docs/operators/billing.md'
     : 'a period is being settled: try again in a moment';
   const left = `${json.residue} ${books.community.currency} and ${json.residueKwh} kWh`;
-  throw new ReportedFailure('CHECK_FAILED', `neighbours got ${left} more than they gave: ${next}`);
+  throw new ReportedFailure(
+    'CHECK_FAILED',
+    `the accounts do not balance: neighbours received ${left} more than they gave; ${next}`,
+  );
 }
 
 const CENTS = 2;
@@ -126,7 +140,7 @@ function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJ
   });
   printTable(title, rows, [
     { title: '', of: (row) => row.name },
-    ...[column('importKwh', 'used kWh', 1), column('boughtKwh', 'of neighbours', 1)],
+    ...[column('importKwh', 'used kWh', 1), column('boughtKwh', 'from neighbours', 1)],
     ...[column('exportKwh', 'fed in kWh', 1), column('soldKwh', 'to neighbours', 1)],
     column('total', 'gets', CENTS),
     { title: 'substituted', of: ({ quality }) => `${quality?.substituted || ''}`, right: true },
@@ -151,7 +165,7 @@ async function compareWithGrid(options: GridOptions): Promise<void> {
     printJson({ span: books.span, closed: books.isClosed, currency, rows });
   else {
     const unitOf = (item: BillItem): string => (BILL_ITEMS[item].isEnergy ? 'kWh' : currency);
-    printTable(`The grid in ${titleOf(books)}`, rows, [
+    printTable(`Totals for the grid, ${titleOf(books)}`, rows, [
       { title: '', of: ({ item }) => `${BILL_ITEMS[item].title}, ${unitOf(item)}` },
       ...(['booked', 'billed', 'difference'] as const).map((name) => ({
         title: name,
@@ -161,20 +175,26 @@ async function compareWithGrid(options: GridOptions): Promise<void> {
       { title: '', of: ({ differs }) => (differs ? 'differs' : '') },
     ]);
     if (Object.keys(bill).length === 0)
-      printLine('To compare, give what the bill says: --import, --export, --charged, --credited');
+      printLine(
+        "To compare these totals with the DSO's bill, give its figures: --import, --export, " +
+          '--charged, --credited',
+      );
   }
   const wrong = compared.filter(({ differs }) => differs).map(({ item }) => BILL_ITEMS[item]);
   if (wrong.length === 0) return;
   const next = wrong.some(({ isEnergy }) => isEnergy)
-    ? 'busbar meter compare finds the meters'
+    ? 'run busbar meter compare to find the meters that differ'
     : options.import !== undefined && options.export !== undefined
       ? 'the energy agrees, so compare the prices and fees of the bill with those of the market'
-      : 'compare the energy too (--import, --export); if it agrees, the prices do not';
+      : 'compare the energy too (--import, --export); if it agrees, the prices differ';
   const what = wrong.map(({ title }) => title).join(', ');
   const isFeesOnly = wrong.every((item) => item === BILL_ITEMS.fees);
   const netted = isFeesOnly ? [] : await listNettedMarkets(client, books, parameters);
   const advice = netted.length === 0 ? next : `${explainNetting(netted)}. Otherwise ${next}`;
-  throw new ReportedFailure('CHECK_FAILED', `the bill differs in ${what}: ${advice}`);
+  throw new ReportedFailure(
+    'CHECK_FAILED',
+    `the DSO's bill differs from the chain in ${what}: ${advice}`,
+  );
 }
 
 function textsOf({ item, chain, bill, differs }: Compared, moneyDecimals: number) {

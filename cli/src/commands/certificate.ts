@@ -23,19 +23,29 @@ interface ListOptions extends NodeOptions {
 export function register(program: Command): void {
   const certificate = program
     .command('certificate')
-    .description('green certificates: each stands for 1,000 kWh of metered clean energy');
+    .description('manage green certificates, each for 1,000 kWh of metered clean energy');
   withNode(certificate.command('list'))
-    .description('list certificates of an account, and its labels not yet in a certificate')
-    .argument('[account]', 'account id (bb1...); default: that of --key, or of the home')
+    .description(
+      "list an account's certificates, and its guarantees of origin that are not yet in one",
+    )
+    .argument(
+      '[account]',
+      'account id (bb1...); default: the account of --key, or of the home in --dir',
+    )
     .option('--key <file>', 'key file of the account')
-    .option('--all', 'certificates of the whole chain')
+    .option('--all', 'list the certificates of all accounts')
     .option('--proof', 'include proofs (needs --json)')
-    .option('--cursor <cursor>', 'continue after the previous page')
+    .option(
+      '--cursor <cursor>',
+      'show the next page, using the cursor that the previous page printed',
+    )
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar certificate list --key home.json --dir ./net')
     .action(list);
   withNode(certificate.command('show'))
-    .description('show a certificate with the meters and periods of its energy')
+    .description(
+      'show a certificate, with the meters and periods in which its energy was generated',
+    )
     .argument('<serial>', 'number of the certificate')
     .option('--proof', 'include proofs (needs --json)')
     .option('--json', 'one JSON document on stdout')
@@ -56,7 +66,7 @@ export function register(program: Command): void {
       }),
     );
   withSubmit(certificate.command('retire'))
-    .description('claim the energy of a certificate; it can be used only once')
+    .description("claim a certificate's clean energy; a certificate can be claimed only once")
     .argument('<serial>', 'number of the certificate')
     .addHelpText(
       'after',
@@ -89,7 +99,10 @@ async function list(given: string | undefined, options: ListOptions): Promise<vo
 function printList({ certificates, labels, made, retired, cursor }: Listed): void {
   if (labels !== null) {
     const { made: own, held, owed } = labels;
-    printLine(`labels  ${held} kWh bought, ${own} kWh made and not sold, ${owed} kWh owed`);
+    printLine(
+      `guarantees of origin: ${held} kWh bought, ${own} kWh generated and not sold, ${owed} ` +
+        'kWh owed',
+    );
   }
   printFound('Certificates', certificates, [
     { title: 'serial', of: (c) => c.serial, right: true },
@@ -99,7 +112,7 @@ function printList({ certificates, labels, made, retired, cursor }: Listed): voi
     { title: 'meters', of: (c) => String(new Set(c.origin.map((o) => o.meter)).size), right: true },
     { title: 'owner', of: (c) => c.owner },
   ]);
-  printLine(`chain   ${made} made, ${retired} retired`);
+  printLine(`certificates on the chain: ${made} created, ${retired} retired`);
   if (cursor !== undefined) printLine(`more results: --cursor ${cursor}`);
 }
 

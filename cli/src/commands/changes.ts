@@ -12,8 +12,8 @@ interface ChangesOptions extends NodeOptions {
 
 export function register(program: Command): void {
   withNode(program.command('changes'))
-    .description('show what the validators vote on: rules, validators and more')
-    .option('--all', 'also what was decided in the last 30 days')
+    .description('list the governance proposals on which validators are voting')
+    .option('--all', 'also list the proposals decided in the last 30 days')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar changes --config node.toml')
     .action(changes);
@@ -22,7 +22,7 @@ export function register(program: Command): void {
 async function changes(options: ChangesOptions): Promise<void> {
   const found = await changesOf(openClient(options), { open: options.all !== true });
   if (options.json === true) return printJson({ changes: found });
-  if (found.length === 0) printLine('changes: none');
+  if (found.length === 0) printLine('proposals: none');
   found.forEach((change, i) => {
     if (i > 0) printLine();
     printChange(change);

@@ -24,9 +24,9 @@ interface ChooseOptions extends SubmitOptions {
 }
 
 const HELP = `
-Possible after the board of a bidding round is published and before it is matched. The
-board, with the range of each quote, is in the answer of \`rpc market_period\`. The last choice
-counts; without one, any partner is accepted.
+You can choose after the board (the list of quotes) of a bidding round is published and before the
+round is matched. "busbar rpc market_period" shows the board, with the range of each quote. Your
+last choice counts; if you make none, any partner is accepted.
 
 Examples:
   $ busbar choose --market spot --round 1 --partners bb1...,bb1... --key home.json --dir ./net
@@ -34,9 +34,11 @@ Examples:
 
 export function register(program: Command): void {
   withSubmit(program.command('choose'))
-    .description('choose partners or energy for the matching of a bidding round, or decline it')
+    .description(
+      'in a reputation market, choose partners or energy for a bidding round, or decline it',
+    )
     .requiredOption('--market <id>', 'a reputation market')
-    .option('--period <n>', 'delivery period; default: the one that is traded now')
+    .option('--period <n>', 'delivery period; default: the period being traded now')
     .option('--round <n>', 'bidding round; default: 1')
     .option('--energy <kWh>', 'how much of the remaining quote to trade; default: all')
     .option(

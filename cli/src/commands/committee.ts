@@ -16,21 +16,23 @@ type Committee = ResultOf<'chain_committee'>;
 type Validator = ResultOf<'chain_validators'>['validators'][number];
 
 const HELP = `
-A validator is drawn by its weight: its credit, and how well it verified before. Where the genesis
-file says so, a household with green energy raises it (green). Who cannot be drawn stands behind the
-others. A round that fails draws again, twice as many. To check a draw by
-yourself: examples/programs/committee.py
+A validator's chance of being drawn depends on its weight, which follows from its credit and from
+how accurately it has verified in the past. If the genesis file allows it, a household's green
+energy raises the weight (column "green"). Validators that cannot be drawn are listed last. After a
+failed round, a committee twice as large is drawn. To check a draw independently, use
+examples/programs/committee.py.
 
-Right and wrong count what it said of deliveries and listings, not of blocks.
+The columns "right" and "wrong" count a validator's verdicts on deliveries and listings, not on
+blocks.
 
 Example:
   $ busbar committee 1204 --config node.toml`;
 
 export function register(program: Command): void {
   withNode(program.command('committee'))
-    .description('show who was drawn to check a block first, and why')
+    .description('show which validators were drawn to verify a block first, and why')
     .argument('[height]', 'height of the block; default: the newest')
-    .option('--round <n>', 'round; default: the one in which the block was proposed')
+    .option('--round <n>', 'consensus round; default: the round in which the block was proposed')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(committee);
@@ -59,7 +61,7 @@ async function committee(given: string | undefined, options: CommitteeOptions): 
   if (options.json === true) return printJson({ ...drawn, heraldValue: value ?? null });
   const { validators } = await client.call('chain_validators', at);
   print(drawn, validators);
-  printLine(`herald  ${heraldText(drawn, validators, value)}`);
+  printLine(`beacon contributor  ${heraldText(drawn, validators, value)}`);
 }
 
 async function roundOf(
@@ -83,15 +85,20 @@ function print(drawn: Committee, validators: readonly Validator[]): void {
     weight === undefined ? 'not drawn' : `${(Number((weight * 1000n) / all) / 10).toFixed(1)} %`;
   const green = { title: 'green', of: raiseOf, right: true };
   const isRaised = validators.some((one) => raiseOf(one) !== '');
-  printTable(`height ${height}, round ${round}: ${size} of ${order.length} check first`, rows, [
-    { title: 'place', of: ({ place }) => place, right: true },
-    { title: 'validator', of: ({ name, id }) => name || id },
-    { title: 'weight', of: ({ weight }) => chance(weight), right: true },
-    { title: 'credit', of: ({ credit }) => String(credit), right: true },
-    { title: 'right', of: ({ correct }) => String(correct), right: true },
-    { title: 'wrong', of: ({ wrong }) => String(wrong), right: true },
-    ...(isRaised ? [green] : []),
-  ]);
+  printTable(
+    `height ${height}, round ${round}: ${size} of ${order.length} validators verify the block ` +
+      'first',
+    rows,
+    [
+      { title: 'place', of: ({ place }) => place, right: true },
+      { title: 'validator', of: ({ name, id }) => name || id },
+      { title: 'weight', of: ({ weight }) => chance(weight), right: true },
+      { title: 'credit', of: ({ credit }) => String(credit), right: true },
+      { title: 'right', of: ({ correct }) => String(correct), right: true },
+      { title: 'wrong', of: ({ wrong }) => String(wrong), right: true },
+      ...(isRaised ? [green] : []),
+    ],
+  );
 }
 
 /** What green energy adds to a weight (consensus 4.3a); nodes of earlier releases do not tell. */
@@ -107,6 +114,8 @@ function heraldText(
 ): string {
   if (herald === null) return 'none at this height';
   const name = validators.find(({ id }) => id === herald)?.name || herald;
-  if (value === undefined) return `${name}: the next block may carry its value`;
-  return value === '' ? `${name}: no value came` : `${name}: its value is in the next block`;
+  if (value === undefined) return `${name}: the next block may contain its random value`;
+  return value === ''
+    ? `${name}: its random value did not arrive`
+    : `${name}: its random value is in the next block`;
 }

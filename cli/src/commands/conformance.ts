@@ -41,7 +41,7 @@ function printReport({ passed, failed, misprints = [] }: Report): void {
     { title: 'want', of: (row) => row.want },
     { title: 'got', of: (row) => row.got },
   ]);
-  printTable('Misprints of the paper', misprints, [
+  printTable('Misprints in the paper', misprints, [
     { title: 'cell', of: (row) => row.cell },
     { title: 'printed', of: (row) => row.printed },
     { title: 'consistent', of: (row) => row.consistent },

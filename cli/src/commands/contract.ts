@@ -71,7 +71,7 @@ export function register(program: Command): void {
   registerWaiting(contract);
   registerDisputes(contract);
   withSubmit(contract.command('propose'))
-    .description('write the terms of a contract to a file, signed by you')
+    .description('write the terms of a contract to a file, and sign them')
     .requiredOption('--market <id>', 'a bilateral market')
     .requiredOption('--period <n>', 'first delivery period')
     .requiredOption('--side <side>', 'your side: sell or buy')
@@ -80,34 +80,36 @@ export function register(program: Command): void {
     .requiredOption('--price <price>', 'currency per kWh')
     .option('--count <n>', 'number of periods', '1')
     .option('--note <file>', 'file with further terms; only its hash goes on the chain')
-    .option('--replaces <id>', 'contract of the running period that this one replaces')
+    .option('--replaces <id>', 'contract of the current period that the new contract replaces')
     .requiredOption('--out <file>', 'file to write the signed terms to')
     .addHelpText('after', HELP)
     .action(propose);
   withSubmit(contract.command('submit'))
-    .description('sign the terms that the other party has signed, and list them on the chain')
+    .description("countersign the other party's terms, and list the contract on the chain")
     .argument('<file>', 'file with the signed terms')
     .addHelpText('after', HELP)
     .action(submit);
   withSubmit(contract.command('vote'))
-    .description('vote on a listing, as a validator of its committee')
+    .description('vote on a listed contract, as a validator on its committee')
     .argument('<listing>', 'id of the listing')
     .option('--against', 'reject the listing')
     .addHelpText('after', '\nExample:\n  $ busbar contract vote LISTING --key v1.json --dir ./net')
     .action(vote);
   withSubmit(contract.command('confirm'))
-    .description('confirm an approved listing (locks what you may owe), or a receipt')
+    .description(
+      'confirm an approved listing, which locks the money you may owe, or confirm a delivery',
+    )
     .argument('<id>', 'id of the listing, or of a delivered contract in a reputation market')
     .addHelpText('after', HELP)
     .action(confirm);
   withNode(contract.command('show'))
     .description('show a contract or a listing')
-    .argument('<id>', 'its id')
+    .argument('<id>', 'id of the contract or listing')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar contract show ID --dir ./net')
     .action(show);
   withPages(contract.command('list'))
-    .description('list contracts and listings of an account')
+    .description("list an account's contracts and listings")
     .addHelpText('after', '\nExample:\n  $ busbar contract list --key home.json --dir ./net')
     .action(list);
 }
@@ -147,10 +149,13 @@ async function submit(path: string, options: SubmitOptions): Promise<void> {
   const actor = await openActor(options);
   const { chainId, terms, signature } = readTerms(path);
   if (chainId !== toHex(actor.chainId))
-    throw new ProtocolError('WRONG_CHAIN', `${path}: signed for another chain`);
+    throw new ProtocolError('WRONG_CHAIN', `${path} was signed for a different chain`);
   const isParty = [terms.seller, terms.buyer].some((id) => equalBytes(id, actor.account));
   if (!isParty)
-    throw new ProtocolError('NOT_ALLOWED', `${path}: this key is not a party of the contract`);
+    throw new ProtocolError(
+      'NOT_ALLOWED',
+      `${path}: your key does not belong to either party of the contract`,
+    );
   await submitAndPrint(actor, { kind: 'list', body: { ...terms, signature } }, options);
 }
 

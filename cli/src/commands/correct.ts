@@ -6,8 +6,9 @@ import { openCentre } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 const HELP = `
-Registers are those that busbar meter show lists: they count on over rollovers and exchanges.
-The old settlement stays available: busbar rpc market_settlement with "version".
+Give register values as "busbar meter show" lists them: they keep counting across rollovers and
+meter replacements. The earlier settlement remains available from "busbar rpc market_settlement"
+with the parameter "version".
 
 Example:
   $ busbar correct bb1... --market spot --end 1782021600000 --import 12.3 --export 0.4 \\
@@ -15,10 +16,10 @@ Example:
 
 export function register(program: Command): void {
   withSubmit(program.command('correct'))
-    .description('correct the registers of a meter at the end of a period (centre only)')
+    .description("correct a meter's reading for the end of a period (centre only)")
     .argument('<meter>', 'account of the meter (bb1...)')
     .requiredOption('--market <id>', 'market that settled the period')
-    .requiredOption('--end <ms>', 'end of the period, chain ms')
+    .requiredOption('--end <ms>', 'end of the period, in ms of chain time')
     .requiredOption('--import <kWh>', 'import register at that time')
     .requiredOption('--export <kWh>', 'export register at that time')
     .requiredOption('--reason <text>', 'public reason, at most 64 characters')

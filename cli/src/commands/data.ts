@@ -25,8 +25,8 @@ Examples:
   $ busbar data check homes/ --columns load=Verbrauch,pv=Ertrag --unit Wh`;
 
 const BILLS_HELP = `
-Over all whole days of the data, in periods of 15 minutes:
-  metered   a metered market with the usual price and terms (docs/markets/metered.md)
+The command compares these ways of billing over all complete days, in periods of 15 minutes:
+  metered           a metered market with default parameters (docs/markets/metered.md)
   static, dynamic   energy sharing by coefficients (docs/markets/README.md)
 
 Examples:
@@ -44,7 +44,7 @@ export function register(program: Command): void {
     .command('check')
     .description('show how a CSV file, or all CSV files in a directory, will be read')
     .argument('<path>', 'a CSV file, or a directory with CSV files')
-    .option('--season <name>', 'only files with this text in their name');
+    .option('--season <name>', 'read only files with this text in their name');
   addDataOptions(check)
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -52,10 +52,10 @@ export function register(program: Command): void {
   const bills = data
     .command('bills')
     .description(
-      'compare what the homes of a file would have paid with and without their neighbours',
+      'compare what the households in a file would have paid with and without local trading',
     )
     .argument('<path>', 'a CSV file, or a directory with CSV files')
-    .option('--season <name>', 'only files with this text in their name')
+    .option('--season <name>', 'read only files with this text in their name')
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08');
   addDataOptions(bills)
@@ -100,7 +100,7 @@ function runBills(path: string, options: BillsOptions): void {
     ...{ title, right: true, of: (bills: Bills) => words.currency(bills[way]) },
   });
   printTable(
-    `Bills of ${days} days, ${leftOut} left out for gaps`,
+    `Bills for ${days} days; ${leftOut} days with gaps in the data were left out`,
     [...homes, { name: 'all', ...all }],
     [
       { title: 'home', of: (home) => home.name },
@@ -111,7 +111,7 @@ function runBills(path: string, options: BillsOptions): void {
     ],
   );
   const at = words.price(found.price);
-  printLine(`Neighbours share ${kWhMinimal(sharedWh)} kWh, in the metered market at ${at}`);
+  printLine(`Neighbours share ${kWhMinimal(sharedWh)} kWh; the metered market's price is ${at}`);
 }
 
 function run(path: string, { season, json, ...options }: Options): void {

@@ -54,13 +54,14 @@ import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.
-Without --data the homes are invented (--seed); with it they come from CSV files, for example with
-the columns ts,household,load_kwh,pv_kwh (ts: start of the interval). "busbar data check" shows how
-your files will be read.
+Without --data the households are simulated (see --seed). With --data they come from CSV files, for
+example with the columns ts,household,load_kwh,pv_kwh, where ts is the start of the interval.
+"busbar data check" shows how your files will be read.
 
-A period lasts 15 minutes; with --market neighbourhood 5 minutes (288 a day), with reputation an
-hour (24 a day). --from and --periods choose a part of the day, as the hours before noon below: that
-takes a minute or two. On a terminal the homes and their page then go on until Ctrl-C.
+A delivery period lasts 15 minutes; with --market neighbourhood it lasts 5 minutes (288 a day), and
+with reputation an hour (24 a day). --from and --periods select part of the day, which then takes
+only a minute or two. On a terminal, the homes and their web UI keep running afterwards until you
+press Ctrl-C.
 
 Examples:
   $ busbar demo
@@ -102,7 +103,8 @@ interface Options extends DataOptions {
 const MAX_PERIODS = 300;
 const DEFAULT_DIR = 'demo-data';
 /** Nobody could end it. */
-const ENDED = 'The page of the homes closes now. Started on a terminal, it stays until Ctrl-C.';
+const ENDED =
+  'The web UI is closing. If you start the demo on a terminal, it stays open until Ctrl-C.';
 
 export function register(program: Command): void {
   const command = program
@@ -110,16 +112,16 @@ export function register(program: Command): void {
     .description('run a whole community on this machine for one accelerated day')
     .option('--dir <dir>', 'directory of the network; an existing one is continued')
     .option('--data <dir>', 'load profiles: a directory of CSV files, or one file')
-    .option('--season <name>', 'only files with this text in their name')
+    .option('--season <name>', 'read only files with this text in their name')
     .option(
       '--day <n>',
-      'day in the data, from 1',
+      'day of the data, from 1',
       wholeOption('--day', { min: 1, max: 10_000 }),
       1,
     )
     .option(
       '--from <n>',
-      'first delivery period, from 1; the day of invented homes begins at 06:00',
+      'first delivery period, counted from 1; the day of simulated homes begins at 06:00',
       wholeOption('--from', { min: 1, max: MAX_PERIODS }),
       1,
     )
@@ -140,35 +142,32 @@ export function register(program: Command): void {
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
     .option('--feeder <file>', FEEDER_HELP)
-    .option('--reversed-meter <home>', 'with --feeder: its meter swaps import and export')
+    .option('--reversed-meter <home>', "with --feeder: this home's meter swaps import and export")
     .option(
       '--validators <n>',
-      'number of validators, centre and standby among them (default: 4)',
+      'number of validators, including the centre and its standby (default: 4)',
       wholeOption('--validators', { min: 1, max: 60 }),
     )
     .option(
       '--seed <n>',
-      'seed for invented homes, forecasts and prices',
+      'random seed for simulated homes, forecasts and prices',
       wholeOption('--seed', { min: 0, max: 999_999_999 }),
       1,
     )
     .option('--forecast-error <part>', 'largest forecast error, 0 to 0.5', errorOption, 0.05)
-    .option(
-      '--own-forecasts',
-      'homes forecast from what their meters counted, whatever --forecast-error says',
-    )
+    .option('--own-forecasts', 'homes forecast from their readings; ignores --forecast-error')
     .option(
       '--unreliable <n>',
-      'homes that promise more than they keep; it costs their validators the duty',
+      'number of homes that default on their orders, until their validators can no longer be drawn',
       countOf('--unreliable'),
       0,
     )
-    .option('--batteries <n>', 'homes with a battery of 10 kWh', countOf('--batteries'), 0)
-    .option('--cars <n>', 'homes with a car that needs 10 kWh a day', countOf('--cars'), 0)
+    .option('--batteries <n>', 'number of homes with a 10 kWh battery', countOf('--batteries'), 0)
+    .option('--cars <n>', 'number of homes with an EV (10 kWh a day)', countOf('--cars'), 0)
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08')
     .option('--no-restart', 'do not restart processes that stop')
-    .option('--no-open', 'do not open the page in a browser');
+    .option('--no-open', 'do not open the web UI in a browser');
   addDataOptions(command)
     .option('--json', 'print the summary as one JSON document')
     .addHelpText('after', EXAMPLES)
@@ -200,7 +199,7 @@ async function demo(options: Options): Promise<void> {
   // Measure before the browser starts: its start is no lasting load.
   const cpuShare = options.rate === undefined ? await measureCpuShare() : 1;
   const desk = await openDesk(profiles.homes);
-  progress.say(`The page of a home: ${desk.url}`);
+  progress.say(`Web UI of a home: ${desk.url}`);
   await showPage(desk.url, { open: options.open && options.json !== true });
   try {
     await run({
@@ -226,7 +225,7 @@ async function run(setting: Setting): Promise<void> {
   progress.say(`${homes.length} homes, ${source}, ${span}; files in ${dir}`);
   const prepared = await bringUp(setting);
   // Not before: a machine that is too slow begins again, with another chain.
-  progress.say(`to let a home of your own join: busbar invite NAME --dir ${dir}`);
+  progress.say(`to let your own home join, run: busbar invite NAME --dir ${dir}`);
   try {
     if (!stop.aborted) await day(prepared, setting);
   } finally {
@@ -340,9 +339,13 @@ const OF_DATA = [
 function profilesOf(options: Options, say: Note): Profiles {
   const idle = OF_DATA.find((name) => options[name] !== undefined);
   if (idle !== undefined && options.data === undefined)
-    throw new ProtocolError('USAGE', `--${idle}: only with --data; invented homes have none`);
+    throw new ProtocolError('USAGE', `--${idle} can only be used with --data`);
   if (options.reversedMeter !== undefined && options.feeder === undefined)
-    throw new ProtocolError('USAGE', '--reversed-meter: only with --feeder, whose meter finds it');
+    throw new ProtocolError(
+      'USAGE',
+      "--reversed-meter can only be used with --feeder, because the feeder's meter detects the " +
+        'fault',
+    );
   const periodMs = periodMsOf(options.market);
   const day = withReversed(equip(dayOf(options, periodMs, say), options), options.reversedMeter);
   const { from, periods = day.periods - (from - 1) } = options;
@@ -383,6 +386,9 @@ function findDay(dir: string, wanted: LocalOptions, { startMs }: Profiles): Netw
     found !== undefined &&
     Number(found.genesis.chainStartMs) !== startMs - leadMsOf(wanted.market)
   )
-    throw new ProtocolError('CONFIG', `${dir} was created for another day`);
+    throw new ProtocolError(
+      'CONFIG',
+      `the network in ${dir} was created for a different day: use another --dir`,
+    );
   return found;
 }

@@ -28,15 +28,16 @@ import { wholeOption } from '../../../operator/src/arguments.js';
 import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 
 const EXAMPLES = `
-The directory holds keys, genesis file, logs and data; run the command again with the same --dir to
-continue the network. DIR/endpoints.json lists the addresses and tokens of the nodes, DIR/homes.json
-the homes. Their keys are DIR/keys/home-1.json, DIR/keys/home-1-meter.json and so on.
+The directory contains the keys, genesis file, logs and data; run the command again with the same
+--dir to continue the network. DIR/endpoints.json lists the nodes' addresses and tokens, and
+DIR/homes.json lists the homes. The homes' keys are DIR/keys/home-1.json, DIR/keys/home-1-meter.json
+and so on.
 
-With --live the homes trade by themselves, and the centre tops up what they spend. Nobody bids for
-home-1: it is yours. DIR/homes.log says what each of the others did and why.
+With --live the homes trade automatically, and the centre tops up what they spend. Only home-1 does
+not trade, so that you can use it. DIR/homes.log records what the other homes did and why.
 
-With more than 7 validators all nodes share one process and its log, DIR/centre/node.log. Of 25,
-five are drawn to check a block first: busbar committee --dir DIR shows them.
+With more than 7 validators, all nodes share one process and one log, DIR/centre/node.log. With 25
+validators, five are drawn to verify each block first: "busbar committee --dir DIR" shows them.
 
 Example:
   $ busbar dev --dir dev-data --rate 60
@@ -85,7 +86,7 @@ export function register(program: Command): void {
     )
     .option(
       '--centres-validate',
-      'centre and standby are two of the validators: four machines in place of six',
+      'make the centre and its standby two of the validators, so four nodes run instead of six',
     )
     .option(
       '--homes <n>',
@@ -95,9 +96,12 @@ export function register(program: Command): void {
     .option('--market <mechanism>', 'market mechanism (default: call)')
     .addOption(createRulesOption())
     .option('--feeder <file>', FEEDER_HELP)
-    .option('--live', 'all homes but home-1 trade, day after day; the days of invented homes')
+    .option(
+      '--live',
+      'let all homes except home-1 trade continuously, with simulated load and generation',
+    )
     .option('--no-restart', 'do not restart processes that stop')
-    .option('--no-open', 'with --live, do not open the page in a browser')
+    .option('--no-open', 'with --live, do not open the web UI in a browser')
     .option('--json', 'print the endpoints as one JSON document')
     .addHelpText('after', EXAMPLES)
     .action(dev);
@@ -152,7 +156,7 @@ async function live(
   // Nobody bids for the first home: there is more to see at others.
   const [own, ...others] = liveProfiles(network).homes;
   const desk = await openDesk([...others, ...(own ? [own] : [])]);
-  printDiagnostic(`The page of a home: ${desk.url}`);
+  printDiagnostic(`Web UI of a home: ${desk.url}`);
   await showPage(desk.url, { open: open && json !== true });
   const onHomes = ({ keepers }: Community): void => desk.begin(network, keepers);
   try {
@@ -216,7 +220,10 @@ function printUp(
     printLine(`Account ${account} belongs to ${home.name}; to sign with it, use`);
     printLine(`  --key ${homeKeyPath(dir, home)} --dir ${dir}`);
   }
-  printLine(`See it in your browser: busbar page --dir ${dir}`);
-  printLine(`Let a home of your own join: busbar invite NAME --dir ${dir}`);
-  printLine(`Tokens: ${networkPaths(dir).endpoints}. Ctrl-C stops; the same command continues.`);
+  printLine(`To open the web UI, run: busbar page --dir ${dir}`);
+  printLine(`To let your own home join, run: busbar invite NAME --dir ${dir}`);
+  printLine(
+    `Access tokens are in ${networkPaths(dir).endpoints}. Ctrl-C stops the network; the same ` +
+      'command resumes it.',
+  );
 }

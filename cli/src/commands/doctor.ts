@@ -15,10 +15,11 @@ import {
 import type { NodeFolders } from '../upgrade/install.js';
 
 const HELP = `
-Looks at the files of a node, at its chain and at this machine, for about ten seconds. It changes
-nothing, and the node may run. The worst comes first, each with what to do.
+The command examines a node's files, its chain and this machine for about ten seconds. It changes
+nothing, and you can use it while the node is running. The most serious problems come first, each
+with a remedy.
 
-Exit status: 0 the node can start, or runs well; 1 something is wrong.
+Exit status: 0 if the node can start or is running well; 1 if something is wrong.
 
 Examples:
   $ busbar doctor --dir /var/lib/busbar/node    # before a start, or while it runs
@@ -32,13 +33,13 @@ export function register(program: Command): void {
   program
     .command('doctor')
     .description("check this machine and a node's configuration for problems")
-    .argument('[genesis]', 'a genesis file, to look at a chain without a node')
+    .argument('[genesis]', 'a genesis file, to check a chain that has no nodes yet')
     .addOption(
       new Option('--dir <dir>', 'directory of a node, or of a dev or demo network').env(
         'BUSBAR_DIR',
       ),
     )
-    .option('--config <file>', 'options file of the node (TOML)')
+    .option('--config <file>', "the node's configuration file (TOML)")
     .option('--node <name>', 'name of a node in the --dir network; default: the first')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -51,14 +52,14 @@ function configOf({ dir, config, node }: DoctorOptions): string {
   if (dir === undefined)
     throw new ProtocolError(
       'USAGE',
-      'of what? Give the directory of a node with --dir DIR, or a genesis file',
+      "nothing to check was named: give a node's directory with --dir DIR, or a genesis file",
     );
   const own = join(dir, 'node.toml');
   if (existsSync(own)) return own;
   const names = (openNetwork(dir)?.plan.nodes ?? []).map(({ name }) => name);
   const found = node === undefined ? names[0] : names.find((name) => name === node);
   if (found !== undefined) return nodePaths(dir, found).config;
-  throw new ProtocolError('NOT_FOUND', `${dir} has no node ${node ?? ''}`.trimEnd());
+  throw new ProtocolError('NOT_FOUND', `${dir} contains no node ${node ?? ''}`.trimEnd());
 }
 
 async function doctor(genesis: string | undefined, options: DoctorOptions): Promise<void> {
@@ -70,12 +71,13 @@ async function doctor(genesis: string | undefined, options: DoctorOptions): Prom
   const isWell = examined.findings.every(({ weight }) => weight !== 'fault');
   if (options.json === true) printJson(documentOf(examined, isWell));
   else print(examined, isWell);
-  if (!isWell) throw new ReportedFailure('CHECK_FAILED', `${examined.name}: see above`);
+  if (!isWell)
+    throw new ReportedFailure('CHECK_FAILED', `${examined.name} failed the checks listed above`);
 }
 
 function print({ name, isRunning, findings, lines, notes }: Examined, isWell: boolean): void {
   const state = isRunning ? 'runs' : 'can start';
-  const rest = findings.length === 0 ? 'nothing is wrong' : 'but look at this';
+  const rest = findings.length === 0 ? 'nothing is wrong' : 'but there are warnings';
   printLine(isWell ? `${name} ${state}: ${rest}` : `${name}: something is wrong`);
   for (const { weight, what, next } of findings) {
     printLine(`  ${weight === 'fault' ? 'WRONG  ' : 'warning'} ${what}`);

@@ -16,8 +16,8 @@ import { Working } from '../../../lab/src/results/working.js';
 import { addResultOptions } from '../options/results.js';
 
 const HELP = `
-Without a figure it lists them, with their parameters. A figure is named by its paper and its
-number there; the number of a paper alone means all of its figures.
+Without arguments, the command lists the figures and their parameters. A figure's name is the number
+of its paper and its number in that paper; a paper's number alone selects all its figures.
 
 Examples:
   $ busbar figures
@@ -32,9 +32,9 @@ interface Options extends ResultOptions {
 export function register(program: Command): void {
   const command = program
     .command('figures')
-    .description('make the figures of the papers, with their data')
-    .argument('[figures...]', 'such as 004-1, 003, or all')
-    .option('--set <name=value>', 'change a parameter; may be given several times', setOption);
+    .description('reproduce the figures of the research papers, with their data')
+    .argument('[figures...]', 'figures to reproduce, such as 004-1, 003 or all')
+    .option('--set <name=value>', 'change a parameter; can be repeated', setOption);
   addResultOptions(command, 'figures').addHelpText('after', HELP).action(figures);
 }
 
@@ -80,7 +80,7 @@ function choose(
     ['all', id, id.split('-')[0]].some((one) => one?.toLowerCase() === name.toLowerCase());
   const unknown = names.find((name) => !all.some((one) => isNamed(one, name)));
   if (unknown !== undefined || names.length === 0) {
-    const known = `expected all, or some of ${all.map(({ id }) => id).join(', ')}`;
+    const known = `expected "all", or one or more of ${all.map(({ id }) => id).join(', ')}`;
     throw new ProtocolError('USAGE', `${unknown ?? 'name a figure'}: ${known}`);
   }
   const chosen = all.filter((one) => names.some((name) => isNamed(one, name)));
@@ -104,5 +104,5 @@ function list(all: readonly Figure[], { json }: Options): void {
       { title: 'default', of: (one) => one.default },
       { title: '', of: ({ about }) => about },
     ]);
-  printLine('Make one with: busbar figures 004-1; all with: busbar figures all');
+  printLine('To make one figure, run busbar figures 004-1; to make all, run busbar figures all');
 }

@@ -30,9 +30,9 @@ interface FlexOptions extends SubmitOptions {
 }
 
 const HELP = `
-A seller with energy g consumes between emin and emax of it itself, depending on the resulting
-price; k is the value of its own consumption. --usual computes k from the energy that the seller
-would consume at the feed-in price.
+A seller has the energy --g and consumes between --emin and --emax of it, depending on the resulting
+price. --k is the value that the seller puts on its own consumption. --usual computes that value
+from the energy that the seller would consume at the feed-in price.
 
 Examples:
   $ busbar flex --market street --g 2.5 --usual 0.8 --emin 0.3 --emax 1.5 --key sun.json --dir ./net
@@ -44,7 +44,7 @@ export function register(program: Command): void {
       'offer flexible energy, or state demand, in a neighbourhood market with an internal price',
     )
     .requiredOption('--market <id>', 'a neighbourhood market with pricing "internal"')
-    .option('--period <n>', 'delivery period; default: the one that is traded now')
+    .option('--period <n>', 'delivery period; default: the period being traded now')
     .option('--demand <kWh>', 'buyer: energy needed')
     .option('--g <kWh>', 'seller: energy available to use or sell')
     .option('--k <money>', 'seller: weight of its own consumption')

@@ -17,9 +17,9 @@ interface ForecastOptions extends SubmitOptions {
 }
 
 const HELP = `
-Possible from the time when bids are final until delivery begins. The last forecast counts, and each
-costs one information token. Without a forecast the revealed bid counts. Import is positive, export
-negative.
+You can send a forecast from the time when bids are final until delivery begins. The last forecast
+counts, and each costs one information token. If you send none, your revealed bid is used. Import is
+positive and export is negative.
 
 Examples:
   $ busbar forecast --market street --net -0.35 --key home.json --dir ./net`;
@@ -31,7 +31,7 @@ export function register(program: Command): void {
     )
     .requiredOption('--market <id>', 'a neighbourhood market')
     .requiredOption('--net <kWh>', 'import minus export in the period; may be negative')
-    .option('--period <n>', 'delivery period; default: the one that is traded now')
+    .option('--period <n>', 'delivery period; default: the period being traded now')
     .addHelpText('after', HELP)
     .action(forecast);
 }

@@ -90,15 +90,21 @@ function registerNew(genesis: Command): void {
   withFile(withMarket(genesis.command('new')))
     .description('create a genesis file with one market')
     .requiredOption('--name <name>', 'name of the chain')
-    .requiredOption('--centre <hex>', 'public key of the centre')
-    .requiredOption('--grid <hex>', 'public key of the grid company')
+    .requiredOption('--centre <hex>', 'public key of the trading centre')
+    .requiredOption('--grid <hex>', 'public key of the DSO')
     .option('--centre-address <multiaddr>', 'address where the centre listens')
-    .option('--standby <hex>', 'public key of the node that can replace the centre')
+    .option(
+      '--standby <hex>',
+      'public key of the standby node, which can take over from the centre',
+    )
     .option('--standby-address <multiaddr>', 'address where the standby node listens')
     .option('--regulator <hex>', 'public key of the regulator')
     .addOption(createRulesOption())
-    .option('--demo', 'demo chain: allows a rate above 1, and one person to hold all keys')
-    .option('--rate <n>', 'chain time per real time, as a factor', '1')
+    .option(
+      '--demo',
+      'make a demo chain, which allows a --rate above 1 and one person to hold all keys',
+    )
+    .option('--rate <n>', 'speed of chain time, as a multiple of real time', '1')
     .option('--wall-start <ms>', 'real time that corresponds to --chain-start, ms since 1970', '0')
     .option('--chain-start <ms>', 'chain time that corresponds to --wall-start', '0')
     .option(
@@ -111,7 +117,10 @@ function registerNew(genesis: Command): void {
       '--price-decimals <n>',
       'decimals of a price, 0 to 6 (default: 3, or as many as --feed-in has)',
     )
-    .option('--grid-credit-limit <units>', 'credit limit of the grid company, in base units')
+    .option(
+      '--grid-credit-limit <units>',
+      "how far the DSO's account may be overdrawn, in base units",
+    )
     .option('--market <id>', 'id of the market', 'spot')
     .option('--reward <amount>', 'initial balance of the reward pool', '0')
     .option('--grants <amount>', 'initial balance of the grants pool', '0')
@@ -185,8 +194,11 @@ function check(file: string, { json }: JsonOption): void {
   };
   if (json === true) return printJson(report);
   printLine(`chain      ${report.chainId}`);
-  printLine(`validators ${n}: ${report.quorum} are needed for a block, ${report.faulty} may fail`);
-  if (largest > report.faulty) printLine(`           the largest organisation runs ${largest}`);
+  printLine(
+    `validators ${n}: a block needs ${report.quorum} of them, so ${report.faulty} may fail`,
+  );
+  if (largest > report.faulty)
+    printLine(`           the largest organisation runs ${largest} of them`);
   printLine(`format     ${g.format}`);
   printLine(`accounts   ${report.accounts}`);
   for (const market of g.markets)

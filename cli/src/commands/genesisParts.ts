@@ -54,11 +54,14 @@ interface AccountOptions extends JsonOption {
   readonly export?: string;
 }
 
-const ADDRESS = 'address where it listens: /dns4/NAME/tcp/9000, or /ip4/... if it never changes';
+const ADDRESS =
+  'address of the node: /dns4/NAME/tcp/9000, or /ip4/... if its IP address never changes';
 
 export function registerParts(genesis: Command): void {
   withFile(genesis.command('add-centre'))
-    .description('add a node that can replace the centre, after the existing ones')
+    .description(
+      'add a standby node that can take over from the centre, after the existing standbys',
+    )
     .requiredOption('--name <name>', 'name of the node')
     .requiredOption('--public-key <hex>', 'public key of the node')
     .option('--address <multiaddr>', ADDRESS)
@@ -66,10 +69,13 @@ export function registerParts(genesis: Command): void {
   withFile(genesis.command('add-validator'))
     .description('add a validator')
     .requiredOption('--name <name>', 'name of the validator')
-    .requiredOption('--organisation <name>', 'organisation that runs it')
+    .requiredOption('--organisation <name>', 'organisation that runs the validator')
     .requiredOption('--public-key <hex>', 'public key of the validator')
     .option('--address <multiaddr>', ADDRESS)
-    .option('--credit-of <hex>', 'public key of the account whose credit counts; default: its own')
+    .option(
+      '--credit-of <hex>',
+      "public key of the account whose credit the validator uses; default: the validator's own",
+    )
     .action(addValidator);
   withFile(genesis.command('add-peer'))
     .description('set the address of another node')
@@ -87,25 +93,25 @@ export function registerParts(genesis: Command): void {
       }),
     );
   withFile(genesis.command('add-line'))
-    .description('add a line to the feeder, starting at the transformer')
-    .requiredOption('--id <id>', 'id of the line')
-    .requiredOption('--from <node>', 'end nearer to the grid')
-    .requiredOption('--to <node>', 'other end')
-    .requiredOption('--capacity <kW>', 'capacity of the line')
+    .description('add a branch to the feeder; add branches from the transformer outwards')
+    .requiredOption('--id <id>', 'id of the branch')
+    .requiredOption('--from <node>', 'bus at the end nearer to the transformer')
+    .requiredOption('--to <node>', 'bus at the other end')
+    .requiredOption('--capacity <kW>', 'capacity of the branch')
     .action(addLine);
   registerAccount(genesis);
 }
 
 function registerAccount(genesis: Command): void {
   withFile(genesis.command('add-account'))
-    .description('add a home with its meter')
-    .requiredOption('--public-key <hex>', 'public key of the home')
+    .description('add a household with its meter')
+    .requiredOption('--public-key <hex>', 'public key of the household')
     .requiredOption('--max-import <kW>', 'connection')
     .requiredOption('--max-export <kW>', 'connection')
     .option('--balance <amount>', 'initial balance in points', '0')
-    .option('--green', 'has green generation')
-    .option('--grid-node <id>', 'grid node (place on the feeder) of the home', '')
-    .option('--meter-key <hex>', 'public key of its meter')
+    .option('--green', 'the household generates green energy')
+    .option('--grid-node <id>', 'bus of the feeder to which the household is connected', '')
+    .option('--meter-key <hex>', "public key of the household's meter")
     .option('--meter-number <digits>', 'meter number, 12 digits')
     .option('--market <id>', 'market in which to enrol the meter; default: the first')
     .option('--import <kWh>', 'current import register of the meter')

@@ -25,7 +25,7 @@ const PRICES = ['c1', 'c2', 'c3', 'up', 'down', 'subsidy'] as const;
 type PriceOption = (typeof PRICES)[number];
 
 const DATA_HELP = `
-Values that are not given stay as last published (\`rpc market_grid\` shows it).
+Values that you do not give stay as last published; "busbar rpc market_grid" shows them.
 
 Examples:
   $ busbar grid data --market street --base 5,-2.5 --c1 0.01 --key grid.json --dir ./net
@@ -34,13 +34,16 @@ Examples:
 export function register(program: Command): void {
   const grid = program
     .command('grid')
-    .description('publish grid data and resolve overloads (grid company)');
+    .description('publish grid data and resolve overloads (DSO only)');
   withSubmit(grid.command('data'))
     .description('publish base flows, fees and redispatch prices, valid from the next period')
-    .requiredOption('--market <id>', 'a reputation market, or another one that checks lines')
+    .requiredOption(
+      '--market <id>',
+      'a reputation market, or another market that checks branch limits',
+    )
     .option(
       '--base <kWh,...>',
-      'base flow of each line in feeder order, or LINE=kWh for single lines',
+      'base flow of each branch in feeder order, or BRANCH=kWh for single branches',
     )
     .option('--c1 <price>', 'fee for grid operation, currency per kWh')
     .option('--c2 <price>', 'fee for market and congestion management')
@@ -52,13 +55,11 @@ export function register(program: Command): void {
     .addHelpText('after', DATA_HELP)
     .action(data);
   withSubmit(grid.command('curtail'))
-    .description(
-      'curtail the trades that overload a line, from the third signature to the end of delivery',
-    )
+    .description('curtail fully signed contracts that overload a branch, until delivery ends')
     .requiredOption('--market <id>', 'a reputation market')
     .requiredOption('--period <n>', 'delivery period')
-    .requiredOption('--line <id>', 'id of the overloaded line')
-    .requiredOption('--energy <kWh>', 'energy above its capacity')
+    .requiredOption('--line <id>', 'id of the overloaded branch')
+    .requiredOption('--energy <kWh>', "energy by which the branch's capacity is exceeded")
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar grid curtail --market street --period 7 --line L1 --energy 3 \\\n' +
@@ -73,13 +74,13 @@ function flowsOf(text: string | undefined, lines: Published['lines']): readonly 
   if (text === undefined) return flows;
   const given = text === '' ? [] : text.split(',');
   if (given.length > MAX_FEEDER_LINES)
-    throw new ProtocolError('USAGE', `--base: at most ${MAX_FEEDER_LINES} lines allowed`);
+    throw new ProtocolError('USAGE', `--base: at most ${MAX_FEEDER_LINES} branches allowed`);
   if (!text.includes('=')) return given.map((one) => flowIn(one, 'base'));
   const places = new Map(lines.map(({ id }, place) => [id, place]));
   for (const one of given) {
     const end = one.lastIndexOf('=');
     const place = places.get(one.slice(0, Math.max(end, 0)));
-    if (place === undefined) throw new ProtocolError('NOT_FOUND', `--base: unknown line ${one}`);
+    if (place === undefined) throw new ProtocolError('NOT_FOUND', `--base: unknown branch ${one}`);
     flows[place] = flowIn(one.slice(end + 1), 'base');
   }
   return flows;

@@ -33,7 +33,8 @@ interface LogOptions extends HomeOptions {
 }
 
 const TERMS_HELP = `
-Without options the command shows the terms. They hold from the next period that is not traded yet.
+Without options, the command shows your trading preferences. Changes apply from the next delivery
+period that has not been traded yet.
 
 Examples:
   $ busbar home terms --sell-from 0.12 --buy-up-to 0.25
@@ -42,7 +43,7 @@ Examples:
 /** Every command of a home names its folder in the same way. */
 export const withHome = (command: Command): Command =>
   command
-    .option('--dir <dir>', 'folder of the home', 'home')
+    .option('--dir <dir>', 'directory of the home', 'home')
     .option('--json', 'one JSON document on stdout');
 
 export function register(program: Command): void {
@@ -54,27 +55,27 @@ export function register(program: Command): void {
   registerBill(home, withHome);
   registerPlan(home, withHome);
   withHome(home.command('terms'))
-    .description('show or change the terms on which the home trades')
-    .option('--sell-from <price>', 'never sell below this price per kWh; any: no limit')
-    .option('--buy-up-to <price>', 'never buy above this price per kWh; any: no limit')
+    .description("show or change your home's trading preferences")
+    .option('--sell-from <price>', 'never sell below this price per kWh; "any" removes the limit')
+    .option('--buy-up-to <price>', 'never buy above this price per kWh; "any" removes the limit')
     .option('--only-green', 'buy only from green sellers or from the grid')
     .option('--no-only-green', 'buy from any seller')
-    .option('--reserve <amount>', 'money that trading leaves on the account')
+    .option('--reserve <amount>', 'amount that trading must leave in your account')
     .addHelpText('after', TERMS_HELP)
     .action(terms);
   withHome(home.command('pause'))
-    .description('stop trading; the meter is read and billed as before')
+    .description('pause trading; the meter is still read and billed')
     .addHelpText('after', '\nExample:\n  $ busbar home pause')
     .action((options: HomeOptions) => show(options, changed(options, { paused: true })));
   withHome(home.command('resume'))
-    .description('trade again')
+    .description('resume trading after a pause')
     .addHelpText('after', '\nExample:\n  $ busbar home resume')
     .action((options: HomeOptions) => show(options, changed(options, { paused: false })));
   withHome(home.command('log'))
-    .description('show what the home did, and why')
+    .description('show what the home program did, and why')
     .option(
       '--lines <n>',
-      'how many lines, the newest ones',
+      'number of most recent lines to show',
       wholeOption('--lines', { min: 1, max: 100_000 }),
       20,
     )
@@ -125,11 +126,11 @@ function remarksFor({ dir }: HomeOptions, found: WrittenTerms): readonly string[
 function show({ json }: HomeOptions, found: WrittenTerms): void {
   if (json === true) return printJson(found);
   const { sellFrom, buyUpTo, onlyGreen, paused, reserve } = found;
-  if (paused) printLine('Trading is paused: busbar home resume');
+  if (paused) printLine('Trading is paused. To resume it, run: busbar home resume');
   printLine(`sells       ${sellFrom === null ? 'above what the grid pays' : `from ${sellFrom}`}`);
   printLine(`buys        ${buyUpTo === null ? 'below what the grid charges' : `up to ${buyUpTo}`}`);
   printLine(`buys from   ${onlyGreen ? 'green sellers, or the grid' : 'any seller'}`);
-  if (reserve !== '0') printLine(`leaves      ${reserve} on the account`);
+  if (reserve !== '0') printLine(`reserve     ${reserve} stays in the account`);
 }
 
 function log({ dir, lines, json }: LogOptions): void {

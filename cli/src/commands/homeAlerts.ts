@@ -39,7 +39,8 @@ interface WebhookOptions extends AlertOptions {
 }
 
 const HELP = `
-The home sends one message when something needs a person and one when it is over:
+The home program sends one message when a problem needs your attention, and another when the problem
+is over. The problems are:
 ${CONDITION_NAMES.map((name) => CONDITIONS[name].title.toLowerCase()).join(', ')}.
 
 Examples:
@@ -50,35 +51,58 @@ Examples:
 export function registerAlerts(home: Command): void {
   const alerts = home
     .command('alerts')
-    .description('messages by mail, MQTT or webhook when something needs you')
+    .description('set up alerts by email, MQTT or webhook for problems that need your attention')
     .addHelpText('after', HELP);
   const add = (name: string, description: string, example: string): Command =>
     alerts
       .command(name)
       .description(description)
-      .option('--dir <dir>', 'folder of the home', 'home')
+      .option('--dir <dir>', 'directory of the home', 'home')
       .option('--json', 'one JSON document on stdout')
       .addHelpText('after', `\nExample:\n  $ busbar home alerts ${example}`);
   const addServer = (name: string, description: string, example: string): Command =>
     add(name, description, example)
-      .option('--user <name>', 'name at the server')
-      .option('--password-file <file>', 'file whose first line is the password at the server');
+      .option('--user <name>', 'user name for the server')
+      .option('--password-file <file>', 'file whose first line is the password for the server');
 
-  add('show', 'ways that are set up, and what needs you now', 'show').action(show);
-  add('test', 'send a test message by every way', 'test').action(sendTest);
-  addServer('mail', 'send mails', 'mail --server smtp://mail.lan --from home@lan --to me@lan')
-    .requiredOption('--server <url>', 'smtps://HOST or smtp://HOST, with :PORT where it differs')
+  add('show', 'show the alert channels that are set up, and the current problems', 'show').action(
+    show,
+  );
+  add('test', 'send a test message through every alert channel', 'test').action(sendTest);
+  addServer(
+    'mail',
+    'send alerts by email',
+    'mail --server smtp://mail.lan --from home@lan --to me@lan',
+  )
+    .requiredOption(
+      '--server <url>',
+      'smtps://HOST or smtp://HOST, with :PORT if the port is not the standard one',
+    )
     .requiredOption('--from <address>', 'sender')
     .requiredOption('--to <address>', 'receiver')
     .action(mail);
-  addServer('mqtt', 'publish by MQTT; Home Assistant finds the home', 'mqtt --server mqtt://ha.lan')
-    .requiredOption('--server <url>', 'mqtts://HOST or mqtt://HOST, with :PORT where it differs')
+  addServer(
+    'mqtt',
+    'publish alerts by MQTT; Home Assistant discovers the home automatically',
+    'mqtt --server mqtt://ha.lan',
+  )
+    .requiredOption(
+      '--server <url>',
+      'mqtts://HOST or mqtt://HOST, with :PORT if the port is not the standard one',
+    )
     .action(mqtt);
-  add('webhook', 'send requests to a web address', 'webhook --address-file address.txt')
-    .option('--address-file <file>', 'file whose first line is the address; default: you type it')
+  add(
+    'webhook',
+    'send alerts as HTTP requests to a web address',
+    'webhook --address-file address.txt',
+  )
+    .option(
+      '--address-file <file>',
+      'file whose first line is the address; default: ask for the address',
+    )
     .addOption(new Option('--as <form>', 'form').choices(['json', 'text']).default('json'))
     .action(webhook);
-  add('off', 'forget a way, with its password', 'off mail')
+  add('off', 'remove an alert channel and its password', 'off mail')
     .addArgument(new Argument('<way>', 'way').choices(WAYS))
     .action((way: WayName, options: AlertOptions) => {
       dropAlerts(options.dir, way);
@@ -90,13 +114,16 @@ export function registerAlerts(home: Command): void {
 async function passwordAt({ user, passwordFile }: ServerOptions): Promise<string | undefined> {
   if (user === undefined) return undefined;
   return passwordFile === undefined
-    ? typed('Password at the server: ', '--password-file')
+    ? typed('Password for the server: ', '--password-file')
     : firstLineOf(passwordFile);
 }
 
 function typed(prompt: string, option: string): Promise<string> {
   if (process.stdin.isTTY) return askSecret(prompt);
-  throw new ProtocolError('USAGE', `nobody is there to type it: give ${option} FILE`);
+  throw new ProtocolError(
+    'USAGE',
+    `there is no terminal to ask for this value: give ${option} FILE`,
+  );
 }
 
 async function mail(options: MailOptions): Promise<void> {
@@ -116,7 +143,7 @@ async function webhook(options: WebhookOptions): Promise<void> {
   await setUp(options, { webhook: { as } }, async () =>
     webAddress(
       addressFile === undefined
-        ? await typed('Address, with https://: ', '--address-file')
+        ? await typed('Web address, including https://: ', '--address-file')
         : firstLineOf(addressFile),
     ),
   );
@@ -142,11 +169,11 @@ function show({ dir, json }: AlertOptions): void {
   const standing = standingIn(dir);
   if (json === true) return printJson({ ways: settings.alerts ?? {}, standing });
   const { mail: mailed, mqtt: published, webhook: posted } = settings.alerts ?? {};
-  if (mailed !== undefined) printLine(`mail     to ${mailed.to}, by ${mailed.server}`);
+  if (mailed !== undefined) printLine(`mail     to ${mailed.to}, through ${mailed.server}`);
   if (published !== undefined) printLine(`mqtt     to ${published.server}`);
-  if (posted !== undefined) printLine(`webhook  as ${posted.as}`);
+  if (posted !== undefined) printLine(`webhook  in the format ${posted.as}`);
   if (waysOf(settings).length === 0)
-    printLine('No way is set up: busbar home alerts mail, mqtt or webhook');
+    printLine('No alert channel is set up. Add one with busbar home alerts mail, mqtt or webhook');
   for (const name of CONDITION_NAMES)
     if (standing[name] !== undefined)
       printLine(`now      ${CONDITIONS[name].title}. ${standing[name]}`);
@@ -159,7 +186,7 @@ async function sendTest({ dir, json }: AlertOptions): Promise<void> {
   if (ways.length === 0)
     throw new ProtocolError(
       'CONFIG',
-      'no way is set up: see busbar home alerts mail, mqtt and webhook',
+      'no alert channel is set up: add one with busbar home alerts mail, mqtt or webhook',
     );
   const account = accountOfHome(dir, fromHex(chainId) as Hash);
   const message = {
@@ -167,7 +194,7 @@ async function sendTest({ dir, json }: AlertOptions): Promise<void> {
     account: printAccount(account),
     about: 'test',
     isOn: true,
-    text: 'Messages of this home reach you',
+    text: 'This is a test: alerts from this home reach you',
     standing: CONDITION_NAMES.filter((condition) => standingIn(dir)[condition] !== undefined),
   } as const;
   const sent = await Promise.all(
@@ -180,5 +207,8 @@ async function sendTest({ dir, json }: AlertOptions): Promise<void> {
   else for (const { way, why } of sent) printLine(`${way.padEnd(8)} ${why ?? 'sent'}`);
   const failed = sent.filter(({ why }) => why !== null).map(({ way }) => way);
   if (failed.length > 0)
-    throw new ReportedFailure('ALERT_FAILED', `no message by ${failed.join(', ')}`);
+    throw new ReportedFailure(
+      'ALERT_FAILED',
+      `the test message could not be sent by ${failed.join(', ')}`,
+    );
 }

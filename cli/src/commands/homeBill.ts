@@ -13,7 +13,7 @@ interface BillOptions {
 }
 
 const HELP = `
-It counts the periods of the day that are settled. The home keeps them for 40 days.
+The bill covers those periods of the day that are settled. The home program keeps them for 40 days.
 
 Examples:
   $ busbar home bill
@@ -21,8 +21,8 @@ Examples:
 
 export function registerBill(home: Command, withHome: (command: Command) => Command): void {
   withHome(home.command('bill'))
-    .description('show what you traded on a day, and what it comes to')
-    .option('--day <day>', 'as 2026-12-22; default: today')
+    .description('show the energy that you traded on one day, and what you pay or receive for it')
+    .option('--day <day>', 'day, such as 2026-12-22; default: today')
     .addHelpText('after', HELP)
     .action(bill);
 }
@@ -46,25 +46,26 @@ function bill({ dir, day: given, json }: BillOptions): void {
     corrected: { periods: corrected.periods, cameBack: inMoney(corrected.money) },
   };
   if (json === true) return printJson(found);
-  if (money === 0n && gridOnly === 0n) return printLine(`${day}: nothing is settled`);
+  if (money === 0n && gridOnly === 0n)
+    return printLine(`${day}: no period of this day has been settled`);
   const kWh = ({ sold, bought }: typeof neighbours) => `sold ${sold} kWh, bought ${bought} kWh`;
   const sum = (text: string): string =>
     text.startsWith('-') ? `you pay ${text.slice(1)} ${currency}` : `you get ${text} ${currency}`;
-  printLine(`Bill of ${day}`);
+  printLine(`Bill for ${day}`);
   printLine(`neighbours  ${kWh(neighbours)}`);
   if (found.grid !== null) printLine(`grid        ${kWh(found.grid)}`);
   printLine(`together    ${sum(found.money)}`);
   printLine(`grid alone  ${sum(found.gridOnly)}`);
   if (substituted.periods > 0)
     printLine(
-      `estimated   ${substituted.periods} periods without a reading, for which ` +
-        `${sum(found.substituted.money)} until it comes`,
+      `estimated   ${substituted.periods} periods have no reading yet; until it arrives, ` +
+        `${sum(found.substituted.money)} for them`,
     );
   if (corrected.periods > 0)
     printLine(
-      `corrected   ${corrected.periods} periods, by which ${sum(found.corrected.cameBack)} more ` +
-        'than at first',
+      `corrected   ${corrected.periods} periods were corrected, so ` +
+        `${sum(found.corrected.cameBack)} more than first billed`,
     );
   if (substituted.periods + corrected.periods > 0)
-    printLine(`When and why: busbar meter gaps --dir ${dir}`);
+    printLine(`For the times and reasons, run: busbar meter gaps --dir ${dir}`);
 }

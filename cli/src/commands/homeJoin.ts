@@ -29,13 +29,15 @@ import { writeText } from '../../../operator/src/files/write.js';
 import { withPassword } from '../options/signing.js';
 
 const HELP = `
-FILE is the invitation from your operator, or the text of its QR code. You read six digits to the
-operator, who then admits your home; until that the command waits. It can be run again at any time.
+FILE is the invitation from your operator, or the text of its QR code. The command shows six digits,
+which you read out to the operator, and waits until the operator has admitted your home. You can
+repeat the command at any time.
 
 ${PRIVACY_NOTICE.join('\n')}
 
-Your keys are made here. A home starts by itself after a power cut, so they open without a password
-that you type; with --password-file you choose one, and give it at each start.
+Your keys are created on this computer. So that the home program can restart by itself after a power
+cut, you do not have to type a password for them. If you set one with --password-file, you must give
+it at every start.
 
 Examples:
   $ busbar home join invitation-1-anna-berg.txt
@@ -59,23 +61,23 @@ export function registerJoin(home: Command): void {
   withPassword(home.command('join'))
     .description('join a community with an invitation')
     .argument('<file>', 'invitation')
-    .option('--dir <dir>', 'folder of the home', 'home')
-    .option('--name <name>', 'name of the home; default: that of the invitation')
+    .option('--dir <dir>', 'directory of the home', 'home')
+    .option('--name <name>', 'name of the home; default: the name in the invitation')
     .option('--number <digits>', 'number on the meter, 12 digits')
-    .option('--import <kWh>', 'what the meter shows now as drawn from the grid')
-    .option('--export <kWh>', 'what the meter shows now as fed into the grid')
-    .option('--max-import <kW>', 'connection of the house; the operator knows it', '0')
-    .option('--max-export <kW>', 'connection of the house; the operator knows it', '0')
-    .option('--green', 'the house has green generation')
-    .option('--simulated', 'no meter: a made-up household, for trying things out')
-    .option('--roof <kW>', 'solar power of a made-up household, 0 for none', '5')
+    .option('--import <kWh>', "the meter's current import register: energy drawn from the grid")
+    .option('--export <kWh>', "the meter's current export register: energy fed into the grid")
+    .option('--max-import <kW>', 'import capacity of your grid connection; ask your operator', '0')
+    .option('--max-export <kW>', 'export capacity of your grid connection; ask your operator', '0')
+    .option('--green', 'your home generates green energy')
+    .option('--simulated', 'simulate a household instead of reading a meter, to try things out')
+    .option('--roof <kW>', 'solar power of the simulated household, or 0 for none', '5')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(join);
   withPassword(home.command('recover'))
-    .description('bring the keys of a home back from its recovery file')
+    .description("restore a home's keys from its recovery file")
     .argument('<file>', 'recovery file')
-    .option('--dir <dir>', 'folder of the home', 'home')
+    .option('--dir <dir>', 'directory of the home', 'home')
     .addHelpText('after', '\nExample:\n  $ busbar home recover home-recovery-1a2b3c.txt')
     .action(recover);
 }
@@ -95,12 +97,12 @@ function invitationIn(given: string, hasAsked: boolean): Invited {
   const found = INVITATION.read(text);
   if (found === undefined)
     throw existsSync(given) || /^busbar1/i.test(given)
-      ? new ProtocolError('FILE_FORMAT', 'no invitation, or not all of it: copy it again')
+      ? new ProtocolError('FILE_FORMAT', 'this is not a complete invitation: copy it again')
       : new ProtocolError('NOT_FOUND', `${given}: file not found`);
   if (hasAsked || found.expiresMs > BigInt(Date.now()))
     return { invitation: found, whose: invitedIn(text) };
   const until = new Date(Number(found.expiresMs)).toISOString().slice(0, 10);
-  const why = `the invitation was good until ${until}: ask the operator for a new one`;
+  const why = `the invitation expired on ${until} (UTC): ask the operator for a new one`;
   throw new ProtocolError('INVITATION_OVER', why);
 }
 
@@ -109,7 +111,8 @@ async function join(file: string, options: JoinOptions): Promise<void> {
   if (isAtWork(dir))
     throw new ProtocolError(
       'CONFIG',
-      `${dir} has joined already: start it with busbar home start, or give another --dir`,
+      `the home in ${dir} has already joined: start it with busbar home start, or give another ` +
+        '--dir',
     );
   const { invitation, whose } = invitationIn(file, hasKeys(dir));
   const name = options.name ?? whose ?? basename(dir);
@@ -134,13 +137,17 @@ async function join(file: string, options: JoinOptions): Promise<void> {
   if (existsSync(file)) rmSync(file, { force: true });
   if (options.json === true) return printJson({ account, dir });
   printLine(`Admitted as ${account}.`);
-  printLine(`Put ${recoveryOf(dir, keys)} away from this computer: it brings your home back, and`);
-  printLine('whoever has it can act for you.');
+  printLine(
+    `Store ${recoveryOf(dir, keys)} somewhere other than this computer. It restores your ` +
+      "home's keys,",
+  );
+  printLine('and anybody who has it can act for you.');
   printLine(startOf(options.dir));
 }
 
 const startOf = (dir: string): string =>
-  `Start the home:  busbar home start${dir === 'home' ? '' : ` --dir ${resolve(dir)}`}`;
+  'To start the home program, run:  busbar home ' +
+  `start${dir === 'home' ? '' : ` --dir ${resolve(dir)}`}`;
 
 const isAtWork = (dir: string): boolean => existsSync(homePaths(dir).settings);
 
@@ -166,9 +173,9 @@ async function keysOf(
   const keys = makeKeys();
   const text = RECOVERY.print({ chainId, checkpoint, nodes, ...keys });
   const lines = [
-    `Recovery of ${name}, the home in ${dir}, on chain ${toHex(chainId).slice(0, 8)}.`,
-    'Whoever has this file can act for this home. Print it, or move it to a stick.',
-    'On a new computer, once the old one is off:  busbar home recover THIS-FILE',
+    `Recovery file of ${name}, the home in ${dir}, on chain ${toHex(chainId).slice(0, 8)}.`,
+    'Anybody who has this file can act for this home. Print it, or move it to a USB stick.',
+    'On a new computer, once the old one is off, run:  busbar home recover THIS-FILE',
     '',
     ...(text.match(/.{1,76}/g) ?? []),
   ];
@@ -195,8 +202,14 @@ async function houseOf(options: JoinOptions): Promise<Told> {
   const number = await answered(given, 'Number on your meter: ', meterNumber);
   const shown = (told: string | undefined, question: string): Promise<bigint> =>
     answered(told ?? (simulated ? '0' : undefined), question, registerIn);
-  const importWh = await shown(options.import, 'It shows as drawn from the grid, kWh: ');
-  const exportWh = await shown(options.export, 'And as fed into the grid, kWh (none: Enter): ');
+  const importWh = await shown(
+    options.import,
+    'Energy drawn from the grid, as your meter shows it, in kWh: ',
+  );
+  const exportWh = await shown(
+    options.export,
+    'Energy fed into the grid, in kWh (press Enter if there is none): ',
+  );
   return {
     house: {
       number,
@@ -211,11 +224,12 @@ async function houseOf(options: JoinOptions): Promise<Told> {
 function meterNumber(text: string): string {
   const bare = text.replace(/[\s-]/g, '');
   if (!/^[0-9]{1,12}$/.test(bare))
-    throw new ProtocolError('USAGE', '--number: expected the digits of the meter, 12 at most');
+    throw new ProtocolError('USAGE', '--number: expected the meter number, with at most 12 digits');
   const padded = bare.padStart(12, '0');
   if (padded !== bare)
     printDiagnostic(
-      `Meter numbers have 12 digits here: yours is ${padded}. Wrong? Run this again.`,
+      `Your meter number was padded to 12 digits: ${padded}. If that is wrong, repeat this ` +
+        'command.',
     );
   return padded;
 }
@@ -246,7 +260,8 @@ async function asked(question: string): Promise<string> {
   if (answer !== undefined) return answer;
   throw new ProtocolError(
     'USAGE',
-    'what does the meter show? Give --number, --import and --export; without a meter: --simulated',
+    "the meter's details are missing: give --number, --import and --export, or --simulated if " +
+      'you have no meter',
   );
 }
 
@@ -258,13 +273,13 @@ async function recover(file: string, options: KeyOptions & { readonly dir: strin
   const text = readText(file, MAX_TEXT_BYTES);
   const found = RECOVERY.read(text);
   if (found === undefined)
-    throw new ProtocolError('FILE_FORMAT', `${file}: no recovery file, or not all of it`, { file });
+    throw new ProtocolError('FILE_FORMAT', `${file} is not a complete recovery file`, { file });
   const { owner, meter } = found;
   const password = await chosenPassword(options);
   if (!hasKeys(dir)) writeKeys(dir, { owner, meter }, password);
   // Where no node answered, the same command is run again.
   else if (isAtWork(dir) || !equalBytes(readKeys(dir, password).owner, owner))
-    throw new ProtocolError('CONFIG', `${dir} is a home already: give another --dir`);
+    throw new ProtocolError('CONFIG', `${dir} already contains a home: give another --dir`);
   const own = {
     dir,
     name: recoveredIn(text) ?? basename(dir),
@@ -272,11 +287,13 @@ async function recover(file: string, options: KeyOptions & { readonly dir: strin
     meter: { kind: 'post' } as const,
   };
   const account = await settleHome({ ...own, chain: found });
-  printLine(`This is ${account} again.`);
+  printLine(`The keys of account ${account} were restored.`);
+  printLine('Run this home on one computer only: two programs with the same key lose their bonds.');
   printLine(
-    'It must run nowhere else: two programs with one key lose each other their bonds. Stop',
+    'Stop the old home program first, and make sure that it cannot restart after a power cut.',
   );
-  printLine('the old one first, also if it may come back after a power cut.');
-  printLine('The file has no settings: enter meter, battery and car in home.json again.');
+  printLine(
+    'The recovery file has no settings: enter your meter, battery and car in home.json again.',
+  );
   printLine(startOf(options.dir));
 }

@@ -41,16 +41,16 @@ interface TopupOptions extends MoneyOptions {
 }
 
 const TOPUP_HELP = `
-Pay the amount at your bank, with the reference that the command shows. Your operator then gives it
-to your account. Say once which bank account your community has: the home keeps it, and shows a code
-that banking apps read.
+Transfer the amount from your bank, with the reference that the command shows. Your operator then
+adds it to your account. Give your community's bank account once with --iban and --payee: the home
+program remembers it and shows a QR code for banking apps.
 
 Examples:
   $ busbar home topup 50
   $ busbar home topup 50 --iban "DE89 3704 0044 0532 0130 00" --payee "Lindenhof eG"`;
 
 const PAYOUT_HELP = `
-The money leaves your account at once, and your operator sends it to your bank.
+The money leaves your account at once, and your operator transfers it to your bank.
 
 Example:
   $ busbar home payout 20`;
@@ -58,18 +58,18 @@ Example:
 export function registerMoney(home: Command): void {
   home
     .command('topup')
-    .description('show how to pay money in')
+    .description('show how to pay money into your account')
     .argument('<amount>', 'amount in currency, such as "50"')
-    .option('--dir <dir>', 'folder of the home', 'home')
+    .option('--dir <dir>', 'directory of the home', 'home')
     .option('--iban <iban>', 'bank account of your community; ask your operator')
-    .option('--payee <name>', 'name of its owner')
+    .option('--payee <name>', 'name of the holder of that bank account')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', TOPUP_HELP)
     .action(topup);
   withPassword(home.command('payout'))
-    .description('ask for money to be paid out')
+    .description('request a payout from your account to your bank')
     .argument('<amount>', 'amount in currency, such as "12.5"')
-    .option('--dir <dir>', 'folder of the home', 'home')
+    .option('--dir <dir>', 'directory of the home', 'home')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', PAYOUT_HELP)
     .action(payout);
@@ -80,7 +80,11 @@ function genesisOf(dir: string): Genesis {
   const { genesis: path } = homePaths(dir);
   const json = readJsonIfThere(path);
   if (json !== undefined) return readGenesis(json);
-  throw new ProtocolError('NOT_FOUND', `${path} is missing: copy the genesis file there`, { path });
+  throw new ProtocolError(
+    'NOT_FOUND',
+    `${path} is missing: copy the chain's genesis file to that path`,
+    { path },
+  );
 }
 
 const scaleIn = ({ priceDecimals }: Genesis): Scale => ({
@@ -119,7 +123,7 @@ function topup(text: string, options: TopupOptions): void {
     const code = encodeQr(transferCode(payee, amount, reference), 'ascii', { ecc: 'medium' });
     for (const line of code.trimEnd().split('\n')) printLine(line);
   }
-  printLine('Your operator gives it to your account when the bank shows it.');
+  printLine('Your operator adds the money to your account when it appears on the bank statement.');
 }
 
 /** What is given is kept for the next time. */
@@ -129,9 +133,15 @@ function payeeOf(dir: string, { iban, payee }: TopupOptions): HomeSettings['paye
   const sound = ibanIn(iban ?? settings.payee?.iban ?? '');
   const name = (payee ?? settings.payee?.name ?? '').replace(/\p{Cc}/gu, ' ').trim();
   if (sound === undefined)
-    throw new ProtocolError('USAGE', '--iban: not the number of a bank account; compare it again');
+    throw new ProtocolError(
+      'USAGE',
+      '--iban: this is not a valid IBAN; check it for typing errors',
+    );
   if (name === '' || name.length > 70)
-    throw new ProtocolError('USAGE', '--payee: whose account is it? 1 to 70 letters');
+    throw new ProtocolError(
+      'USAGE',
+      '--payee: expected the name of the account holder, 1 to 70 characters',
+    );
   const found = { name, iban: sound };
   writeSettings(dir, { ...settings, payee: found });
   return found;
@@ -143,7 +153,7 @@ async function payout(text: string, options: MoneyOptions): Promise<void> {
   const genesis = genesisOf(dir);
   const amount = amountOf(text, scaleIn(genesis), CENTS);
   const [centre] = genesis.centres;
-  if (centre === undefined) throw new ProtocolError('GENESIS', 'this chain has no centre');
+  if (centre === undefined) throw new ProtocolError('GENESIS', 'this chain has no trading centre');
   const isChosen = options.passwordFile !== undefined || process.env.BUSBAR_PASSWORD !== undefined;
   const { owner } = readKeys(dir, isChosen ? await passwordOf(options) : undefined);
   const links = await openLinks({ seed: owner, nodes: settings.nodes });
@@ -174,7 +184,8 @@ async function answering(all: readonly Link[]): Promise<Link> {
     refusal ??
     new ProtocolError(
       'RPC_UNREACHABLE',
-      `none of the ${all.length} nodes in home.json answers: is this computer on the internet?`,
+      `none of the ${all.length} nodes in home.json responds: check this computer's internet ` +
+        'connection',
     )
   );
 }
@@ -208,7 +219,10 @@ async function checkBids(actor: Actor, amount: bigint): Promise<void> {
   const print = (money: bigint): string =>
     `${printMinimal(money, actor.scale.money)} ${actor.parameters.money.currency}`;
   if (free < amount)
-    throw new ProtocolError('INSUFFICIENT_FUNDS', `not sent: the account has ${print(free)}`);
+    throw new ProtocolError(
+      'INSUFFICIENT_FUNDS',
+      `the payout was not requested: the account has only ${print(free)} available`,
+    );
   if (id === '') return;
   const view = await periodOf(actor, { market: id, period: await periodNow(actor, id) });
   const isOpen =
@@ -220,7 +234,8 @@ async function checkBids(actor: Actor, amount: bigint): Promise<void> {
   if (free - amount >= needed) return;
   throw new ProtocolError(
     'INSUFFICIENT_FUNDS',
-    `not sent: a sealed bid is under way, and up to ${print(needed)} have to stay for it; ask ` +
-      'for less, or pause the home (busbar home pause) and ask again after the period',
+    `the payout was not requested: up to ${print(needed)} must stay in the account for a ` +
+      'sealed bid in progress; request less, or pause trading (busbar home pause) and try again ' +
+      'after this period',
   );
 }

@@ -19,9 +19,9 @@ type Phones = MyMethods['my_phones']['result'];
 type Code = MyMethods['my_phone_add']['result'];
 
 const HELP = `
-The home shows a code. A phone in the same network that scans it, or on which somebody types it, may
-open the page of the home from then on. It is good for one phone and five minutes. The home listens
-in your network only while it has phones; everybody else there gets nothing.
+The command shows a pairing code. Scan it or type it on a phone in the same network; that phone can
+then open your home's web UI. A code works for one phone and expires after five minutes. The home
+program listens on your local network only while it has phones, and it serves no other device.
 
 Examples:
   $ busbar home phone
@@ -30,9 +30,9 @@ Examples:
 
 export function registerPhone(home: Command, withHome: (command: Command) => Command): void {
   withHome(home.command('phone'))
-    .description('open the page of the home on a phone')
-    .option('--list', 'show the phones that may open it')
-    .option('--remove <name>', 'put a phone out: it gets nothing any more')
+    .description("pair a phone so that it can open your home's web UI")
+    .option('--list', 'list the paired phones')
+    .option('--remove <name>', "remove a phone's access")
     .addHelpText('after', HELP)
     .action(phone);
 }
@@ -52,7 +52,7 @@ const grouped = (code: string): string => code.replace(/...(?=.)/g, '$& ');
 
 function show({ link, address, code, fingerprint }: Code): void {
   printPicture(encodeQr(link, 'ascii', { ecc: 'low', border: 2 }));
-  printLine('Scan this with the camera of the phone, in the same network. Or open there');
+  printLine('Scan this code with a phone in the same network. Or open this address on the phone:');
   printLine(`  ${address}`);
   printLine(`and type ${grouped(code)}`);
   printLine();
@@ -61,7 +61,7 @@ function show({ link, address, code, fingerprint }: Code): void {
 
 function sayHowToKnow(fingerprint: string): void {
   printLine(
-    'The phone warns, because no authority knows your home. It is your home if the SHA-256',
+    'The phone will warn that the certificate is self-signed. Continue only if the SHA-256',
   );
   printLine('fingerprint of the certificate that the phone shows begins with');
   printLine(`  ${fingerprint}`);
@@ -77,9 +77,13 @@ async function wait(dir: string, before: Phones): Promise<void> {
     await sleep(LOOK_MS);
     const { phones, until } = await askOwnHome(dir, 'my_phones', {});
     const added = phones.find(({ id }) => !known.has(id));
-    if (added !== undefined) return printLine(`${added.name} may open the page now`);
+    if (added !== undefined)
+      return printLine(`${added.name} is paired and can now open the web UI`);
     if (until === null)
-      throw new ProtocolError('PHONE_CODE', 'no phone came: run the command again for a new code');
+      throw new ProtocolError(
+        'PHONE_CODE',
+        'no phone was paired before the code expired: repeat the command to get a new code',
+      );
   }
 }
 
@@ -89,10 +93,11 @@ async function list({ dir, json }: PhoneOptions): Promise<void> {
   const found = await askOwnHome(dir, 'my_phones', {});
   if (json === true) return printJson(found);
   for (const { name, seen } of found.phones) printLine(`${dayOf(seen)}  ${name}`);
-  if (found.phones.length === 0) return printLine('No phone yet: busbar home phone');
+  if (found.phones.length === 0)
+    return printLine('No phone is paired. To pair one, run: busbar home phone');
   if (found.address === null || found.fingerprint === null) return;
   printLine();
-  printLine(`They find the home at ${found.address}`);
+  printLine(`Paired phones reach the home at ${found.address}`);
   sayHowToKnow(found.fingerprint);
 }
 
@@ -101,12 +106,15 @@ async function remove({ dir, json }: PhoneOptions, wanted: string): Promise<void
   const found = phones.filter(({ id, name }) => id === wanted || name === wanted);
   const [one, ...others] = found;
   if (one === undefined)
-    throw new ProtocolError('NOT_FOUND', `no phone is called ${wanted}: see --list`);
+    throw new ProtocolError('NOT_FOUND', `no paired phone is called ${wanted}: see --list`);
   if (others.length > 0) {
     const ids = found.map(({ id }) => id).join(', ');
-    throw new ProtocolError('USAGE', `${found.length} phones are called so: give one of ${ids}`);
+    throw new ProtocolError(
+      'USAGE',
+      `${found.length} phones have that name: give one of the ids ${ids}`,
+    );
   }
   const removed = await askOwnHome(dir, 'my_phone_remove', { id: one.id });
   if (json === true) printJson({ id: one.id, ...removed });
-  else printLine(`${one.name} gets nothing any more`);
+  else printLine(`${one.name} no longer has access`);
 }

@@ -9,15 +9,16 @@ import { type Column, printJson, printLine, printTable } from '../../../operator
 import { answerOf, type HomeOptions, readTimeZone } from './homeRun.js';
 
 const HELP = `
-Periods with the same reason are one line; --json has each period, with the forecast and the prices
-that it was planned with. Battery and car stand under "devices" in home.json.
+Consecutive periods with the same reason share one line. --json lists every period, with the
+forecast and prices used to plan it. The battery and the car are configured under "devices" in
+home.json.
 
 Example:
   $ busbar home plan`;
 
 export function registerPlan(home: Command, withHome: (command: Command) => Command): void {
   withHome(home.command('plan'))
-    .description('show when battery and car will charge, and why')
+    .description('show when the battery and the car will charge, and why')
     .addHelpText('after', HELP)
     .action(plan);
 }
@@ -60,7 +61,10 @@ async function plan({ dir, json }: HomeOptions): Promise<void> {
   const attention = found.attention.map((text) => convertTimes(text, zone));
   for (const text of attention) printLine(`!  ${text}`);
   if (periods.length === 0)
-    printLine('No plan yet: it takes a report of a device and a node. See busbar home status');
+    printLine(
+      'There is no plan yet: the home program needs data from a device and from a node. See ' +
+        'busbar home status',
+    );
   printTable('Battery', runsOf(periods, 'battery'), [FROM, FULL, ENERGY, WHY]);
   printTable('Car', runsOf(periods, 'car'), [FROM, ENERGY, WHY]);
   if (periods.length > 0 || attention.some(containsTime)) printLine(describeTimeZone(zone));

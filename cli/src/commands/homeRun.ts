@@ -35,8 +35,9 @@ interface StartOptions extends KeyOptions {
 }
 
 const START_HELP = `
-The home reads its meter, sends what it counted, trades on your terms, and writes to home.log what
-it did and why. It runs until you stop it (Ctrl-C); after a power cut it goes on where it was.
+The home program reads your meter, submits the readings, trades within your trading preferences, and
+records in home.log what it did and why. It runs until you press Ctrl-C. After a power cut it
+continues where it stopped.
 
 Examples:
   $ busbar home start
@@ -44,25 +45,25 @@ Examples:
 
 export function registerRun(home: Command, withHome: (command: Command) => Command): void {
   withPassword(home.command('start'))
-    .description('run the home: read the meter, trade, check every answer')
-    .option('--dir <dir>', 'folder of the home', 'home')
-    .option('--details', 'show every line of the log, not just the news')
-    .option('--no-open', 'do not open the page of the home in a browser')
+    .description('run the home program, which reads the meter, trades and verifies your bills')
+    .option('--dir <dir>', 'directory of the home', 'home')
+    .option('--details', 'show every line of the log, not only the important ones')
+    .option('--no-open', 'do not open the web UI in a browser')
     .addHelpText('after', START_HELP)
     .action(start);
   withHome(home.command('page'))
-    .description('open the page of the running home in a browser')
-    .option('--no-open', 'only print its address')
+    .description('open the web UI of the running home program in a browser')
+    .option('--no-open', 'only print the address')
     .addHelpText('after', '\nExample:\n  $ busbar home page')
     .action(page);
   withHome(home.command('status'))
-    .description('show how the home is and what it earned today')
+    .description("show the home program's status and today's earnings")
     .addHelpText('after', '\nExample:\n  $ busbar home status')
     .action(status);
   withHome(home.command('trust'))
-    .description('say from which block on the home is to believe the chain again')
-    .argument('<height>', 'height of the block, from your operator')
-    .argument('<hash>', 'its hash')
+    .description('set a checkpoint from which the home program verifies the chain again')
+    .argument('<height>', 'height of the checkpoint block; ask your operator')
+    .argument('<hash>', 'hash of that block')
     .addHelpText('after', '\nExample:\n  $ busbar home trust 120400 4f1c...e2')
     .action(trust);
 }
@@ -105,14 +106,17 @@ async function showHome(dir: string, url: string, { open, json }: Omit<PageOptio
   const token = readIfThere(paths.token)?.trim() ?? '';
   const link = linkTo({ url, token, chain: readSettings(dir).chainId });
   if (json === true) printJson({ url: link });
-  else printLine(`The page of your home: ${link}`);
+  else printLine(`Web UI of your home: ${link}`);
   await showPage(link, { open: open && json !== true, file: paths.page });
 }
 
 async function page(options: PageOptions): Promise<void> {
   const { url } = await statusIn(options.dir);
   if (url !== null) return showHome(options.dir, url, options);
-  throw new ProtocolError('NOT_READY', 'the system gave the home no port: start it again');
+  throw new ProtocolError(
+    'NOT_READY',
+    'the home program could not get a network port from the system: start it again',
+  );
 }
 
 const statusIn = (dir: string): Promise<HomeStatus> => answerOf(dir, '/status');
@@ -124,9 +128,13 @@ export async function answerOf<T extends object>(dir: string, path: string): Pro
     | { readonly error: { readonly code: ErrorCode; readonly message: string } }
     | undefined;
   if (found === undefined)
-    throw new ProtocolError('NOT_READY', `the home in ${dir} does not run: busbar home start`, {
-      dir,
-    });
+    throw new ProtocolError(
+      'NOT_READY',
+      `the home program in ${dir} is not running: start it with busbar home start`,
+      {
+        dir,
+      },
+    );
   if ('error' in found) throw new ProtocolError(found.error.code, found.error.message, { dir });
   return found;
 }
@@ -153,13 +161,13 @@ const NAME_WIDTH = 10;
 function linesOf(found: HomeStatus): readonly (readonly [name: string, text: string])[] {
   const { name, isPaused, market, money, today, nodes } = found;
   const where =
-    market === null ? 'nothing is known yet' : `market ${market.id}, ${market.mechanism}`;
+    market === null ? 'the market is not known yet' : `market ${market.id}, ${market.mechanism}`;
   const currency = money === null ? '' : ` ${money.currency}`;
   const { postTo } = found.meter;
   const asked = nodes.find(({ state }) => state === 'asked')?.name;
-  const by = asked === undefined ? '; no node answers now' : `, by ${asked}`;
+  const by = asked === undefined ? '; no node is responding' : `, from node ${asked}`;
   return [
-    [name, isPaused ? 'trading is paused: busbar home resume' : where],
+    [name, isPaused ? 'trading is paused; to resume it, run busbar home resume' : where],
     ['today', todayText(today, currency)],
     ['traded', `sold ${today.sold} kWh, bought ${today.bought} kWh today`],
     ['money', money === null ? 'not known yet' : moneyText(money)],
@@ -180,11 +188,11 @@ function todayText({ earned, sold, bought }: HomeStatus['today'], currency: stri
 
 function moneyText({ currency, available, locked, arrears }: NonNullable<HomeStatus['money']>) {
   const owes = arrears === '0.00' ? '' : `, owes ${arrears} ${currency}`;
-  return `${available} ${currency} free, ${locked} ${currency} held for orders${owes}`;
+  return `${available} ${currency} available, ${locked} ${currency} locked for orders${owes}`;
 }
 
 function meterText({ about, heardAt, ...registers }: HomeStatus['meter']): string {
-  if (heardAt === undefined) return `${about}; nothing heard yet`;
+  if (heardAt === undefined) return `${about}; no reading received yet`;
   const { import: drawn = '?', export: fedIn = '?' } = registers;
   return `${drawn} kWh drawn, ${fedIn} kWh fed in, ${ago(heardAt)}`;
 }
@@ -208,5 +216,5 @@ async function trust(height: string, hash: string, { dir, json }: HomeOptions): 
   trustCheckpoint(dir, { height, hash });
   await askHome(dir, '/trust');
   if (json === true) return printJson({ height, hash });
-  printLine(`The home believes the chain from block ${height} on.`);
+  printLine(`The home program now trusts block ${height} and verifies the chain from there.`);
 }

@@ -43,7 +43,7 @@ interface InitOptions extends KeyOptions {
 export function register(program: Command): void {
   withPassword(program.command('init'))
     .description("create a node's directory with its key, configuration and token")
-    .argument('<dir>', 'directory; must not contain a node yet')
+    .argument('<dir>', 'directory for the node; it must not contain a node yet')
     .requiredOption('--name <name>', 'name of the node in logs and status')
     .option('--role <role>', `${ROLES.join(', ')}`, 'full')
     .option('--listen <address>', 'address on which to listen for peers', '/ip4/0.0.0.0/tcp/9000')
@@ -55,11 +55,11 @@ export function register(program: Command): void {
     )
     .option(
       '--homes <address>',
-      'address on which to listen for homes; none: serve no homes (default: --listen with the ' +
+      'address on which to listen for home programs, or "none" (default: --listen with the ' +
         'port 200 above)',
     )
     .option('--genesis <file>', 'genesis file of the chain; copied into the directory')
-    .option('--plain', 'do not encrypt the key: only demo networks accept this')
+    .option('--plain', 'do not encrypt the key; only demo networks accept an unencrypted key')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', EXAMPLES)
     .action(init);

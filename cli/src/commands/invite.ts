@@ -33,12 +33,13 @@ import { makeFolder, writeText } from '../../../operator/src/files/write.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `
-The household runs: busbar home join FILE. It gets six digits and reads them to you. Then
-"busbar admit --requests" shows who waits, and "busbar admit --request NUMBER" lets them in.
+The household runs "busbar home join FILE", which shows six digits to read out to you. "busbar admit
+--requests" lists the waiting households, and "busbar admit --request NUMBER" admits one.
 
-In the CSV file the column "name" is needed; "max import" and "max export" (kW), "green",
-"grid node", "meter number", "market" and "money" are taken over when the home is admitted. People
-whom this node has invited already are left out: add new ones to the same file and run it again.
+The CSV file must have the column "name". The optional columns "max import" and "max export" (kW),
+"green", "grid node", "meter number", "market" and "money" are used when the household is admitted.
+Households that this node has already invited are skipped, so you can add new rows to the same file
+and repeat the command.
 
 Examples:
   $ busbar invite "Anna Berg" --dir ./net
@@ -63,22 +64,22 @@ interface InviteOptions extends NodeOptions {
 export function register(program: Command): void {
   withNode(program.command('invite'))
     .description('invite households to join the community')
-    .argument('[name]', 'for whom the invitation is')
-    .option('--csv <file>', 'invite all people of a spreadsheet, saved as CSV')
-    .option('--again', 'with --csv: invite those anew who are invited already')
-    .option('--out <dir>', 'folder for the files', '.')
+    .argument('[name]', 'name of the household to invite')
+    .option('--csv <file>', 'invite every household listed in this CSV file')
+    .option('--again', 'with --csv: also invite households that have been invited before')
+    .option('--out <dir>', 'directory for the invitation files', '.')
     .option(
       '--days <n>',
-      'how long the invitation can be used',
+      'number of days for which the invitation is valid',
       wholeOption('--days', { min: 1, max: 90 }),
       7,
     )
-    .option('--max-import <kW>', 'connection of the house')
-    .option('--max-export <kW>', 'connection of the house')
-    .option('--green', 'the house has green generation')
-    .option('--money <amount>', 'what the account begins with')
+    .option('--max-import <kW>', "import capacity of the household's grid connection")
+    .option('--max-export <kW>', "export capacity of the household's grid connection")
+    .option('--green', 'the household generates green energy')
+    .option('--money <amount>', "the account's opening balance")
     .option('--no-qr', 'do not show a QR code')
-    .option('--list', 'show the invitations that the node keeps')
+    .option('--list', 'list the invitations stored on this node')
     .option(
       '--withdraw <number>',
       'withdraw an invitation',
@@ -107,13 +108,15 @@ async function invite(name: string | undefined, options: InviteOptions): Promise
   if (options.json === true) return printJson({ invitations: files, leftOut });
   if (leftOut.length > 0) {
     const names = leftOut.map(({ name, state }) => `${name} (${state})`).join(', ');
-    printLine(`Invited already, and left out: ${names}. With --again they are invited anew.`);
+    printLine(
+      `Skipped because they are already invited: ${names}. To invite them again, use --again.`,
+    );
   }
   const [first] = files;
   if (first !== undefined && files.length === 1 && options.qr) printQr(first.text);
   for (const { number, name: whose, file } of files) printLine(`${number}  ${whose}  ${file}`);
   if (files.length > 0)
-    printLine('Give each household its file, and nobody else. It then runs: busbar home join FILE');
+    printLine('Give each file only to its own household, which then runs: busbar home join FILE');
 }
 
 /** A spreadsheet is typed anew, or sorted by another program. */
@@ -140,10 +143,16 @@ async function invitedBefore(
 
 function membersOf(name: string | undefined, options: InviteOptions): readonly Member[] {
   if ((name === undefined) === (options.csv === undefined))
-    throw new ProtocolError('USAGE', 'give a name, or a spreadsheet with --csv FILE');
+    throw new ProtocolError(
+      'USAGE',
+      'give the name of a household, or a list of households with --csv FILE',
+    );
   if (options.csv !== undefined) return readMembers(options.csv);
   if (!isName(name?.trim() ?? ''))
-    throw new ProtocolError('USAGE', 'for whom is the invitation? Give a name of 1 to 64 letters');
+    throw new ProtocolError(
+      'USAGE',
+      'give the name of the household to invite, 1 to 64 characters',
+    );
   const { maxImport, maxExport, green, money } = options;
   return [
     {
@@ -164,7 +173,10 @@ function sound(member: Member, parameters: Parameters): Member {
   const ids = parameters.markets.map(({ id }) => id);
   const found = ids.find((id) => id.toLowerCase() === market.toLowerCase());
   if (found !== undefined) return { ...member, market: found };
-  throw new ProtocolError('UNKNOWN_MARKET', `${name}: no market ${market}: ${ids.join(', ')}`);
+  throw new ProtocolError(
+    'UNKNOWN_MARKET',
+    `${name}: there is no market ${market}; the markets are ${ids.join(', ')}`,
+  );
 }
 
 async function invited(
@@ -214,7 +226,7 @@ async function list(client: RpcClient, { json }: InviteOptions): Promise<void> {
     { title: 'name', of: ({ name }) => name },
     { title: 'state', of: ({ state }) => state },
     {
-      title: 'until',
+      title: 'until (UTC)',
       of: ({ expiresMs }) => new Date(Number(expiresMs)).toISOString().slice(0, 16),
     },
   ]);

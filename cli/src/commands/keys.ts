@@ -29,7 +29,7 @@ export function register(program: Command): void {
   withPassword(keys.command('new'))
     .description('create a key and write it to a new file, encrypted with a password')
     .argument('<file>', 'path of the new file; must not exist yet')
-    .option('--plain', 'do not encrypt the key: only demo networks accept this')
+    .option('--plain', 'do not encrypt the key; only demo networks accept an unencrypted key')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar keys new home.json --password-file secret.txt')
     .action(make);
@@ -42,27 +42,37 @@ export function register(program: Command): void {
     .action(show);
   keys
     .command('assert-unused')
-    .description('let a node vote again after its sign-state was lost, when `busbar why` says so')
-    .requiredOption('--config <file>', 'options file of the node (TOML); the node must be stopped')
-    .requiredOption('--height <n>', 'highest block that any validator has; the node votes above it')
-    .option('--yes', 'confirm without asking that no copy of the key is running')
+    .description(
+      'let a validator vote again after it lost its record of signatures, if `busbar why` ' +
+        'advises it',
+    )
+    .requiredOption(
+      '--config <file>',
+      "the node's configuration file (TOML); the node must be stopped",
+    )
+    .requiredOption(
+      '--height <n>',
+      'height of the newest block that any validator has; the node votes only on later blocks',
+    )
+    .option('--yes', 'confirm, without a prompt, that no other process uses the key')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', ASSERT_HELP)
     .action(assertUnused);
 }
 
 const SHOW_HELP = `
-The beacon key is that of a validator. It is made of the secret key, so an encrypted file is opened
-for it where --password-file, BUSBAR_PASSWORD or BUSBAR_PASSWORD_FILE has its password. What --json
-prints can be handed to others.
+A validator's beacon key is derived from its secret key. For an encrypted file it is therefore shown
+only if --password-file, BUSBAR_PASSWORD or BUSBAR_PASSWORD_FILE supplies the password. The output
+of --json contains no secrets, and you can pass it to others.
 
 Example:
   $ busbar keys show home.json --json`;
 
 const ASSERT_HELP = `
-A node never signs what could contradict an earlier signature. If its record of signatures is lost,
-it waits until the chain is three blocks ahead. A chain of two or three validators cannot get there
-without it: then the operator has to confirm that no other process and no copy uses the key.
+A node never signs anything that could contradict its earlier signatures. If it loses its record of
+signatures, it waits until the chain has advanced by three blocks. A chain with two or three
+validators cannot advance without it, so the operator must confirm that no other process or machine
+uses the key.
 
 Example:
   $ busbar keys assert-unused --config v1/node.toml --height 1204`;
@@ -86,10 +96,13 @@ async function assertUnused({ config, height, yes, json }: AssertOptions): Promi
   const question = `Type yes if no other process or machine uses the key of ${name}: `;
   const isSure = yes ?? (await confirmed(question));
   if (isSure !== true)
-    throw new ProtocolError('USAGE', 'nothing was written: answer yes, or use --yes');
+    throw new ProtocolError(
+      'USAGE',
+      'the command was cancelled: type yes to confirm, or use --yes',
+    );
   await assertKeyUnused(dataDir, BigInt(height));
   if (json === true) return printJson({ name, height });
-  printLine(`${name} votes again from height ${BigInt(height) + 1n}; start it now`);
+  printLine(`${name} will vote again from height ${BigInt(height) + 1n}; start the node now`);
 }
 
 async function make(file: string, options: KeysOptions): Promise<void> {

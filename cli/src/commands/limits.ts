@@ -32,8 +32,9 @@ interface LimitsOptions extends SubmitOptions {
 }
 
 const HELP = `
-They hold from the next delivery period on, until you change them. A home that never set any shares
-at every price. A side that is paused trades with the grid alone, until it gets a price again.
+The limits apply from the next delivery period until you change them. A household that has never set
+limits trades at any price. While selling or buying is paused, that side trades only with the grid;
+set a price to resume it.
 
 Examples:
   $ busbar limits --key home.json --dir ./net                     # what holds now
@@ -42,14 +43,17 @@ Examples:
 
 export function register(program: Command): void {
   withSubmit(program.command('limits'))
-    .description('set or show the prices at which a home shares with neighbours (metered market)')
-    .option('--market <id>', 'a metered market; needed if there are several')
-    .option('--sell-from <price>', 'sell to neighbours where they pay at least this, per kWh')
-    .option('--buy-up-to <price>', 'buy from neighbours at up to this per kWh, fees included')
-    .option('--pause-selling', 'sell to the grid alone')
-    .option('--pause-buying', 'buy from the grid alone')
-    .option('--prefer-green', 'get green energy of neighbours first')
-    .option('--no-prefer-green', 'take any energy')
+    .description("set or show a household's price limits in a metered market")
+    .option('--market <id>', 'a metered market; required if the chain has several')
+    .option('--sell-from <price>', 'sell to neighbours only at this price per kWh or more')
+    .option(
+      '--buy-up-to <price>',
+      'buy from neighbours only at this price per kWh or less, including fees',
+    )
+    .option('--pause-selling', 'sell only to the grid')
+    .option('--pause-buying', 'buy only from the grid')
+    .option('--prefer-green', "buy neighbours' green energy first")
+    .option('--no-prefer-green', 'buy energy from any source')
     .addHelpText('after', HELP)
     .action(limits);
 }
@@ -70,7 +74,10 @@ function meteredMarket(actor: Actor, name: string | undefined): MarketView {
     throw new ProtocolError('WRONG_MECHANISM', 'this chain has no metered market');
   if (all.length === 1) return first;
   const ids = all.map(({ id }) => id).join(', ');
-  throw new ProtocolError('USAGE', `--market: say which one of ${ids}`);
+  throw new ProtocolError(
+    'USAGE',
+    `the chain has several metered markets: use --market to choose one of ${ids}`,
+  );
 }
 
 /** Those that hold from the next period on. */
@@ -80,7 +87,10 @@ async function limitsNow(actor: Actor, market: string): Promise<Limits> {
   const { metered } = await actor.client.call('market_period', { market, period, account });
   const now = metered?.limits;
   if (now === undefined)
-    throw new ProtocolError('RPC_TOKEN', 'the token may not see the limits of this account');
+    throw new ProtocolError(
+      'RPC_TOKEN',
+      "this access token is not allowed to read the account's price limits",
+    );
   const price = (text: string | null): Price | undefined =>
     text === null ? undefined : (BigInt(text) as Price);
   return {

@@ -22,8 +22,8 @@ Examples:
   $ busbar market clear orders.csv --mechanism call --params params.json --json`;
 
 const COMPARE_HELP = `
-The rows static and dynamic show energy sharing by coefficients instead of a market (field sharing
-of the file).
+The rows "static" and "dynamic" show energy sharing by coefficients instead of a market. The
+coefficients come from the field "sharing" of the file.
 
 Examples:
   $ busbar market compare examples/two-round/table1.json
@@ -69,7 +69,9 @@ export function register(program: Command): void {
     .description('settle one delivery period, or a list of periods, from a file')
     .argument('<file>', 'JSON document, or a list of documents')
     .addOption(
-      new Option('--round <how>', 'rounding: exact, or as in the papers').choices(['paper']),
+      new Option('--round <how>', 'rounding: exact, or as in the research papers').choices([
+        'paper',
+      ]),
     )
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', SETTLE_HELP)

@@ -36,14 +36,15 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 const NOTICE_MS = 7n * CHAIN_DAY_MS;
 
 const PROPOSE_HELP = `
-What is not named stays as it is. In a metered market, a price that was half way between the grid's
-prices stays half way; --param price=middle returns to that from a chosen price. Periods that are
-open for trade keep their terms. A bilateral market is open about 32 days ahead by default, so new
-terms cannot begin sooner.
+Parameters that you do not name keep their values. In a metered market, a price at the midpoint of
+the retail and feed-in prices stays at the midpoint; --param price=middle returns to the midpoint
+from a fixed price. Periods that are already open for trading keep their parameters. By default a
+bilateral market is open about 32 days ahead, so its new parameters cannot apply sooner.
 
-The command shows the changes first; with --ask it waits for your yes to send them. A centre or a
-validator proposes; on its machine --config or --dir finds its key. The validators decide: busbar
-changes shows their votes, busbar approve is one, and busbar withdraw takes the proposal back.
+The command first shows the changes; with --ask it sends them only after you type yes. A trading
+centre or a validator can propose; on its machine, --config or --dir finds its key. The validators
+then decide: "busbar changes" shows their votes, "busbar approve" casts a vote, and "busbar
+withdraw" withdraws the proposal.
 
 Examples:
   $ busbar market propose spot --param retail=0.32 --from 2027-01-01 --dir ./net
@@ -52,7 +53,7 @@ Examples:
   $ busbar market propose street --mechanism uniform --feed-in 0.08 --retail 0.30 --dir ./net`;
 
 const CLOSE_HELP = `
-Homes have to move to another market first: busbar meter enrol.
+First move all households to another market with "busbar meter enrol".
 
 Example:
   $ busbar market close street --dir ./net`;
@@ -65,27 +66,46 @@ interface ProposeOptions extends PreviewOptions, Omit<MarketOptions, 'feedIn' | 
 
 export function registerTerms(market: Command): void {
   withPreview(market.command('propose'))
-    .description('propose other terms for a market, or a new market, to the validators')
-    .argument('<market>', 'id of the market; one that the chain does not have is opened')
+    .description('propose new market parameters, or a new market, to the validators')
+    .argument(
+      '<market>',
+      'id of the market; an id that the chain does not have yet opens a new market',
+    )
     .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
     .option(
       '--from <time>',
-      'first delivery period begins then; default: in seven days, or the first possible',
+      "when the change applies, in this machine's time zone unless you give an offset; " +
+        'default: in seven days, or as soon as possible after that',
     )
     .option('--mechanism <name>', 'mechanism of a new market')
-    .option('--feed-in <price>', 'price that the grid pays for energy, currency/kWh')
-    .option('--retail <price>', 'price that the grid charges, currency/kWh')
-    .option('--period-ms <ms>', 'length of a delivery period of a new market, chain ms')
-    .option('--module <name=on>', 'module of a new market; can be repeated', setting('--module'))
-    .option('--offset <name=ms>', 'phase of a new market; can be repeated', setting('--offset'))
+    .option(
+      '--feed-in <price>',
+      'feed-in price: what the grid pays for energy, in currency per kWh',
+    )
+    .option(
+      '--retail <price>',
+      'retail price: what the grid charges for energy, in currency per kWh',
+    )
+    .option('--period-ms <ms>', "length of a new market's delivery period, in ms of chain time")
+    .option(
+      '--module <name=on>',
+      'switch a module of a new market on or off; can be repeated',
+      setting('--module'),
+    )
+    .option(
+      '--offset <name=ms>',
+      'end of a trading phase of a new market; can be repeated',
+      setting('--offset'),
+    )
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
   withPreview(market.command('close'))
-    .description('propose to the validators to close an empty market')
+    .description('propose to the validators that an empty market is closed')
     .argument('<market>', 'id of the market')
     .option(
       '--from <time>',
-      'first delivery period without it; default: in seven days, or the first possible',
+      "when the market closes, in this machine's time zone unless you give an offset; default: " +
+        'in seven days, or as soon as possible after that',
     )
     .addHelpText('after', CLOSE_HELP)
     .action(close);
@@ -104,7 +124,10 @@ async function propose(id: string, options: ProposeOptions): Promise<void> {
   checkMarket(config);
   const about = aboutOf(actor, { before, config, period });
   if (about.changes === '')
-    throw new ProtocolError('USAGE', `nothing would change: ${id} has these terms already`);
+    throw new ProtocolError(
+      'USAGE',
+      `nothing would change: market ${id} already has these parameters`,
+    );
   await previewAndPropose(actor, { kind: 'terms', body, about }, options);
 }
 
@@ -113,7 +136,7 @@ function checkParamsSupported({ parameters }: Actor, { param = [] }: ProposeOpti
     if (broughtBy > Number(parameters.version) && param.some(([name]) => name === file))
       throw new ProtocolError(
         'GENESIS',
-        `${file} requires version ${broughtBy} of the rules, and the chain follows version ` +
+        `${file} requires rules version ${broughtBy}, but the chain follows version ` +
           `${parameters.version}: upgrade it first with busbar upgrade propose`,
       );
 }
@@ -126,7 +149,7 @@ async function close(id: string, options: PreviewOptions & { from?: string }): P
   if (options.dryRun === true && found.homes !== '0')
     throw new ProtocolError(
       'MARKET_NOT_EMPTY',
-      `the market ${id} still has homes (${found.homes}): move them first with busbar meter enrol`,
+      `market ${id} still has households (${found.homes}): move them first with busbar meter enrol`,
     );
   const period = await firstPeriod(actor, configOf(found), {
     after: found.newestMs,
@@ -180,7 +203,10 @@ function opened(actor: Actor, id: string, options: ProposeOptions): MarketConfig
 function changed(actor: Actor, view: MarketView, options: ProposeOptions): MarketConfig {
   for (const name of ['mechanism', 'periodMs', 'module', 'offset'] as const)
     if (options[name] !== undefined)
-      throw new ProtocolError('USAGE', `${view.id} exists: only its parameters can change`);
+      throw new ProtocolError(
+        'USAGE',
+        `market ${view.id} already exists, so only its parameters can be changed`,
+      );
   const own = configOf(view);
   const prices = [
     ...(options.feedIn === undefined ? [] : [['feedIn', options.feedIn] as const]),
@@ -219,8 +245,9 @@ async function firstPeriod(
   const soonest = largest(largest(free, now), after) + periodMs;
   const wanted = from === undefined ? largest(soonest, now + NOTICE_MS) : timeIn(from);
   if (wanted < soonest && from !== undefined) {
-    const why = after > free ? 'other terms are approved for' : 'trade is open for';
-    const text = `--from: ${why} periods before ${timeText(String(soonest))}`;
+    const why =
+      after > free ? 'other parameters are already approved for' : 'trading is already open for';
+    const text = `--from is too early: ${why} periods before ${timeText(String(soonest))}`;
     throw new ProtocolError('USAGE', text);
   }
   return ((wanted + periodMs - 1n) / periodMs) as PeriodIndex;
@@ -237,7 +264,8 @@ function timeIn(text: string): bigint {
   if (Number.isNaN(ms))
     throw new ProtocolError(
       'USAGE',
-      '--from: expected year-month-day, as 2027-01-31, 2027-01-31T06:00 or 2027-01-31T06:00+01:00',
+      '--from: expected a date or time, such as 2027-01-31, 2027-01-31T06:00 or ' +
+        '2027-01-31T06:00+01:00',
     );
   return BigInt(ms);
 }

@@ -53,10 +53,13 @@ export function register(program: Command): void {
   for (const registerBelow of [registerTry, registerSimulate, registerGateway])
     registerBelow(meter);
   withSubmit(meter.command('read'))
-    .description('send the registers at the end of a period, signed with the meter key')
+    .description("submit a meter reading for the end of a period, signed with the meter's key")
     .requiredOption('--import <kWh>', 'cumulative import register')
     .requiredOption('--export <kWh>', 'cumulative export register')
-    .option('--end <ms>', 'end of the period, chain ms; default: the last one that has ended')
+    .option(
+      '--end <ms>',
+      'end of the period, in ms of chain time; default: the period that ended last',
+    )
     .option('--sequence <n>', 'sequence number; default: one more than the last')
     .addHelpText(
       'after',
@@ -64,11 +67,11 @@ export function register(program: Command): void {
     )
     .action(read);
   withSubmit(meter.command('enrol'))
-    .description('move your meter to another market, from the first possible period on')
+    .description('move your meter to another market, from the earliest possible period')
     .requiredOption('--market <id>', 'the new market')
     .option(
       '--grid-node <id>',
-      'its grid node (place on the feeder); default: the one of your account',
+      "bus of the feeder to which the meter is connected; default: your account's bus",
     )
     .addHelpText(
       'after',
@@ -80,10 +83,10 @@ export function register(program: Command): void {
   registerFeeder(meter);
   registerGaps(meter);
   withNode(meter.command('show'))
-    .description('show readings of a meter')
-    .argument('<meter>', 'meter number, account of the meter, or account of its participant')
-    .option('--from <ms>', 'from this end of period on, chain ms')
-    .option('--to <ms>', 'before this end of period, chain ms')
+    .description("show a meter's readings")
+    .argument('<meter>', 'meter number, account of the meter, or account of its household')
+    .option('--from <ms>', 'only periods that end at or after this time, in ms of chain time')
+    .option('--to <ms>', 'only periods that end before this time, in ms of chain time')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar meter show 000000000001 --dir ./net')
     .action(show);
@@ -95,7 +98,10 @@ async function read(options: ReadOptions): Promise<void> {
     account: printAccount(actor.account),
   });
   if (meter === null)
-    throw new ProtocolError('UNKNOWN_METER', 'this is not the key of a bound meter');
+    throw new ProtocolError(
+      'UNKNOWN_METER',
+      'this key does not belong to a meter that is bound to an account',
+    );
   const endMs = options.end ? wholeOf(options.end, 'end') : await lastEnd(actor, market ?? '');
   const sequence = options.sequence
     ? wholeOf(options.sequence, 'sequence')
@@ -155,15 +161,15 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
   const carried = [own?.carriedImportWh ?? '0', own?.carriedExportWh ?? '0'].map(energy);
   if (carried.some((kWh) => kWh !== '0'))
     printLine(
-      `registers count on from earlier meters and rollovers: ${carried[0]} kWh in and ` +
-        `${carried[1]} kWh out more than it shows now`,
+      "the registers below include earlier meters and rollovers, so they exceed the meter's " +
+        `display by ${carried[0]} kWh of import and ${carried[1]} kWh of export`,
     );
   printFound('Registers', found.readings, [
     { title: 'end', of: (r) => new Date(Number(r.endMs)).toISOString() },
     { title: 'in kWh', of: (r) => energy(r.importWh), right: true },
     { title: 'out kWh', of: (r) => energy(r.exportWh), right: true },
     { title: 'sequence', of: (r) => r.sequence, right: true },
-    { title: 'from', of: (r) => (r.spread ? 'a gap, spread' : (SIGNERS[r.keyHolder] ?? '')) },
+    { title: 'from', of: (r) => (r.spread ? 'spread over a gap' : (SIGNERS[r.keyHolder] ?? '')) },
   ]);
   const [first, last] = [found.periods[0], found.periods.at(-1)];
   const span = first && last && { from: String(startOfPeriod(first)), to: last.endMs };
@@ -179,5 +185,5 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
     { title: 'quality', of: (p) => (isStalled(p) ? 'stalled' : p.quality) },
   ]);
   if (stalls.length > 0)
-    printLine(`stalled: the registers stood still, then leapt; ${STALL_ADVICE}`);
+    printLine(`stalled: the registers stood still and then jumped; ${STALL_ADVICE}`);
 }

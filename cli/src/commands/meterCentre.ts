@@ -44,67 +44,72 @@ interface ReplaceOptions extends SubmitOptions, MakeOptions {
   readonly export: string;
 }
 
-const HOME = 'account of the home (bb1...), or its key file';
+const HOME = 'account of the household (bb1...), or its key file';
 
 const BIND_HELP = `
-Without --key-holder, --resolution and --rolls-over the chain knows none of them: see busbar meter
-describe. Homes that were invited get their meter with busbar admit --request.
+If you omit --key-holder, --resolution and --rolls-over, the chain records none of them; add them
+later with "busbar meter describe". For an invited household, "busbar admit --request" binds the
+meter.
 
 Example:
   $ busbar meter bind bb1... --number 000000000001 --key-of meter.json --key-holder operator \\
       --market spot --import 10234.5 --export 0 --key centre.json --dir ./net --wait`;
 
 const REPLACE_HELP = `
-The home goes on trading, and whatever reads the meter goes on with the new one. For a meter that
-was reset, or where you mistyped what the new one showed, give the same number again.
+The household keeps trading, and its home program or gateway continues with the new meter. If a
+meter was reset, or you mistyped the new meter's first reading, give the same meter number again.
 
 Example:
   $ busbar meter replace bb1... --at 2026-12-22T10:40+01:00 --old-import 40321.5 --old-export 0 \\
       --number 000000000077 --import 0.2 --export 0 --key centre.json --dir ./net --wait`;
 
 const END_HELP = `
-The home is billed up to these registers. Its meter number is free at once; the home itself can have
-another meter as soon as its last period is settled (busbar meter bind).
+The household is billed up to these register values. The meter number can be reused at once. The
+household can get another meter ("busbar meter bind") as soon as its last period is settled.
 
 Example:
   $ busbar meter end bb1... --import 40321.5 --export 0 --key centre.json --dir ./net --wait`;
 
 export function registerOfCentre(meter: Command): void {
   withFacts(withSubmit(meter.command('bind')))
-    .description('bind a meter to a home, and say who holds its key (centre only)')
+    .description('bind a meter to a household, and record who holds its key (centre only)')
     .argument('<account>', HOME)
     .requiredOption('--number <digits>', 'meter number, 12 digits')
-    .option('--public-key <hex>', 'public key of the meter; default: that of the one before')
-    .option('--key-of <file>', 'its key file, instead of --public-key; only the public key is read')
+    .option('--public-key <hex>', "public key of the meter; default: the previous meter's key")
+    .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
     .option('--market <id>', 'market in which to enrol the meter', '')
     .option('--import <kWh>', 'current import register of the meter', '0')
     .option('--export <kWh>', 'current export register of the meter', '0')
     .addHelpText('after', BIND_HELP)
     .action((whose: string, options: BindOptions) => bindMeter(whose, options));
-  withFacts(withSubmit(meter.command('describe')), 'as it is')
-    .description('say who holds the key of a meter that is bound, and how it counts (centre only)')
+  withFacts(withSubmit(meter.command('describe')), 'unchanged')
+    .description("record a bound meter's key holder, resolution and rollover value (centre only)")
     .argument('<account>', HOME)
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar meter describe bb1... --key-holder home --dir ./net --wait',
     )
     .action(describe);
-  withMake(withSubmit(meter.command('replace')), 'as the old one')
-    .description('another meter has taken the place of that of a home (centre only)')
+  withMake(withSubmit(meter.command('replace')), 'as for the old meter')
+    .description("record that a household's meter was replaced (centre only)")
     .argument('<account>', HOME)
-    .option('--at <time>', 'when, as 2026-12-22T10:40+01:00 or in chain ms; default: now')
-    .requiredOption('--old-import <kWh>', 'import register that the old one showed last')
-    .requiredOption('--old-export <kWh>', 'export register that the old one showed last')
-    .requiredOption('--number <digits>', 'number of the new one, 12 digits')
-    .requiredOption('--import <kWh>', 'import register that the new one showed first')
-    .requiredOption('--export <kWh>', 'export register that the new one showed first')
+    .option(
+      '--at <time>',
+      'time of the replacement, such as 2026-12-22T10:40+01:00, or in ms of chain time; ' +
+        'default: now',
+    )
+    .requiredOption('--old-import <kWh>', 'last import register of the old meter')
+    .requiredOption('--old-export <kWh>', 'last export register of the old meter')
+    .requiredOption('--number <digits>', 'number of the new meter, 12 digits')
+    .requiredOption('--import <kWh>', 'first import register of the new meter')
+    .requiredOption('--export <kWh>', 'first export register of the new meter')
     .addHelpText('after', REPLACE_HELP)
     .action(replace);
   withSubmit(meter.command('end'))
-    .description('take the meter from a home that moved out (centre only)')
+    .description("end a meter's binding to a household that has moved out (centre only)")
     .argument('<account>', HOME)
-    .option('--import <kWh>', 'import register that it showed last; default: the newest reading')
-    .option('--export <kWh>', 'export register that it showed last; default: the newest reading')
+    .option('--import <kWh>', 'last import register of the meter; default: its newest reading')
+    .option('--export <kWh>', 'last export register of the meter; default: its newest reading')
     .addHelpText('after', END_HELP)
     .action(end);
 }
@@ -155,8 +160,9 @@ async function replace(text: string, options: ReplaceOptions): Promise<void> {
     const read = timeOf(actor, meter.endMs);
     throw new ProtocolError(
       error.code,
-      `not replaced: the old meter showed ${drawn} kWh in and ${fed} kWh out at ${read}. --at ` +
-        'has to lie between then and now, and --old-import and --old-export have to follow from it',
+      `the meter was not replaced: the old meter showed ${drawn} kWh of import and ${fed} kWh ` +
+        `of export at ${read}. --at must be between then and now, and --old-import and ` +
+        '--old-export must be consistent with that reading',
     );
   }
 }

@@ -51,22 +51,25 @@ interface CompareOptions extends BooksOptions {
 }
 
 const COMPARE_HELP = `
-FILE is CSV with a row for each meter: its number, and the kWh that it counted from and to the grid
-in those days (not its registers). Columns are found by their names, such as meter, import, export.
+FILE is a CSV file with one row for each meter: its number, and the kWh imported and exported during
+those days (not its register values). Columns are recognised by their names, such as meter, import
+and export.
 
 Example:
   $ busbar meter compare december.csv --month 2026-12 --dir ./net`;
 
 export function registerChecks(meter: Command): void {
   withNode(meter.command('list'))
-    .description('all meters, the silent ones first, and which have stalled in the last week')
-    .option('--silent', 'only those without which a period was settled')
+    .description(
+      'list all meters, with silent ones first, and mark those that stalled in the last week',
+    )
+    .option('--silent', 'list only meters whose reading was missing when a period was settled')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar meter list --silent --dir ./net')
     .action(list);
   withTolerance(withBooks(meter.command('compare')))
-    .description("compare what meters told the chain with the grid company's figures")
-    .argument('<file>', 'what the grid company has counted, CSV')
+    .description("compare the meter readings on the chain with the DSO's figures")
+    .argument('<file>', "the DSO's figures (CSV)")
     .addHelpText('after', COMPARE_HELP)
     .action(compare);
 }
@@ -103,14 +106,14 @@ async function list(options: ListOptions): Promise<void> {
   ]);
   if (stalledCount > 0)
     printLine(
-      `${stalledCount} of ${all.length} stood still and then leapt in the last ${STALL_DAYS} ` +
-        `days (busbar meter gaps says when): ${STALL_ADVICE}`,
+      `${stalledCount} of ${all.length} meters stood still and then jumped in the last ` +
+        `${STALL_DAYS} days (busbar meter gaps shows when): ${STALL_ADVICE}`,
     );
   if (silent.length > 0)
     printLine(
-      `${silent.length} of ${all.length} are silent, and billed by substitutes until heard. ` +
-        'A meter that shows 0, or less than its newest reading, is silent too: the log of its ' +
-        'home or gateway names the remedy',
+      `${silent.length} of ${all.length} meters send no readings, and are billed by estimates ` +
+        'until they do. A meter that shows 0, or less than its newest reading, also counts as ' +
+        'silent: the log of its home program or gateway gives the remedy',
     );
 }
 
@@ -159,20 +162,21 @@ async function compare(file: string, options: CompareOptions): Promise<void> {
     printJson({ span: books.span, closed: books.isClosed, meters: rows, unknown });
   else {
     printLine(`${rows.length - wrong.length} of ${rows.length} meters agree in ${titleOf(books)}`);
-    printFound('Others, kWh', wrong, [
+    printFound('Meters that do not agree (kWh)', wrong, [
       { title: 'home', of: ({ home }) => home },
       { title: 'number', of: ({ number }) => number },
       { title: 'signed by', of: ({ keyHolder }) => SIGNERS[keyHolder] },
       { title: 'import', of: ({ importKwh }) => importKwh.chain, right: true },
-      { title: 'by the company', of: ({ importKwh }) => importKwh.company ?? '', right: true },
+      { title: 'DSO import', of: ({ importKwh }) => importKwh.company ?? '', right: true },
       { title: 'export', of: ({ exportKwh }) => exportKwh.chain, right: true },
-      { title: 'by the company', of: ({ exportKwh }) => exportKwh.company ?? '', right: true },
+      { title: 'DSO export', of: ({ exportKwh }) => exportKwh.company ?? '', right: true },
       { title: '', of: ({ result }) => result },
     ]);
-    if (unknown.length > 0) printLine(`in the file, and of no home: ${unknown.join(', ')}`);
+    if (unknown.length > 0)
+      printLine(`meters in the file that belong to no household: ${unknown.join(', ')}`);
   }
   if (wrong.length === 0) return;
-  const next = 'busbar meter show has their readings, and busbar correct replaces them';
+  const next = 'view their readings with busbar meter show, and correct them with busbar correct';
   const what = `${wrong.length} of ${rows.length} meters differ or are not in the file`;
   throw new ReportedFailure('CHECK_FAILED', `${what}: ${next}`);
 }

@@ -40,22 +40,32 @@ interface FeederOptions extends NodeOptions, JsonOption {
 }
 
 const HELP = `
-FILE has the settings of the meter, as "busbar meter try" prints them. The command goes on until
-Ctrl-C and prints a line for each period. The node shows the last one on the map of its page.
-Nothing changes on the chain: "busbar correct" replaces readings.
+FILE contains the meter's settings, as printed by "busbar meter try". The command prints one line
+for each period until you press Ctrl-C. The node shows the latest result on the map in its web UI.
+The command changes nothing on the chain; use "busbar correct" to correct readings.
 
 Example:
   $ busbar meter feeder feeder.json --dir ./net`;
 
 export function registerFeeder(meter: Command): void {
   withNode(meter.command('feeder'))
-    .description("read the feeder's own meter, and name meters of homes that do not fit it")
-    .argument('<file>', "settings of the feeder's meter, JSON")
-    .option('--grid-node <ids...>', 'only the homes at these grid nodes are behind it')
-    .option('--tolerance <percent>', 'of all that flows, what the lines may lose', '5')
-    .option('--resolution <Wh>', "step in which the feeder's meter counts", '10')
-    .option('--periods <n>', 'end after so many periods; with status 1 if one did not fit')
-    .option('--json', 'a line of JSON for each period')
+    .description("read the feeder's own meter, and report household meters that disagree with it")
+    .argument('<file>', "settings of the feeder's meter (JSON)")
+    .option(
+      '--grid-node <ids...>',
+      "buses whose households the feeder's meter measures; default: all",
+    )
+    .option(
+      '--tolerance <percent>',
+      'allowed cable losses, as a percentage of the total energy flow',
+      '5',
+    )
+    .option('--resolution <Wh>', "smallest step of the feeder meter's registers", '10')
+    .option(
+      '--periods <n>',
+      'stop after this many periods, with exit status 1 if the meters disagreed in any',
+    )
+    .option('--json', 'print one line of JSON for each period')
     .addHelpText('after', HELP)
     .action(watchFeeder);
 }
@@ -69,7 +79,10 @@ async function behindFeeder(client: RpcClient, parameters: Parameters, nodes?: r
   const meters = (await metersOf(client)).filter(({ node }) => nodes?.includes(node) !== false);
   const times = meters.flatMap(({ market }) => timesOf(parameters, market) ?? []);
   if (times.length === 0)
-    throw new ProtocolError('NOT_FOUND', 'no meter of a market is there: see busbar meter list');
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'no meter behind this feeder is enrolled in a market: see busbar meter list',
+    );
   const periodMs = times.reduce((most, one) => Math.max(most, Number(one.periodMs)), 0);
   const deadlineMs = times.reduce(
     (least, one) => Math.min(least, Number(one.deadlineMs)),
@@ -147,7 +160,8 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
     began: { atMs: now(), importWh: 0n, exportWh: 0n },
   });
   printDiagnostic(
-    `the feeder's meter is ${meter.about}; the first line comes after a whole period`,
+    `reading the feeder's meter (${meter.about}); the first result appears after one complete ` +
+      'period',
   );
   let misfits = 0;
   try {
@@ -166,12 +180,15 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
       } catch (error) {
         // The node may be back for the next period.
         if (!(error instanceof ProtocolError)) throw error;
-        printDiagnostic(`a period is not checked: ${error.message}`);
+        printDiagnostic(`a period could not be checked: ${error.message}`);
       }
     }
   } finally {
     meter.close();
   }
   if (misfits > 0)
-    throw new ProtocolError('CHECK_FAILED', `the meters did not fit in ${misfits} of the periods`);
+    throw new ProtocolError(
+      'CHECK_FAILED',
+      `the households' meters disagreed with the feeder's meter in ${misfits} of the periods`,
+    );
 }

@@ -18,7 +18,8 @@ interface GapsOptions extends PageOptions {
 }
 
 const HELP = `
-It goes back as far as periods can be corrected: 30 days, unless the market says otherwise.
+The list goes back as far as periods can be corrected: 30 days, unless the market's parameters set
+another limit.
 
 Examples:
   $ busbar meter gaps --dir home
@@ -26,9 +27,14 @@ Examples:
 
 export function registerGaps(meter: Command): void {
   withAccount(meter.command('gaps'))
-    .description('when a meter was not read or had stalled, what that cost, and what came back')
-    .option('--from <time>', 'from this time on, as 2026-12-22T00:00+01:00 or in chain ms')
-    .option('--to <time>', 'before this time')
+    .description(
+      'show when a meter sent no readings or stalled, what that cost, and what was refunded',
+    )
+    .option(
+      '--from <time>',
+      'start of the range, such as 2026-12-22T00:00+01:00, or in ms of chain time',
+    )
+    .option('--to <time>', 'end of the range (exclusive)')
     .addHelpText('after', HELP)
     .action(gaps);
 }
@@ -42,7 +48,7 @@ async function gaps(given: string | undefined, options: GapsOptions): Promise<vo
   });
   if (options.json === true)
     return printJson({ account: at.page.account, ...found, ...moneyOf(at.parameters) });
-  const since = found.since === '0' ? '' : `; known from ${timeOf(at, found.since)} on`;
+  const since = found.since === '0' ? '' : `; records begin at ${timeOf(at, found.since)}`;
   printLine(`${qualityText(found)}${since}`);
   for (const gap of found.gaps) for (const line of gapLines(at, gap)) printLine(line);
   for (const stall of found.stalls) for (const line of describeStall(at, stall)) printLine(line);

@@ -14,18 +14,20 @@ interface GatewayFlags extends NodeOptions, KeyOptions {
 }
 
 const HELP = `
-The file names each meter with its key file and its settings, as "meter" of home.json has them:
+The file lists each meter with its key file and its settings, in the form of "meter" in home.json:
   { "meters": [{ "key": "flat-1.json", "meter": { "kind": "dlt645", "port": "/dev/ttyUSB0" } }] }
-Readings wait in the folder FILE.state until a final block has them, also over days without a node.
+
+Readings are kept in the directory FILE.state until they are in a final block, even if no node can
+be reached for days.
 
 Example:
   $ busbar meter gateway gateway.json --config node.toml --password-file password.txt`;
 
 export function registerGateway(meter: Command): void {
   withPassword(withNode(meter.command('gateway')))
-    .description('read meters, sign their readings and send them, until Ctrl-C')
-    .argument('<file>', 'JSON file that names the meters and their keys')
-    .option('--details', 'show every value and every reading, not just the news')
+    .description('run a gateway that reads meters and submits their signed readings, until Ctrl-C')
+    .argument('<file>', 'JSON file that lists the meters and their keys')
+    .option('--details', 'show every value and reading, not only important events')
     .addHelpText('after', HELP)
     .action(gateway);
 }

@@ -30,8 +30,9 @@ const MOST_REGISTER_WH = 999_999_990n;
 
 const HELP = `
 Faults: ${FAULT_NAMES.join(', ')}.
-In DL/T 645 "address" is the answer of another meter, and "value" a wrong value with a right
-checksum; elsewhere both change a byte.
+
+With DL/T 645, the fault "address" sends another meter's response, and "value" sends a wrong value
+with a valid checksum. With other protocols, both change one byte.
 
 Examples:
   $ busbar meter simulate dlt645 --port tcp://127.0.0.1:8899 --address 161,162 --damage 20
@@ -39,15 +40,21 @@ Examples:
 
 export function registerSimulate(meter: Command): void {
   withWire(meter.command('simulate'))
-    .description('be a meter that sends real frames by TCP or a serial device, until Ctrl-C')
-    .addArgument(new Argument('<kind>', 'what it speaks').choices(KINDS))
-    .option('--address <numbers>', 'its number; with dlt645 several, between commas', '1')
+    .description(
+      'simulate a meter that sends real frames over TCP or a serial device, until Ctrl-C',
+    )
+    .addArgument(new Argument('<kind>', 'protocol of the meter').choices(KINDS))
+    .option(
+      '--address <numbers>',
+      'meter number; with dlt645, several numbers separated by commas',
+      '1',
+    )
     .option('--import <kWh>', 'import register at the start', '0')
     .option('--export <kWh>', 'export register at the start', '0')
-    .option('--power <kW>', 'what the home draws; below 0: what it feeds in', '1')
-    .option('--damage <percent>', 'part of the frames that get a fault', '0')
-    .option('--faults <names>', 'which ones, between commas; default: all')
-    .option('--seed <n>', 'the same seed gives the same faults', '1')
+    .option('--power <kW>', 'power that the household imports; negative for export', '1')
+    .option('--damage <percent>', 'percentage of frames that get a fault', '0')
+    .option('--faults <names>', 'faults to inject, separated by commas; default: all')
+    .option('--seed <n>', 'random seed; the same seed gives the same faults', '1')
     .addHelpText('after', HELP)
     .action(simulate);
 }
@@ -60,7 +67,7 @@ function damageOf({ damage, faults: typed, seed }: SimulateOptions): Damage {
   const names = typed?.split(',') ?? FAULT_NAMES;
   const faults = FAULT_NAMES.filter((name) => names.includes(name));
   if (faults.length < new Set(names).size)
-    throw usage(`--faults: expected some of ${FAULT_NAMES.join(', ')}`);
+    throw usage(`--faults: expected one or more of ${FAULT_NAMES.join(', ')}`);
   return { percent, faults, seed: countIn(seed, 'seed') };
 }
 
@@ -68,7 +75,8 @@ function addressesOf(kind: SimulatedKind, text: string): readonly [string, ...st
   if (!/^[0-9]{1,12}(,[0-9]{1,12})*$/.test(text))
     throw usage('--address: expected numbers of up to 12 digits');
   const [first = '', ...others] = text.split(',').map((one) => one.padStart(12, '0'));
-  if (kind !== 'dlt645' && others.length > 0) throw usage('--address: only dlt645 has several');
+  if (kind !== 'dlt645' && others.length > 0)
+    throw usage('--address: only dlt645 supports several addresses');
   return [first, ...others];
 }
 
@@ -76,7 +84,7 @@ function countingBy(options: SimulateOptions) {
   const importWh = energyIn(options.import, 'import');
   const exportWh = energyIn(options.export, 'export');
   if (importWh > MOST_REGISTER_WH || exportWh > MOST_REGISTER_WH)
-    throw usage('--import and --export: a register has at most 999999.99 kWh');
+    throw usage('--import and --export must not exceed 999999.99 kWh');
   const watts = flowIn(options.power, 'power');
   const beganMs = Date.now();
   return () => {
@@ -96,7 +104,7 @@ async function simulate(kind: SimulatedKind, options: SimulateOptions): Promise<
     everyMs: TELEGRAM_MS,
   });
   const stopped = untilSignal();
-  printLine(`${kind}, number ${addresses.join(' and ')}, is at ${simulator.port}`);
+  printLine(`simulating ${kind} meter number ${addresses.join(' and ')} at ${simulator.port}`);
   await stopped;
   await simulator.close();
   const sent = [...wire.counts].map(([name, count]) => `${count} ${name}`);

@@ -35,8 +35,8 @@ const MOST_SECONDS = 3600;
 const SLOW_MS = 3000;
 
 const HELP = `
-A file holds what "meter" of home.json holds, or is a home.json. Stop a home that reads the same
-serial device first.
+Give either a kind of meter or a file. The file can be a home.json, or contain only the value of its
+field "meter". First stop any home program that reads the same serial device.
 
 Examples:
   $ busbar meter try dlt645 --port /dev/ttyUSB0
@@ -46,13 +46,13 @@ Examples:
 
 export function registerTry(meter: Command): void {
   withWire(meter.command('try'))
-    .description('show what a meter says, and its settings for home.json')
-    .argument('<meter>', `its kind (${KINDS.join(', ')}), or a JSON file with its settings`)
-    .option('--address <address>', 'its number on the wire, where there are several')
-    .option('--map <file>', 'modbus: file that says where the registers stand')
+    .description('read a meter once, and print the settings to put into home.json')
+    .argument('<meter>', `kind of meter (${KINDS.join(', ')}), or a JSON file with its settings`)
+    .option('--address <address>', "the meter's address, if several meters share the connection")
+    .option('--map <file>', 'modbus: file that lists the addresses of the registers')
     .option('--server <url>', 'mqtt: mqtt://HOST or mqtts://HOST')
-    .option('--topic <topic>', 'mqtt: where both registers come as JSON')
-    .option('--roof', 'it is the meter of a roof or battery, which has to tell export')
+    .option('--topic <topic>', 'mqtt: topic on which both registers are published as JSON')
+    .option('--roof', 'the meter measures a PV system or a battery, so it must report export')
     .option('--seconds <n>', 'how long to wait for a value', '330')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -76,9 +76,13 @@ function byFlags(kind: string, options: TryOptions): WrittenMeter {
 
 function byFile(file: string, options: TryOptions): WrittenMeter {
   if (!existsSync(file))
-    throw new ProtocolError('USAGE', `expected one of ${KINDS.join(', ')}, or a file that exists`);
+    throw new ProtocolError('USAGE', `expected one of ${KINDS.join(', ')}, or an existing file`);
   const [flag] = Object.keys(flagFields('', options));
-  if (flag !== undefined) throw new ProtocolError('USAGE', `--${flag}: write it into ${file}`);
+  if (flag !== undefined)
+    throw new ProtocolError(
+      'USAGE',
+      `--${flag} cannot be combined with a settings file: put the setting into ${file}`,
+    );
   return readMeterFile(file);
 }
 
@@ -93,7 +97,9 @@ async function firstValue(
   try {
     const shown = await new Promise<MeterShows>((take, fail) => {
       const trouble = (why: string): void => fail(meterFault(why));
-      const late = `no value in ${seconds} s: look at the settings, or wait longer with --seconds`;
+      const late =
+        `the meter sent no value in ${seconds} s: check the settings, or wait longer with ` +
+        '--seconds';
       timers.push(
         setTimeout(() => trouble(`${meter?.about}: ${late}`), seconds * 1000),
         setTimeout(() => printDiagnostic(`Waiting for ${meter?.about} ...`), SLOW_MS),
@@ -132,7 +138,10 @@ async function tryMeter(what: string, options: TryOptions): Promise<void> {
   printLine(`export  ${kWhText(exportWh)} kWh`);
   if (counts !== undefined) printLine(`frames  ${countsText(counts)}`);
   printLine();
-  printLine('If its display shows the same, put this into home.json and start the home again:');
-  const text = meter === undefined ? `what ${what} says` : JSON.stringify(meter);
+  printLine(
+    "If the meter's display shows the same values, put this into home.json and restart the " +
+      'home program:',
+  );
+  const text = meter === undefined ? `the settings in ${what}` : JSON.stringify(meter);
   printLine(`  "${options.roof ? 'roof' : 'meter'}": ${text}`);
 }

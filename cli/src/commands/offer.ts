@@ -36,7 +36,7 @@ Examples:
 
 export function register(program: Command): void {
   const command = withSubmit(program.command('offer'))
-    .description('publish an offer or request in a bilateral market; list: show those of everybody')
+    .description('publish a non-binding offer or request in a bilateral market, or list them')
     .option('--market <id>', 'a bilateral market')
     .option('--side <side>', 'sell or buy')
     .option('--energy <kWh>', 'energy in each period')

@@ -38,12 +38,12 @@ interface OrderOptions extends SealedOptions {
   readonly whenOpen?: boolean;
 }
 
-const ROUND = 'reputation: bidding round of a sealed bid; default: 1';
+const ROUND = 'in a reputation market, the bidding round of a sealed bid; default: 1';
 const SUBMIT_HELP = `
-In two-round, uniform and continuous markets an order is public immediately. In the others it is
-sealed (in call markets only its price): the chain sees a commitment until you reveal the order. The
-data to reveal it is kept in FILE.bids.json beside your key file. Reveal it in the same period, or
-you lose the bond.
+In two-round, uniform and continuous markets an order is public immediately. In the other markets it
+is sealed (in call markets, only its price): the chain sees only a hash until you reveal the order.
+The data needed to reveal it is kept in FILE.bids.json beside your key file. Reveal the order in the
+same period, or you lose its bond.
 
 Examples:
   $ busbar order submit --market spot --side sell --energy 1.5 --price 0.15 \\
@@ -54,8 +54,8 @@ export function register(program: Command): void {
   const order = program.command('order').description('place, reveal, cancel and list orders');
   const common = (command: Command): Command =>
     withSubmit(command)
-      .requiredOption('--market <id>', 'the market')
-      .option('--period <n>', 'delivery period; default: the one that accepts orders now');
+      .requiredOption('--market <id>', 'id of the market')
+      .option('--period <n>', 'delivery period; default: the period that is accepting orders now');
   common(order.command('submit'))
     .description('place an order; it is sealed if the market requires that')
     .requiredOption('--side <side>', 'sell or buy')
@@ -64,10 +64,10 @@ export function register(program: Command): void {
     .option('--type <type>', 'generation type; only orders of the same type are matched')
     .option(
       '--right <contract>',
-      'continuous: resell energy that you have bought with this contract',
+      'in a continuous market, resell energy that you bought with this contract',
     )
     .option('--round <n>', ROUND)
-    .option('--bids <file>', 'file for the openings of sealed bids')
+    .option('--bids <file>', 'file in which to keep the data needed to reveal sealed bids')
     .option('--when-open', 'without --period: wait until the market accepts orders')
     .addHelpText('after', SUBMIT_HELP)
     .action(submit);
@@ -81,14 +81,14 @@ export function register(program: Command): void {
     .action(reduce);
   registerAdjust(common(order.command('adjust')));
   common(order.command('reveal'))
-    .description('reveal a sealed order; --wait: also wait for the chain to close the declaration')
+    .description('reveal a sealed order; with --wait, first wait until bidding has closed')
     .option('--round <n>', ROUND)
-    .option('--activate', 'neighbourhood: also activate the contracts that result')
-    .option('--bids <file>', 'file with the openings of sealed bids')
+    .option('--activate', 'in a neighbourhood market, also activate the resulting contracts')
+    .option('--bids <file>', 'file with the data needed to reveal sealed bids')
     .addHelpText('after', SUBMIT_HELP)
     .action(reveal);
   common(order.command('cancel'))
-    .description('cancel an order, while orders are accepted')
+    .description('cancel an order while the market is still accepting orders')
     .option('--round <n>', ROUND)
     .addHelpText(
       'after',
@@ -96,7 +96,7 @@ export function register(program: Command): void {
     )
     .action(cancel);
   withPages(order.command('list'))
-    .description('list orders of an account and their results')
+    .description("list an account's orders and their results")
     .addHelpText('after', '\nExample:\n  $ busbar order list --key home.json --dir ./net')
     .action(list);
 }
@@ -115,7 +115,7 @@ async function submit(options: OrderOptions): Promise<void> {
     if (type !== '' || options.right !== undefined)
       throw new ProtocolError(
         'USAGE',
-        '--type, --right: not available in markets with sealed orders',
+        '--type and --right cannot be used in markets with sealed orders',
       );
     return sealOrder(actor, { ...bid, price, view }, options);
   }

@@ -23,7 +23,7 @@ interface PageOptions extends NodeOptions {
 }
 
 const HELP = `
-Who has the link may do what its token may do.
+The link contains an access token: anybody who has the link has that token's permissions.
 
 Examples:
   $ busbar page --config /var/lib/busbar/node/node.toml
@@ -32,8 +32,8 @@ Examples:
 
 export function register(program: Command): void {
   withNode(program.command('page'))
-    .description('open the page of a node in a browser')
-    .option('--no-open', 'only print its address')
+    .description("open a node's web UI in a browser")
+    .option('--no-open', 'only print the address')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(page);
@@ -56,7 +56,10 @@ async function page(options: PageOptions): Promise<void> {
   const { open, json } = options;
   const home = homeOf(options);
   if (home !== undefined)
-    throw new ProtocolError('USAGE', `${home} is a home: busbar home page --dir ${home}`);
+    throw new ProtocolError(
+      'USAGE',
+      `${home} is the directory of a home, not of a node: run busbar home page --dir ${home}`,
+    );
   const { url, token }: NodeAddress = addressOf(options);
   // Before a browser does: whether anybody answers, and takes the token.
   const { chainId } = await createClient({ url, token }).call('node_status', {});

@@ -7,39 +7,39 @@ import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 
 const HELP = `
-A period is parked when one of its steps hits a bug. Blocks go on, and its money stays locked until
-the validators vote. See docs/operators/parked-periods.md.
+A delivery period is parked when one of its steps hits a bug. The chain keeps producing blocks, and
+the period's money stays locked until the validators vote. See docs/operators/parked-periods.md.
 
 Example:
   $ busbar parked --config /etc/busbar/node.toml`;
 
 const RETRY_HELP = `
-Update the validators first: a step that fails again is parked again. The proposal covers the
-periods that are parked when it is sent.
+Update the validators' software first: if a step fails again, its period is parked again. The
+proposal covers the periods that are parked when you send it.
 
 Examples:
   $ busbar parked retry spot --config /etc/busbar/node.toml
   $ busbar parked retry --expire --config /etc/busbar/node.toml`;
 
 const UNWIND_HELP = `
-Trades that are not paid yet end, their locks return, and the meters are billed at grid prices. This
-cannot be undone once the validators have approved it: prefer retry where a fix exists.
+Unwinding cancels unpaid trades, releases their locked money, and bills the meters at grid prices.
+It cannot be undone once the validators have approved it, so prefer a retry if a fix exists.
 
 Example:
   $ busbar parked unwind spot --period 1995648 --config /etc/busbar/node.toml`;
 
 const EXPORT_HELP = `
-Run it on the machine of the node, which may be running or stopped. It also works where no block can
-be made. The file holds the readings, bills and meter numbers of all homes: only its owner can read
-it, and it must not be attached to a public bug report.
+Run the command on the node's machine. It works whether the node is running or stopped, even if the
+chain cannot produce blocks. The file contains the readings, bills and meter numbers of all
+households: only its owner can read it, and you must not attach it to a public bug report.
 
 Example:
   $ busbar parked export case.replay --config /etc/busbar/node.toml`;
 
 const REPLAY_HELP = `
-Needs no node and writes nothing. Run it with a new version before you vote for a retry.
+The command needs no node and writes nothing. Run it with a new release before you vote for a retry.
 
-Exit status: 0 no step hits a bug; 1 one does, or the file cannot be read.
+Exit status: 0 if no step hits a bug; 1 if a step does, or if the file cannot be read.
 
 Example:
   $ busbar parked replay case.replay --trace`;
@@ -50,7 +50,7 @@ const addRange = (command: Command): Command =>
   withSubmit(command)
     .argument('[market]', 'id of the market; default: the only one with parked periods')
     .option('--period <number>', 'only this period; default: all parked periods of the market')
-    .option('--dry-run', 'show which periods the proposal would cover, and send nothing');
+    .option('--dry-run', 'show which periods the proposal would cover, without sending it');
 
 export function register(program: Command): void {
   const parked = program
@@ -64,7 +64,7 @@ export function register(program: Command): void {
     .action(listParked);
   addRange(parked.command('retry'))
     .description('propose that parked periods resume at the step that failed')
-    .option('--expire', 'retry the parked step expire, which belongs to no market')
+    .option('--expire', 'retry the parked boundary step "expire", which belongs to no market')
     .addHelpText('after', RETRY_HELP)
     .action((market: string | undefined, options: RemedyOptions) =>
       proposeRemedy({ kind: 'retry' }, market, options),
@@ -76,8 +76,8 @@ export function register(program: Command): void {
       proposeRemedy({ kind: 'unwind' }, market, options),
     );
   withNode(parked.command('export'))
-    .description('write one file that replays the steps that fail')
-    .argument('<file>', 'where to write it')
+    .description('write a replay file with which the failing steps can be reproduced')
+    .argument('<file>', 'replay file to write')
     .option(...JSON_OPTION)
     .addHelpText('after', EXPORT_HELP)
     .action(async (file, options) =>
@@ -85,8 +85,8 @@ export function register(program: Command): void {
     );
   parked
     .command('replay')
-    .description('run the parked steps and the next block of such a file with this program')
-    .argument('<file>', 'what `parked export` has written')
+    .description('run the parked steps and the next block of a replay file with this program')
+    .argument('<file>', 'replay file written by `parked export`')
     .option('--unwind', 'run an unwind of the parked periods instead of a retry')
     .option('--trace', 'list the tables that each step writes, in order')
     .option(...JSON_OPTION)

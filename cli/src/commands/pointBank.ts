@@ -9,19 +9,21 @@ import { withSubmit } from '../options/signing.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 
 const TOPUPS_HELP = `
-FILE is the statement of the community's bank account, as the bank exports it to CSV. Payments are
-matched by the reference that "busbar home topup" shows. Only rows that are incoming, booked and in
-the chain's currency are issued, each once, in however many statements it is; export whole days.
-If a row with a reference is unclear, the others are issued and the command ends with status 1.
+FILE is a statement of the community's bank account, as exported by the bank in CSV format; export
+whole days. Payments are matched by the reference that "busbar home topup" shows. Points are issued
+only for rows that are incoming, booked and in the chain's currency, and only once for each payment,
+even if it appears in several statements. If a row with a reference is ambiguous, the command
+processes the other rows and exits with status 1.
 
 Examples:
   $ busbar points topups statement.csv --key centre.json --dir ./net
   $ busbar points topups statement.csv --date-order dmy --only Status=Done --dry-run`;
 
 const PAYOUTS_HELP = `
-Homes ask with "busbar home payout": their points are yours to redeem then. Pay what the command
-lists; nothing is listed twice. With --out it is also written to a new CSV file for your bank. With
---statement the list has the IBAN from which each home paid in, and the name of its holder.
+A household requests a payout with "busbar home payout", which transfers its points to the centre.
+This command redeems those points and lists the bank transfers that you must make; no payout is
+listed twice. With --out, the list is also written to a new CSV file for your bank. With
+--statement, it includes the IBAN from which each household paid in, and the account holder's name.
 
 Example:
   $ busbar points payouts --statement statement.csv --out payouts.csv \\
@@ -29,11 +31,11 @@ Example:
 
 const withColumns = (command: Command): Command =>
   command
-    .option('--amount-column <name>', 'column with the amount, where it is not found')
-    .option('--date-column <name>', 'column with the date, where it is not found')
+    .option('--amount-column <name>', 'name of the amount column, if it is not detected')
+    .option('--date-column <name>', 'name of the date column, if it is not detected')
     .option(
       '--only <column=value>',
-      'take only rows with this value, which means incoming or booked; may be repeated',
+      'use only rows with this value, which marks them as incoming or booked; can be repeated',
       (value: string, earlier: readonly string[] = []) => [...earlier, value],
     );
 
@@ -56,15 +58,21 @@ export function registerBank(points: Command): void {
     .addHelpText('after', TOPUPS_HELP)
     .action(issueTopups);
   withColumns(withSubmit(points.command('payouts')))
-    .description('redeem and list all points that homes want paid out (centre only)')
+    .description('redeem and list all payouts that households have requested (centre only)')
     .option('--out <file>', 'new CSV file for the list')
-    .option('--statement <file>', 'bank statement in which homes paid in, CSV')
-    .option('--iban-column <name>', "column with the payer's IBAN, where it is not found")
-    .option('--name-column <name>', "column with the payer's name, where it is not found")
-    .option('--own-iban <iban>', "the community's IBAN, where the statement does not show it")
+    .option('--statement <file>', "bank statement with the households' incoming payments (CSV)")
+    .option(
+      '--iban-column <name>',
+      "name of the column with the payer's IBAN, if it is not detected",
+    )
+    .option(
+      '--name-column <name>',
+      "name of the column with the payer's name, if it is not detected",
+    )
+    .option('--own-iban <iban>', "the community's IBAN, if the statement does not show it")
     .option(
       '--days <n>',
-      'how far back requests are looked for',
+      'number of past days to search for requests',
       wholeOption('--days', { min: 1, max: 3650 }),
       366,
     )

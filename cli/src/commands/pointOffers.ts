@@ -36,9 +36,14 @@ const NO_MARKET = '';
 /** Commands below `busbar points`. */
 export function registerOffers(points: Command): void {
   withSubmit(points.command('offer'))
-    .description('offer points for legal money; they are locked while the offer is open')
+    .description(
+      'offer to sell points for ordinary money; the points are locked while the offer is open',
+    )
     .argument('<amount>', 'amount in currency, such as "12.5"')
-    .requiredOption('--terms <text>', 'what you ask for and how to pay; only its hash is public')
+    .requiredOption(
+      '--terms <text>',
+      'your price and how to pay it; only the hash of this text is public',
+    )
     .option('--hours <n>', 'how long the offer stays open, at most 168 hours of chain time', '24')
     .addHelpText(
       'after',
@@ -48,13 +53,16 @@ export function registerOffers(points: Command): void {
   withNode(points.command('offers'))
     .description('list points on offer, and who has reserved them')
     .option('--seller <account>', 'only offers of this account')
-    .option('--cursor <cursor>', 'continue after the previous page')
+    .option(
+      '--cursor <cursor>',
+      'show the next page, using the cursor that the previous page printed',
+    )
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar points offers --dir ./net')
     .action(offers);
   const about = {
     take: ['reserve an offer for 24 hours of chain time', 'takePoints'],
-    release: ['release reserved points after the legal money has arrived', 'releasePoints'],
+    release: ['release reserved points after the buyer has paid', 'releasePoints'],
   } as const;
   for (const name of ['take', 'release'] as const) {
     const [description, kind] = about[name];
@@ -71,7 +79,7 @@ export function registerOffers(points: Command): void {
 
 async function offer(amount: string, options: OfferOptions): Promise<void> {
   if (options.terms === '')
-    throw new ProtocolError('USAGE', '--terms is missing: say what you ask for');
+    throw new ProtocolError('USAGE', '--terms is missing: state your price and how to pay it');
   const actor = await openActor(options);
   const hours = wholeOf(options.hours, 'hours');
   const body = {

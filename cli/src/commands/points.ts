@@ -60,7 +60,7 @@ export function register(program: Command): void {
     .description('transfer points to another account')
     .argument('<account>', 'recipient: bb1..., or a key file')
     .argument('<amount>', 'amount in currency, such as "12.5"')
-    .option('--memo <text>', 'text of at most 64 bytes; stays public forever')
+    .option('--memo <text>', 'text of at most 64 bytes; it stays public permanently')
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar points transfer bb1... 2.50 --key home.json --dir ./net --wait',
@@ -68,9 +68,12 @@ export function register(program: Command): void {
     .action(transfer);
   withNode(points.command('audit'))
     .description('list all issues, redemptions and grants, newest first, with their totals')
-    .option('--from <ms>', 'from this block time on, chain ms')
-    .option('--to <ms>', 'before this block time, chain ms')
-    .option('--cursor <cursor>', 'continue after the previous page')
+    .option('--from <ms>', 'only entries at or after this block time, in ms of chain time')
+    .option('--to <ms>', 'only entries before this block time, in ms of chain time')
+    .option(
+      '--cursor <cursor>',
+      'show the next page, using the cursor that the previous page printed',
+    )
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar points audit --dir ./net')
     .action(audit);
@@ -142,7 +145,7 @@ async function audit(options: AuditOptions): Promise<void> {
   printLine(`issued    ${money(supply.issued)}`);
   printLine(`redeemed  ${money(supply.redeemed)}`);
   printLine(
-    `existing  ${money(supply.accounts)}, of it in pool:grants ${money(supply.pools.grants)}`,
+    `existing  ${money(supply.accounts)}, including ${money(supply.pools.grants)} in pool:grants`,
   );
   printTable('Grants', Object.entries(supply.grants), [
     { title: 'cause', of: ([cause]) => cause },
@@ -157,10 +160,13 @@ async function audit(options: AuditOptions): Promise<void> {
     { title: 'account', of: (e) => e.account },
     { title: 'reference', of: (e) => e.reference.slice(0, REFERENCE_DIGITS).toUpperCase() },
   ]);
-  printLine('Issued includes the balances of the genesis file, which have no entries.');
+  printLine(
+    'The issued total includes the opening balances in the genesis file, which have no entries.',
+  );
   if (page.entries.some(({ type }) => type === 'redeem'))
     printLine(
-      "A payout is redeemed from the centre's account: busbar points payouts names the home.",
+      "Payouts are redeemed from the centre's account; busbar points payouts shows which " +
+        'household each belongs to.',
     );
   if (page.cursor !== undefined) printLine(`more results: --cursor ${page.cursor}`);
 }

@@ -18,11 +18,11 @@ interface PruneFlags {
 }
 
 const HELP = `
-The node must be stopped. To prune while it runs, a little every day, write into its node.toml:
+The node must be stopped. To let a running node prune a little every day, add this to its node.toml:
   pruneAfterDays = 400
 
-Balances, bills, statements and all proofs stay. Gone for good are the transactions themselves. Keep
-at least two nodes of a community that have all blocks.
+Balances, bills, statements and all proofs are kept; only the transactions themselves are deleted,
+permanently. Keep at least two nodes in the community that have all blocks.
 
 Example:
   $ busbar prune --days 400 --dir /var/lib/busbar/node`;
@@ -30,10 +30,10 @@ Example:
 export function register(program: Command): void {
   program
     .command('prune')
-    .description('drop the transactions of old blocks of a node, to save space')
-    .option('--dir <dir>', 'directory of the node, with its node.toml')
-    .option('--config <file>', 'options file of the node (TOML)')
-    .option('--days <n>', 'keep blocks of so many days; default: pruneAfterDays of the options')
+    .description("delete the transactions of a node's old blocks to save disk space")
+    .option('--dir <dir>', "the node's directory, with node.toml")
+    .option('--config <file>', "the node's configuration file (TOML)")
+    .option('--days <n>', 'number of days of blocks to keep; default: pruneAfterDays in node.toml')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(prune);
@@ -42,7 +42,10 @@ export function register(program: Command): void {
 function daysOf(given: string | undefined, option: number | undefined): number {
   if (given === undefined && option !== undefined) return option;
   if (given !== undefined && /^[1-9]\d{0,4}$/.test(given)) return Number(given);
-  throw new ProtocolError('USAGE', 'blocks of how many days are to stay? Give --days N, 1 or more');
+  throw new ProtocolError(
+    'USAGE',
+    'give the number of days of blocks to keep with --days N, where N is 1 or more',
+  );
 }
 
 /** So often it is told how far it is, ms. */
@@ -51,7 +54,10 @@ const TELL_MS = 1000;
 async function prune({ dir, config, days, json }: PruneFlags): Promise<void> {
   const path = config ?? (dir === undefined ? undefined : join(dir, 'node.toml'));
   if (path === undefined || !existsSync(path))
-    throw new ProtocolError('USAGE', 'which node? Give --dir DIR with its node.toml');
+    throw new ProtocolError(
+      'USAGE',
+      'no node was named: give --dir DIR, the directory that contains its node.toml',
+    );
   const { dataDir, genesis, pruneAfterDays } = loadOptions(path);
   const kept = daysOf(days, pruneAfterDays);
   if (!hasStore(dataDir)) throw new ProtocolError('NOT_READY', `${dataDir} has no blocks yet`);
@@ -68,6 +74,6 @@ async function prune({ dir, config, days, json }: PruneFlags): Promise<void> {
   const { blocks, firstBlock, bytesBefore, bytes } = done;
   if (json === true) return printJson({ ...done, firstBlock: `${firstBlock}` });
   const MB = (size: number): string => `${(size / 1e6).toFixed(1)} MB`;
-  printLine(`pruned     ${blocks} blocks; all from ${firstBlock} on are whole`);
-  printLine(`store      ${MB(bytes)}, before ${MB(bytesBefore)}`);
+  printLine(`pruned     ${blocks} blocks; blocks from ${firstBlock} on are complete`);
+  printLine(`store      ${MB(bytes)}, previously ${MB(bytesBefore)}`);
 }

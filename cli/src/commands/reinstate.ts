@@ -9,15 +9,16 @@ import { withSubmit } from '../options/signing.js';
 
 export function register(program: Command): void {
   withSubmit(program.command('reinstate'))
-    .description('propose that a centre gets its office back, on which the validators vote')
+    .description('propose to the validators that a removed trading centre is reinstated')
     .argument('<account>', 'account id (bb1...) of the centre, or its key file')
     .addHelpText('after', HELP)
     .action(reinstate);
 }
 
 const HELP = `
-A centre whose key signed two different blocks is out of office: busbar why names it. First stop the
-second process that has its key. The centre itself, another centre or a validator proposes.
+A trading centre is removed from office if its key signs two conflicting blocks; "busbar why" names
+it. First stop the second process that uses its key. The removed centre, another centre or a
+validator can then make the proposal.
 
 Example:
   $ busbar reinstate bb1... --config /etc/busbar/node.toml`;

@@ -14,8 +14,9 @@ interface RestoreOptions {
 }
 
 const HELP = `
-Make sure that the old node never runs again: a key belongs to one process. The restored node signs
-nothing until the chain is a few blocks further on, because nobody knows what it has signed since.
+Make sure that the old node never runs again: only one process may use a key. The restored node
+signs nothing until the chain has advanced by a few blocks, because the backup does not record what
+the old node signed after it was made.
 
 Example:
   $ busbar restore node.backup --dir /var/lib/busbar/node
@@ -24,13 +25,13 @@ Example:
 export function register(program: Command): void {
   program
     .command('restore')
-    .description('make the folder of a node out of its backup')
-    .argument('<file>', 'what `busbar backup` has written')
-    .requiredOption('--dir <dir>', 'folder to make; must be empty, or not there')
+    .description("recreate a node's directory from a backup")
+    .argument('<file>', 'file written by `busbar backup`')
+    .requiredOption('--dir <dir>', 'directory to create; it must be empty or not exist')
     .option(
       '--trust <height:hash>',
-      'the block of the saved state, as a node that you trust has it; needed only where none of ' +
-        'the validators of the genesis file are left',
+      'block of the saved state, taken from a node that you trust; needed only if none of the ' +
+        'validators in the genesis file remain',
     )
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -45,7 +46,10 @@ const beginWith =
       return await importSnapshot(snapshot, loadOptions(join(folder, 'node.toml')), trust);
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      printDiagnostic(`the state in the backup is left out: ${error.code}: ${error.message}`);
+      printDiagnostic(
+        `the state in the backup could not be used, and was skipped: ${error.code}: ` +
+          `${error.message}`,
+      );
       return undefined;
     }
   };
@@ -59,8 +63,8 @@ async function restore(file: string, { dir, trust, json }: RestoreOptions): Prom
   if (password !== undefined) printLine(`password   ${password}`);
   printLine(
     state === undefined
-      ? 'blocks     none: the node gets them from the others'
-      : `blocks     begins with ${state.height}`,
+      ? 'blocks     none: the node will download them from its peers'
+      : `blocks     the node starts at height ${state.height}`,
   );
-  printLine('next       make sure that the old node stays off, then start this one');
+  printLine('next       make sure that the old node stays off, then start the restored node');
 }

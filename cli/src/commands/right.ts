@@ -24,7 +24,7 @@ interface RightOptions extends SubmitOptions {
 export function register(program: Command): void {
   const right = program.command('right').description('resell energy from a contract');
   withSubmit(right.command('offer'))
-    .description('offer energy that you have bought to the first taker')
+    .description('offer energy that you have bought for resale to the first buyer who accepts')
     .argument('<contract>', 'id of the contract')
     .requiredOption('--energy <kWh>', 'energy to sell')
     .requiredOption('--price <price>', 'currency per kWh; the difference is settled immediately')
@@ -36,8 +36,8 @@ export function register(program: Command): void {
   withSubmit(right.command('take'))
     .description('buy energy that is offered for resale')
     .argument('<offer>', 'id of the offer')
-    .requiredOption('--market <id>', 'market of its contract')
-    .requiredOption('--period <n>', 'delivery period of its contract')
+    .requiredOption('--market <id>', 'market of the contract being resold')
+    .requiredOption('--period <n>', 'delivery period of the contract being resold')
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar right take ID --market pairs --period 9 --key home.json --dir ./net',

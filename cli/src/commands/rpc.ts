@@ -36,7 +36,8 @@ async function run(
   options: RpcCommandOptions,
 ): Promise<void> {
   if (options.list === true) return list(options);
-  if (method === undefined) throw new ProtocolError('USAGE', 'which method? --list shows them all');
+  if (method === undefined)
+    throw new ProtocolError('USAGE', 'no RPC method was named: list the methods with --list');
   const result = await openClient(options).callAny(method, paramsOf(params));
   if (options.json === true) printJson(result);
   else process.stdout.write(`${JSON.stringify(result, null, 2)}\n`);

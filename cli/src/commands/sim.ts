@@ -7,7 +7,7 @@ import { registerNetwork } from './simNetwork.js';
 export function register(program: Command): void {
   const sim = program
     .command('sim')
-    .description('experiments: a feeder, a market over your data, a network of validators');
+    .description('simulate a feeder, a market with your data, or a network of validators');
   registerMarket(sim);
   registerGrid(sim);
   registerNetwork(sim);

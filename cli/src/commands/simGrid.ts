@@ -33,51 +33,68 @@ function gridOptions(): readonly Option[] {
   const some = [0, 999_999] as const;
   return [
     new Option('--feeder <file>', 'master file of an OpenDSS feeder (default: an invented street)'),
-    whole('--homes', 'homes of the invented street', [2, MAX_STREET_HOMES])
+    whole('--homes', 'number of homes in the invented street', [2, MAX_STREET_HOMES])
       .default(usual.homes)
       .conflicts('feeder'),
-    whole('--seed', 'of the street, PV and cars', [0, 999_999_999]).default(usual.seed),
-    whole('--pv', 'homes with PV of 1.6 to 4 kW (default: all)', some).conflicts('day'),
-    whole('--cars', 'homes with a car that charges at 3 kW (default: all)', some).conflicts('day'),
-    new Option('--day <file>', 'PV and cars as JSON: pv_rating_kw, ev_kwh, ev_first_step'),
-    whole('--from', 'first period of 5 minutes; 1 begins at 00:00', [1, STEPS_PER_DAY]).default(1),
+    whole('--seed', 'random seed for the street, PV and EVs', [0, 999_999_999]).default(usual.seed),
+    whole('--pv', 'number of homes with PV of 1.6 to 4 kW (default: all)', some).conflicts('day'),
+    whole(
+      '--cars',
+      'number of homes with an EV that charges at 3 kW (default: all)',
+      some,
+    ).conflicts('day'),
+    new Option(
+      '--day <file>',
+      'JSON file that defines PV and EVs: pv_rating_kw, ev_kwh, ev_first_step',
+    ),
+    whole('--from', 'first 5-minute period; period 1 begins at 00:00', [1, STEPS_PER_DAY]).default(
+      1,
+    ),
     whole('--periods', 'number of periods (default: the rest of the day)', [1, STEPS_PER_DAY]),
     new Option('--retail <price>', 'price per kWh that the grid charges').default(usual.retail),
     new Option('--feed-in <price>', 'price per kWh that the grid pays').default(usual.feedIn),
     new Option(
       '--market <market>',
-      "the paper's game, or a market that the homes' programs trade in",
+      "the research paper's internal-price game, or a mechanism in which home programs trade",
     )
       .choices([INTERNAL_PRICE, ...CHAIN_MECHANISMS])
       .default(INTERNAL_PRICE),
-    whole('--batteries', 'homes with a battery of 10 kWh', some).default(0),
-    new Option('--chain', 'trade on a real network of processes; a day takes many minutes'),
-    whole('--rate', 'with --chain: speed of its clock (default: by market)', [1, 100_000]),
+    whole('--batteries', 'number of homes with a battery of 10 kWh', some).default(0),
+    new Option('--chain', 'trade on a real network of node processes; one day takes many minutes'),
+    whole('--rate', 'with --chain: speed of chain time (default: by market)', [1, 100_000]),
     new Option(
       '--branches <names...>',
-      'write their P and Q in each step: such as Line.L1, or all',
+      'write the active and reactive power of these branches in each step, such as Line.L1, or all',
     ),
-    whole('--under', 'under-voltage: percent below rated', [0, 50]).default(usual.under),
-    whole('--over', 'over-voltage: percent above rated', [0, 50]).default(usual.over),
+    whole('--under', 'under-voltage limit, in percent below the rated voltage', [0, 50]).default(
+      usual.under,
+    ),
+    whole('--over', 'over-voltage limit, in percent above the rated voltage', [0, 50]).default(
+      usual.over,
+    ),
     new Option(
       '--band <band>',
-      'loads are constant power from 0.8 to 1.2 pu, or as the feeder says',
+      'voltage band in which loads draw constant power: 0.8 to 1.2 pu, or as the feeder file ' +
+        'defines',
     )
       .choices(['wide', 'stock'])
       .default(usual.band),
-    new Option('--engine <engine>', 'the embedded power flow, or OpenDSS')
+    new Option('--engine <engine>', 'power flow solver: the embedded one, or OpenDSS')
       .choices(['sweep', 'opendss'])
       .default(usual.engine),
-    new Option('--python <path>', 'a Python that has opendssdirect.py (default: BUSBAR_PYTHON)'),
+    new Option(
+      '--python <path>',
+      'Python interpreter with opendssdirect.py installed (default: BUSBAR_PYTHON)',
+    ),
   ];
 }
 
 async function runGrid(options: GridOptions & AgentOptions & ResultOptions): Promise<void> {
   if (options.python !== undefined && options.engine !== 'opendss')
-    throw new ProtocolError('USAGE', '--python: only with --engine opendss');
+    throw new ProtocolError('USAGE', '--python can only be used with --engine opendss');
   const { market, batteries, chain, rate } = options;
   if (rate !== undefined && chain !== true)
-    throw new ProtocolError('USAGE', '--rate: only with --chain');
+    throw new ProtocolError('USAGE', '--rate can only be used with --chain');
   // The game alone needs no chain, and is played in watts where a chain has whole Wh.
   const isGame = market === INTERNAL_PRICE && batteries === 0 && chain !== true;
   const agents = isGame
@@ -93,23 +110,31 @@ function runInstall({ venv, python, json }: { venv?: string; python?: string } &
   const installed = install(environment, python);
   const named = environment === usualEnvironment() ? '' : ` --python ${installed}`;
   if (json === true) printJson({ package: PACKAGE, environment, python: installed });
-  else printLine(`OpenDSS is in ${environment}. Try: busbar sim grid --engine opendss${named}`);
+  else
+    printLine(
+      `OpenDSS is installed in ${environment}. Try: busbar sim grid --engine opendss${named}`,
+    );
 }
 
 export function registerGrid(sim: Command): void {
   const grid = sim
     .command('grid')
-    .description('a day on a distribution feeder without and with trading: power, voltage, losses');
+    .description(
+      'simulate power, voltage and losses on a feeder for one day, with and without trading',
+    );
   for (const option of gridOptions()) grid.addOption(option);
   addResultOptions(grid, 'sim-grid').action(runGrid);
 
   sim
     .command('opendss')
-    .description('OpenDSS as the engine of `sim grid`')
+    .description('set up OpenDSS as the power flow solver of `sim grid`')
     .command('install')
-    .description('make a virtual environment of Python with OpenDSS in it')
-    .option('--venv <dir>', 'where (default: busbar/opendss in XDG_DATA_HOME or ~/.local/share)')
-    .option('--python <path>', 'the Python to make it with (default: python3)')
+    .description('create a Python virtual environment and install OpenDSS in it')
+    .option(
+      '--venv <dir>',
+      'directory of the environment (default: busbar/opendss in XDG_DATA_HOME or ~/.local/share)',
+    )
+    .option('--python <path>', 'Python interpreter to create it with (default: python3)')
     .option('--json', 'one JSON document on stdout')
     .action(runInstall);
 }

@@ -5,15 +5,16 @@ import { Working } from '../../../lab/src/results/working.js';
 import { addResultOptions } from '../options/results.js';
 
 const HELP = `
-The file is TOML: a seed, the data, and a [[run]] for each market or strategy. The same file gives
-the same figures. It may name JavaScript files, which are run: read those of others first.
+The experiment is a TOML file with a seed, the data, and a [[run]] table for each market or
+strategy. The same file always gives the same results. It can name JavaScript files, which are
+executed, so read other people's files before you run them.
 
   seed = 1
   [data]
-  path = "homes.csv"        # without it the homes are invented
+  path = "homes.csv"        # default: simulated homes
   [[run]]
   market = "uniform"
-  strategy = "mine.mjs"     # without it the built-in one
+  strategy = "mine.mjs"     # default: the built-in strategy
 
 Examples:
   $ busbar sim market examples/experiments/shading.toml`;
@@ -21,7 +22,7 @@ Examples:
 export function registerMarket(sim: Command): void {
   const command = sim
     .command('market')
-    .description('run markets and strategies over your data, without processes or a clock')
+    .description('run markets and bidding strategies on your data, without starting any nodes')
     .argument('<file>', 'the experiment (TOML)');
   addResultOptions(command, 'sim-market').addHelpText('after', HELP).action(market);
 }

@@ -18,14 +18,14 @@ import { addResultOptions } from '../options/results.js';
 
 /** Each takes a list. */
 const INPUTS: { readonly [Name in keyof Setting]: readonly [flags: string, help: string] } = {
-  validators: ['--validators <n>', 'validators, beside a centre and its standby'],
-  latencyMs: ['--latency <ms>', 'mean latency of a link, one way'],
-  lossPercent: ['--loss <percent>', 'messages that are lost'],
-  committeePercent: ['--committee <percent>', 'validators that check a block first'],
+  validators: ['--validators <n>', 'number of validators, in addition to a centre and its standby'],
+  latencyMs: ['--latency <ms>', 'mean one-way latency of a link'],
+  lossPercent: ['--loss <percent>', 'percentage of messages that are lost'],
+  committeePercent: ['--committee <percent>', 'percentage of validators that verify a block first'],
   uplinkMbps: ['--bandwidth <mbit>', 'uplink of each node, Mbit/s'],
-  txPerSecond: ['--load <tx>', 'transactions offered a second'],
-  heights: ['--heights <n>', 'blocks to simulate'],
-  seed: ['--seed <n>', 'of keys, links and losses'],
+  txPerSecond: ['--load <tx>', 'transactions submitted per second'],
+  heights: ['--heights <n>', 'number of blocks to simulate'],
+  seed: ['--seed <n>', 'random seed for keys, links and losses'],
   minBlockMs: ['--min-block <ms>', 'minBlockMs of the genesis file'],
   maxIdleMs: ['--max-idle <ms>', 'maxIdleMs of the genesis file'],
   proposeTimeoutMs: ['--propose-timeout <ms>', 'proposeTimeoutMs of the genesis file'],
@@ -94,14 +94,20 @@ async function workFor(options: Options, lists: Lists): Promise<(progress: Progr
   const fits = options.fitTimeouts === true;
   if (options.advise !== true) {
     if (options.wanted !== undefined || options.mostValidators !== undefined)
-      throw new ProtocolError('USAGE', '--wanted and --most-validators go with --advise');
+      throw new ProtocolError(
+        'USAGE',
+        '--wanted and --most-validators can only be used with --advise',
+      );
     const isChosen = lists.validators !== undefined || lists.latencyMs !== undefined;
     const settings = settingsOf(isChosen ? lists : { ...DEFAULT_SWEEP, ...lists }, fits);
     return (progress) => sweepResult(settings, progress);
   }
   const [setting, ...more] = settingsOf(lists, fits);
   if (setting === undefined || more.length > 0)
-    throw new ProtocolError('USAGE', '--advise: begins with one setting; give no lists');
+    throw new ProtocolError(
+      'USAGE',
+      '--advise starts from a single setting: give one value for each option, not a list',
+    );
   return (progress) => adviceResult(setting, { ...wish, progress });
 }
 
@@ -124,12 +130,20 @@ export function registerNetwork(sim: Command): void {
   }
   const { wantedMs, mostValidators } = WISH_BOUNDS;
   command
-    .option('--fit-timeouts', 'raise both timeouts to four latencies, at most 10 s')
-    .option('--advise', 'say whether to keep, grow or shrink the network, or what else it needs')
-    .option('--wanted <ms>', `with --advise: 99 % final within (default: ${wantedMs.default})`)
+    .option('--fit-timeouts', 'raise both timeouts to four times the latency, up to 10 s')
+    .option(
+      '--advise',
+      'advise whether to keep, grow or shrink the network, or what else to change',
+    )
+    .option(
+      '--wanted <ms>',
+      'with --advise: time within which 99 % of transactions should be final (default: ' +
+        `${wantedMs.default})`,
+    )
     .option(
       '--most-validators <n>',
-      `with --advise: grow up to (default: ${mostValidators.default})`,
+      'with --advise: largest number of validators to consider (default: ' +
+        `${mostValidators.default})`,
     );
   addResultOptions(command, 'sim-network').addHelpText('after', HELP).action(run);
 }

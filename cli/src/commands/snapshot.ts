@@ -29,58 +29,60 @@ interface ImportOptions {
 }
 
 const EXPORT_HELP = `
-The node may run, and goes on. The file tells what homes do: keep it as you keep the node's folder.
+You can export a snapshot while the node is running. The file contains the households' data, so
+protect it as you protect the node's directory.
 
 Example:
   $ busbar snapshot export lindenhof.snapshot --dir /var/lib/busbar/node`;
 
 const IMPORT_HELP = `
-The node must be stopped, without blocks, and have its genesis file. Every part of the snapshot is
-checked first: the validators of the genesis file have signed it, or nothing is written. Blocks from
-before it are not in it; the node gets those after it from the others.
+The node must be stopped, have its genesis file, and have no blocks yet. Every part of the snapshot
+is first verified against the signatures of the validators in the genesis file; if that fails,
+nothing is written. The node will not have the blocks before the snapshot, and downloads later
+blocks from its peers.
 
 Example:
   $ busbar snapshot import lindenhof.snapshot --dir /var/lib/busbar/node
   $ busbar start --config /var/lib/busbar/node/node.toml`;
 
 const FETCH_HELP = `
-The node must be stopped, without blocks, and have its genesis file and its key. It asks the other
-nodes of the chain, one after the other, and checks every part as with \`snapshot import\`.
+The node must be stopped, have its genesis file and key, and have no blocks yet. The command asks
+the chain's other nodes in turn, and verifies every part as "busbar snapshot import" does.
 
 Example:
   $ busbar snapshot fetch --dir /var/lib/busbar/node --password-file /etc/busbar/node.password`;
 
 const TRUST =
-  'the block of the snapshot, as a node that you trust has it; needed only where none of the ' +
-  'validators of the genesis file are left';
+  'block of the snapshot, taken from a node that you trust; needed only if none of the ' +
+  'validators in the genesis file remain';
 
 const dirOption = (): Option =>
-  new Option('--dir <dir>', 'directory of the node, with its node.toml').env('BUSBAR_DIR');
+  new Option('--dir <dir>', "the node's directory, with node.toml").env('BUSBAR_DIR');
 
 export function register(program: Command): void {
   const snapshot = program
     .command('snapshot')
-    .description('let a new node begin with the newest state instead of the first block');
+    .description('start a new node from a snapshot instead of the first block');
   withNode(snapshot.command('export'))
-    .description('write the newest state of a node to a file')
-    .argument('<file>', 'where to write it')
+    .description("write a snapshot of a node's newest state to a file")
+    .argument('<file>', 'snapshot file to write')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', EXPORT_HELP)
     .action(save);
   withPassword(snapshot.command('fetch'))
-    .description('begin a node without blocks with the newest state of another')
+    .description('initialise an empty node with a snapshot downloaded from another node')
     .addOption(dirOption())
-    .option('--config <file>', 'options file of the node (TOML)')
+    .option('--config <file>', "the node's configuration file (TOML)")
     .option('--trust <height:hash>', TRUST)
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', FETCH_HELP)
     .action(fetchState);
   snapshot
     .command('import')
-    .description('begin a node without blocks with a snapshot')
-    .argument('<file>', 'what `snapshot export` has written')
+    .description('initialise an empty node from a snapshot file')
+    .argument('<file>', 'file written by `snapshot export`')
     .addOption(dirOption())
-    .option('--config <file>', 'options file of the node (TOML)')
+    .option('--config <file>', "the node's configuration file (TOML)")
     .option('--trust <height:hash>', TRUST)
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', IMPORT_HELP)
@@ -98,7 +100,10 @@ async function save(file: string, options: ExportOptions): Promise<void> {
 async function nodeIn(options: ImportOptions): Promise<NodeFile> {
   const own = await optionsIn(options);
   if (own !== undefined) return own;
-  throw new ProtocolError('USAGE', 'which node? Give --dir DIR with its node.toml');
+  throw new ProtocolError(
+    'USAGE',
+    'no node was named: give --dir DIR, the directory that contains its node.toml',
+  );
 }
 
 async function load(snapshot: string, options: ImportOptions): Promise<void> {
@@ -113,7 +118,12 @@ async function fetchState(options: ImportOptions & KeyOptions): Promise<void> {
 
 function tell(own: NodeFile, loaded: Imported, options: ImportOptions): void {
   if (options.json === true) return printJson(loaded);
-  printLine(`${own.name} begins with block ${loaded.height}:${loaded.hash}; start it now`);
+  printLine(
+    `${own.name} will start from block ${loaded.height}:${loaded.hash}; start the node now`,
+  );
   if (loaded.doubtful)
-    printLine('its record of signatures was older: it votes again a few blocks after its start');
+    printLine(
+      "the node's record of signatures is older than the snapshot, so it will resume voting a " +
+        'few blocks after it starts',
+    );
 }

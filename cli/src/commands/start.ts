@@ -9,14 +9,18 @@ import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/ke
 import { withPassword } from '../options/signing.js';
 
 const EXAMPLES = `
-Several option files run their nodes in one process, and what ends one of them ends all: for trying
-out many nodes on one machine.
+If you give several configuration files, their nodes run in one process, and all stop when one
+stops. Use this only to try out many nodes on one machine.
 
-The password of an encrypted key is the first line of --password-file, or BUSBAR_PASSWORD, or the
-first line of the file that BUSBAR_PASSWORD_FILE names.
+The password of an encrypted key is read from the first line of --password-file, from
+BUSBAR_PASSWORD, or from the first line of the file that BUSBAR_PASSWORD_FILE names.
 
-Exit status: 0 stopped by a signal; 1 could not start or go on, see log or stderr; 2 wrong usage;
-70 bug in the program, can be restarted; 74 write error, check the disk before restarting.
+Exit status:
+  0   the node was stopped by a signal
+  1   the node could not start or continue; see the log or stderr
+  2   wrong usage
+  70  the program hit a bug; you can restart it
+  74  a write failed; check the disk before you restart
 
 Examples:
   $ busbar start --dir v1
@@ -46,7 +50,7 @@ export function register(program: Command): void {
     .description('run a node: trading centre, standby, validator or full node')
     .addOption(new Option('--dir <dir>', "the node's directory, with node.toml").env('BUSBAR_DIR'))
     .option('--config <file...>', "the node's configuration file (TOML); overrides --dir")
-    .option('--json', 'has no effect: logs are JSON anyway')
+    .option('--json', 'has no effect: logs are always JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (options: StartOptions) => {
       const config = findConfigFiles(options);

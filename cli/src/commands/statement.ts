@@ -18,7 +18,6 @@ import {
   type PageOptions,
 } from '../../../operator/src/connection/accountPage.js';
 import { homeOf } from '../../../operator/src/connection/client.js';
-import { timeOf } from '../../../operator/src/chainTime.js';
 import { gapsOf, qualityText } from '../../../operator/src/meterChecks/gaps.js';
 import { ownGenesisIfThere } from '../../../operator/src/connection/ownGenesis.js';
 import { omitWhoTold } from '../../../operator/src/connection/ownHome.js';
@@ -40,9 +39,9 @@ interface StatementOptions extends PageOptions, SpanOptions, LanguageOption {
 }
 
 const HELP = `
-A day is listed by hour, a longer time by day, more than two months by month. Files that end with
-.html are for printing, with .csv for spreadsheets, with .json for programs. "busbar verify" checks
-.html and .json files without asking anybody.
+A single day is listed by hour, a longer range by day, and more than two months by month. Write an
+.html file for printing, a .csv file for spreadsheets, or a .json file for programs. "busbar verify"
+checks .html and .json files offline.
 
 Examples:
   $ busbar statement --dir home --month 2026-12 --out december.html
@@ -51,9 +50,15 @@ Examples:
 export function register(program: Command): void {
   withSpan(withAccount(program.command('statement')))
     .description("make a household's verifiable bill for a range of days")
-    .option('--language <language>', `${LANGUAGES.join(', ')}; default: that of this machine`)
-    .option('--no-neighbours', 'leave out with whom it traded, which takes longest')
-    .option('--genesis <file>', 'genesis file that proves it; default: the one beside node or home')
+    .option(
+      '--language <language>',
+      `language of the files: ${LANGUAGES.join(', ')}; default: this machine's language`,
+    )
+    .option('--no-neighbours', 'omit the list of trading partners, which takes longest to collect')
+    .option(
+      '--genesis <file>',
+      "genesis file with which to verify the statement; default: the node's or home's own",
+    )
     .option('--out <files...>', 'write .html, .csv or .json files')
     .addHelpText('after', HELP)
     .action(statement);
@@ -77,9 +82,12 @@ async function statement(given: string | undefined, options: StatementOptions): 
   await printQuality(account, built);
   omitWhoTold(options);
   if (built.proof.marks.length === 0)
-    return printDiagnostic('told by the node, not proved: the chain kept no running totals then');
+    return printDiagnostic(
+      "not verified: these figures are the node's own report, because the chain kept no " +
+        'running totals at that time',
+    );
   if (seal === undefined)
-    return printDiagnostic('not checked: give the genesis file of the chain with --genesis FILE');
+    return printDiagnostic("not verified: give the chain's genesis file with --genesis FILE");
   const at = localText(span.zone, Number(seal.timeMs + BigInt(built.community.aheadMs)));
   printLine(`proved       block ${seal.height} of ${at}, signed by ${seal.signers} validators`);
 }
@@ -92,7 +100,10 @@ function sealFor(built: Statement, options: StatementOptions) {
   const [fault] = checked.faults;
   if (fault === undefined) return sealOf(checked);
   const { field, says, proved } = fault;
-  throw new ProtocolError('BAD_PROOF', `the node tells ${field} ${says}, and proves ${proved}`);
+  throw new ProtocolError(
+    'BAD_PROOF',
+    `the node reported ${field} as ${says}, but its proofs show ${proved}`,
+  );
 }
 
 function printStatement({ span, sum, community, netting }: Statement): void {
@@ -101,13 +112,13 @@ function printStatement({ span, sum, community, netting }: Statement): void {
   const kwh = (text: string): string => `${written(text, 1, 'en')} kWh`;
   const word = sum.total.startsWith('-') ? 'you pay' : 'you get';
   const than = sum.saved.startsWith('-') ? 'worse' : 'better';
-  printLine(`Statement of ${spanWritten('en', span.from, span.to)} (${span.zone})`);
+  printLine(`Statement for ${spanWritten('en', span.from, span.to)} (times in ${span.zone})`);
   printLine(
     `${word}      ${money(sum.total)}, ${money(sum.saved)} ${than} than with the grid alone`,
   );
   const whom = netting === 'off' ? 'the community' : 'neighbours';
-  printLine(`used         ${kwh(sum.importKwh)}, of it ${kwh(sum.boughtKwh)} from ${whom}`);
-  printLine(`fed in       ${kwh(sum.exportKwh)}, of it ${kwh(sum.soldKwh)} to ${whom}`);
+  printLine(`used         ${kwh(sum.importKwh)}, including ${kwh(sum.boughtKwh)} from ${whom}`);
+  printLine(`fed in       ${kwh(sum.exportKwh)}, including ${kwh(sum.soldKwh)} to ${whom}`);
   if (netting === 'off')
     printLine('             the community includes your own home: netting is off');
 }
@@ -122,7 +133,10 @@ async function printQuality(account: AccountAt, { span, community }: Statement):
     throw error;
   });
   if (found === undefined || BigInt(found.since) >= BigInt(to)) return;
-  const since = BigInt(found.since) > BigInt(from) ? ` since ${timeOf(account, found.since)}` : '';
+  const sinceMs = Number(BigInt(found.since) + BigInt(community.aheadMs));
+  const since = BigInt(found.since) > BigInt(from) ? ` since ${localText(span.zone, sinceMs)}` : '';
   const more = found.gaps.length + found.stalls.length > 0 ? '; see busbar meter gaps' : '';
-  printLine(`readings     ${qualityText(found)}${since}, as the node tells${more}`);
+  printLine(
+    `readings     ${qualityText(found)}${since} (reported by the node, not verified)${more}`,
+  );
 }

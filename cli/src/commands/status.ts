@@ -16,7 +16,7 @@ export function register(program: Command): void {
     .addHelpText('after', '\nExample:\n  $ busbar status --dir ./net --node v1')
     .action(status);
   withNode(program.command('why'))
-    .description('show why no blocks are being made')
+    .description('explain why the chain is not producing blocks')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar why --dir ./net --node v1')
     .action(why);
@@ -40,7 +40,8 @@ async function status(options: StatusOptions): Promise<void> {
   printLine(`peers      ${s.peers}${s.syncing ? '  catching up' : ''}`);
   if (s.clockOffsetMs !== null) printLine(`clock      ${s.clockOffsetMs} ms ahead of its peers`);
   if (s.centresAway !== undefined) printLine(`away       ${s.centresAway.join(', ')}${WHY}`);
-  if (votes !== '0') printLine(`votes      ${votes} wanted: run busbar changes`);
+  if (votes !== '0')
+    printLine(`votes      ${votes} awaited from this validator: run busbar changes`);
   if (s.trouble !== undefined) printLine(`trouble    ${s.trouble}${WHY}`);
   if (s.degraded.length > 0) printLine(`degraded   ${s.degraded.join(', ')}${WHY}`);
 }
@@ -54,7 +55,7 @@ async function why(options: StatusOptions): Promise<void> {
   const { blocked, causes, ...rest } = await openClient(options).call('node_why', {});
   if (options.json === true) return printJson({ blocked, causes, ...rest });
   const isShort = causes.some(({ code }) => code === 'missing');
-  const made = `blocks are being made${isShort ? ', though some validators are away' : ''}`;
+  const made = `blocks are being made${isShort ? ', although some validators are missing' : ''}`;
   printLine(blocked ? 'no block is being made' : made);
   for (const { code, detail } of causes) printLine(`  ${code}: ${detail}`);
   for (const { detail } of rest.notes ?? []) printLine(`note: ${detail}`);

@@ -25,30 +25,32 @@ import { withKey, withSubmit } from '../options/signing.js';
 export function register(program: Command): void {
   const upgrade = program
     .command('upgrade')
-    .description('move a running chain to newer rules, with the approvals of its validators');
+    .description("upgrade a running chain to a newer rules version, with its validators' approval");
   withSubmit(upgrade.command('propose'))
-    .description('propose newer rules, on which the validators then vote (from version 5 on)')
-    .option('--to <version>', `version of the rules; default: ${NEWEST_VERSION}, the newest`)
+    .description('propose a newer rules version to the validators (chains with version 5 or later)')
+    .option('--to <version>', `rules version to upgrade to; default: ${NEWEST_VERSION}, the newest`)
     .option(
       '--height <n>',
-      'first block by the new rules; default: in three days; on a dev chain, in about a minute',
+      'first block under the new rules; default: in three days, or in about a minute on a dev ' +
+        'chain',
     )
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
   withNode(upgrade.command('prepare'))
-    .description('write a file of approvals, which the validators then sign (before version 5)')
-    .option('--to <version>', `version of the rules; default: ${NEWEST_VERSION}, the newest`)
+    .description('write an approval file for the validators to sign (chains before version 5)')
+    .option('--to <version>', `rules version to upgrade to; default: ${NEWEST_VERSION}, the newest`)
     .option(
       '--height <n>',
-      'first block by the new rules; default: in three days; on a dev chain, in about a minute',
+      'first block under the new rules; default: in three days, or in about a minute on a dev ' +
+        'chain',
     )
-    .option('--out <file>', 'new file for the approvals', 'upgrade.json')
+    .option('--out <file>', 'approval file to create', 'upgrade.json')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar upgrade prepare --config centre/node.toml')
     .action(prepare);
   withKey(upgrade.command('sign'))
-    .description('approve an upgrade with the key of a validator')
-    .argument('<file>', 'file of approvals; the signature is added to it')
+    .description("sign an approval file with a validator's key")
+    .argument('<file>', 'approval file; the signature is added to it')
     .option('--json', 'one JSON document on stdout')
     .addHelpText(
       'after',
@@ -57,28 +59,32 @@ export function register(program: Command): void {
     .action(sign);
   upgrade
     .command('install')
-    .description('give a node the approvals; a running node takes them up by itself')
-    .argument('<files...>', 'signed copies of one file of approvals')
-    .option('--config <file>', 'node.toml of the node')
+    .description('install signed approvals on a node; a running node loads them automatically')
+    .argument('<files...>', 'signed copies of the same approval file')
+    .option('--config <file>', "the node's configuration file (TOML)")
     .addOption(
-      new Option('--dir <dir>', 'folder of a node, or of a dev or demo network').env('BUSBAR_DIR'),
+      new Option('--dir <dir>', 'directory of a node, or of a dev or demo network').env(
+        'BUSBAR_DIR',
+      ),
     )
-    .option('--node <name>', 'only this node of the network')
+    .option('--node <name>', 'install only on this node of the network')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', INSTALL_HELP)
     .action(install);
 }
 
 const PROPOSE_HELP = `
-A centre or a validator proposes; on its machine --config or --dir finds its key. The others vote
-with busbar approve. Programs that do not know the new rules have to be replaced before the height.
+A trading centre or a validator can propose an upgrade; on its machine, --config or --dir finds its
+key. The validators vote with "busbar approve". Every program that does not support the new rules
+must be updated before the upgrade height.
 
 Example:
   $ busbar upgrade propose --config /etc/busbar/node.toml`;
 
 const INSTALL_HELP = `
-Every node needs the file before the height of the upgrade, also one that only follows the chain or
-joins it later. A node without it stops there and says so; it goes on once it has the file.
+Every node needs the file before the upgrade height, including full nodes and nodes that join later.
+A node without the file stops at that height and reports why; it continues once the file is
+installed.
 
 Example:
   $ busbar upgrade install from-ann.json from-bob.json --config /etc/busbar/node.toml`;
@@ -128,10 +134,10 @@ async function prepare(options: PrepareOptions): Promise<void> {
   writeText(out, upgradeText(file), { flag: 'wx' });
   const facts = { file: out, version, height: `${upgrade.height}`, blocks: `${ahead}` };
   if (json === true) return printJson({ ...facts, hours: hours.toFixed(1) });
-  printLine(`${out}: version ${version} of the rules from height ${upgrade.height} on`);
+  printLine(`${out}: rules version ${version} from height ${upgrade.height}`);
   const time = hours < 1 ? `${Math.ceil(hours * 60)} minutes` : `${hours.toFixed(1)} hours`;
-  printLine(`That is in ${ahead} blocks, about ${time} at the pace of late.`);
-  printLine('Let the validators sign it, then install it on every node before then.');
+  printLine(`That height is ${ahead} blocks away, about ${time} at the recent block rate.`);
+  printLine('Have the validators sign the file, then install it on every node before that height.');
 }
 
 interface SignOptions extends KeyOptions, JsonOption {}
@@ -150,7 +156,7 @@ async function sign(path: string, options: SignOptions): Promise<void> {
   const { version, height } = file;
   const facts = { file: path, version, height: `${height}`, publicKey: toHex(publicKey) };
   if (options.json === true) return printJson({ ...facts, signatures: approvals.length });
-  printLine(`signed: version ${version} of the rules from height ${height} on`);
+  printLine(`signed: rules version ${version} from height ${height}`);
   printLine(`${path} has ${approvals.length} signature${approvals.length === 1 ? '' : 's'}`);
 }
 
@@ -160,7 +166,7 @@ async function install(paths: readonly string[], options: NodeFolders & JsonOpti
   const { version, height } = file;
   if (options.json === true)
     return printJson({ version, height: `${height}`, approved, missing, nodes });
-  printLine(`version ${version} of the rules from height ${height} on`);
+  printLine(`rules version ${version} from height ${height}`);
   printLine(`approved by ${approved.join(', ')}`);
-  printLine(`installed at ${nodes.join(', ')}`);
+  printLine(`installed on ${nodes.join(', ')}`);
 }

@@ -17,17 +17,18 @@ import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 
 const APPLY_HELP = `
-Run it on the machine of the node: --config or --dir finds the key. A centre has admitted the node
-before (busbar admit --role full). With --credit the credit of your household counts; a default of
-your home in the market then costs its node the duty. The household says yes to that beforehand.
+Run the command on the node's machine, where --config or --dir finds the key. A trading centre must
+first have admitted the node ("busbar admit --role full"). With --credit, the validator uses your
+household's credit, so defaults by your home in the market can stop the node from being drawn for
+committees. The household must first agree with "busbar validator consent".
 
 Example, at home and then on the machine of the node:
   $ busbar validator consent oak.json --dir home
   $ busbar validator apply --organisation "Oak family" --credit bb1...:... --config node.toml`;
 
 const KEY_HELP = `
-Once the validators have approved it, stop the node, set keys.file in node.toml to the new key, and
-start it again. The old key is needed for nothing more.
+Once the validators have approved the proposal, stop the node, set keys.file in node.toml to the new
+key, and start the node again. The old key is then no longer needed.
 
 Example:
   $ busbar keys new new.json
@@ -36,37 +37,46 @@ Example:
 export function register(program: Command): void {
   const validator = program
     .command('validator')
-    .description('who validates; join the validators, leave them, or change a key');
+    .description("list the validators; apply, leave, or change a validator's key");
   withNode(validator.command('list'))
-    .description('show the validators, their credit and whose it is')
+    .description('list the validators, with their credit and organisation')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar validator list --config node.toml')
     .action(list);
   withSubmit(validator.command('apply'))
     .description('propose that this node becomes a validator')
     .option('--name <name>', 'name of the validator; default: that of the node')
-    .option('--organisation <name>', 'whose it is; default: the name')
-    .option('--credit <text>', 'the credit of a household, as validator consent printed it')
+    .option(
+      '--organisation <name>',
+      "organisation that runs the validator; default: the validator's name",
+    )
+    .option(
+      '--credit <text>',
+      "a household's consent to use its credit, as printed by validator consent",
+    )
     .addHelpText('after', APPLY_HELP)
     .action(apply);
   withKey(withNode(validator.command('consent')))
-    .description('let a validator count on the credit of your household')
+    .description("allow a validator to use your household's credit")
     .argument('<account>', 'account of the node (bb1...), or its key file')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar validator consent oak.json --dir home')
     .action(consent);
   withSubmit(validator.command('leave'))
-    .description('propose that a validator leaves: this node, or one that is silent')
-    .argument('[validator]', 'its name or account; default: this node')
+    .description('propose to remove a validator: this node, or one that has stopped voting')
+    .argument('[validator]', 'name or account of the validator; default: this node')
     .requiredOption('--reason <text>', 'public reason, at most 64 characters')
-    .option('--allow-small', 'fewer than four may stay, so that none of them may fail')
+    .option(
+      '--allow-small',
+      'allow fewer than four validators to remain, although the chain then stops if one fails',
+    )
     .addHelpText(
       'after',
       '\nExample:\n  $ busbar validator leave v3 --reason "machine is gone" --config node.toml',
     )
     .action(leave);
   withSubmit(validator.command('key'))
-    .description('propose that another key takes the place of that of this validator')
+    .description('propose a new key for this validator')
     .argument('<file>', 'the new key file')
     .option('--new-password-file <file>', 'file with the password of the new key')
     .addHelpText('after', KEY_HELP)
@@ -80,7 +90,7 @@ async function list({ json, ...options }: NodeOptions & { json?: boolean }): Pro
   if (json === true) return printJson({ validators });
   printTable<View>('Validators', validators, [
     { title: 'name', of: ({ name }) => name },
-    { title: 'of', of: ({ organisation }) => organisation },
+    { title: 'organisation', of: ({ organisation }) => organisation },
     { title: 'credit', of: ({ credit }) => credit, right: true },
     { title: 'duty', of: dutyOf },
     { title: 'account', of: ({ id }) => id },
@@ -100,14 +110,16 @@ const NO_BEACON = { beaconKey: new Uint8Array(0), beaconProof: new Uint8Array(0)
 
 async function apply(options: ApplyOptions): Promise<void> {
   const name = options.name ?? ownNode(options)?.name;
-  if (name === undefined) throw new ProtocolError('USAGE', 'which name? Give --name');
+  if (name === undefined)
+    throw new ProtocolError('USAGE', 'the validator needs a name: give --name');
   const { organisation = name, credit } = options;
   const given = credit === undefined ? undefined : consentIn(credit);
   const actor = await openNode(options);
   if ((await accountAt(actor.client, actor.account)) === undefined)
     throw new ProtocolError(
       'UNKNOWN_ACCOUNT',
-      'the chain does not know this key: ask a centre to admit it with busbar admit --role full',
+      'this key has no account on the chain: ask a trading centre to admit it with busbar ' +
+        'admit --role full',
     );
   const { creditOf, consent: signed } = given ?? { creditOf: undefined, consent: undefined };
   const body = { market: '', name, organisation, ...NO_BEACON, creditOf, consent: signed };
@@ -128,7 +140,7 @@ async function holderText({ client, account }: Actor, creditOf = account): Promi
   if (holder === undefined) return '';
   // Its account: a name is what somebody else has chosen, and a shell would read it.
   const command = `busbar validator leave ${holder.id} --reason "..."`;
-  return ` It is ${holder.name}, which has to leave first: ${command}`;
+  return ` The conflict is with validator ${holder.name}, which must leave first: ${command}`;
 }
 
 type ConsentOptions = NodeOptions & KeyOptions & { readonly json?: boolean };
@@ -156,7 +168,7 @@ async function leave(who: string | undefined, options: LeaveOptions): Promise<vo
     await propose(actor, { kind: 'leave', body, about }, options);
   } catch (error) {
     if (!(error instanceof ProtocolError) || error.code !== 'SET_SMALL') throw error;
-    throw new ProtocolError(error.code, `${error.message} Give --allow-small`);
+    throw new ProtocolError(error.code, `${error.message} To proceed anyway, give --allow-small`);
   }
 }
 
@@ -165,7 +177,10 @@ async function validatorNamed({ client }: Actor, who: string): Promise<AccountId
   const { validators } = await client.call('chain_validators', {});
   const [found, ...others] = validators.filter(({ name }) => name === who);
   if (found !== undefined && others.length === 0) return parseAccount(found.id);
-  const why = found === undefined ? `no validator has the name ${who}` : `several are named ${who}`;
+  const why =
+    found === undefined
+      ? `no validator has the name ${who}`
+      : `several validators are named ${who}`;
   throw new ProtocolError('NO_VALIDATOR', `${why}: see busbar validator list`);
 }
 

@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import { checkEvidence, type Shown } from '../../../rpc/src/client/evidence.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
+import { localText } from '../../../rpc/src/statement/span.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
@@ -22,9 +23,9 @@ interface VerifyOptions extends GenesisPlace {
 }
 
 const HELP = `
-FILE is what "statement", "account show --proof" or "account journal" wrote with --out. Everything
-in it must lead to a header that the validators of your genesis file signed; one changed digit is
-found. What is printed is what the proofs show, as it was at that block.
+FILE is a file written with --out by "statement", "account show --proof" or "account journal". Every
+proof in it must lead to a block header signed by the validators in your genesis file, so even one
+changed digit is detected. The command prints the proved values as they were at that block.
 
 Examples:
   $ busbar verify december.html --genesis genesis.json
@@ -37,8 +38,11 @@ export function register(program: Command): void {
     .description('verify the proofs in a statement or other file, offline')
     .argument('<file>', 'proofs (JSON), or a statement (JSON, HTML)')
     .option('--genesis <file>', 'genesis file of the chain')
-    .option('--header <hash>', 'of a statement, without a genesis file: a header that you trust')
-    .option('--dir <dir>', 'directory with the genesis file: of a node, a home or a network')
+    .option(
+      '--header <hash>',
+      'for a statement: hash of a block header that you trust, instead of a genesis file',
+    )
+    .option('--dir <dir>', 'directory of a node, home or network that contains the genesis file')
     .option('--config <file>', 'node.toml of a node on this machine')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -49,7 +53,10 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
   const statement = statementIn(file);
   if (statement !== undefined) return verifyStatement(statement, options);
   if (options.header !== undefined)
-    throw new ProtocolError('USAGE', '--header is for statements: give the genesis file');
+    throw new ProtocolError(
+      'USAGE',
+      '--header works only for statements: give the genesis file with --genesis FILE',
+    );
   const known = ownGenesisOf(options);
   const given = evidenceIn(file);
   const shown = await checkEvidence(given, known);
@@ -66,7 +73,7 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
     return printJson({ ...(toJson(found) as object), proved: provedAt(shown, known) });
   if (question !== undefined) printAnswer(question.method, answer);
   for (const { table, key, value } of leaves)
-    printLine(`${table} ${key}: ${value === null ? 'there is none' : textOf(value)}`);
+    printLine(`${table} ${key}: ${value === null ? 'proved not to exist' : textOf(value)}`);
   for (const { height, time, line } of events) {
     const { kind, account, fields } = line;
     const at = new Date(Number(time)).toISOString();
@@ -77,7 +84,7 @@ async function verify(file: string, options: VerifyOptions): Promise<void> {
 
 const MAX_SHOWN = 60;
 const FROM_GENESIS =
-  'names, prices of the grid, decimals of the money, clock and length of periods';
+  'names, grid prices, decimal places of money, clock settings and period lengths';
 
 function verifyStatement(
   given: NonNullable<ReturnType<typeof statementIn>>,
@@ -86,7 +93,7 @@ function verifyStatement(
   const { header, json } = options;
   const trusted = header === undefined ? undefined : fromHex(header, HASH_BYTES);
   if (header !== undefined && trusted === undefined)
-    throw new ProtocolError('USAGE', '--header: expected the 64 hex digits of its hash');
+    throw new ProtocolError('USAGE', '--header: expected a header hash of 64 hex digits');
   const known = trusted === undefined ? ownGenesisOf(options) : undefined;
   const found = checkFile(given, known?.statement ?? { header: present(trusted, 'one of both') });
   const { faults, proved, signers } = found;
@@ -97,21 +104,26 @@ function verifyStatement(
   else {
     const { name, span, sum, community, account, settledUntil } = proved;
     const who = name === '' ? account : `${account} (named ${name}; the name is not proved)`;
-    printLine(`Statement of ${who}, ${span.from} to ${span.to}`);
+    printLine(`Statement of ${who}, ${span.from} to ${span.to} (times in ${span.zone})`);
     for (const { row, field, says, proved: is } of faults) {
       const where = row === undefined ? field : `${row} ${field}`;
-      printLine(`${where}: it says ${says.slice(0, MAX_SHOWN) || 'nothing'}, proved is ${is}`);
+      printLine(
+        `${where}: the file says ${says.slice(0, MAX_SHOWN) || 'nothing'}, but the proofs show ` +
+          `${is}`,
+      );
     }
     printLine(`total      ${sum.total} ${community.currency}, settled until ${settledUntil}`);
     const by =
       known === undefined
         ? 'the header that you trust'
         : `${signers} ${signers === 1 ? 'validator' : 'validators'}`;
-    printLine(`proved     block ${at.height} of ${at.time}, by ${by}`);
-    if (known === undefined) printLine(`not proved ${FROM_GENESIS}: they are in the genesis file`);
+    const blockTime = localText(span.zone, Number(time) + Number(community.aheadMs));
+    printLine(`proved     block ${at.height} of ${blockTime}, by ${by}`);
+    if (known === undefined)
+      printLine(`not proved ${FROM_GENESIS}: verifying these needs the genesis file`);
   }
   if (faults.length === 0) return;
-  const message = `${faults.length} values of the file are not what is proved`;
+  const message = `${faults.length} values in the file differ from what its proofs show`;
   throw new (json === true ? ReportedFailure : ProtocolError)('BAD_PROOF', message);
 }
 

@@ -29,17 +29,17 @@ Examples:
 export function register(program: Command): void {
   withNode(program.command('watch'))
     .description('print the events of final blocks, one JSON document per line')
-    .argument('[topics...]', 'what to watch; default: headers')
+    .argument('[topics...]', 'topics to watch; default: headers')
     .option('--cursor <cursor>', 'continue after this event; default: start at the next block')
     .option('--count <n>', 'stop after this many events')
-    .option('--json', 'has no effect: every line is a JSON document anyway')
+    .option('--json', 'has no effect: every line is always a JSON document')
     .addHelpText('after', HELP)
     .action(watch);
 }
 
 async function watch(given: readonly string[], options: WatchOptions): Promise<void> {
   const count = options.count === undefined ? undefined : countIn(options.count, 'count');
-  if (count === 0) throw new ProtocolError('USAGE', '--count: expected a number from 1');
+  if (count === 0) throw new ProtocolError('USAGE', '--count: expected a number of 1 or more');
   const address = addressOf(options);
   // Following would try for ever: a wrong address or token is told of at once.
   await openClient(options).call('node_status', {});
@@ -66,12 +66,15 @@ function follow(address: NodeAddress, { topics, cursor, count }: Wanted): Promis
       onRefused: reject,
       onBreak(isNew) {
         if (!isNew) {
-          if (!isSaid) printDiagnostic('connection lost; continuing after the last event');
+          if (!isSaid)
+            printDiagnostic(
+              'the connection to the node was lost; reconnecting to continue after the last event',
+            );
           isSaid = true;
           return;
         }
         stop();
-        const why = `${address.url} sends no events: does a proxy block WebSockets?`;
+        const why = `${address.url} sends no events: check whether a proxy is blocking WebSockets`;
         reject(new ProtocolError('RPC_UNREACHABLE', why));
       },
       onEvent(event) {

@@ -11,8 +11,8 @@ import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signin
 import { withSubmit } from '../options/signing.js';
 
 const HELP = `
-The key that made the proposal signs; on the machine of its node --config or --dir finds it. The
-votes cast so far are void. A proposal that is already approved cannot be withdrawn.
+Sign with the key that made the proposal; on the node's machine, --config or --dir finds it. The
+votes cast so far are discarded. A proposal that has already been approved cannot be withdrawn.
 
 Examples:
   $ busbar changes --config node.toml
@@ -20,8 +20,8 @@ Examples:
 
 export function register(program: Command): void {
   withSubmit(program.command('withdraw'))
-    .description('withdraw a proposal that you made and that is still open')
-    .argument('<id>', 'the proposal: the beginning of its id is enough')
+    .description('withdraw a governance proposal that you made and that is still open')
+    .argument('<id>', 'id of the proposal; its first digits are enough')
     .addHelpText('after', HELP)
     .action(withdraw);
 }

@@ -5,10 +5,16 @@ import { withNode } from './node.js';
 /** A subcommand over an account that is named, or whose key file is. */
 export const withAccount = (command: Command): Command =>
   withNode(command)
-    .argument('[account]', 'account id (bb1...); default: that of --key, or of the home')
+    .argument(
+      '[account]',
+      'account id (bb1...); default: the account of --key, or of the home in --dir',
+    )
     .option('--key <file>', 'key file of the account')
     .option('--json', 'one JSON document on stdout');
 
 /** ... whose answer comes in pages. */
 export const withPages = (command: Command): Command =>
-  withAccount(command).option('--cursor <cursor>', 'continue after the previous page');
+  withAccount(command).option(
+    '--cursor <cursor>',
+    'show the next page, using the cursor that the previous page printed',
+  );

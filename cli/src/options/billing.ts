@@ -4,13 +4,13 @@ import { withNode } from './node.js';
 
 export const withSpan = (command: Command): Command =>
   command
-    .option('--month <month>', 'as 2026-12; default: this month')
-    .option('--day <day>', 'as 2026-12-22')
-    .option('--from <day>', 'first day')
+    .option('--month <month>', 'month, such as 2026-12; default: this month')
+    .option('--day <day>', 'a single day, such as 2026-12-22')
+    .option('--from <day>', 'first day, such as 2026-12-01')
     .option('--to <day>', 'last day; default: today')
     .option(
       '--zone <zone>',
-      'time zone of its days, as Europe/Berlin; default: that of this machine',
+      "time zone of the days, such as Europe/Berlin; default: this machine's zone",
     );
 
 export const withBooks = (command: Command): Command =>

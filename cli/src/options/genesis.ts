@@ -7,10 +7,20 @@ export const withFile = (command: Command): Command =>
 
 export const withMarket = (command: Command): Command =>
   command
-    .requiredOption('--feed-in <price>', 'price that the grid pays for energy, currency/kWh')
-    .requiredOption('--retail <price>', 'price that the grid charges, currency/kWh')
+    .requiredOption(
+      '--feed-in <price>',
+      'feed-in price: what the grid pays for energy, in currency per kWh',
+    )
+    .requiredOption(
+      '--retail <price>',
+      'retail price: what the grid charges for energy, in currency per kWh',
+    )
     .option('--mechanism <name>', 'market mechanism (default: call)')
-    .option('--period-ms <ms>', 'length of a delivery period, chain ms')
+    .option('--period-ms <ms>', 'length of a delivery period, in ms of chain time')
     .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
     .option('--module <name=on>', 'switch a module on or off; can be repeated', setting('--module'))
-    .option('--offset <name=ms>', 'end of a phase, chain ms; can be repeated', setting('--offset'));
+    .option(
+      '--offset <name=ms>',
+      'end of a trading phase, in ms of chain time; can be repeated',
+      setting('--offset'),
+    );

@@ -9,13 +9,19 @@ export const withWire = (command: Command): Command =>
 
 export const withMake = (command: Command, unless: string): Command =>
   command
-    .option('--resolution <Wh>', `step in which the meter counts; default: ${unless || '10'}`)
+    .option(
+      '--resolution <Wh>',
+      `smallest step of the meter's registers; default: ${unless || '10'}`,
+    )
     .option(
       '--rolls-over <kWh>',
-      `where its registers begin again, 0 for never; default: ${unless || '1000000'}`,
+      `value at which the registers roll over, or 0 for never; default: ${unless || '1000000'}`,
     );
 
 export const withFacts = (command: Command, unless = ''): Command =>
   withMake(command, unless).addOption(
-    new Option('--key-holder <who>', 'who signs its readings').choices(['operator', 'home']),
+    new Option('--key-holder <who>', "who signs the meter's readings").choices([
+      'operator',
+      'home',
+    ]),
   );

@@ -12,5 +12,5 @@ function parseVersion(text: string): Version {
 export const createRulesOption = (): Option =>
   new Option(
     '--rules <version>',
-    `version of the rules; an older one lets older releases join (default: ${NEWEST_VERSION})`,
+    `rules version; choose an older one to let older releases join (default: ${NEWEST_VERSION})`,
   ).argParser(parseVersion);

@@ -18,5 +18,5 @@ export const withSubmit = (command: Command): Command =>
 
 export const withPreview = (command: Command): Command =>
   withSubmit(command)
-    .option('--dry-run', 'show what would change, and send nothing')
-    .option('--ask', 'show what changes, and send it only after you have typed yes');
+    .option('--dry-run', 'show what would change without sending the proposal')
+    .option('--ask', 'show what would change, and send the proposal only after you type yes');

@@ -19,8 +19,8 @@ import {
 import { exportSnapshot, optionsIn } from '../../../operator/src/snapshot/snapshotFile.js';
 
 const PRIVATE =
-  'The file holds the readings, bills and meter numbers of all homes. Give it only to people who ' +
-  'may see them, and never attach it to a public bug report.';
+  'The file contains the readings, bills and meter numbers of all homes. Give it only to ' +
+  'people who may see them, and never attach it to a public bug report.';
 
 async function fetchGenesis(options: NodeOptions): Promise<string> {
   const own = options.rpc === undefined ? await optionsIn(options) : undefined;

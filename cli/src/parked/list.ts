@@ -34,6 +34,6 @@ export async function listParked(options: NodeOptions & JsonOption): Promise<voi
     { title: 'status', of: describeStatus },
   ]);
   for (const { market } of markets.filter(({ paused }) => paused))
-    printLine(`Market ${market} is paused: it takes no new orders.`);
-  if (periods.length > 0) printLine('No money is lost. busbar why says what to do next.');
+    printLine(`Market ${market} is paused: it accepts no new orders.`);
+  if (periods.length > 0) printLine('No money is lost. Run busbar why to see what to do next.');
 }

@@ -19,7 +19,10 @@ function findOnlyMarket({ periods, markets }: Parked): string {
   if (first !== undefined && second === undefined) return first.market;
   if (periods.length === 0) throw new ProtocolError('NOT_PARKED', 'no period is parked');
   if (first === undefined)
-    throw new ProtocolError('USAGE', 'only the step expire is parked: use parked retry --expire');
+    throw new ProtocolError(
+      'USAGE',
+      'only the boundary step "expire" is parked: use busbar parked retry --expire',
+    );
   const names = markets.map(({ market }) => market).join(', ');
   throw new ProtocolError('USAGE', `several markets have parked periods: name one of ${names}`);
 }

@@ -82,5 +82,9 @@ export function replayCase(file: string, options: ReplayOptions): void {
     }
     printOutcome(`block ${height}`, nextBlock);
   }
-  if (!ok) throw new ReportedFailure('CHECK_FAILED', `busbar ${program} hits a bug: see above`);
+  if (!ok)
+    throw new ReportedFailure(
+      'CHECK_FAILED',
+      `busbar ${program} hit a bug during the replay: see the output above`,
+    );
 }

@@ -25,15 +25,21 @@ interface AdjustOptions extends SubmitOptions {
 
 const HELP = `
 After round 1, each step moves your quote for the remaining energy part of the way towards the
-reference price, but never past your reserve. If you send no quotes, the price of the order stays.
+reference price, but never past the --reserve price. If you send no quotes, the order keeps its
+price.
 
 Examples:
   $ busbar order adjust --market spot --reserve 0.12 --key home.json --dir ./net`;
 
 export const registerAdjust = (command: Command): Command =>
   command
-    .description('two-round: send quotes for round 2, for what round 1 left of the order')
-    .option('--reserve <price>', 'worst price at which you would still trade; it is not sent')
+    .description(
+      'in a two-round market, send round 2 quotes for the energy that round 1 left unmatched',
+    )
+    .option(
+      '--reserve <price>',
+      'worst price at which you would still trade; it stays on this machine',
+    )
     .option('--prices <price,...>', 'one quote per step instead of --reserve, at most 6 decimals')
     .addHelpText('after', HELP)
     .action(adjust);

@@ -31,7 +31,9 @@ export async function checkBid(actor: Actor, terms: Terms, bidding: Bidding): Pr
   const code = bidder && refuseTerms(market, terms, bidder);
   if (bidder === undefined || code === undefined) return;
   const why = reasonOf(actor, { code, market, terms, bidder }) ?? CODES[code].meaning;
-  const what = bidding.isSealed ? 'not sent, since you could not open it later' : 'not sent';
+  const what = bidding.isSealed
+    ? 'the order was not sent, because you could not reveal it later'
+    : 'the order was not sent';
   throw new ProtocolError(code, `${what}: ${why}`);
 }
 
@@ -104,18 +106,19 @@ function reasonOf(
     case 'QUANTITY_LIMIT': {
       const most = kWh(limitOf(bidder.connection, market, terms.side));
       const minutes = Number(market.periodMs) / MINUTE_MS;
-      return `the connection can carry at most ${most} in a period of ${minutes} minutes`;
+      return `your grid connection can carry at most ${most} in a period of ${minutes} minutes`;
     }
     case 'PRICE_BOUNDS': {
       const range = bounds ? `from ${price(feedIn)} to ${price(retail)} ` : '';
       const { floor } = bidder;
       // The floor is a sum of two quotes.
-      const above = floor && `, and bids above ${printMinimal(floor * 5n, scale.price + 1)}`;
+      const above =
+        floor && `, and bids must be above ${printMinimal(floor * 5n, scale.price + 1)}`;
       return `prices must be ${range}in steps of ${price(tick)}${above ?? ''}`;
     }
     case 'INSUFFICIENT_FUNDS': {
       const money = `${printMinimal(bidder.free, scale.money)} ${parameters.money.currency}`;
-      return `it needs more money than the ${money} that the account has free`;
+      return `it needs more money than the ${money} available in the account`;
     }
     default:
       return undefined;

@@ -63,6 +63,7 @@ export async function checkProposal(
   if (code !== undefined)
     throw new ProtocolError(
       code,
-      `not signed, because it could not be listed: ${CODES[code].meaning}`,
+      'the contract was not signed, because the chain would refuse to list it: ' +
+        `${CODES[code].meaning}`,
     );
 }

@@ -5,15 +5,15 @@ import { printJson, printLine, printTable } from '../../../operator/src/print.js
 import { withNode } from '../options/node.js';
 
 const HELP = `
-What was delivered stands: busbar contract resolve ID. The meter was read wrong: busbar correct.
-Disputes in markets of reputation: busbar contract waiting.
+To confirm the recorded delivery, run "busbar contract resolve ID". If a meter reading was wrong,
+use "busbar correct". Disputes in reputation markets are listed by "busbar contract waiting".
 
 Example:
   $ busbar contract disputes --dir ./net`;
 
 export function registerDisputes(contract: Command): void {
   withNode(contract.command('disputes'))
-    .description('settled contracts of which a party says that something else was delivered')
+    .description('list settled contracts whose delivery a party disputes')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(async (options: NodeOptions & { readonly json?: boolean }) => {

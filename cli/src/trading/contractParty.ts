@@ -23,7 +23,7 @@ interface AtOptions extends SubmitOptions {
 /** As many as one transaction takes. */
 function idsOf(texts: readonly string[]): readonly Hash[] {
   if (texts.length <= MAX_CONTRACTS_PER_TX) return texts.map(idOf);
-  throw new ProtocolError('USAGE', `at most ${MAX_CONTRACTS_PER_TX} contracts at once`);
+  throw new ProtocolError('USAGE', `give at most ${MAX_CONTRACTS_PER_TX} contracts at once`);
 }
 
 export type Found = ResultOf<'contract_get'>;
@@ -51,7 +51,7 @@ function onContract(
 ): Command {
   return withSubmit(contract.command(what.name))
     .description(what.about)
-    .argument('<contract>', 'its id')
+    .argument('<contract>', 'id of the contract')
     .addHelpText(
       'after',
       `\nExample:\n  $ busbar contract ${what.name} ID --key home.json --dir ./net`,
@@ -64,7 +64,7 @@ function onContract(
 
 export function registerParty(contract: Command): void {
   withSubmit(contract.command('sign'))
-    .description('sign matched contracts (seller, buyer, grid company)')
+    .description('sign matched contracts as seller, buyer or DSO')
     .argument('<contracts...>', 'contract ids, all of the same market and period')
     .addHelpText('after', '\nExample:\n  $ busbar contract sign ID --key home.json --dir ./net')
     .action(async (ids: readonly string[], options: SubmitOptions) => {
@@ -78,7 +78,7 @@ export function registerParty(contract: Command): void {
     {
       name: 'dispute',
       about:
-        'dispute what was delivered; in a market of reputation, before the receipt is confirmed',
+        "dispute a contract's delivery; in a reputation market, do so before confirming receipt",
     },
     (actor, found, options) => {
       const body = { ...placeOf(found), contracts: [idOf(found.id)] };
@@ -87,18 +87,20 @@ export function registerParty(contract: Command): void {
   );
   onContract(
     contract,
-    { name: 'rate', about: 'rate the other party: good, or bad with --bad' },
+    { name: 'rate', about: 'rate the other party of a contract as good, or with --bad as bad' },
     (actor, found, options) => {
       const good = (options as { readonly bad?: boolean }).bad !== true;
       const body = { ...placeOf(found), contract: idOf(found.id), good };
       return submitAndPrint(actor, { kind: 'rate', body }, options);
     },
-  ).option('--bad', 'the other party did not keep the contract');
+  ).option('--bad', 'the other party did not fulfil the contract');
   onContract(
     contract,
     {
       name: 'resolve',
-      about: 'settle a dispute (regulator or centre); what was delivered stands unless --refund',
+      about:
+        'decide a dispute (regulator or centre only); without --refund the recorded delivery ' +
+        'is confirmed',
     },
     (actor, found, options) => {
       const settled = (options as { readonly refund?: boolean }).refund !== true;
@@ -107,12 +109,12 @@ export function registerParty(contract: Command): void {
     },
   ).option(
     '--refund',
-    'the contract counts as not delivered (reputation); elsewhere: busbar correct',
+    'treat the contract as not delivered (reputation markets; in others, use busbar correct)',
   );
   withSubmit(contract.command('activate'))
     .description('activate matched contracts of a neighbourhood market')
     .argument('<contracts...>', 'contract ids')
-    .requiredOption('--market <id>', 'the market')
+    .requiredOption('--market <id>', 'id of the market')
     .requiredOption('--period <n>', 'delivery period')
     .addHelpText(
       'after',

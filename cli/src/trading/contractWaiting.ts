@@ -29,13 +29,16 @@ Examples:
 
 export function registerWaiting(contract: Command): void {
   withNode(contract.command('waiting'))
-    .description('contracts of a market that wait for an action of an account, with the deadline')
+    .description('list the contracts that are waiting for an account to act, with their deadlines')
     .requiredOption('--market <id>', 'a reputation, neighbourhood or bilateral market')
     .option(
       '--period <n>',
-      'delivery period; default: every period in which something can be waiting',
+      'delivery period; default: every period in which a contract can be waiting',
     )
-    .option('--account <account>', 'account id (bb1...); default: that of --key, or of the home')
+    .option(
+      '--account <account>',
+      'account id (bb1...); default: the account of --key, or of the home in --dir',
+    )
     .option('--key <file>', 'key file of the account')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
@@ -72,7 +75,7 @@ async function waiting(options: WaitingOptions): Promise<void> {
   const period = options.period === undefined ? undefined : periodIn(options.period);
   const contracts = await waitingOf({ ...at, market, roles }, period);
   if (options.json === true) return printJson({ account, market: market.id, contracts });
-  if (contracts.length === 0) printLine('nothing is waiting');
+  if (contracts.length === 0) printLine('no contract is waiting for this account');
   printTable('Waiting', contracts, [
     { title: 'id', of: (c) => c.id },
     { title: 'period', of: (c) => c.period, right: true },
@@ -96,7 +99,7 @@ async function waitingOf(at: At, period: bigint | undefined): Promise<readonly W
     default:
       throw new ProtocolError(
         'WRONG_MECHANISM',
-        'contracts of this market never wait for an action',
+        'in this kind of market, contracts never wait for an account to act',
       );
   }
 }

@@ -66,7 +66,7 @@ function parsed(path: string): z.infer<typeof form> {
     return form.parse(JSON.parse(readText(path, MAX_LISTING_FILE_BYTES)));
   } catch (error) {
     if (error instanceof ProtocolError) throw error;
-    throw new ProtocolError('FILE_FORMAT', `${path}: not a file of contract terms`, { path });
+    throw new ProtocolError('FILE_FORMAT', `${path} is not a file of contract terms`, { path });
   }
 }
 

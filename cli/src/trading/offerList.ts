@@ -24,7 +24,10 @@ export const withFilter = (command: Command): Command =>
     .option('--market <id>', 'only this market')
     .option('--period <n>', 'only this delivery period')
     .option('--account <account>', 'only this account')
-    .option('--cursor <cursor>', 'continue after the previous page')
+    .option(
+      '--cursor <cursor>',
+      'show the next page, using the cursor that the previous page printed',
+    )
     .option('--json', 'one JSON document on stdout');
 
 export interface Listed {

@@ -36,7 +36,7 @@ const pathOf = ({ bids, key }: SealedOptions): string => bids ?? bidFileOf(key ?
 
 export function roundOf({ round = '1' }: SealedOptions): number {
   if (/^[1-9][0-9]?$/.test(round)) return Number(round);
-  throw new ProtocolError('USAGE', '--round: expected a number from 1');
+  throw new ProtocolError('USAGE', '--round: expected a number of 1 or more');
 }
 
 /** The period with the order of this account. */
@@ -131,8 +131,9 @@ async function openingText(
   const command = ['busbar order reveal --market', view.market, ...more].join(' ');
   const [from, to, now] = [window.start, window.end, view.time].map((ms) => timeOfDay(Number(ms)));
   return (
-    `open it from ${from} to ${to} by the clock of the chain, which shows ${now} (${command}), ` +
-    `or ${isLater === true ? 'it does not count' : `its bond of ${money} is lost`}`
+    `reveal the bid between ${from} and ${to} UTC in chain time, which is now ${now} UTC ` +
+    `(${command}); otherwise ` +
+    `${isLater === true ? 'it does not count' : `its bond of ${money} is lost`}`
   );
 }
 
@@ -161,7 +162,10 @@ async function untilReveal(actor: Actor, options: SealedOptions): Promise<Period
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
     view = await periodOf(actor, fixed);
   }
-  throw new ProtocolError('NOT_READY', 'the declaration phase did not close in time');
+  throw new ProtocolError(
+    'NOT_READY',
+    'the phase for submitting sealed bids did not close in time',
+  );
 }
 
 export async function revealOrder(actor: Actor, options: SealedOptions): Promise<void> {
@@ -179,7 +183,7 @@ export async function revealOrder(actor: Actor, options: SealedOptions): Promise
   if (opening === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      `${pathOf(options)} does not contain the opening of this bid`,
+      `${pathOf(options)} does not contain the data needed to reveal this bid`,
     );
   const body = {
     market: options.market,
@@ -193,8 +197,8 @@ export async function revealOrder(actor: Actor, options: SealedOptions): Promise
   };
   if (view.mechanism === 'neighbourhood' && !body.activate)
     printDiagnostic(
-      'activate the resulting contracts with `contract activate`: otherwise they are cancelled, ' +
-        'which counts against you. With --activate they are activated automatically',
+      'activate the resulting contracts with `contract activate`: otherwise they are ' +
+        'cancelled, which counts as a default. With --activate they are activated automatically',
     );
   await submitAndPrint(actor, { kind: 'revealBid', body }, options);
 }

@@ -38,8 +38,9 @@ export async function checkSpending(
     if (!isLost || refuseTerms(market, terms, bidder) !== undefined) continue;
     throw new ProtocolError(
       'INSUFFICIENT_FUNDS',
-      `not sent: this money is needed to reveal the sealed bid for period ${period} of ` +
-        `${id}, which would otherwise lose its bond; send less, or cancel the bid`,
+      'the transaction was not sent: this money is needed to reveal your sealed bid for period ' +
+        `${period} of market ${id}, which would otherwise lose its bond; send less, or cancel ` +
+        'the bid',
     );
   }
 }

@@ -24,7 +24,11 @@ export async function paceOf(client: Pick<RpcClient, 'call'>): Promise<Pace> {
   const { clock, consensus } = await client.call('chain_parameters', {});
   const height = BigInt(at.final);
   const before = height > LOOK_BACK ? height - LOOK_BACK : 1n;
-  if (before >= height) throw new ProtocolError('NOT_READY', 'the chain has hardly begun');
+  if (before >= height)
+    throw new ProtocolError(
+      'NOT_READY',
+      'the chain has too few blocks to estimate its block rate: try again later',
+    );
   const then = await client.call('chain_header', { height: String(before) });
   const chainMs = Number(BigInt(time) - BigInt(then.time));
   // A chain that runs makes a block at least so often: an outage would make it look slow.

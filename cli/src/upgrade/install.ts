@@ -42,14 +42,14 @@ function configsOf({ config, dir, node }: NodeFolders): readonly string[] {
   if (dir === undefined)
     throw new ProtocolError(
       'USAGE',
-      'which node? Give --config node.toml, or the folder it is in with --dir DIR',
+      "no node was named: give --config node.toml, or the node's directory with --dir DIR",
     );
   const own = join(dir, 'node.toml');
   if (existsSync(own)) return [own];
   const names = (openNetwork(dir)?.plan.nodes ?? []).map(({ name }) => name);
   const wanted = names.filter((name) => node === undefined || name === node);
   if (wanted.length > 0) return wanted.map((name) => nodePaths(dir, name).config);
-  throw new ProtocolError('NOT_FOUND', `${dir} has no node ${node ?? ''}`.trimEnd());
+  throw new ProtocolError('NOT_FOUND', `${dir} contains no node ${node ?? ''}`.trimEnd());
 }
 
 /** Throws NO_QUORUM, WRONG_CHAIN, and what files refuse. */
@@ -63,14 +63,16 @@ export function installIn(
     approvedIn(file, readGenesis(readGenesisJson(genesis)), verify),
   );
   const [first] = counted;
-  if (first === undefined) throw new ProtocolError('NOT_FOUND', 'no node');
+  if (first === undefined)
+    throw new ProtocolError('NOT_FOUND', 'no node was found on which to install the approvals');
   const [approved, missing] = [first.approved, first.missing].map((all) =>
     all.map(({ name }) => name),
   ) as [string[], string[]];
   if (approved.length < first.quorum)
     throw new ProtocolError(
       'NO_QUORUM',
-      `${approved.length} of ${first.quorum} approvals; not signed by ${missing.join(', ')}`,
+      `the upgrade has only ${approved.length} of the ${first.quorum} approvals that it needs; ` +
+        `not signed by ${missing.join(', ')}`,
     );
   for (const { dataDir } of nodes) installUpgrade(dataDir, file);
   return { nodes: nodes.map(({ name }) => name), approved, missing };

@@ -12,11 +12,11 @@ const wayOf = (version: number): Way => (!supports(version, 'upgrade') ? 'files'
 /** Throws USAGE for a way that the chain does not take, or a version that it cannot move to. */
 export function targetOf(from: number, way: Way, to: string | undefined): number {
   const own = wayOf(from);
-  const now = `this chain follows version ${from} of the rules`;
+  const now = `this chain follows rules version ${from}`;
   // What is planned is called off by the version that holds.
   if (way === 'votes' && own === way && to === String(from)) return from;
   if (from >= NEWEST_VERSION)
-    throw new ProtocolError('USAGE', `${now}, the newest that this program knows`);
+    throw new ProtocolError('USAGE', `${now}, the newest that this program supports`);
   if (own !== way) throw new ProtocolError('USAGE', `${now}: use ${WAYS[own]}`);
   const version = to === undefined ? NEWEST_VERSION : Number(wholeNumber('--to', to));
   if (version > from && version <= NEWEST_VERSION) return version;

@@ -72,7 +72,7 @@ export class SnapshotReader {
   }
 
   #altered(what: string): ProtocolError {
-    return this.#refused('BAD_PROOF', `${what} is damaged or was altered; nothing was written`);
+    return this.#refused('BAD_PROOF', `${what} is damaged or was altered; get a new copy`);
   }
 
   #take(at: number, length: number): Uint8Array {

@@ -40,7 +40,7 @@ export function spanOf(options: SpanOptions, { clock }: Parameters): Span {
   const today = localText(zone, rate === 1 ? Date.now() : chainMs).slice(0, 10);
   if (day !== undefined) return { from: day, to: day, zone };
   if (to !== undefined && from === undefined)
-    throw new ProtocolError('USAGE', '--to: give the first day, too, with --from');
+    throw new ProtocolError('USAGE', '--to also needs the first day: give --from');
   if (from !== undefined) return { from, to: to ?? today, zone };
   return { ...monthOf(month ?? today.slice(0, 7)), zone };
 }

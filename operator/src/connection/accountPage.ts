@@ -53,7 +53,7 @@ export async function accountOfKey(
     return printAccount(await accountOfPublicKey(chain, publicKeyIn(options.key)));
   const home = homeOf(options);
   if (home === undefined)
-    throw new ProtocolError('USAGE', 'which account? Give its id, or --key FILE');
+    throw new ProtocolError('USAGE', 'no account was named: give an account id, or --key FILE');
   return printAccount(accountOfHome(home, asHash(bytesOf(chain.parameters.chainId))));
 }
 

@@ -41,18 +41,20 @@ function readEndpoints(dir: string): z.infer<typeof endpointsForm> {
     throw new ProtocolError('FILE_FORMAT', `${path}: invalid JSON`, { path });
   }
   const parsed = endpointsForm.safeParse(json);
-  if (!parsed.success) throw new ProtocolError('FILE_FORMAT', `${path}: not a list of endpoints`);
+  if (!parsed.success)
+    throw new ProtocolError('FILE_FORMAT', `${path} does not contain a list of endpoints`);
   return parsed.data;
 }
 
 /** The file with the endpoints is there while all nodes run. */
 function notRunning(dir: string): string {
   const paths = networkPaths(dir);
-  if (!existsSync(paths.plan)) return `${dir} has no node and no network that is running`;
+  if (!existsSync(paths.plan))
+    return `${dir} is not the directory of a node or of a running network`;
   const { kind } = (readJson(paths.plan) ?? {}) as { readonly kind?: unknown };
   const command = `busbar ${kind === 'demo' ? 'demo' : 'dev'} --dir ${dir}`;
   const isStopped = `the network in ${dir} is not running`;
-  return `${isStopped}; start it with: ${command} (or wait, if you just did)`;
+  return `${isStopped}; start it with: ${command} (if you just started it, wait a moment)`;
 }
 
 /** Where a node answers, and what it wants to hear. */
@@ -82,12 +84,14 @@ export function addressOf(options: NodeOptions): NodeAddress {
   if (dir === undefined)
     throw new ProtocolError(
       'USAGE',
-      'which node? Give --config node.toml on its machine, --rpc URL with --token, or --dir DIR',
+      "no node was named: give --dir DIR, --config node.toml on the node's machine, or --rpc " +
+        'URL with --token',
     );
   if (homeOf(options) !== undefined)
     throw new ProtocolError(
       'USAGE',
-      `${dir} is a home, and events come from a node alone: busbar home log shows what it did`,
+      `${dir} is the directory of a home, but this command needs a node; to see what the home ` +
+        'program did, run busbar home log',
     );
   const ownConfig = join(dir, OWN_CONFIG);
   if (!existsSync(join(dir, FILE)) && existsSync(ownConfig)) return addressIn(ownConfig, token);

@@ -46,7 +46,7 @@ export function evidenceIn(file: string): z.output<typeof evidence> {
   if ((json as { readonly form?: unknown } | null)?.form === undefined)
     throw new ProtocolError(
       'FILE_FORMAT',
-      `${file}: no file with proofs: busbar account show --proof --out FILE writes one`,
+      `${file} is not a file of proofs: create one with busbar account show --proof --out FILE`,
       { file },
     );
   return readEvidence(json, file);
@@ -75,7 +75,7 @@ export async function askProven(
   { method, params, height }: Question & { readonly height?: string },
 ): Promise<EvidenceJson> {
   const way = await askWay(client, known, height);
-  const { header } = lastHeader(readEvidence(way, 'the answer of the node'), known);
+  const { header } = lastHeader(readEvidence(way, "the node's response"), known);
   const asked = present(METHODS[method], 'a known method').params.parse(params);
   const question = present(leafQuestion(known.chain, method, asked), 'leaves answer it');
   const leaves: ResultOf<'light_leaves'>['leaves'][number][] = [];
@@ -114,4 +114,4 @@ export function printProved(shown: Shown, known: OwnGenesis): void {
 }
 
 export const check = (given: EvidenceJson, known: KnownChain): Promise<Shown> =>
-  checkEvidence(readEvidence(given, 'the answer of the node'), known);
+  checkEvidence(readEvidence(given, "the node's response"), known);

@@ -40,8 +40,8 @@ function fileOf(options: GenesisPlace): string {
   if (file !== undefined) return file;
   throw new ProtocolError(
     'NOT_FOUND',
-    'a proof is checked against the genesis file of the chain: give it with --genesis FILE, or ' +
-      'the folder it is in with --dir DIR',
+    "verifying a proof needs the chain's genesis file: give it with --genesis FILE, or its " +
+      'directory with --dir DIR',
   );
 }
 

@@ -29,10 +29,16 @@ function inJsonRpc(answer: unknown, dir: string): unknown {
     error: { code: REFUSED, message, data: { code } },
   });
   if (answer === undefined)
-    return refuse('NOT_READY', `the home in ${dir} does not run: busbar home start --dir ${dir}`);
+    return refuse(
+      'NOT_READY',
+      `the home program in ${dir} is not running: start it with busbar home start --dir ${dir}`,
+    );
   const { code, message } = (answer as Answer | null)?.error ?? {};
   if (code === METHOD_NOT_FOUND)
-    return refuse('RPC_TOKEN', 'a home does not answer this: it is for the operator, at a node');
+    return refuse(
+      'RPC_TOKEN',
+      'a home program cannot answer this request: the operator must send it to a node',
+    );
   return typeof code === 'string' ? refuse(code, String(message)) : answer;
 }
 
@@ -80,6 +86,8 @@ export function sayWhoTold(options: { readonly json?: boolean; readonly proof?: 
   if (by === undefined || by.size === 0 || options.json === true || options.proof === true) return;
   const nodes = [...by].filter((name) => name !== undefined);
   printDiagnostic(
-    nodes.length === 0 ? 'proved: your home checked it' : `told by ${nodes.join(', ')}, not proved`,
+    nodes.length === 0
+      ? 'verified: your home program checked the proofs of this result'
+      : `not verified: this result was reported by ${nodes.join(', ')} without a proof`,
   );
 }

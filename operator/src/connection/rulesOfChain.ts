@@ -15,7 +15,8 @@ export function needKind({ parameters }: { readonly parameters: Parameters }, ki
   const since = findFirstVersion(kind);
   throw new ProtocolError(
     'NOT_SUPPORTED',
-    `not sent: ${kind} needs version ${since} of the rules, and this chain follows version ` +
-      `${parameters.version}. Its validators can move it on: busbar upgrade --help`,
+    `the transaction was not sent: ${kind} needs rules version ${since}, but this chain ` +
+      `follows version ${parameters.version}. Its validators can upgrade it: see busbar upgrade ` +
+      '--help',
   );
 }

@@ -23,6 +23,6 @@ function firstBytesOf(file: string): string | undefined {
 export function checkReplaceable(file: string, kind: keyof typeof FIRST_BYTES): void {
   const first = firstBytesOf(file);
   if (first === undefined || FIRST_BYTES[kind].test(first)) return;
-  const why = `is no ${kind} and would be overwritten: name a new file, such as node.${kind}`;
+  const why = `is not a ${kind} and would be overwritten: name a new file, such as node.${kind}`;
   throw new ProtocolError('USAGE', `${file} ${why}`, { file });
 }

@@ -27,6 +27,6 @@ export function readText(file: string, maxBytes: number): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return refuse('FILE_FORMAT', file, 'not UTF-8 text');
+    return refuse('FILE_FORMAT', file, 'the file is not UTF-8 text');
   }
 }

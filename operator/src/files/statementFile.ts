@@ -27,7 +27,7 @@ export function formOf(file: string) {
   if (form !== undefined) return form;
   throw new ProtocolError(
     'USAGE',
-    `${file.slice(0, 80)}: expected .html, .csv or .json at its end`,
+    `${file.slice(0, 80)}: the file name must end in .html, .csv or .json`,
   );
 }
 

@@ -5,7 +5,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 function refuse(path: string, cause: unknown): never {
   const { code = 'unknown' } = cause as NodeJS.ErrnoException;
   const shown = path.length > MAX_SHOWN ? `${path.slice(0, MAX_SHOWN)}...` : path;
-  const advice = code === 'EEXIST' ? ': it exists already and is kept; choose another name' : '';
+  const advice =
+    code === 'EEXIST'
+      ? ': the file already exists and was not overwritten; choose another name'
+      : '';
   throw new ProtocolError('FILE_FORMAT', `${shown}: cannot write file (${code})${advice}`);
 }
 const MAX_SHOWN = 200;

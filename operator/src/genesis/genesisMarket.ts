@@ -82,8 +82,8 @@ function refuseIgnoredPrice({ param = [] }: MarketOptions, version: number): voi
   if (version >= broughtBy || !isGiven('price') || !isGiven('tariffs')) return;
   throw new ProtocolError(
     'NOT_SUPPORTED',
-    `price: version ${version} of the rules cannot keep a chosen price beside tariffs; that ` +
-      `needs version ${broughtBy}. Leave price out to use the middle of each band`,
+    `price: rules version ${version} does not support a fixed price together with tariffs; ` +
+      `that needs version ${broughtBy}. Leave out price to use the midpoint of each tariff band`,
   );
 }
 
@@ -123,7 +123,10 @@ function paramJson(name: string, value: string): unknown {
       return value.split(',');
     case 'edges':
       if (value.split(',').some((edge) => edge.split(':').length !== 2))
-        throw new ProtocolError('USAGE', 'edges: expected pairs of nodes, as west:mid,mid:east');
+        throw new ProtocolError(
+          'USAGE',
+          'edges: expected pairs of buses, such as west:mid,mid:east',
+        );
       return value.split(',').map((edge) => edge.split(':'));
     case 'tariffs':
       return value.split(',').map(bandJson);

@@ -29,13 +29,19 @@ export const SHOWN_DIGITS = 12;
 /** The open change whose id begins like this. Throws USAGE, UNKNOWN_CHANGE. */
 export function changeThatIs(changes: readonly ChangeView[], id: string): ChangeView {
   if (!new RegExp(`^[0-9a-f]{${LEAST_DIGITS},64}$`).test(id))
-    throw new ProtocolError('USAGE', 'expected the id of a change, as busbar changes shows it');
+    throw new ProtocolError('USAGE', 'expected the id of a proposal, as listed by busbar changes');
   const found = changes.filter((one) => one.id.startsWith(id));
   const [first] = found;
   if (first === undefined)
-    throw new ProtocolError('UNKNOWN_CHANGE', `no change ${id} is open: see busbar changes --all`);
+    throw new ProtocolError(
+      'UNKNOWN_CHANGE',
+      `there is no open proposal ${id}: see busbar changes --all`,
+    );
   if (found.length === 1) return first;
-  throw new ProtocolError('USAGE', `${found.length} changes begin with ${id}: give more of the id`);
+  throw new ProtocolError(
+    'USAGE',
+    `${found.length} proposals have an id that begins with ${id}: give more digits of the id`,
+  );
 }
 
 /** Chain time, as all commands show it. */
@@ -49,8 +55,8 @@ const namesOf = (all: readonly ChangeView['proposer'][]): string => all.map(name
 function stateText({ status, missing, silent, until, height }: ChangeView): string {
   if (status !== 'open') return `${status} in block ${height}`;
   const approvals = missing === '1' ? '1 more approval' : `${missing} more approvals`;
-  const from = silent.length === 0 ? '' : `; not voted: ${namesOf(silent)}`;
-  return `takes ${approvals} before ${timeText(until)}${from}`;
+  const from = silent.length === 0 ? '' : `; not voted yet: ${namesOf(silent)}`;
+  return `needs ${approvals} before ${timeText(until)}${from}`;
 }
 
 export function printChange(change: ChangeView): void {
@@ -63,5 +69,8 @@ export function printChange(change: ChangeView): void {
   if (no && no.length > 0) printLine(`  against: ${namesOf(no)}`);
   printLine(`  ${stateText(change)}`);
   if (rivals.length > 0)
-    printLine(`  same market: ${rivals.map(short).join(', ')}. The first to be approved counts`);
+    printLine(
+      `  competing proposals for the same market: ${rivals.map(short).join(', ')}. Only the ` +
+        'first to be approved takes effect',
+    );
 }

@@ -27,7 +27,10 @@ export function consentIn(text: string): Consent {
   const consent = fromHex(hex, SIGNATURE_BYTES);
   if (creditOf !== undefined && consent !== undefined && more.length === 0)
     return { creditOf, consent };
-  throw new ProtocolError('USAGE', '--credit: expected what busbar validator consent printed');
+  throw new ProtocolError(
+    'USAGE',
+    '--credit: expected the text printed by busbar validator consent',
+  );
 }
 
 interface Household {

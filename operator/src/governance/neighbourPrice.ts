@@ -43,7 +43,8 @@ export function choosePrice(
   if (asksChosen && asksMiddle)
     throw new ProtocolError(
       'USAGE',
-      'price: the proposal asks for both a chosen price and the middle one; give only one of them',
+      'price: the proposal asks for both a fixed price and the midpoint price; give only one ' +
+        'of them',
     );
   if (asksMiddle || !(asksChosen || hasChosenPrice(before)))
     return { price: middlePrice(after), fixedPrice: false };
@@ -51,9 +52,10 @@ export function choosePrice(
   if (hasTariffs && version < broughtBy)
     throw new ProtocolError(
       'NOT_SUPPORTED',
-      `price: version ${version} of the rules cannot keep the chosen price ` +
-        `${printMinimal(after.price, priceDecimals)} beside tariffs. Use --param price=${MIDDLE} ` +
-        `for the middle of each band, or move the chain to version ${broughtBy} first`,
+      `price: rules version ${version} cannot keep the fixed price ` +
+        `${printMinimal(after.price, priceDecimals)} together with tariffs. Use --param ` +
+        `price=${MIDDLE} for the midpoint of each tariff band, or upgrade the chain to version ` +
+        `${broughtBy} first`,
     );
   return { price: after.price, fixedPrice: hasTariffs || after.fixedPrice };
 }

@@ -62,18 +62,18 @@ export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
     printDiagnostic('Proposing:');
     for (const line of lines) printDiagnostic(`  ${line}`);
   }
-  if (options.ask === true && (await confirmed('Type yes to send it: ')) !== true)
+  if (options.ask === true && (await confirmed('Type yes to send the proposal: ')) !== true)
     throw new ProtocolError(
       'USAGE',
-      'nothing was sent: type yes at a terminal, or leave out --ask',
+      'the proposal was not sent: type yes at a terminal, or leave out --ask',
     );
   await propose(actor, tx, options);
 }
 
 /** A validator approves what it proposes. */
 function nextText(missing: bigint, id: string): string {
-  if (missing === 0n) return 'No other validator has to approve it.';
-  const who = missing === 1n ? 'one validator' : `${missing} validators`;
+  if (missing === 0n) return 'The proposal needs no further approval.';
+  const who = missing === 1n ? 'one more validator' : `${missing} more validators`;
   const also = `busbar approve ${id.slice(0, SHOWN_DIGITS)}`;
-  return `It takes the approval of ${who} more: ${also}. See busbar changes.`;
+  return `The proposal needs the approval of ${who}: ${also}. See busbar changes for the votes.`;
 }

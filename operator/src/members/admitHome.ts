@@ -64,20 +64,20 @@ export async function listRequests(client: RpcClient, json: boolean): Promise<vo
   const { chainId } = await client.call('node_status', {});
   const rows = waiting.map((one) => ({ ...one, digits: digitsOf(bytesOf(chainId), one.request) }));
   if (json) return printJson({ requests: rows });
-  printFound('Homes that wait', rows, [
+  printFound('Households waiting for admission', rows, [
     { title: 'request', of: (row) => row.number, right: true },
     { title: 'name', of: (row) => row.name },
     { title: 'digits', of: (row) => row.digits },
     { title: 'meter', of: (row) => row.request.number },
-    { title: 'drawn kWh', of: (row) => kWh(row.request.importWh), right: true },
-    { title: 'fed in kWh', of: (row) => kWh(row.request.exportWh), right: true },
+    { title: 'import kWh', of: (row) => kWh(row.request.importWh), right: true },
+    { title: 'export kWh', of: (row) => kWh(row.request.exportWh), right: true },
     {
       title: 'read',
       of: (row) => `${Math.round(ageMs(row.request) / 60_000)} min ago`,
       right: true,
     },
   ]);
-  if (rows.length > 0) printLine('Admit one: busbar admit --request NUMBER');
+  if (rows.length > 0) printLine('To admit a household, run: busbar admit --request NUMBER');
 }
 
 async function requestOf(actor: Actor, number: number): Promise<Waiting & { request: Asked }> {
@@ -85,7 +85,8 @@ async function requestOf(actor: Actor, number: number): Promise<Waiting & { requ
   if (found === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      `no home waits as request ${number}: busbar admit --requests shows who does`,
+      `there is no admission request ${number}: list the waiting requests with busbar admit ` +
+        '--requests',
     );
   const { homeSignature, meterSignature, ...fields } = found.request;
   const statement = {
@@ -101,7 +102,10 @@ async function requestOf(actor: Actor, number: number): Promise<Waiting & { requ
     verifyStrict(statement.home, bytes, bytesOf(homeSignature)) &&
     verifyStrict(statement.meter, bytes, bytesOf(meterSignature));
   if (isSigned) return found;
-  throw new ProtocolError('BAD_SIGNATURE', `request ${number} is not signed by its own keys`);
+  throw new ProtocolError(
+    'BAD_SIGNATURE',
+    `request ${number} was refused because its signatures do not match the keys that it contains`,
+  );
 }
 
 /** Admits a home, binds its meter, and gives it what it begins with. */
@@ -145,8 +149,16 @@ async function compareDigits(
 ): Promise<string> {
   const digits = digitsOf(chainId, request);
   say(`${name}, meter ${request.number}, digits ${digits}`);
-  if ((await confirmed(`Does the household read ${digits}? Type yes: `)) !== false) return digits;
-  throw new ProtocolError('USAGE', 'not admitted: other digits mean that somebody else has asked');
+  if (
+    (await confirmed(
+      `Does the household read out the digits ${digits}? Type yes to admit it: `,
+    )) !== false
+  )
+    return digits;
+  throw new ProtocolError(
+    'USAGE',
+    'the household was not admitted: if it reads out other digits, somebody else sent this request',
+  );
 }
 
 /** The keys of a request take the place of those that a household has lost (joining 4.4). */
@@ -162,8 +174,8 @@ export async function admitAgain(
   if (meter?.number !== request.number || meter.participant !== options.account)
     throw new ProtocolError(
       'USAGE',
-      `the household typed meter ${request.number}, which is not that of the home ` +
-        `${options.account}: busbar meter show ${request.number} says whose it is`,
+      `the household entered meter ${request.number}, which does not belong to account ` +
+        `${options.account}: find its owner with busbar meter show ${request.number}`,
     );
   const facts = { keyHolder: 'home' as const, ...makeIn(options, makeOf(meter)) };
   const say = options.json === true ? printDiagnostic : printLine;
@@ -182,7 +194,7 @@ export async function admitAgain(
   );
   say(replacedText(told));
   if (isOfGateway && told.state === 'replaced')
-    say('your gateway keeps the key of the meter: the household runs busbar home join once more');
+    say("your gateway keeps the meter's key, so the household must run busbar home join once more");
   if (options.json === true)
     printJson({ account: options.account, number: String(number), name, digits, ...told });
 }
@@ -200,11 +212,12 @@ async function checkFree(
   if (holder === undefined || holder.participant === printAccount(home)) return;
   throw new ProtocolError(
     'METER_BOUND',
-    `meter ${number} is that of ${holder.participant}. If nobody uses that account any more, ` +
-      `take the meter from it, and run this again: busbar meter end ${holder.participant} ` +
-      `--import ${kWh(shown.importWh)} --export ${kWh(shown.exportWh)} --wait` +
+    `meter ${number} is already bound to account ${holder.participant}. If nobody uses that ` +
+      'account any more, end the binding and then repeat this command: busbar meter end ' +
+      `${holder.participant} --import ${kWh(shown.importWh)} --export ${kWh(shown.exportWh)} ` +
+      '--wait' +
       (hasKind(parameters, 'replaceKey')
-        ? `. If the same household has lost its keys: add --account ${holder.participant}`
+        ? `. If the same household has lost its keys, add --account ${holder.participant}`
         : ''),
   );
 }
@@ -213,8 +226,9 @@ function checkNumber({ plan, request }: Waiting & { request: Asked }): void {
   if (plan.number === undefined || plan.number === request.number) return;
   throw new ProtocolError(
     'USAGE',
-    `the household typed meter ${request.number}, the invitation says ${plan.number}. Where the ` +
-      'household is wrong, it runs busbar home join again with the right number; else invite again',
+    `the household entered meter ${request.number}, but the invitation says ${plan.number}. If ` +
+      'the household is wrong, it must run busbar home join again with the right number; ' +
+      'otherwise send a new invitation',
   );
 }
 
@@ -230,12 +244,16 @@ function factsOf(
   if (maxImport === 0n && maxExport === 0n)
     throw new ProtocolError(
       'USAGE',
-      'what may the connection of the house carry? Give --max-import and --max-export in kW',
+      "the capacity of the household's grid connection is missing: give --max-import and " +
+        '--max-export in kW',
     );
   const markets = parameters.markets.map(({ id }) => id);
   const market = options.market ?? plan.market ?? (markets.length === 1 ? markets[0] : undefined);
   if (market === undefined)
-    throw new ProtocolError('USAGE', `in which market? Give --market: ${markets.join(', ')}`);
+    throw new ProtocolError(
+      'USAGE',
+      `choose the household's market with --market: ${markets.join(', ')}`,
+    );
   const admission = {
     market: '',
     role: 'prosumer' as const,
@@ -265,9 +283,9 @@ async function bind(actor: Actor, home: AccountId, { number, market, options }: 
   if (!isTyped && ageMs(request) > OLD_MS)
     throw new ProtocolError(
       'EXPIRED',
-      `the household read its meter ${Math.round(ageMs(request) / 60_000)} minutes ago, and what ` +
-        'it used since would be billed to its first period. Ask what the meter shows now and run ' +
-        'this again with --import and --export',
+      `the household read its meter ${Math.round(ageMs(request) / 60_000)} minutes ago, and ` +
+        'the energy used since then would be billed to its first period. Ask what the meter ' +
+        'shows now, and repeat this command with --import and --export',
     );
   const body = {
     market,

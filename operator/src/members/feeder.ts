@@ -33,7 +33,7 @@ export async function warnOfNode(actor: Actor, node: string): Promise<void> {
   const nodes = node === '' ? undefined : await gridNodes(actor);
   if (nodes === undefined || nodes.size === 0 || nodes.has(node)) return;
   printDiagnostic(
-    `no line leads to grid node ${node}: markets that check lines will reject its bids, and a ` +
-      'neighbourhood puts it at the root of its graph',
+    `no branch of the feeder leads to bus ${node}: markets that check branch limits will ` +
+      'reject bids from it, and a neighbourhood market treats it as the root of the feeder',
   );
 }

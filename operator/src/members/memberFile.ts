@@ -71,16 +71,20 @@ export function readMembers(file: string): readonly Member[] {
   });
   const head = rows.slice(0, MAX_TITLES).findIndex(isHead);
   if (head < 0 && rows.some(({ cells }) => cells.length > 1))
-    throw refuse(file, rows[0], 'no column is called name');
+    throw refuse(file, rows[0], 'the file has no column called "name"');
   const reader = new MemberReader(file, head < 0 ? ['name'] : columnsOf(rows[head]));
   const members = rows
     .slice(head + 1)
     .filter((row) => !reader.isSum(row))
     .map((row) => reader.read(row));
   reader.checkMoney();
-  if (members.length === 0) throw refuse(file, rows[0], 'nobody is in this file');
+  if (members.length === 0) throw refuse(file, rows[0], 'the file lists no households');
   if (members.length > MAX_INVITATIONS)
-    throw refuse(file, rows[MAX_INVITATIONS], `more than ${MAX_INVITATIONS} people`);
+    throw refuse(
+      file,
+      rows[MAX_INVITATIONS],
+      `the file lists more than ${MAX_INVITATIONS} households`,
+    );
   return members;
 }
 
@@ -143,7 +147,7 @@ class MemberReader {
   read(row: Row): Member {
     const cell = (name: keyof Member): string => this.#cell(row, name);
     const name = cell('name');
-    if (!isName(name)) throw refuse(this.#file, row, 'name: 1 to 64 letters');
+    if (!isName(name)) throw refuse(this.#file, row, 'name: expected 1 to 64 characters');
     const number = cell('number').replace(/\s/g, '');
     if (number !== '' && !/^[0-9]{1,12}$/.test(number))
       throw refuse(this.#file, row, `meter number: expected 12 digits, not ${number.slice(0, 20)}`);

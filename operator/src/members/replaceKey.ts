@@ -29,9 +29,10 @@ async function standingOf(actor: Actor, { account, publicKey }: NewKey) {
   if (change.objected)
     throw new ProtocolError(
       'KEY_KEPT',
-      `the old key of ${found.account} has objected, so somebody still has it. If that is a home ` +
-        `that still runs, stop it, and begin again with another key or after ${until}. If it was ` +
-        'stolen, suspend the account and pay it out',
+      `the replacement was refused because somebody used the old key of ${found.account} to ` +
+        'object. If the old home program is still running, stop it, and start again with another ' +
+        `key or after ${until}. If the key was stolen, suspend the account and pay out its ` +
+        'balance',
     );
   const isDue = (await finalTime(actor.client)) >= BigInt(change.fromMs);
   return { told: { state: 'announced', from, until } satisfies Replaced, isDue };
@@ -50,10 +51,14 @@ export async function replaceKey(
   await submitTx(actor, { kind: 'replaceKey', body: { market: '', ...key } }, { wait: true });
   const after = await standingOf(actor, key);
   if (after !== undefined) return after.told;
-  throw new ProtocolError('NOT_READY', 'another key was announced meanwhile: busbar account show');
+  throw new ProtocolError(
+    'NOT_READY',
+    'another replacement key has been announced in the meantime: see busbar account show',
+  );
 }
 
 export const replacedText = (told: Replaced): string =>
   told.state === 'replaced'
-    ? 'replaced: the old key counts no more'
-    : `announced: the old key can object. Run this again between ${told.from} and ${told.until}`;
+    ? 'the key was replaced: the old key is no longer valid'
+    : 'the new key was announced, and the holder of the old key can object. To complete the ' +
+      `replacement, repeat this command between ${told.from} and ${told.until}`;

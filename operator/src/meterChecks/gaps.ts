@@ -52,22 +52,22 @@ export function qualityText(gaps: Gaps): string {
 }
 
 export const STALL_ADVICE =
-  'check the meter adapter; the operator can enter the true registers with busbar correct';
+  'check the meter adapter; the operator can enter the true register values with busbar correct';
 
 export function describeStall(at: Pick<AccountAt, 'parameters'>, stall: Stall): readonly string[] {
   const leap = printMinimal(BigInt(stall.leapWh), ENERGY_DECIMALS);
   return [
-    `${timeOf(at, stall.startMs)} to ${timeOf(at, stall.endMs)}: the registers stood still, and ` +
-      `then leapt by ${leap} kWh`,
-    '  the total is right, but it may be billed in the wrong periods',
+    `${timeOf(at, stall.startMs)} to ${timeOf(at, stall.endMs)}: the meter's registers stood ` +
+      `still, and then jumped by ${leap} kWh`,
+    '  the total energy is right, but it may be billed in the wrong periods',
     `  ${STALL_ADVICE}`,
   ];
 }
 
 const WHY = {
-  silent: 'the meter was silent, and an estimate counted',
-  spread: 'readings were missing, and their sum was spread',
-  corrected: 'the operator corrected the registers',
+  silent: 'the meter sent no readings, so an estimate was billed',
+  spread: 'readings were missing, so the total was spread over these periods',
+  corrected: 'the operator corrected the meter readings',
 } as const;
 
 export function gapLines({ parameters, scale }: AccountAt, gap: Gap): readonly string[] {
@@ -80,8 +80,8 @@ export function gapLines({ parameters, scale }: AccountAt, gap: Gap): readonly s
     const among = costs.map((name) => `a ${name} of ${money(BigInt(of[name]))}`).join(' and ');
     const verb = BigInt(of.money) > 0n ? 'get' : 'pay';
     return (
-      `${kWh(of.importWh)} in, ${kWh(of.exportWh)} out: you ${verb} ` +
-      `${money(BigInt(of.money))}${among && `, with ${among}`}`
+      `${kWh(of.importWh)} imported, ${kWh(of.exportWh)} exported: you ${verb} ` +
+      `${money(BigInt(of.money))}${among && `, including ${among}`}`
     );
   };
   const back = BigInt(now.money) - BigInt(first.money);
@@ -89,12 +89,14 @@ export function gapLines({ parameters, scale }: AccountAt, gap: Gap): readonly s
   const isSettledAgain = !gap.waits && gap.why !== 'spread';
   const again = [
     `  now        ${bill(now)}`,
-    `  ${back < 0n ? 'paid later' : 'came back '} ${money(back)}`,
+    `  ${back < 0n ? 'paid later' : 'refunded  '} ${money(back)}`,
   ];
   return [
     `${from} to ${to}: ${WHY[gap.why]}`,
     ...(isSettledAgain ? [`  at first   ${bill(first)}`, ...again] : [`  billed     ${bill(now)}`]),
-    ...(gap.waits ? ['  it is settled again when the next reading comes'] : []),
-    ...(gap.creditLost === '0' ? [] : [`  credit     fell by ${gap.creditLost}; that stays`]),
+    ...(gap.waits ? ['  these periods will be settled again when the next reading arrives'] : []),
+    ...(gap.creditLost === '0'
+      ? []
+      : [`  credit     fell by ${gap.creditLost}; a correction does not restore it`]),
   ];
 }

@@ -66,7 +66,7 @@ export function readKeyInfo(path: string): KeyInfo {
 export function publicKeyIn(path: string): PublicKey {
   const { kind, publicKey } = readKeyInfo(path);
   if (kind === 'ed25519' && publicKey.length === PUBLIC_KEY_BYTES) return publicKey as PublicKey;
-  throw new ProtocolError('KEY_FILE', `${path}: not an account key`, { path });
+  throw new ProtocolError('KEY_FILE', `${path} is not the key file of an account`, { path });
 }
 
 /** An account by its id, or by its key file. Throws NOT_FOUND, KEY_FILE. */

@@ -62,14 +62,15 @@ export function askSecret(prompt: string): Promise<string> {
 /** Opens the key of `--key`; one in plain text only for a demo chain. */
 export async function openSigner(options: KeyOptions, demo: boolean): Promise<KeyPair> {
   const { key } = options;
-  if (key === undefined) throw new ProtocolError('USAGE', 'which key should sign? Give --key FILE');
+  if (key === undefined)
+    throw new ProtocolError('USAGE', 'no signing key was named: give --key FILE');
   const password = readKeyInfo(key).plain ? undefined : await passwordOf(options);
   const stored = readKeyFile(key, {
     allowPlain: demo,
     ...(password !== undefined && { password }),
   });
   if (stored.kind !== 'ed25519')
-    throw new ProtocolError('KEY_FILE', `${key}: not a key that can sign transactions`);
+    throw new ProtocolError('KEY_FILE', `${key} does not contain a key that can sign transactions`);
   const { secret } = stored;
   return { publicKey: publicKeyOf(secret), sign: (message) => sign(secret, message) };
 }

@@ -43,10 +43,13 @@ export function phaseText(view: PeriodView, { kind, body }: PhaseQuestion): stri
   );
   if (window === undefined) return now;
   const { name, start, end } = window;
-  if (BigInt(time) < BigInt(start)) return `${now}; ${name} opens at ${timeOf(start)}`;
+  if (BigInt(time) < BigInt(start)) return `${now}; phase ${name} opens at ${timeOf(start)}`;
   if (BigInt(time) >= BigInt(end))
-    return `${now}; ${name} closed at ${timeOf(end)}: use a later period`;
-  return `${now}; ${name} ends at ${timeOf(end)}: the previous step is not finished yet, try again`;
+    return `${now}; phase ${name} closed at ${timeOf(end)}: use a later period`;
+  return (
+    `${now}; phase ${name} ends at ${timeOf(end)}, but the previous step has not finished yet: ` +
+    'try again'
+  );
 }
 
 /** undefined: the transaction names no period, or the node does not tell. */

@@ -188,7 +188,7 @@ async function checkOffered({ client }: Actor, tx: Pick<Tx, 'kind' | 'body'>): P
   const payee = payeeOf(tx);
   const found = payee && (await accountAt(client, payee));
   const code = notOffered(tx, found?.roles[0]);
-  if (code !== undefined) refuse(code, 'not sent');
+  if (code !== undefined) refuse(code, 'the transaction was not sent');
 }
 
 /** undefined: the chain does not know it. */
@@ -205,7 +205,7 @@ export async function accountAt(
 }
 
 const meaningOf = (code: ErrorCode): string =>
-  code === 'EXPIRED' ? 'it came too late for a block; send it again' : CODES[code].meaning;
+  code === 'EXPIRED' ? 'it expired before it entered a block; send it again' : CODES[code].meaning;
 
 function refuse(code: string | undefined, what: string): never {
   const known = code !== undefined && Object.hasOwn(CODES, code);
@@ -227,12 +227,12 @@ async function final(client: RpcClient, id: string): Promise<ResultOf<'tx_get'>>
   for (const end = Date.now() + WAIT_MS; Date.now() < end; ) {
     const found = await client.call('tx_get', { id });
     if (found.status === 'final') return found;
-    if (found.status === 'rejected') refuse(found.code, 'not in the chain');
+    if (found.status === 'rejected') refuse(found.code, 'the transaction was rejected');
     await pause(AGAIN_MS);
   }
   throw new ProtocolError(
     'NOT_READY',
-    `not final yet; check again with: busbar rpc tx_get {"id":"${id}"}`,
+    `the transaction is not final yet; check again with: busbar rpc tx_get {"id":"${id}"}`,
   );
 }
 

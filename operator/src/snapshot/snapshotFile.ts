@@ -58,7 +58,8 @@ async function saveRunning(file: string, options: NodeOptions): Promise<Exported
   if (!existsSync(made))
     throw new ProtocolError(
       'NOT_FOUND',
-      `the snapshot is on the machine of the node at ${addressOf(options).url}: ${made}`,
+      `the node at ${addressOf(options).url} wrote the snapshot on its own machine: copy it ` +
+        `from ${made}`,
     );
   move(made, file);
   return { height, hash, bytes };
@@ -109,7 +110,7 @@ export async function importSnapshot(
     onPart(part, parts) {
       if (performance.now() - toldAt < TELL_MS) return;
       toldAt = performance.now();
-      printDiagnostic(`checked ${part} of ${parts} parts`);
+      printDiagnostic(`verified ${part} of ${parts} parts`);
     },
   });
   const { height, hash, stateRoot, doubtful } = loaded;

@@ -18,22 +18,26 @@ export function readTrusted(text: string): Trusted {
   const [, height, digits = ''] = /^([1-9][0-9]{0,17}):([0-9a-fA-F]{64})$/.exec(text) ?? [];
   const hash = fromHex(digits.toLowerCase(), HASH_BYTES);
   if (height === undefined || hash === undefined)
-    throw new ProtocolError('USAGE', '--trust: expected HEIGHT:HASH, a block as 1204:9f3c...');
+    throw new ProtocolError(
+      'USAGE',
+      '--trust: expected a block as HEIGHT:HASH, such as 1204:9f3c...',
+    );
   return { height: BigInt(height), hash: asHash(hash) };
 }
 
 const OTHERS =
-  'other validators make blocks now than in the genesis file; ask a node that you trust for the ' +
-  'hash of this block, and give it with --trust HEIGHT:HASH';
+  'the validators have changed since the genesis file, so the snapshot cannot be verified; get ' +
+  'the hash of this block from a node that you trust, and give it with --trust HEIGHT:HASH';
 const FORGED = 'the validators have not signed this header: the snapshot is damaged or forged';
 const WORDS: Partial<Record<Disbelief, string>> = {
-  WRONG_CHAIN: 'the snapshot is of a chain with another genesis file',
-  UNKNOWN_VERSION: 'its rules are newer than this program: install the newest busbar',
-  FROM_FUTURE: 'its block is of a later time than now; is the clock of this machine right?',
+  WRONG_CHAIN: 'the snapshot belongs to a chain with a different genesis file',
+  UNKNOWN_VERSION:
+    'the snapshot follows newer rules than this program supports: install the newest busbar',
+  FROM_FUTURE: "the time of the snapshot's block is in the future: check this machine's clock",
   TRUST_EXPIRED:
-    'validators have changed since the genesis file, and it is older than their signatures are ' +
-    'trusted for; ask a node that you trust for the hash of this block, and give it with --trust ' +
-    'HEIGHT:HASH',
+    "the validators have changed since the genesis file, which is too old for its validators' " +
+    'signatures to be trusted; get the hash of this block from a node that you trust, and give ' +
+    'it with --trust HEIGHT:HASH',
   TOO_LITTLE_OVERLAP: OTHERS,
 };
 
@@ -55,7 +59,7 @@ function checkTrusted({ head: { height }, hash }: SignedBlock['block'], trusted:
   if (height === trusted.height && equalBytes(hash, trusted.hash)) return;
   throw new ProtocolError(
     'CONFLICT',
-    `the snapshot is of ${height}:${toHex(hash)}, and not of the block that you trust`,
+    `the snapshot is of block ${height}:${toHex(hash)}, which is not the block given with --trust`,
   );
 }
 
