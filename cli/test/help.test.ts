@@ -137,3 +137,9 @@ test('start finds node.toml by --dir or BUSBAR_DIR, and --config overrides both'
   const both = runBusbar(['start', '--dir', dir, '--config', join(dir, 'other.toml')]);
   assert.match(both.stderr, /CONFIG: .*other\.toml/);
 });
+
+test('a period that is not a number is explained with a whole number', () => {
+  const { status, stderr } = runBusbar(['parked', 'retry', '--period', 'abc']);
+  assert.equal(status, 1);
+  assert.match(stderr, /AMOUNT_GRAMMAR: period: expected a whole number, such as 12\n/);
+});

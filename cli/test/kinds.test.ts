@@ -7,14 +7,15 @@ import { test } from 'node:test';
 import { TX_KINDS } from '../../core/src/tx.js';
 
 const SOURCE = join('cli', 'src');
-const folders = [SOURCE, join(SOURCE, 'commands')];
 const textIn = (paths: readonly string[]): string =>
   paths
     .filter((path) => path.endsWith('.ts'))
     .map((path) => readFileSync(path, 'utf8'))
     .join('\n');
 const text = textIn(
-  folders.flatMap((folder) => readdirSync(folder).map((name) => join(folder, name))),
+  [SOURCE, join('operator', 'src')].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+  ),
 );
 const NODE = join('node', 'src');
 const ofNodes = textIn(
