@@ -198,8 +198,7 @@ export class Program {
           'find the home at a fixed address',
       );
     this.#alerts = startAlerts({
-      ...{ dir, events, account: this.account },
-      timeZone: getTimeZone(loaded.home),
+      ...{ dir, events, account: this.account, timeZone: getTimeZone(loaded.home) },
       balance: () => this.#balance,
     });
     for (const file of loaded.own.files)
