@@ -66,7 +66,7 @@ test('options that do not go together are refused', async () => {
   const cases: readonly (readonly [string[], RegExp])[] = [
     [['--rate', '60'], /only be used with --chain/],
     [['--market', 'reputation', '--from', '5'], /multiple of 12/],
-    [['--batteries', '4'], /at most one for each of 3 homes/],
+    [['--batteries', '4'], /at most one for each of the 3 homes/],
   ];
   for (const [args, says] of cases) {
     const line = ['sim', 'grid', '--homes', '3', '--out', out, ...args];
