@@ -18,7 +18,8 @@ export function readChain(path: string, chainId: string): HomeChain {
   if (toHex(genesis.chainId) !== chainId)
     throw new ProtocolError(
       'GENESIS',
-      `${path} belongs to a different chain than the one named in home.json`,
+      `${path} belongs to a different chain than the one named in home.json: replace the ` +
+        "file with your community's genesis file",
       {
         path,
       },

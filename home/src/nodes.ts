@@ -121,7 +121,14 @@ export class Nodes {
         if (!this.#isOver(member, failure, mayRefuse)) throw failure;
       }
     }
-    throw failure ?? new ProtocolError('RPC_UNREACHABLE', "none of the home's nodes is available");
+    throw (
+      failure ??
+      new ProtocolError(
+        'RPC_UNREACHABLE',
+        "none of the home's nodes is available: check this computer's network connection, or ask " +
+          'the operator',
+      )
+    );
   }
 
   /** What another node than the one that is asked says; undefined: none says anything. */

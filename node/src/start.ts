@@ -55,7 +55,8 @@ export async function openStoredState(
   if (!equalBytes(block.head.chainId, genesis.chainId))
     throw new ProtocolError(
       'WRONG_CHAIN',
-      'the data directory belongs to a chain with a different genesis file',
+      'the data directory belongs to a chain with a different genesis file: check the ' +
+        'genesis file and the data directory in node.toml',
     );
   const imaged =
     dataDir === undefined ? undefined : await loadImage({ store, dataDir }, block.head, log);

@@ -104,7 +104,10 @@ async function exportBooks(options: ExportOptions): Promise<void> {
   if (options.json === true) printJson(json);
   else printBooks(`Accounts for ${titleOf(books)}, in ${books.community.currency}`, json);
   if (options.json !== true && parameters.markets.some(({ params }) => params.netting === false))
-    printLine("Netting is off: the figures for neighbours can include a home's own feed-in.");
+    printLine(
+      "Netting is off: the figures for neighbours can include a home's own feed-in. (Import " +
+        'and export in one period are billed separately, not offset.)',
+    );
   if (reconciled.residue === 0n && reconciled.residueWh === 0n) return;
   const next = books.isClosed
     ? 'try another node; if it gives the same result, see "A residue" in docs/operators/billing.md'

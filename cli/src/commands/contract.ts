@@ -149,12 +149,17 @@ async function submit(path: string, options: SubmitOptions): Promise<void> {
   const actor = await openActor(options);
   const { chainId, terms, signature } = readTerms(path);
   if (chainId !== toHex(actor.chainId))
-    throw new ProtocolError('WRONG_CHAIN', `${path} was signed for a different chain`);
+    throw new ProtocolError(
+      'WRONG_CHAIN',
+      `${path} was signed for a different chain: ask the other party for terms signed for this ` +
+        'chain',
+    );
   const isParty = [terms.seller, terms.buyer].some((id) => equalBytes(id, actor.account));
   if (!isParty)
     throw new ProtocolError(
       'NOT_ALLOWED',
-      `${path}: your key does not belong to either party of the contract`,
+      `${path}: your key does not belong to either party of the contract: give the seller's ` +
+        "or the buyer's key with --key FILE",
     );
   await submitAndPrint(actor, { kind: 'list', body: { ...terms, signature } }, options);
 }
@@ -163,7 +168,11 @@ type Listing = NonNullable<Found['listing']>;
 
 async function listingOf(actor: Actor, id: string): Promise<Listing> {
   const { listing } = await actor.client.call('contract_get', { id });
-  if (listing === null) throw new ProtocolError('NOT_FOUND', 'there is no listing with this id');
+  if (listing === null)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'there is no listing with this id: see busbar contract list',
+    );
   return listing;
 }
 

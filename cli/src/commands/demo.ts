@@ -350,7 +350,10 @@ function profilesOf(options: Options, say: Note): Profiles {
   const day = withReversed(equip(dayOf(options, periodMs, say), options), options.reversedMeter);
   const { from, periods = day.periods - (from - 1) } = options;
   if (from + periods - 1 > day.periods)
-    throw new ProtocolError('USAGE', `--from, --periods: the day has only ${day.periods} periods`);
+    throw new ProtocolError(
+      'USAGE',
+      `--from, --periods: the day has only ${day.periods} periods; lower --from or --periods`,
+    );
   return from === 1 && periods === day.periods
     ? day
     : cutProfiles(day, { from: from - 1, periods, periodMs });

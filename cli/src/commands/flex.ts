@@ -58,7 +58,11 @@ export function register(program: Command): void {
 /** A seller's k, or p_f x (E1 + usual own use) (market-neighbourhood 1.7). */
 function weightOf({ k, usual }: FlexOptions, { params }: MarketView, scale: Scale): Money {
   if ((k === undefined) === (usual === undefined))
-    throw new ProtocolError('USAGE', 'a seller must give --k or --usual');
+    throw new ProtocolError(
+      'USAGE',
+      'a seller must give --k or --usual, but not both: the weight of its own consumption, or ' +
+        'that consumption in kWh',
+    );
   if (k !== undefined) return moneyIn(k, scale, 'k');
   const [feedIn, e1Wh] = [BigInt(String(params.feedIn)), BigInt(String(params.e1Wh))];
   return (feedIn * (e1Wh + energyIn(usual, 'usual'))) as Money;
@@ -67,7 +71,11 @@ function weightOf({ k, usual }: FlexOptions, { params }: MarketView, scale: Scal
 function energiesOf(options: FlexOptions, market: MarketView, scale: Scale) {
   const { demand, g, k, usual, emin, emax = g } = options;
   if ((demand === undefined) === (g === undefined))
-    throw new ProtocolError('USAGE', 'give --demand as a buyer, or --g as a seller');
+    throw new ProtocolError(
+      'USAGE',
+      'give --demand as a buyer, or --g as a seller (the energy needed, or the energy ' +
+        'available, in kWh)',
+    );
   if (g !== undefined)
     return {
       g: energyIn(g, 'g'),
@@ -77,7 +85,10 @@ function energiesOf(options: FlexOptions, market: MarketView, scale: Scale) {
       demand: NO_ENERGY,
     };
   if ([k, usual, options.emax].some((one) => one !== undefined) || emin !== '0')
-    throw new ProtocolError('USAGE', 'a buyer gives only --demand');
+    throw new ProtocolError(
+      'USAGE',
+      'a buyer gives only --demand: leave out --k, --usual, --emin and --emax',
+    );
   const own = { g: NO_ENERGY, k: NO_MONEY, emin: NO_ENERGY, emax: NO_ENERGY };
   return { ...own, demand: energyIn(demand, 'demand') };
 }

@@ -273,7 +273,11 @@ async function recover(file: string, options: KeyOptions & { readonly dir: strin
   const text = readText(file, MAX_TEXT_BYTES);
   const found = RECOVERY.read(text);
   if (found === undefined)
-    throw new ProtocolError('FILE_FORMAT', `${file} is not a complete recovery file`, { file });
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${file} is not a complete recovery file: use another copy of the file`,
+      { file },
+    );
   const { owner, meter } = found;
   const password = await chosenPassword(options);
   if (!hasKeys(dir)) writeKeys(dir, { owner, meter }, password);

@@ -68,7 +68,12 @@ export function register(program: Command): void {
 async function init(folder: string, options: InitOptions): Promise<void> {
   const dir = resolve(folder);
   const config = join(dir, 'node.toml');
-  if (existsSync(config)) throw new ProtocolError('CONFIG', `${config} already exists`, { dir });
+  if (existsSync(config))
+    throw new ProtocolError(
+      'CONFIG',
+      `${config} already exists: choose another directory for the new node`,
+      { dir },
+    );
   const genesis = options.genesis === undefined ? undefined : readGenesisJson(options.genesis);
   if (genesis !== undefined) readGenesis(genesis);
   const files = optionsOf(dir, options);
@@ -83,7 +88,12 @@ async function init(folder: string, options: InitOptions): Promise<void> {
     ...(genesis === undefined ? [] : [files.genesis]),
   ];
   const there = wanted.find((path) => existsSync(path));
-  if (there !== undefined) throw new ProtocolError('CONFIG', `${there} already exists`, { dir });
+  if (there !== undefined)
+    throw new ProtocolError(
+      'CONFIG',
+      `${there} already exists: move that file away, or choose another directory for the new node`,
+      { dir },
+    );
   const protection = options.plain === true ? 'plain' : { password: await newPassword(options) };
   makeFolder(join(dir, 'keys'));
   const secret = new Uint8Array(randomBytes(32));

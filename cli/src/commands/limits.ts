@@ -71,7 +71,11 @@ function meteredMarket(actor: Actor, name: string | undefined): MarketView {
   );
   const [first] = all;
   if (first === undefined)
-    throw new ProtocolError('WRONG_MECHANISM', 'this chain has no metered market');
+    throw new ProtocolError(
+      'WRONG_MECHANISM',
+      'this chain has no metered market: price limits apply only to markets with the metered ' +
+        'mechanism',
+    );
   if (all.length === 1) return first;
   const ids = all.map(({ id }) => id).join(', ');
   throw new ProtocolError(

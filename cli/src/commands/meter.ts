@@ -100,7 +100,8 @@ async function read(options: ReadOptions): Promise<void> {
   if (meter === null)
     throw new ProtocolError(
       'UNKNOWN_METER',
-      'this key does not belong to a meter that is bound to an account',
+      "this key does not belong to a meter that is bound to an account: give a bound meter's " +
+        'key with --key FILE',
     );
   const endMs = options.end ? wholeOf(options.end, 'end') : await lastEnd(actor, market ?? '');
   const sequence = options.sequence

@@ -119,7 +119,11 @@ async function meterOf({ client, chainId }: Actor, text: string) {
   const participant = accountNamed(text, chainId);
   const account = printAccount(participant);
   const { meter } = await client.call('account_get', { account });
-  if (meter === null) throw new ProtocolError('UNKNOWN_METER', `${account} has no meter`);
+  if (meter === null)
+    throw new ProtocolError(
+      'UNKNOWN_METER',
+      `${account} has no meter: bind one with busbar meter bind`,
+    );
   const make = makeOf(meter);
   return { participant, meter, make, about: { account, number: meter.number ?? '' } };
 }

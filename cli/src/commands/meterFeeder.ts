@@ -189,6 +189,7 @@ async function watchFeeder(file: string, options: FeederOptions): Promise<void> 
   if (misfits > 0)
     throw new ProtocolError(
       'CHECK_FAILED',
-      `the households' meters disagreed with the feeder's meter in ${misfits} of the periods`,
+      `the households' meters disagreed with the feeder's meter in ${misfits} of the ` +
+        'periods: check the meters reported above',
     );
 }

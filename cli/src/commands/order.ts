@@ -115,7 +115,8 @@ async function submit(options: OrderOptions): Promise<void> {
     if (type !== '' || options.right !== undefined)
       throw new ProtocolError(
         'USAGE',
-        '--type and --right cannot be used in markets with sealed orders',
+        '--type and --right cannot be used in markets with sealed orders: leave both options ' +
+          'out',
       );
     return sealOrder(actor, { ...bid, price, view }, options);
   }
@@ -134,7 +135,10 @@ async function reduce(options: OrderOptions): Promise<void> {
   const actor = await openActor(options);
   const { order, period } = await periodOf(actor, options);
   if (order?.id === undefined)
-    throw new ProtocolError('NO_ORDER', `this account has no order for period ${period}`);
+    throw new ProtocolError(
+      'NO_ORDER',
+      `this account has no order for period ${period}: see busbar order list`,
+    );
   const body = {
     market: options.market,
     period: BigInt(period) as PeriodIndex,
@@ -149,7 +153,10 @@ async function cancel(options: OrderOptions): Promise<void> {
   const view = await periodOf(actor, options);
   const { id } = bidOf(view, roundOf(options)) ?? {};
   if (id === undefined)
-    throw new ProtocolError('NO_ORDER', `this account has no order for period ${view.period}`);
+    throw new ProtocolError(
+      'NO_ORDER',
+      `this account has no order for period ${view.period}: see busbar order list`,
+    );
   const body = {
     market: options.market,
     period: BigInt(view.period) as PeriodIndex,

@@ -67,7 +67,11 @@ async function list(options: FilterOptions): Promise<void> {
 async function offer(id: string, options: RightOptions): Promise<void> {
   const actor = await openActor(options);
   const { contract } = await actor.client.call('contract_get', { id });
-  if (contract === null) throw new ProtocolError('NOT_FOUND', 'there is no contract with this id');
+  if (contract === null)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'there is no contract with this id: see busbar contract list',
+    );
   const market = actor.parameters.markets.find((one) => one.id === contract.market);
   const period = BigInt(contract.period) as PeriodIndex;
   const { energy, price } = options;

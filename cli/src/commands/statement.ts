@@ -102,7 +102,8 @@ function sealFor(built: Statement, options: StatementOptions) {
   const { field, says, proved } = fault;
   throw new ProtocolError(
     'BAD_PROOF',
-    `the node reported ${field} as ${says}, but its proofs show ${proved}`,
+    `the node reported ${field} as ${says}, but its proofs show ${proved}: do not rely on ` +
+      "this node's figures, and query another node",
   );
 }
 

@@ -17,7 +17,11 @@ export interface RemedyOptions extends SubmitOptions {
 function findOnlyMarket({ periods, markets }: Parked): string {
   const [first, second] = markets;
   if (first !== undefined && second === undefined) return first.market;
-  if (periods.length === 0) throw new ProtocolError('NOT_PARKED', 'no period is parked');
+  if (periods.length === 0)
+    throw new ProtocolError(
+      'NOT_PARKED',
+      'no period is parked, so there is nothing to retry or unwind',
+    );
   if (first === undefined)
     throw new ProtocolError(
       'USAGE',

@@ -54,7 +54,10 @@ interface Standing {
 async function ruleQuotes({ actor, market, view }: Standing, reserve: bigint) {
   const { order } = view;
   if (order?.side === undefined || order.price === undefined)
-    throw new ProtocolError('NO_ORDER', `this account has no order for period ${view.period}`);
+    throw new ProtocolError(
+      'NO_ORDER',
+      `this account has no order for period ${view.period}: see busbar order list`,
+    );
   const reference = await referenceOf({ actor, market, view }, order.side, order.id);
   const perPrice = quotesPerPrice(actor.scale.price);
   const { betaPpm, mode, maxSteps } = market.params;

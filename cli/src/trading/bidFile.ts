@@ -37,7 +37,11 @@ export function readBids(path: string): readonly StoredBid[] {
     return fileForm.parse(JSON.parse(readText(path, MAX_BID_FILE_BYTES)));
   } catch (error) {
     if (error instanceof ProtocolError) throw error;
-    throw new ProtocolError('FILE_FORMAT', `${path} is not a file of sealed bids`, { path });
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${path} is not a file of sealed bids: name the right file with --bids FILE`,
+      { path },
+    );
   }
 }
 

@@ -34,7 +34,11 @@ async function madeIn(actor: Actor, id: string): Promise<Made> {
   idOf(id);
   const { signed, contract } = await actor.client.call('contract_get', { id });
   const made = signed ?? contract;
-  if (made === null) throw new ProtocolError('NOT_FOUND', 'there is no contract with this id');
+  if (made === null)
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'there is no contract with this id: see busbar contract list',
+    );
   return made;
 }
 

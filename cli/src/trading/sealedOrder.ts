@@ -164,7 +164,8 @@ async function untilReveal(actor: Actor, options: SealedOptions): Promise<Period
   }
   throw new ProtocolError(
     'NOT_READY',
-    'the phase for submitting sealed bids did not close in time',
+    'the phase for submitting sealed bids did not close in time, so the bid was not ' +
+      'revealed: check the chain with busbar why',
   );
 }
 
@@ -177,13 +178,14 @@ export async function revealOrder(actor: Actor, options: SealedOptions): Promise
   if (hash === undefined)
     throw new ProtocolError(
       'NO_ORDER',
-      `this account has no sealed order for period ${view.period}`,
+      `this account has no sealed order for period ${view.period}: see busbar order list`,
     );
   const opening = openingOf(pathOf(options), hash);
   if (opening === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      `${pathOf(options)} does not contain the data needed to reveal this bid`,
+      `${pathOf(options)} does not contain the data needed to reveal this bid: give the file ` +
+        'that was used to place the bid with --bids FILE',
     );
   const body = {
     market: options.market,

@@ -64,7 +64,11 @@ export function installIn(
   );
   const [first] = counted;
   if (first === undefined)
-    throw new ProtocolError('NOT_FOUND', 'no node was found on which to install the approvals');
+    throw new ProtocolError(
+      'NOT_FOUND',
+      "no node was found on which to install the approvals of the rules upgrade: give a node's " +
+        'directory with --dir DIR',
+    );
   const [approved, missing] = [first.approved, first.missing].map((all) =>
     all.map(({ name }) => name),
   ) as [string[], string[]];

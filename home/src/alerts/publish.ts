@@ -34,7 +34,12 @@ export async function publish(server: MqttServer, messages: readonly Publication
   const broken = new Promise<never>((_resolve, reject) => {
     client.on('error', reject);
     client.on('close', () => {
-      reject(new ProtocolError('ALERT_FAILED', 'the server did not confirm the message'));
+      reject(
+        new ProtocolError(
+          'ALERT_FAILED',
+          'the server did not confirm the message: check the MQTT server and the alert settings',
+        ),
+      );
     });
   });
   const late = setTimeout(() => client.end(true), timeoutMs);

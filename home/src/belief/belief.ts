@@ -171,7 +171,11 @@ export class Belief {
   async #contradicted(link: Link, own: Believed | undefined): Promise<never> {
     const { begin, believe, clock, paths, events } = this.#options;
     if (own === undefined)
-      throw new ProtocolError('NOT_READY', `${link.name} does not have the checkpoint`);
+      throw new ProtocolError(
+        'NOT_READY',
+        `${link.name} does not have the checkpoint (the block that this home trusts): the node ` +
+          'may be behind, so try again later',
+      );
     const now = BigInt(Math.floor(clock.now()));
     const other = await contradictionOf(link, { from: await begin(), own, now }, believe);
     const text = keepConflict(paths.conflict, [own, other]);

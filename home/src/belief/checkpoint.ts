@@ -32,6 +32,10 @@ export function beginAt(
     });
     const found = trustedCheckpoint(checkpoint, header, next);
     if (!('code' in found)) return found;
-    throw new ProtocolError(found.code, `the header of checkpoint ${height} failed verification`);
+    throw new ProtocolError(
+      found.code,
+      `the header of checkpoint ${height} failed verification: confirm the checkpoint's height ` +
+        'and hash with your operator',
+    );
   });
 }

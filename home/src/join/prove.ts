@@ -52,5 +52,9 @@ export async function proveAdmission(claim: Claim): Promise<Admitted> {
     return owner && read(ACCOUNTS, owner)?.partner && { owner, meter };
   });
   if (value !== undefined) return value;
-  throw new ProtocolError('NOT_ADMITTED', 'the chain has no account with a meter for this key');
+  throw new ProtocolError(
+    'NOT_ADMITTED',
+    'the chain has no account with a meter for this key: ask the operator whether this home ' +
+      'has been admitted',
+  );
 }

@@ -65,5 +65,8 @@ export async function askToJoin(
   const given = await link.callAny('join', z.encode(joinRequest, request as never));
   const parsed = answer.safeParse(given);
   if (parsed.success) return parsed.data;
-  throw new ProtocolError('RPC_FAULT', `${link.name} did not respond like a Busbar node`);
+  throw new ProtocolError(
+    'RPC_FAULT',
+    `${link.name} did not respond like a Busbar node: check its address with the operator`,
+  );
 }

@@ -74,7 +74,12 @@ function scriptOf({ feeder, seed, homes, out }: GridOptions): Script {
 
 function checkCustomers({ customers }: Feeder, file: string): void {
   if (!customers.some(({ isSupplied }) => isSupplied))
-    throw new ProtocolError('FILE_FORMAT', `${file}: no Load is connected to the source`, { file });
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${file}: no Load is connected to the source: the OpenDSS feeder model needs a Load ` +
+        'element (a customer) that is supplied',
+      { file },
+    );
   if (customers.length > MAX_COSIM_CUSTOMERS) {
     const why = `${customers.length} customers, at most ${MAX_COSIM_CUSTOMERS}`;
     throw new ProtocolError('TOO_LARGE', `${file}: ${why}`, { file });

@@ -43,7 +43,10 @@ export function profilesOfDay(data: Data, options: DayOptions): Profiles {
     throw new ProtocolError('NOT_FOUND', `${source}: there is no day ${options.day}`);
   const homes = there.slice(0, options.homes);
   if (homes.length < (options.homes ?? 0))
-    throw new ProtocolError('NOT_FOUND', `${source}: only ${homes.length} homes on that day`);
+    throw new ProtocolError(
+      'NOT_FOUND',
+      `${source}: only ${homes.length} homes on that day: choose fewer homes or another day`,
+    );
   // Finer rows keep their detail where the market can use it.
   const unitMs = stepMs < PROFILE_MS ? Math.min(options.periodMs, PROFILE_MS) : PROFILE_MS;
   const profiles = {

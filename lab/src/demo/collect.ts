@@ -133,7 +133,11 @@ async function untilDone<T>(
       pool.nextReader();
     }
     if (performance.now() > limit)
-      throw new ProtocolError('NOT_READY', 'the chain did not settle the run in time');
+      throw new ProtocolError(
+        'NOT_READY',
+        'the chain did not settle the run in time: the demo stopped waiting for the settlement ' +
+          'of its delivery periods; try again with a lower --rate',
+      );
     await sleep(STEP_MS);
   }
 }

@@ -76,7 +76,11 @@ export async function prepareNetwork(options: PrepareOptions): Promise<Prepared>
     rate = verdict.rate;
     startMs = Math.max(startMs, verdict.startMs ?? 0);
   }
-  throw new ProtocolError('NOT_READY', 'the nodes did not connect before the clock started');
+  throw new ProtocolError(
+    'NOT_READY',
+    'the nodes did not connect before the clock started: try again when this machine is less ' +
+      'busy',
+  );
 }
 
 type Verdict =

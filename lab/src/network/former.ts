@@ -63,7 +63,12 @@ async function isOver(dir: string, supervisor: number, note: Note): Promise<bool
 export async function endFormerRun(dir: string, note: Note): Promise<readonly string[]> {
   const { supervisor = process.pid } = readRun(dir) ?? {};
   if (supervisor !== process.pid && !(await isOver(dir, supervisor, note)))
-    throw new ProtocolError('STORE_LOCKED', `${dir} is in use by process ${supervisor}`, { dir });
+    throw new ProtocolError(
+      'STORE_LOCKED',
+      `${dir} is in use by process ${supervisor}: stop that process, or choose another ` +
+        'directory with --dir',
+      { dir },
+    );
   removeFile(networkPaths(dir).endpoints);
   const left = namesIn(dir).flatMap((name) => {
     const { config } = nodePaths(dir, name);

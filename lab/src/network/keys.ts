@@ -45,7 +45,11 @@ export const storeHomes = (homes: readonly HomeKeys[]): readonly StoredHome[] =>
 /** Throws FILE_FORMAT where the file is not one that storeHomes wrote. */
 export function loadHomes(json: unknown): readonly HomeKeys[] {
   const refuse = (): never => {
-    throw new ProtocolError('FILE_FORMAT', 'homes.json: not the list of homes of a local network');
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      'homes.json: not the list of homes of a local network; restore the file, or create a new ' +
+        'network in another directory',
+    );
   };
   const secret = (text: unknown): Secret => {
     const seed = typeof text === 'string' ? fromHex(text, 32) : undefined;

@@ -80,7 +80,12 @@ export function readLayout(path: string, names: readonly string[]): Layout {
 function scriptJson(path: string, names: readonly string[]): object {
   const { lines, buses } = scriptFeeder(path);
   if (lines.length === 0)
-    throw new ProtocolError('FILE_FORMAT', `${path}: no line leads to a Load`, { path });
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${path}: no line leads to a Load: the OpenDSS feeder model needs a Load element (a ` +
+        'customer) connected by a Line element (a cable)',
+      { path },
+    );
   const places = spread(names.length, buses);
   return {
     ...feederJson(lines.map((line) => ({ ...line, capacityW: BigInt(line.capacityW) }))),

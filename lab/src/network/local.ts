@@ -57,12 +57,25 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
   const has = { ...plan, validators, rules: found.genesis.format };
   for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules'] as const)
     if (wanted[name] !== undefined && wanted[name] !== has[name])
-      throw new ProtocolError('CONFIG', `${dir} was created with ${name} ${has[name]}`, { name });
+      throw new ProtocolError(
+        'CONFIG',
+        `${dir} was created with ${name} ${has[name]}: keep that setting, or choose another ` +
+          'directory with --dir',
+        { name },
+      );
   // A demo goes on with the machines that it has.
   if (wanted.kind === 'dev' && wanted.centresValidate && !plan.nodes.some((one) => one.validates))
-    throw new ProtocolError('CONFIG', `${dir} was created with centres that do not validate`);
+    throw new ProtocolError(
+      'CONFIG',
+      `${dir} was created with centres that do not validate: choose another directory with ` +
+        '--dir',
+    );
   if (wanted.layout !== undefined && !isOn(found, wanted.layout))
-    throw new ProtocolError('CONFIG', `${dir} was created with another feeder, or with none`);
+    throw new ProtocolError(
+      'CONFIG',
+      `${dir} was created with another feeder, or with none: keep that setting, or choose ` +
+        'another directory with --dir',
+    );
   return found;
 }
 

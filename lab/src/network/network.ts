@@ -81,7 +81,11 @@ export function openNetwork(dir: string): Network | undefined {
   const plan = readJson(paths.plan) as NetworkPlan | undefined;
   if (plan === undefined) return undefined;
   if (plan.format !== 1 || !Array.isArray(plan.nodes))
-    throw new ProtocolError('FILE_FORMAT', `${paths.plan}: not the plan of a local network`);
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `${paths.plan}: not the plan of a local network; restore the file, or create a new ` +
+        'network in another directory',
+    );
   const genesis = readGenesis(readJson(paths.genesis));
   return { dir, plan, genesis, homes: loadHomes(readJson(paths.homes)) };
 }

@@ -33,9 +33,13 @@ export function settingsOf(lists: Lists, fitsTimeouts: boolean): readonly Settin
   const count = Object.values(lists).reduce((product, list) => product * list.length, 1);
   if (count > SIZING_MAX_SETTINGS) {
     const why = `${count} combinations, but at most ${SIZING_MAX_SETTINGS} can be run at once`;
-    throw new ProtocolError('PARAM_RANGE', `the lists give ${why}`, {
-      limit: 'SIZING_MAX_SETTINGS',
-    });
+    throw new ProtocolError(
+      'PARAM_RANGE',
+      `the lists give ${why}: give fewer values for the options`,
+      {
+        limit: 'SIZING_MAX_SETTINGS',
+      },
+    );
   }
   let all: readonly Partial<Setting>[] = [{}];
   for (const name of INPUT_NAMES)

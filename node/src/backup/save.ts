@@ -22,7 +22,10 @@ export async function saveBackup(
 ): Promise<readonly string[]> {
   const key = keyFileOf(loadOptions(config));
   if (!existsSync(key))
-    throw new ProtocolError('KEY_FILE', `${key}: there is no key file to back up`);
+    throw new ProtocolError(
+      'KEY_FILE',
+      `${key}: there is no key file to back up: check keys.file in node.toml`,
+    );
   // A password that does not fit would be noticed when it is too late.
   if (password !== undefined) readKeyFile(key, { password, allowPlain: true });
   const files = [

@@ -98,7 +98,11 @@ class PoolVerifier implements Verifier {
   }
 
   #run(items: readonly VerifyItem[]): Promise<boolean[]> {
-    if (this.#closed) throw new ProtocolError('NOT_READY', 'the signature verifier is closed');
+    if (this.#closed)
+      throw new ProtocolError(
+        'NOT_READY',
+        'the signature verifier is closed because the node is stopping',
+      );
     return new Promise((done) => this.#place({ id: this.#nextId++, items, done }));
   }
 

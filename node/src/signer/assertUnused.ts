@@ -36,7 +36,8 @@ export async function assertKeyUnused(dataDir: string, height: bigint): Promise<
     if (isIntact && !(isBlank(signState) && tipHeight > 0n))
       throw new ProtocolError(
         'SIGN_STATE',
-        'the sign-state is intact, so assert-unused is not needed',
+        "the sign-state is intact, so assert-unused is not needed: the node's record of what " +
+          'it has signed is complete',
       );
     files.signState.vouch(height);
   } finally {

@@ -30,7 +30,7 @@ function openError(path: string, cause: unknown): ProtocolError {
   if (inner?.code === 'LEVEL_LOCKED')
     return new ProtocolError(
       'STORE_LOCKED',
-      `${path}: another process is using this data directory`,
+      `${path}: another process is using this data directory: stop that process first`,
       { path },
     );
   return refusedBy(path, text) ?? new ProtocolError('STORE_DAMAGED', `${path}: ${text}`, { path });

@@ -70,7 +70,11 @@ export function approvedIn(
   verify: VerifySignature,
 ): Counted<Genesis['validators'][number]> {
   if (toHex(file.chainId) !== toHex(chainId))
-    throw new ProtocolError('WRONG_CHAIN', 'these approvals are for a different chain');
+    throw new ProtocolError(
+      'WRONG_CHAIN',
+      'these approvals are for a different chain: use an approval file that was written for ' +
+        'this chain',
+    );
   const approvals = file.approvals.map(({ publicKey, signature }) => ({
     publicKey: publicKey as PublicKey,
     signature,

@@ -131,7 +131,8 @@ export class Upgrades {
       if (approved.length < quorum)
         throw new ProtocolError(
           'NO_QUORUM',
-          `only ${approved.length} of the ${quorum} required approvals`,
+          `only ${approved.length} of the ${quorum} required approvals from validators are ` +
+            'in the upgrade file: have more validators sign it',
         );
       this.#tell({ version, height });
       return { version, height };

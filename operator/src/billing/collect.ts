@@ -114,7 +114,10 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
     });
   }
   if (members.length === 0)
-    throw new ProtocolError('NOT_FOUND', `nothing is settled from ${span.from} to ${span.to}`);
+    throw new ProtocolError(
+      'NOT_FOUND',
+      `nothing is settled from ${span.from} to ${span.to}: choose other days`,
+    );
   members.sort((a, b) => Number(a.number) - Number(b.number));
   // The last line of who has left is never closed: those of the others tell. Of a market that all
   // have left, the time does.

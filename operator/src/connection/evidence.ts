@@ -62,7 +62,11 @@ export async function askWay(client: RpcClient, known: KnownChain, height?: stri
   const chainId = toHex(known.chain.chainId);
   const asked = { fromHeight: '0', fromHash: chainId, ...(height && { toHeight: height }) };
   const { hops } = await client.call('light_path', asked);
-  if (hops.length === 0) throw new ProtocolError('NOT_READY', 'the chain has no block yet');
+  if (hops.length === 0)
+    throw new ProtocolError(
+      'NOT_READY',
+      'the chain has no block yet: try again after the first block',
+    );
   return { form: EVIDENCE_FORM, chainId, hops: hops as EvidenceJson['hops'] };
 }
 

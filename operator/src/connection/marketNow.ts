@@ -20,7 +20,11 @@ export function marketThatIs(
 ): MarketView {
   const found = marketOf(actor, market);
   if (found.mechanism === mechanism) return found;
-  throw new ProtocolError('WRONG_MECHANISM', `${market} is a ${found.mechanism} market`);
+  throw new ProtocolError(
+    'WRONG_MECHANISM',
+    `${market} is a ${found.mechanism} market, but this command needs a market with the ` +
+      `mechanism ${mechanism}`,
+  );
 }
 
 /**

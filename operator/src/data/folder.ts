@@ -101,7 +101,10 @@ function together(all: readonly Data[]): Data {
   const [first] = all as readonly [Data];
   const homes = all.flatMap((one) => one.homes);
   if (homes.length > MAX_DATA_HOMES)
-    throw new ProtocolError('FILE_FORMAT', `the files contain more than ${MAX_DATA_HOMES} homes`);
+    throw new ProtocolError(
+      'FILE_FORMAT',
+      `the files contain more than ${MAX_DATA_HOMES} homes: use fewer files or homes`,
+    );
   const notes = [...new Set(all.flatMap((one) => one.notes))];
   const source = all.length === 1 ? first.source : `${first.source} and ${all.length - 1} more`;
   return { ...first, source, homes, notes };

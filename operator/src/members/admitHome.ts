@@ -104,7 +104,8 @@ async function requestOf(actor: Actor, number: number): Promise<Waiting & { requ
   if (isSigned) return found;
   throw new ProtocolError(
     'BAD_SIGNATURE',
-    `request ${number} was refused because its signatures do not match the keys that it contains`,
+    `request ${number} was refused because its signatures do not match the keys that it ` +
+      'contains: ask the household to run busbar home join again',
   );
 }
 

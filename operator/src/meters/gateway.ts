@@ -86,7 +86,10 @@ async function keysOf(paths: readonly string[], demo: boolean, options: KeyOptio
       ...(password !== undefined && { password }),
     });
     if (stored.kind !== 'ed25519')
-      throw new ProtocolError('KEY_FILE', `${path}: not a key that can sign readings`);
+      throw new ProtocolError(
+        'KEY_FILE',
+        `${path}: not a key that can sign readings: give the meter's key file`,
+      );
     const publicKey = publicKeyOf(stored.secret);
     if (seen.has(toHex(publicKey)))
       throw new ProtocolError(

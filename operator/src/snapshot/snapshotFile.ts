@@ -43,7 +43,11 @@ async function saveStopped(file: string, { dataDir }: NodeFile): Promise<Exporte
     import('../../../node/src/snapshot/folder.js'),
     import('../../../node/src/store/stopped.js'),
   ]);
-  if (!hasStore(dataDir)) throw new ProtocolError('NOT_READY', `${dataDir} has no blocks yet`);
+  if (!hasStore(dataDir))
+    throw new ProtocolError(
+      'NOT_READY',
+      `${dataDir} has no blocks yet: start the node, and try again after the first block`,
+    );
   try {
     const { height, hash, bytes } = await exportFrom(dataDir, file);
     return { height: String(height), hash: toHex(hash), bytes: String(bytes) };

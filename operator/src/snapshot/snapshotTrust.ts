@@ -59,7 +59,8 @@ function checkTrusted({ head: { height }, hash }: SignedBlock['block'], trusted:
   if (height === trusted.height && equalBytes(hash, trusted.hash)) return;
   throw new ProtocolError(
     'CONFLICT',
-    `the snapshot is of block ${height}:${toHex(hash)}, which is not the block given with --trust`,
+    `the snapshot is of block ${height}:${toHex(hash)}, which is not the block given with ` +
+      '--trust: check the height and hash, or use another snapshot',
   );
 }
 

@@ -88,7 +88,8 @@ export async function checkEvidence(given: Evidence, known: KnownChain): Promise
   if (toHex(given.chainId) !== toHex(chain.chainId))
     throw new ProtocolError(
       'WRONG_CHAIN',
-      'this proof is for a different chain than the genesis file',
+      'this proof is for a different chain than the genesis file: use the genesis file of ' +
+        'the chain that made the proof',
     );
   const signed = lastHeader(given, known);
   const { header } = signed;
