@@ -17,4 +17,4 @@ export const withBooks = (command: Command): Command =>
   withSpan(withNode(command)).option('--json', 'one JSON document on stdout');
 
 export const withTolerance = (command: Command): Command =>
-  command.option('--tolerance <percent>', 'difference that is let pass', '1');
+  command.option('--tolerance <percent>', 'largest difference that is accepted', '1');

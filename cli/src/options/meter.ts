@@ -5,7 +5,7 @@ export const withWire = (command: Command): Command =>
   command
     .option('--port <port>', 'serial device (/dev/ttyUSB0, COM3) or tcp://HOST:PORT')
     .option('--baud <n>', 'speed of the serial device; default: what is usual for the kind')
-    .option('--bits <bits>', 'data bits, parity and stop bits, as 8N1; default: likewise');
+    .option('--bits <bits>', 'data bits, parity and stop bits, such as 8N1; default: by kind');
 
 export const withMake = (command: Command, unless: string): Command =>
   command

@@ -17,7 +17,7 @@ const CAR_COLOURS: Partial<Record<CarReason, string>> = {
   ...{ surplus: ORANGE, cheap: BLUE, bought: PURPLE, due: GREEN },
 };
 /** What it moved although its plan was to rest, or it had none. */
-const UNPLANNED = 'meets sun or need that the plan did not expect';
+const UNPLANNED = 'balances generation or demand that the plan did not expect';
 /** Homes with pictures; the table has all. */
 const MOST_SHOWN = 4;
 
@@ -61,7 +61,7 @@ function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readon
 
 /** What house and roof alone had over. */
 const overOf = ({ periods }: DeviceLine): FigureSeries => ({
-  ...{ name: 'what the house had over, or needed (below 0)', colour: '#333', kind: 'line' },
+  ...{ name: 'surplus of the home (below 0: demand)', colour: '#333', kind: 'line' },
   values: periods.map((one) => kilo(one.exportWh - one.importWh + one.batteryWh + one.carWh)),
 });
 
@@ -73,11 +73,11 @@ function batteryPlots(line: DeviceLine, label: (i: number) => string): readonly 
   const values = line.periods.map(({ storedWh }) => kilo(storedWh));
   return [
     renderFigure({
-      title: `Battery of ${line.home}: when it charged and gave (below 0), and why`,
+      title: `Battery of ${line.home}: when it charged and discharged (below 0), and why`,
       ...{ unit: 'kWh per period', label, isStacked: true, series: [...bars, overOf(line)] },
     }),
     renderFigure({
-      ...{ title: `What the battery of ${line.home} held`, unit: 'kWh', label },
+      ...{ title: `Energy stored in the battery of ${line.home}`, unit: 'kWh', label },
       series: [{ name: 'at the end of the period', colour: BLUE, kind: 'line', values }],
     }),
   ];

@@ -79,17 +79,17 @@ function feederPicture(feeder: FeederSummary, decimals: number): string {
     const labels = [
       line.id,
       `${kWh(line.acceptedWh)} of ${kWh(line.capacityWh)}`,
-      ...(line.flagged > 0 ? [`${kWh(line.wantedWh)} wanted${fee}`] : []),
+      ...(line.flagged > 0 ? [`${kWh(line.wantedWh)} requested${fee}`] : []),
     ];
     const pen = { colour: isFull ? RED : GREEN, width: 2 + 6 * Math.min(1, fullness(line)) };
     return { node: line.to, parent: line.from, notes: notesAt(line.to), labels, ...pen };
   });
   const root = lines.find(({ from }) => !lines.some(({ to }) => to === from))?.from ?? '';
   return treePicture(
-    'The feeder: the most that each line was accepted to carry in a period, of its capacity (kWh)',
+    'The feeder: highest accepted flow on each line in one period, and its capacity (kWh)',
     [{ node: root, parent: undefined, notes: notesAt(root) }, ...branches],
-    'The fuller a line, the thicker; red: it was flagged, or nearly full. Flows are those of ' +
-      'contracts and solar plants. What homes sell to the grid or buy from it is not counted.',
+    'Thicker lines carry more of their capacity; red lines were congested or nearly full. ' +
+      'Flows include contracts and solar plants, but not what homes sell to or buy from the grid.',
   );
 }
 
@@ -105,9 +105,9 @@ function flowPlot({ periods, isReputation }: FeederSummary, line: LineRow): stri
     unit: 'kWh per period',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
     series: [
-      ...(isReputation ? [bars('wanted, where it was flagged', ORANGE, 'wantedWh')] : []),
+      ...(isReputation ? [bars('requested, in congested periods', ORANGE, 'wantedWh')] : []),
       bars('accepted by the check', BLUE, 'acceptedWh'),
-      bars(`${last} the plants as they were`, GREEN, 'finalWh'),
+      bars(`${last} the plants' actual output`, GREEN, 'finalWh'),
       {
         name: 'capacity',
         colour: RED,
@@ -136,7 +136,7 @@ function roundsTable({ periods }: FeederSummary, decimals: number): string {
       ];
     }),
   );
-  const head = ['delivery', 'round', 'flagged (fee per kWh)', 'contracts', 'kWh', 'void', 'kWh'];
+  const head = ['delivery', 'round', 'congested (fee per kWh)', 'contracts', 'kWh', 'void', 'kWh'];
   return renderTable([...head, 'curtailed later, kWh', 'refund'], rows);
 }
 
@@ -157,11 +157,11 @@ export function auctioneerParts(all: readonly Auctioneer[] = []): string[] {
     }),
   );
   const picture = treePicture(
-    'What each auctioneer matched, and what it handed on (kWh)',
+    'Energy that each auctioneer matched and passed on (kWh)',
     branches,
-    'A bid goes first to the next node on the left, from the root to its first neighbour; what ' +
-      'the root cannot match goes to the grid. Homes publish the results of their node, and the ' +
-      'chain compares them with its own.',
+    'A bid goes first to the next bus on the left, or from the root to its first neighbour; ' +
+      'what the root cannot match goes to the grid. Homes publish the results of their bus, and ' +
+      'the chain compares them with its own.',
   );
   const drawn = all.length > MOST_DRAWN ? [] : [picture];
   return ['<h2>Auctioneers</h2>', ...drawn, tableOf(all, AUCTIONEER_COLUMNS)];

@@ -38,10 +38,10 @@ export function reportOf(summary: Summary): string {
 
 /** docs/markets/README.md, "Without a market". */
 const WHY_TRADE =
-  'Why trade, where sharing comes out cheaper? It shares what the meters counted, with no ' +
-  'forecast to go wrong, but at the price that the grid pays: a home that feeds in gains nothing ' +
-  'by it, and all get alike, whatever it is worth to them. In the market sellers get more than ' +
-  'from the grid, and buyers who offer more come first.';
+  'Why trade, if sharing by coefficients is cheaper? Sharing uses meter readings, so no ' +
+  'forecast can be wrong, but it pays only the feed-in price: a home that exports gains ' +
+  'nothing, and all homes get the same terms, whatever the energy is worth to them. In the ' +
+  'market, sellers earn more than from the grid, and buyers who offer more come first.';
 
 const named = (periods: readonly PeriodLine[]): string =>
   periods.map(({ period, startMs }) => `${period} (${dayTime(startMs)})`).join(', ');
@@ -56,8 +56,8 @@ function facts(summary: Summary): string {
   const lines = [
     `${kWh(tradedWh)} kWh traded of ${kWh(boundWh)} kWh that neighbours could have traded ` +
       `(${percent(tradedWh, boundWh)} %).`,
-    `The homes' own roofs can cover ${summary.alone} % of what they use if each keeps to itself, ` +
-      `and ${summary.community} % if they share. The rest has to come from the grid.`,
+    `The homes' own roofs can cover ${summary.alone} % of their consumption without sharing, ` +
+      `and ${summary.community} % with sharing. The rest has to come from the grid.`,
     isKnown
       ? `All bills together come to ${currency(bill)}; with the grid alone it would be ` +
         `${currency(gridOnly)}. Rewards: ${currency(reward)}${lostWords(summary, totals)}.`
@@ -73,8 +73,8 @@ function facts(summary: Summary): string {
     ...(totals.withoutBids.length === 0
       ? []
       : [
-          `Periods without bids, since this machine was too busy: ${named(totals.withoutBids)}. ` +
-            'All their energy went to or came from the grid.',
+          'Periods without bids, because this machine was too busy: ' +
+            `${named(totals.withoutBids)}. All their energy went to or came from the grid.`,
         ]),
   ];
   return `<ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`;
@@ -82,7 +82,7 @@ function facts(summary: Summary): string {
 
 function energyPlot({ periods }: Summary): string {
   return renderFigure({
-    title: 'Energy traded between neighbours, and the most that physics allows',
+    title: 'Energy traded between neighbours, and the physical maximum',
     unit: 'kWh per period',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
     series: [
@@ -173,7 +173,7 @@ function billsPlot(summary: Summary): string {
 
 function sufficiencyPlot({ homes, community }: Summary): string {
   return renderFigure({
-    title: 'Load that needs no grid',
+    title: 'Load covered without the grid',
     unit: 'percent',
     label: (i) => homes[i]?.name ?? '',
     series: [
@@ -184,7 +184,7 @@ function sufficiencyPlot({ homes, community }: Summary): string {
         values: homes.map((h) => h.selfSufficiency),
       },
       {
-        name: 'the community as one',
+        name: 'the whole community',
         colour: GREEN,
         kind: 'line',
         values: homes.map(() => community),
@@ -203,7 +203,7 @@ function finalityPlot({ latenciesMs }: Summary): string {
     bins[bin] = (bins[bin] ?? 0) + 1;
   }
   return renderFigure({
-    title: 'Wall time from handing in to seen in a final block',
+    title: 'Real time from submitting a transaction to seeing it in a final block',
     unit: 'transactions by ms',
     label: (i) => whole((i * most) / BINS),
     series: [{ name: 'transactions', colour: BLUE, kind: 'bars', values: bins }],
@@ -275,7 +275,7 @@ function checksTable({ checks, roots, periods, priceDecimals }: Summary): string
     p.price === undefined ? '' : price(p.price),
     p.isVoid ? 'void' : p.isWithoutBids ? 'no bids' : '',
   ]);
-  const head = ['period', 'delivery from', 'bound kWh', 'traded kWh', 'price', ''];
+  const head = ['period', 'delivery from (UTC)', 'bound kWh', 'traded kWh', 'price', ''];
   return (
     `<div class="wide"><table>${rows.join('')}</table></div><h2>State roots</h2>` +
     `${renderTable(['node', 'height', 'state root'], nodes)}` +
