@@ -2,7 +2,7 @@
 //   npm run bench -- NAME [options]
 //   npm run sim -- [NAME] [options]
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 interface Program {
@@ -29,13 +29,21 @@ const SIMULATIONS: Programs = new Map(
   }),
 );
 
+/** Returns the first clause of a benchmark's header comment, without its usage line. */
+function readSummary(source: string): string {
+  const header =
+    /^(\/\/.*\n)*/.exec(readFileSync(new URL(source, BENCH_SOURCES), 'utf8'))?.[0] ?? '';
+  const text = header.replaceAll(/^\/\/\s*/gm, '').replaceAll('\n', ' ');
+  return text.replace(/^npm run bench.*?: /, '').split(/[:.?] /)[0] ?? '';
+}
+
 /** A benchmark is a file directly in tools/bench. */
 function listBenchmarks(): Programs {
   const sources = readdirSync(BENCH_SOURCES).filter((name) => name.endsWith('.ts'));
   return new Map(
     sources.sort().map((source) => {
       const name = source.slice(0, -'.ts'.length);
-      return [name, { file: `bench/${name}.js`, summary: `see tools/bench/${source}` }];
+      return [name, { file: `bench/${name}.js`, summary: readSummary(source) }];
     }),
   );
 }
