@@ -30,9 +30,9 @@ interface FlexOptions extends SubmitOptions {
 }
 
 const HELP = `
-A seller with energy g consumes between emin and emax of it itself, depending on the resulting
-price; k is the value of its own consumption. --usual computes k from the energy that the seller
-would consume at the feed-in price.
+A seller has the energy --g and consumes between --emin and --emax of it, depending on the resulting
+price. --k is the value that the seller puts on its own consumption. --usual computes that value
+from the energy that the seller would consume at the feed-in price.
 
 Examples:
   $ busbar flex --market street --g 2.5 --usual 0.8 --emin 0.3 --emax 1.5 --key sun.json --dir ./net
@@ -44,7 +44,7 @@ export function register(program: Command): void {
       'offer flexible energy, or state demand, in a neighbourhood market with an internal price',
     )
     .requiredOption('--market <id>', 'a neighbourhood market with pricing "internal"')
-    .option('--period <n>', 'delivery period; default: the one that is traded now')
+    .option('--period <n>', 'delivery period; default: the period being traded now')
     .option('--demand <kWh>', 'buyer: energy needed')
     .option('--g <kWh>', 'seller: energy available to use or sell')
     .option('--k <money>', 'seller: weight of its own consumption')
@@ -58,7 +58,11 @@ export function register(program: Command): void {
 /** A seller's k, or p_f x (E1 + usual own use) (market-neighbourhood 1.7). */
 function weightOf({ k, usual }: FlexOptions, { params }: MarketView, scale: Scale): Money {
   if ((k === undefined) === (usual === undefined))
-    throw new ProtocolError('USAGE', 'a seller must give --k or --usual');
+    throw new ProtocolError(
+      'USAGE',
+      'a seller must give --k or --usual, but not both: the weight of its own consumption, or ' +
+        'that consumption in kWh',
+    );
   if (k !== undefined) return moneyIn(k, scale, 'k');
   const [feedIn, e1Wh] = [BigInt(String(params.feedIn)), BigInt(String(params.e1Wh))];
   return (feedIn * (e1Wh + energyIn(usual, 'usual'))) as Money;
@@ -67,7 +71,11 @@ function weightOf({ k, usual }: FlexOptions, { params }: MarketView, scale: Scal
 function energiesOf(options: FlexOptions, market: MarketView, scale: Scale) {
   const { demand, g, k, usual, emin, emax = g } = options;
   if ((demand === undefined) === (g === undefined))
-    throw new ProtocolError('USAGE', 'give --demand as a buyer, or --g as a seller');
+    throw new ProtocolError(
+      'USAGE',
+      'give --demand as a buyer, or --g as a seller (the energy needed, or the energy ' +
+        'available, in kWh)',
+    );
   if (g !== undefined)
     return {
       g: energyIn(g, 'g'),
@@ -77,7 +85,10 @@ function energiesOf(options: FlexOptions, market: MarketView, scale: Scale) {
       demand: NO_ENERGY,
     };
   if ([k, usual, options.emax].some((one) => one !== undefined) || emin !== '0')
-    throw new ProtocolError('USAGE', 'a buyer gives only --demand');
+    throw new ProtocolError(
+      'USAGE',
+      'a buyer gives only --demand: leave out --k, --usual, --emin and --emax',
+    );
   const own = { g: NO_ENERGY, k: NO_MONEY, emin: NO_ENERGY, emax: NO_ENERGY };
   return { ...own, demand: energyIn(demand, 'demand') };
 }

@@ -17,9 +17,16 @@ export interface RemedyOptions extends SubmitOptions {
 function findOnlyMarket({ periods, markets }: Parked): string {
   const [first, second] = markets;
   if (first !== undefined && second === undefined) return first.market;
-  if (periods.length === 0) throw new ProtocolError('NOT_PARKED', 'no period is parked');
+  if (periods.length === 0)
+    throw new ProtocolError(
+      'NOT_PARKED',
+      'no period is parked, so there is nothing to retry or unwind',
+    );
   if (first === undefined)
-    throw new ProtocolError('USAGE', 'only the step expire is parked: use parked retry --expire');
+    throw new ProtocolError(
+      'USAGE',
+      'only the boundary step "expire" is parked: use busbar parked retry --expire',
+    );
   const names = markets.map(({ market }) => market).join(', ');
   throw new ProtocolError('USAGE', `several markets have parked periods: name one of ${names}`);
 }

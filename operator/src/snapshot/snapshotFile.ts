@@ -43,7 +43,11 @@ async function saveStopped(file: string, { dataDir }: NodeFile): Promise<Exporte
     import('../../../node/src/snapshot/folder.js'),
     import('../../../node/src/store/stopped.js'),
   ]);
-  if (!hasStore(dataDir)) throw new ProtocolError('NOT_READY', `${dataDir} has no blocks yet`);
+  if (!hasStore(dataDir))
+    throw new ProtocolError(
+      'NOT_READY',
+      `${dataDir} has no blocks yet: start the node, and try again after the first block`,
+    );
   try {
     const { height, hash, bytes } = await exportFrom(dataDir, file);
     return { height: String(height), hash: toHex(hash), bytes: String(bytes) };
@@ -58,7 +62,8 @@ async function saveRunning(file: string, options: NodeOptions): Promise<Exported
   if (!existsSync(made))
     throw new ProtocolError(
       'NOT_FOUND',
-      `the snapshot is on the machine of the node at ${addressOf(options).url}: ${made}`,
+      `the node at ${addressOf(options).url} wrote the snapshot on its own machine: copy it ` +
+        `from ${made}`,
     );
   move(made, file);
   return { height, hash, bytes };
@@ -109,7 +114,7 @@ export async function importSnapshot(
     onPart(part, parts) {
       if (performance.now() - toldAt < TELL_MS) return;
       toldAt = performance.now();
-      printDiagnostic(`checked ${part} of ${parts} parts`);
+      printDiagnostic(`verified ${part} of ${parts} parts`);
     },
   });
   const { height, hash, stateRoot, doubtful } = loaded;
