@@ -163,6 +163,14 @@ export const REVEAL_NOTICE_MS = 2000;
 export const RECLAIM_EVERY_MS = 3_600_000n;
 /** Time bands of a tariff: 24 hours in each of four seasons. */
 export const MAX_TARIFF_BANDS = 96;
+/** Groups in one version of the tariffs of energy sharing. */
+export const MAX_TARIFF_GROUPS = 32;
+/** Fees of one tariff group. */
+export const MAX_TARIFF_FEES = 16;
+/** Name of a tariff group, a fee or a price index, bytes. */
+export const MAX_TARIFF_NAME_BYTES = 64;
+/** Size of a file of index prices: ten years of quarter hours as JSON, bytes. */
+export const MAX_PRICE_FILE_BYTES = 64 * 1024 * 1024;
 /** Changes of market parameters, over all markets, that the state holds at one time. */
 export const MAX_MARKET_TERMS = 64;
 /** Events in one receipt. */

@@ -33,7 +33,7 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'state' },
   { to: 'light' },
   { to: 'home' },
-  { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement)\// },
+  { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement|sharing)\// },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
   { to: 'node', only: /^node\/src\/(config|query\/tokens|signer\/keyfile|crypto\/backend)\.ts$/ },
   { to: 'node', only: /^node\/src\/(store\/stopped|upgrades\/(advice|file|install))\.ts$/ },
@@ -47,7 +47,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   consensus: [{ to: 'core' }],
   rpc: [
     { to: 'core' },
-    { to: 'market', from: /^rpc\/src\/methods\// },
+    { to: 'market', from: /^rpc\/src\/(methods|sharing)\// },
     { to: 'state', from: /^rpc\/src\/(methods|client|statement)\// },
     { to: 'light', from: /^rpc\/src\/(methods|client|statement)\// },
   ],

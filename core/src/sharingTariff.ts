@@ -1,0 +1,134 @@
+// One version of a community's tariffs for energy sharing, in its canonical form. Prices and fees
+// are in 10^-5 currency, before VAT (docs/markets/sharing.md).
+import { PPM } from './amount.js';
+import { i64, list, oneOf, optional, record, u32, u64, type ValueOf } from './codec/codec.js';
+import { label } from './codec/text.js';
+import {
+  MAX_TARIFF_BANDS,
+  MAX_TARIFF_FEES,
+  MAX_TARIFF_GROUPS,
+  MAX_TARIFF_NAME_BYTES,
+} from './limits.js';
+
+export const SHARING_PRICE_DECIMALS = 5;
+
+/** The times of a band that holds always. */
+export const ALWAYS = {
+  firstDate: 101,
+  lastDate: 1231,
+  weekdays: 127,
+  fromMinute: 0,
+  untilMinute: 1440,
+} as const;
+
+const name = label(MAX_TARIFF_NAME_BYTES);
+
+const priceBand = record('price band', {
+  /** The season, as month x 100 + day, both included. It may span the new year. */
+  firstDate: u32,
+  lastDate: u32,
+  /** Bit 0 is Monday and bit 6 is Sunday. */
+  weekdays: u32,
+  /** Minutes on the local clock, the end excluded. They may span midnight. */
+  fromMinute: u32,
+  untilMinute: u32,
+  /** The price is `factorPpm x index + base`, or `base` alone without an index. */
+  base: i64,
+  index: optional(name),
+  factorPpm: i64,
+  floor: optional(i64),
+  cap: optional(i64),
+});
+export type PriceBand = ValueOf<typeof priceBand>;
+
+/** The first band that holds gives the price; the last one holds always. */
+const price = list(priceBand, MAX_TARIFF_BANDS);
+export type SharingPrice = ValueOf<typeof price>;
+
+/** A fee per kWh is on shared energy; one per day or month is charged once for each member. */
+export const FEE_UNITS = ['kWh-bought', 'kWh-sold', 'day', 'month'] as const;
+const fee = record('fee', { name, per: oneOf(...FEE_UNITS), amount: i64 });
+export type SharingFee = ValueOf<typeof fee>;
+
+const group = record('tariff group', {
+  /** Stands for the group in commitments. */
+  number: u32,
+  name,
+  /** What a member pays, and is paid, for a shared kWh. */
+  buy: price,
+  sell: price,
+  /** The same for the rest of the energy; absent where that is the suppliers' business. */
+  restBuy: optional(price),
+  restSell: optional(price),
+  fees: list(fee, MAX_TARIFF_FEES),
+});
+export type TariffGroup = ValueOf<typeof group>;
+
+export const sharingTariff = record('sharing tariff', {
+  /** The first local day on which this version holds, in days since 1970-01-01. */
+  fromDay: u32,
+  /** VAT on what the community charges. */
+  chargeVatPpm: u64,
+  /** VAT on what it credits to a member whose VAT status is `liable`. */
+  creditVatPpm: u64,
+  /** In ascending order of their numbers. */
+  groups: list(group, MAX_TARIFF_GROUPS),
+});
+export type SharingTariff = ValueOf<typeof sharingTariff>;
+
+const LONGEST_MONTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+
+const isDate = (date: number): boolean =>
+  date % 100 >= 1 && date % 100 <= (LONGEST_MONTHS[Math.floor(date / 100) - 1] ?? 0);
+
+export const holdsAlways = (band: PriceBand): boolean =>
+  Object.entries(ALWAYS).every(([field, value]) => band[field as keyof typeof ALWAYS] === value);
+
+function findBandFault(band: PriceBand): string | undefined {
+  if (!isDate(band.firstDate) || !isDate(band.lastDate)) return 'not a valid day of the year';
+  if (band.weekdays < 1 || band.weekdays > ALWAYS.weekdays) return 'not a valid set of weekdays';
+  if (band.fromMinute >= 1440 || band.untilMinute < 1 || band.untilMinute > 1440)
+    return 'not a valid time of day';
+  if (band.fromMinute === band.untilMinute) return 'it begins and ends at the same time';
+  if (band.index === '') return 'the index needs a name';
+  if (band.floor !== undefined && band.cap !== undefined && band.floor > band.cap)
+    return 'the floor is above the cap';
+  return undefined;
+}
+
+/** Why the bands are not a valid price, or undefined. */
+export function findPriceFault(bands: SharingPrice): string | undefined {
+  for (const [i, band] of bands.entries()) {
+    const fault = findBandFault(band);
+    if (fault !== undefined) return `band ${i + 1}: ${fault}`;
+  }
+  if (bands.length > 0 && bands.findIndex(holdsAlways) === bands.length - 1) return undefined;
+  return 'the last band, and no other, must be without season, days and hours';
+}
+
+const PRICES = ['buy', 'sell', 'restBuy', 'restSell'] as const;
+
+/** Why the tariffs are not valid, or undefined. */
+export function findTariffFault(tariff: SharingTariff): string | undefined {
+  const { groups, chargeVatPpm, creditVatPpm } = tariff;
+  if ([chargeVatPpm, creditVatPpm].some((rate) => rate > PPM)) return 'a VAT rate is above 100 %';
+  if (groups.length === 0) return 'at least one group is needed';
+  if (new Set(groups.map((one) => one.name)).size < groups.length)
+    return 'two groups have the same name';
+  for (const [i, one] of groups.entries()) {
+    if (one.number <= (groups[i - 1]?.number ?? -1))
+      return `group ${one.name}: its number must be above that of the previous group`;
+    for (const side of PRICES) {
+      const bands = one[side];
+      const fault = bands === undefined ? undefined : findPriceFault(bands);
+      if (fault !== undefined) return `group ${one.name}: ${side}: ${fault}`;
+    }
+  }
+  return undefined;
+}
+
+/** The names of the price series that the tariffs use, sorted. */
+export function listIndexNames({ groups }: SharingTariff): string[] {
+  const bands = groups.flatMap((one) => PRICES.flatMap((side) => one[side] ?? []));
+  return [...new Set(bands.flatMap((band) => band.index ?? []))].sort();
+}
