@@ -347,3 +347,26 @@ assert(
   MAX_TX_ITEMS >= Math.max(MAX_FEEDER_LINES, MAX_PARTNERS, MAX_CONTRACTS_PER_TX) + 64,
   'the longest list of a transaction decodes',
 );
+/** Commitments, invoices or hashes in one transaction of a `sharing` market. */
+export const SHARING_PART_ITEMS = 128;
+/** Parts of one direction of a day, or of the invoices or sources of a run: 131,072 items. */
+export const MAX_SHARING_PARTS = 1024;
+/** Intervals of one day of a `sharing` market: 26 hours of 5 minutes. */
+export const MAX_DAY_INTERVALS = 312;
+/** Days of one billing run of a `sharing` market. */
+export const MAX_RUN_DAYS = 400;
+/** Prices in one transaction of an index series. */
+export const MAX_INDEX_PRICES = 1024;
+/** A community's energy in one interval and direction, in 10^-6 kWh: 10 GWh. */
+export const MAX_INTERVAL_MICRO_KWH = 10_000_000_000_000n;
+/** Group elements that the `sharing` transactions of one block may add or multiply. */
+export const MAX_SHARING_WORK = 4096;
+
+assert(
+  MAX_INTERVAL_MICRO_KWH * BigInt(MAX_DAY_INTERVALS * MAX_RUN_DAYS) < 1n << 63n,
+  'the energy of a run fits a committed value',
+);
+assert(
+  2 * MAX_SHARING_PARTS + 4 * MAX_DAY_INTERVALS < MAX_SHARING_WORK,
+  'the largest day fits a block',
+);

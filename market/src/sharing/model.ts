@@ -1,12 +1,9 @@
 // The values of energy sharing (docs/spec/market-sharing.md). Its units do not depend on the chain's
 // `priceDecimals`: energy is in 10^-6 kWh, a price in 10^-5 currency per kWh, an exact amount of
 // money in 10^-11 currency, and a fraction in ppm.
+import type { Direction } from '../../../core/src/sharing.js';
 
-export type Direction = 'consumption' | 'generation';
-
-/** The order is that of the numbers in commitments. */
-export const SHARING_KEYS = ['dynamic', 'static', 'priority', 'as-delivered'] as const;
-export type SharingKey = (typeof SHARING_KEYS)[number];
+export { type Direction, SHARING_KEYS, type SharingKey } from '../../../core/src/sharing.js';
 
 /** What decides a metering point's share, apart from its values. */
 export interface PointSettings {
