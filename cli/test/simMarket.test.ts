@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
+import { TRADING_MECHANISMS } from '../../core/src/markets.js';
 import * as sim from '../src/commands/sim.js';
 import { generateProfiles } from '../../lab/src/demo/generate.js';
 import { cutProfiles, resample } from '../../lab/src/demo/profiles.js';
@@ -37,7 +37,7 @@ writeFileSync(
 );
 const OWN = '[data]\npath = "homes.csv"\n';
 
-for (const mechanism of CHAIN_MECHANISMS)
+for (const mechanism of TRADING_MECHANISMS)
   test(`${mechanism}: homes that know their day trade all they can, none pays more`, async () => {
     const periodMs = periodMsOf(mechanism);
     const day = resample(generateProfiles({ seed: 1, homes: 8, days: 1 }), periodMs);

@@ -29,6 +29,8 @@ export function checkBeside(markets: readonly MarketConfig[]): void {
         outside('beside', `market ${name} is bilateral too`);
       if (hasTrait(other.mechanism, 'sharesByMeter'))
         outside('beside', `market ${name} (metered) shares all energy and takes no contracts`);
+      if (hasTrait(other.mechanism, 'publishesBooks'))
+        outside('beside', `market ${name} (sharing) takes no contracts`);
       // Their settlement counts contracts from 0, and would take the place of a negotiated one.
       if (hasTrait(other.mechanism, 'ownsContracts'))
         outside('beside', `market ${name} (${other.mechanism}) manages its own contracts`);
@@ -53,6 +55,9 @@ function checkPriced(market: MarketConfig): void {
     outside('id', 'expected 1 to 32 characters a-z, 0-9 and -, starting with a letter');
   if (periodMs < 60_000n || periodMs > CHAIN_DAY_MS)
     outside('periodMs', 'must be between one minute and one day');
+  const isInterval = periodMs >= 300_000n && CHAIN_HOUR_MS % periodMs === 0n;
+  if (hasTrait(market.mechanism, 'publishesBooks') && (!isInterval || periodMs % 60_000n !== 0n))
+    outside('periodMs', 'must be 5 to 60 whole minutes and divide an hour in a sharing market');
   checkOffsets(market);
   for (const name of PARAM_NAMES) {
     const { file, min, max, words } = MARKET_PARAMS[name] as Param;

@@ -469,6 +469,14 @@ export const CODES = {
       'the bug, and install a version that fixes it.',
     'nobody',
   ),
+
+  // The books of a `sharing` market
+  OUT_OF_ORDER: code('The run, its days or the tariff number do not continue the books.', 'centre'),
+  ALREADY_PUBLISHED: code('This day, tariff or index price is already on the chain.', 'centre'),
+  BAD_PARTS: code('The parts are missing, unsorted, or not as many as stated.', 'centre'),
+  SUM_MISMATCH: code('The commitments do not add up to the stated sums.', 'centre'),
+  NOT_BALANCED: code('The shared energy contradicts the measured or invoiced energy.', 'centre'),
+  BLOCK_FULL: code('The block has no room left; the transaction waits for the next.', 'nobody'),
 } as const satisfies Record<string, CodeEntry>;
 
 export type ErrorCode = keyof typeof CODES;

@@ -349,18 +349,22 @@ assert(
 );
 /** Commitments, invoices or hashes in one transaction of a `sharing` market. */
 export const SHARING_PART_ITEMS = 128;
-/** Parts of one direction of a day, or of the invoices or sources of a run: 131,072 items. */
-export const MAX_SHARING_PARTS = 1024;
+/** Parts of one direction of a day, or of the invoices or sources of a run: 32,768 items. */
+export const MAX_SHARING_PARTS = 256;
 /** Intervals of one day of a `sharing` market: 26 hours of 5 minutes. */
 export const MAX_DAY_INTERVALS = 312;
 /** Days of one billing run of a `sharing` market. */
 export const MAX_RUN_DAYS = 400;
+/** The last day that a `sharing` market takes, 9999-12-31, in days since 1970-01-01. */
+export const MAX_SHARING_DAY = 2_932_896;
+/** Magnitude of a price of an index series, in 10^-5 currency per kWh. */
+export const MAX_INDEX_PRICE = 1_000_000_000_000n;
 /** Prices in one transaction of an index series. */
 export const MAX_INDEX_PRICES = 1024;
 /** A community's energy in one interval and direction, in 10^-6 kWh: 10 GWh. */
 export const MAX_INTERVAL_MICRO_KWH = 10_000_000_000_000n;
 /** Group elements that the `sharing` transactions of one block may add or multiply. */
-export const MAX_SHARING_WORK = 4096;
+export const MAX_SHARING_WORK = 2048;
 
 assert(
   MAX_INTERVAL_MICRO_KWH * BigInt(MAX_DAY_INTERVALS * MAX_RUN_DAYS) < 1n << 63n,

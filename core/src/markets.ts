@@ -27,8 +27,8 @@ import {
 import { MAX_EDGES, MAX_MARKETS, MAX_ORDERS_PER_MARKET } from './limits.js';
 import { CHAIN_DAY_MS } from './time.js';
 
-/** Mechanisms that a chain can run. */
-export const CHAIN_MECHANISMS = [
+/** Mechanisms whose meters report to the chain, and which settle there. */
+export const TRADING_MECHANISMS = [
   'call',
   'two-round',
   'uniform',
@@ -38,6 +38,7 @@ export const CHAIN_MECHANISMS = [
   'bilateral',
   'metered',
 ] as const;
+export const CHAIN_MECHANISMS = [...TRADING_MECHANISMS, 'sharing'] as const;
 export type Mechanism = (typeof CHAIN_MECHANISMS)[number];
 
 interface Offset {
@@ -75,6 +76,7 @@ export const OFFSETS: { readonly [M in Mechanism]: readonly Offset[] } = {
   bilateral: [offset('review', 2), { ...offset('ballots', 300_000), isIdle: true }],
   // Nobody sends anything for a period but its meters.
   metered: [],
+  sharing: [],
 };
 
 const edgeField = record('edge', { from: str(32), to: str(32) });
@@ -152,7 +154,8 @@ export function decimalsOf({ kind }: Param, priceDecimals: number): number | und
 }
 
 /** Energy is paid as delivered everywhere but in a call (settlement 4.1). */
-const DELIVERED = CHAIN_MECHANISMS.filter((mechanism) => mechanism !== 'call');
+const DELIVERED = TRADING_MECHANISMS.filter((mechanism) => mechanism !== 'call');
+const UNJUDGED = { neighbourhood: false, reputation: false, metered: false, sharing: false };
 const NEIGHBOURHOOD = ['neighbourhood'] as const;
 const REPUTATION = ['reputation'] as const;
 /** Least time between settlement and receipt, chain ms (market-reputation 1.10). */
@@ -160,14 +163,14 @@ export const MIN_RECEIPT_MS = 1_200_000n;
 
 const PARAMS_OF_VERSION_1 = assignVersion(1, {
   tick: param('price', 'tick', 1n, { min: 1n }),
-  feedIn: param('price', 'feedIn', undefined),
-  retail: param('price', 'retail', undefined, { max: 10n ** 12n }),
+  feedIn: param('price', 'feedIn', undefined, { by: { sharing: 0n } }),
+  retail: param('price', 'retail', undefined, { max: 10n ** 12n, by: { sharing: 0n } }),
   bounds: param('flag', 'bounds', true),
   maxOrders: param('count', 'maxOrders', 10_000, { min: 1n, max: BigInt(MAX_ORDERS_PER_MARKET) }),
   minOrderWh: param('energy', 'minOrder', 10n),
   readingDeadlineMs: param('ms', 'readingDeadlineMs', 600_000n, {
     min: 4n,
-    by: { neighbourhood: 240_000n },
+    by: { neighbourhood: 240_000n, sharing: 240_000n },
   }),
   correctionDays: param('count', 'correctionDays', 30, { min: 1n, max: 400n }),
   payment: param('word', 'payment', 'delivered', {
@@ -182,14 +185,8 @@ const PARAMS_OF_VERSION_1 = assignVersion(1, {
   // Modules (settlement 4.3).
   balancing: param('flag', 'balancing', true, { module: true }),
   reward: param('flag', 'reward', false, { module: true, by: { call: true } }),
-  credit: param('flag', 'credit', true, {
-    module: true,
-    by: { call: false, neighbourhood: false, reputation: false, metered: false },
-  }),
-  penalty: param('flag', 'penalty', true, {
-    module: true,
-    by: { call: false, neighbourhood: false, reputation: false, metered: false },
-  }),
+  credit: param('flag', 'credit', true, { module: true, by: { call: false, ...UNJUDGED } }),
+  penalty: param('flag', 'penalty', true, { module: true, by: { call: false, ...UNJUDGED } }),
   wheelingOn: param('flag', 'wheelingOn', false, {
     module: true,
     of: DELIVERED,
@@ -409,6 +406,7 @@ export const DEFAULT_PERIOD_MS: { readonly [M in Mechanism]: number } = {
   reputation: 3_600_000,
   bilateral: 900_000,
   metered: 900_000,
+  sharing: 900_000,
 };
 
 /** A market that takes no orders and judges nobody has few of those that all others have. */
@@ -437,6 +435,7 @@ const METERED_NAMES: ReadonlySet<ParamName> = new Set([
 ]);
 
 export const hasParam = (mechanism: Mechanism, name: ParamName): boolean => {
+  if (mechanism === 'sharing') return false;
   if (mechanism === 'metered') return METERED_NAMES.has(name);
   const { of } = MARKET_PARAMS[name] as Param;
   return of === undefined || of.includes(mechanism);

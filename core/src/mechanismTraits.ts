@@ -6,6 +6,8 @@ import type { Mechanism } from './markets.js';
 export type Trait =
   /** Nobody bids: the market shares metered energy at a price that is known in advance. */
   | 'sharesByMeter'
+  /** The market has no meters, orders or prices of its own: a centre publishes its books. */
+  | 'publishesBooks'
   /** Bids are submitted as hashes and revealed later. */
   | 'sealsBids'
   /** The side and energy of a sealed bid are public before the reveal. */
@@ -64,6 +66,7 @@ const TRAITS: { readonly [M in Mechanism]: readonly Trait[] } = {
   ],
   bilateral: ['negotiatesContracts', 'letsBuyersChoose'],
   metered: ['sharesByMeter'],
+  sharing: ['publishesBooks'],
 };
 
 /** Returns false for a missing or unknown mechanism, which an RPC response or a file may name. */

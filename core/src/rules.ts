@@ -76,7 +76,12 @@ const FEATURES = {
     ],
   },
   6: {
-    kinds: ['withdrawProposal', 'retry', 'unwind'],
+    mechanisms: ['sharing'],
+    kinds: [
+      ...(['withdrawProposal', 'retry', 'unwind'] as const),
+      ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
+      ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
+    ],
     rules: [
       // Running totals compare a netted period with a grid that nets too (settlement 9.3).
       'netsGridOnly',

@@ -50,6 +50,7 @@ import {
 } from './limits.js';
 import { listingFields } from './listing.js';
 import { METER_BODIES } from './meters.js';
+import { SHARING_BODIES } from './sharing.js';
 import { SIGNATURE_BYTES } from './ed25519.js';
 import { Slab } from './slab.js';
 
@@ -339,6 +340,7 @@ export const BODIES = {
   ...CHANGE_BODIES,
   ...CONDUCT_BODIES,
   ...METER_BODIES,
+  ...SHARING_BODIES,
 } as const;
 
 export type TxKind = keyof typeof BODIES;

@@ -24,6 +24,9 @@ import { choose } from './markets/reputation/choose.js';
 import { curtail, gridData } from './markets/reputation/gridCompany.js';
 import { confirm, dispute, rate, resolve } from './markets/reputation/receipt.js';
 import { sign } from './markets/reputation/sign.js';
+import { sharingDay, sharingPoints } from './markets/sharing/days.js';
+import { sharingIndex, sharingTariff } from './markets/sharing/prices.js';
+import { sharingInvoices, sharingRun, sharingSources } from './markets/sharing/runs.js';
 import { approve, proposing, withdrawProposal } from './changes/change.js';
 import { evidence } from './centres/evidence.js';
 import { reclaim } from './centres/reclaim.js';
@@ -111,6 +114,13 @@ const RULES: Rules = {
   replaceMeter,
   replaceKey,
   keepKey,
+  sharingTariff,
+  sharingIndex,
+  sharingPoints,
+  sharingDay,
+  sharingInvoices,
+  sharingSources,
+  sharingRun,
 };
 
 const ruleOf = (kind: TxKind): TxRule<TxKind> => RULES[kind] as unknown as TxRule<TxKind>;
@@ -127,6 +137,7 @@ export interface TxEnv {
   readonly verifyBeacon?: VerifyBeacon | undefined;
   /** Of the block that the transaction is tried in. */
   readonly ids?: BlockIds;
+  readonly isScreening?: boolean;
 }
 
 /**
@@ -169,7 +180,7 @@ export function judgeTx(env: TxEnv, tx: Tx): ErrorCode | ((ledger: Ledger, place
   if (held !== undefined) return held;
   const { verify, verifyBeacon: verifies = verifyBeacon } = env;
   const writes = ruleOf(tx.kind)(
-    { chain, world, timeMs, sender, verify, verifyBeacon: verifies },
+    { chain, world, timeMs, sender, verify, verifyBeacon: verifies, isScreening: env.isScreening },
     tx,
   );
   if (typeof writes === 'string') return writes;
@@ -194,6 +205,8 @@ export interface Admission {
   readonly driftMs: bigint;
   /** Proofs of beacon keys are checked, too. */
   readonly verifyBeacon?: VerifyBeacon;
+  /** The signature is not verified yet, so commitments are not added up (market-sharing 5). */
+  readonly isScreening?: boolean;
 }
 
 const believed = (): boolean => true;
@@ -208,8 +221,9 @@ export function admissionRefusal(a: Admission, tx: Tx): ErrorCode | undefined {
   const nowMs = a.nowMs > a.tipMs ? a.nowMs : a.tipMs + 1n;
   const soon = tx.validFrom > nowMs && tx.validFrom <= nowMs + a.driftMs;
   const timeMs = (soon ? tx.validFrom : nowMs) as ChainMs;
+  const { isScreening = false } = a;
   const signatures = { verify: believed, verifyBeacon: a.verifyBeacon ?? believed };
-  const env = { world: a.world, chain: a.chain, ...signatures, timeMs };
+  const env = { world: a.world, chain: a.chain, ...signatures, timeMs, isScreening };
   const refusal = checkTx(env, tx);
   if (refusal !== undefined) return refusal;
   if (tx.kind !== 'revealBid') return undefined;

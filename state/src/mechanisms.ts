@@ -7,6 +7,7 @@ import type { ChainMechanism } from './markets/mechanism.js';
 import { metered } from './markets/metered/metered.js';
 import { neighbourhood } from './markets/neighbourhood/neighbourhood.js';
 import { reputation } from './markets/reputation/mechanism.js';
+import { sharing } from './markets/sharing/sharing.js';
 import { twoRound } from './markets/openBook/twoRound.js';
 import { uniform } from './markets/openBook/uniform.js';
 
@@ -19,4 +20,5 @@ export const CHAIN: { readonly [M in Mechanism]: ChainMechanism } = {
   reputation,
   bilateral,
   metered,
+  sharing,
 };

@@ -22,6 +22,7 @@ const SCHEDULES: { readonly [M in Mechanism]: Scheduler } = {
   bilateral: bilateralSchedule,
   // Homes say nothing for a period, and it has no step but settle (market-metered 3).
   metered: () => ({ windows: [], steps: [] }),
+  sharing: () => ({ windows: [], steps: [] }),
 };
 
 export const scheduleOf = (market: MarketConfig, period: PeriodIndex): Schedule =>

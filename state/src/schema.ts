@@ -10,6 +10,7 @@ import { METERED_TABLES } from './markets/metered/tables.js';
 import { NEIGHBOURHOOD_TABLES } from './markets/neighbourhood/tables.js';
 import { REPUTATION_TABLES } from './markets/reputation/tables.js';
 import { BILATERAL_TABLES } from './markets/bilateral/tables.js';
+import { SHARING_TABLES } from './markets/sharing/tables.js';
 import { TOTAL_TABLES } from './totals/tables.js';
 import { SET_TABLES } from './changes/setTables.js';
 import { CENTRE_TABLES } from './centres/tables.js';
@@ -73,4 +74,5 @@ export const TABLES = [
   ...CENTRE_TABLES,
   ...BEACON_TABLES,
   ...PARKING_TABLES,
+  ...SHARING_TABLES,
 ] as const;

@@ -224,6 +224,7 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
     if (tx.bytes.length > room || txs.length >= most) break;
     if (supervisor.isExhausted) break;
     const result = performTx(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
+    if (result === 'BLOCK_FULL') continue;
     if (result instanceof Fault) {
       dropped.push(result);
       refused.push({ tx, code: 'EXECUTION_FAULT' });

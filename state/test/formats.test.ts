@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { CHAIN_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
 import { CONSENSUS_RANGES, isIdleIn, type Range } from '../../core/src/params.js';
-import { supports, VERSIONS } from '../../core/src/rules.js';
+import { findFirstVersion, supports, VERSIONS } from '../../core/src/rules.js';
 import { readGenesis } from '../src/genesis/genesis.js';
 import { genesisState } from '../src/genesis/start.js';
 import { rootOf } from '../src/tree/tree.js';
@@ -91,7 +91,7 @@ test('a released format makes the chains that it always made', () => {
     for (const mechanism of CHAIN_MECHANISMS) {
       if (!supports(format, mechanism)) {
         assert.throws(() => readGenesis(fileOf(format, mechanism)), {
-          message: `markets[0].mechanism: ${mechanism} requires format 3, not ${format}`,
+          message: `markets[0].mechanism: ${mechanism} requires format ${findFirstVersion(mechanism)}, not ${format}`,
         });
         continue;
       }

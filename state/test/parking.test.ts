@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
-import { CHAIN_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
+import { TRADING_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
 import { type Due, STEPS } from '../src/boundary/step.js';
 import type { OnWrite } from '../src/containment/supervisor.js';
 import { PARKED, UNWOUND } from '../src/parking/tables.js';
@@ -116,7 +116,7 @@ const listHomes = ({ chain }: TradedPeriod) =>
 
 const covered = new Set<string>(['unwind']);
 
-for (const mechanism of CHAIN_MECHANISMS)
+for (const mechanism of TRADING_MECHANISMS)
   test(`consensus 5b.3, 5b.6, 5b.7: park, retry and unwind each step of ${mechanism}`, () => {
     const { run, steps } = failEveryWrite(mechanism);
     const undisturbed = finish(run).listBalances();

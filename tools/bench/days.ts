@@ -9,11 +9,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
+import { TRADING_MECHANISMS } from '../../core/src/markets.js';
 
 const { values } = parseArgs({
   options: {
-    markets: { type: 'string', default: CHAIN_MECHANISMS.join(',') },
+    markets: { type: 'string', default: TRADING_MECHANISMS.join(',') },
     data: { type: 'string' },
     season: { type: 'string' },
     day: { type: 'string' },

@@ -4,7 +4,7 @@
 // [--homes 10]
 //                            [--forecast known|own|yesterday] [--error 0.05] [--compare]
 import { parseArgs } from 'node:util';
-import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
+import { TRADING_MECHANISMS } from '../../core/src/markets.js';
 import { GENERATED_START_MS, generateProfiles } from '../../lab/src/demo/generate.js';
 import { cutProfiles, type Profiles, resample } from '../../lab/src/demo/profiles.js';
 import { kWh, percent } from '../../lab/src/demo/show.js';
@@ -117,7 +117,7 @@ async function compare(market: string): Promise<void> {
 }
 
 if (values.compare) row(HEADS);
-for (const market of CHAIN_MECHANISMS) {
+for (const market of TRADING_MECHANISMS) {
   if (values.market !== undefined && values.market !== market) continue;
   if (values.compare) await compare(market);
   else for (const run of RUNS) print(market, await trade(market, run, values.forecast));

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
+import { TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { install, PACKAGE, usualEnvironment } from '../../../lab/src/powerFlow/opendss/python.js';
 import type { AgentOptions } from '../../../lab/src/cosim/agents.js';
 import { STEPS_PER_DAY } from '../../../lab/src/cosim/day.js';
@@ -57,7 +57,7 @@ function gridOptions(): readonly Option[] {
       '--market <market>',
       "the research paper's internal-price game, or a mechanism in which home programs trade",
     )
-      .choices([INTERNAL_PRICE, ...CHAIN_MECHANISMS])
+      .choices([INTERNAL_PRICE, ...TRADING_MECHANISMS])
       .default(INTERNAL_PRICE),
     whole('--batteries', 'number of homes with a battery of 10 kWh', some).default(0),
     new Option('--chain', 'trade on a real network of node processes; one day takes many minutes'),

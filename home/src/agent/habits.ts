@@ -10,7 +10,7 @@ import { openOrder, twoRound } from './markets/open.js';
 import { reputation } from './markets/reputation.js';
 import { sealed } from './markets/sealed.js';
 
-const HABITS: { readonly [M in Exclude<Mechanism, 'metered'>]: (market: MarketConfig) => Habit } = {
+const HABITS: { readonly [M in Mechanism]: (market: MarketConfig) => Habit | undefined } = {
   call: () => sealed,
   'two-round': () => twoRound,
   uniform: () => openOrder,
@@ -18,11 +18,13 @@ const HABITS: { readonly [M in Exclude<Mechanism, 'metered'>]: (market: MarketCo
   neighbourhood: ({ params }) => (params.pricing === 'internal' ? internalPrice : auction),
   reputation: () => reputation,
   bilateral: () => bilateral,
+  metered: () => undefined,
+  sharing: () => undefined,
 };
 
 /** undefined: nobody bids there (markets/metered.ts). */
 export const habitOf = (market: MarketConfig): Habit | undefined =>
-  market.mechanism === 'metered' ? undefined : HABITS[market.mechanism](market);
+  HABITS[market.mechanism](market);
 
 /** Until when an owner can have it another way, chain ms. */
 export function changesUntilMs(market: MarketConfig, period: bigint): number {

@@ -9,7 +9,7 @@ import {
   MAX_EXPERIMENT_HOME_DAYS,
   MAX_EXPERIMENT_RUNS,
 } from '../../../core/src/limits.js';
-import { CHAIN_MECHANISMS } from '../../../core/src/markets.js';
+import { TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { type Forecast, ownForecast } from '../../../home/src/agent/forecast.js';
 import type { Strategy } from '../../../home/src/agent/strategy.js';
 import { functionIn } from '../../../home/src/own.js';
@@ -62,7 +62,7 @@ const data = z
 
 const run = z.strictObject({
   name: z.string().min(1).max(40).optional(),
-  market: z.enum(CHAIN_MECHANISMS),
+  market: z.enum(TRADING_MECHANISMS),
   params: z.record(z.string(), z.unknown()).optional(),
   modules: z.record(z.string(), z.unknown()).optional(),
   strategy: z.string().optional(),

@@ -208,7 +208,7 @@ const accountOf = (
   meter: {
     number: home.meterNumber,
     publicKey: toHex(home.meterPublicKey),
-    market: MARKET_ID,
+    ...(!hasTrait(mechanism, 'publishesBooks') && { market: MARKET_ID }),
     import: '0',
     export: '0',
   },
@@ -250,7 +250,7 @@ function marketOf(options: GenesisOptions): object {
     offsets,
     ...(layout?.lines && { modules: { security: true } }),
     params: {
-      ...{ retail, feedIn },
+      ...(hasParam(mechanismOf(mechanism), 'retail') && { retail, feedIn }),
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(hasTrait(mechanism, 'paysByContract') && { creditOnly: true }),

@@ -53,6 +53,8 @@ const DEFAULT_RATES: Readonly<Record<Mechanism, number>> = {
   uniform: 360,
   continuous: 360,
   metered: 360,
+  // Nothing happens at the end of a period, and tariffs are dated by the chain's clock.
+  sharing: 1,
   'two-round': 120,
   bilateral: 120,
   reputation: 120,

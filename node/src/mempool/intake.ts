@@ -9,6 +9,7 @@ import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { MAX_GOSSIP_BATCH, MAX_GOSSIP_BYTES } from '../../../core/src/limits.js';
+import { SHARING_BODIES } from '../../../core/src/sharing.js';
 import { Slab } from '../../../core/src/slab.js';
 import { decodeTx, overBytes, type Tx } from '../../../core/src/tx.js';
 import { consentIn } from '../../../state/src/changes/consent.js';
@@ -201,15 +202,15 @@ export class Intake {
     return [own, present(countersignatureOf(state, tx), 'its parties were looked at')];
   }
 
-  /** Whether a beacon key in it belongs to who says so. */
+  /** The costly checks, after the signature: proofs of beacon keys, and sums of commitments. */
   #isProven(candidate: Candidate, world: World): boolean {
     const { beacons } = this.#needs;
     const { tx } = candidate;
-    const refusal = this.#keyProofs.refusal(tx, () =>
+    const check = (): ErrorCode | undefined =>
       this.#judge(tx, () =>
         admissionRefusal({ ...this.#times(), world, verifyBeacon: beacons.verify }, tx),
-      ),
-    );
+      );
+    const refusal = tx.kind in SHARING_BODIES ? check() : this.#keyProofs.refusal(tx, check);
     if (refusal !== undefined) this.#refuse(candidate, refusal, tx);
     return refusal === undefined;
   }
@@ -256,7 +257,7 @@ export class Intake {
       tx,
       () =>
         (offer.answer && withdrawn(world, tx)) ??
-        admissionRefusal({ world, ...this.#times() }, tx) ??
+        admissionRefusal({ world, isScreening: true, ...this.#times() }, tx) ??
         (offer.answer && strayCorrection(world, tx)) ??
         mempool.refusal(tx),
     );

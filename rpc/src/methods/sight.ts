@@ -89,6 +89,13 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   // What a centre does to the key of a home, all may see.
   replaceKey: 'public',
   keepKey: 'public',
+  sharingTariff: 'public',
+  sharingIndex: 'public',
+  sharingPoints: 'public',
+  sharingDay: 'public',
+  sharingInvoices: 'public',
+  sharingSources: 'public',
+  sharingRun: 'public',
 };
 
 /**
@@ -112,6 +119,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[105, 106, 112, 113],
   // Parked and unwound periods.
   ...[120, 121],
+  // The books of `sharing` markets.
+  ...[130, 131, 132, 133, 134, 135, 136, 137, 138],
 ]);
 /** Accounts, balances, orders, positions, arrears, deliveries, contracts. */
 const HOME_LEAVES: ReadonlySet<number> = new Set([

@@ -44,6 +44,7 @@ import {
 import { isVersion, RULES, supports, type Version, VERSIONS } from '../../../core/src/rules.js';
 import { checkBeside, checkMarket } from '../../../core/src/checkMarket.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
 import { MAX_REGISTER_WH } from '../meters/registers.js';
 import { feederLineField } from '../markets/reputation/tables.js';
@@ -365,6 +366,8 @@ function checkAccounts(top: Fields, g: Parts): void {
   for (const { meter } of g.accounts)
     if (meter && meter.market !== '' && !g.markets.some((m) => m.id === meter.market))
       top.refuse('accounts', `meter ${meter.number}: unknown market ${meter.market}`);
+    if (hasTrait(g.markets.find((m) => m.id === meter?.market)?.mechanism, 'publishesBooks'))
+      top.refuse('accounts', `market ${meter?.market} (sharing) takes no meters`);
   const numbers = g.accounts.flatMap((a) => (a.meter ? [a.meter.number] : []));
   if (new Set(numbers).size !== numbers.length) top.refuse('accounts', 'duplicate meter number');
 }

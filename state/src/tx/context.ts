@@ -25,6 +25,8 @@ export interface CheckContext {
   readonly sender: Account;
   readonly verify: VerifyTx;
   readonly verifyBeacon: VerifyBeacon;
+  /** A node asks before it has verified the signature, and will not write: costly checks wait. */
+  readonly isScreening?: boolean | undefined;
 }
 
 export interface ApplyContext extends CheckContext {

@@ -9,6 +9,7 @@ import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/i
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { openedMs } from '../../../core/src/marketTerms.js';
 import { supports } from '../../../core/src/rules.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
 import { type ChainAt, checkEnrolmentRoom, recordEnrolment } from '../meters/enrolments.js';
@@ -112,6 +113,9 @@ export function countEnrolled(world: World, market: string, change: number): voi
 /** A home that is on its way to a market can neither turn back nor move out: it is not long. */
 const MOST_AHEAD_MS = 86_400_000n;
 
+const takesNoMeters = (chain: Chain, id: string): boolean =>
+  hasTrait(marketOf(chain, id)?.mechanism, 'publishesBooks');
+
 /** Whether it does by then. */
 const takesHomes = (chain: Chain, id: string, timeMs: bigint): boolean =>
   marketOf(chain, id) !== undefined && !isClosing(chain, id) && openedMs(chain.terms, id) <= timeMs;
@@ -134,6 +138,7 @@ export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
   const isOwn = before !== undefined && meter !== undefined && equalBytes(before.id, meter);
   if (!isOwn && isKeyUsed(context, body.meterKey)) return 'ALREADY_ADMITTED';
   // What it shows now is the start of its first period, which has to be a next one.
+  if (takesNoMeters(chain, body.market)) return 'WRONG_MECHANISM';
   if (body.market !== '' && !takesHomes(chain, body.market, timeMs)) return 'UNKNOWN_MARKET';
   const refusal = isOwn && body.market !== '' ? checkEnrolmentRoom(context, before.id) : undefined;
   if (refusal !== undefined) return refusal;
@@ -208,6 +213,7 @@ export const enrol: TxRule<'enrol'> = (context, { body }) => {
   const next = marketOf(chain, body.market);
   if (next === undefined || !takesHomes(chain, next.id, timeMs + MOST_AHEAD_MS))
     return 'UNKNOWN_MARKET';
+  if (takesNoMeters(chain, next.id)) return 'WRONG_MECHANISM';
   if (meter.market === body.market) return 'METER_BOUND';
   const freeMs = movesAt(context, meter);
   if (isMoving(context, meter) || isBound(context, meter, freeMs)) return 'OPEN_CONTRACTS';

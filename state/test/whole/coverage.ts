@@ -2,12 +2,12 @@
 // a new transaction kind, boundary step, mechanism, parameter or version has to be reached too.
 import { decode } from '../../../core/src/codec/codec.js';
 import {
-  CHAIN_MECHANISMS,
   defaultOf,
   MARKET_PARAMS,
   PARAM_NAMES,
   type Param,
   type ParamName,
+  TRADING_MECHANISMS,
 } from '../../../core/src/markets.js';
 import { NEWEST_VERSION, VERSIONS } from '../../../core/src/rules.js';
 import { systemTxField, TX_KINDS } from '../../../core/src/tx.js';
@@ -21,7 +21,7 @@ const FIXED_PARAMS: readonly ParamName[] = ['payment', 'balancing'];
 const REQUIRED: readonly string[] = [
   ...TX_KINDS.map((kind) => `kind ${kind}`),
   ...Object.keys(STEPS).map((step) => `step ${step}`),
-  ...CHAIN_MECHANISMS.map((mechanism) => `trade in ${mechanism}`),
+  ...TRADING_MECHANISMS.map((mechanism) => `trade in ${mechanism}`),
   ...PARAM_NAMES.filter(
     (name) => !FIXED_PARAMS.includes(name) && !(MARKET_PARAMS[name] as Param).isIdle,
   ).map((name) => `parameter ${name}`),

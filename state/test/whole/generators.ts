@@ -17,6 +17,7 @@ import { DEAL_GENERATORS } from './drawDeals.js';
 import { GOVERNANCE_GENERATORS } from './drawGovernance.js';
 import { METER_GENERATORS } from './drawMeters.js';
 import { ORDER_GENERATORS } from './drawOrders.js';
+import { SHARING_GENERATORS } from './drawSharing.js';
 import { PARKING_GENERATORS } from './parking.js';
 import type { Random } from './random.js';
 import type { Draft, Generators, Scene } from './scene.js';
@@ -29,6 +30,7 @@ const GENERATORS: Generators<TxKind> = {
   ...DEAL_GENERATORS,
   ...GOVERNANCE_GENERATORS,
   ...PARKING_GENERATORS,
+  ...SHARING_GENERATORS,
 };
 
 /** How often one seed sends each kind, and how often it distorts a transaction. */

@@ -3,9 +3,10 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { CHAIN_MECHANISMS, hasParam } from '../../../core/src/markets.js';
+import { hasParam, TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { supports, type Version } from '../../../core/src/rules.js';
 import { person, readOnce } from '../harness.js';
+import { SHARING_MARKET } from '../sharingBooks.js';
 import { drawMarket, type DrawnMarket, type MarketStyle, NODES, varyMarket } from './markets.js';
 import type { Random } from './random.js';
 
@@ -46,7 +47,7 @@ function drawStyle(random: Random, version: Version): MarketStyle {
 
 function drawMarkets(style: MarketStyle): readonly DrawnMarket[] {
   const { random, version } = style;
-  const mechanisms = CHAIN_MECHANISMS.filter((mechanism) => supports(version, mechanism));
+  const mechanisms = TRADING_MECHANISMS.filter((mechanism) => supports(version, mechanism));
   const markets = random.shuffle(mechanisms).map((one) => drawMarket(style, one, one));
   return markets.map((market) => {
     const { file, config } = market;
@@ -174,7 +175,10 @@ function drawCandidate(style: MarketStyle, { isLarge, hasDependentParams }: Prof
     regulator: { publicKey: keyOf('regulator') },
     accounts: Array.from({ length: homes }, (_, i) => drawHome(setup, i, isLarge)),
     pools: { reward: drawPool(), grants: drawPool() },
-    markets: markets.map(({ file }) => file),
+    markets: [
+      ...markets.map(({ file }) => file),
+      ...(supports(version, 'sharing') ? [SHARING_MARKET] : []),
+    ],
     ...(random.chance(0.6) && { feeder: drawFeeder(style) }),
   };
   return { ...setup, genesis };

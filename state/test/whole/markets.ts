@@ -162,7 +162,7 @@ export function drawMarket(style: MarketStyle, mechanism: Mechanism, id: string)
   const { random, retail, priceDecimals, variety, periodsMs, version } = style;
   const print = (price: bigint): string => printMinimal(price, priceDecimals);
   const prices = { retail: print(retail), feedIn: print((retail * 4n) / 15n) };
-  const usual = { id, mechanism, params: prices };
+  const usual = { id, mechanism, params: hasParam(mechanism, 'retail') ? prices : {} };
   const [periodMs] = random.one(periodsMs);
   const scaled = periodMs && {
     ...usual,
