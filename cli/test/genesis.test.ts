@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { Command } from 'commander';
 import { toHex } from '../../core/src/bytes.js';
 import {
-  CHAIN_MECHANISMS,
+  TRADING_MECHANISMS,
   defaultOf,
   hasParam,
   MARKET_PARAMS,
@@ -111,7 +111,7 @@ test('letters of names are written composed, whatever a keyboard sends', async (
 });
 
 test('every parameter, module and offset of every mechanism can be given', async () => {
-  for (const mechanism of CHAIN_MECHANISMS) {
+  for (const mechanism of TRADING_MECHANISMS) {
     const file = join(dir, `${mechanism}.json`);
     const beside = ['--mechanism', 'uniform', '--market', 'other'];
     assert.equal((await run('new', file, ...base, ...prices, ...beside)).code, undefined);

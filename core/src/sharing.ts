@@ -15,12 +15,7 @@ import {
   type ValueOf,
 } from './codec/codec.js';
 import { hash, market } from './fields.js';
-import {
-  MAX_DAY_INTERVALS,
-  MAX_INDEX_PRICES,
-  MAX_RUN_DAYS,
-  SHARING_PART_ITEMS,
-} from './limits.js';
+import { MAX_DAY_INTERVALS, MAX_INDEX_PRICES, MAX_RUN_DAYS, SHARING_PART_ITEMS } from './limits.js';
 import { sharingTariff } from './sharingTariff.js';
 
 export const DIRECTIONS = ['consumption', 'generation'] as const;

@@ -36,11 +36,13 @@ export function createOpenings(day: number, intervals = 96): DayOpening[] {
   const spread = (first: bigint) =>
     Array.from({ length: intervals }, (_, i) => (i === 0 ? first : 0n));
   const settings = { fractionPpm: 0n, rank: 1, factorPpm: 1_000_000n, group: 1 };
-  return ([
-    ['generation', SHARED, SHARED],
-    ['consumption', 4000n, 2000n],
-    ['consumption', 2000n, 1000n],
-  ] as const).map(([direction, measured, shared]) => ({
+  return (
+    [
+      ['generation', SHARED, SHARED],
+      ['consumption', 4000n, 2000n],
+      ['consumption', 2000n, 1000n],
+    ] as const
+  ).map(([direction, measured, shared]) => ({
     day,
     direction,
     key: 'dynamic',

@@ -5,6 +5,7 @@ import { isOwnBeaconKey } from '../../../core/src/beaconKey.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { hasParam } from '../../../core/src/markets.js';
 import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { toleranceOf } from '../../../operator/src/doctor/community.js';
@@ -201,12 +202,12 @@ function check(file: string, { json }: JsonOption): void {
     printLine(`           the largest organisation runs ${largest} of them`);
   printLine(`format     ${g.format}`);
   printLine(`accounts   ${report.accounts}`);
-  for (const market of g.markets)
-    printLine(
-      `market     ${market.id} (${market.mechanism}), feed-in ` +
-        `${printMinimal(market.params.feedIn, g.priceDecimals)}, retail ` +
-        `${printMinimal(market.params.retail, g.priceDecimals)} ${g.currency}/kWh`,
-    );
+  for (const { id, mechanism, params } of g.markets) {
+    const prices =
+      `, feed-in ${printMinimal(params.feedIn, g.priceDecimals)}, retail ` +
+      `${printMinimal(params.retail, g.priceDecimals)} ${g.currency}/kWh`;
+    printLine(`market     ${id} (${mechanism})${hasParam(mechanism, 'retail') ? prices : ''}`);
+  }
   for (const name of g.idle) printLine(`note       ${name} has no effect yet`);
 }
 

@@ -58,9 +58,7 @@ First move all households to another market with "busbar meter enrol".
 Example:
   $ busbar market close street --dir ./net`;
 
-interface ProposeOptions extends PreviewOptions, Omit<MarketOptions, 'feedIn' | 'retail'> {
-  readonly feedIn?: string;
-  readonly retail?: string;
+interface ProposeOptions extends PreviewOptions, MarketOptions {
   readonly from?: string;
 }
 
@@ -190,13 +188,14 @@ const readAs = ({ parameters, scale }: Actor, json: object): MarketConfig => {
 
 function opened(actor: Actor, id: string, options: ProposeOptions): MarketConfig {
   const { feedIn, retail } = options;
-  if (feedIn === undefined || retail === undefined)
+  const needsPrices = !hasTrait(options.mechanism, 'publishesBooks');
+  if (needsPrices && (feedIn === undefined || retail === undefined))
     throw new ProtocolError(
       'USAGE',
       `the chain has no market ${id}; a new one needs --feed-in and --retail`,
     );
   const version = Number(actor.parameters.version);
-  return readAs(actor, createMarketJson(id, { ...options, feedIn, retail }, version));
+  return readAs(actor, createMarketJson(id, options, version));
 }
 
 /** The market with the given parameters in place of its own. */
@@ -215,6 +214,8 @@ function changed(actor: Actor, view: MarketView, options: ProposeOptions): Marke
   const given = [...(options.param ?? []), ...prices];
   if (given.length === 0) throw new ProtocolError('USAGE', 'nothing to change: give --param');
   const { mechanism } = own;
+  if (hasTrait(mechanism, 'publishesBooks'))
+    throw new ProtocolError('USAGE', `${own.id} has no parameters: use busbar sharing tariff`);
   const usual = { feedIn: '0', retail: '0', mechanism };
   const isMiddle = ([file, value]: readonly [string, string]): boolean =>
     hasTrait(mechanism, 'sharesByMeter') && file === 'price' && value === MIDDLE;

@@ -7,15 +7,18 @@ export const withFile = (command: Command): Command =>
 
 export const withMarket = (command: Command): Command =>
   command
-    .requiredOption(
+    .option(
       '--feed-in <price>',
       'feed-in price: what the grid pays for energy, in currency per kWh',
     )
-    .requiredOption(
+    .option(
       '--retail <price>',
       'retail price: what the grid charges for energy, in currency per kWh',
     )
-    .option('--mechanism <name>', 'market mechanism (default: call)')
+    .option(
+      '--mechanism <name>',
+      'market mechanism; all but sharing need both prices (default: call)',
+    )
     .option('--period-ms <ms>', 'length of a delivery period, in ms of chain time')
     .option('--param <name=value>', 'market parameter; can be repeated', setting('--param'))
     .option('--module <name=on>', 'switch a module on or off; can be repeated', setting('--module'))

@@ -5,6 +5,7 @@
 //! Results go into arrays of the caller, since making one here costs more than a hash. The caller
 //! never gives the same memory as input and as output.
 mod beacon;
+mod commitments;
 mod keys;
 mod list;
 mod verify;
@@ -86,4 +87,24 @@ pub fn sign_beacon(secret: &[u8], message: &[u8], suite: &[u8], signature: Out) 
 #[napi]
 pub fn verify_beacon(key: &[u8], message: &[u8], signature: &[u8], suite: &[u8]) -> bool {
     beacon::verify(key, message, signature, suite)
+}
+
+/// Terms are seed 64 | value (i64, big-endian).
+#[napi]
+pub fn commit(packed: &[u8], blinding: &[u8], blinding_seed: &[u8], commitment: Out) -> Result<()> {
+    let terms = unpack(packed, |rest| {
+        Some((take(rest)?, i64::from_be_bytes(*take(rest)?)))
+    })?;
+    let seed = blinding_seed.try_into().map_err(|_| misfit())?;
+    let result = commitments::commit(&terms, blinding, seed).ok_or_else(misfit)?;
+    put(commitment, &result)
+}
+
+/// Items have 32 bytes. False if one of them is not an element of the group.
+#[napi]
+pub fn sum_commitments(packed: &[u8], sum: Out) -> Result<bool> {
+    match commitments::sum(&unpack(packed, take)?) {
+        Some(result) => put(sum, &result).map(|()| true),
+        None => Ok(false),
+    }
 }

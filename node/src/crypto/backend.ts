@@ -12,6 +12,8 @@ import { assert } from '../../../core/src/assert.js';
 import * as pure from '../../../core/src/ed25519.js';
 import { installSha256 } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
+import { installCommitments } from '../../../core/src/sharingCommitments.js';
+import { loadNativeCommitments } from './commitments.js';
 import { loadBinary, nativeModule } from './native.js';
 import { nativeSha256 } from './sha256.js';
 import { packItems, type VerifyItem } from './verifyJob.js';
@@ -142,5 +144,6 @@ export function openCrypto(notice: (message: string) => void): CryptoBackend {
       'sodium-native failed to load: verifying signatures with node:crypto, at half the speed',
     );
   installSha256(nativeSha256());
+  installCommitments(loadNativeCommitments());
   return backend;
 }

@@ -12,6 +12,10 @@ export interface NativeModule {
   listRoot(packed: Uint8Array, root: Uint8Array): void;
   signBeacon(secret: Uint8Array, message: Uint8Array, suite: Uint8Array, out: Uint8Array): void;
   verifyBeacon(key: Uint8Array, message: Uint8Array, value: Uint8Array, suite: Uint8Array): boolean;
+  /** Each term is the seed of its generator (64 bytes) and its value (i64, big-endian). */
+  commit(terms: Uint8Array, blinding: Uint8Array, blindingSeed: Uint8Array, out: Uint8Array): void;
+  /** false: one of them is not an element of ristretto255. */
+  sumCommitments(packed: Uint8Array, sum: Uint8Array): boolean;
 }
 
 /** A library with native code; undefined where it has no binary that loads here. */

@@ -4,6 +4,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
   CHAIN_MECHANISMS,
+  hasParam,
   MARKET_PARAMS,
   type Mechanism,
   OFFSETS,
@@ -15,8 +16,8 @@ import {
 export type Settings = readonly (readonly [name: string, value: string])[];
 
 export interface MarketOptions {
-  readonly feedIn: string;
-  readonly retail: string;
+  readonly feedIn?: string | undefined;
+  readonly retail?: string | undefined;
   readonly mechanism?: string;
   readonly periodMs?: string;
   readonly param?: Settings;
@@ -36,11 +37,26 @@ export const setting =
     return [...before, [name, text.slice(at + 1)]];
   };
 
+/** Every mechanism needs both prices, except one that has its own tariffs and takes neither. */
+function readPrices(mechanism: Mechanism, { feedIn, retail }: MarketOptions) {
+  const isNeeded = hasParam(mechanism, 'retail');
+  for (const [option, price] of [
+    ['--feed-in', feedIn],
+    ['--retail', retail],
+  ]) {
+    if (isNeeded && price === undefined)
+      throw new ProtocolError('USAGE', `required option '${option} <price>' not specified`);
+    if (!isNeeded && price !== undefined)
+      throw new ProtocolError('USAGE', `${option}: set prices with busbar sharing tariff instead`);
+  }
+  return isNeeded ? { feedIn, retail } : {};
+}
+
 /** The market as the file has it. Throws USAGE. */
 export function marketJson(id: string, o: MarketOptions): { readonly params: object } {
   const mechanism = known('--mechanism', o.mechanism ?? 'call', CHAIN_MECHANISMS) as Mechanism;
   const offsets = OFFSETS[mechanism].map(({ name }) => name);
-  const params: Record<string, unknown> = { feedIn: o.feedIn, retail: o.retail };
+  const params: Record<string, unknown> = readPrices(mechanism, o);
   for (const [name, value] of o.param ?? []) put(params, name, paramJson(name, value));
   const modules = (o.module ?? []).map(([name, value]) => [
     known('--module', name, namesOf(true)),

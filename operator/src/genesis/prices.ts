@@ -9,9 +9,9 @@ const MOST_DECIMALS = 6;
  * priceDecimals for a genesis with these prices, by their options. Throws AMOUNT_GRAMMAR for a
  * price below zero; what else is no price is refused by the reader of the genesis.
  */
-export function priceDecimalsFor(prices: Readonly<Record<string, string>>): number {
+export function priceDecimalsFor(prices: Readonly<Record<string, string | undefined>>): number {
   let decimals = USUAL_DECIMALS;
-  for (const [option, text] of Object.entries(prices)) {
+  for (const [option, text = ''] of Object.entries(prices)) {
     if (/^-[0-9.]*[1-9]/.test(text)) {
       const why = 'negative prices are not supported: use 0, or settle them outside the chain';
       throw new ProtocolError('AMOUNT_GRAMMAR', `${option} ${text}: ${why}`, { value: text });

@@ -38,6 +38,7 @@ import { quoteMethods } from './quotes.js';
 import { readingMethods } from './reading.js';
 import { sessionMethods } from './session.js';
 import { settlementMethods } from './settlement.js';
+import { sharingMethods } from './sharing.js';
 import { signatureMethods } from './signatures.js';
 import { totalsMethods } from './totals.js';
 import { txMethods } from './tx.js';
@@ -78,6 +79,7 @@ const called = {
   ...signatureMethods,
   ...certificateMethods,
   ...pointsMethods,
+  ...sharingMethods,
   ...eventMethods,
   ...genesisMethods,
   ...invitationMethods,

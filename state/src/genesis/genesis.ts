@@ -366,8 +366,9 @@ function checkAccounts(top: Fields, g: Parts): void {
   for (const { meter } of g.accounts)
     if (meter && meter.market !== '' && !g.markets.some((m) => m.id === meter.market))
       top.refuse('accounts', `meter ${meter.number}: unknown market ${meter.market}`);
-    if (hasTrait(g.markets.find((m) => m.id === meter?.market)?.mechanism, 'publishesBooks'))
-      top.refuse('accounts', `market ${meter?.market} (sharing) takes no meters`);
+  for (const { id, mechanism } of g.markets)
+    if (hasTrait(mechanism, 'publishesBooks') && g.accounts.some((a) => a.meter?.market === id))
+      top.refuse('accounts', `market ${id} (sharing) takes no meters`);
   const numbers = g.accounts.flatMap((a) => (a.meter ? [a.meter.number] : []));
   if (new Set(numbers).size !== numbers.length) top.refuse('accounts', 'duplicate meter number');
 }

@@ -66,7 +66,9 @@ function checkForm({ market }: BooksContext, body: Day): ErrorCode | undefined {
 const isBalanced = ({ key, consumption, generation }: Day): boolean =>
   consumption.shared.every((shared, i) => {
     const most = least(consumption.measured[i] ?? 0n, generation.measured[i] ?? 0n);
-    return shared === generation.shared[i] && (key === 'dynamic' ? shared === most : shared <= most);
+    return (
+      shared === generation.shared[i] && (key === 'dynamic' ? shared === most : shared <= most)
+    );
   });
 
 /** The open run with this day. Its span must stay free, or the run could never be closed. */

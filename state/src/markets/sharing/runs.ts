@@ -31,7 +31,8 @@ type Run = BodyOf<'sharingRun'>;
 export const sharingInvoices = createSharingRule<'sharingInvoices'>((context, body) => {
   const { market, run, part, entries } = body;
   if (part >= MAX_SHARING_PARTS) return 'PARAM_RANGE';
-  if (entries.length === 0 || !isAscending(entries.map((one) => one.commitment))) return 'BAD_PARTS';
+  if (entries.length === 0 || !isAscending(entries.map((one) => one.commitment)))
+    return 'BAD_PARTS';
   return limitWork(context, entries.length, () => {
     const [invoiceSum, correctionSum] = [false, true].map((kind) =>
       sumCommitments(entries.flatMap((one) => (one.isCorrection === kind ? [one.commitment] : []))),

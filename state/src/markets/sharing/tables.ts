@@ -1,6 +1,13 @@
 // Kinds 130 to 138 of the state: the books of a `sharing` market (market-sharing 3). All of them are
 // public, and none names a member or a metering point.
-import { list, optional, record, u32, u64, type ValueOf } from '../../../../core/src/codec/codec.js';
+import {
+  list,
+  optional,
+  record,
+  u32,
+  u64,
+  type ValueOf,
+} from '../../../../core/src/codec/codec.js';
 import { chainMs, hash, market } from '../../../../core/src/fields.js';
 import { SHARING_PART_ITEMS } from '../../../../core/src/limits.js';
 import {
