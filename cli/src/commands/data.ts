@@ -12,6 +12,7 @@ import {
   understoodLines,
   understoodOf,
 } from '../../../operator/src/data/understood.js';
+import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { kWhMinimal, moneyWords } from '../../../lab/src/demo/show.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
@@ -42,8 +43,8 @@ export function register(program: Command): void {
   const data = program.command('data').description('check your own load and generation data');
   const check = data
     .command('check')
-    .description('show how a CSV file, or all CSV files in a directory, will be read')
-    .argument('<path>', 'a CSV file, or a directory with CSV files')
+    .description('show how a file of meter data, or all files in a directory, will be read')
+    .argument('<path>', 'a file of meter data, or a directory or ZIP file of them')
     .option('--season <name>', 'read only files with this text in their name');
   addDataOptions(check)
     .option('--json', 'one JSON document on stdout')
@@ -54,7 +55,7 @@ export function register(program: Command): void {
     .description(
       'compare what the households in a file would have paid with and without local trading',
     )
-    .argument('<path>', 'a CSV file, or a directory with CSV files')
+    .argument('<path>', 'a file of meter data, or a directory or ZIP file of them')
     .option('--season <name>', 'read only files with this text in their name')
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08');
@@ -69,17 +70,16 @@ interface BillsOptions extends Options {
   readonly feedIn: string;
 }
 
-const PRICE_DECIMALS = 3;
-
 function runBills(path: string, options: BillsOptions): void {
   const { season, json, retail, feedIn, ...rest } = options;
+  const decimals = priceDecimalsFor({ '--retail': pointed(retail), '--feed-in': pointed(feedIn) });
   const price = (text: string, field: string): bigint =>
-    parseDecimal(pointed(text), { field, decimals: PRICE_DECIMALS });
+    parseDecimal(pointed(text), { field, decimals });
   const tariffs = { retail: price(retail, 'retail'), feedIn: price(feedIn, 'feed-in') };
   if (tariffs.feedIn > tariffs.retail)
     throw new ProtocolError('PARAM_RANGE', 'feed-in: must not exceed retail');
   const found = compareBills(readData(path, season, rest), tariffs, rest.fill);
-  const words = moneyWords(PRICE_DECIMALS);
+  const words = moneyWords(decimals);
   const moneyOf = (bills: Bills): Record<string, string> =>
     Object.fromEntries(WAYS.map((way) => [way, words.moneyMinimal(bills[way])]));
   const { days, leftOut, homes, all, sharedWh } = found;

@@ -54,7 +54,7 @@ import { timeOfDay } from '../../../operator/src/chainTime.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.
-Without --data the households are simulated (see --seed). With --data they come from CSV files, for
+Without --data the households are simulated (see --seed). With --data they come from your files, for
 example with the columns ts,household,load_kwh,pv_kwh, where ts is the start of the interval.
 "busbar data check" shows how your files will be read.
 
@@ -111,7 +111,7 @@ export function register(program: Command): void {
     .command('demo')
     .description('run a whole community on this machine for one accelerated day')
     .option('--dir <dir>', 'directory of the network; an existing one is continued')
-    .option('--data <dir>', 'load profiles: a directory of CSV files, or one file')
+    .option('--data <dir>', 'load profiles: a directory of meter data, or one file')
     .option('--season <name>', 'read only files with this text in their name')
     .option(
       '--day <n>',

@@ -83,7 +83,7 @@ const readDataFile = (file: string, options: DataOptions): Data =>
 /** The data that the bytes of one file hold. Throws FILE_FORMAT. */
 export function dataOf(bytes: Uint8Array, file: string, options: DataOptions): Data {
   const { text, note } = decodeText(bytes, file);
-  const layout = findLayout(file, text, options.columns ?? new Map());
+  const layout = findLayout(file, text, options);
   const rows = readRows(layout, { fileHome: basename(file, extname(file)), unit: options.unit });
   const series = seriesOf(rows, options);
   const notes = note === undefined ? series.notes : [note, ...series.notes];

@@ -1,142 +1,85 @@
-// Finds the row with the names of the columns, and what each column holds: a row per home and time,
-// a column per home, or a file of one home. Titles above the names, and columns that are of no use,
-// are left out. What can be meant in two ways is refused, with the option that decides it.
+// Finds what each column of a table holds: a row per home and time, a column per home, a row per
+// direction, or a file of one home. Columns that are of no use are left out and named.
+import { basename } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type ColumnName, readName, type Role, type Unit, unitOf } from './names.js';
+import {
+  applyTitles,
+  type Candidate,
+  chooseEnergies,
+  type Energies,
+  type EnergyOptions,
+} from './energies.js';
+import { findHead, type Head, isTime, TIME_ROLES } from './head.js';
+import { plain, readName, type Unit, unitOf } from './names.js';
+import type { Columns } from './options.js';
+import { findPoint, unwrapText } from './points.js';
 import { isNothing, isNumber, unitApart } from './quantity.js';
 import { hasClock, isClock, isDated, isHour } from './stamp.js';
-import { type CsvText, firstRows, isEmpty, type Row, SEPARATORS } from './table.js';
+import type { CsvText } from './table.js';
 
-export type Kind = 'load' | 'pv' | 'net';
-
-/** A column of energies. */
-export interface Energies {
-  readonly index: number;
-  readonly name: string;
-  readonly kind: Kind;
-  readonly unit: Unit | undefined;
-  /** Where each home has a column of its own. */
-  readonly home: string | undefined;
+/** The columns that describe a row, by index. */
+interface Labels {
+  readonly home: number | undefined;
+  readonly point: number | undefined;
+  readonly direction: number | undefined;
+  readonly unit: number | undefined;
 }
 
-export interface Layout {
+export interface Layout extends Labels {
   readonly csv: CsvText;
   /** Columns that have a name. */
   readonly width: number;
   /** Line of the first row of data. */
   readonly fromLine: number;
   readonly time: { readonly date: number; readonly clock?: number; readonly isEnd: boolean };
-  readonly home: number | undefined;
   readonly energies: readonly Energies[];
+  /** `isFlag`: any mark in the column means a substitute value. */
+  readonly quality: { readonly index: number; readonly isFlag: boolean } | undefined;
+  /** The metering point in the titles, the column names or the name of the file. */
+  readonly filePoint: string | undefined;
   readonly notes: readonly string[];
 }
 
-/** What --columns says: names of columns by what they hold. */
-export type Columns = ReadonlyMap<'time' | 'home' | Kind, string>;
-
-const TITLE_ROWS = 60;
-const LOOK_AHEAD = 4;
-
-interface Head {
-  readonly csv: CsvText;
-  readonly names: readonly ColumnName[];
-  readonly units: readonly (Unit | undefined)[];
-  /** The first rows of data. */
-  readonly data: readonly Row[];
-}
-
 /** Throws FILE_FORMAT. */
-export function findLayout(file: string, text: string, columns: Columns): Layout {
-  let best: Head | undefined;
-  for (const separator of SEPARATORS) {
-    const head = headOf({ file, text, separator }, columns);
-    if (head !== undefined && head.names.length > (best?.names.length ?? 1)) best = head;
-  }
-  if (best === undefined) return refuseFile({ file, text, separator: ',' }, columns);
-  const time = timeOf(best, columns);
-  return { ...energiesOf(best, columns, time), csv: best.csv, width: best.names.length, time };
+export function findLayout(file: string, text: string, options: EnergyOptions): Layout {
+  const columns: Columns = options.columns ?? new Map();
+  const head = findHead(file, text, columns);
+  const time = findTime(head, columns);
+  const found = findLabels(head, columns);
+  const taken = new Set([time.date, time.clock, found.home, found.point, found.unit]);
+  const candidates = listCandidates(head, found).filter(({ index }) => !taken.has(index));
+  const hasHomes = found.home !== undefined;
+  const chosen = chooseEnergies(head, candidates, { ...options, hasHomes });
+  const isSaid = columns.has('load') || columns.has('pv') || columns.has('net');
+  const hasRows = !isSaid && chosen.length === 1 && found.direction !== undefined;
+  const labels = {
+    ...found,
+    // A meter may be exchanged, and its metering point stays.
+    home: hasRows && !columns.has('home') ? (found.point ?? found.home) : found.home,
+    direction: hasRows ? found.direction : undefined,
+  };
+  const energies = hasRows ? chosen : applyTitles(head, chosen);
+  const used = new Set([...taken, labels.direction, ...energies.map(({ index }) => index)]);
+  const texts = [...head.titles.flatMap(({ cells }) => cells), ...energies.map(({ name }) => name)];
+  const isRoof = chosen[0]?.kind !== energies[0]?.kind;
+  return {
+    ...{ csv: head.csv, width: head.names.length, fromLine: head.data[0]?.line ?? 1, time },
+    ...{ ...labels, energies, quality: findQuality(head) },
+    filePoint: findPoint(...texts) ?? findPoint(basename(file)),
+    notes: [
+      ...listIgnored(head, used),
+      ...(isRoof ? ['read as generation, as the title or the name of the file says'] : []),
+      ...(hasRows ? [] : describeEnergies(energies)),
+    ],
+  };
 }
 
-/** Says what the file looks like in place of what is wanted. */
-function refuseFile(csv: CsvText, columns: Columns): never {
-  const { file } = csv;
-  const first = firstRows(csv, TITLE_ROWS).find((row) => !isEmpty(row));
-  const isCount = csv.text.match(/^["']?[2-6][0-9]{4}(\.[0-9]+)?["']?[,;\t]/m) !== null;
-  const missing = [...columns.values()].find((name) => !csv.text.includes(name));
-  const why =
-    first === undefined
-      ? 'the file is empty'
-      : missing !== undefined
-        ? `--columns: there is no column "${missing}"`
-        : !/\n[^\n]*[0-9]/.test(csv.text.trim())
-          ? 'column names without any rows below them'
-          : isCount
-            ? 'times are Excel day numbers: format the column as date and time, and save again'
-            : 'no header row followed by rows with a date and numbers; the file begins with ' +
-              `"${first.cells.join(',').slice(0, 60)}"`;
-  const line = first?.line ?? 1;
-  throw new ProtocolError('FILE_FORMAT', `${file}:${line}: ${why}`, { file, line });
-}
-
-function headOf(csv: CsvText, columns: Columns): Head | undefined {
-  const rows = firstRows(csv, TITLE_ROWS + LOOK_AHEAD).filter((row) => !isEmpty(row));
-  for (const [i, { cells }] of rows.entries()) {
-    if (cells.length < 2 || isUnits(cells)) continue;
-    const below = rows[i + 1];
-    if (below === undefined) return undefined;
-    const hasUnits = isUnits(below.cells);
-    const from = hasUnits ? i + 2 : i + 1;
-    const head = {
-      ...{ csv, names: namesOf(cells, columns), units: hasUnits ? below.cells.map(unitOf) : [] },
-      data: rows.slice(from, from + LOOK_AHEAD),
-    };
-    if (isHead(head, cells)) return head;
-  }
-  return undefined;
-}
-
-/** A row of units, or of dashes, between names and data. */
-const isUnits = (cells: readonly string[]): boolean =>
-  cells.every((cell) => isNothing(cell) || unitOf(cell) !== undefined);
-
-/** Names stand above a date and above a number or nothing, and are neither themselves. */
-function isHead({ names, data }: Head, cells: readonly string[]): boolean {
-  const [first] = data;
-  if (first === undefined || first.cells.length < 2) return false;
-  const dated = first.cells.findIndex((cell, i) => isDated(cell) && i < names.length);
-  if (dated < 0 || cells.some((cell) => isDated(cell) && !/^[0-9]+$/.test(cell))) return false;
-  return first.cells.some((cell, i) => i !== dated && (isNothing(cell) || isNumber(cell)));
-}
-
-const ROLES: Readonly<Record<string, Role>> = { time: 'stamp' };
-
-/** --columns goes before what a name says by itself. */
-function namesOf(cells: readonly string[], columns: Columns): readonly ColumnName[] {
-  const names = cells.map(readName);
-  if (columns.size === 0) return names;
-  const said = new Map([...columns].map(([kind, name]) => [name, ROLES[kind] ?? (kind as Role)]));
-  const roles = new Set(said.values());
-  return names.map((name) => {
-    const role = said.get(name.text);
-    if (role !== undefined) return { ...name, role, rest: '' };
-    return name.role !== undefined && roles.has(name.role) ? { ...name, role: 'other' } : name;
-  });
-}
-
-const TIME_ROLES: readonly (Role | undefined)[] = [
-  'stamp',
-  'start',
-  'date',
-  'time',
-  undefined,
-  'end',
-];
-
-function timeOf({ names, data, csv }: Head, columns: Columns): Layout['time'] {
+function findTime({ names, data, csv, beside }: Head, columns: Columns): Layout['time'] {
   const byRole = (is: (cell: string) => boolean): number => {
     for (const role of TIME_ROLES) {
       const index = names.findIndex(
-        (name, i) => name.role === role && data.some(({ cells }) => is(cells[i] ?? '')),
+        (name, i) =>
+          name.role === role && !beside.has(i) && data.some(({ cells }) => is(cells[i] ?? '')),
       );
       if (index >= 0) return index;
     }
@@ -146,7 +89,10 @@ function timeOf({ names, data, csv }: Head, columns: Columns): Layout['time'] {
     );
   };
   const named = columns.get('time');
-  const date = named === undefined ? byRole(isDated) : names.findIndex((n) => n.text === named);
+  const date =
+    named === undefined
+      ? byRole(isDated)
+      : names.findIndex((n, i) => n.text === named && !beside.has(i));
   if (date < 0)
     throw new ProtocolError(
       'FILE_FORMAT',
@@ -161,87 +107,90 @@ function timeOf({ names, data, csv }: Head, columns: Columns): Layout['time'] {
   return clock < 0 ? { date, isEnd: isEnd(date) } : { date, clock, isEnd: isEnd(clock) };
 }
 
-const KIND: { readonly [role in Role]?: Kind } = {
-  load: 'load',
-  value: 'load',
-  pv: 'pv',
-  net: 'net',
-};
+const POINT_NAME = /\b(ean|cups|pod|prm|pdl|point|zahlpunkt\w*|messpunkt\w*|meteringpoint\w*)\b/;
+const DIRECTION_NAME = /^(energy |flow )?(direction|(energie)?richtung|richting|sens)$/;
+const UNIT_NAME = /^(unit|units|uom|einheit|masseinheit|eenheid|unite|unidad)$/;
+const QUALITY_NAME = /^(ersatzwerte?|substitute)|(status|quality|qualitat)$/;
 
-function energiesOf(
-  head: Head,
-  columns: Columns,
-  time: Layout['time'],
-): Pick<Layout, 'fromLine' | 'home' | 'energies' | 'notes'> {
-  const { names, data, units } = head;
-  const home = names.findIndex(({ role }) => role === 'home');
-  const taken = new Set([time.date, time.clock, home]);
-  const all = names.flatMap((name, index) => {
-    const holds = data.some(({ cells }) => isNumber(cells[index] ?? ''));
-    const isEmptyCell = data.every(({ cells }) => isNothing(cells[index] ?? ''));
-    if (taken.has(index) || (!holds && !isEmptyCell)) return [];
-    const inCell = unitApart(data[0]?.cells[index] ?? '').unit;
-    return [{ ...name, index, unit: units[index] ?? name.unit ?? unitOf(inCell ?? '') }];
-  });
-  const pure = all.filter(({ role, rest }) => role && KIND[role] && (rest === '' || home >= 0));
-  const isWide = home < 0 && !pure.some(({ role }) => role !== 'pv');
-  const chosen = isWide ? homesIn(head, all, pure) : oneOfEach(head, pure, columns);
-  const used = new Set([...taken, ...chosen.map(({ index }) => index)]);
-  const left = names.filter(({ text, role }, i) => !used.has(i) && text !== '' && !isTime(role));
-  const notes = left.length === 0 ? [] : [`columns ignored: ${left.map((n) => n.text).join(', ')}`];
-  if (!chosen.some(({ kind }) => kind !== 'load')) notes.push('no generation column');
-  if (isWide) notes.push(`one column per home: ${new Set(chosen.map((c) => c.home)).size} homes`);
+function findLabels({ names, data, beside }: Head, columns: Columns): Labels {
+  const findColumn = (is: (name: string, cells: string[], index: number) => boolean) => {
+    const index = names.findIndex(({ text }, i) => {
+      const cells = data.map((row) => unwrapText(row.cells[i] ?? ''));
+      return !beside.has(i) && is(plain(text), cells, i);
+    });
+    return index < 0 ? undefined : index;
+  };
+  const point = findColumn((name, cells) =>
+    cells.every((cell) =>
+      findPoint(cell) === undefined
+        ? /^(metering )?point$/.test(name) && cell !== ''
+        : POINT_NAME.test(name) || !isNumber(cell),
+    ),
+  );
+  const named = findColumn((_name, _cells, i) => names[i]?.role === 'home');
+  const home = named ?? (columns.has('home') ? undefined : point);
+  const isDirection = (cell: string): boolean => {
+    const { role, rest } = readName(cell);
+    return (role === 'load' || role === 'pv') && rest === '';
+  };
   return {
-    fromLine: data[0]?.line ?? 1,
-    home: home < 0 ? undefined : home,
-    energies: chosen,
-    notes,
+    home,
+    point,
+    direction: findColumn(
+      (name, cells, i) => i !== home && (DIRECTION_NAME.test(name) || cells.some(isDirection)),
+    ),
+    unit: findColumn((name, cells) => UNIT_NAME.test(name) && cells.some((cell) => unitOf(cell))),
   };
 }
 
-const isTime = (role: Role | undefined): boolean => role !== undefined && TIME_ROLES.includes(role);
-
-type Candidate = ColumnName & { readonly index: number };
-
-function oneOfEach({ csv }: Head, pure: readonly Candidate[], columns: Columns): Energies[] {
-  const named = pure.some(({ role }) => role === 'load' || role === 'net');
-  const kept = pure.filter(({ role }) => !(named && role === 'value'));
-  const chosen = new Map<Kind, Candidate>();
-  for (const candidate of kept) {
-    const kind = KIND[candidate.role as Role] as Kind;
-    const other = chosen.get(kind);
-    if (other !== undefined && other.rest === '' && candidate.rest !== '') continue;
-    if (other !== undefined && (other.rest === '') === (candidate.rest === ''))
-      refuse(csv, `both "${other.text}" and "${candidate.text}" could be the ${kind}`, kind);
-    chosen.set(kind, candidate);
-  }
-  // Load and generation say more than their difference; generation alone adds nothing to it.
-  if (chosen.has('net')) chosen.delete(chosen.has('load') && !columns.has('net') ? 'net' : 'pv');
-  if (chosen.has('net')) chosen.delete('load');
-  if (!chosen.has('load') && !chosen.has('net')) refuse(csv, 'no load column found', 'load');
-  return [...chosen].map(([kind, { index, text, unit }]) => ({
-    ...{ index, name: text, kind, unit, home: undefined },
-  }));
+function findQuality({ names, beside }: Head): Layout['quality'] {
+  const index = names.findIndex(({ text }, i) => !beside.has(i) && QUALITY_NAME.test(plain(text)));
+  if (index < 0) return undefined;
+  return { index, isFlag: /^(ersatz|substitute)/i.test(names[index]?.text ?? '') };
 }
 
-function homesIn({ csv }: Head, all: readonly Candidate[], pure: readonly Candidate[]): Energies[] {
-  const [odd] = pure;
-  if (odd !== undefined) refuse(csv, `"${odd.text}" found, but no load column`, 'load');
-  const found = all
-    .filter(({ rest, role }) => rest !== '' && role !== 'other')
-    .map(({ index, text, role, unit, rest }) => ({
-      ...{ index, name: text, kind: (role && KIND[role]) ?? ('load' as const), unit, home: rest },
-    }));
-  if (!found.some(({ kind }) => kind !== 'pv')) refuse(csv, 'no load column found', 'load');
-  const seen = new Set<string>();
-  for (const { home, kind, name } of found) {
-    if (seen.has(`${kind} ${home}`)) refuse(csv, `duplicate column "${name}"`, 'load');
-    seen.add(`${kind} ${home}`);
-  }
-  return found;
+function listCandidates(head: Head, labels: Labels): readonly Candidate[] {
+  const { names, data, units, beside } = head;
+  const inRows = data.map(({ cells }) => unitOf(cells[labels.unit ?? -1] ?? '')).find(Boolean);
+  const stated = inRows ?? findTitleUnit(head);
+  return names.flatMap((name, index) => {
+    const holds = data.some(({ cells }) => isNumber(cells[index] ?? ''));
+    const isEmptyCell = data.every(({ cells }) => isNothing(cells[index] ?? ''));
+    if (beside.has(index) || (!holds && !isEmptyCell)) return [];
+    const inCell = unitOf(unitApart(data[0]?.cells[index] ?? '').unit ?? '');
+    return [{ ...name, index, unit: units[index] ?? name.unit ?? inCell ?? stated }];
+  });
 }
 
-function refuse({ file }: CsvText, why: string, kind: Kind): never {
-  const what = `${why}; name the right one with --columns ${kind}=NAME`;
-  throw new ProtocolError('FILE_FORMAT', `${file}: ${what}`, { file });
+/** A unit that stands alone above the names, or after a word such as "Unit". */
+function findTitleUnit({ titles, beside }: Head): Unit | undefined {
+  const units = titles.flatMap(({ cells }) => {
+    const own = cells.filter((cell, i) => !beside.has(i) && !UNIT_NAME.test(plain(cell)) && cell);
+    return own.every((cell) => unitOf(cell)) ? own.map(unitOf) : [];
+  });
+  return new Set(units).size === 1 ? units[0] : undefined;
+}
+
+function listIgnored({ names, beside }: Head, used: ReadonlySet<number | undefined>): string[] {
+  const left = names.filter(
+    ({ text, role }, i) => !used.has(i) && !beside.has(i) && text !== '' && !isTime(role),
+  );
+  return [
+    ...(left.length === 0 ? [] : [`columns ignored: ${left.map(({ text }) => text).join(', ')}`]),
+    ...(beside.size === 0 ? [] : ['a second table with longer intervals is ignored']),
+  ];
+}
+
+function describeEnergies(energies: readonly Energies[]): readonly string[] {
+  const notes: string[] = [];
+  if (energies.every(({ kind }) => kind === 'load')) notes.push('no generation column');
+  if (energies.every(({ kind }) => kind === 'pv')) notes.push('no load column');
+  const homes = new Set(energies.map(({ home }) => home));
+  if (!homes.has(undefined)) notes.push(`one column per home: ${homes.size} homes`);
+  const sums = new Map<string, string[]>();
+  for (const { home, kind, name } of energies)
+    sums.set(`${kind} ${home}`, [...(sums.get(`${kind} ${home}`) ?? []), name]);
+  for (const terms of sums.values())
+    if (terms.length > 1) notes.push(`columns added: ${terms.join(' + ')}`);
+  return notes;
 }

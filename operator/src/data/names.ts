@@ -1,6 +1,7 @@
 // What the name of a column says: what it holds, in which unit, and of which home. Knows the
 // common names in English, German, French, Dutch and Chinese; what it does not know it leaves to
 // the reader.
+import { findMeaning, type Part } from './vocabulary.js';
 
 /** `date`, `time`: halves of a stamp, or a whole one. `value`: an energy, taken as load. */
 export type Role =
@@ -14,6 +15,7 @@ export type Role =
   | 'value'
   | 'pv'
   | 'net'
+  | 'unclear'
   | 'other';
 
 export type Unit = 'kWh' | 'Wh' | 'MWh' | 'kW' | 'W';
@@ -26,12 +28,15 @@ export interface ColumnName {
   readonly unit: Unit | undefined;
   /** What is left of the name without its role and unit: a home's name where homes are columns. */
   readonly rest: string;
+  readonly part?: Part | undefined;
+  readonly isTotal?: boolean;
+  readonly isRegister?: boolean;
 }
 
 /** Of a list with commas between them. */
 export const words = (text: string): readonly string[] => text.trim().split(/\s*,\s*/);
 
-const NAMES: Readonly<Record<Role, readonly string[]>> = {
+const NAMES: Readonly<Record<Exclude<Role, 'unclear'>, readonly string[]>> = {
   stamp: words(`ts, timestamp, time stamp, datetime, date time, date and time, date & time, utc,
     utc time, local time, zeitstempel, datum uhrzeit, datum zeit, datum und uhrzeit, datum und zeit,
     zeitpunkt, messzeitpunkt, horodate, horodatage, date heure, date et heure, date de la mesure,
@@ -40,10 +45,11 @@ const NAMES: Readonly<Record<Role, readonly string[]>> = {
   time: words('time, hour, clock, zeit, uhrzeit, stunde, heure, tijd, uur, 时间, 时刻'),
   start: words(`start, start time, starttime, start date, from, begin, begins, interval start,
     period start, von, ab, beginn, startzeit, beginn der messreihe, zeit von, datum von, debut, de,
-    heure debut, date debut, van, begintijd, starttijd, datum van, 开始时间, 起始时间`),
+    heure debut, date debut, van, begintijd, starttijd, datum van,
+    from date, from time, date from, van datum, van tijdstip, hour start, 开始时间, 起始时间`),
   end: words(`end, end time, endtime, end date, to, until, interval end, period end, bis, ende,
     endzeit, ende der messreihe, zeit bis, datum bis, fin, heure fin, date fin, tot, eindtijd,
-    datum tot, 结束时间, 截止时间`),
+    datum tot, until date, until time, date to, tot datum, tot tijdstip, 结束时间, 截止时间`),
   home: words(`household, home, house, home name, household name, building, member, participant,
     customer, prosumer, sensor, entity id, device, consumer, user,
     site, meter, meter name, haushalt, haus, wohnung, mitglied,
@@ -61,6 +67,7 @@ const NAMES: Readonly<Record<Role, readonly string[]>> = {
     feedin, injection, solar generation, pv generation, pv production, solar production, erzeugung,
     einspeisung, netzeinspeisung, produktion, solarstrom, photovoltaik, pv erzeugung, solaire,
     production solaire, production pv, opwek, opwekking, productie, teruglevering, zonnepanelen,
+    einspeiser, injectie,
     zonnestroom, 光伏, 发电量, 发电, 光伏发电, 光伏发电量, 上网电量`),
   net: words(
     'net, net load, net energy, netto, nettolast, saldo, bilan, net consumption, 净负荷, 净电量',
@@ -81,8 +88,11 @@ const FED_IN = /^(a ?[-\u2212]|[-\u2212] ?a|(\d-\d:)?2\.(8|9|29)\.\d)$/i;
 
 const UNIT = /(?:^|[\s_([/-]|\bin )(k ?wh|wh|m ?wh|k ?w|w)[)\]]?$/i;
 
+/** As in "Verbrauch (kWh) - Gesamt". */
+const INNER_UNIT = /[([](kwh|wh|mwh|kw|w)[)\]]/i;
+
 /** Lower case, no accents, one space for whatever parts words. */
-const plain = (text: string): string =>
+export const plain = (text: string): string =>
   text
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
@@ -98,9 +108,10 @@ const OF_HOMES: ReadonlySet<Role> = new Set(['load', 'pv', 'net']);
 export function readName(cell: string): ColumnName {
   // Brackets and letters of double width are the same ones.
   const text = cell.normalize('NFKC').trim();
-  const unit = unitOf(UNIT.exec(text)?.[1] ?? '');
+  const last = unitOf(UNIT.exec(text)?.[1] ?? '');
+  const unit = last ?? unitOf(INNER_UNIT.exec(text)?.[1] ?? '');
   const bare =
-    unit === undefined
+    last === undefined
       ? text
       : text
           .replace(UNIT, '')
@@ -111,7 +122,10 @@ export function readName(cell: string): ColumnName {
     : FED_IN.test(bare)
       ? 'pv'
       : ROLE_OF.get(plain(bare === '' ? text : bare));
-  if (role !== undefined) return { text, role, unit, rest: '' };
+  const tariff = /\.(8|9|29)\.[1-9]$/.test(bare) ? 'tariff' : undefined;
+  if (role !== undefined) return { text, role, unit, rest: '', part: tariff };
+  const meaning = findMeaning(plain(bare.replace(INNER_UNIT, '')).split(' '));
+  if (meaning !== undefined) return { text, unit, rest: '', ...meaning };
   const part = partOf(bare);
   // "Haus W" is a home, "load W" a power.
   if (part.role === undefined && / w$/i.test(text))

@@ -2,9 +2,13 @@
 // check` and `demo --data`.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { zoneOf } from './calendar.js';
-import type { Columns, Kind } from './layout.js';
 import { type Unit, UNITS, unitOf } from './names.js';
 import type { DateOrder } from './stamp.js';
+
+export type Kind = 'load' | 'pv' | 'net';
+
+/** What --columns says: names of columns by what they hold. */
+export type Columns = ReadonlyMap<'time' | 'home' | Kind, string>;
 
 export type Fill = 'zero' | 'last';
 

@@ -112,3 +112,4 @@ function scaled(digits: string, power: number): bigint {
 
 /** Decimals of kWh in which raw energies are counted. */
 export const RAW_DECIMALS = 9;
+export const RAW_PER_MICRO_KWH = 10n ** BigInt(RAW_DECIMALS - 6);

@@ -2,12 +2,12 @@
 import { basename, extname } from 'node:path';
 import Papa from 'papaparse';
 import { divHalfAway } from '../../../core/src/amount.js';
-import type { Direction } from '../../../market/src/sharing/model.js';
 import type { IntervalSeries, IntervalValue } from '../intervals/series.js';
-import { findLayout } from './layout.js';
+import { findLayout, type Layout } from './layout.js';
 import type { DataOptions } from './options.js';
+import { RAW_PER_MICRO_KWH } from './quantity.js';
 import { readRows } from './rows.js';
-import { type HomeSeries, type Series, seriesOf } from './series.js';
+import { type Flow, type Series, seriesOf, type TableHome } from './series.js';
 import { decodeText, type FileText } from './text.js';
 
 /** The bytes of a CSV file, or the cells of a sheet by row, with dates as ISO text. */
@@ -17,7 +17,7 @@ export interface TableSeries {
   readonly series: readonly IntervalSeries[];
   readonly notes: readonly string[];
   /** The same values by home. Pass it on as `IntervalFile.table`: `data check` shows it. */
-  readonly table: Series;
+  readonly table: Series<TableHome>;
 }
 
 /** Throws FILE_FORMAT with the line and the remedy, and USAGE for an unknown time zone. */
@@ -27,14 +27,25 @@ export function readTableSeries(
   options: DataOptions = {},
 ): TableSeries {
   const { text, note } = decodeSource(name, source);
-  const layout = findLayout(name, text, options.columns ?? new Map());
-  const rows = readRows(layout, { fileHome: basename(name, extname(name)), unit: options.unit });
-  const read = seriesOf(rows, options);
-  const notes = note === undefined ? read.notes : [note, ...read.notes];
-  const series = read.homes.flatMap((home) => [
-    createSeries(home, 'consumption', read.stepMs),
-    ...(home.pv.some(Boolean) ? [createSeries(home, 'generation', read.stepMs)] : []),
-  ]);
+  const readHomes = (layout: Layout): Series<TableHome> =>
+    seriesOf(
+      readRows(layout, { fileHome: basename(name, extname(name)), unit: options.unit }),
+      options,
+    );
+  const layout = findLayout(name, text, options);
+  const read = readHomes(layout);
+  const notes = note === undefined ? [...read.notes] : [note, ...read.notes];
+  // A metering point sees only what crosses the connection, which an inverter lists separately.
+  const atGrid = findLayout(name, text, { ...options, prefersGrid: true });
+  const isSame = atGrid.energies[0]?.index === layout.energies[0]?.index;
+  const gridNames = atGrid.energies.map((column) => column.name).join(', ');
+  if (!isSame)
+    notes.push(`energy sharing takes the columns at the connection instead: ${gridNames}`);
+  const series = (isSame ? read : readHomes(atGrid)).homes.flatMap((home) =>
+    home.flows
+      .filter((flow) => isMetered(home, flow))
+      .map((flow) => createSeries(home, flow, read.stepMs)),
+  );
   return { series, notes, table: { ...read, notes } };
 }
 
@@ -46,12 +57,19 @@ function decodeSource(name: string, source: TableSource): FileText {
   return { text: Papa.unparse(rows, { delimiter: '\t', newline: '\n' }) };
 }
 
-function createSeries(home: HomeSeries, direction: Direction, durationMs: number): IntervalSeries {
-  const energies = direction === 'consumption' ? home.load : home.pv;
-  const values = home.atMs.flatMap((startMs, i): IntervalValue[] => {
-    const raw = energies[i];
-    if (raw === undefined) return [];
-    return [{ startMs, durationMs, microKwh: divHalfAway(raw, 1000n), quality: 'measured' }];
-  });
-  return { point: home.name, direction, quantity: 'metered', versionMs: undefined, values };
+/** Zeros in the generation column of a home without a metering point mean that it has no roof. */
+const isMetered = ({ flows, point, pv }: TableHome, flow: Flow): boolean =>
+  flow === 'load' || flows.length === 1 || point !== undefined || pv.some(Boolean);
+
+function createSeries(home: TableHome, flow: Flow, durationMs: number): IntervalSeries {
+  const values: IntervalValue[] = [];
+  for (const [i, startMs] of home.atMs.entries()) {
+    const raw = home[flow][i];
+    if (raw === undefined) continue;
+    const quality = home.estimates[flow].get(startMs) ?? 'measured';
+    values.push({ startMs, durationMs, microKwh: divHalfAway(raw, RAW_PER_MICRO_KWH), quality });
+  }
+  const direction = flow === 'load' ? 'consumption' : 'generation';
+  const point = home.point ?? home.name;
+  return { point, direction, quantity: 'metered', versionMs: undefined, values };
 }

@@ -2,8 +2,18 @@
 // Stamps are still text here, and numbers in the unit of their column.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_DATA_HOMES } from '../../../core/src/limits.js';
-import type { Energies, Kind, Layout } from './layout.js';
-import type { Unit } from './names.js';
+import type { Energies } from './energies.js';
+import type { Layout } from './layout.js';
+import { type Unit, unitOf } from './names.js';
+import type { Kind } from './options.js';
+import { findPoint, unwrapText } from './points.js';
+import {
+  type Estimate,
+  isZeroByStatus,
+  type RowLabel,
+  readEstimate,
+  readRowLabel,
+} from './rowLabels.js';
 import { isNothing, Quantities, unclearWhy, unitApart } from './quantity.js';
 import { isDated, isHour } from './stamp.js';
 import { eachRow, isEmpty, type Row } from './table.js';
@@ -11,10 +21,21 @@ import { eachRow, isEmpty, type Row } from './table.js';
 /** A home's rows in the order of the file; equal places belong together. */
 export interface HomeRows {
   readonly name: string;
+  readonly point: string | undefined;
   /** Places in the list of stamps. */
   readonly stamps: number[];
   readonly lines: number[];
   readonly values: { readonly [kind in Kind]: (bigint | undefined)[] };
+  /** The values that were not measured, by their place. */
+  readonly estimates: { readonly [kind in Kind]: Map<number, Estimate> };
+}
+
+const KINDS = ['load', 'pv', 'net'] as const;
+
+/** The rows of one home and interval in a table with a row per direction. */
+interface Slot {
+  readonly at: number;
+  readonly labels: RowLabel[];
 }
 
 export interface FileRows {
@@ -55,6 +76,12 @@ class Reader {
   readonly #stamps: { text: string; line: number }[] = [];
   readonly #places = new Map<string, number>();
   readonly #groups: readonly (readonly [string | undefined, readonly Energies[]])[];
+  readonly #labels = new Map<string, RowLabel | undefined>();
+  /** By home and stamp; a stamp has two slots where the clocks were put back. */
+  readonly #slots = new Map<string, Slot[]>();
+  /** The directions and units of rows that hold no electric energy. */
+  readonly #foreign = new Set<string>();
+  readonly #gasHomes = new Map<string, number>();
   #totals = 0;
   /** Line of the first row that ends with more commas than the names. */
   #longer: number | undefined;
@@ -87,17 +114,107 @@ class Reader {
       this.#totals++;
       return;
     }
+    const label = this.#readLabel(row);
+    if (this.#isForeign(row, label)) return;
     const place = this.#placeOf(date + clock, line);
     for (const [column, energies] of this.#groups) {
-      const name = home === undefined ? (column ?? this.#fileHome) : (cells[home] ?? '');
-      const rows = this.#homeOf(name, line);
-      rows.stamps.push(place);
-      rows.lines.push(line);
-      for (const kind of ['load', 'pv', 'net'] as const) {
-        const energy = energies.find((one) => one.kind === kind);
-        rows.values[kind].push(energy && this.#valueOf(energy, row));
+      const rows = this.#homeOf(this.#findName(row, column), row);
+      if (label !== undefined) this.#addDirected(rows, row, { place, label, energies });
+      else {
+        const at = addPlace(rows, place, line);
+        for (const kind of KINDS)
+          this.#add(rows, row, { at, kind, value: this.#sum(energies, kind, row) });
       }
     }
+  }
+
+  #findName({ cells }: Row, column: string | undefined): string {
+    const { home } = this.#layout;
+    return home === undefined ? (column ?? this.#fileHome) : unwrapText(cells[home] ?? '');
+  }
+
+  #readLabel({ cells, line }: Row): RowLabel | undefined {
+    const { direction, energies } = this.#layout;
+    if (direction === undefined) return undefined;
+    const text = cells[direction] ?? '';
+    const label = this.#labels.get(text) ?? readRowLabel(text);
+    this.#labels.set(text, label);
+    if (label !== undefined) return label;
+    const name = energies[0]?.name;
+    const why = `"${text.slice(0, 40)}" is no known direction: write consumption or generation`;
+    const remedy = `if all rows have one, use --columns "load=${name}" or --columns "pv=${name}"`;
+    return refuse(this.#layout, line, `${why}; ${remedy}`);
+  }
+
+  #isForeign(row: Row, label: RowLabel | undefined): boolean {
+    const { unit, energies } = this.#layout;
+    const cell = unit === undefined ? '' : (row.cells[unit] ?? '');
+    if (/^m[3³]$/.test(cell)) this.#gasHomes.set(this.#findName(row, undefined), row.line);
+    const isOtherUnit = /^(m[3³]|[km]?varh?|[km]?vah?|[vac%l]|°c|hz|gj)$/i.test(cell);
+    if (isOtherUnit || label?.kind === 'other') {
+      this.#foreign.add(`${label?.text ?? ''} ${cell}`.trim());
+      return true;
+    }
+    if (cell !== '' && unitOf(cell) !== energies[0]?.unit)
+      refuse(
+        this.#layout,
+        row.line,
+        `the unit is "${cell.slice(0, 40)}", not ${energies[0]?.unit}`,
+      );
+    return false;
+  }
+
+  #addDirected(
+    rows: HomeRows,
+    row: Row,
+    { place, label, energies }: { place: number; label: RowLabel; energies: readonly Energies[] },
+  ): void {
+    const key = `${place} ${rows.name}`;
+    const slots = this.#slots.get(key) ?? [];
+    this.#slots.set(key, slots);
+    let slot = slots.find(({ labels }) => !labels.includes(label));
+    if (slot === undefined) {
+      slot = { at: addPlace(rows, place, row.line), labels: [] };
+      slots.push(slot);
+    }
+    const rival = slot.labels.find(
+      ({ kind, part }) => kind === label.kind && (part === undefined || part !== label.part),
+    );
+    if (rival !== undefined)
+      refuse(
+        this.#layout,
+        row.line,
+        `both "${rival.text}" and "${label.text}" could be the ${label.kind}: remove the rows of one`,
+      );
+    slot.labels.push(label);
+    const status = row.cells[this.#layout.quality?.index ?? -1] ?? '';
+    const value =
+      this.#valueOf(energies[0] as Energies, row) ?? (isZeroByStatus(status) ? 0n : undefined);
+    this.#add(rows, row, { at: slot.at, kind: label.kind as Kind, value });
+  }
+
+  #add(
+    rows: HomeRows,
+    row: Row,
+    { at, kind, value }: { at: number; kind: Kind; value: bigint | undefined },
+  ): void {
+    if (value === undefined) return;
+    rows.values[kind][at] = (rows.values[kind][at] ?? 0n) + value;
+    const { quality } = this.#layout;
+    const estimate = quality && readEstimate(row.cells[quality.index] ?? '', quality.isFlag);
+    if (estimate !== undefined) rows.estimates[kind].set(at, estimate);
+  }
+
+  /** A tariff that does not apply may have an empty cell; an empty phase leaves the sum unknown. */
+  #sum(energies: readonly Energies[], kind: Kind, row: Row): bigint | undefined {
+    let sum: bigint | undefined;
+    for (const column of energies) {
+      if (column.kind !== kind) continue;
+      const value = this.#valueOf(column, row);
+      if (value !== undefined) sum = (sum ?? 0n) + value;
+      else if (column.part === 'phase') return undefined;
+    }
+    return sum;
   }
 
   #placeOf(text: string, line: number): number {
@@ -108,7 +225,7 @@ class Reader {
     return this.#stamps.push({ text, line }) - 1;
   }
 
-  #homeOf(name: string, line: number): HomeRows {
+  #homeOf(name: string, { line, cells }: Row): HomeRows {
     const known = this.#homes.get(name);
     if (known !== undefined) return known;
     if (name === '') refuse(this.#layout, line, 'the name of the home is missing');
@@ -116,7 +233,14 @@ class Reader {
       refuse(this.#layout, line, `the name of the home is longer than ${MAX_NAME} characters`);
     if (this.#homes.size >= MAX_DATA_HOMES)
       refuse(this.#layout, line, `more than ${MAX_DATA_HOMES} homes`);
-    const rows: HomeRows = { name, stamps: [], lines: [], values: { load: [], pv: [], net: [] } };
+    const rows: HomeRows = {
+      name,
+      point: findPoint(cells[this.#layout.point ?? -1] ?? '') ?? findPoint(name),
+      stamps: [],
+      lines: [],
+      values: { load: [], pv: [], net: [] },
+      estimates: { load: new Map(), pv: new Map(), net: new Map() },
+    };
     this.#homes.set(name, rows);
     return rows;
   }
@@ -143,7 +267,15 @@ class Reader {
       );
     if (unclear !== undefined && energies.some(({ unit }) => /^W/.test(said ?? unit ?? '')))
       refuse(this.#layout, unclear.line, unclearWhy(unclear.cell));
+    for (const [name, line] of this.#gasHomes)
+      if (this.#homes.has(name))
+        refuse(
+          this.#layout,
+          line,
+          `${name} has values in m³, so its kWh may be gas: export electricity alone`,
+        );
     const notes = this.#totals === 0 ? [] : [`rows with totals skipped: ${this.#totals}`];
+    if (this.#foreign.size > 0) notes.push(`rows ignored: ${[...this.#foreign].join(', ')}`);
     return {
       layout: this.#layout,
       homes: [...this.#homes.values()],
@@ -151,6 +283,12 @@ class Reader {
       notes: [...this.#layout.notes, ...notes],
     };
   }
+}
+
+function addPlace(rows: HomeRows, place: number, line: number): number {
+  rows.lines.push(line);
+  for (const kind of KINDS) rows.values[kind].push(undefined);
+  return rows.stamps.push(place) - 1;
 }
 
 export function refuse({ csv: { file } }: Layout, line: number, why: string): never {

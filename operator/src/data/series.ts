@@ -3,11 +3,12 @@
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
-import { HOUR_MS } from '../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Calendar } from './calendar.js';
-import type { Kind } from './layout.js';
+import { askDirection } from './energies.js';
 import type { Unit } from './names.js';
-import type { DataOptions } from './options.js';
+import type { DataOptions, Kind } from './options.js';
+import type { Estimate } from './rowLabels.js';
 import { type FileRows, type HomeRows, refuse } from './rows.js';
 import { checkOnce, readTimes } from './times.js';
 import { RAW_DECIMALS } from './quantity.js';
@@ -21,10 +22,21 @@ export interface HomeSeries {
   readonly pv: readonly (bigint | undefined)[];
 }
 
-export interface Series {
+export type Flow = 'load' | 'pv';
+
+/** A home as one table has it. */
+export interface TableHome extends HomeSeries {
+  readonly point: string | undefined;
+  /** What the table has values for; the other flow is filled with zeros. */
+  readonly flows: readonly Flow[];
+  /** The values that were not measured, by the start of their interval. */
+  readonly estimates: { readonly [flow in Flow]: ReadonlyMap<number, Estimate> };
+}
+
+export interface Series<Home extends HomeSeries = HomeSeries> {
   readonly calendar: Calendar;
   readonly stepMs: number;
-  readonly homes: readonly HomeSeries[];
+  readonly homes: readonly Home[];
   readonly notes: readonly string[];
 }
 
@@ -56,7 +68,7 @@ interface Column {
 }
 
 /** Throws FILE_FORMAT with the line. */
-export function seriesOf(rows: FileRows, options: DataOptions): Series {
+export function seriesOf(rows: FileRows, options: DataOptions): Series<TableHome> {
   const { registers = false } = options;
   // A register is read at a moment; what flows until the next reading begins there.
   const times = readTimes(rows, registers ? { ...options, stamps: 'start' } : options);
@@ -65,18 +77,60 @@ export function seriesOf(rows: FileRows, options: DataOptions): Series {
   const silent = rows.layout.energies.find(({ unit }) => unit === undefined);
   if (silent !== undefined && options.unit === undefined)
     notes.push(`"${silent.name}" has no unit: assuming kWh`);
-  const homes = rows.homes.map((home) => {
+  const homes = rows.homes.map((home): TableHome => {
     const starts = times.startsOf(home);
     const order = checkOnce(rows, home, starts);
     const atMs = order.map((i) => starts[i] as number);
     const of = { rows, home, order, stepMs, atMs, registers };
     const column = (kind: Kind) => columnOf(of, kind, options.unit);
     const net = column('net');
-    const parts = net === undefined ? apart(column('load'), column('pv')) : split(net);
-    // After the last reading nothing is known.
-    return { name: home.name, atMs: registers ? atMs.slice(0, -1) : atMs, ...parts };
+    const [load, pv] = [column('load'), column('pv')];
+    const parts = net === undefined ? apart(load, pv) : split(net);
+    const hasPv = pv?.values.some((value) => value !== undefined) === true;
+    const has = { load: (net ?? load) !== undefined, pv: net !== undefined || hasPv };
+    const listEstimates = (flow: Flow) =>
+      new Map(
+        [...home.estimates[net ? 'net' : flow]].map(([at, mark]) => [starts[at] as number, mark]),
+      );
+    return {
+      name: home.name,
+      point: home.point ?? (rows.homes.length === 1 ? rows.layout.filePoint : undefined),
+      // After the last reading nothing is known.
+      atMs: registers ? atMs.slice(0, -1) : atMs,
+      ...parts,
+      flows: (['load', 'pv'] as const).filter((flow) => has[flow]),
+      estimates: { load: listEstimates('load'), pv: listEstimates('pv') },
+    };
   });
-  return { calendar, stepMs, homes, notes };
+  return { calendar, stepMs, homes, notes: [...notes, ...checkDirection(rows, homes, calendar)] };
+}
+
+/** So many hours of night without energy, and of day with it, look like a roof. */
+const ROOF_HOURS = 4;
+
+/** Asks where the one load that nothing calls a load looks like generation; of several, it warns. */
+function checkDirection(
+  { layout }: FileRows,
+  homes: readonly HomeSeries[],
+  calendar: Calendar,
+): readonly string[] {
+  const [column] = layout.energies;
+  if (column === undefined || layout.direction !== undefined) return [];
+  if (layout.energies.some(({ isDirected }) => isDirected)) return [];
+  const roofs = homes.filter(({ atMs, load }) => {
+    const [dark, lit] = [new Set<number>(), new Set<number>()];
+    for (const [i, ms] of atMs.entries()) {
+      const hour = Math.floor(((ms + calendar.offsetAt(ms)) % DAY_MS) / HOUR_MS);
+      const isNight = hour < 3 || hour >= 22;
+      if (isNight && load[i]) return false;
+      if (isNight && load[i] === 0n) dark.add(hour);
+      if (load[i]) lit.add(hour);
+    }
+    return dark.size >= ROOF_HOURS && lit.size >= ROOF_HOURS;
+  });
+  const why = 'states no direction and is zero at night, like generation';
+  if (homes.length === 1 && roofs.length === 1) askDirection(layout.csv.file, column.name, why);
+  return roofs.map(({ name }) => `${name} is read as load, but ${why}`);
 }
 
 interface Ordered {
@@ -104,8 +158,11 @@ function differences(column: Column, { atMs, stepMs }: Ordered): Column {
 
 function columnOf(ordered: Ordered, kind: Kind, said: Unit | undefined): Column | undefined {
   const { rows, home, order, stepMs } = ordered;
-  const of = rows.layout.energies.find(
-    (e) => e.kind === kind && (e.home ?? home.name) === home.name,
+  const { energies, direction } = rows.layout;
+  const of = energies.find((e) =>
+    direction === undefined
+      ? e.kind === kind && (e.home ?? home.name) === home.name
+      : home.values[kind].some((value) => value !== undefined),
   );
   if (of === undefined) return undefined;
   const unit = said ?? of.unit ?? 'kWh';
@@ -172,7 +229,7 @@ function apart(load: Column | undefined, pv: Column | undefined): Parts {
     return value >= -NOISE ? 0n : refuseNegative(load as Column, i);
   });
   // A home without a roof has empty cells, or no column.
-  if (pv === undefined || pv.values.every((value) => value === undefined))
+  if (pv === undefined || (load && pv.values.every((value) => value === undefined)))
     return { load: used, pv: used.map(() => 0n) };
   const made = pv.values.map((value, i) => {
     if (value === undefined || value >= 0n) return value;

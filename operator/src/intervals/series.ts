@@ -1,6 +1,6 @@
 // Interval data as every reader yields it, whatever the format of the file.
 import type { Direction } from '../../../market/src/sharing/model.js';
-import type { Series } from '../data/series.js';
+import type { Series, TableHome } from '../data/series.js';
 
 /** `substitute` is an estimate that the DSO has made final; `provisional` may still be replaced. */
 export type Quality = 'measured' | 'substitute' | 'provisional';
@@ -40,6 +40,8 @@ export interface IntervalFile {
   readonly series: readonly IntervalSeries[];
   /** What was left out or assumed, one sentence each. */
   readonly notes: readonly string[];
+  /** The IANA zone of the market that the format belongs to, where it has one. */
+  readonly timeZone?: string | undefined;
   /** Only for a table that `readTableSeries` read: its homes, with empty cells and all decimals. */
-  readonly table?: Series | undefined;
+  readonly table?: Series<TableHome> | undefined;
 }
