@@ -1,0 +1,182 @@
+// The register's SQLite connection. It hides the quirks of libsql, which binds every number as a
+// float, returns blobs in two types, rounds large integers, and cuts text at a NUL character.
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import type Libsql from 'libsql';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { REGISTER_BUSY_MS } from './limits.js';
+
+/** `undefined` is stored as NULL. */
+export type SqlValue = string | number | bigint | Uint8Array | null | undefined;
+
+export const locateRegister = (dir: string) => ({
+  folder: join(dir, 'register'),
+  database: join(dir, 'register', 'register.db'),
+  sources: join(dir, 'register', 'sources'),
+  erasures: join(dir, 'register', 'erasures.txt'),
+});
+
+function bindValue(value: SqlValue): SqlValue {
+  if (typeof value === 'number') return BigInt(value);
+  if (typeof value === 'string' && value.includes('\0'))
+    throw new ProtocolError('FILE_FORMAT', 'text in the register cannot contain a NUL character');
+  return value ?? null;
+}
+
+function convertRow(row: Record<string, unknown>): unknown {
+  for (const name in row) {
+    const value = row[name];
+    if (value === null) row[name] = undefined;
+    else if (value instanceof ArrayBuffer) row[name] = new Uint8Array(value);
+    else if (typeof value === 'bigint' && Number.isSafeInteger(Number(value)))
+      row[name] = Number(value);
+  }
+  return row;
+}
+
+function loadLibsql(): typeof Libsql {
+  try {
+    return createRequire(import.meta.url)('libsql') as typeof Libsql;
+  } catch (cause) {
+    const why = (cause as Error).message.split('\n')[0];
+    throw new ProtocolError('CONFIG', `the register needs the package libsql: ${why}`);
+  }
+}
+
+/**
+ * Rows come back with NULL as `undefined`, blobs as `Uint8Array`, and integers as `number`, or as
+ * `bigint` beyond 2^53; `BigInt(value)` is exact for both. Numbers that are bound must be integers.
+ */
+export class Register {
+  /** The folder of the node or network. */
+  readonly dir: string;
+  readonly now: () => number;
+  /** Runs after each outermost transaction that committed. */
+  afterWrite: () => void = () => {};
+  readonly #path: string;
+  readonly #database: Libsql.Database;
+  readonly #statements = new Map<string, Libsql.Statement>();
+  #depth = 0;
+
+  constructor(path: string, now: () => number) {
+    const Database = loadLibsql();
+    this.dir = dirname(dirname(path));
+    this.now = now;
+    this.#path = path;
+    try {
+      this.#database = new Database(path);
+    } catch (cause) {
+      throw new ProtocolError('STORE_WRITE', `${path}: ${(cause as Error).message}`);
+    }
+    // Temporary files would put personal data outside the register's folder.
+    this.exec(`PRAGMA busy_timeout = ${REGISTER_BUSY_MS}; PRAGMA journal_mode = WAL;
+      PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA foreign_keys = ON;
+      PRAGMA temp_store = MEMORY`);
+  }
+
+  all<Row>(sql: string, ...values: readonly SqlValue[]): Row[] {
+    const rows = this.#call(() => this.#prepare(sql).all(values.map(bindValue)));
+    return (rows as Record<string, unknown>[]).map(convertRow) as Row[];
+  }
+
+  get<Row>(sql: string, ...values: readonly SqlValue[]): Row | undefined {
+    return this.all<Row>(sql, ...values)[0];
+  }
+
+  /** Writes; use it inside `transact`. */
+  run(sql: string, ...values: readonly SqlValue[]): { changes: number; id: number } {
+    const result = this.#call(() => this.#prepare(sql).run(values.map(bindValue)));
+    return { changes: Number(result.changes), id: Number(result.lastInsertRowid) };
+  }
+
+  exec(sql: string): void {
+    this.#call(() => this.#database.exec(sql));
+  }
+
+  /** All of `work` is on disk when this returns, or none of it. Calls may nest. Not for promises. */
+  transact<Result>(work: () => Result): Result {
+    const result = this.#enclose('BEGIN IMMEDIATE', work);
+    if (this.#depth === 0) this.afterWrite();
+    return result;
+  }
+
+  /** Runs `work`, which only reads, on one consistent state while other processes write. */
+  read<Result>(work: () => Result): Result {
+    return this.#enclose('BEGIN', work);
+  }
+
+  /** Runs `work` and undoes what it wrote. */
+  rehearse<Result>(work: () => Result): Result {
+    return this.#enclose('BEGIN IMMEDIATE', () => {
+      this.exec('SAVEPOINT rehearsal');
+      const result = work();
+      this.exec('ROLLBACK TO rehearsal');
+      return result;
+    });
+  }
+
+  /** A value of the register's own key-value table. */
+  readMeta<Value>(name: string): Value | undefined {
+    const row = this.get<{ value: string }>('SELECT value FROM meta WHERE name = ?', name);
+    return row && (JSON.parse(row.value) as Value);
+  }
+
+  writeMeta(name: string, value: unknown): void {
+    this.run('INSERT OR REPLACE INTO meta VALUES (?, ?)', name, JSON.stringify(value));
+  }
+
+  /** Empties the write-ahead log; false if another process is still reading from it. */
+  emptyLog(): boolean {
+    return this.get<{ busy: number }>('PRAGMA wal_checkpoint(TRUNCATE)')?.busy === 0;
+  }
+
+  close(): void {
+    if (!this.#database.open) return;
+    // libsql keeps the file open until its statements are collected, so SQLite's own checkpoint on
+    // closing may never happen.
+    this.exec('PRAGMA busy_timeout = 0');
+    this.emptyLog();
+    this.#statements.clear();
+    this.#database.close();
+  }
+
+  #enclose<Result>(begin: string, work: () => Result): Result {
+    const isOuter = this.#depth === 0;
+    this.exec(isOuter ? begin : 'SAVEPOINT part');
+    this.#depth++;
+    try {
+      const result = work();
+      this.exec(isOuter ? 'COMMIT' : 'RELEASE part');
+      return result;
+    } catch (error) {
+      // SQLite has rolled back by itself after some errors, such as a full disk.
+      if (this.#database.inTransaction)
+        this.exec(isOuter ? 'ROLLBACK' : 'ROLLBACK TO part; RELEASE part');
+      throw error;
+    } finally {
+      this.#depth--;
+    }
+  }
+
+  #prepare(sql: string): Libsql.Statement {
+    const statement = this.#statements.get(sql) ?? this.#database.prepare(sql).safeIntegers(true);
+    this.#statements.set(sql, statement);
+    return statement;
+  }
+
+  #call<Result>(work: () => Result): Result {
+    try {
+      return work();
+    } catch (cause) {
+      const { code = '', message } = cause as NodeJS.ErrnoException;
+      const path = this.#path;
+      if (/^SQLITE_(BUSY|LOCKED)/.test(code))
+        throw new ProtocolError('NOT_READY', `${path} is in use by another command: try again`);
+      if (/^SQLITE_(CORRUPT|NOTADB)/.test(code))
+        throw new ProtocolError('FILE_FORMAT', `${path} is damaged (${message}): restore a backup`);
+      if (/^SQLITE_(FULL|IOERR|READONLY|CANTOPEN|PERM)/.test(code))
+        throw new ProtocolError('STORE_WRITE', `${path}: ${message}`);
+      throw cause;
+    }
+  }
+}

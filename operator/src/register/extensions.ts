@@ -1,0 +1,5 @@
+// The subjects that keep tables in the register, in the order of their migrations.
+import type { RegisterExtension } from './extension.js';
+import { REGISTER_TABLES } from './schema.js';
+
+export const EXTENSIONS: readonly RegisterExtension[] = [REGISTER_TABLES];

@@ -1,0 +1,14 @@
+// Limits of the member register. None of them concerns the chain.
+
+/** How long a command waits for another one that is writing to the register, ms. */
+export const REGISTER_BUSY_MS = 60_000;
+/** Characters in a name, an address or another field of a member. */
+export const MAX_FIELD_CHARS = 500;
+/** Size of a member list, bytes. */
+export const MAX_MEMBER_FILE_BYTES = 16 * 1024 * 1024;
+/** Rank of a metering point under the key `priority`. */
+export const MAX_RANK = 65_535;
+/** Energy of one point in one interval, 10^-6 kWh: a million kWh. */
+export const MAX_INTERVAL_MICRO_KWH = 10n ** 12n;
+/** Retention spares what was imported or edited within this many days, however old its dates. */
+export const RETENTION_GRACE_DAYS = 90;

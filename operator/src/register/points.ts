@@ -1,0 +1,81 @@
+// Metering points, and who holds them on which days. Each direction is a point of its own.
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Direction, PointSettings } from '../../../market/src/sharing/model.js';
+import type { Register, SqlValue } from './database.js';
+
+export interface PointName {
+  /** As printed. */
+  readonly id: string;
+  readonly direction: Direction;
+}
+
+/** One member's hold on a point. A point has at most one on each day. */
+export interface Point extends PointName, PointSettings {
+  readonly row: number;
+  /** The member's `id`. */
+  readonly member: number;
+  /** Both are inclusive; undefined is open. */
+  readonly firstDay: number | undefined;
+  readonly lastDay: number | undefined;
+}
+
+export type NewPoint = PointName & Pick<Point, 'member'> & Partial<Point>;
+
+export const WHOLE_PPM = 1_000_000n;
+
+/** Files and people write one number with different spaces and case. */
+export const normalisePoint = (id: string): string =>
+  id.normalize('NFKC').replace(/\s/g, '').toUpperCase();
+
+export const coversDay = (point: Point, day: number): boolean =>
+  (point.firstDay ?? day) <= day && day <= (point.lastDay ?? day);
+
+function selectPoints(register: Register, where: string, ...values: SqlValue[]): Point[] {
+  const rows = register.all<Point>(
+    `SELECT row, member, id, direction, firstDay, lastDay, factorPpm, fractionPpm, rank
+     FROM points WHERE ${where} ORDER BY point, direction, firstDay`,
+    ...values,
+  );
+  return rows.map((row) => ({
+    ...row,
+    factorPpm: BigInt(row.factorPpm),
+    fractionPpm: BigInt(row.fractionPpm),
+  }));
+}
+
+/** All points, or those that take part on `day`; sorted by number, direction and first day. */
+export const listPoints = (register: Register, day?: number): Point[] =>
+  selectPoints(register, '1').filter((point) => day === undefined || coversDay(point, day));
+
+export const listMemberPoints = (register: Register, member: number): Point[] =>
+  selectPoints(register, 'member = ?', member);
+
+/** Everybody who holds or held the point, in both directions. */
+export const listHolders = (register: Register, id: string): Point[] =>
+  selectPoints(register, 'point = ?', normalisePoint(id));
+
+const overlaps = (a: NewPoint, b: Point): boolean =>
+  (a.firstDay ?? -Infinity) <= (b.lastDay ?? Infinity) &&
+  (b.firstDay ?? -Infinity) <= (a.lastDay ?? Infinity);
+
+/** Adds a point, or replaces the one with the same `row`. Throws USAGE, CONFLICT. */
+export function savePoint(register: Register, point: NewPoint): void {
+  const { id, direction, firstDay, lastDay } = point;
+  if ((firstDay ?? -Infinity) > (lastDay ?? Infinity))
+    throw new ProtocolError('USAGE', `metering point ${id} ends before it begins`);
+  register.transact(() => {
+    const others = listHolders(register, id).filter(({ row }) => row !== point.row);
+    if (others.some((other) => other.direction === direction && overlaps(point, other)))
+      throw new ProtocolError(
+        'CONFLICT',
+        `metering point ${id} (${direction}) is already held on some of these days: give the ` +
+          'earlier holder a last day, and the later one a first day after it',
+      );
+    register.run(
+      'INSERT OR REPLACE INTO points VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
+      ...[point.row, point.member, id, normalisePoint(id), direction, firstDay, lastDay],
+      ...[point.factorPpm ?? WHOLE_PPM, point.fractionPpm ?? 0n, point.rank ?? 0],
+    );
+    register.run('UPDATE members SET changedMs = ? WHERE id = ?', register.now(), point.member);
+  });
+}

@@ -1,0 +1,63 @@
+// The settings of a sharing community. A register that only holds names has none.
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { SharingKey } from '../../../market/src/sharing/model.js';
+import type { Register } from './database.js';
+
+export interface Settings {
+  readonly community: string;
+  /** An IANA time zone. */
+  readonly zone: string;
+  readonly intervalMs: number;
+  readonly key: SharingKey;
+  /** The id of the market on the chain. */
+  readonly market: number;
+  readonly currency: string;
+}
+
+export interface Retention {
+  /** Interval values and source files are kept for this many months after their day. */
+  readonly valueMonths: number;
+  /** Invoices are kept for this many years after the end of the year of their date. */
+  readonly invoiceYears: number;
+}
+
+export const DEFAULT_RETENTION: Retention = { valueMonths: 36, invoiceYears: 10 };
+
+export const findSettings = (register: Register): Settings | undefined =>
+  register.readMeta<Settings>('settings');
+
+/** Throws NOT_READY. */
+export function readSettings(register: Register): Settings {
+  const settings = findSettings(register);
+  if (settings !== undefined) return settings;
+  const why = 'has no time zone and interval yet: run `busbar sharing init` first';
+  throw new ProtocolError('NOT_READY', `the register in ${register.dir} ${why}`);
+}
+
+/** Throws CONFLICT, because stored days depend on the zone and the interval. */
+export function writeSettings(register: Register, settings: Settings): void {
+  register.transact(() => {
+    const old = findSettings(register) ?? settings;
+    const changesDays = old.zone !== settings.zone || old.intervalMs !== settings.intervalMs;
+    if (changesDays && register.get('SELECT 1 FROM deliveries LIMIT 1') !== undefined)
+      throw new ProtocolError(
+        'CONFLICT',
+        'the time zone and the interval cannot change once the register holds interval values',
+      );
+    register.writeMeta('settings', settings);
+  });
+}
+
+export const readRetention = (register: Register): Retention =>
+  register.readMeta<Retention>('retention') ?? DEFAULT_RETENTION;
+
+export function writeRetention(register: Register, retention: Retention): void {
+  register.transact(() => {
+    register.writeMeta('retention', retention);
+    register.writeMeta('retentionDay', null);
+  });
+}
+
+/** Retention has deleted the values of all earlier days, and they are not imported again. */
+export const readFirstKeptDay = (register: Register): number =>
+  register.readMeta<number>('firstKeptDay') ?? 0;
