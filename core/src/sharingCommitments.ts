@@ -227,7 +227,8 @@ export interface BlindingContext {
 export function deriveBlinding(secret: Uint8Array, context: BlindingContext): Uint8Array {
   const { chainId, kind, point, day, run } = context;
   const values = checkRange(listValues(context.values)).map(([, value]) => value);
-  const message = ['sharing-blinding', chainId, kind, textWire(point), day, run, values];
+  const direction = 'direction' in context.values ? context.values.direction : '';
+  const message = ['sharing-blinding', chainId, kind, textWire(point), direction, day, run, values];
   return Fn.toBytes(Fn.create(bytesToNumberLE(hmac(sha512, secret, encodeWire(message)))));
 }
 

@@ -81,7 +81,10 @@ test('market-sharing 2.2: a commitment is what the specification says, term by t
 });
 
 test('market-sharing 2: blindings and commitments keep their bytes', () => {
-  assert.deepEqual([BLINDING, commitDay(DAY, BLINDING)].map(toHex), ['PIN1', 'PIN2']);
+  assert.deepEqual([BLINDING, commitDay(DAY, BLINDING)].map(toHex), [
+    '76e4724538404915d0c04d68123643bfe09982ce5cc7dfb61b560c039160fb01',
+    '683d7d26f2c1dd3d20a1db37f1e61047b36e44a143943f4142cbb7bc378b1b31',
+  ]);
 });
 
 test('market-sharing 2.2: every value is bound, and so is the number of intervals', () => {

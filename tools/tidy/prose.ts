@@ -8,7 +8,7 @@ import type { Ban } from './words.js';
 const HYPHENATED = [
   'light-clients',
   'meters-and-grid',
-  'market-(?:call|two-round|reputation|neighbourhood|bilateral|uniform)',
+  'market-(?:call|two-round|reputation|neighbourhood|bilateral|uniform|sharing)',
 ].join('|');
 export const PAGES = [
   HYPHENATED,

@@ -2,6 +2,8 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Community } from '../../../lab/src/demo/community.js';
 import { openDesk } from '../../../lab/src/demo/desk.js';
@@ -174,6 +176,11 @@ async function networkOf(dir: string, options: Options): Promise<Network> {
   const count = found?.plan.homes ?? homes ?? DEFAULT_HOMES;
   const names = Array.from({ length: count }, (_, i) => `home-${i + 1}`);
   const asked = { feeder: options.feeder, market: found?.plan.market ?? market };
+  if (options.live === true && hasTrait(asked.market, 'publishesBooks'))
+    throw new ProtocolError(
+      'USAGE',
+      '--live: homes do not trade in a sharing market; leave it out',
+    );
   const layout =
     asked.feeder === undefined
       ? undefined

@@ -2,6 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Hash, installSha256 } from '../../../core/src/hash.js';
+import { installCommitments } from '../../../core/src/sharingCommitments.js';
+import { loadNativeCommitments } from '../crypto/commitments.js';
 import { nativeSha256 } from '../crypto/sha256.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { openStore, STORE_DIR } from './open.js';
@@ -20,6 +22,7 @@ export async function withStore<T>(
   use: (store: BlockStore) => Promise<T>,
 ): Promise<T> {
   installSha256(nativeSha256());
+  installCommitments(loadNativeCommitments());
   const owner = ownerOf(dataDir);
   try {
     const store = await openStore(dataDir, fatal);
