@@ -175,9 +175,9 @@ const PAUSE_MS = 300;
 const pause = (): Promise<void> => new Promise((done) => setTimeout(done, PAUSE_MS));
 
 /** From genesis to a header above a height: only a newer one proves what stands in a block. */
-async function wayBeyond(
+export async function wayBeyond(
   node: Caller,
-  { chainId }: Community,
+  { chainId }: Pick<Community, 'chainId'>,
   height: bigint,
 ): Promise<{ readonly hops: Hops; readonly height: bigint }> {
   for (let waited = 0; waited < PATIENCE_MS; waited += PAUSE_MS) {

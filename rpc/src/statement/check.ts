@@ -74,7 +74,8 @@ export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader)
       'BAD_PROOF',
       'this statement is unverified: it came from a node without proofs',
     );
-  const way = 'genesis' in known ? fromGenesis(statement, known) : fromHeader(statement, known);
+  const { chainId } = statement.community;
+  const way = verifyHeaders({ what: 'statement', chainId, hops: statement.proof.hops }, known);
   const { header } = way;
   const rows = rowsIn(statement);
   const marks = statement.proof.marks.map(({ market, lines }, place): Marks => {
@@ -99,17 +100,28 @@ export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader)
   return { statement, proved, faults, ...way };
 }
 
-type Way = Pick<Checked, 'header' | 'hash' | 'signers'>;
+export type Way = Pick<Checked, 'header' | 'hash' | 'signers'>;
+
+interface GivenWay {
+  /** What messages call the file. */
+  readonly what: string;
+  readonly chainId: string;
+  readonly hops: Statement['proof']['hops'];
+}
+
+/** Returns the last header of a file, under which its proofs must hold. */
+export const verifyHeaders = (given: GivenWay, known: KnownGenesis | KnownHeader): Way =>
+  'genesis' in known ? fromGenesis(given, known) : fromHeader(given, known);
 
 /** Keys of validators that have left are watched by nobody: see light-clients 4.4. */
-function fromGenesis({ proof, community }: Statement, known: KnownGenesis): Way {
+function fromGenesis(given: GivenWay, known: KnownGenesis): Way {
   const { chainId, genesis, now, trustingPeriodMs } = known;
-  if (!equalBytes(bytesOf(community.chainId, 'community.chainId'), chainId))
+  if (!equalBytes(bytesOf(given.chainId, 'community.chainId'), chainId))
     throw new ProtocolError(
       'WRONG_CHAIN',
-      'this statement is for a different chain than the genesis file',
+      `this ${given.what} is for a different chain than the genesis file`,
     );
-  const hops = hopsOf(proof.hops);
+  const hops = hopsOf(given.hops);
   const options = { chainId, trustingPeriodMs: BigInt(trustingPeriodMs) };
   const way = follow(genesis, hops, now, lasting(genesis, hops, options));
   if (way.code !== 'ok')
@@ -125,20 +137,20 @@ const noHeader = (): never => {
   throw new ProtocolError('BAD_PROOF', 'proof.hops: no block header is included');
 };
 
-function fromHeader({ proof, community }: Statement, { header: wanted }: KnownHeader): Way {
-  const hops = hopsOf(proof.hops);
+function fromHeader(given: GivenWay, { header: wanted }: KnownHeader): Way {
+  const hops = hopsOf(given.hops);
   const place = hops.findIndex(({ header }) => equalBytes(headerHash(header), wanted));
   const hop = hops[place];
   const header = hop && decodeHeader(hop.header);
   if (hop === undefined || header === undefined)
     throw new ProtocolError(
       'NOT_FOUND',
-      "the statement's proof does not include the header that you trust",
+      `the ${given.what}'s proof does not include the header that you trust`,
     );
-  if (toHex(header.chainId) !== community.chainId)
+  if (toHex(header.chainId) !== given.chainId)
     throw new ProtocolError(
       'WRONG_CHAIN',
-      'this statement is for a different chain than the trusted header',
+      `this ${given.what} is for a different chain than the trusted header`,
     );
   // Its hash says which validators there were: they, too, have to have signed it.
   const before = {

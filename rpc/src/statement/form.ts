@@ -17,6 +17,11 @@ const set = {
   beaconListRoot: 'text',
 } as const;
 
+export const HOPS = [
+  'list',
+  { header: 'text', certificate: 'text', ...set, next: ['maybe', set] },
+] as const;
+
 const SHAPE = {
   form: 'text',
   community: {
@@ -52,7 +57,7 @@ const SHAPE = {
     },
   ],
   proof: {
-    hops: ['list', { header: 'text', certificate: 'text', ...set, next: ['maybe', set] }],
+    hops: HOPS,
     /** Where each row begins and the last one ends: a line `total`, or nothing before the first. */
     marks: ['list', { market: 'text', lines: ['list', 'text'] }],
     /** The leaf of the state that tells when the rules changed; no value: they never did. */

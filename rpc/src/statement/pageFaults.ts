@@ -3,18 +3,26 @@
 import type { Fault, Statement } from './form.js';
 import { figuresIn } from './markup.js';
 import { type Seal, statementPage } from './page.js';
-import { LANGUAGES } from './words.js';
+import { type Language, LANGUAGES } from './words.js';
 
 const SAVED = /^<!DOCTYPE html>\n<!-- saved from url=[^>\n]* -->\n/;
 
 /** `seal`: of whoever checked the statement; a page may have been made without one. */
-export function pageFaults(html: string, statement: Statement, seal?: Seal): readonly Fault[] {
+export const pageFaults = (html: string, statement: Statement, seal?: Seal): readonly Fault[] =>
+  comparePage(html, (language) =>
+    [seal, undefined].map((by) => statementPage(statement, language, by)),
+  );
+
+/** `render` returns the pages that this program could have written in a language. */
+export function comparePage(
+  html: string,
+  render: (language: Language) => readonly string[],
+): readonly Fault[] {
   const [, given] = /<html lang="(\w\w)"/.exec(html) ?? [];
   const language = LANGUAGES.find((one) => one === given) ?? 'en';
   // Mail may change the ends of lines, and browsers note whence they saved a page.
   const page = html.replaceAll('\r\n', '\n').replace(SAVED, '<!DOCTYPE html>');
-  const [own, other] = [seal, undefined]
-    .map((by) => statementPage(statement, language, by))
+  const [own, other] = render(language)
     .map((text) => ({ text, at: alike(page, text) }))
     .sort((a, b) => b.at - a.at);
   if (own === undefined || [own.text, other?.text].includes(page)) return [];
