@@ -1,0 +1,309 @@
+// A member's bill file, `busbar-bill/1` (docs/households/sharing-bill.md): one invoice or one
+// correction, the values behind it, and the proofs. Every value is text, and amounts are whole
+// numbers in the units of market/src/sharing/model.ts. assemble.ts makes a bill; verify.ts checks it.
+import { fromHex, utf8ToBytes } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
+import { DIRECTIONS, type InvoiceEntry } from '../../../core/src/sharing.js';
+import {
+  commitDay,
+  commitInvoice,
+  deriveBlinding,
+  hashSalted,
+  type InvoiceOpening,
+} from '../../../core/src/sharingCommitments.js';
+import { applyFactor } from '../../../market/src/sharing/allocate.js';
+import {
+  type Invoice,
+  type InvoicePoint,
+  VAT_STATUSES,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
+import type { PointSettings, SharingKey } from '../../../market/src/sharing/model.js';
+import { bytesOf, HOPS } from '../statement/form.js';
+import { type Shaped, shaped } from '../statement/shape.js';
+import { formatDay, parseDay } from './calendar.js';
+
+export const BILL_FORM = 'busbar-bill/1';
+
+/** The canonical data of an invoice or a correction. Its salted hash is on the chain. */
+const INVOICE = {
+  /** "invoice" or "correction". */
+  kind: 'text',
+  chainId: 'text',
+  market: 'text',
+  run: 'text',
+  /** The first and the last day of the run. Days are written as 2026-04-01. */
+  from: 'text',
+  to: 'text',
+  number: 'text',
+  date: 'text',
+  currency: 'text',
+  issuer: { name: 'text', address: 'text', vatId: 'text', iban: 'text' },
+  member: { number: 'text', name: 'text', address: 'text', vatId: 'text', vat: 'text' },
+  /** Each entry is one point over consecutive days with the same settings. */
+  points: [
+    'list',
+    {
+      id: 'text',
+      direction: 'text',
+      from: 'text',
+      to: 'text',
+      group: 'text',
+      fractionPpm: 'text',
+      rank: 'text',
+      factorPpm: 'text',
+    },
+  ],
+  lines: [
+    'list',
+    {
+      kind: 'text',
+      name: 'text',
+      group: 'text',
+      tariffFrom: 'text',
+      quantity: 'text',
+      unit: 'text',
+      amount: 'text',
+      cents: 'text',
+      vatPpm: 'text',
+    },
+  ],
+  vatLines: ['list', { on: 'text', ratePpm: 'text', netCents: 'text', cents: 'text' }],
+  boughtMicroKwh: 'text',
+  soldMicroKwh: 'text',
+  netCents: 'text',
+  /** Positive: the member pays. */
+  totalCents: 'text',
+  remarks: ['list', 'text'],
+} as const;
+
+const BILL = {
+  form: 'text',
+  invoice: INVOICE,
+  /** The member's secret, from which the blindings and the salt follow. */
+  secret: 'text',
+  /** How far wall clocks are ahead of chain time. */
+  aheadMs: 'text',
+  /** One entry for each point and day; the values of its intervals are separated by spaces. */
+  values: ['list', { day: 'text', id: 'text', direction: 'text', metered: 'text', shared: 'text' }],
+  /** Against the member's own supplier. Nothing proves it. */
+  savingCents: ['maybe', 'text'],
+  /** In how many intervals the public sums show the member, by the operator's count. */
+  exposedIntervals: ['maybe', 'text'],
+  proof: {
+    hops: HOPS,
+    leaves: ['list', { kind: 'text', key: 'text', value: 'text', proof: 'text' }],
+  },
+} as const;
+
+export type InvoiceData = Shaped<typeof INVOICE>;
+export type PointSpan = InvoiceData['points'][number];
+export type Bill = Shaped<typeof BILL>;
+
+/** One direction of one of the member's points on one day. */
+export interface BillPoint extends Omit<InvoicePoint, 'measured'>, PointSettings {
+  /** Its commitment, where the caller has it: `assembleBill` then need not compute it again. */
+  readonly commitment?: Uint8Array | undefined;
+}
+
+export interface BillDay {
+  /** Days since 1970-01-01 in the local calendar. */
+  readonly day: number;
+  readonly points: readonly BillPoint[];
+}
+
+export interface InvoiceFacts {
+  readonly kind: 'invoice' | 'correction';
+  /** In hex. */
+  readonly chainId: string;
+  readonly market: string;
+  readonly run: number;
+  readonly firstDay: number;
+  readonly lastDay: number;
+  readonly number: string;
+  /** The day of issue, as 2026-05-04. */
+  readonly date: string;
+  readonly currency: string;
+  /** What is not known is the empty string. */
+  readonly issuer: InvoiceData['issuer'];
+  readonly member: InvoiceData['member'] & { readonly vat: VatStatus };
+  /** The member's days in the run; none for a correction. */
+  readonly days: readonly BillDay[];
+  /** Of a correction: the differences. Its lines and VAT must add up to its total. */
+  readonly amounts: Invoice;
+  /** Sentences to print, such as which invoice is corrected or which values were missing. */
+  readonly remarks?: readonly string[] | undefined;
+}
+
+function listSpans(days: readonly BillDay[]): PointSpan[] {
+  const spans: { -readonly [F in keyof PointSpan]: string }[] = [];
+  const open = new Map<string, (typeof spans)[number]>();
+  for (const { day, points } of [...days].sort((a, b) => a.day - b.day))
+    for (const { id, direction, group, fractionPpm, rank, factorPpm } of points) {
+      const settings = {
+        ...{ group: String(group), fractionPpm: String(fractionPpm) },
+        ...{ rank: String(rank), factorPpm: String(factorPpm) },
+      };
+      const name = JSON.stringify([id, direction, settings]);
+      const span = open.get(name);
+      if (span?.to === formatDay(day - 1)) span.to = formatDay(day);
+      else {
+        const next = { id, direction, from: formatDay(day), to: formatDay(day), ...settings };
+        open.set(name, next);
+        spans.push(next);
+      }
+    }
+  const order = ({ id, direction, from }: PointSpan): string => `${id} ${direction} ${from}`;
+  return spans.sort((a, b) => (order(a) < order(b) ? -1 : 1));
+}
+
+/** The amounts of an invoice as its canonical data hold them. */
+export const formatAmounts = (amounts: Invoice) => ({
+  lines: amounts.lines.map((line) => ({
+    ...{ kind: line.kind, name: line.name, group: line.group },
+    ...{ tariffFrom: formatDay(line.tariffFromDay), quantity: String(line.quantity) },
+    ...{ unit: line.unit, amount: String(line.amount), cents: String(line.cents) },
+    vatPpm: String(line.vatPpm),
+  })),
+  vatLines: amounts.vatLines.map(({ on, ratePpm, netCents, cents }) => ({
+    ...{ on, ratePpm: String(ratePpm), netCents: String(netCents), cents: String(cents) },
+  })),
+  boughtMicroKwh: String(amounts.boughtMicroKwh),
+  soldMicroKwh: String(amounts.soldMicroKwh),
+  netCents: String(amounts.netCents),
+  totalCents: String(amounts.totalCents),
+});
+
+/** The result is plain JSON, and the order of days and points does not matter. */
+export function createInvoiceData(facts: InvoiceFacts): InvoiceData {
+  const { kind, chainId, market, number, date, currency, issuer, member } = facts;
+  return {
+    ...{ kind, chainId, market, run: String(facts.run) },
+    ...{ from: formatDay(facts.firstDay), to: formatDay(facts.lastDay), number, date, currency },
+    issuer: { name: issuer.name, address: issuer.address, vatId: issuer.vatId, iban: issuer.iban },
+    member: {
+      ...{ number: member.number, name: member.name, address: member.address },
+      ...{ vatId: member.vatId, vat: member.vat },
+    },
+    points: listSpans(facts.days),
+    ...formatAmounts(facts.amounts),
+    remarks: facts.remarks ?? [],
+  };
+}
+
+const sortFields = (_: string, value: unknown): unknown =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+    : value;
+
+/** The bytes that are hashed: JSON without spaces and with sorted fields, as in RFC 8785. */
+export const encodeInvoice = (invoice: InvoiceData): Uint8Array =>
+  utf8ToBytes(JSON.stringify(invoice, sortFields));
+
+export interface SealedInvoice extends InvoiceEntry {
+  readonly opening: InvoiceOpening;
+  readonly blinding: Uint8Array;
+}
+
+/** What `sharingInvoices` publishes of an invoice, and what the run's totals add up. */
+export function sealInvoice(invoice: InvoiceData, secret: Uint8Array): SealedInvoice {
+  const isCorrection = invoice.kind === 'correction';
+  const opening = {
+    boughtMicroKwh: isCorrection ? 0n : BigInt(invoice.boughtMicroKwh),
+    soldMicroKwh: isCorrection ? 0n : BigInt(invoice.soldMicroKwh),
+    totalCents: BigInt(invoice.totalCents),
+  };
+  const blinding = deriveBlinding(secret, {
+    chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
+    kind: isCorrection ? 'correction' : 'invoice',
+    ...{ point: '', day: parseDay(invoice.from), run: Number(invoice.run), values: opening },
+  });
+  const hash = hashSalted(blinding, encodeInvoice(invoice));
+  return { commitment: commitInvoice(opening, blinding), hash, isCorrection, opening, blinding };
+}
+
+interface PointDayContext {
+  readonly invoice: Pick<InvoiceData, 'chainId' | 'run'>;
+  readonly secret: Uint8Array;
+  readonly day: number;
+  readonly key: SharingKey;
+}
+
+/** The commitment that `sharingPoints` must hold for a point's day. */
+export function sealPointDay(point: BillPoint, context: PointDayContext): Uint8Array {
+  const { invoice, secret, day, key } = context;
+  const { direction, fractionPpm, rank, factorPpm, group, shared } = point;
+  const measured = point.metered.map((value) => applyFactor(value, factorPpm));
+  const values = { day, direction, key, fractionPpm, rank, factorPpm, group, measured, shared };
+  const blinding = deriveBlinding(secret, {
+    chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
+    ...{ kind: 'day', point: point.id, day, run: Number(invoice.run), values },
+  });
+  return commitDay(values, blinding);
+}
+
+function isDay(text: string): boolean {
+  try {
+    return parseDay(text) >= 0;
+  } catch {
+    return false;
+  }
+}
+
+type Grammar = readonly [expected: string, fits: (text: string) => boolean];
+
+const matching = (expected: string, pattern: RegExp): Grammar => [expected, (t) => pattern.test(t)];
+const oneOf = (...words: readonly string[]): Grammar => [
+  words.join(' or '),
+  (text) => words.includes(text),
+];
+const DAY: Grammar = ['a date such as 2026-04-01', isDay];
+const BYTES_32: Grammar = ['64 hex digits', (text) => fromHex(text, 32) !== undefined];
+const COUNT = matching('a small whole number', /^(0|[1-9]\d{0,8})$/);
+const ENERGY = matching('a whole number', /^(0|-?[1-9]\d{0,17})$/);
+const MONEY = matching('a whole number', /^(0|-?[1-9]\d{0,29})$/);
+const VALUES: Grammar = [
+  'whole numbers separated by spaces',
+  (text) => text.split(' ').every((value) => /^(0|[1-9]\d{0,14})$/.test(value)),
+];
+
+/** By the path of a field, or else by its name. Any other field is free text. */
+const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
+  Object.entries({
+    ...{ form: oneOf(BILL_FORM), secret: BYTES_32, chainId: BYTES_32 },
+    'invoice.kind': oneOf('invoice', 'correction'),
+    'invoice.lines.kind': oneOf('bought', 'sold', 'rest-bought', 'rest-sold', 'fee'),
+    ...{ direction: oneOf(...DIRECTIONS), vat: oneOf(...VAT_STATUSES) },
+    ...{ unit: oneOf('microKwh', 'day'), on: oneOf('charges', 'credits') },
+    ...{ from: DAY, to: DAY, date: DAY, day: DAY, tariffFrom: DAY },
+    ...{ run: COUNT, rank: COUNT, 'invoice.points.group': COUNT, exposedIntervals: COUNT },
+    ...{ fractionPpm: COUNT, factorPpm: COUNT, vatPpm: COUNT, ratePpm: COUNT },
+    ...{ quantity: ENERGY, boughtMicroKwh: ENERGY, soldMicroKwh: ENERGY },
+    ...{ amount: MONEY, cents: MONEY, netCents: MONEY, totalCents: ENERGY, savingCents: MONEY },
+    aheadMs: matching('a whole number', /^-?\d{1,14}$/),
+    ...{ metered: VALUES, shared: VALUES },
+  }),
+);
+
+function checkTexts(value: unknown, path: readonly string[]): void {
+  if (typeof value === 'object' && value !== null) {
+    for (const [name, inner] of Object.entries(value)) checkTexts(inner, [...path, name]);
+    return;
+  }
+  const names = path.filter((name) => !/^\d/.test(name));
+  const grammar = GRAMMARS.get(names.join('.')) ?? GRAMMARS.get(names.at(-1) ?? '');
+  if (typeof value !== 'string' || grammar === undefined || grammar[1](value)) return;
+  const field = path.join('.');
+  throw new ProtocolError('FILE_FORMAT', `${field}: expected ${grammar[0]}`, { field });
+}
+
+export const isBill = (json: unknown): boolean =>
+  String((json as { form?: unknown } | null)?.form).startsWith('busbar-bill/');
+
+/** Throws FILE_FORMAT with the field that is wrong. */
+export function readBill(json: unknown): Bill {
+  const bill = shaped(BILL, json);
+  checkTexts(bill, []);
+  return bill;
+}

@@ -1,0 +1,209 @@
+// A member's offline check of a bill (docs/households/sharing-bill.md). It trusts only the genesis
+// file or one header. A correction is checked for its money total and for nothing else.
+import { magnitude, sumOf } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { countParts } from '../../../core/src/sharing.js';
+import { computeExpectedShare } from '../../../market/src/sharing/allocate.js';
+import { formatInterval } from '../../../market/src/sharing/dates.js';
+import { computeInvoice, type VatStatus } from '../../../market/src/sharing/invoice.js';
+import { SHARING_INVOICES, SHARING_POINTS } from '../../../state/src/markets/sharing/tables.js';
+import {
+  type KnownGenesis,
+  type KnownHeader,
+  verifyHeaders,
+  type Way,
+} from '../statement/check.js';
+import { bytesOf } from '../statement/form.js';
+import { embeddedIn } from '../statement/markup.js';
+import { comparePage } from '../statement/pageFaults.js';
+import { BILL_FORM, formatAmounts, isBill, readBill, sealInvoice, sealPointDay } from './bill.js';
+import { type BillBooks, type BookDay, type BookPoint, openBooks } from './books.js';
+import { formatDay } from './calendar.js';
+import { countFrom, readIndexes, readTariffs, verifyLeaves } from './leaves.js';
+import { listNotices, type Notice } from './notices.js';
+import { renderBill } from './page.js';
+
+export interface BillFault {
+  /** Which check failed. */
+  readonly check: 'run' | 'invoice' | 'days' | 'commitment' | 'share' | 'amount' | 'page';
+  readonly message: string;
+}
+
+export interface CheckedBill extends Way {
+  readonly books: BillBooks;
+  /** The bill is valid if there is none. */
+  readonly faults: readonly BillFault[];
+  readonly notices: readonly Notice[];
+}
+
+/** A bill as a file holds it. */
+export interface FoundBill {
+  readonly json: unknown;
+  /** The page that embeds it. */
+  readonly html?: string | undefined;
+}
+
+/** undefined: the text is something else. Throws FILE_FORMAT for a bill that is cut or damaged. */
+export function findBill(text: string): FoundBill | undefined {
+  const inPage = embeddedIn(text);
+  try {
+    const json: unknown = JSON.parse(inPage ?? text);
+    return isBill(json) ? { json, html: inPage === undefined ? undefined : text } : undefined;
+  } catch {
+    if (!text.includes(`"${BILL_FORM}"`)) return undefined;
+    throw new ProtocolError('FILE_FORMAT', 'this bill is cut off or damaged; ask for a new copy');
+  }
+}
+
+/**
+ * Throws where nothing can be said of the bill: FILE_FORMAT, WRONG_CHAIN, BAD_PROOF and the codes
+ * of light-clients 3.4.
+ */
+export function verifyBill(found: FoundBill, known: KnownGenesis | KnownHeader): CheckedBill {
+  const bill = readBill(found.json);
+  const { hops, leaves } = bill.proof;
+  const way = verifyHeaders({ what: 'bill', chainId: bill.invoice.chainId, hops }, known);
+  verifyLeaves(leaves, way.header.stateRoot);
+  const books = openBooks(bill);
+  const isCorrection = bill.invoice.kind === 'correction';
+  const checks: readonly (readonly [BillFault['check'], readonly string[]])[] = [
+    ['run', checkRun(books, known)],
+    ['invoice', checkSeal(books)],
+    ['days', books.misfits],
+    ['commitment', books.days.flatMap((day) => checkCommitments(books, day))],
+    ['share', books.days.flatMap((day) => day.points.flatMap((one) => checkShares(day, one)))],
+    ['amount', isCorrection ? checkCorrection(books) : checkAmounts(books)],
+    ['page', found.html === undefined ? [] : checkPage(books, found.html)],
+  ];
+  const faults = checks.flatMap(([check, all]) => all.map((message) => ({ check, message })));
+  return { ...way, books, faults, notices: listNotices(books) };
+}
+
+function checkRun({ bill, run }: BillBooks, known: KnownGenesis | KnownHeader): string[] {
+  const { from, to } = bill.invoice;
+  const [first, last] = [formatDay(run.firstDay), formatDay(run.lastDay)];
+  const faults = [];
+  if (from !== first || to !== last)
+    faults.push(`the invoice is for ${from} to ${to}, but its run is for ${first} to ${last}`);
+  if ('genesis' in known && known.community.aheadMs !== bill.aheadMs)
+    faults.push("the bill's clock (aheadMs) differs from that of the genesis file");
+  return faults;
+}
+
+function checkSeal({ bill, key, run, leaves }: BillBooks): string[] {
+  const own = sealInvoice(bill.invoice, bytesOf(bill.secret, 'secret'));
+  const entry = countFrom(0, countParts(run.invoices + run.corrections))
+    .flatMap((part) => leaves.find(SHARING_INVOICES, { ...key, part })?.entries ?? [])
+    .find(({ commitment }) => equalBytes(commitment, own.commitment));
+  if (entry?.isCorrection !== own.isCorrection)
+    return ["the invoice's total and energy are not those that the run booked on the chain"];
+  if (equalBytes(entry.hash, own.hash)) return [];
+  return ['the invoice is not the one whose hash is on the chain: its text or lines were changed'];
+}
+
+const namePoint = ({ id, direction }: BookPoint): string => `${id} (${direction})`;
+
+function checkCommitments({ bill, key, leaves }: BillBooks, of: BookDay): string[] {
+  const { day } = of.calendar;
+  const secret = bytesOf(bill.secret, 'secret');
+  return of.points.flatMap((point) => {
+    const { direction } = point;
+    const own = sealPointDay(point, { invoice: bill.invoice, secret, day, key: of.sums.key });
+    // Validators added up exactly these parts.
+    const isBooked = countFrom(0, countParts(of.sums[direction].count)).some((part) =>
+      leaves
+        .find(SHARING_POINTS, { market: key.market, day, direction, part })
+        ?.commitments.some((commitment) => equalBytes(commitment, own)),
+    );
+    const what = `the values and settings of ${namePoint(point)}`;
+    return isBooked ? [] : [`${formatDay(day)}: ${what} open no commitment on the chain`];
+  });
+}
+
+const formatKwh = (microKwh: bigint): string => `${printMinimal(microKwh, 6)} kWh`;
+
+function findShareFault({ sums }: BookDay, point: BookPoint, i: number): string | undefined {
+  const { direction, fractionPpm } = point;
+  const read = (values: readonly bigint[]): bigint => values[i] as bigint;
+  const [measured, shared] = [read(point.measured), read(point.shared)];
+  const side = sums[direction];
+  if (measured > read(side.measured) || shared > read(side.shared))
+    return "its value is larger than the community's sum";
+  const expected = computeExpectedShare(
+    sums.key,
+    { direction, measured, fractionPpm },
+    {
+      consumption: read(sums.consumption.measured),
+      generation: read(sums.generation.measured),
+      shared: read(side.shared),
+    },
+  );
+  const says = `its share is ${formatKwh(shared)}`;
+  if (expected !== undefined && magnitude(shared - expected) > 1n)
+    return `${says}, but the key "${sums.key}" gives ${formatKwh(expected)}`;
+  // A DSO's own figure may exceed the measured value, and is booked as it was delivered.
+  if (shared > measured && sums.key !== 'as-delivered')
+    return `${says}, more than the measured ${formatKwh(measured)}`;
+  return undefined;
+}
+
+/** Names the first wrong interval of the day. */
+function checkShares(day: BookDay, point: BookPoint): string[] {
+  const wrong = point.shared.flatMap((_, i) => {
+    const fault = findShareFault(day, point, i);
+    if (fault === undefined) return [];
+    return [`${formatInterval(day.calendar, i)}, ${namePoint(point)}: ${fault}`];
+  });
+  return wrong.length > 1 ? [`${wrong[0]} (and ${wrong.length - 1} more that day)`] : wrong;
+}
+
+function listFields(value: unknown, path: string): (readonly [string, string])[] {
+  if (typeof value === 'string') return [[path, value]];
+  return Object.entries(value as object).flatMap(([name, inner]) =>
+    listFields(inner, `${path}.${name}`),
+  );
+}
+
+function checkAmounts({ bill, key, leaves, days }: BillBooks): string[] {
+  const { invoice } = bill;
+  const [tariffs, indexes] = [readTariffs(leaves, key), readIndexes(leaves, key)];
+  let due: ReturnType<typeof formatAmounts>;
+  try {
+    const vat = invoice.member.vat as VatStatus;
+    due = formatAmounts(computeInvoice({ tariffs, indexes, days, vat }));
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    return [`the published prices do not cover the invoice: ${error.message.split(';')[0]}`];
+  }
+  const formatMoney = (cents: string): string =>
+    `${printFixed(BigInt(cents), 2)} ${invoice.currency}`;
+  if (invoice.totalCents !== due.totalCents) {
+    const [says, is] = [formatMoney(invoice.totalCents), formatMoney(due.totalCents)];
+    return [`the total is ${says}, but the published tariff gives ${is}`];
+  }
+  if (invoice.lines.length !== due.lines.length || invoice.vatLines.length !== due.vatLines.length)
+    return ['the invoice has other lines than the published tariff gives'];
+  const said = new Map(listFields(invoice, 'invoice'));
+  return listFields(due, 'invoice')
+    .filter(([field, is]) => said.get(field) !== is)
+    .map(([field, is]) => `${field} is ${said.get(field)}, but the published tariff gives ${is}`);
+}
+
+function checkCorrection({ bill: { invoice } }: BillBooks): string[] {
+  const add = (lines: readonly { cents: string }[]): bigint =>
+    sumOf(lines.map(({ cents }) => BigInt(cents)));
+  const net = add(invoice.lines);
+  const addsUp =
+    net === BigInt(invoice.netCents) && net + add(invoice.vatLines) === BigInt(invoice.totalCents);
+  return addsUp ? [] : ["the correction's lines do not add up to its total"];
+}
+
+function checkPage({ bill }: BillBooks, html: string): string[] {
+  return comparePage(html, (language) => [renderBill(bill, language)]).map(
+    ({ field, says, proved }) =>
+      `the page shows "${says}"${field === 'page' ? '' : ` as ${field}`}, ` +
+      `but its data give "${proved}"`,
+  );
+}
