@@ -48,8 +48,8 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   rpc: [
     { to: 'core' },
     { to: 'market', from: /^rpc\/src\/(methods|sharing)\// },
-    { to: 'state', from: /^rpc\/src\/(methods|client|statement)\// },
-    { to: 'light', from: /^rpc\/src\/(methods|client|statement)\// },
+    { to: 'state', from: /^rpc\/src\/(methods|client|statement|sharing)\// },
+    { to: 'light', from: /^rpc\/src\/(methods|client|statement|sharing)\// },
   ],
   node: [
     { to: 'core' },

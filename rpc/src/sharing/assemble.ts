@@ -94,7 +94,9 @@ export async function collectRunProof(node: Caller, query: RunKey): Promise<RunP
     ...invoiceParts.map((part) => nameLeaf(SHARING_INVOICES, { market, run, part })),
   ]);
   const versions = countFrom(1, closed.publishedTariffs);
-  const tariffs = await load(versions.map((number) => nameLeaf(SHARING_TARIFFS, { market, number })));
+  const tariffs = await load(
+    versions.map((number) => nameLeaf(SHARING_TARIFFS, { market, number })),
+  );
   const prices = [...tariffs, ...(await load(await listIndexLeaves(node, leaves, query)))];
   const parts = mapCommitments(leaves);
   return { market, run, aheadMs: community.aheadMs, hops, leaves, prices, parts };

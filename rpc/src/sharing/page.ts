@@ -141,7 +141,8 @@ function renderChart({ books: { days, run }, words, language }: View): string {
       Number(sumOf(points.flatMap((one) => (one.direction === direction ? one[of] : [])))) / 1e6;
     const [bought, sold] = [sum('consumption', 'shared'), sum('generation', 'shared')];
     const date = formatDay(day).slice(5);
-    const isLabelled = all.length <= 10 || (all.length <= 62 ? /-(01|08|15|22)$/ : /-01$/).test(date);
+    const isLabelled =
+      all.length <= 10 || (all.length <= 62 ? /-(01|08|15|22)$/ : /-01$/).test(date);
     return {
       ...{ label: isLabelled ? date : '', bought, sold },
       boughtGrid: Math.max(sum('consumption', 'metered') - bought, 0),
@@ -188,7 +189,10 @@ function renderPoints(view: View): string {
 }
 
 function renderNotes({ books, invoice, words, language }: View): string {
-  const notes = [...listNotices(books).map((one) => formatNotice(one, language)), ...invoice.remarks];
+  const notes = [
+    ...listNotices(books).map((one) => formatNotice(one, language)),
+    ...invoice.remarks,
+  ];
   if (notes.length === 0) return '';
   const items = notes.map((note) => `<li>${typed(note)}</li>`).join('');
   return `<section><h2>${escaped(words.notes)}</h2><ul>${items}</ul></section>`;

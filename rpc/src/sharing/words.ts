@@ -30,7 +30,10 @@ const en = {
     fee: 'Fee',
   },
   net: 'Net amount',
-  vatOn: { charges: 'VAT of {rate} on charges of {net}', credits: 'VAT of {rate} on credits of {net}' },
+  vatOn: {
+    charges: 'VAT of {rate} on charges of {net}',
+    credits: 'VAT of {rate} on credits of {net}',
+  },
   total: 'Total',
   signs: 'You pay positive amounts and receive negative ones.',
   plotted: 'Used above the line, generated below it, in kWh per day',
@@ -53,7 +56,8 @@ const en = {
       'This is a correction. Only its money total is checked against the chain; the values, shares and prices behind it are not checked.',
     shareNotChecked:
       'Share not checked: under the key "{key}" it does not follow from the public sums.',
-    retroactiveTariff: 'Retroactive tariff: it holds from {from}, but was published on {published}.',
+    retroactiveTariff:
+      'Retroactive tariff: it holds from {from}, but was published on {published}.',
     retroactiveIndex:
       'Retroactive index: prices of "{name}" were published on {published}, after they began to hold. They are not checked against their source.',
     partOfRun:
@@ -96,7 +100,10 @@ const de: BillWords = {
     fee: 'Gebühr',
   },
   net: 'Nettobetrag',
-  vatOn: { charges: '{rate} USt. auf Entgelte von {net}', credits: '{rate} USt. auf Gutschriften von {net}' },
+  vatOn: {
+    charges: '{rate} USt. auf Entgelte von {net}',
+    credits: '{rate} USt. auf Gutschriften von {net}',
+  },
   total: 'Gesamtbetrag',
   signs: 'Positive Beträge zahlen Sie, negative erhalten Sie.',
   plotted: 'Verbrauch über der Linie, Erzeugung darunter, in kWh pro Tag',
@@ -125,7 +132,8 @@ const de: BillWords = {
       'Rückwirkender Index: Preise von „{name}“ wurden erst am {published} veröffentlicht. Sie werden nicht mit ihrer Quelle verglichen.',
     partOfRun:
       '{point} ist für {count} der {all} Tage abgerechnet. Vergleichen Sie die Daten mit Ihrem Vertrag.',
-    factor: '{point} nimmt mit {percent} % seiner Energie teil. Vergleichen Sie das mit Ihrem Vertrag.',
+    factor:
+      '{point} nimmt mit {percent} % seiner Energie teil. Vergleichen Sie das mit Ihrem Vertrag.',
     exposed:
       'In mindestens {count} Intervallen hatten weniger als drei Mitglieder auf Ihrer Seite einen Wert. Die öffentlichen Summen können dort Ihren verraten.',
     saving: 'Der Vergleich mit Ihrem Lieferanten wird nicht geprüft.',
