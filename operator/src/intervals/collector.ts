@@ -3,16 +3,20 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INTERVAL_VALUES } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
+import { type Calendar, zoneOf } from '../data/calendar.js';
 import type { IntervalFile, IntervalSeries, IntervalValue, Quality } from './series.js';
 
 export type SeriesKey = Omit<IntervalSeries, 'values'>;
-export type FileContent = Pick<IntervalFile, 'format' | 'series' | 'notes'>;
+export type FileContent = Pick<IntervalFile, 'format' | 'series' | 'notes' | 'timeZone'>;
 
 /** From the best to the worst. */
 const QUALITIES: readonly Quality[] = ['measured', 'substitute', 'provisional'];
 /** How many values of a file stay expanded into objects. */
 const CACHED_VALUES = 200_000;
 const LAST_START_MS = Date.UTC(2200, 0, 1);
+
+/** A zone is slow to create, and a folder may hold thousands of files. */
+const zones = new Map<string, Calendar>();
 
 export const pickWorseQuality = (a: Quality, b: Quality): Quality =>
   QUALITIES.indexOf(a) > QUALITIES.indexOf(b) ? a : b;
@@ -81,9 +85,12 @@ export class Collector {
   readonly file: string;
   /** The line that is being read, for messages; 0 where the format has no lines. */
   line = 0;
+  /** That of the first number; a second mark would be a thousands separator. */
+  decimalMark: string | undefined;
   readonly #series = new Map<string, { readonly key: SeriesKey; readonly list: ValueList }>();
   readonly #notes = new Set<string>();
   #count = 0;
+  #timeZone: string | undefined;
 
   constructor(file: string) {
     this.file = file;
@@ -98,6 +105,14 @@ export class Collector {
   /** The same sentence is kept once. */
   note(sentence: string): void {
     this.#notes.add(sentence);
+  }
+
+  /** Records the time zone of the country that the format belongs to. */
+  useZone(name: string): Calendar {
+    this.#timeZone = name;
+    const zone = zones.get(name) ?? zoneOf(name);
+    zones.set(name, zone);
+    return zone;
   }
 
   /** A list that belongs to no series yet. */
@@ -141,7 +156,7 @@ export class Collector {
     const notes = [...this.#notes];
     if (series.length === 0)
       this.refuse([`${format} without energy values`, ...notes.slice(0, 3)].join('; '));
-    return { format, series, notes };
+    return { format, series, notes, timeZone: this.#timeZone };
   }
 
   #sort({ point, direction }: SeriesKey, list: ValueList): ValueList {

@@ -3,10 +3,10 @@
 import { divHalfAway } from '../../../core/src/amount.js';
 import { MAX_DECIMAL_CHARS } from '../../../core/src/decimal.js';
 import { type Calendar, momentsOf } from '../data/calendar.js';
-import { readStamp } from '../data/stamp.js';
+import { type DateOrder, orderIn, readStamp, type Stamp } from '../data/stamp.js';
 import type { Collector } from './collector.js';
 
-const DECIMAL = /^([+-]?)(\d*)(?:[.,](\d*))?(?:[eE]([+-]?\d{1,2}))?$/;
+const DECIMAL = /^([+-]?)(\d*)(?:([.,])(\d*))?(?:[eE]([+-]?\d{1,2}))?$/;
 /** A terawatt hour; anything above it is no meter's value, and sums stay within 64 bits. */
 const MAX_MICRO_KWH = 10n ** 15n;
 const UNIT_EXPONENTS: ReadonlyMap<string, number> = new Map([
@@ -23,9 +23,14 @@ export const quote = (text: string | undefined): string => `"${(text ?? '').slic
 
 /** `text` times 10^`exponent` kWh, in 10^-6 kWh. Further decimals are rounded, with a note. */
 export function parseEnergy(into: Collector, text: string, exponent = 0): bigint {
-  const [, sign, whole = '', fraction = '', power] = DECIMAL.exec(text) ?? [];
+  const [, sign, whole = '', mark, fraction = '', power] = DECIMAL.exec(text) ?? [];
   if ((whole === '' && fraction === '') || text.length > MAX_DECIMAL_CHARS)
     into.refuse(`${quote(text)} is not a number`);
+  if (mark !== undefined) {
+    into.decimalMark ??= mark;
+    if (mark !== into.decimalMark)
+      into.refuse(`${quote(text)} has another decimal mark than the numbers before it`);
+  }
   const shift = 6 + exponent - fraction.length + (power === undefined ? 0 : Number(power));
   let microKwh = BigInt(whole + fraction + '0'.repeat(Math.max(0, shift)));
   if (shift < 0) {
@@ -37,6 +42,21 @@ export function parseEnergy(into: Collector, text: string, exponent = 0): bigint
     into.refuse(`the energy ${text} is negative; each direction needs its own, positive values`);
   if (microKwh > MAX_MICRO_KWH) into.refuse(`the energy ${text} is too large for a meter`);
   return microKwh;
+}
+
+/** For the times of a table. Its points repeat the same times, so each is parsed once. */
+export function createStampParser(into: Collector, order?: DateOrder): (text: string) => Stamp {
+  const stamps = new Map<string, Stamp>();
+  return (text) => {
+    const known = stamps.get(text);
+    if (known !== undefined) return known;
+    const written = order ?? orderIn(text) ?? 'dmy';
+    if (written === 'open')
+      into.refuse(`${quote(text)} may have the day or the month first; use --dates dmy or mdy`);
+    const stamp = readStamp(text, written) ?? into.refuse(`${quote(text)} is not a time`);
+    stamps.set(text, stamp);
+    return stamp;
+  };
 }
 
 /** A time that must state its offset from UTC. */
@@ -73,6 +93,11 @@ export class LocalClock {
     this.#into = into;
     this.#zone = zone;
     this.#stamps = stamps;
+  }
+
+  /** False for the hour that the clocks skip. */
+  exists(localMs: number): boolean {
+    return this.#listMoments(localMs).length > 0;
   }
 
   /** `localMs` holds the clock's digits as if they were UTC. */

@@ -4,10 +4,9 @@ import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { AS_WRITTEN, type Calendar, zoneOf } from '../data/calendar.js';
 import type { DataOptions } from '../data/options.js';
-import { type DateOrder, orderIn, readStamp, type Stamp } from '../data/stamp.js';
 import type { Row } from '../data/table.js';
-import type { Collector, FileContent, SeriesKey, ValueList } from './collector.js';
-import { LocalClock, parseEnergy, parseVersion, quote } from './fields.js';
+import type { Collector, SeriesKey, ValueList } from './collector.js';
+import { createStampParser, LocalClock, parseEnergy, parseVersion, quote } from './fields.js';
 import type { Quality, Quantity } from './series.js';
 import type { Table } from './table.js';
 
@@ -47,7 +46,7 @@ const isHeader = ({ cells }: Row): boolean =>
 
 export const isPlainTable = ({ head }: Table): boolean => head.some(isHeader);
 
-export function readPlainTable(into: Collector, table: Table, options: DataOptions): FileContent {
+export function readPlainTable(into: Collector, table: Table, options: DataOptions): void {
   const header = table.head.find(isHeader) as Row;
   const columns = findColumns(into, header);
   const zone = options.timezone === undefined ? AS_WRITTEN : zoneOf(options.timezone);
@@ -91,7 +90,6 @@ export function readPlainTable(into: Collector, table: Table, options: DataOptio
   if (table.isUnterminated) into.note('the last line has no line break; check that it is complete');
   into.line = 0;
   addDrafts(into, [...drafts.values()], options.stamps === 'end');
-  return into.finish('plain table');
 }
 
 /** The positions of `COLUMNS` in the header; -1 for those that it lacks. */
@@ -125,21 +123,6 @@ const parseVersionCell = (
   zone: Calendar,
 ): number | undefined =>
   /^\d{1,6}$/.test(text ?? '') ? Number(text) : parseVersion(into, text, zone);
-
-/** Every point repeats the same times, so each is parsed once. */
-function createStampParser(into: Collector, order?: DateOrder): (text: string) => Stamp {
-  const stamps = new Map<string, Stamp>();
-  return (text) => {
-    const known = stamps.get(text);
-    if (known !== undefined) return known;
-    const written = order ?? orderIn(text) ?? 'dmy';
-    if (written === 'open')
-      into.refuse(`${quote(text)} may have the day or the month first; use --dates dmy or mdy`);
-    const stamp = readStamp(text, written) ?? into.refuse(`${quote(text)} is not a time`);
-    stamps.set(text, stamp);
-    return stamp;
-  };
-}
 
 function addDrafts(into: Collector, drafts: readonly Draft[], isStampedAtEnd: boolean): void {
   const byPoint = new Map<string, Draft[]>();

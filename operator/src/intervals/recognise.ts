@@ -2,10 +2,39 @@
 import type { DataOptions } from '../data/options.js';
 import { decodeText } from '../data/text.js';
 import { Collector, type FileContent } from './collector.js';
+import { isDatadis, readDatadis } from './datadis.js';
+import { isEdaReport, readEdaReport } from './edaReport.js';
+import { readEdaXml } from './edaXml.js';
+import { isEnedis, readEnedis } from './enedis.js';
+import { quote } from './fields.js';
+import { isFluvius, readFluvius } from './fluvius.js';
+import { isGreenButton, readGreenButton } from './greenButton.js';
+import { parseJson } from './json.js';
+import { isEdifact, readMscons } from './mscons.js';
+import { isNem12, readNem12 } from './nem12.js';
 import { isPlainTable, readPlainTable } from './plain.js';
-import { createSheetTable, listCsvTables } from './table.js';
+import { isSdat, readSdatBlock } from './sdat.js';
+import { createSheetTable, listCsvTables, type Table } from './table.js';
 import { openWorkbook } from './xlsx.js';
+import { parseXml } from './xml.js';
 import { isZip } from './zip.js';
+
+interface Format<Input> {
+  readonly name: string;
+  matches(input: Input): boolean;
+  read(into: Collector, input: Input, options: DataOptions): void;
+}
+
+const TABLE_FORMATS: readonly Format<Table>[] = [
+  { name: 'EDA report', matches: isEdaReport, read: readEdaReport },
+  { name: 'NEM12', matches: isNem12, read: readNem12 },
+  { name: 'plain table', matches: isPlainTable, read: readPlainTable },
+];
+const JSON_FORMATS: readonly Format<unknown>[] = [
+  { name: 'Enedis', matches: isEnedis, read: readEnedis },
+  { name: 'Datadis', matches: isDatadis, read: readDatadis },
+  { name: 'Fluvius', matches: isFluvius, read: readFluvius },
+];
 
 /**
  * The series of a file in a DSO's format or the plain one; undefined for any other table. `bytes`
@@ -16,9 +45,68 @@ export function readKnownFormat(
   bytes: Uint8Array,
   options: DataOptions,
 ): FileContent | undefined {
-  const tables = isZip(bytes)
-    ? openWorkbook(file, bytes).map(createSheetTable)
-    : listCsvTables(file, decodeText(bytes, file).text);
-  const table = tables.find(isPlainTable);
-  return table && readPlainTable(new Collector(file), table, options);
+  const into = new Collector(file);
+  const format = isZip(bytes)
+    ? readWorkbook(into, bytes, options)
+    : readText(into, decodeText(bytes, file).text, options);
+  return format === undefined ? undefined : into.finish(format);
+}
+
+/** This function and those below return the name of the format that they have read. */
+function readWorkbook(
+  into: Collector,
+  bytes: Uint8Array,
+  options: DataOptions,
+): string | undefined {
+  let name: string | undefined;
+  for (const sheet of openWorkbook(into.file, bytes)) {
+    const table = createSheetTable(sheet);
+    const format = TABLE_FORMATS.find(({ matches }) => matches(table));
+    format?.read(into, table, options);
+    name ??= format?.name;
+    if (format === undefined && table.head.length > 0)
+      into.note(`the sheet ${quote(sheet.name)} was left out`);
+  }
+  return name;
+}
+
+function readText(into: Collector, text: string, options: DataOptions): string | undefined {
+  if (/^\s*<[?!\w]/.test(text)) return readXml(into, text);
+  if (/^\s*(\{\s*["}]|\[\s*[{\]])/.test(text)) return readJson(into, text, options);
+  if (isEdifact(text)) {
+    readMscons(into, text);
+    return 'MSCONS';
+  }
+  for (const table of listCsvTables(into.file, text)) {
+    const format = TABLE_FORMATS.find(({ matches }) => matches(table));
+    if (format === undefined) continue;
+    format.read(into, table, options);
+    return format.name;
+  }
+  return undefined;
+}
+
+function readXml(into: Collector, text: string): string {
+  const root = parseXml(into.file, text, (element, [top]) => {
+    if (element.name !== 'MeteringData' || top === undefined || !isSdat(top)) return false;
+    readSdatBlock(into, element, top);
+    return true;
+  });
+  if (isSdat(root)) return 'SDAT-CH E66';
+  if (root.name === 'ConsumptionRecord') {
+    readEdaXml(into, root);
+    return 'EDA XML';
+  }
+  if (!isGreenButton(root))
+    into.refuse(`XML with the root ${quote(root.name)} is not EDA, SDAT-CH E66 or Green Button`);
+  readGreenButton(into, root);
+  return 'Green Button';
+}
+
+function readJson(into: Collector, text: string, options: DataOptions): string {
+  const json = parseJson(into, text);
+  const format = JSON_FORMATS.find(({ matches }) => matches(json));
+  if (format === undefined) into.refuse('this JSON holds no data of Enedis, Datadis or Fluvius');
+  format.read(into, json, options);
+  return format.name;
 }

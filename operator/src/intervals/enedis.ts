@@ -1,0 +1,65 @@
+// A load curve of Enedis Data Connect: mean powers, stamped in French local time at their end.
+import { basename } from 'node:path';
+import { z } from 'zod';
+import { divHalfAway } from '../../../core/src/amount.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
+import type { Collector } from './collector.js';
+import { createStampParser, LocalClock, parseEnergy, quote } from './fields.js';
+import { checkShape, decimalText, hasKey } from './json.js';
+
+const createSchema = () =>
+  z.object({
+    meter_reading: z.object({
+      usage_point_id: z.string(),
+      reading_type: z.object({ unit: z.string(), aggregate: z.string().optional() }),
+      interval_reading: z.array(
+        z.object({
+          value: decimalText.nullable(),
+          date: z.string(),
+          interval_length: z.string().optional(),
+          measure_type: z.string().optional(),
+        }),
+      ),
+    }),
+  });
+
+export const isEnedis = (json: unknown): boolean => hasKey(json, 'meter_reading');
+
+export function readEnedis(into: Collector, json: unknown): void {
+  const curve = checkShape(into, createSchema(), json).meter_reading;
+  const { unit, aggregate = 'average' } = curve.reading_type;
+  if (unit !== 'W' || aggregate !== 'average')
+    into.refuse(
+      `${quote(aggregate)} in ${quote(unit)} is no load curve; download mean powers in W`,
+    );
+  // The responses for consumption and for production look the same.
+  const isGeneration = /production|injection/i.test(basename(into.file));
+  into.note(
+    isGeneration
+      ? 'read as generation, as the name of the file says'
+      : 'no direction is stated: read as consumption; a file of generation needs "production" ' +
+          'in its name',
+  );
+  const series = into.openSeries({
+    point: curve.usage_point_id,
+    direction: isGeneration ? 'generation' : 'consumption',
+    quantity: 'metered',
+    versionMs: undefined,
+  });
+  const clock = new LocalClock(into, into.useZone('Europe/Paris'), 'end');
+  const parseStamp = createStampParser(into);
+  for (const { value, date, interval_length, measure_type = 'B' } of curve.interval_reading) {
+    const minutes = /^PT(\d{1,2})M$/.exec(interval_length ?? '')?.[1];
+    if (minutes === undefined) into.refuse(`the value of ${date} has no length such as PT30M`);
+    const { localMs, offsetMs } = parseStamp(date);
+    const endMs = offsetMs === undefined ? clock.resolve(localMs) : localMs - offsetMs;
+    if (value === null) continue;
+    const durationMs = Number(minutes) * MINUTE_MS;
+    series.add({
+      startMs: endMs - durationMs,
+      durationMs,
+      microKwh: divHalfAway(parseEnergy(into, value, -3) * BigInt(minutes), 60n),
+      quality: measure_type === 'B' ? 'measured' : 'provisional',
+    });
+  }
+}
