@@ -206,15 +206,17 @@ export const MAX_MARKET_FILE_BYTES = 64 * MIB;
 /** Size of a load and generation file; a year of quarter hours for 200 homes takes about 250 MB. */
 export const MAX_DATA_FILE_BYTES = 256 * MIB;
 /** Size of a file of interval data, on disk or unpacked from an archive, bytes. */
-export const MAX_INTERVAL_FILE_BYTES = 256 * 1024 * 1024;
+export const MAX_INTERVAL_FILE_BYTES = 256 * MIB;
 /** Unpacked size of a workbook, or of a ZIP file with the ZIP files inside it, bytes. */
-export const MAX_INFLATED_BYTES = 4 * 1024 * 1024 * 1024;
+export const MAX_INFLATED_BYTES = 4096 * MIB;
 /** Files of interval data in one folder or ZIP file, with those nested in it. */
 export const MAX_INTERVAL_FILES = 200_000;
 /** Levels of ZIP files inside each other. */
 export const MAX_ARCHIVE_DEPTH = 3;
 /** Values that reading one file of interval data may store, 24 bytes each. */
 export const MAX_INTERVAL_VALUES = 40_000_000;
+/** Text in a sheet of no fixed format, which is read as a whole, characters. */
+export const MAX_SHEET_CHARS = 64 * MIB;
 /** Levels of elements in an XML file. */
 export const MAX_XML_DEPTH = 64;
 /** Elements of an XML file that are in memory at once. */

@@ -92,8 +92,8 @@ class Message {
   }
 
   read(segment: Segment): void {
- const tag = segment[0]?.[0] ?? '';
- const [, first = [], second = [], third = []] = segment;
+    const tag = segment[0]?.[0] ?? '';
+    const [, first = [], second = [], third = []] = segment;
     this.#segments++;
     if (tag === 'DTM') this.#readTime(first);
     else if (tag !== 'STS') this.#addQuantity();
@@ -129,7 +129,8 @@ class Message {
     const [qualifier = '', amount = '', unit] = parts;
     const exponent = findUnitExponent(unit || 'kWh');
     const quality = QUALITIES.get(qualifier);
-    if (!INTERVAL_ENERGY.test(this.#code)) into.note(`the OBIS code ${quote(this.#code)} was left out`);
+    if (!INTERVAL_ENERGY.test(this.#code))
+      into.note(`the OBIS code ${quote(this.#code)} was left out`);
     else if (exponent === undefined) into.note(`values in ${quote(unit)} were left out`);
     else if (quality === undefined) into.note(`values of status ${quote(qualifier)} were left out`);
     else {

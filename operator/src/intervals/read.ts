@@ -11,6 +11,7 @@ import {
 } from '../../../core/src/limits.js';
 import type { DataOptions } from '../data/options.js';
 import { readBytes } from '../files/read.js';
+import { readOtherTable } from './otherTable.js';
 import { readKnownFormat } from './recognise.js';
 import type { IntervalFile } from './series.js';
 import { isWorkbook } from './xlsx.js';
@@ -134,9 +135,7 @@ function listMembers(archive: string, bytes: Uint8Array, budget: Budget): Source
 }
 
 function readFile(name: string, bytes: Uint8Array, options: DataOptions): IntervalFile {
-  const content =
-    readKnownFormat(name, bytes, options) ??
-    refuse('FILE_FORMAT', name, 'not a known format of meter data');
+  const content = readKnownFormat(name, bytes, options) ?? readOtherTable(name, bytes, options);
   return { name, bytes, ...content };
 }
 
