@@ -8,6 +8,7 @@ import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import { firstLineOf, type KeyOptions } from '../../../operator/src/signing/keystore.js';
 import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
+import { backUpRegister } from '../../../operator/src/register/backup.js';
 import { exportSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
@@ -18,9 +19,9 @@ interface BackupOptions extends NodeOptions, KeyOptions {
 }
 
 const HELP = `
-The backup contains the node's key, configuration and tokens, the genesis file, upgrade approvals
-and invitations. You can make it while the node is running. With --password-file it also contains
-the key's password, so anybody who has the backup can use the key.
+The backup contains the node's key, configuration and tokens, the genesis file, upgrade approvals,
+invitations and the member register. You can make it while the node is running. With --password-file
+it also contains the key's password, so anybody who has the backup can use the key.
 
 The backup contains no blocks, because a restored node downloads them from its peers. With --state,
 the restored node starts from the saved state and downloads only later blocks.
@@ -53,9 +54,12 @@ async function backup(file: string, options: BackupOptions): Promise<void> {
   const snapshot = options.state === true ? `${file}.state` : undefined;
   try {
     const state = snapshot === undefined ? null : await exportSnapshot(snapshot, options);
-    const files = await saveBackup(file, { config, password, snapshot });
+    const files = await backUpRegister({ config, file }, (register) =>
+      saveBackup(file, { config, password, snapshot, register }),
+    );
     if (options.json === true) return printJson({ file, files, state });
-    printLine(`file       ${file}: ${files.join(', ')}`);
+    const shown = new Set(files.map((name) => name.replace(/^register\/.*/, 'member register')));
+    printLine(`file       ${file}: ${[...shown].join(', ')}`);
     if (state !== null) printLine(`state      at block ${state.height}`);
     if (password === undefined)
       printLine(

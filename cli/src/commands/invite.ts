@@ -28,7 +28,13 @@ import {
   scaleOf,
 } from '../../../operator/src/connection/client.js';
 import { isName, type Member, readMembers } from '../../../operator/src/members/memberFile.js';
-import { printFound, printJson, printLine, printPicture } from '../../../operator/src/print.js';
+import {
+  printDiagnostic,
+  printFound,
+  printJson,
+  printLine,
+  printPicture,
+} from '../../../operator/src/print.js';
 import { makeFolder, writeText } from '../../../operator/src/files/write.js';
 import { withNode } from '../options/node.js';
 
@@ -147,7 +153,7 @@ function membersOf(name: string | undefined, options: InviteOptions): readonly M
       'USAGE',
       'give the name of a household, or a list of households with --csv FILE',
     );
-  if (options.csv !== undefined) return readMembers(options.csv);
+  if (options.csv !== undefined) return readMembers(options.csv, printDiagnostic);
   if (!isName(name?.trim() ?? ''))
     throw new ProtocolError(
       'USAGE',

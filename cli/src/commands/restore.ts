@@ -5,11 +5,13 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { restoreRegister } from '../../../operator/src/register/backup.js';
 import { type Imported, importSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
 
 interface RestoreOptions {
   readonly dir: string;
   readonly trust?: string;
+  readonly erasures?: string;
   readonly json?: boolean;
 }
 
@@ -33,6 +35,7 @@ export function register(program: Command): void {
       'block of the saved state, taken from a node that you trust; needed only if none of the ' +
         'validators in the genesis file remain',
     )
+    .option('--erasures <file>', "the register's newest erasures.txt; its members are erased again")
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(restore);
@@ -54,8 +57,11 @@ const beginWith =
     }
   };
 
-async function restore(file: string, { dir, trust, json }: RestoreOptions): Promise<void> {
-  const { password, state } = await restoreBackup(file, dir, beginWith(trust));
+async function restore(file: string, options: RestoreOptions): Promise<void> {
+  const { dir, trust, erasures, json } = options;
+  const { password, state } = await restoreBackup(file, dir, beginWith(trust), (folder) =>
+    restoreRegister(folder, { file, erasures }),
+  );
   const config = join(dir, 'node.toml');
   if (json === true)
     return printJson({ config, password: password ?? null, height: state?.height ?? null });

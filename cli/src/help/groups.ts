@@ -18,10 +18,10 @@ export const MAIN_GROUPS: readonly CommandGroup[] = [
   { heading: 'Your home:', commands: ['home', 'statement', 'verify'] },
   {
     heading: 'Your community:',
-    commands: ['genesis', 'invite', 'account', 'meter', 'points', 'market', 'books'],
+    commands: ['genesis', 'invite', 'members', 'meter', 'import', 'market', 'books'],
   },
   { heading: 'Your node:', commands: ['init', 'doctor', 'start', 'status', 'backup'] },
-  { heading: 'Programs:', commands: ['rpc', 'watch'] },
+  { heading: 'Programs:', commands: ['rpc'] },
 ];
 
 export const TOPICS: readonly HelpTopic[] = [
@@ -30,6 +30,7 @@ export const TOPICS: readonly HelpTopic[] = [
     summary: 'admit and suspend members, vote on proposals, upgrade',
     heading: 'Members and governance:',
     commands: [
+      ...['account', 'points'],
       ...['admit', 'suspend', 'readmit', 'correct', 'changes', 'approve', 'withdraw'],
       ...['reinstate', 'validator', 'upgrade'],
     ],
@@ -47,7 +48,17 @@ export const TOPICS: readonly HelpTopic[] = [
     name: 'maintenance',
     summary: 'diagnose, restore and prune a node; manage keys',
     heading: 'Node maintenance:',
-    commands: ['why', 'page', 'keys', 'restore', 'snapshot', 'prune', 'parked', 'committee'],
+    commands: [
+      'why',
+      'watch',
+      'page',
+      'keys',
+      'restore',
+      'snapshot',
+      'prune',
+      'parked',
+      'committee',
+    ],
   },
   {
     name: 'research',

@@ -26,6 +26,11 @@ const OF_UPGRADE = new RegExp(`^${DATA}/${UPGRADES}/[0-9]{1,20}\\.json$`);
 /** Whether a file of this name belongs into the folder of a node. */
 export const isOfNode = (name: string): boolean => OF_NODE.includes(name) || OF_UPGRADE.test(name);
 
+const OF_REGISTER = /^register\/(register\.db|erasures\.txt|sources\/[0-9a-f]{64})$/;
+
+/** Whether a file of this name belongs to the member register, which the caller adds to a backup. */
+export const isOfRegister = (name: string): boolean => OF_REGISTER.test(name);
+
 const tableOf = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 

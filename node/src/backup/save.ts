@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { keyFileOf, loadOptions } from '../config.js';
 import { readKeyFile } from '../signer/keyfile.js';
 import { filesOfNode, PASSWORD, SNAPSHOT } from './files.js';
-import { writePack } from './pack.js';
+import { type PackedFile, writePack } from './pack.js';
 
 export interface BackupParts {
   /** The options file of the node. */
@@ -13,12 +13,14 @@ export interface BackupParts {
   readonly password?: string | undefined;
   /** A file that `snapshot export` made. */
   readonly snapshot?: string | undefined;
+  /** The files of the member register. */
+  readonly register?: readonly PackedFile[];
 }
 
 /** Names of what is in it. Throws CONFIG, KEY_FILE, STORE_WRITE. */
 export async function saveBackup(
   file: string,
-  { config, password, snapshot }: BackupParts,
+  { config, password, snapshot, register = [] }: BackupParts,
 ): Promise<readonly string[]> {
   const key = keyFileOf(loadOptions(config));
   if (!existsSync(key))
@@ -30,6 +32,7 @@ export async function saveBackup(
   if (password !== undefined) readKeyFile(key, { password, allowPlain: true });
   const files = [
     ...filesOfNode(config),
+    ...register,
     ...(password === undefined
       ? []
       : [{ name: PASSWORD, from: new TextEncoder().encode(`${password}\n`) }]),

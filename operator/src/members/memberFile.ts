@@ -1,13 +1,13 @@
-// A spreadsheet of people to invite, as CSV: a name, and what the operator knows of the house.
+// A spreadsheet of people to invite: a name, and what the operator knows of the house.
 // Columns are found by their names, in English, German, French, Dutch or Chinese; a plain list of
 // names will do.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INVITATIONS } from '../../../core/src/limits.js';
 import { words } from '../data/names.js';
 import { Quantities, unclearWhy } from '../data/quantity.js';
-import { type CsvText, eachRow, firstRows, isEmpty, type Row, SEPARATORS } from '../data/table.js';
-import { decodeText } from '../data/text.js';
-import { readBytes } from '../files/read.js';
+import type { Row } from '../data/table.js';
+import { findField } from '../register/memberFields.js';
+import { isSum, readMemberSheet } from './sheet.js';
 
 export interface Member {
   readonly name: string;
@@ -57,71 +57,79 @@ const plain = (cell: string): string =>
     .replace(/[\s_.-]+/g, ' ')
     .trim();
 
-const columnOf = (cell: string): keyof Member | undefined =>
-  (Object.keys(COLUMNS) as (keyof Member)[]).find((name) => COLUMNS[name].includes(plain(cell)));
+type Column = keyof Member | 'firstName';
 
-/** Throws NOT_FOUND, FILE_FORMAT with the line. */
-export function readMembers(file: string): readonly Member[] {
-  const { text } = decodeText(readBytes(file, MAX_FILE_BYTES), file);
-  // Excel writes and reads a first line that names the mark between cells.
-  const csv = best(file, text.replace(/^\uFEFF?(sep=.\r?\n)?/i, ''));
-  const rows: Row[] = [];
-  eachRow(csv, (row) => {
-    if (!isEmpty(row)) rows.push(row);
-  });
-  const head = rows.slice(0, MAX_TITLES).findIndex(isHead);
-  if (head < 0 && rows.some(({ cells }) => cells.length > 1))
+const columnOf = (cell: string): Column | undefined =>
+  findField(cell) === 'firstName'
+    ? 'firstName'
+    : (Object.keys(COLUMNS) as (keyof Member)[]).find((name) =>
+        COLUMNS[name].includes(plain(cell)),
+      );
+
+/** `onNote` hears of each column that is left out or unlikely. Throws NOT_FOUND, FILE_FORMAT. */
+export function readMembers(file: string, onNote?: (note: string) => void): readonly Member[] {
+  const isHead = ({ cells }: Row): boolean => cells.map(columnOf).includes('name');
+  const { head, rows, notes } = readMemberSheet(file, MAX_FILE_BYTES, isHead);
+  if (head === undefined && rows.some(({ cells }) => cells.length > 1))
     throw refuse(file, rows[0], 'the file has no column called "name"');
-  const reader = new MemberReader(file, head < 0 ? ['name'] : columnsOf(rows[head]));
-  const members = rows
-    .slice(head + 1)
-    .filter((row) => !reader.isSum(row))
-    .map((row) => reader.read(row));
+  const titles = head?.cells ?? ['name'];
+  const columns = titles.map(columnOf);
+  const reader = new MemberReader(file, columns);
+  const members = rows.filter((row) => !reader.isSum(row)).map((row) => reader.read(row));
   reader.checkMoney();
-  if (members.length === 0) throw refuse(file, rows[0], 'the file lists no households');
+  if (members.length === 0) throw refuse(file, head, 'the file lists no households');
   if (members.length > MAX_INVITATIONS)
     throw refuse(
       file,
       rows[MAX_INVITATIONS],
       `the file lists more than ${MAX_INVITATIONS} households`,
     );
+  const doubts = titles.flatMap((title, i) => {
+    const cells = rows.map((row) => row.cells[i] ?? '').filter(Boolean);
+    const doubt = findDoubt(
+      columns.indexOf(columns[i]) === i ? columns[i] : undefined,
+      cells,
+      members,
+    );
+    return cells.length > 0 && doubt !== undefined ? [`column "${title}" ${doubt}`] : [];
+  });
+  for (const note of [...notes, ...doubts]) onNote?.(`${file}: ${note}`);
   return members;
 }
 
 const refuse = (file: string, row: { readonly line: number } | undefined, why: string) =>
   new ProtocolError('FILE_FORMAT', `${file}:${row?.line ?? 1}: ${why}`, { file });
 
-/** Rows above the names of the columns: a title, when it was made. */
-const MAX_TITLES = 20;
+/** A larger connection is more likely a year's kWh. */
+const MAX_LIKELY_W = 500_000n;
 
-const columnsOf = (row: Row | undefined) => (row?.cells ?? []).map(columnOf);
-const isHead = (row: Row): boolean => columnsOf(row).includes('name');
-
-/** The mark that parts most columns. */
-function best(file: string, text: string): CsvText {
-  const widthOf = (csv: CsvText): number => {
-    const rows = firstRows(csv, MAX_TITLES);
-    return (rows.find(isHead) ?? rows[0])?.cells.length ?? 0;
-  };
-  const tried = SEPARATORS.map((separator) => ({ file, text, separator }));
-  return tried.reduce((a, b) => (widthOf(b) > widthOf(a) ? b : a));
+function findDoubt(
+  column: Column | undefined,
+  cells: readonly string[],
+  members: readonly Member[],
+): string | undefined {
+  if (column === undefined) return 'is left out';
+  if (column === 'green' && cells.some((cell) => isPositive(cell) && cell !== '1'))
+    return 'holds numbers: every home with more than 0 is green';
+  if (column !== 'maxImportW' && column !== 'maxExportW') return undefined;
+  if (!members.some((member) => (member[column] ?? 0n) > MAX_LIKELY_W)) return undefined;
+  return `is read as kW, and more than ${MAX_LIKELY_W / 1000n} kW is unlikely: if it holds kWh, remove it`;
 }
+
+const isPositive = (cell: string): boolean => Number(cell.replace(',', '.')) > 0;
 
 /** Of the units of a file of loads. */
 const PER_WATT = 1_000_000n;
-const SUMS = new Set(words('total, totals, sum, summe, gesamt, somme, totaal, 合计, 总计'));
-/** The first word of the last row of a table for people. */
-export const isSum = (cell: string): boolean => SUMS.has(cell.toLowerCase());
 const YES = new Set(words('yes, y, true, 1, x, ja, oui, 是'));
 
 class MemberReader {
   readonly #file: string;
-  readonly #columns: readonly (keyof Member | undefined)[];
+  readonly #columns: readonly (Column | undefined)[];
   readonly #watts: Quantities;
   /** Apart: that 17,5 kW has a decimal comma says nothing of 1,000 euros. */
   readonly #money: Quantities;
 
-  constructor(file: string, columns: readonly (keyof Member | undefined)[]) {
+  constructor(file: string, columns: readonly (Column | undefined)[]) {
     this.#file = file;
     this.#columns = columns;
     this.#watts = new Quantities(file);
@@ -135,7 +143,7 @@ class MemberReader {
       throw refuse(this.#file, unclear, `money: ${unclearWhy(unclear.cell)}`);
   }
 
-  #cell({ cells }: Row, name: keyof Member): string {
+  #cell({ cells }: Row, name: Column): string {
     // Digits and letters of a Chinese keyboard may be wide.
     return (cells[this.#columns.indexOf(name)] ?? '').normalize('NFKC').trim();
   }
@@ -145,8 +153,8 @@ class MemberReader {
   }
 
   read(row: Row): Member {
-    const cell = (name: keyof Member): string => this.#cell(row, name);
-    const name = cell('name');
+    const cell = (name: Column): string => this.#cell(row, name);
+    const name = `${cell('firstName')} ${cell('name')}`.trim();
     if (!isName(name)) throw refuse(this.#file, row, 'name: expected 1 to 64 characters');
     const number = cell('number').replace(/\s/g, '');
     if (number !== '' && !/^[0-9]{1,12}$/.test(number))
@@ -158,7 +166,9 @@ class MemberReader {
       name,
       ...(maxImportW !== undefined && { maxImportW }),
       ...(maxExportW !== undefined && { maxExportW }),
-      ...(cell('green') !== '' && { green: YES.has(cell('green').toLowerCase()) }),
+      ...(cell('green') !== '' && {
+        green: YES.has(cell('green').toLowerCase()) || isPositive(cell('green')),
+      }),
       ...(cell('gridNode') !== '' && { gridNode: cell('gridNode') }),
       // A spreadsheet drops the zeros in front.
       ...(number !== '' && { number: number.padStart(12, '0') }),

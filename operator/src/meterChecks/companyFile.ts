@@ -5,7 +5,8 @@ import { words } from '../data/names.js';
 import { isNothing, Quantities, unclearWhy, unitApart } from '../data/quantity.js';
 import { type CsvText, eachRow, firstRows, isEmpty, SEPARATORS } from '../data/table.js';
 import { decodeText } from '../data/text.js';
-import { isSum, METER_COLUMNS } from '../members/memberFile.js';
+import { METER_COLUMNS } from '../members/memberFile.js';
+import { isSum } from '../members/sheet.js';
 import { readBytes } from '../files/read.js';
 
 export interface CompanyCount {

@@ -14,6 +14,7 @@ export const locateRegister = (dir: string) => ({
   database: join(dir, 'register', 'register.db'),
   sources: join(dir, 'register', 'sources'),
   erasures: join(dir, 'register', 'erasures.txt'),
+  backupCopy: join(dir, 'register', 'backup.part'),
 });
 
 function bindValue(value: SqlValue): SqlValue {
@@ -123,6 +124,17 @@ export class Register {
 
   writeMeta(name: string, value: unknown): void {
     this.run('INSERT OR REPLACE INTO meta VALUES (?, ?)', name, JSON.stringify(value));
+  }
+
+  /** Rewrites the database. Its temporary copy may be too large for memory, and stays beside it. */
+  vacuum(): void {
+    const folder = dirname(this.#path).replaceAll("'", "''");
+    this.exec(`PRAGMA temp_store = FILE; PRAGMA temp_store_directory = '${folder}'`);
+    try {
+      this.exec('VACUUM');
+    } finally {
+      this.exec("PRAGMA temp_store_directory = ''; PRAGMA temp_store = MEMORY");
+    }
   }
 
   /** Empties the write-ahead log; false if another process is still reading from it. */

@@ -12,3 +12,5 @@ export const MAX_RANK = 65_535;
 export const MAX_INTERVAL_MICRO_KWH = 10n ** 12n;
 /** Retention spares what was imported or edited within this many days, however old its dates. */
 export const RETENTION_GRACE_DAYS = 90;
+/** Size of the list of erasures, bytes: a quarter of a million members. */
+export const MAX_ERASURE_LIST_BYTES = 16 * 1024 * 1024;

@@ -5,7 +5,9 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder } from '../files/write.js';
 import { locateRegister, Register } from './database.js';
+import { applyErasures } from './erase.js';
 import { EXTENSIONS } from './extensions.js';
+import { applyRetention } from './retention.js';
 
 export interface OpenOptions {
   /** Creates the register if there is none; otherwise that is NOT_FOUND. */
@@ -66,6 +68,8 @@ export function openRegister(dir: string, options: OpenOptions = {}): Register {
   const register = new Register(locateRegister(dir).database, options.now ?? Date.now);
   try {
     migrate(register);
+    applyErasures(register);
+    register.afterWrite = () => applyRetention(register);
     return register;
   } catch (error) {
     register.close();

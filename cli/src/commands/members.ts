@@ -1,0 +1,79 @@
+// `busbar members`: the member register, which is off the chain.
+import type { Command } from 'commander';
+import { wholeOption } from '../../../operator/src/arguments.js';
+import { oneOf } from '../../../operator/src/data/options.js';
+import * as run from '../../../operator/src/register/memberCommands.js';
+import { withRegister } from '../options/register.js';
+
+const IMPORT_HELP = `
+Columns are found by their titles. Each metering point has a row; rows with one
+member number, or one name, are one member. A list with warnings is only
+previewed until you add --yes. Importing twice changes nothing.
+
+Examples:
+  $ busbar members import members.csv --dir ./net
+  $ busbar members import club.xlsx --column Kunde=name --yes --dir ./net`;
+
+const EDIT_HELP = `
+Fields of a member: number, name, address, mail, iban, mandate, mandateDate,
+vat, vatId, group, account. Fields of a point: point, direction, from, to,
+factor, fraction, rank. An empty value clears a field.
+
+Examples:
+  $ busbar members edit M1 group=reduced --dir ./net
+  $ busbar members edit M1 point=AT001 to=2026-06-30 --dir ./net
+  $ busbar members edit new name=Bakery point=AT002 direction=both --dir ./net`;
+
+const WHO = 'member number, name, mail address, account or metering point';
+const formatExample = (line: string): string =>
+  `\nExample:\n  $ busbar members ${line} --dir ./net`;
+
+export function register(program: Command): void {
+  const members = program
+    .command('members')
+    .description('keep the register of members and their metering points')
+    .addHelpText('after', formatExample('list'));
+  const add = (name: string, description: string, help: string): Command =>
+    withRegister(members.command(name)).description(description).addHelpText('after', help);
+  add('import', 'add and update members from a spreadsheet', IMPORT_HELP)
+    .argument('<file>', 'CSV or XLSX file')
+    .option(
+      '--column <title=field>',
+      'read a column as this field, or with TITLE= leave it out; may be repeated',
+      (pair: string, earlier: readonly string[] = []) => [...earlier, pair],
+    )
+    .option('--dates <order>', 'order in 6/12/2026: dmy or mdy', oneOf('--dates', ['dmy', 'mdy']))
+    .option('--dry-run', 'only show the preview')
+    .option('--yes', 'import despite warnings')
+    .action(run.runMemberImport);
+  add('list', 'list the members', formatExample('list')).action(run.runMemberList);
+  add('show', 'show a member and their metering points', formatExample('show M1'))
+    .argument('<member>', WHO)
+    .action(run.runMemberShow);
+  add('edit', 'change or add a member or a metering point', EDIT_HELP)
+    .argument('<member>', `${WHO}; "new" adds a member`)
+    .argument('<changes...>', 'FIELD=VALUE')
+    .option('--remove-point', 'remove the point, which was entered by mistake')
+    .action(run.runMemberEdit);
+  add('export', "write all of a member's data as JSON", formatExample('export M1 --out M1.json'))
+    .argument('<member>', WHO)
+    .option('--out <file>', 'a new file; default: stdout')
+    .action(run.runMemberExport);
+  add('erase', 'erase a member for good, and list what remains', formatExample('erase M1 --yes'))
+    .argument('<member>', WHO)
+    .option('--yes', 'erase; without it the command only shows what would happen')
+    .option('--force', 'erase even if the member has days that are not billed')
+    .action(run.runMemberErase);
+  add('retention', 'show or set how long data are kept', formatExample('retention'))
+    .option(
+      '--value-months <n>',
+      'months for which interval values and source files are kept',
+      wholeOption('--value-months', { min: 3, max: 600 }),
+    )
+    .option(
+      '--invoice-years <n>',
+      'years for which invoices are kept',
+      wholeOption('--invoice-years', { min: 1, max: 50 }),
+    )
+    .action(run.runRetention);
+}

@@ -1,0 +1,11 @@
+// The options of commands that work on the member register and need no running node.
+import { type Command, Option } from 'commander';
+
+export const withRegister = (command: Command): Command =>
+  command
+    .addOption(
+      new Option('--dir <dir>', "directory of the centre's node, or of a dev or demo network")
+        .env('BUSBAR_DIR')
+        .makeOptionMandatory(),
+    )
+    .option('--json', 'one JSON document on stdout');

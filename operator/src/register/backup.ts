@@ -1,0 +1,83 @@
+// The register's part in `busbar backup` and `busbar restore`.
+import { chmodSync, existsSync, rmSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { networkPaths } from '../connection/networkPaths.js';
+import { makeFolder } from '../files/write.js';
+import { printDiagnostic } from '../print.js';
+import { locateRegister, type Register } from './database.js';
+import { addErasures, locateBackupErasures, readErasures } from './erasureList.js';
+import { hasRegister, openRegister, useRegister } from './register.js';
+import { listSources, locateSource } from './sources.js';
+
+/** A file of the backup, under its name in the restored folder. */
+interface BackupFile {
+  readonly name: string;
+  readonly from: { readonly path: string };
+}
+
+/** The folder of the node, or that of the local network to which it belongs. */
+function findRegisterDir(config: string): string | undefined {
+  const nodeDir = dirname(resolve(config));
+  if (hasRegister(nodeDir)) return nodeDir;
+  const above = dirname(nodeDir);
+  return existsSync(networkPaths(above).plan) && hasRegister(above) ? above : undefined;
+}
+
+function recordBackup(register: Register, file: string, verb: 'REPLACE' | 'IGNORE'): void {
+  const sql = `INSERT OR ${verb} INTO backups VALUES (?, ?)`;
+  register.transact(() => register.run(sql, resolve(file), register.now()));
+}
+
+/** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
+export async function backUpRegister<Result>(
+  { config, file }: { readonly config: string; readonly file: string },
+  save: (files: readonly BackupFile[]) => Promise<Result>,
+): Promise<Result> {
+  const dir = findRegisterDir(config);
+  if (dir === undefined) return save([]);
+  const { database, erasures, backupCopy } = locateRegister(dir);
+  return useRegister(dir, async (register) => {
+    recordBackup(register, file, 'REPLACE');
+    rmSync(backupCopy, { recursive: true, force: true });
+    makeFolder(backupCopy);
+    try {
+      const copy = join(backupCopy, 'register.db');
+      register.run('VACUUM INTO ?', copy);
+      chmodSync(copy, 0o600);
+      const sources = listSources(register).map(({ hash }) => locateSource(register, hash));
+      const others = [erasures, ...sources].filter((path) => existsSync(path));
+      return await save([
+        { name: relative(dir, database), from: { path: copy } },
+        ...others.map((path) => ({ name: relative(dir, path), from: { path } })),
+      ]);
+    } finally {
+      rmSync(backupCopy, { recursive: true, force: true });
+    }
+  });
+}
+
+/**
+ * Erases again, in the unpacked backup in `dir`, whoever is on the list beside the backup or on the
+ * given one. Throws NOT_FOUND, FILE_FORMAT.
+ */
+export function restoreRegister(
+  dir: string,
+  { file, erasures }: { readonly file: string; readonly erasures?: string | undefined },
+): void {
+  if (!hasRegister(dir)) return;
+  const lists = [locateBackupErasures(file)].filter((path) => existsSync(path));
+  if (erasures !== undefined) lists.push(erasures);
+  addErasures(locateRegister(dir).erasures, lists.flatMap(readErasures));
+  const register = openRegister(dir);
+  try {
+    recordBackup(register, file, 'IGNORE');
+  } finally {
+    register.close();
+  }
+  printDiagnostic(
+    lists.length > 0
+      ? `the member register is restored, without the members erased in ${lists.join(' and ')}`
+      : `the member register is restored. There is no ${locateBackupErasures(file)}: if members ` +
+          'were erased after this backup, erase them again, or restore with --erasures FILE',
+  );
+}

@@ -1,0 +1,197 @@
+// Merges a list of members into the register. An empty cell changes nothing, and nobody is removed
+// for being absent from the list.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import type { Register } from './database.js';
+import type { Findings, ListEntry, ListedPoint, MemberList } from './memberList.js';
+import {
+  addMember,
+  DETAIL_NAMES,
+  listMembers,
+  type Member,
+  type MemberDetails,
+  updateMember,
+} from './members.js';
+import {
+  listMemberPoints,
+  listPoints,
+  type NewPoint,
+  normalisePoint,
+  type Point,
+  savePoint,
+  WHOLE_PPM,
+} from './points.js';
+
+export interface MemberChange {
+  readonly number: string;
+  readonly name: string;
+  readonly status: 'new' | 'changed' | 'unchanged';
+  /** The fields that change, `points` among them. */
+  readonly changes: readonly string[];
+}
+
+export interface MemberImport extends Findings {
+  readonly members: readonly MemberChange[];
+}
+
+/** The rows of one member. */
+interface Person {
+  readonly line: number;
+  details: Partial<MemberDetails>;
+  readonly points: (ListedPoint & { readonly line: number })[];
+}
+
+export const normaliseName = (text = ''): string =>
+  text.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
+
+const listDifferences = (a: Partial<MemberDetails>, b: Partial<MemberDetails>) =>
+  DETAIL_NAMES.filter((name) => a[name] && b[name] && a[name] !== b[name]);
+
+const isSamePoint = (a: ListedPoint, b: ListedPoint): boolean =>
+  a.direction === b.direction && normalisePoint(a.id) === normalisePoint(b.id);
+
+/** Rows belong together if they have one number or, without it, one name and nothing else differs. */
+function groupRows(entries: readonly ListEntry[], { warnings, errors }: Findings): Person[] {
+  const groups = new Map<string, Person[]>();
+  const people: Person[] = [];
+  for (const { line, details, points } of entries) {
+    const key = details.number ? `#${details.number}` : ` ${normaliseName(details.name)}`;
+    const alike = groups.get(key) ?? [];
+    const [first] = alike;
+    if (details.name === undefined && (first === undefined || !details.number)) {
+      errors.push(`line ${line}: the name is missing`);
+      continue;
+    }
+    const fitting = alike.filter((other) => listDifferences(other.details, details).length === 0);
+    let [person] = fitting;
+    if (fitting.length > 1)
+      errors.push(`line ${line}: several members have this name; add numbers`);
+    if (first !== undefined && person === undefined) {
+      const differing = listDifferences(first.details, details).join(', ');
+      const lines = `lines ${first.line} and ${line}`;
+      if (details.number) errors.push(`${lines}: one member number with different ${differing}`);
+      else warnings.push(`${lines}: one name with different ${differing}, read as two members`);
+    }
+    if (person === undefined) {
+      person = { line, details, points: [] };
+      groups.set(key, [...alike, person]);
+      people.push(person);
+    }
+    person.details = { ...person.details, ...details };
+    person.points.push(...points.map((point) => ({ ...point, line })));
+  }
+  return people;
+}
+
+/** Among members of the same name, the one who has most in common with the rows. */
+function findNamesake(register: Register, person: Person, namesakes: readonly Member[]) {
+  const { details } = person;
+  const scored = namesakes
+    .filter(({ number }) => details.number === undefined || /^M\d+$/.test(number))
+    .map((member) => {
+      const held = listMemberPoints(register, member.id);
+      const points = person.points.filter((point) => held.some((one) => isSamePoint(one, point)));
+      const marks = ['address', 'mail', 'iban', 'account'] as const;
+      const shared = marks.filter((name) => details[name] === member[name]).length + points.length;
+      const differing = listDifferences(member, details).filter((name) =>
+        marks.some((mark) => mark === name),
+      );
+      return { member, shared, differing: differing.length };
+    })
+    .filter(({ shared, differing }) => shared > 0 || differing === 0)
+    .sort((a, b) => b.shared - a.shared || a.differing - b.differing);
+  return scored[0]?.member;
+}
+
+/** The points that are new or changed, the latter with their `row`. */
+function planPoints(register: Register, person: Person, member: number) {
+  const held = listMemberPoints(register, member);
+  return person.points.flatMap(({ line, ...listed }) => {
+    const same = held.filter((point) => isSamePoint(point, listed));
+    const isOnly = person.points.filter((point) => isSamePoint(point, listed)).length === 1;
+    // A hold that has ended stays when the same point is listed from a later day.
+    const isLater = (listed.firstDay ?? -Infinity) > (same[0]?.lastDay ?? Infinity);
+    const old =
+      same.find(({ firstDay }) => firstDay === listed.firstDay) ??
+      (isOnly && same.length === 1 && !isLater ? same[0] : undefined);
+    const point: NewPoint = { ...old, ...listed, member };
+    const names = Object.keys(listed) as (keyof Point)[];
+    return old && names.every((name) => old[name] === point[name]) ? [] : [{ line, point }];
+  });
+}
+
+function savePoints(register: Register, plans: ReturnType<typeof planPoints>, errors: string[]) {
+  const changed = plans.filter(({ point }) => point.row !== undefined);
+  const rows = new Set<number | undefined>();
+  // Changed holds are removed first, so that a point can change hands in any order of the rows.
+  for (const { point } of changed) register.run('DELETE FROM points WHERE row = ?', point.row);
+  for (const { line, point } of [...changed, ...plans.filter((plan) => !changed.includes(plan))]) {
+    try {
+      if (point.row !== undefined && rows.has(point.row))
+        throw new ProtocolError('CONFLICT', `metering point ${point.id} is listed twice`);
+      rows.add(point.row);
+      savePoint(register, point);
+    } catch (error) {
+      if (!(error instanceof ProtocolError) || !/^(USAGE|CONFLICT)$/.test(error.code)) throw error;
+      errors.push(`line ${line}: ${error.message}`);
+    }
+  }
+}
+
+/** What is implausible in the register as a whole. */
+export function checkRegister(register: Register): Findings {
+  const today = Math.floor(register.now() / DAY_MS);
+  const sum = listPoints(register, today).reduce((ppm, point) => ppm + point.fractionPpm, 0n);
+  const shared = register.all<{ numbers: string }>(
+    `SELECT group_concat(number, ' and ') AS numbers FROM members WHERE account != ''
+     GROUP BY account HAVING count(*) > 1`,
+  );
+  return {
+    warnings: sum > WHOLE_PPM ? ["the fractions of today's points add up to more than 100%"] : [],
+    errors: shared.map(({ numbers }) => `members ${numbers} have the same account`),
+  };
+}
+
+/** Call it inside `rehearse`, or inside `transact` and throw if there are errors. */
+export function mergeMembers(register: Register, list: MemberList): MemberImport {
+  const [warnings, errors] = [[...list.warnings], [...list.errors]];
+  const people = groupRows(list.entries, { warnings, errors });
+  const numbers = new Set(people.map(({ details }) => details.number));
+  const existing = listMembers(register);
+  const byNumber = new Map(existing.map((member) => [member.number, member]));
+  const byName = new Map<string, Member[]>();
+  for (const member of existing.filter(({ number }) => !numbers.has(number))) {
+    const name = normaliseName(member.name);
+    byName.set(name, [...(byName.get(name) ?? []), member]);
+  }
+  const plans: ReturnType<typeof planPoints> = [];
+  const merge = (person: Person): MemberChange => {
+    const { line, details } = person;
+    const key = normaliseName(details.name);
+    const namesakes = byName.get(key) ?? [];
+    const old = byNumber.get(details.number ?? '') ?? findNamesake(register, person, namesakes);
+    const others = namesakes.filter((member) => member !== old);
+    byName.set(key, others);
+    if (old === undefined && others.length > 0)
+      warnings.push(`line ${line}: ${others[0]?.number} has the same name; this is a new member`);
+    if (old !== undefined && normaliseName(old.name) !== key)
+      warnings.push(`line ${line}: member ${old.number}, ${old.name}, gets another name`);
+    const member = old ? { ...old, ...details } : addMember(register, { name: '', ...details });
+    const fields = DETAIL_NAMES.filter((name) => old !== undefined && old[name] !== member[name]);
+    if (fields.length > 0) updateMember(register, member);
+    const points = planPoints(register, person, member.id);
+    plans.push(...points);
+    const changes = old && points.length > 0 ? [...fields, 'points'] : fields;
+    const status = old === undefined ? 'new' : changes.length > 0 ? 'changed' : 'unchanged';
+    return { number: member.number, name: member.name, status, changes };
+  };
+  // Listed numbers are taken before Busbar gives out any of its own.
+  const members = people.toSorted((a, b) => +!a.details.number - +!b.details.number).map(merge);
+  savePoints(register, plans, errors);
+  const whole = checkRegister(register);
+  return {
+    members,
+    warnings: [...warnings, ...whole.warnings],
+    errors: [...errors, ...whole.errors],
+  };
+}

@@ -1,0 +1,69 @@
+// Imports the files of a folder as they arrive. It polls, because file events do not work on
+// network shares, and it takes a file only once it has stopped changing.
+import { readdirSync, statSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Register } from './database.js';
+import { type ImportOptions, type ImportReport, importData } from './importData.js';
+import { listPoints } from './points.js';
+
+/** Names under which browsers, mail and transfer programs write a file before they rename it. */
+const UNFINISHED = /^[.~]|\.(part|partial|filepart|crdownload|download|tmp)$|^Thumbs\.db$/i;
+
+/** By path, oldest first; a stamp changes whenever its file does. */
+function stampFiles(folder: string): Map<string, string> {
+  let names: string[];
+  try {
+    names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    throw new ProtocolError('NOT_FOUND', `${folder}: cannot watch this as a folder (${code})`);
+  }
+  const files = names
+    .filter((name) => !name.split(sep).some((part) => UNFINISHED.test(part)))
+    .sort()
+    .flatMap((name) => {
+      const stats = statSync(join(folder, name), { throwIfNoEntry: false });
+      return stats?.isFile() && stats.size > 0 ? [{ path: join(folder, name), stats }] : [];
+    })
+    .sort((a, b) => a.stats.mtimeMs - b.stats.mtimeMs);
+  return new Map(files.map(({ path, stats }) => [path, `${stats.size} ${stats.ctimeMs}`]));
+}
+
+export class FolderWatcher {
+  readonly #folder: string;
+  #previous: ReadonlyMap<string, string> = new Map();
+  #points = '';
+  readonly #imported = new Map<string, string>();
+  /** Files that had unknown points are read again when the register's points change. */
+  readonly #withUnknown = new Set<string>();
+
+  constructor(folder: string) {
+    this.#folder = resolve(folder);
+  }
+
+  /** Imports the files that have not changed since the previous call; undefined if there are none. */
+  poll(register: Register, options: ImportOptions): ImportReport | undefined {
+    const points = listPoints(register)
+      .map(({ id, direction, firstDay, lastDay }) => [id, direction, firstDay, lastDay])
+      .join();
+    if (points !== this.#points) {
+      for (const path of this.#withUnknown) this.#imported.delete(path);
+      this.#withUnknown.clear();
+      this.#points = points;
+    }
+    const stamps = stampFiles(this.#folder);
+    const ready = [...stamps].filter(
+      ([path, stamp]) => this.#previous.get(path) === stamp && this.#imported.get(path) !== stamp,
+    );
+    this.#previous = stamps;
+    if (ready.length === 0) return undefined;
+    const paths = ready.map(([path]) => path);
+    const report = importData(register, paths, options);
+    for (const [path, stamp] of ready) {
+      this.#imported.set(path, stamp);
+      if (report.unknown.length > 0) this.#withUnknown.add(path);
+    }
+    return report;
+  }
+}
