@@ -169,6 +169,10 @@ export const MAX_TARIFF_GROUPS = 32;
 export const MAX_TARIFF_FEES = 16;
 /** Name of a tariff group, a fee or a price index, bytes. */
 export const MAX_TARIFF_NAME_BYTES = 64;
+/** Size of a tariff file, or of a table of shares or ranks, bytes. */
+export const MAX_TARIFF_FILE_BYTES = 1024 * 1024;
+/** Prices that one file may yield: ten years of quarter hours. */
+export const MAX_FILE_PRICES = 352_000;
 /** Size of a file of index prices: ten years of quarter hours as JSON, bytes. */
 export const MAX_PRICE_FILE_BYTES = 64 * 1024 * 1024;
 /** Changes of market parameters, over all markets, that the state holds at one time. */

@@ -9,6 +9,7 @@ import {
   MAX_TARIFF_GROUPS,
   MAX_TARIFF_NAME_BYTES,
 } from './limits.js';
+import { ALL_WEEKDAYS } from './weekdays.js';
 
 export const SHARING_PRICE_DECIMALS = 5;
 
@@ -16,7 +17,7 @@ export const SHARING_PRICE_DECIMALS = 5;
 export const ALWAYS = {
   firstDate: 101,
   lastDate: 1231,
-  weekdays: 127,
+  weekdays: ALL_WEEKDAYS,
   fromMinute: 0,
   untilMinute: 1440,
 } as const;
