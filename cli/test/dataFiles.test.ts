@@ -9,7 +9,8 @@ import fc from 'fast-check';
 import { sumOf } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { profilesOfDay, rebinned } from '../../lab/src/data/day.js';
-import { dataOf, readData } from '../../operator/src/data/folder.js';
+import { readData } from '../../operator/src/data/folder.js';
+import { readTableSeries } from '../../operator/src/data/readTable.js';
 import { ordersIn } from '../../operator/src/data/orders.js';
 import type { DataOptions } from '../../operator/src/data/options.js';
 import { type Understood, understoodOf } from '../../operator/src/data/understood.js';
@@ -113,7 +114,7 @@ test('gaps are named with home and time, and filled on request', () => {
 for (const [name, words] of Object.entries({
   'cumulative-registers.csv': /:2: h1: load_kwh only increases, like a meter register/,
   'negative-net.csv': /:123: h2: load_kwh is negative .*--columns net=load_kwh/,
-  'workbook.xlsx': /save it as CSV/,
+  'workbook.xlsx': /the sheet "Messwerte" is missing/,
 }))
   test(`refused with the cause: ${name}`, () =>
     assert.throws(
@@ -141,7 +142,7 @@ test('net energy is taken apart where somebody says that it is net', () => {
 
 /** Two rows or more of a small text. */
 const ofText = (text: string | Uint8Array, options: DataOptions = {}): Understood =>
-  understoodOf(dataOf(typeof text === 'string' ? Buffer.from(text) : text, 'Nr 7.csv', options));
+  understoodOf(readTableSeries('Nr 7.csv', Buffer.from(text), options).table);
 
 /** Rows of one home at 0:00 and 0:15 with these loads. */
 const two = (a: string, b: string, head = 'time,load_kwh'): string =>

@@ -4,9 +4,9 @@ import { sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Calendar } from './calendar.js';
-import type { Data } from './folder.js';
 import { gapsOf, spanOf } from './gaps.js';
 import { RAW_DECIMALS } from './quantity.js';
+import type { Series } from './series.js';
 
 /** Gaps that are listed; the notes say how many there are. */
 const LISTED = 100;
@@ -47,7 +47,7 @@ export function understoodLines({ homes, gaps, notes, ...rest }: Understood): re
 const kWh = (values: readonly (bigint | undefined)[]): string =>
   printMinimal(sumOf(values.map((value) => value ?? 0n)), RAW_DECIMALS);
 
-export function understoodOf(data: Data): Understood {
+export function understoodOf(data: Series): Understood {
   const { homes, stepMs, calendar } = data;
   const span = spanOf(data);
   const gaps = homes.flatMap((home) => gapsOf(home, span));
