@@ -98,7 +98,7 @@ test('a guessed word fails like any unknown command and names the right one', ()
   assert.equal(runBusbar(['help', 'nonsense']).status, 2);
   const expected = {
     ...{ join: 'home join', bill: 'home bill', invoice: 'books invoices' },
-    ...{ tariff: 'market propose', members: 'invite' },
+    ...{ tariff: 'market propose' },
   };
   for (const [word, command] of Object.entries(expected))
     for (const args of [

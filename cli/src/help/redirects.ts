@@ -27,15 +27,6 @@ export const REDIRECTS: ReadonlyMap<string, readonly Suggestion[]> = new Map([
       ['home terms', "show or set your home's price limits"],
     ],
   ],
-  [
-    'members',
-    [
-      ['invite', 'invite households to the community'],
-      ['admit --requests', 'list the households that wait for admission'],
-      ['meter list', 'list the households that have a meter'],
-      ['account show', "show one member's account"],
-    ],
-  ],
 ]);
 
 /** Fails as commander does for an unknown command, with the advice appended. */
