@@ -16,6 +16,7 @@ import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { kWhMinimal, moneyWords } from '../../../lab/src/demo/show.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
 import { addDataOptions } from '../options/data.js';
+import { addShareCommand } from './dataShare.js';
 
 const HELP = `
 Reads the same files as "busbar demo --data"; see docs/research/data.md.
@@ -63,6 +64,7 @@ export function register(program: Command): void {
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', BILLS_HELP)
     .action(runBills);
+  addShareCommand(data);
 }
 
 interface BillsOptions extends Options {

@@ -1,0 +1,117 @@
+// Puts the series of interval files on one grid of quarter hours, for `busbar data share`.
+import { largest } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
+import type { Direction } from '../../../market/src/sharing/model.js';
+import type { IntervalFile, IntervalSeries } from '../../../operator/src/intervals/series.js';
+
+const INTERVAL_MS = 15 * MINUTE_MS;
+const QUALITY_RANKS = { provisional: 0, substitute: 1, measured: 2 } as const;
+
+export interface GridPoint {
+  readonly id: string;
+  readonly direction: Direction;
+  readonly metered: readonly bigint[];
+  readonly delivered: readonly bigint[] | undefined;
+}
+
+export interface PointGrid {
+  /** The start of each interval in which any point has a value, ascending. */
+  readonly startsMs: readonly number[];
+  /** Sorted by id; consumption comes first. */
+  readonly points: readonly GridPoint[];
+}
+
+interface Slot {
+  microKwh: bigint;
+  coveredMs: number;
+  quality: number;
+  readonly versionMs: number;
+}
+/** By the number of the interval since 1970. */
+type Slots = Map<number, Slot>;
+type Note = (text: string) => void;
+
+/** Sums shorter values, and spreads longer ones evenly without losing a unit. */
+function resample({ values, versionMs = 0 }: IntervalSeries): Slots {
+  const slots: Slots = new Map();
+  for (const { startMs, durationMs, microKwh, quality } of values) {
+    const endMs = startMs + durationMs;
+    for (let ms = startMs, given = 0n; ms < endMs; ) {
+      const interval = Math.floor(ms / INTERVAL_MS);
+      const untilMs = Math.min(endMs, (interval + 1) * INTERVAL_MS);
+      const upTo =
+        untilMs === endMs ? microKwh : (microKwh * BigInt(untilMs - startMs)) / BigInt(durationMs);
+      const slot = slots.get(interval) ?? { microKwh: 0n, coveredMs: 0, quality: 2, versionMs };
+      slot.microKwh += upTo - given;
+      slot.coveredMs += untilMs - ms;
+      slot.quality = Math.min(slot.quality, QUALITY_RANKS[quality]);
+      slots.set(interval, slot);
+      given = upTo;
+      ms = untilMs;
+    }
+  }
+  return slots;
+}
+
+/** As in the register: the later version, the better quality, then the later file. */
+function mergeSeries(all: readonly IntervalSeries[], note: Note): Slots {
+  const [merged = new Map<number, Slot>(), ...later] = all.map(resample);
+  let disputed = 0;
+  for (const [interval, slot] of later.flatMap((slots) => [...slots])) {
+    const old = merged.get(interval) ?? slot;
+    const standing = slot.versionMs - old.versionMs || slot.quality - old.quality;
+    if (standing === 0 && slot.microKwh !== old.microKwh) disputed++;
+    const winsTie = slot.versionMs === 0 || slot.microKwh >= old.microKwh;
+    if (standing > 0 || (standing === 0 && winsTie)) merged.set(interval, slot);
+  }
+  if (disputed > 0) note(`files of equal version and quality disagree in ${disputed} intervals`);
+  return merged;
+}
+
+function createPoint(all: readonly IntervalSeries[], intervals: number[], note: Note): GridPoint {
+  const { point: id, direction } = all[0] as IntervalSeries;
+  const noteOnPoint: Note = (text) => note(`${id} (${direction}): ${text}`);
+  const read = (quantity: IntervalSeries['quantity']): Slots =>
+    mergeSeries(
+      all.filter((series) => series.quantity === quantity),
+      noteOnPoint,
+    );
+  const [slots, shared, surplus] = [read('metered'), read('shared'), read('surplus')];
+  const gaps = intervals.filter((at) => (slots.get(at)?.coveredMs ?? 0) < INTERVAL_MS).length;
+  if (gaps > 0) noteOnPoint(`values are missing in ${gaps} intervals and count as 0`);
+  const metered = intervals.map((at) => slots.get(at)?.microKwh ?? 0n);
+  const findDelivered = (at: number, i: number): bigint => {
+    const left = surplus.get(at)?.microKwh;
+    const taken = left === undefined ? 0n : largest((metered[i] as bigint) - left, 0n);
+    return shared.get(at)?.microKwh ?? taken;
+  };
+  const delivered = shared.size + surplus.size === 0 ? undefined : intervals.map(findDelivered);
+  return { id, direction, metered, delivered };
+}
+
+/** Calls `note` with what was left out or assumed. Throws FILE_FORMAT where there is no value. */
+export function createPointGrid(files: Iterable<IntervalFile>, note: Note): PointGrid {
+  const byPoint = new Map<string, IntervalSeries[]>();
+  const seen = new Set<number>();
+  for (const file of files) {
+    for (const text of file.notes) note(`${file.name}: ${text}`);
+    for (const series of file.series) {
+      const key = `${series.point}\0${series.direction}`;
+      byPoint.set(key, [...(byPoint.get(key) ?? []), series]);
+      for (const { startMs, durationMs } of series.values)
+        for (let at = Math.floor(startMs / INTERVAL_MS); at * INTERVAL_MS < startMs + durationMs; )
+          seen.add(at++);
+    }
+    if (file.series.some(({ values }) => values.some((one) => one.durationMs > INTERVAL_MS)))
+      note(`${file.name}: values of more than 15 minutes were spread evenly`);
+  }
+  if (seen.size === 0) throw new ProtocolError('FILE_FORMAT', 'the files have no interval values');
+  const intervals = [...seen].sort((a, b) => a - b);
+  return {
+    startsMs: intervals.map((at) => at * INTERVAL_MS),
+    points: [...byPoint.keys()]
+      .sort()
+      .map((key) => createPoint(byPoint.get(key) ?? [], intervals, note)),
+  };
+}
