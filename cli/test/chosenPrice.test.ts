@@ -123,3 +123,13 @@ test('with --ask only yes sends the proposal; without it a terminal is not asked
   assert.equal((await runTyping('no', 'retail=0.34')).code, undefined);
   assert.equal(marketOf(node.view.chain, 'spot')?.params.retail, 340n);
 });
+
+test('a proposal takes bands by weekday, and a later one keeps them', async (t) => {
+  const { node, propose } = await start(t, { retail: '0.32' });
+  await propose('tariffs=sat-sun/00:00/0.24/0.08');
+  await propose('utcOffset=+01:00');
+  assert.deepEqual(marketOf(node.view.chain, 'spot')?.params.tariffs, [
+    { season: 101, fromMinute: 0, retail: 240n, feedIn: 80n, weekdays: 96 },
+    { season: 101, fromMinute: 0, retail: 320n, feedIn: 80n },
+  ]);
+});

@@ -16,7 +16,7 @@ import {
   type ValueOf,
 } from './codec/codec.js';
 import { MONEY_MORE } from './decimal.js';
-import { bandAt, SUMMER_TIMES, type TariffBand, tariffsField } from './tariffs.js';
+import { bandAt, hasWeekdays, SUMMER_TIMES, type TariffBand, tariffsField } from './tariffs.js';
 import {
   assignVersion,
   findFirstVersion,
@@ -393,7 +393,8 @@ export type MarketConfig = ValueOf<typeof marketField>;
 /** The oldest rules version that has the market's mechanism and every parameter that it sets. */
 export function findMarketVersion({ mechanism, params }: MarketConfig): number {
   const used = PARAM_NAMES.filter((name) => !isDefault(params, name));
-  return Math.max(findFirstVersion(mechanism), ...used.map(sinceOf));
+  const byBands = params.tariffs.some(hasWeekdays) ? findFirstVersion('pricesByWeekday') : 1;
+  return Math.max(findFirstVersion(mechanism), byBands, ...used.map(sinceOf));
 }
 
 /** Length of a period where the file says nothing, chain ms. */

@@ -101,6 +101,8 @@ const FEATURES = {
       'grantsByTermsInForce',
       // A buyer's lock follows its quotes for round 2 (market-two-round 4.12).
       'coversAdjustedQuotes',
+      // A band of a market's tariffs may name weekdays (parameters 3.2).
+      'pricesByWeekday',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

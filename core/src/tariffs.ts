@@ -1,20 +1,40 @@
-// What the grid charges and pays by season and time of day (parameters 3.2). Local time is that of
-// a fixed offset to UTC, one hour more in summer where the parameter says so: no table of time
-// zones that nodes could disagree about.
-import { list, record, u32, u64, type ValueOf } from './codec/codec.js';
+// What the grid charges and pays by season, weekday and time of day (parameters 3.2). Local time is
+// that of a fixed offset to UTC, one hour more in summer where the parameter says so: no table of
+// time zones that nodes could disagree about.
+import { type Field, list, MISFIT, record, u32, u64, type ValueOf } from './codec/codec.js';
 import { MAX_TARIFF_BANDS } from './limits.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './time.js';
+import { ALL_WEEKDAYS } from './weekdays.js';
 
-const bandField = record('tariff band', {
+const BAND_FIELDS = {
   /** First day of its season: month x 100 + day. */
   season: u32,
   /** Minute of the local day from which on it holds. */
   fromMinute: u32,
   retail: u64,
   feedIn: u64,
-});
-/** Prices from a time of day on, until the next band of the same season. */
-export type TariffBand = ValueOf<typeof bandField>;
+};
+const dailyBand = record('tariff band', BAND_FIELDS);
+const weekdayBand = record('tariff band', { ...BAND_FIELDS, weekdays: u32 });
+
+/** Prices from a time of day on, until the next band of the same season and weekdays. */
+export type TariffBand = ValueOf<typeof dailyBand> & {
+  /** Bit 0 is Monday. A band without them holds on the days that no other band names. */
+  readonly weekdays?: number;
+};
+
+export const hasWeekdays = (band: TariffBand): band is ValueOf<typeof weekdayBand> =>
+  band.weekdays !== undefined;
+
+/** A band without weekdays keeps the four fields, and so the bytes, of rules version 5. */
+const bandField: Field<TariffBand> = {
+  ...weekdayBand,
+  toWire: (band) => (hasWeekdays(band) ? weekdayBand.toWire(band) : dailyBand.toWire(band)),
+  fromWire(wire) {
+    const daily = dailyBand.fromWire(wire);
+    return daily === MISFIT ? weekdayBand.fromWire(wire) : daily;
+  },
+};
 export const tariffsField = list(bandField, MAX_TARIFF_BANDS);
 
 export const SUMMER_TIMES = ['none', 'eu'] as const;
@@ -73,7 +93,33 @@ export function bandAt(of: Tariffs, atMs: bigint): TariffBand | undefined {
   const minute = local.getUTCHours() * 60 + local.getUTCMinutes();
   const season = lastBegun(tariffs, (band) => band.season <= day)?.season;
   const own = tariffs.filter((band) => band.season === season);
-  return lastBegun(own, (band) => band.fromMinute <= minute);
+  const weekday = 1 << ((local.getUTCDay() + 6) % 7);
+  const named = own.filter(({ weekdays = 0 }) => (weekdays & weekday) !== 0);
+  const ofDay = named.length > 0 ? named : own.filter((band) => !hasWeekdays(band));
+  return lastBegun(ofDay, (band) => band.fromMinute <= minute);
+}
+
+/** Whether every day of the week has a band in that season. */
+export const coversWeek = (tariffs: readonly TariffBand[], season: number): boolean =>
+  tariffs
+    .filter((band) => band.season === season)
+    .reduce((days, { weekdays = ALL_WEEKDAYS }) => days | weekdays, 0) === ALL_WEEKDAYS;
+
+/** The end of a refusal of prices that only energy sharing can bill. */
+export const SHARING_TAKES_IT =
+  'the mechanism "sharing" takes such prices (docs/markets/sharing.md)';
+
+function findOrderFault(band: TariffBand, earlier: readonly TariffBand[]): string | undefined {
+  const { season, fromMinute, weekdays } = band;
+  const own = earlier.filter((other) => other.season === season);
+  const before = own.filter((other) => other.weekdays === weekdays).at(-1);
+  if (season < (earlier.at(-1)?.season ?? 0) || fromMinute <= (before?.fromMinute ?? -1))
+    return 'must start later than the previous band';
+  if (weekdays === undefined) return undefined;
+  if (weekdays < 1 || weekdays > ALL_WEEKDAYS) return 'not a valid set of weekdays';
+  if (own.some(({ weekdays: other = 0 }) => other !== weekdays && (other & weekdays) !== 0))
+    return 'its weekdays must be those of an earlier band, or have none in common with them';
+  return undefined;
 }
 
 const LONGEST_MONTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
@@ -81,18 +127,16 @@ const LONGEST_MONTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 /** Why the bands are none, or undefined. */
 export function faultOf({ tariffs, utcOffset }: Tariffs): string | undefined {
   if (offsetMinutes(utcOffset) === undefined) return 'utcOffset: expected an offset like +01:00';
-  for (const [i, { season, fromMinute, retail, feedIn }] of tariffs.entries()) {
+  for (const [i, band] of tariffs.entries()) {
+    const { season, fromMinute, retail, feedIn } = band;
     const days = LONGEST_MONTHS[Math.floor(season / 100) - 1] ?? 0;
     if (season % 100 < 1 || season % 100 > days)
       return `tariffs[${i}]: not a valid day of the year`;
     if (fromMinute >= 1440) return `tariffs[${i}]: not a valid time of day`;
-    if (feedIn > retail) return `tariffs[${i}]: feedIn must not exceed retail`;
-    const before = tariffs[i - 1];
-    const isLater =
-      before === undefined ||
-      season > before.season ||
-      (season === before.season && fromMinute > before.fromMinute);
-    if (!isLater) return `tariffs[${i}]: must start later than the previous band`;
+    if (feedIn > retail) return `tariffs[${i}]: feedIn must not exceed retail; ${SHARING_TAKES_IT}`;
+    const fault = findOrderFault(band, tariffs.slice(0, i));
+    if (fault !== undefined) return `tariffs[${i}]: ${fault}`;
+    if (!coversWeek(tariffs, season)) return `tariffs[${i}]: a weekday of its season has no band`;
   }
   return undefined;
 }

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { checkMarket } from '../../../core/src/checkMarket.js';
+import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type MarketConfig, MARKET_PARAMS, PARAM_NAMES } from '../../../core/src/markets.js';
 import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
@@ -216,7 +217,9 @@ function changed(actor: Actor, view: MarketView, options: ProposeOptions): Marke
   const { mechanism } = own;
   if (hasTrait(mechanism, 'publishesBooks'))
     throw new ProtocolError('USAGE', `${own.id} has no parameters: use busbar sharing tariff`);
-  const usual = { feedIn: '0', retail: '0', mechanism };
+  // Weekdays that new bands leave out keep these prices.
+  const print = (price: bigint): string => printMinimal(price, actor.scale.price);
+  const usual = { feedIn: print(own.params.feedIn), retail: print(own.params.retail), mechanism };
   const isMiddle = ([file, value]: readonly [string, string]): boolean =>
     hasTrait(mechanism, 'sharesByMeter') && file === 'price' && value === MIDDLE;
   const values = given.filter((one) => !isMiddle(one));

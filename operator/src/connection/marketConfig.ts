@@ -22,11 +22,12 @@ function valueOf(mechanism: Mechanism, name: ParamName, said: Said): unknown {
   if (kind === 'edges')
     return (said as readonly (readonly string[])[]).map(([from, to]) => ({ from, to }));
   if (kind === 'tariffs')
-    return (said as readonly (readonly string[])[]).map(([season, from, retail, feedIn]) => ({
+    return (said as readonly (readonly string[])[]).map(([season, from, retail, feedIn, days]) => ({
       season: Number(season),
       fromMinute: Number(from),
       retail: BigInt(retail as string),
       feedIn: BigInt(feedIn as string),
+      ...(days !== undefined && { weekdays: Number(days) }),
     }));
   return kind === 'count' ? Number(said) : BigInt(said as string);
 }

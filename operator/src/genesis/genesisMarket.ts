@@ -151,16 +151,20 @@ function paramJson(name: string, value: string): unknown {
   }
 }
 
-/** "04-01/06:00/0.32/0.08": season, time of day, retail, feedIn; the season may be left out. */
+/** "04-01/sat-sun/06:00/0.32/0.08"; the season and the weekdays may be left out. */
 function bandJson(text: string): object {
   const parts = text.split('/');
-  const [season, from, retail, feedIn] = parts.length === 3 ? [undefined, ...parts] : parts;
-  if (parts.length < 3 || parts.length > 4)
+  const [from, retail, feedIn] = parts.slice(-3);
+  const when = parts.slice(0, -3);
+  const days = /^[a-z]/i.test(when.at(-1) ?? '') ? when.pop() : undefined;
+  const [season] = when;
+  if (parts.length < 3 || when.length > 1)
     throw new ProtocolError(
       'USAGE',
-      '--param tariffs: expected [SEASON/]TIME/RETAIL/FEED-IN, such as 06:00/0.32/0.08',
+      '--param tariffs: expected [SEASON/][DAYS/]TIME/RETAIL/FEED-IN, such as 06:00/0.32/0.08',
     );
-  return { ...(season !== undefined && { season }), from, retail, feedIn };
+  const optional = { ...(season !== undefined && { season }), ...(days !== undefined && { days }) };
+  return { ...optional, from, retail, feedIn };
 }
 
 /** Switches of the consensus parameters are the only ones that are no number. */

@@ -90,7 +90,8 @@ function inferEnds(reading: Reading, startsMs: readonly number[]): Map<number, n
     while (steps[last] === HOUR_MS) last++;
     if (last - first < STEPS_OF_HOURLY_DAY) continue;
     const isLastHourly = (steps[last] ?? HOUR_MS) >= HOUR_MS;
-    for (const ms of starts.slice(first, isLastHourly ? last + 1 : last)) ends.set(ms, ms + HOUR_MS);
+    for (const ms of starts.slice(first, isLastHourly ? last + 1 : last))
+      ends.set(ms, ms + HOUR_MS);
   }
   return ends;
 }

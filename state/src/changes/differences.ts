@@ -11,16 +11,19 @@ import {
 } from '../../../core/src/markets.js';
 import { termsOf } from '../../../core/src/marketTerms.js';
 import type { TariffBand } from '../../../core/src/tariffs.js';
+import { formatWeekdays } from '../../../core/src/weekdays.js';
 import type { Chain } from '../chain.js';
 
 const MINUTES = 60n;
 const two = (value: bigint): string => value.toString().padStart(2, '0');
 
-function bandText({ season, fromMinute, retail, feedIn }: TariffBand, decimals: number): string {
+function bandText(band: TariffBand, decimals: number): string {
+  const { season, fromMinute, retail, feedIn, weekdays } = band;
+  const days = weekdays === undefined ? '' : `${formatWeekdays(weekdays)} `;
   const [day, minute] = [BigInt(season), BigInt(fromMinute)];
   const from = `${two(minute / MINUTES)}:${two(minute % MINUTES)}`;
   const prices = [retail, feedIn].map((price) => printMinimal(price, decimals)).join('/');
-  return `${two(day / 100n)}-${two(day % 100n)} ${from} ${prices}`;
+  return `${two(day / 100n)}-${two(day % 100n)} ${days}${from} ${prices}`;
 }
 
 function textOf(market: MarketConfig, name: ParamName, priceDecimals: number): string {

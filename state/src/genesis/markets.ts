@@ -17,12 +17,12 @@ import {
   type ParamName,
   topOf,
 } from '../../../core/src/markets.js';
-import { MAX_MARKETS, MAX_TARIFF_BANDS } from '../../../core/src/limits.js';
-import { minuteOf, seasonOf, type TariffBand } from '../../../core/src/tariffs.js';
+import { MAX_MARKETS } from '../../../core/src/limits.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { findFirstVersion, supports, type Version } from '../../../core/src/rules.js';
 import { checkAuctionWork, readEdges } from './edges.js';
 import { Fields } from './fields.js';
+import { completeWeeks, readTariffs } from './tariffs.js';
 import type { FormatRules } from './formatRules.js';
 
 /** Parameters that files have and a chain cannot vary. */
@@ -98,7 +98,8 @@ interface Source extends MarketReading {
 function readParams(source: Source): MarketParams {
   const parts = new Map<string, Fields>();
   const values = PARAM_NAMES.map((name) => [name, readParam(source, name, parts)]);
-  const params = Object.fromEntries(values) as unknown as MarketParams;
+  const read = Object.fromEntries(values) as unknown as MarketParams;
+  const params = { ...read, tariffs: completeWeeks(source.given, read) };
   if ((params.price as bigint | undefined) === undefined)
     return { ...params, price: middlePrice(params) };
   // Older formats ignore a `price` beside `tariffs`, and their files must keep their chain ids.
@@ -152,25 +153,11 @@ function readParam(source: Source, name: ParamName, parts: Map<string, Fields>):
     case 'names':
       return readNames(f, key);
     case 'tariffs':
-      return readTariffs(f, key, priceDecimals);
+      return readTariffs(f, key, { priceDecimals, version: rules.version });
     default:
       return f.text(key);
   }
 }
-
-/** Bands of a tariff; one without a season is of the whole year. */
-const readTariffs = (f: Fields, key: string, priceDecimals: number): readonly TariffBand[] =>
-  f.list(key, MAX_TARIFF_BANDS).map(({ value, path }) => {
-    const band = new Fields(value, path, ['season', 'from', 'retail', 'feedIn']);
-    const season = seasonOf(band.text('season', '01-01'));
-    const fromMinute = minuteOf(band.text('from', '00:00'));
-    return {
-      season: season ?? band.refuse('season', 'expected a day of the year like 04-01'),
-      fromMinute: fromMinute ?? band.refuse('from', 'expected a time of day like 06:30'),
-      retail: band.decimal('retail', priceDecimals),
-      feedIn: band.decimal('feedIn', priceDecimals),
-    };
-  });
 
 /** Ids of markets; whether they exist, checkBeside says. */
 function readNames(f: Fields, key: string): readonly string[] {

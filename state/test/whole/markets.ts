@@ -18,7 +18,7 @@ import {
   type Param,
   type ParamName,
 } from '../../../core/src/markets.js';
-import type { Version } from '../../../core/src/rules.js';
+import { supports, type Version } from '../../../core/src/rules.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
 import { FormatRules } from '../../src/genesis/formatRules.js';
 import { readMarket } from '../../src/genesis/markets.js';
@@ -85,7 +85,17 @@ function drawOffsets({ random, extremes }: MarketStyle, mechanism: Mechanism, pe
   );
 }
 
-function drawTariffs({ random, retail, priceDecimals }: MarketStyle): readonly Json[] {
+function drawTariffs(style: MarketStyle): readonly Json[] {
+  const bands = drawDailyBands(style);
+  if (!supports(style.version, 'pricesByWeekday') || style.random.chance(0.5)) return bands;
+  const choices = style.random.pick([['thu'], ['mon-thu', 'fri-sun'], ['', 'fri+sun', 'sat']]);
+  return bands.map((band) => {
+    const days = style.random.pick(choices);
+    return days === '' ? band : { ...band, days };
+  });
+}
+
+function drawDailyBands({ random, retail, priceDecimals }: MarketStyle): readonly Json[] {
   const starts = ['00:00', '00:20', '01:00', '01:45', '03:00', '08:30', '23:59'];
   const seasons = random.pick([['01-01'], ['01-01'], ['01-02', '03-27']]);
   return seasons.flatMap((season) =>
