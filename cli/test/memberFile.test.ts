@@ -49,6 +49,21 @@ test('a plain list of names, and what is none', () => {
   assert.equal(read(rich('1.000,00'))[1]?.money, '1000');
 });
 
+test("a club's list gives full names, and a note on what is left out or implausible", () => {
+  const notes: string[] = [];
+  const file = join(dir, 'club.csv');
+  const rows = ['One;Member;AT0099991;7,5;3100;300;x', 'Two;Member;at 0099991;0;900;0;'];
+  writeFileSync(file, ['Vorname;Name;Zählpunkt;PV;Bezug;max export;Notiz', ...rows].join('\n'));
+  assert.deepEqual(
+    readMembers(file, (note) => notes.push(note)),
+    [
+      { name: 'One Member', number: 'AT0099991', green: true, maxExportW: 300_000n },
+      { name: 'Two Member', number: 'at 0099991', green: false, maxExportW: 0n },
+    ],
+  );
+  assert.match(notes.join(), /"Notiz" is left.*"Bezug" is left.*"max export": 300.*"PV".*twice/);
+});
+
 /** A node that serves homes. */
 async function inviting(t: TestContext): Promise<TestNode> {
   const node = await TestNode.start({

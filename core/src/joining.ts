@@ -18,6 +18,7 @@ import {
 import { energyWh, hash, publicKey } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
 import type { PublicKey } from './ids.js';
+import { MAX_METER_NUMBER_CHARS } from './meterNumber.js';
 
 /** Nodes that an invitation names: its text has to fit a QR code in a terminal of 80 columns. */
 export const MAX_INVITATION_NODES = 3;
@@ -80,8 +81,8 @@ const statementField = record('join', {
   invitation: publicKey,
   home: publicKey,
   meter: publicKey,
-  /** 12 digits, as they stand on the meter. */
-  number: str(12),
+  /** As printed on the meter. */
+  number: str(MAX_METER_NUMBER_CHARS),
   /** The connection of the house, watts. */
   maxImportW: u64,
   maxExportW: u64,
@@ -91,12 +92,16 @@ const statementField = record('join', {
   exportWh: energyWh,
   readMs: u64,
 });
-export type JoinStatement = ValueOf<typeof statementField>;
+export type JoinStatement = ValueOf<typeof statementField> & {
+  /** For the hash of a number that is not plain. */
+  readonly salt?: Uint8Array | undefined;
+};
 
-/** What both keys of a home sign: ["join", chainId, fields]. */
+/** What both keys of a home sign: ["join", chainId, fields], then the salt if there is one. */
 export function joinBytes(chainId: Hash, statement: JoinStatement): Uint8Array {
   const fields = statementField.toWire(statement) as readonly (string | bigint | number)[];
-  return encodeWire(['join', chainId, ...fields]);
+  const { salt } = statement;
+  return encodeWire(['join', chainId, ...fields, ...(salt === undefined ? [] : [salt])]);
 }
 
 const DIGITS = 1_000_000;

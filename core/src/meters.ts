@@ -2,7 +2,7 @@
 // meter"), and when a register that shows less than before has rolled over. The chain and whoever
 // sends readings judge that by the same function.
 import { oneOf, records, str, type ValueOf } from './codec/codec.js';
-import { account, chainMs, energyWh, market } from './fields.js';
+import { account, chainMs, energyWh, hash, market, publicKey } from './fields.js';
 
 export const KEY_HOLDERS = ['unknown', 'operator', 'home'] as const;
 export const keyHolder = oneOf(...KEY_HOLDERS);
@@ -32,12 +32,21 @@ export const METER_BODIES = records({
     /** What the old one showed last. */
     finalImportWh: energyWh,
     finalExportWh: energyWh,
-    /** Of the new one. */
+    /** Of the new one: 12 digits or, from version 6, the reference to a hashed number. */
     number: str(12),
     /** What the new one showed first. */
     firstImportWh: energyWh,
     firstExportWh: energyWh,
     ...make,
+  },
+  bindHashedMeter: {
+    market,
+    participant: account,
+    /** Salted hash of the meter number, which stays off the chain. */
+    numberHash: hash,
+    meterKey: publicKey,
+    importWh: energyWh,
+    exportWh: energyWh,
   },
 });
 

@@ -38,7 +38,7 @@ import { correct } from './tx/correct.js';
 import { describeMeter } from './tx/describeMeter.js';
 import { keepKey, replaceKey } from './tx/replaceKey.js';
 import { replaceMeter } from './tx/replaceMeter.js';
-import { bindMeter, enrol } from './tx/meters.js';
+import { bindHashedMeter, bindMeter, enrol } from './tx/meters.js';
 import { nickname } from './tx/nickname.js';
 import { offerPoints, releasePoints, takePoints } from './tx/pointOffers.js';
 import { issue, redeem, transfer } from './tx/points.js';
@@ -58,6 +58,7 @@ const RULES: Rules = {
   readmit,
   enrol,
   bindMeter,
+  bindHashedMeter,
   issue,
   redeem,
   transfer,

@@ -28,7 +28,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
-import { withFacts } from '../options/meter.js';
+import { withFacts, withHashNumber } from '../options/meter.js';
 
 interface AdmitOptions extends SubmitOptions, FactOptions {
   readonly publicKey?: string;
@@ -65,7 +65,7 @@ Examples:
       --market spot --key centre.json --dir ./net --wait`;
 
 export function register(program: Command): void {
-  withFacts(withSubmit(program.command('admit')))
+  withHashNumber(withFacts(withSubmit(program.command('admit'))))
     .description('admit an account, or bind a meter to an account (centre only)')
     .option('--public-key <hex>', 'public key of the account or meter')
     .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
@@ -81,7 +81,7 @@ export function register(program: Command): void {
       '--participant <account>',
       'household that the meter belongs to (bb1..., or its key file)',
     )
-    .option('--number <digits>', 'meter number, 12 digits')
+    .option('--number <text>', 'meter number, as printed')
     .option('--market <id>', 'market in which to enrol the meter', '')
     .option('--import <kWh>', 'current import register of the meter', '0')
     .option('--export <kWh>', 'current export register of the meter', '0')

@@ -20,6 +20,7 @@ import { joinChain, settleHome } from '../../../home/src/join/join.js';
 import type { FirstReading, House } from '../../../home/src/join/request.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { simulatedHome } from '../../../home/src/meters/simulated.js';
+import { meterNumberIn } from '../../../operator/src/members/meterBinding.js';
 import { energyIn, pointed } from '../../../operator/src/arguments.js';
 import { askLine } from '../../../operator/src/signing/askLine.js';
 import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
@@ -41,7 +42,7 @@ it at every start.
 
 Examples:
   $ busbar home join invitation-1-anna-berg.txt
-  $ busbar home join invitation-1-anna-berg.txt --number 000000000001 --import 10234.5 --export 0`;
+  $ busbar home join invitation-1-anna-berg.txt --number 1ABC0012345678 --import 234.5 --export 0`;
 
 interface JoinOptions extends KeyOptions {
   readonly dir: string;
@@ -63,7 +64,7 @@ export function registerJoin(home: Command): void {
     .argument('<file>', 'invitation')
     .option('--dir <dir>', 'directory of the home', 'home')
     .option('--name <name>', 'name of the home; default: the name in the invitation')
-    .option('--number <digits>', 'number on the meter, 12 digits')
+    .option('--number <text>', 'number of the meter, as printed on it or on your bill')
     .option('--import <kWh>', "the meter's current import register: energy drawn from the grid")
     .option('--export <kWh>', "the meter's current export register: energy fed into the grid")
     .option('--max-import <kW>', 'import capacity of your grid connection; ask your operator', '0')
@@ -222,16 +223,13 @@ async function houseOf(options: JoinOptions): Promise<Told> {
 }
 
 function meterNumber(text: string): string {
-  const bare = text.replace(/[\s-]/g, '');
-  if (!/^[0-9]{1,12}$/.test(bare))
-    throw new ProtocolError('USAGE', '--number: expected the meter number, with at most 12 digits');
-  const padded = bare.padStart(12, '0');
-  if (padded !== bare)
+  const number = meterNumberIn(text);
+  if (/^[0-9]{12}$/.test(number) && number !== text.replace(/[\s-]/g, ''))
     printDiagnostic(
-      `Your meter number was padded to 12 digits: ${padded}. If that is wrong, repeat this ` +
+      `Your meter number was padded to 12 digits: ${number}. If that is wrong, repeat this ` +
         'command.',
     );
-  return padded;
+  return number;
 }
 
 const registerIn = (text: string): bigint =>

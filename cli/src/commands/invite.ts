@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { isPlainNumber } from '../../../core/src/meterNumber.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import {
   type Invited,
@@ -27,7 +28,9 @@ import {
   type Parameters,
   scaleOf,
 } from '../../../operator/src/connection/client.js';
+import { requireHashedNumbers } from '../../../operator/src/members/chainNumber.js';
 import { isName, type Member, readMembers } from '../../../operator/src/members/memberFile.js';
+import { normaliseName } from '../../../operator/src/members/meterBook.js';
 import {
   printDiagnostic,
   printFound,
@@ -45,7 +48,8 @@ The household runs "busbar home join FILE", which shows six digits to read out t
 The CSV file must have the column "name". The optional columns "max import" and "max export" (kW),
 "green", "grid node", "meter number", "market" and "money" are used when the household is admitted.
 Households that this node has already invited are skipped, so you can add new rows to the same file
-and repeat the command.
+and repeat the command. A column "first name" is joined to the name. Columns that are left out or
+implausible are named before any invitation is made.
 
 Examples:
   $ busbar invite "Anna Berg" --dir ./net
@@ -106,7 +110,7 @@ async function invite(name: string | undefined, options: InviteOptions): Promise
   const parameters = await client.call('chain_parameters', {});
   const members = membersOf(name, options).map((member) => sound(member, parameters));
   const before = await invitedBefore(client, members, options);
-  const wanted = members.filter(({ name }) => !before.has(nameKey(name)));
+  const wanted = members.filter(({ name }) => !before.has(normaliseName(name)));
   const made = wanted.length === 0 ? [] : await invited(client, wanted, options);
   makeFolder(options.out);
   const files = made.map((one) => ({ ...one, file: fileOf(one, options) }));
@@ -125,10 +129,6 @@ async function invite(name: string | undefined, options: InviteOptions): Promise
     printLine('Give each file only to its own household, which then runs: busbar home join FILE');
 }
 
-/** A spreadsheet is typed anew, or sorted by another program. */
-const nameKey = (name: string): string =>
-  name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
-
 /**
  * Whom of a spreadsheet the node has invited, by their names: it is run again when people are added
  * to it, and each invitation comes with money.
@@ -140,11 +140,11 @@ async function invitedBefore(
 ): Promise<ReadonlyMap<string, Kept>> {
   if (csv === undefined || again === true) return new Map();
   const { invitations } = await client.call('home_invitations', {});
-  const names = new Set(members.map(({ name }) => nameKey(name)));
+  const names = new Set(members.map(({ name }) => normaliseName(name)));
   const found = invitations.filter(
-    ({ name, state }) => state !== 'expired' && names.has(nameKey(name)),
+    ({ name, state }) => state !== 'expired' && names.has(normaliseName(name)),
   );
-  return new Map(found.map((one) => [nameKey(one.name), one]));
+  return new Map(found.map((one) => [normaliseName(one.name), one]));
 }
 
 function membersOf(name: string | undefined, options: InviteOptions): readonly Member[] {
@@ -173,7 +173,8 @@ function membersOf(name: string | undefined, options: InviteOptions): readonly M
 
 /** What would be refused when the home is admitted is refused now. */
 function sound(member: Member, parameters: Parameters): Member {
-  const { name, market, money } = member;
+  const { name, market, money, number } = member;
+  if (number !== undefined && !isPlainNumber(number)) requireHashedNumbers(parameters, number);
   if (money !== undefined) moneyIn(money, scaleOf(parameters), `${name}: money`);
   if (market === undefined) return member;
   const ids = parameters.markets.map(({ id }) => id);

@@ -13,6 +13,7 @@ import {
 } from '../../../operator/src/connection/client.js';
 import { STALL_ADVICE } from '../../../operator/src/meterChecks/gaps.js';
 import { fetchStalls } from '../../../operator/src/meterChecks/meters.js';
+import { resolveMeter } from '../../../operator/src/members/chainNumber.js';
 import { SIGNERS } from '../../../operator/src/meters/words.js';
 import { printJson, printLine, printFound, printTable } from '../../../operator/src/print.js';
 import { sends, type Typed } from '../sends.js';
@@ -84,7 +85,7 @@ export function register(program: Command): void {
   registerGaps(meter);
   withNode(meter.command('show'))
     .description("show a meter's readings")
-    .argument('<meter>', 'meter number, account of the meter, or account of its household')
+    .argument('<meter>', 'meter number as printed, or account of the meter or of its household')
     .option('--from <ms>', 'only periods that end at or after this time, in ms of chain time')
     .option('--to <ms>', 'only periods that end before this time, in ms of chain time')
     .option('--json', 'one JSON document on stdout')
@@ -151,7 +152,7 @@ async function show(meter: string, options: ShowOptions): Promise<void> {
   const { from, to } = options;
   const client = openClient(options);
   const found = await client.call('meter_readings', {
-    meter,
+    meter: await resolveMeter(client, meter, options),
     ...(from !== undefined && { from }),
     ...(to !== undefined && { to }),
   });

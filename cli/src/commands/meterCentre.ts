@@ -19,6 +19,8 @@ import {
   type MakeOptions,
   meterNumberIn,
 } from '../../../operator/src/members/meterBinding.js';
+import { prepareNumber } from '../../../operator/src/members/chainNumber.js';
+import { readMeterBook } from '../../../operator/src/members/meterBook.js';
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import {
   type Actor,
@@ -28,7 +30,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
-import { withFacts, withMake } from '../options/meter.js';
+import { withFacts, withHashNumber, withMake } from '../options/meter.js';
 
 interface EndOptions extends SubmitOptions {
   readonly import?: string;
@@ -71,10 +73,10 @@ Example:
   $ busbar meter end bb1... --import 40321.5 --export 0 --key centre.json --dir ./net --wait`;
 
 export function registerOfCentre(meter: Command): void {
-  withFacts(withSubmit(meter.command('bind')))
+  withHashNumber(withFacts(withSubmit(meter.command('bind'))))
     .description('bind a meter to a household, and record who holds its key (centre only)')
     .argument('<account>', HOME)
-    .requiredOption('--number <digits>', 'meter number, 12 digits')
+    .requiredOption('--number <text>', 'meter number, as printed')
     .option('--public-key <hex>', "public key of the meter; default: the previous meter's key")
     .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
     .option('--market <id>', 'market in which to enrol the meter', '')
@@ -90,7 +92,7 @@ export function registerOfCentre(meter: Command): void {
       '\nExample:\n  $ busbar meter describe bb1... --key-holder home --dir ./net --wait',
     )
     .action(describe);
-  withMake(withSubmit(meter.command('replace')), 'as for the old meter')
+  withHashNumber(withMake(withSubmit(meter.command('replace')), 'as for the old meter'))
     .description("record that a household's meter was replaced (centre only)")
     .argument('<account>', HOME)
     .option(
@@ -100,7 +102,7 @@ export function registerOfCentre(meter: Command): void {
     )
     .requiredOption('--old-import <kWh>', 'last import register of the old meter')
     .requiredOption('--old-export <kWh>', 'last export register of the old meter')
-    .requiredOption('--number <digits>', 'number of the new meter, 12 digits')
+    .requiredOption('--number <text>', 'number of the new meter, as printed')
     .requiredOption('--import <kWh>', 'first import register of the new meter')
     .requiredOption('--export <kWh>', 'first export register of the new meter')
     .addHelpText('after', REPLACE_HELP)
@@ -115,7 +117,7 @@ export function registerOfCentre(meter: Command): void {
 }
 
 /** Throws NOT_FOUND, UNKNOWN_METER. */
-async function meterOf({ client, chainId }: Actor, text: string) {
+async function meterOf({ client, chainId }: Actor, text: string, options: SubmitOptions) {
   const participant = accountNamed(text, chainId);
   const account = printAccount(participant);
   const { meter } = await client.call('account_get', { account });
@@ -125,13 +127,14 @@ async function meterOf({ client, chainId }: Actor, text: string) {
       `${account} has no meter: bind one with busbar meter bind`,
     );
   const make = makeOf(meter);
-  return { participant, meter, make, about: { account, number: meter.number ?? '' } };
+  const number = readMeterBook(options).printNumber(meter.number ?? '');
+  return { participant, meter, make, about: { account, number } };
 }
 
 async function describe(text: string, options: SubmitOptions & FactOptions): Promise<void> {
   const actor = await openCentre(options);
   needKind(actor, 'describeMeter');
-  const { participant, meter, make, about } = await meterOf(actor, text);
+  const { participant, meter, make, about } = await meterOf(actor, text, options);
   if (!isDescribed(options))
     throw new ProtocolError('USAGE', 'give --key-holder, --resolution or --rolls-over');
   const keyHolder = options.keyHolder ?? meter.keyHolder;
@@ -142,9 +145,10 @@ async function describe(text: string, options: SubmitOptions & FactOptions): Pro
 async function replace(text: string, options: ReplaceOptions): Promise<void> {
   const actor = await openCentre(options);
   needKind(actor, 'replaceMeter');
-  const { participant, meter, make, about } = await meterOf(actor, text);
-  const body = {
-    ...{ market: '', participant, number: meterNumberIn(options.number) },
+  const { participant, meter, make, about } = await meterOf(actor, text, options);
+  const number = meterNumberIn(options.number);
+  const fields = {
+    ...{ market: '', participant },
     atMs:
       options.at === undefined ? await finalTime(actor.client) : momentIn(actor, options.at, 'at'),
     finalImportWh: lastOf(options.oldImport, meter.importWh, 'old-import'),
@@ -153,9 +157,12 @@ async function replace(text: string, options: ReplaceOptions): Promise<void> {
     firstExportWh: energyIn(pointed(options.export), 'export'),
     ...makeIn(options, make),
   };
-  const told = { ...about, number: body.number, replaces: about.number };
+  const onChain = await prepareNumber(actor, { account: about.account, number }, options);
+  const body = { number: onChain.stored, ...fields };
+  const told = { ...about, number, replaces: about.number };
+  const wait = onChain.numberHash !== undefined || options.wait === true;
   try {
-    await submitAndPrint(actor, { kind: 'replaceMeter', body, about: told }, options);
+    await submitAndPrint(actor, { kind: 'replaceMeter', body, about: told }, { ...options, wait });
   } catch (error) {
     if (!(error instanceof ProtocolError) || !error.code.startsWith('READING_')) throw error;
     const [drawn, fed] = [meter.importWh, meter.exportWh].map((wh) =>
@@ -173,7 +180,7 @@ async function replace(text: string, options: ReplaceOptions): Promise<void> {
 
 async function end(text: string, options: EndOptions): Promise<void> {
   const actor = await openCentre(options);
-  const { participant, meter, about } = await meterOf(actor, text);
+  const { participant, meter, about } = await meterOf(actor, text, options);
   const body = {
     market: '',
     participant,

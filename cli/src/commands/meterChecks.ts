@@ -5,6 +5,7 @@ import { added } from '../../../rpc/src/statement/compose.js';
 import type { Sum } from '../../../rpc/src/statement/figures.js';
 import { largest } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
+import { normaliseMeterNumber } from '../../../core/src/meterNumber.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Member } from '../../../operator/src/billing/collect.js';
 import { BILLED_WH, isBeyond } from '../../../operator/src/billing/gridBill.js';
@@ -31,6 +32,7 @@ import {
   missedBy,
   type NamedMeter,
 } from '../../../operator/src/meterChecks/meters.js';
+import { readMeterBook } from '../../../operator/src/members/meterBook.js';
 import { SIGNERS } from '../../../operator/src/meters/words.js';
 import {
   type JsonOption,
@@ -82,7 +84,7 @@ async function list(options: ListOptions): Promise<void> {
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
   const nowMs = BigInt((await client.call('node_status', {})).time ?? 0);
-  const all = (await metersOf(client))
+  const all = (await metersOf(client, readMeterBook(options)))
     .map((meter) => ({ ...meter, missed: String(missedBy(meter, parameters, nowMs)) }))
     .sort((a, b) => Number(b.missed) - Number(a.missed));
   const silent = all.filter(({ missed }) => missed !== '0');
@@ -151,9 +153,13 @@ async function compare(file: string, options: CompareOptions): Promise<void> {
   const { client, books } = await openBooks(options);
   const meters = new Map((await metersOf(client)).map((one) => [one.participant, one]));
   const ours = new Map<string, readonly Sum[]>();
-  for (const { number, sum } of books.members) ours.set(number, [...(ours.get(number) ?? []), sum]);
+  for (const { number, sum } of books.members) {
+    const key = normaliseMeterNumber(number);
+    ours.set(key, [...(ours.get(key) ?? []), sum]);
+  }
   const rows = books.members.map((member) => {
-    const [sum, theirs] = [added(ours.get(member.number) ?? []), counts.get(member.number)];
+    const key = normaliseMeterNumber(member.number);
+    const [sum, theirs] = [added(ours.get(key) ?? []), counts.get(key)];
     return compared({ member, sum, meter: meters.get(member.account), theirs }, ppm);
   });
   const unknown = [...counts.keys()].filter((number) => !ours.has(number));

@@ -25,3 +25,6 @@ export const withFacts = (command: Command, unless = ''): Command =>
       'home',
     ]),
   );
+
+export const withHashNumber = (command: Command): Command =>
+  command.option('--hash-number', 'keep a number of 12 digits off the chain too, like any other');

@@ -1,6 +1,7 @@
 // The folder of a home:
 //   home.json     chain, nodes, checkpoint, meter (settings.ts); no secrets
 //   genesis.json  of the chain, checked by its hash
+//   meter-number.json  a number that the chain knows only by its hash, and the salt
 //   terms.json    on which terms the home trades
 //   keys/         owner.json, meter.json: encrypted; their password and accounts (keys.ts)
 //   state/        what the program keeps: believed header, openings, history of the meter
@@ -12,6 +13,7 @@ export const homePaths = (dir: string) => ({
   settings: join(dir, 'home.json'),
   genesis: join(dir, 'genesis.json'),
   terms: join(dir, 'terms.json'),
+  meterNumber: join(dir, 'meter-number.json'),
   keys: join(dir, 'keys'),
   ownerKey: join(dir, 'keys', 'owner.json'),
   meterKey: join(dir, 'keys', 'meter.json'),

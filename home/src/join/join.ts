@@ -9,6 +9,7 @@ import { type Invitation, joinDigits } from '../../../core/src/joining.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { writeDurably } from '../folder/durable.js';
 import { writeAccounts } from '../folder/keys.js';
+import { keepMeterNumber } from '../folder/meterNumber.js';
 import { homePaths } from '../folder/paths.js';
 import { writeSettings } from '../folder/settings.js';
 import { type HomeNode, type Link, openLinks } from '../link/link.js';
@@ -40,7 +41,10 @@ export async function joinChain(options: JoinOptions): Promise<string> {
   const nodes = nodesOf(invitation);
   if (nodes[0] === undefined)
     throw new ProtocolError('FILE_FORMAT', 'the invitation names no node');
-  if (!(await isAdmitted(options, nodes))) await untilAdmitted(options, nodes.slice(0, 1));
+  if (!(await isAdmitted(options, nodes))) {
+    const house = { ...options.house, ...keepMeterNumber(options.dir, options.house.number) };
+    await untilAdmitted({ ...options, house }, nodes.slice(0, 1));
+  }
   return settleHome({ ...options, chain: invitation });
 }
 

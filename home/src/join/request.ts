@@ -11,8 +11,10 @@ import type { Link } from '../link/link.js';
 
 /** What stands on the meter, and what the house is connected with. */
 export interface House {
-  /** 12 digits. */
+  /** As printed on the meter. */
   readonly number: string;
+  /** For the hash of a number that is not plain. */
+  readonly salt?: Uint8Array;
   readonly maxImportW: bigint;
   readonly maxExportW: bigint;
   readonly green: boolean;

@@ -51,7 +51,7 @@ export function registersAt({ stepMs, imports, exports }: Cycle, atMs: number, b
 /** Each household lives in its own way, or none would have anything for the others. */
 export const simulatedHome = (meterNumber: string, roofKw: number): SimulatedSettings => ({
   kind: 'simulated',
-  seed: Number(meterNumber.slice(-6)),
+  seed: Number(meterNumber.replace(/\D/g, '').slice(-6)),
   roofKw,
 });
 

@@ -9,6 +9,8 @@ import {
 import { fromHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type PublicKey, printAccount } from '../../../core/src/ids.js';
+import { isPlainNumber } from '../../../core/src/meterNumber.js';
+import { supports } from '../../../core/src/rules.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
 import type { Method } from '../../../rpc/src/server/method.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
@@ -31,6 +33,8 @@ export interface HomePortOptions {
   readonly others: () => readonly HomeNodeView[];
   /** The newest final state. */
   readonly world: () => World;
+  /** The rules version in force; that of the genesis file unless given. */
+  readonly version?: () => number;
   /** Of signatures; pure JavaScript unless given. */
   readonly verify?: VerifySignature;
 }
@@ -106,6 +110,13 @@ export class HomePort implements HomeInvitations {
 
   #join(key: PublicKey, request: JoinRequest) {
     const { wallStartMs, chainStartMs, rate, demo } = this.#options.genesis;
+    const version = this.#options.version?.() ?? this.#options.genesis.format;
+    if (!isPlainNumber(request.number) && !supports(version, 'bindHashedMeter'))
+      throw new ProtocolError(
+        'NOT_SUPPORTED',
+        `this chain follows version ${version} of the rules, whose meter numbers have at most 12 ` +
+          'digits and no letters. Ask the operator to upgrade the chain: busbar upgrade --help',
+      );
     const { number } = this.invitations.join(key, request);
     const world = this.#options.world();
     const home = world.get(KEYS, request.home as PublicKey);

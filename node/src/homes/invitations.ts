@@ -148,14 +148,13 @@ export class Invitations {
   /**
    * A home has come with its own key: its one-time key is not needed any more, once its meter is on
    * the chain too. Before that the operator has to find the request again. The request stays in
-   * the file, because it is the only link between the member's name and the account. `invite`
-   * drops expired ones beyond the newest MAX_INVITATIONS.
+   * the file, because it links the member's name to the account where there is no register.
+   * `invite` drops expired ones beyond the newest MAX_INVITATIONS.
    */
   settle(home: Uint8Array, isOnChain: (meter: Uint8Array) => boolean): void {
     const isOf = ({ request, isUsed }: Invitation): boolean =>
       !isUsed && request !== null && equalBytes(request.home, home) && isOnChain(request.meter);
-    if (this.#all.some(isOf))
-      this.#keep(this.#all.map((one) => (isOf(one) ? { ...one, isUsed: true } : one)));
+    if (this.#all.some(isOf)) this.#keep(this.#all.map((one) => (isOf(one) ? markUsed(one) : one)));
   }
 
   #check(invitation: PublicKey, request: JoinRequest): void {
@@ -190,6 +189,14 @@ export class Invitations {
   #now(): bigint {
     return BigInt(this.#options.now?.() ?? Date.now());
   }
+}
+
+/** A hashed number and its salt are in the register by now, where they can be erased. */
+function markUsed(invitation: Invitation): Invitation {
+  if (invitation.request?.salt === undefined) return { ...invitation, isUsed: true };
+  const { salt: _salt, ...request } = invitation.request;
+  const { number: _number, ...plan } = invitation.plan;
+  return { ...invitation, plan, request: { ...request, number: '0'.repeat(12) }, isUsed: true };
 }
 
 function checkKeys({ home, meter }: JoinRequest): void {

@@ -112,6 +112,7 @@ async function homePortOf(
     peerAddress: peersOf(options).find(({ key }) => key === toHex(publicKey))?.address,
     others: () => others.all(links),
     world: () => executor.world(),
+    version: () => executor.at.chain.version,
     verify: backend.verify,
   });
   others.own = () => port.own();

@@ -10,11 +10,13 @@ import { toldBy } from '../../../rpc/src/statement/known.js';
 import { rowsOf, type Span } from '../../../rpc/src/statement/span.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { amountsBy, backOf } from '../../../core/src/totals.js';
 import { accountsOf, nameOfHome } from '../connection/allPages.js';
 import type { Parameters } from '../connection/client.js';
+import type { MeterBook } from '../members/meterBook.js';
 import { gapsOf, type Quality, qualityOf } from '../meterChecks/gaps.js';
 
 export interface InMarket {
@@ -49,6 +51,8 @@ export interface Books {
 export interface BooksWish {
   readonly parameters: Parameters;
   readonly span: Span;
+  /** Names and printed numbers from the register. */
+  readonly book?: MeterBook;
   readonly onProgress?: (done: number, of: number) => void;
 }
 
@@ -79,7 +83,7 @@ async function totalsOf(node: Caller, account: string, at: string[], anyMarket: 
 
 /** Throws NOT_FOUND where nothing was settled, NOT_SUPPORTED, and what the node refuses. */
 export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books> {
-  const { parameters, span, onProgress } = wish;
+  const { parameters, span, book, onProgress } = wish;
   const version = Number(parameters.version);
   if (!supports(version, 'keepsTotals'))
     throw noTotals("this chain's rules version keeps none: see busbar upgrade --help");
@@ -109,7 +113,8 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
     const times = { from: String(fromMs), to: String(toMs) };
     members.push({
       quality: qualityOf(await gapsOf({ client: node, page: { account } }, times)),
-      ...{ account, name: nameOfHome(home), number: meter?.number ?? '' },
+      ...{ account, name: book?.findName(account) || nameOfHome(home) },
+      number: book?.printNumber(meter?.number ?? '') ?? meter?.number ?? '',
       ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
     });
   }
@@ -118,7 +123,7 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       'NOT_FOUND',
       `nothing is settled from ${span.from} to ${span.to}: choose other days`,
     );
-  members.sort((a, b) => Number(a.number) - Number(b.number));
+  members.sort((a, b) => compareMeterNumbers(a.number, b.number));
   // The last line of who has left is never closed: those of the others tell. Of a market that all
   // have left, the time does.
   const isOver = ({ market }: InMarket): boolean =>

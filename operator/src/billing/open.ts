@@ -3,6 +3,7 @@ import { spanWritten } from '../../../rpc/src/statement/dates.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { pointed } from '../arguments.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
+import { readMeterBook } from '../members/meterBook.js';
 import { type JsonOption, printDiagnostic } from '../print.js';
 import { spanOf, type SpanOptions } from './spanOptions.js';
 import { type Books, collectBooks } from './collect.js';
@@ -24,7 +25,12 @@ export async function openBooks(options: BooksOptions) {
   return {
     client,
     parameters,
-    books: await collectBooks(client, { parameters, span, onProgress }),
+    books: await collectBooks(client, {
+      parameters,
+      span,
+      book: readMeterBook(options),
+      onProgress,
+    }),
   };
 }
 

@@ -12,10 +12,20 @@ import {
   type PublicKey,
 } from '../../../core/src/ids.js';
 import { joinBytes, joinDigits, type JoinStatement } from '../../../core/src/joining.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { isSameNumber } from '../../../core/src/meterNumber.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { moneyIn } from '../arguments.js';
 import { confirmed } from '../signing/keystore.js';
 import { type FactOptions, type Facts, factsIn, makeIn, makeOf } from './meterBinding.js';
+import {
+  checkHashing,
+  createBinding,
+  findHolder,
+  type NumberOptions,
+  prepareNumber,
+} from './chainNumber.js';
+import { type MeterBook, readMeterBook } from './meterBook.js';
 import { warnOfNode } from './feeder.js';
 import { printDiagnostic, printFound, printJson, printLine } from '../print.js';
 import { replacedText, replaceKey } from './replaceKey.js';
@@ -33,7 +43,7 @@ type Waiting = ResultOf<'home_invitations'>['invitations'][number];
 type Asked = NonNullable<Waiting['request']>;
 
 /** What the operator typed stands before the invitation, and that before the household. */
-export interface AdmitHomeOptions extends SubmitOptions, FactOptions {
+export interface AdmitHomeOptions extends SubmitOptions, FactOptions, NumberOptions {
   readonly maxImportW: bigint | undefined;
   readonly maxExportW: bigint | undefined;
   readonly green: boolean | undefined;
@@ -49,6 +59,9 @@ const OLD_MS = 10 * 60_000;
 
 const digitsOf = (chainId: Uint8Array, { home, meter }: Asked): string =>
   joinDigits(chainId as never, bytesOf(home) as PublicKey, bytesOf(meter) as PublicKey);
+
+const readSalt = ({ salt }: Asked): Uint8Array | undefined =>
+  salt === undefined ? undefined : bytesOf(salt);
 
 const ageMs = ({ readMs }: Asked): number => Date.now() - Number(readMs);
 const kWh = (wh: string): string => (Number(wh) / 1000).toFixed(3);
@@ -96,6 +109,7 @@ async function requestOf(actor: Actor, number: number): Promise<Waiting & { requ
     ...{ maxImportW: BigInt(fields.maxImportW), maxExportW: BigInt(fields.maxExportW) },
     ...{ importWh: BigInt(fields.importWh), exportWh: BigInt(fields.exportWh) },
     readMs: BigInt(fields.readMs),
+    salt: readSalt(found.request),
   } as unknown as JoinStatement;
   const bytes = joinBytes(actor.chainId, statement);
   const isSigned =
@@ -119,10 +133,16 @@ export async function admitHome(
   const { request, plan, name } = found;
   checkNumber(found);
   const facts = factsOf(actor, found, options);
+  // A market that publishes its books takes no meters, and puts no number on the chain.
+  const { mechanism } = actor.parameters.markets.find(({ id }) => id === facts.market) ?? {};
+  const binding = hasTrait(mechanism, 'publishesBooks')
+    ? { number, market: '', options: { ...options, hashNumber: true } }
+    : { number, market: facts.market, options };
+  checkHashing(actor, request.number, binding.options);
   // The household has made the key of its meter.
   const described = factsIn(actor, options, 'home');
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
-  await checkFree(actor, home, request);
+  await checkFree(actor, home, { request, book: readMeterBook(options) });
   await warnOfNode(actor, facts.admission.node);
   const say = options.json === true ? printDiagnostic : printLine;
   const digits = await compareDigits(actor, found, say);
@@ -134,8 +154,7 @@ export async function admitHome(
   const money = options.money ?? plan.money;
   if (money !== undefined && (await issue(actor, home, { money, options })))
     say(`${money} ${actor.parameters.money.currency} issued`);
-  if (await bind(actor, home, { number, market: facts.market, options }))
-    say(`meter bound in market ${facts.market}`);
+  if (await bind(actor, home, binding)) say(`meter bound in market ${facts.market}`);
   if (described !== undefined) await describe(actor, home, described);
   const account = printAccount(home);
   if (options.json === true) printJson({ account, number: String(number), name, digits });
@@ -172,7 +191,8 @@ export async function admitAgain(
   const { request, name } = found;
   const home = parseAccount(options.account);
   const { meter } = await actor.client.call('account_get', { account: options.account });
-  if (meter?.number !== request.number || meter.participant !== options.account)
+  const holder = await findHolder(actor.client, readMeterBook(options), request.number);
+  if (meter?.participant !== options.account || holder?.participant !== options.account)
     throw new ProtocolError(
       'USAGE',
       `the household entered meter ${request.number}, which does not belong to account ` +
@@ -204,12 +224,10 @@ export async function admitAgain(
 async function checkFree(
   { client, parameters }: Actor,
   home: AccountId,
-  { number, ...shown }: Asked,
+  { request, book }: { readonly request: Asked; readonly book: MeterBook },
 ) {
-  const holder = await client.call('meter_readings', { meter: number }).catch((error: unknown) => {
-    if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
-    throw error;
-  });
+  const { number, ...shown } = request;
+  const holder = await findHolder(client, book, number);
   if (holder === undefined || holder.participant === printAccount(home)) return;
   throw new ProtocolError(
     'METER_BOUND',
@@ -224,7 +242,7 @@ async function checkFree(
 }
 
 function checkNumber({ plan, request }: Waiting & { request: Asked }): void {
-  if (plan.number === undefined || plan.number === request.number) return;
+  if (plan.number === undefined || isSameNumber(plan.number, request.number)) return;
   throw new ProtocolError(
     'USAGE',
     `the household entered meter ${request.number}, but the invitation says ${plan.number}. If ` +
@@ -279,7 +297,7 @@ interface BindOptions {
 /** False where the home has its meter already. The registers are those of this moment. */
 async function bind(actor: Actor, home: AccountId, { number, market, options }: BindOptions) {
   if ((await accountAt(actor.client, home))?.meter != null) return false;
-  const { request } = await requestOf(actor, number);
+  const { request, name } = await requestOf(actor, number);
   const isTyped = options.importWh !== undefined || options.exportWh !== undefined;
   if (!isTyped && ageMs(request) > OLD_MS)
     throw new ProtocolError(
@@ -291,12 +309,18 @@ async function bind(actor: Actor, home: AccountId, { number, market, options }: 
   const body = {
     market,
     participant: home,
-    number: request.number,
     meterKey: bytesOf(request.meter) as PublicKey,
     importWh: (options.importWh ?? BigInt(request.importWh)) as WattHour,
     exportWh: (options.exportWh ?? BigInt(request.exportWh)) as WattHour,
   };
-  await submitTx(actor, { kind: 'bindMeter', body }, { ...options, wait: true });
+  const meter = {
+    account: printAccount(home),
+    name,
+    number: request.number,
+    salt: readSalt(request),
+  };
+  const onChain = await prepareNumber(actor, meter, options);
+  await submitTx(actor, createBinding(onChain, body), { ...options, wait: true });
   return true;
 }
 

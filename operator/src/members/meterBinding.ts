@@ -10,6 +10,7 @@ import {
   type PublicKey,
 } from '../../../core/src/ids.js';
 import { MAX_RESOLUTION_WH, MIN_WRAP_WH } from '../../../core/src/limits.js';
+import { METER_NUMBER_FORM, parseMeterNumber } from '../../../core/src/meterNumber.js';
 import type { KeyHolder } from '../../../core/src/meters.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { MAX_REGISTER_WH } from '../../../state/src/meters/registers.js';
@@ -25,6 +26,7 @@ import {
   type SubmitOptions,
   submitTx,
 } from '../signing/submit.js';
+import { createBinding, type NumberOptions, prepareNumber } from './chainNumber.js';
 
 export interface MakeOptions {
   readonly resolution?: string;
@@ -73,11 +75,12 @@ export const isDescribed = ({ keyHolder, resolution, rollsOver }: FactOptions): 
 
 /** Throws USAGE. */
 export function meterNumberIn(text: string): string {
-  if (/^[0-9]{12}$/.test(text)) return text;
-  throw new ProtocolError('USAGE', '--number: expected 12 digits');
+  const number = parseMeterNumber(text);
+  if (number !== undefined) return number;
+  throw new ProtocolError('USAGE', `--number: expected ${METER_NUMBER_FORM}`);
 }
 
-export interface BindOptions extends SubmitOptions, GivenKey, FactOptions {
+export interface BindOptions extends SubmitOptions, GivenKey, FactOptions, NumberOptions {
   readonly number: string;
   readonly market: string;
   readonly import: string;
@@ -95,15 +98,16 @@ export async function bindMeter(whose: string, options: BindOptions): Promise<vo
   const meterKey = before?.publicKey ?? givenKey(options);
   const body = {
     market: options.market || (before?.market ?? ''),
-    ...{ participant, number, meterKey },
+    ...{ participant, meterKey },
     importWh: energyIn(options.import, 'import'),
     exportWh: energyIn(options.export, 'export'),
   };
   const account = before?.account ?? printAccount(accountIdOf(actor.chainId, meterKey));
   const about = { account, participant: printAccount(participant), number };
-  // What is said of a meter needs the meter.
-  const wait = facts !== undefined || options.wait === true;
-  await submitAndPrint(actor, { kind: 'bindMeter', body, about }, { ...options, wait });
+  const onChain = await prepareNumber(actor, { account: about.participant, number }, options);
+  // What is said of a meter needs the meter, and only a final hash counts as bound.
+  const wait = facts !== undefined || onChain.numberHash !== undefined || options.wait === true;
+  await submitAndPrint(actor, { about, ...createBinding(onChain, body) }, { ...options, wait });
   if (facts === undefined) return;
   const described = { market: '', participant, ...facts };
   await submitTx(actor, { kind: 'describeMeter', body: described }, options);

@@ -1,12 +1,18 @@
 // What the grid company says that each meter has counted in some days, as CSV: a meter number, kWh
 // from the grid, kWh to it. Columns are found by their names.
 import { ProtocolError } from '../../../core/src/errors.js';
+import {
+  METER_NUMBER_FORM,
+  normaliseMeterNumber,
+  parseMeterNumber,
+} from '../../../core/src/meterNumber.js';
 import { words } from '../data/names.js';
 import { isNothing, Quantities, unclearWhy, unitApart } from '../data/quantity.js';
 import { type CsvText, eachRow, firstRows, isEmpty, SEPARATORS } from '../data/table.js';
 import { decodeText } from '../data/text.js';
 import { METER_COLUMNS } from '../members/memberFile.js';
 import { isSum } from '../members/sheet.js';
+import { findField } from '../register/memberFields.js';
 import { readBytes } from '../files/read.js';
 
 export interface CompanyCount {
@@ -25,7 +31,7 @@ const COLUMNS = {
     'export, fed in, feed in, einspeisung, injection, teruglevering, 上网电量, 反向有功',
   ),
 } as const;
-type Head = Readonly<Record<keyof typeof COLUMNS | 'line', number>> & {
+type Head = Readonly<Record<'number' | 'importWh' | 'exportWh' | 'line', number>> & {
   readonly titles: readonly string[];
 };
 
@@ -48,7 +54,8 @@ function headIn(csv: CsvText): Head | undefined {
   for (const { line, cells } of firstRows(csv, MAX_TITLES)) {
     const at = (name: keyof typeof COLUMNS): number =>
       cells.findIndex((cell) => COLUMNS[name].includes(plain(cell)));
-    const [number, importWh, exportWh] = [at('number'), at('importWh'), at('exportWh')];
+    const number = at('number') < 0 ? cells.map(findField).indexOf('point') : at('number');
+    const [importWh, exportWh] = [at('importWh'), at('exportWh')];
     if (number >= 0 && Math.max(importWh, exportWh) >= 0)
       return { line, number, importWh, exportWh, titles: cells };
   }
@@ -73,12 +80,16 @@ function countsIn(csv: CsvText, head: Head): ReadonlyMap<string, CompanyCount> {
         'the row has more cells than the header: put numbers with a decimal comma in quotes',
       );
     const cell = (column: number): string => (row.cells[column] ?? '').normalize('NFKC').trim();
-    const digits = cell(head.number).replace(/^'|\s/g, '');
-    if (isSum(cell(0)) || isSum(digits)) return;
-    if (!/^[0-9]{1,12}$/.test(digits))
-      refuse(file, line, `meter number: expected up to 12 digits, not "${digits.slice(0, 20)}"`);
-    // A spreadsheet drops the zeros in front.
-    const number = digits.padStart(12, '0');
+    const typed = cell(head.number);
+    if (isSum(cell(0)) || isSum(typed)) return;
+    const number = normaliseMeterNumber(
+      parseMeterNumber(typed) ??
+        refuse(
+          file,
+          line,
+          `meter number: expected ${METER_NUMBER_FORM}, not "${typed.slice(0, 40)}"`,
+        ),
+    );
     if (counts.has(number))
       refuse(file, line, `meter ${number} appears twice: use one row per meter`);
     const whIn = (column: number): bigint | undefined => {
@@ -98,7 +109,7 @@ function countsIn(csv: CsvText, head: Head): ReadonlyMap<string, CompanyCount> {
   return counts.size > 0 ? counts : refuse(file, head.line, 'the file lists no meters');
 }
 
-/** By meter number. Throws NOT_FOUND, FILE_FORMAT with the line. */
+/** By normalised meter number. Throws NOT_FOUND, FILE_FORMAT with the line. */
 export function readCompanyFile(file: string): ReadonlyMap<string, CompanyCount> {
   const text = decodeText(readBytes(file, MAX_FILE_BYTES), file).text.replace(/^\uFEFF/, '');
   for (const separator of SEPARATORS) {

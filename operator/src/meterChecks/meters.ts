@@ -4,8 +4,10 @@ import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Caller } from '../../../rpc/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
 import { accountsOf, nameOfHome, pagesOf } from '../connection/allPages.js';
 import type { Parameters } from '../connection/client.js';
+import type { MeterBook } from '../members/meterBook.js';
 import { gapsOf, type Stall } from './gaps.js';
 
 export type NamedMeter = ResultOf<'meter_list'>['meters'][number] & {
@@ -13,15 +15,19 @@ export type NamedMeter = ResultOf<'meter_list'>['meters'][number] & {
   readonly home: string;
 };
 
-/** Those that are bound, by their numbers. */
-export async function metersOf(node: Caller): Promise<readonly NamedMeter[]> {
+/** Those that are bound, by their numbers; with a book, under its names and printed numbers. */
+export async function metersOf(node: Caller, book?: MeterBook): Promise<readonly NamedMeter[]> {
   const pages = await pagesOf((more) => node.call('meter_list', more));
   const names = new Map((await accountsOf(node)).map((one) => [one.account, nameOfHome(one)]));
   return pages
     .flatMap(({ meters }) => meters)
     .filter(({ bound }) => bound)
-    .map((meter) => ({ ...meter, home: names.get(meter.participant) || meter.participant }))
-    .sort((a, b) => Number(a.number) - Number(b.number));
+    .map((meter) => ({
+      ...meter,
+      ...(meter.number !== undefined && book && { number: book.printNumber(meter.number) }),
+      home: book?.findName(meter.participant) || names.get(meter.participant) || meter.participant,
+    }))
+    .sort((a, b) => compareMeterNumbers(a.number ?? '', b.number ?? ''));
 }
 
 /** The stalls of a home's meter in a span of chain ms. An earlier release's node reports none. */

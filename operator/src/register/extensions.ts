@@ -1,5 +1,6 @@
 // The subjects that keep tables in the register, in the order of their migrations.
 import type { RegisterExtension } from './extension.js';
+import { METER_TABLES } from './meterTables.js';
 import { REGISTER_TABLES } from './schema.js';
 
-export const EXTENSIONS: readonly RegisterExtension[] = [REGISTER_TABLES];
+export const EXTENSIONS: readonly RegisterExtension[] = [REGISTER_TABLES, METER_TABLES];

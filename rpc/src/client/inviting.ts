@@ -68,6 +68,7 @@ const LINE = 76;
 export const PRIVACY_NOTICE: readonly string[] = [
   'Before you join: your meter number, all its readings and your bills will be stored permanently',
   'on every node of the community. Anyone who runs a node can read them; they cannot be deleted.',
+  'Of a meter number with letters or more than 12 digits, the nodes store only a salted hash.',
 ];
 
 /** What the household gets; `busbar home join` finds the invitation in it. */

@@ -1,12 +1,17 @@
 // An invitation, and the request of a home to join (joining 2 to 4): as the node keeps them and as
 // the methods of invitation.ts show them.
 import { z } from 'zod';
+import {
+  METER_NUMBER_FORM,
+  METER_SALT_BYTES,
+  PRINTED_NUMBER,
+} from '../../../core/src/meterNumber.js';
 import { bytes, count, flag, hash, integer, marketId, text } from './forms.js';
 
 const meterNumber = z
   .string()
-  .regex(/^[0-9]{12}$/, 'expected 12 digits')
-  .describe('the number on the meter, 12 digits');
+  .regex(PRINTED_NUMBER, `expected ${METER_NUMBER_FORM}`)
+  .describe('the number on the meter, as printed; 12 digits before rules version 6');
 
 /** What the operator knows of the home already: `busbar admit --request` takes it over. */
 export const homePlan = z.strictObject({
@@ -30,6 +35,7 @@ export const joinRequest = z.strictObject({
   home: hash('public key of the home'),
   meter: hash('public key of its meter'),
   number: meterNumber,
+  salt: bytes('salt for the hash of a number that is not 12 digits', METER_SALT_BYTES).optional(),
   maxImportW: integer('maximum import power'),
   maxExportW: integer('maximum export power'),
   green: flag('whether the household generates green energy'),

@@ -31,6 +31,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   readmit: 'public',
   enrol: 'home',
   bindMeter: 'meter',
+  bindHashedMeter: 'meter',
   issue: 'home',
   redeem: 'home',
   transfer: 'home',

@@ -1,5 +1,5 @@
-// bindMeter and enrol: which meter belongs to whom, and which market settles it (settlement 1.5,
-// meters-and-grid "Meters").
+// bindMeter, bindHashedMeter and enrol: which meter belongs to whom, and which market settles it
+// (settlement 1.5, meters-and-grid "Meters").
 import { type ChainMs, largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
@@ -8,8 +8,10 @@ import { checkKey } from '../../../core/src/ed25519.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { openedMs } from '../../../core/src/marketTerms.js';
+import { computeMeterReference, isPlainNumber } from '../../../core/src/meterNumber.js';
 import { supports } from '../../../core/src/rules.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { BodyOf } from '../../../core/src/tx.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
 import { type ChainAt, checkEnrolmentRoom, recordEnrolment } from '../meters/enrolments.js';
@@ -120,9 +122,17 @@ const takesNoMeters = (chain: Chain, id: string): boolean =>
 const takesHomes = (chain: Chain, id: string, timeMs: bigint): boolean =>
   marketOf(chain, id) !== undefined && !isClosing(chain, id) && openedMs(chain.terms, id) <= timeMs;
 
-export const isMeterNumber = (text: string): boolean => /^[0-9]{12}$/.test(text);
+export const bindMeter: TxRule<'bindMeter'> = (context, { body }) =>
+  judgeBinding(context, body, isPlainNumber(body.number));
 
-export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
+export const bindHashedMeter: TxRule<'bindHashedMeter'> = (context, { body }) =>
+  judgeBinding(context, { number: computeMeterReference(body.numberHash), ...body }, true);
+
+function judgeBinding(
+  context: Parameters<TxRule<'bindMeter'>>[0],
+  body: BodyOf<'bindMeter'>,
+  isNumberValid: boolean,
+): ReturnType<TxRule<'bindMeter'>> {
   const { chain, world, timeMs } = context;
   if (!isCentre(context)) return 'NOT_ALLOWED';
   const participant = accountOf(context, body.participant);
@@ -130,7 +140,7 @@ export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
   if (participant.role !== 'prosumer') return 'NOT_ALLOWED';
   const before = meterOf(world, participant);
   if (before !== undefined && !isOver(context, before)) return 'METER_BOUND';
-  if (!isMeterNumber(body.number)) return 'BAD_ENCODING';
+  if (!isNumberValid) return 'BAD_ENCODING';
   if (world.get(METER_NUMBERS, body.number) !== undefined) return 'METER_BOUND';
   if (body.importWh > MAX_REGISTER_WH || body.exportWh > MAX_REGISTER_WH) return 'AMOUNT_RANGE';
   if (!checkKey(body.meterKey)) return 'BAD_KEY';
@@ -147,7 +157,7 @@ export const bindMeter: TxRule<'bindMeter'> = (context, { body }) => {
     const fromPeriod = market === undefined ? 0n : firstPeriod(market, { timeMs, before });
     bind(context, { ...body, fromPeriod: fromPeriod as PeriodIndex });
   };
-};
+}
 
 /**
  * The last one that takes orders now. After an earlier binding there is a period between: the

@@ -1,6 +1,7 @@
 // replaceMeter: another meter counts for a home from a moment on (meters-and-grid "Another meter").
 // Account, key and market of the meter stay, so the home goes on trading. What the old one showed
 // last counts like a reading of that moment, which need not end a period.
+import { isMeterReference, isPlainNumber } from '../../../core/src/meterNumber.js';
 import { supports } from '../../../core/src/rules.js';
 import { marketOf } from '../chain.js';
 import { fillGap } from '../meters/gaps.js';
@@ -16,7 +17,7 @@ import { METER_FACTS } from '../meters/tables.js';
 import { METER_NUMBERS, METERS } from '../schema.js';
 import type { TxRule } from './context.js';
 import { boundMeterOf, checkMake } from './describeMeter.js';
-import { isMeterNumber, isMoving } from './meters.js';
+import { isMoving } from './meters.js';
 import { settledBy, takeReading } from './reading.js';
 
 export const replaceMeter: TxRule<'replaceMeter'> = (context, { body }) => {
@@ -27,7 +28,8 @@ export const replaceMeter: TxRule<'replaceMeter'> = (context, { body }) => {
   const { number, atMs: endMs, resolutionWh, wrapWh } = body;
   const final = { endMs, importWh: body.finalImportWh, exportWh: body.finalExportWh };
   const first = { importWh: body.firstImportWh, exportWh: body.firstExportWh };
-  if (!isMeterNumber(number)) return 'BAD_ENCODING';
+  const isHashed = supports(chain.version, 'bindHashedMeter') && isMeterReference(number);
+  if (!isPlainNumber(number) && !isHashed) return 'BAD_ENCODING';
   // A meter that was reset keeps its number.
   if (number !== meter.number && world.get(METER_NUMBERS, number) !== undefined)
     return 'METER_BOUND';

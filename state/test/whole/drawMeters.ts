@@ -2,6 +2,7 @@
 // corrections, moves between markets, and the end of a binding.
 import { type ChainMs, largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { keyText } from '../../../core/src/bytes.js';
+import { computeMeterReference, hashMeterNumber } from '../../../core/src/meterNumber.js';
 import { KEY_HOLDERS } from '../../../core/src/meters.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { mostWh } from '../../src/boundary/timing.js';
@@ -134,6 +135,15 @@ const correct: Generator<'correct'> = {
     }),
 };
 
+const hashNumber = ({ chain }: Scene, number: string) =>
+  hashMeterNumber(chain.chainId, number, new Uint8Array(32));
+
+/** A new number, hashed if the old one was. */
+function takeNumberLike(scene: Scene, old: string): string {
+  const number = scene.takeMeterNumber();
+  return old.startsWith('~') ? computeMeterReference(hashNumber(scene, number)) : number;
+}
+
 const replaceMeter: Generator<'replaceMeter'> = {
   rate: 0.025,
   draw: (scene) =>
@@ -149,7 +159,7 @@ const replaceMeter: Generator<'replaceMeter'> = {
         atMs,
         finalImportWh: final.importWh,
         finalExportWh: final.exportWh,
-        number: random.chance(0.2) ? meter.number : scene.takeMeterNumber(),
+        number: random.chance(0.2) ? meter.number : takeNumberLike(scene, meter.number),
         firstImportWh: drawRegister(scene),
         firstExportWh: drawRegister(scene),
         ...drawMake(scene),
@@ -188,6 +198,16 @@ export const METER_GENERATORS = {
   correct,
   replaceMeter,
   bindMeter,
+  bindHashedMeter: {
+    rate: 0.1,
+    draw: (scene) =>
+      bindMeter
+        .draw(scene)
+        .map(([sender, { number, ...body }]) => [
+          sender,
+          { numberHash: hashNumber(scene, number), ...body },
+        ]),
+  },
   reading: {
     rate: 0.8,
     finishes: true,

@@ -149,7 +149,8 @@ export class RegisterLedger {
     const periodEnds = lines.flatMap(({ kind, fields }) =>
       kind === 'reading' ? [fields.endMs as bigint] : [],
     );
-    if (tx?.kind === 'bindMeter') this.#bind(world, { ...tx.body, acceptedMs: timeMs });
+    if (tx?.kind === 'bindMeter' || tx?.kind === 'bindHashedMeter')
+      this.#bind(world, { ...tx.body, acceptedMs: timeMs });
     if (tx?.kind === 'correct') this.#correct(tx, timeMs);
     if (tx?.kind === 'describeMeter') this.#find(tx.body.participant).wrapWh = tx.body.wrapWh;
     if (tx?.kind === 'enrol') this.#move(tx, block);

@@ -23,7 +23,7 @@ export const keyHolder = z.enum(KEY_HOLDERS);
 
 export const meter = z.object({
   id: accountText("the meter's account"),
-  number: own(text('the number printed on the meter')),
+  number: own(text('the number printed on the meter, or `~` and the start of its salted hash')),
   participant: accountText('the household that the meter belongs to'),
   market: text('market in which the meter is enrolled from `fromPeriod`; empty: none'),
   fromPeriod: integer('first period in `market`; for an unbound meter, a time in chain ms'),
@@ -257,8 +257,8 @@ export type ReadPeriod = z.output<typeof readPeriod>;
 export const readingQuestion = z.strictObject({
   meter: z
     .string()
-    .regex(/^([0-9]{12}|bb1[02-9ac-hj-np-z]{1,60})$/)
-    .describe("meter number, the meter's account, or the household's account"),
+    .regex(/^([0-9]{12}|~[0-9a-f]{11}|bb1[02-9ac-hj-np-z]{1,60})$/)
+    .describe("meter number as on the chain, the meter's account, or the household's account"),
   from: integer('include periods that end at or after this time, chain ms').optional(),
   to: integer('include periods that end before this time, chain ms').optional(),
 });
