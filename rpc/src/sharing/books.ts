@@ -40,7 +40,7 @@ function createCalendar(zone: string, day: number, intervals: number): LocalDay 
   const quarters = createLocalDay(zone, day, QUARTER_HOUR_MS);
   const intervalMs = (quarters.clockMinutes.length * QUARTER_HOUR_MS) / intervals;
   if (intervalMs === QUARTER_HOUR_MS) return quarters;
-  if (Number.isInteger(intervalMs) && (HOUR_MS % intervalMs === 0 || intervalMs % HOUR_MS === 0))
+  if (Number.isInteger(intervalMs) && HOUR_MS % intervalMs === 0)
     return createLocalDay(zone, day, intervalMs);
   const why = `${intervals} intervals on the chain do not fit this day in ${zone}`;
   throw new ProtocolError('BAD_PROOF', `${formatDay(day)}: ${why}`);

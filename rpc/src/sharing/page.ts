@@ -2,6 +2,7 @@
 // `verifyBill` writes it again to find text that was changed.
 import { divHalfAway, magnitude, sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import type { VatStatus } from '../../../market/src/sharing/invoice.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { dayWritten, spanWritten } from '../statement/dates.js';
 import { embedded, escaped, figure, filled, typed } from '../statement/markup.js';
@@ -129,7 +130,10 @@ function renderLines(view: View): string {
       renderSum(escaped(words.total), ['sum', invoice.totalCents], 'sum'),
     ],
   );
-  return `<figure>${table}<p class="quiet">${escaped(words.signs)}</p></figure>`;
+  const hasCredit = invoice.lines.some(({ kind }) => kind.endsWith('sold'));
+  const status = hasCredit ? words.credits[invoice.member.vat as VatStatus] : '';
+  const below = escaped(`${words.signs} ${status}`.trim());
+  return `<figure>${table}<p class="quiet">${below}</p></figure>`;
 }
 
 function renderChart({ books: { days, run }, words, language }: View): string {

@@ -2,6 +2,7 @@
 // so that they can be compared.
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import type { ClockOrigin } from '../../../core/src/time.js';
 import { trustedGenesis } from '../../../light/src/start.js';
@@ -32,9 +33,14 @@ type Told = Pick<KnownGenesis, 'community' | 'markets'>;
 const isVaried = ({ tariffs }: { readonly tariffs?: unknown }): boolean =>
   Array.isArray(tariffs) && tariffs.length > 0;
 
+/** A `sharing` market has no grid prices, and its members get bills instead. */
+const hasStatements = ({ mechanism }: { readonly mechanism: string }): boolean =>
+  !hasTrait(mechanism, 'publishesBooks');
+
 /** As a node tells it. */
 export function toldBy(parameters: ResultOf<'chain_parameters'>): Told {
-  const { name, chainId, money, clock, markets } = parameters;
+  const { name, chainId, money, clock } = parameters;
+  const markets = parameters.markets.filter(hasStatements);
   const priceDecimals = Number(money.priceDecimals);
   const { wallStartMs, chainStartMs, rate } = clock;
   const times = { wallStartMs: BigInt(wallStartMs), chainStartMs: BigInt(chainStartMs) };
@@ -71,8 +77,10 @@ export function knownGenesis(genesis: Genesis, now: bigint): KnownGenesis {
     ...{ chainId, now, community, trustingPeriodMs: consensus.trustingPeriodMs },
     isWhole: supports(genesis.format, 'keepsTotals'),
     genesis: trustedGenesis({ chainId, time, validators: keys }),
-    markets: genesis.markets.map(({ id, periodMs, params: { retail, feedIn } }) =>
-      tariffOf({ id, periodMs, retail, feedIn }, priceDecimals),
-    ),
+    markets: genesis.markets
+      .filter(hasStatements)
+      .map(({ id, periodMs, params: { retail, feedIn } }) =>
+        tariffOf({ id, periodMs, retail, feedIn }, priceDecimals),
+      ),
   };
 }
