@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { checkEvidence, type Shown } from '../../../rpc/src/client/evidence.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
 import { localText } from '../../../rpc/src/statement/span.js';
-import { present } from '../../../core/src/assert.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -15,11 +14,16 @@ import type { Table } from '../../../state/src/table.js';
 import { evidenceIn, printProved, provedAt } from '../../../operator/src/connection/evidence.js';
 import { type GenesisPlace, ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
+import {
+  type BillOptions,
+  findBillFile,
+  reportBill,
+} from '../../../operator/src/files/billFile.js';
+import { addDataOptions } from '../options/data.js';
 import { checkFile, statementIn } from '../../../operator/src/files/statementFile.js';
 
-interface VerifyOptions extends GenesisPlace {
+interface VerifyOptions extends GenesisPlace, BillOptions {
   readonly header?: string;
-  readonly json?: boolean;
 }
 
 const HELP = `
@@ -27,35 +31,44 @@ FILE is a file written with --out by "statement", "account show --proof" or "acc
 proof in it must lead to a block header signed by the validators in your genesis file, so even one
 changed digit is detected. The command prints the proved values as they were at that block.
 
+FILE can also be a member's bill of energy sharing. The command then recomputes the shares and the
+invoice, and says "valid" or what is wrong. --against compares the bill's values with your own
+download from the grid operator; the options from --columns on describe that download.
+
 Examples:
+  $ busbar verify bill.html --genesis genesis.json --against my-download.csv
   $ busbar verify december.html --genesis genesis.json
   $ busbar account show --key home.json --dir my-net --proof --out balance.json
   $ busbar verify balance.json --genesis genesis.json`;
 
 export function register(program: Command): void {
-  program
+  const command = program
     .command('verify')
-    .description('verify the proofs in a statement or other file, offline')
-    .argument('<file>', 'proofs (JSON), or a statement (JSON, HTML)')
+    .description('verify the proofs in a statement, bill or other file, offline')
+    .argument('<file>', 'proofs (JSON), or a statement or sharing bill (JSON, HTML)')
     .option('--genesis <file>', 'genesis file of the chain')
     .option(
       '--header <hash>',
-      'for a statement: hash of a block header that you trust, instead of a genesis file',
+      'for a statement or bill: hash of a block header that you trust, instead of a genesis file',
     )
     .option('--dir <dir>', 'directory of a node, home or network that contains the genesis file')
     .option('--config <file>', 'node.toml of a node on this machine')
     .option('--json', 'one JSON document on stdout')
-    .addHelpText('after', HELP)
-    .action(verify);
+    .option('--against <file>', "for a sharing bill: your own download of the meter's values");
+  addDataOptions(command).addHelpText('after', HELP).action(verify);
 }
 
 async function verify(file: string, options: VerifyOptions): Promise<void> {
+  const bill = findBillFile(file);
+  if (bill !== undefined) return reportBill(bill, findTrust(options), options);
+  if (options.against !== undefined)
+    throw new ProtocolError('USAGE', `--against works only for sharing bills; ${file} is none`);
   const statement = statementIn(file);
   if (statement !== undefined) return verifyStatement(statement, options);
   if (options.header !== undefined)
     throw new ProtocolError(
       'USAGE',
-      '--header works only for statements: give the genesis file with --genesis FILE',
+      '--header works only for statements and bills: give the genesis file with --genesis FILE',
     );
   const known = ownGenesisOf(options);
   const given = evidenceIn(file);
@@ -86,16 +99,21 @@ const MAX_SHOWN = 60;
 const FROM_GENESIS =
   'names, grid prices, decimal places of money, clock settings and period lengths';
 
+function findTrust(options: VerifyOptions) {
+  if (options.header === undefined) return ownGenesisOf(options).statement;
+  const header = fromHex(options.header, HASH_BYTES);
+  if (header !== undefined) return { header };
+  throw new ProtocolError('USAGE', '--header: expected a header hash of 64 hex digits');
+}
+
 function verifyStatement(
   given: NonNullable<ReturnType<typeof statementIn>>,
   options: VerifyOptions,
 ): void {
-  const { header, json } = options;
-  const trusted = header === undefined ? undefined : fromHex(header, HASH_BYTES);
-  if (header !== undefined && trusted === undefined)
-    throw new ProtocolError('USAGE', '--header: expected a header hash of 64 hex digits');
-  const known = trusted === undefined ? ownGenesisOf(options) : undefined;
-  const found = checkFile(given, known?.statement ?? { header: present(trusted, 'one of both') });
+  const { json } = options;
+  const trust = findTrust(options);
+  const known = 'genesis' in trust ? trust : undefined;
+  const found = checkFile(given, trust);
   const { faults, proved, signers } = found;
   const { height, time } = found.header;
   const at = { height: String(height), time: new Date(Number(time)).toISOString() };

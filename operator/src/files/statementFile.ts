@@ -12,7 +12,7 @@ import { readText } from './read.js';
 import { writeText } from './write.js';
 
 /** A year by day has some 2 MB. */
-const MAX_STATEMENT_BYTES = 16 << 20;
+export const MAX_STATEMENT_BYTES = 16 << 20;
 
 const FORMS: Readonly<Record<string, (of: Statement, language: Language, seal?: Seal) => string>> =
   {
