@@ -2,7 +2,7 @@
 // It believes what a quorum of the validators signed, beginning with the chain of the link.
 import type { Asked as Node } from '../../../rpc/src/client/given.js';
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import type { ProtocolError } from '../../../core/src/errors.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { checkAnswer } from './checks.js';
 import { checkEvent } from './event.js';
@@ -10,7 +10,7 @@ import { proofFile } from './file.js';
 import { homeChainFrom } from './genesis.js';
 import { Headers, keptOf, trustedIn } from './headers.js';
 import type { Kept, Place, Said, Task, ToChecker, Verdict } from './messages.js';
-import { blameFor, givenBy, giverOf, nodeAt } from './node.js';
+import { blameFor, givenBy, giverOf, loaded, nodeAt } from './node.js';
 
 interface Begun {
   readonly home: HomeChain;
@@ -42,12 +42,6 @@ function tell({ home, headers, isFirstUse }: Begun, isClockWrong = false): void 
     },
   });
 }
-
-/** Nobody lies where a part of the page cannot be loaded. */
-const loaded = <T>(part: Promise<T>): Promise<T> =>
-  part.catch((error: unknown) => {
-    throw new ProtocolError('RPC_UNREACHABLE', String(error));
-  });
 
 async function verdictOf(task: Task, node: Node): Promise<Verdict> {
   begun ??= givenBy(node, begin(node));

@@ -1,5 +1,6 @@
 // What the page and its worker (main.ts) say to each other.
 import type { Span } from '../../../rpc/src/statement/span.js';
+import type { Language } from '../../../rpc/src/statement/words.js';
 import type { Json } from '../../../rpc/src/protocol/encode.js';
 
 /** Who is asked, and with what. */
@@ -31,7 +32,15 @@ export type StatementTask =
       /** Of the home, where its chain has none. */
       readonly name?: string | undefined;
     }
-  | { readonly is: 'verify'; readonly text: string };
+  | { readonly is: 'verify'; readonly text: string; readonly language?: Language };
+
+/** What the worker found in a bill of energy sharing. The bill is valid if it has no faults. */
+export type BillVerdict = {
+  readonly summary: string;
+  /** In English. */
+  readonly faults: string[];
+  readonly notices: string[];
+};
 
 export type Task =
   | StatementTask

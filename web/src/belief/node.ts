@@ -87,6 +87,12 @@ export async function givenBy<T>(node: Asked, answer: Promise<T>): Promise<T> {
   }
 }
 
+/** Nobody lies where a part of the page cannot be loaded. */
+export const loaded = <T>(part: Promise<T>): Promise<T> =>
+  part.catch((error: unknown) => {
+    throw new ProtocolError('RPC_UNREACHABLE', String(error));
+  });
+
 /** Who gave what was wrong. */
 export const giverOf = (error: unknown, node: Asked): string =>
   error instanceof ProtocolError && typeof error.data.toldBy === 'string'

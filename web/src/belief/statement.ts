@@ -15,6 +15,7 @@ import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
 import type { HomeChain } from '../../../home/src/agent/homeChain.js';
 import { genesisFrom } from './genesis.js';
 import type { Answer, StatementTask, Verdict } from './messages.js';
+import { loaded } from './node.js';
 
 export interface StatementNeeds {
   readonly node: Asked;
@@ -38,6 +39,12 @@ export async function statementTask(task: StatementTask, of: StatementNeeds): Pr
     if (checked.faults.length > 0)
       throw new ProtocolError('BAD_PROOF', `${of.node.name}: ${checked.faults[0]?.field}`);
     return shown(checked);
+  }
+  if (task.text.includes('"busbar-bill/')) {
+    // Only these bills need the arithmetic of commitments.
+    const { checkBillText } = await loaded(import('./bill.js'));
+    const bill = checkBillText(task.text, known, task.language ?? 'en');
+    if (bill !== undefined) return { is: 'told', value: { bill } };
   }
   const inPage = embeddedIn(task.text);
   const checked = checkStatement(parsed(inPage ?? task.text), known);

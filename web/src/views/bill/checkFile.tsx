@@ -4,7 +4,9 @@ import { BadgeCheck, ShieldAlert } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import type { FigureName } from '../../../../rpc/src/statement/figures.js';
 import { check } from '../../belief/belief.js';
+import type { BillVerdict } from '../../belief/messages.js';
 import { Section } from '../../kit/section.js';
+import { language } from '../../show/language.js';
 import { dayOf } from './span.js';
 import type { Checked } from './statement.js';
 import { billWords } from './words.js';
@@ -42,11 +44,24 @@ interface Found {
   readonly said: readonly string[];
 }
 
+const MAX_FAULTS = 20;
+
+function describeBill({ summary, faults, notices }: BillVerdict): Found {
+  const { billValid, billInvalid } = billWords();
+  const holds = faults.length === 0;
+  const listed = faults.length > MAX_FAULTS ? [...faults.slice(0, MAX_FAULTS), '…'] : faults;
+  const said = [holds ? billValid : billInvalid, summary, ...listed, ...notices];
+  return { holds, said: said.filter((text) => text !== '') };
+}
+
 async function findIn(file: File): Promise<Found> {
   const { noStatement, noProofs, notNow, holds, changed, says } = billWords();
   if (BARE.test(file.name)) return { said: [noProofs] };
   if (file.size > MAX_BYTES) return { said: [noStatement] };
-  const verdict = await check({ is: 'verify', text: await file.text() }, PATIENCE_MS);
+  const task = { is: 'verify', text: await file.text(), language: language.value } as const;
+  const verdict = await check(task, PATIENCE_MS);
+  const bill = verdict.is === 'told' ? verdict.value?.bill : undefined;
+  if (bill !== undefined) return describeBill(bill as BillVerdict);
   if (verdict.is !== 'proved') return { said: [verdict.is === 'told' ? notNow : noStatement] };
   const { statement, faults, seal } = verdict.value as unknown as Checked;
   if (faults.length === 0) {

@@ -40,6 +40,9 @@ interface BillWords {
   readonly choose: string;
   readonly holds: (time: string, signers: number) => string;
   readonly changed: string;
+  /** Of a bill of energy sharing. */
+  readonly billValid: string;
+  readonly billInvalid: string;
   readonly says: (where: string, says: string, proved: string) => string;
   readonly noStatement: string;
   /** Of a spreadsheet or a printed page. */
@@ -86,12 +89,14 @@ export const billWords = wordsOf<BillWords>({
     table: 'For a spreadsheet',
     data: 'For programs',
     check: 'Check a statement',
-    checkWhy: 'Drop a statement file here to verify it. Even one changed digit is detected.',
+    checkWhy: 'Drop a statement or a bill here to verify it. Even one changed digit is detected.',
     choose: 'Choose a file',
     holds: (time, signers) =>
       `All figures are verified: ${time}, signed by ${signers} ` +
       `${signers === 1 ? 'validator' : 'validators'} of your community.`,
     changed: 'This file was changed.',
+    billValid: 'This bill is valid.',
+    billInvalid: 'This bill is not valid. Ask your community for an explanation.',
     says: (where, says, proved) =>
       `${where}: the file says ${says}, but the proof shows ${proved}.`,
     noStatement: 'This file is not a statement of your community, or it is damaged.',
@@ -138,6 +143,8 @@ export const billWords = wordsOf<BillWords>({
     choose: '选择文件',
     holds: (time, signers) => `每个数字都正确：${time}，由社区的 ${signers} 位验证者签名。`,
     changed: '此文件被改动过。',
+    billValid: '此账单有效。',
+    billInvalid: '此账单无效，请向社区询问原因。',
     says: (where, says, proved) => `${where}：文件写的是 ${says}，证明的是 ${proved}。`,
     noStatement: '这不是您社区的账单，或文件已损坏。',
     noProofs:
@@ -189,6 +196,8 @@ export const billWords = wordsOf<BillWords>({
       `Jede Zahl stimmt: ${time}, unterschrieben von ${signers} ` +
       `${signers === 1 ? 'Prüfer' : 'Prüfern'} Ihrer Gemeinschaft.`,
     changed: 'Diese Datei wurde geändert.',
+    billValid: 'Diese Rechnung ist gültig.',
+    billInvalid: 'Diese Rechnung ist nicht gültig. Bitten Sie Ihre Gemeinschaft um eine Erklärung.',
     says: (where, says, proved) => `${where}: Dort steht ${says}, bewiesen ist ${proved}.`,
     noStatement: 'Das ist keine Rechnung Ihrer Gemeinschaft, oder sie ist beschädigt.',
     noProofs:

@@ -7,7 +7,8 @@ import { communityWords } from './words.js';
 
 const EVERY_MS = 30_000;
 
-export function Checkers() {
+/** `storesReadings` is false for a chain that has only `sharing` markets. */
+export function Checkers({ storesReadings = true }: { readonly storesReadings?: boolean }) {
   const { value } = useTold('chain_validators', {}, EVERY_MS);
   const say = communityWords();
   if (value === undefined) return null;
@@ -34,7 +35,7 @@ export function Checkers() {
           </li>
         ))}
       </ul>
-      <PrivacyNotice />
+      {storesReadings && <PrivacyNotice />}
     </Section>
   );
 }

@@ -1,6 +1,7 @@
 // What is energy worth here, now and next? The price with one's own part in it, how the next one is
 // decided, own orders, and prices over time. What only one mechanism has stands in its own file.
 import type { ComponentType } from 'preact';
+import { isSharing, SharingNote } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { useTold } from '../../source/live.js';
 import { hrefOf, route } from '../../source/route.js';
@@ -38,7 +39,11 @@ export function MarketView() {
   return (
     <>
       {markets.length > 1 && <Choice markets={markets} chosen={market.id} />}
-      <One key={market.id} {...{ market, account, nowMs }} />
+      {isSharing(market) ? (
+        <SharingNote />
+      ) : (
+        <One key={market.id} {...{ market, account, nowMs }} />
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 // Whether all meters were read in the newest settled period, and which were not.
 import { Section } from '../../kit/section.js';
+import { isSharing } from '../../kit/sharing.js';
 import { shortName, whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import { MapLink } from '../map/link.js';
@@ -9,7 +10,8 @@ import { operateWords } from './words.js';
 const EVERY_MS = 15_000;
 
 export function Meters() {
-  const markets = useTold('market_list', {}, 0).value?.value.markets ?? [];
+  const all = useTold('market_list', {}, 0).value?.value.markets ?? [];
+  const markets = all.filter((market) => !isSharing(market));
   return (
     <>
       {markets.map((market) => (

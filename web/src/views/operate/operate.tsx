@@ -3,6 +3,7 @@
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
+import { useOnlySharing } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
@@ -19,6 +20,7 @@ export function OperateView() {
   const why = useTold('node_why', {});
   const clock = useTold('chain_parameters', {}, 0).value?.value.clock;
   const { all: invitations, again } = useInvitations();
+  const onlySharing = useOnlySharing();
   const waiting = invitations.filter(({ state }) => state === 'waiting');
   const node = status.value?.value;
   const causes = causesIn(why.value?.value);
@@ -44,7 +46,7 @@ export function OperateView() {
         </Section>
       )}
       <ParkedSteps />
-      <Joining invitations={invitations} again={again} />
+      {!onlySharing && <Joining invitations={invitations} again={again} />}
       <Meters />
       <Nodes height={Number(node.height.final)} />
       <Blocks height={Number(node.height.final)} />

@@ -1,0 +1,31 @@
+// Checks a member's bill of energy sharing in the worker. It is loaded when the first one is given.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { formatNotice } from '../../../rpc/src/sharing/notices.js';
+import { findBill, verifyBill } from '../../../rpc/src/sharing/verify.js';
+import type { KnownGenesis } from '../../../rpc/src/statement/check.js';
+import type { Language } from '../../../rpc/src/statement/words.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import type { BillVerdict } from './messages.js';
+
+/** undefined: the text is no bill. A faulty file is the fault of no node, so nothing is thrown. */
+export function checkBillText(
+  text: string,
+  known: KnownGenesis,
+  language: Language,
+): BillVerdict | undefined {
+  try {
+    const found = findBill(text);
+    if (found === undefined) return undefined;
+    const { books, faults, notices } = verifyBill(found, known);
+    const { number, member, from, to, totalCents, currency } = books.bill.invoice;
+    const total = `${printFixed(BigInt(totalCents), 2)} ${currency}`;
+    return {
+      summary: `${number}, ${member.name}, ${from} \u2013 ${to}: ${total}`,
+      faults: faults.map(({ message }) => message),
+      notices: notices.map((notice) => formatNotice(notice, language)),
+    };
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    return { summary: '', faults: [error.message], notices: [] };
+  }
+}
