@@ -1,0 +1,61 @@
+// The web UI of a chain whose only market is `sharing`, in a real browser: it checks a bill, and
+// no view fails or shows figures that the chain does not have.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { served } from '../../rpc/src/methods/serve.js';
+import { createRpcServer } from '../../rpc/src/server/server.js';
+import type { Bill } from '../../rpc/src/sharing/bill.js';
+import { renderBill } from '../../rpc/src/sharing/page.js';
+import { stillTiming } from '../../rpc/test/server/fixture.js';
+import { GENESIS, Operator } from '../../rpc/test/sharing/operator.js';
+import { noBrowser, openBrowser } from '../../test/browser.js';
+
+test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async (t) => {
+  const operator = new Operator().close();
+  const [bill] = (await operator.issue(operator.drafts.slice(0, 1), 123n)) as [Bill];
+  const view = Object.assign(operator.view, { genesisText: () => JSON.stringify(GENESIS) });
+  view.block(BigInt(Date.now()));
+  const rpc = await createRpcServer({
+    ...served(view),
+    tokens: [
+      { token: 'member', scopes: ['read'] },
+      { token: 'operator', scopes: ['read', 'operate'] },
+    ],
+    timing: stillTiming(),
+  });
+  const [url, browser] = await Promise.all([rpc.listen(), openBrowser()]);
+  t.after(() => browser.close().then(rpc.close));
+  const tab = await browser.newPage({ locale: 'en' });
+  tab.setDefaultTimeout(120_000);
+  const problems: string[] = [];
+  tab.on('pageerror', (error) => problems.push(String(error)));
+  tab.on('request', (request) => {
+    if (request.postData()?.includes(bill.secret)) problems.push('the secret left the browser');
+  });
+
+  await tab.goto(`${url}/#token=member`);
+  for (const name of ['Market', 'Community']) {
+    await tab.getByRole('link', { name, exact: true }).click();
+    await tab.getByText('each member receives a bill afterwards').waitFor();
+    assert.doesNotMatch(await tab.locator('main').innerText(), /kWh|settled|readings/);
+  }
+  await tab.getByRole('link', { name: 'Check a bill' }).click();
+  const choose = async (text: string, expected: string): Promise<string> => {
+    const file = { name: 'bill.html', mimeType: 'text/html', buffer: Buffer.from(text) };
+    await tab.locator('input[type=file]').setInputFiles(file);
+    const status = tab.getByRole('status').filter({ hasText: expected });
+    return status.innerText();
+  };
+  const html = renderBill(bill, 'de');
+  assert.match(await choose(html, 'This bill is valid.'), /Member 1, .*3\.06 EUR[^]*not checked/);
+  const values = bill.values.map((one) => ({ ...one, metered: one.metered.replace('0', '7') }));
+  assert.match(
+    await choose(JSON.stringify({ ...bill, values }), 'This bill is not valid.'),
+    /2025-03-29: the values and settings of AT\w+ \(consumption\) open no commitment/,
+  );
+  await choose(html.slice(0, -2000), 'cut off or damaged');
+
+  await tab.goto(`${url}/#token=operator&view=operate`);
+  await tab.getByRole('heading', { level: 1 }).waitFor();
+  assert.deepEqual(problems, []);
+});
