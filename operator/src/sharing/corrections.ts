@@ -1,0 +1,175 @@
+// Values that were replaced after their run closed. One such value changes the shares of every
+// member in its interval, so the whole day is allocated again (docs/operators/sharing.md).
+import { largest, PPM, sumOf } from '../../../core/src/amount.js';
+import { DIRECTIONS } from '../../../core/src/sharing.js';
+import { sumDayOpenings } from '../../../core/src/sharingCommitments.js';
+import { allocateShares } from '../../../market/src/sharing/allocate.js';
+import { computeInvoice, type Invoice, type VatStatus } from '../../../market/src/sharing/invoice.js';
+import type { LocalDay, PointShares, SharingKey } from '../../../market/src/sharing/model.js';
+import type { Register } from '../register/database.js';
+import { readDay } from '../register/values.js';
+import { collectPoint } from './days.js';
+import {
+  type DayVersion,
+  type FrozenPoint,
+  type FrozenSums,
+  type HeldPoint,
+  hasAllDays,
+  listRuns,
+  listTouchedDays,
+  listVersions,
+  type Run,
+  readDayPoints,
+  readMemberPoints,
+  readSums,
+} from './frozen.js';
+import { groupByDay, listInvoices, type Prices, subtractInvoices } from './invoices.js';
+
+export const isSameList = (a: readonly bigint[] = [], b: readonly bigint[] = []): boolean =>
+  a.length === b.length && a.every((value, i) => value === b[i]);
+
+export const hasSameValues = (a: HeldPoint, b: HeldPoint): boolean =>
+  isSameList(a.metered, b.metered) && isSameList(a.delivered, b.delivered);
+
+export interface ChangedDay extends DayVersion {
+  readonly calendar: LocalDay;
+  readonly sums: FrozenSums;
+  readonly before: readonly FrozenPoint[];
+  /** The same points with the values in force. Their settings stay as they were billed. */
+  readonly after: readonly FrozenPoint[];
+  readonly sources: ReadonlySet<number>;
+}
+
+/** A run is final once retention has deleted any of its days. */
+export function* listChangedDays(
+  register: Register,
+  findCalendar: (day: number) => LocalDay,
+): Generator<ChangedDay> {
+  const runs = listRuns(register).filter((run) => hasAllDays(register, run));
+  for (const version of listTouchedDays(register)) {
+    const { day } = version;
+    const sums = readSums(register, version);
+    if (sums === undefined || !runs.some((run) => run.firstDay <= day && day <= run.lastDay))
+      continue;
+    const [calendar, sources] = [findCalendar(day), new Set<number>()];
+    const source = { calendar, key: sums.key, lookUp: readDay(register, day), sources };
+    const before = readDayPoints(register, version);
+    const after = before.map((point) => ({ ...point, ...collectPoint(point, source) }));
+    if (after.some((point, i) => !hasSameValues(point, before[i] as FrozenPoint)))
+      yield { ...version, calendar, sums, before, after, sources };
+  }
+}
+
+/**
+ * Erased members still count in the others' shares. For each direction, one stand-in takes what
+ * the day's sums hold beyond the remaining points. It exists only in memory.
+ */
+function createStandIns({ day, sums, before }: ChangedDay): FrozenPoint[] {
+  return DIRECTIONS.flatMap((direction) => {
+    const side = before.filter((point) => point.direction === direction);
+    const all = sums[direction];
+    const count = all.count - side.length;
+    if (count <= 0) return [];
+    const subtract = (field: 'measured' | 'shared'): bigint[] =>
+      all[field].map((sum, i) => largest(sum - sumOf(side.map((one) => one[field][i] ?? 0n)), 0n));
+    const [measured, shared] = [subtract('measured'), subtract('shared')];
+    const ranks = Number(all.rank) - side.reduce((sum, { rank }) => sum + rank, 0);
+    return {
+      ...{ id: '', member: 0, day, direction, key: sums.key, group: 0, factorPpm: PPM },
+      fractionPpm: all.fractionPpm - sumOf(side.map((one) => one.fractionPpm)),
+      rank: Math.round(ranks / count),
+      ...{ metered: measured, measured, shared, delivered: shared, blinding: new Uint8Array(0) },
+    };
+  });
+}
+
+export function sumPoints(
+  key: SharingKey,
+  intervals: number,
+  points: readonly FrozenPoint[],
+): FrozenSums {
+  const [consumption, generation] = DIRECTIONS.map((direction) =>
+    sumDayOpenings(
+      intervals,
+      points
+        .filter((point) => point.direction === direction)
+        .map((opening) => ({ opening, blinding: opening.blinding })),
+    ),
+  ) as [FrozenSums['consumption'], FrozenSums['generation']];
+  return { key, consumption, generation };
+}
+
+/** The new version of a day. Its sums stay in the register: the chain never sees them. */
+export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: FrozenPoint[] } {
+  const { sums: old, after, calendar } = changed;
+  const all = [...after, ...createStandIns(changed)];
+  const shares = allocateShares(old.key, all);
+  const points = all.map((point, i) => {
+    const { measured, shared } = shares[i] as PointShares;
+    return { ...point, measured, shared, blinding: new Uint8Array(0), commitment: undefined };
+  });
+  const sums = sumPoints(old.key, calendar.clockMinutes.length, points);
+  const [consumption, generation] = DIRECTIONS.map((direction) => ({
+    ...old[direction],
+    measured: sums[direction].measured,
+    shared: sums[direction].shared,
+  })) as [FrozenSums['consumption'], FrozenSums['generation']];
+  return { sums: { key: old.key, consumption, generation }, points: points.slice(0, after.length) };
+}
+
+export interface CorrectionContext {
+  readonly register: Register;
+  /** The run that carries the corrections; its versions of the changed days are stored. */
+  readonly run: number;
+  /** All published prices. */
+  readonly prices: Prices;
+  readonly findCalendar: (day: number) => LocalDay;
+}
+
+export interface Correction {
+  readonly amounts: Invoice;
+  readonly remarks: readonly string[];
+}
+
+/** The prices with which a run was billed; tariffs published later do not reach it. */
+export const selectPrices = (prices: Prices, run: Run): Prices => ({
+  tariffs: prices.tariffs.filter((_, i) => run.tariffs.includes(i + 1)),
+  indexes: prices.indexes,
+});
+
+/** The earlier runs of which `run` has stored a day again. */
+export function listCorrectedRuns(register: Register, run: number): Run[] {
+  const versions = listVersions(register, run);
+  return listRuns(register).filter(
+    (one) => one.run < run && versions.some(({ day }) => one.firstDay <= day && day <= one.lastDay),
+  );
+}
+
+/** Returns a function that gives a member's correction, or undefined if no cent changes. */
+export function prepareCorrections(
+  context: CorrectionContext,
+): (member: number) => Correction | undefined {
+  const { register, prices, findCalendar } = context;
+  const corrected = listCorrectedRuns(register, context.run);
+  return (member) => {
+    const pairs = corrected.flatMap((run) => {
+      const invoice = listInvoices(register, { run: run.run, member }).find((i) => !i.isCorrection);
+      if (invoice === undefined) return [];
+      const vat = invoice.data.member.vat as VatStatus;
+      const compute = (asOf: number): Invoice => {
+        const days = groupByDay(readMemberPoints(register, member, { run, asOf }), findCalendar);
+        return computeInvoice({ ...selectPrices(prices, run), days, vat });
+      };
+      const pair = { before: compute(context.run - 1), after: compute(context.run) };
+      const { lines } = subtractInvoices([pair]);
+      return lines.some(({ cents }) => cents !== 0n) ? [{ ...pair, data: invoice.data }] : [];
+    });
+    if (pairs.length === 0) return undefined;
+    const remarks = pairs.map(
+      ({ data }) =>
+        `Corrects invoice ${data.number} (${data.from} to ${data.to}), because meter values ` +
+        'were replaced after it was issued.',
+    );
+    return { amounts: subtractInvoices(pairs), remarks };
+  };
+}

@@ -1,0 +1,181 @@
+// Freezes a billing run in the register: its days, invoices and corrections. The caller holds one
+// transaction around it, so a run is frozen whole or not at all. Only one day or one member is in
+// memory at a time.
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
+import { deriveBlinding, hashSalted } from '../../../core/src/sharingCommitments.js';
+import type { SharingTariff } from '../../../core/src/sharingTariff.js';
+import { allocateShares } from '../../../market/src/sharing/allocate.js';
+import { computeInvoice, findTariff } from '../../../market/src/sharing/invoice.js';
+import type { LocalDay, PointShares } from '../../../market/src/sharing/model.js';
+import { createInvoiceData, type InvoiceFacts } from '../../../rpc/src/sharing/bill.js';
+import { formatDay } from '../../../rpc/src/sharing/calendar.js';
+import type { Register } from '../register/database.js';
+import { listMembers, type Member } from '../register/members.js';
+import { coversDay, listPoints, type Point } from '../register/points.js';
+import { readSettings, type Settings } from '../register/settings.js';
+import { listSources } from '../register/sources.js';
+import { readDay } from '../register/values.js';
+import { allocateAgain, listChangedDays, prepareCorrections, sumPoints } from './corrections.js';
+import {
+  collectPoint,
+  createCalendars,
+  type Finding,
+  Findings,
+  inspectDay,
+  type OnProgress,
+} from './days.js';
+import {
+  type FrozenPoint,
+  listDays,
+  type Run,
+  readMemberPoints,
+  saveDay,
+  saveRun,
+} from './frozen.js';
+import { groupByDay, type Prices, saveInvoice } from './invoices.js';
+import { readIssuer } from './setUp.js';
+
+export interface RunPlan extends Pick<Run, 'run' | 'firstDay' | 'lastDay'> {
+  readonly chainId: Hash;
+  readonly prices: Prices;
+  /** The local day on which the invoices are issued. */
+  readonly issueDay: number;
+  /** Called when the days are allocated; it throws to refuse them. */
+  readonly checkFindings: (findings: readonly Finding[]) => void;
+  readonly onProgress?: OnProgress | undefined;
+}
+
+interface Freezing extends RunPlan {
+  readonly register: Register;
+  readonly settings: Settings;
+  readonly members: ReadonlyMap<number, Member>;
+  readonly points: readonly Point[];
+  readonly findCalendar: (day: number) => LocalDay;
+  readonly findings: Findings;
+  readonly sources: Set<number>;
+  readonly exposed: Map<number, number>;
+}
+
+function findGroup(tariff: SharingTariff, member: Member): number {
+  const group = tariff.groups.find(({ name }) => member.group === '' || name === member.group);
+  if (group !== undefined) return group.number;
+  throw new ProtocolError(
+    'NOT_FOUND',
+    `member ${member.number} is in the tariff group "${member.group}", which the tariff from ` +
+      `${formatDay(tariff.fromDay)} lacks: publish a tariff with it, or edit the member`,
+  );
+}
+
+function freezeDay(freezing: Freezing, day: number): void {
+  const { register, chainId, run, findings, sources } = freezing;
+  const { key } = freezing.settings;
+  const calendar = freezing.findCalendar(day);
+  const source = { calendar, key, lookUp: readDay(register, day), findings, sources };
+  const held = freezing.points
+    .filter((point) => coversDay(point, day))
+    .map((point) => collectPoint(point, source));
+  inspectDay(held, source, freezing.exposed);
+  const tariff = findTariff(freezing.prices.tariffs, day);
+  const shares = allocateShares(key, held);
+  const points = held.map((point, i): FrozenPoint => {
+    const member = freezing.members.get(point.member) as Member;
+    const { measured, shared } = shares[i] as PointShares;
+    const values = { day, key, group: findGroup(tariff, member), measured, shared, ...point };
+    const context = { chainId, kind: 'day', point: point.id, day, run, values } as const;
+    return { blinding: deriveBlinding(member.secret, context), ...values };
+  });
+  const sums = sumPoints(key, calendar.clockMinutes.length, points);
+  saveDay(register, { run, day }, { sums, points });
+}
+
+function freezeChangedDays({ register, run, findCalendar, sources }: Freezing): void {
+  for (const changed of listChangedDays(register, findCalendar)) {
+    saveDay(register, { run, day: changed.day }, allocateAgain(changed));
+    for (const source of changed.sources) sources.add(source);
+  }
+  register.run('UPDATE run_days SET isTouched = 0 WHERE isTouched = 1');
+}
+
+/** Tells a member which of their own values were missing or provisional. */
+function listRemarks(findings: readonly Finding[], points: readonly FrozenPoint[]): string[] {
+  const own = findings.filter(({ point, direction, first, last }) =>
+    points.some((one) => {
+      if (one.id !== point || one.direction !== direction) return false;
+      const date = formatDay(one.day);
+      return first.slice(0, date.length) <= date && date <= last.slice(0, date.length);
+    }),
+  );
+  const remarks = {
+    gap: 'Some of your meter values were missing and count as 0.',
+    provisional: 'Some of your meter values were provisional.',
+  };
+  return Object.entries(remarks).flatMap(([kind, remark]) =>
+    own.some((one) => one.kind === kind) ? `${remark} Later values lead to a correction.` : [],
+  );
+}
+
+function freezeInvoices(freezing: Freezing, run: Run): void {
+  const { register, settings, prices, findCalendar, members } = freezing;
+  const common = {
+    ...{ chainId: toHex(freezing.chainId), market: settings.market, currency: settings.currency },
+    ...{ run: run.run, firstDay: run.firstDay, lastDay: run.lastDay },
+    ...{ date: formatDay(freezing.issueDay), issuer: readIssuer(register) },
+  };
+  let count = 0;
+  const issue = (member: Member, facts: Pick<InvoiceFacts, 'kind' | 'days' | 'amounts' | 'remarks'>) => {
+    const number = `${run.run}-${String(++count).padStart(4, '0')}`;
+    const data = createInvoiceData({ ...common, ...facts, number, member });
+    const exposedIntervals = facts.kind === 'invoice' ? (freezing.exposed.get(member.id) ?? 0) : 0;
+    saveInvoice(register, member, { data, exposedIntervals });
+  };
+  const byPoint = new Map<string, Finding[]>();
+  for (const finding of freezing.findings.list())
+    if (!byPoint.get(finding.point)?.push(finding)) byPoint.set(finding.point, [finding]);
+  for (const [i, member] of [...members.values()].entries()) {
+    const points = readMemberPoints(register, member.id, { run });
+    const days = groupByDay(points, findCalendar);
+    const amounts = computeInvoice({ ...prices, days, vat: member.vat });
+    const findings = [...new Set(points.map(({ id }) => id))].flatMap((id) => byPoint.get(id) ?? []);
+    if (days.length > 0)
+      issue(member, { kind: 'invoice', days, amounts, remarks: listRemarks(findings, points) });
+    freezing.onProgress?.('computing invoices', i + 1, members.size);
+  }
+  const computeCorrection = prepareCorrections({ register, run: run.run, prices, findCalendar });
+  for (const member of members.values()) {
+    const correction = computeCorrection(member.id);
+    if (correction !== undefined) issue(member, { kind: 'correction', days: [], ...correction });
+  }
+}
+
+/** Throws NOT_FOUND where a tariff, group or price is missing, and what `checkFindings` throws. */
+export function freezeRun(register: Register, plan: RunPlan): readonly Finding[] {
+  const settings = readSettings(register);
+  const freezing: Freezing = {
+    ...{ ...plan, register, settings, findCalendar: createCalendars(settings) },
+    members: new Map(listMembers(register).map((member) => [member.id, member])),
+    points: listPoints(register),
+    ...{ findings: new Findings(), sources: new Set<number>(), exposed: new Map() },
+  };
+  const days = listDays(plan);
+  const { tariffs } = plan.prices;
+  const used = new Set(days.map((day) => tariffs.indexOf(findTariff(tariffs, day)) + 1));
+  for (const [i, day] of days.entries()) {
+    freezeDay(freezing, day);
+    plan.onProgress?.('allocating days', i + 1, days.length);
+  }
+  plan.checkFindings(freezing.findings.list());
+  freezeChangedDays(freezing);
+  const sources = listSources(register);
+  const run: Run = {
+    ...{ run: plan.run, firstDay: plan.firstDay, lastDay: plan.lastDay, key: settings.key },
+    tariffs: [...used].sort((a, b) => a - b),
+    ...{ lastSource: sources.at(-1)?.id ?? 0, frozenMs: register.now(), isClosed: false },
+  };
+  saveRun(register, run);
+  for (const { id, salt, hash } of sources.filter((source) => freezing.sources.has(source.id)))
+    register.run('INSERT INTO run_sources VALUES (?, ?, ?)', run.run, id, hashSalted(salt, hash));
+  freezeInvoices(freezing, run);
+  return freezing.findings.list();
+}

@@ -1,0 +1,115 @@
+// The register's tables of billing runs, and their part in export, erasure and retention.
+import { formatDay } from '../../../market/src/sharing/dates.js';
+import type { Register } from '../register/database.js';
+import type { Obstacle, RegisterExtension } from '../register/extension.js';
+import type { Member } from '../register/members.js';
+import { listMemberPoints } from '../register/points.js';
+import { findSettings } from '../register/settings.js';
+import { listValueDays, readDayValues } from '../register/values.js';
+import { findUnfinishedRun, listRuns, readMemberPoints } from './frozen.js';
+import { findSupplier, listInvoices } from './invoices.js';
+
+// Invoices have no foreign key: the law has them kept after their member is erased. The triggers
+// mark the frozen days that the next close must compare with the values in force.
+const FIRST_SCHEMA = `
+CREATE TABLE runs (
+  run INTEGER PRIMARY KEY, firstDay INTEGER NOT NULL, lastDay INTEGER NOT NULL, key TEXT NOT NULL,
+  tariffs TEXT NOT NULL, lastSource INTEGER NOT NULL, frozenMs INTEGER NOT NULL,
+  isClosed INTEGER NOT NULL
+) STRICT;
+CREATE TABLE run_days (
+  day INTEGER NOT NULL, run INTEGER NOT NULL, sums BLOB NOT NULL, isTouched INTEGER NOT NULL,
+  PRIMARY KEY (day, run)
+) STRICT;
+CREATE TABLE run_points (
+  day INTEGER NOT NULL, run INTEGER NOT NULL,
+  member INTEGER NOT NULL REFERENCES members ON DELETE CASCADE, id TEXT NOT NULL,
+  direction TEXT NOT NULL, key TEXT NOT NULL, fractionPpm INTEGER NOT NULL, rank INTEGER NOT NULL,
+  factorPpm INTEGER NOT NULL, "group" INTEGER NOT NULL, metered BLOB NOT NULL, delivered BLOB,
+  shared BLOB NOT NULL, blinding BLOB NOT NULL, commitment BLOB,
+  PRIMARY KEY (day, run, direction, id)
+) STRICT;
+CREATE INDEX run_points_by_member ON run_points (member, day);
+CREATE TABLE run_sources (
+  run INTEGER NOT NULL, source INTEGER NOT NULL, hash BLOB NOT NULL, PRIMARY KEY (run, source)
+) STRICT;
+CREATE TABLE invoices (
+  run INTEGER NOT NULL, member INTEGER NOT NULL, isCorrection INTEGER NOT NULL,
+  day INTEGER NOT NULL, data TEXT NOT NULL, exposedIntervals INTEGER NOT NULL,
+  blinding BLOB NOT NULL, commitment BLOB NOT NULL, hash BLOB NOT NULL,
+  PRIMARY KEY (run, isCorrection, member)
+) STRICT;
+CREATE INDEX invoices_by_member ON invoices (member);
+CREATE TABLE supplier_tariffs (
+  member INTEGER PRIMARY KEY REFERENCES members ON DELETE CASCADE, data TEXT NOT NULL
+) STRICT;
+CREATE TRIGGER delivery_added AFTER INSERT ON deliveries BEGIN
+  UPDATE run_days SET isTouched = 1 WHERE day = NEW.day AND isTouched = 0;
+END;
+CREATE TRIGGER delivery_changed AFTER UPDATE ON deliveries BEGIN
+  UPDATE run_days SET isTouched = 1 WHERE day = NEW.day AND isTouched = 0;
+END;
+`;
+
+/** The first day after the last run, or before any run the first day with a value. */
+export function findFirstOpenDay(register: Register): number | undefined {
+  const last = listRuns(register).at(-1);
+  return last === undefined ? listValueDays(register)[0] : last.lastDay + 1;
+}
+
+function listObstacles(register: Register, member: Member): Obstacle[] {
+  const unfinished = findUnfinishedRun(register);
+  if (unfinished !== undefined) {
+    const reason = `run ${unfinished.run} is being closed: finish it with \`busbar sharing close\``;
+    return [{ reason, canForce: false }];
+  }
+  const firstDay = findFirstOpenDay(register);
+  if (firstDay === undefined || findSettings(register) === undefined) return [];
+  const points = listMemberPoints(register, member.id);
+  const unbilled = listValueDays(register).find((day) =>
+    points.some(
+      ({ id, direction, firstDay: first = day, lastDay = day }) =>
+        day >= Math.max(firstDay, first) &&
+        day <= lastDay &&
+        readDayValues(register, { id, direction, quantity: 'metered', day }) !== undefined,
+    ),
+  );
+  if (unbilled === undefined) return [];
+  const reason = `the values from ${formatDay(unbilled)} on are not billed: close their run first`;
+  return [{ reason, canForce: true }];
+}
+
+function exportMember(register: Register, { id: member }: Member): unknown {
+  const runs = listRuns(register).filter(({ isClosed }) => isClosed);
+  // Only as first billed: a second version of the shares would show a neighbour's changed values.
+  const days = runs.flatMap((run) => readMemberPoints(register, member, { run }));
+  const supplier = findSupplier(register, member);
+  return {
+    invoices: runs.flatMap(({ run }) => listInvoices(register, { run, member }).map((i) => i.data)),
+    billedDays: days.map(({ day, id, direction, metered, shared }) => ({
+      ...{ day: formatDay(day), id, direction },
+      ...{ meteredMicroKwh: metered.map(String), sharedMicroKwh: shared.map(String) },
+    })),
+    supplierTariff: JSON.parse(
+      JSON.stringify(supplier ?? null, (_, v) => (typeof v === 'bigint' ? String(v) : v)),
+    ),
+  };
+}
+
+export const RUN_TABLES: RegisterExtension = {
+  name: 'runs',
+  migrations: [FIRST_SCHEMA],
+  listObstacles,
+  exportMember,
+  eraseMember: (register, { id: member }) =>
+    listInvoices(register, { member }).map(
+      ({ data }) => `${data.kind} ${data.number} of ${data.date}, with name, address and points`,
+    ),
+  findFirstNeededDay: (register) =>
+    findSettings(register) && (findUnfinishedRun(register)?.firstDay ?? findFirstOpenDay(register)),
+  applyRetention(register, { valuesBeforeDay, invoicesBeforeDay }) {
+    register.run('DELETE FROM run_points WHERE day < ?', valuesBeforeDay);
+    register.run('DELETE FROM run_days WHERE day < ?', valuesBeforeDay);
+    register.run('DELETE FROM invoices WHERE day < ?', invoicesBeforeDay);
+  },
+};
