@@ -1,0 +1,71 @@
+// `busbar sharing`: the operator's books of a `sharing` market, from set-up to the members' bills.
+import type { Command } from 'commander';
+import * as run from '../../../operator/src/sharing/commands.js';
+import { withNode } from '../options/node.js';
+import { withRegister } from '../options/register.js';
+import { withKey } from '../options/signing.js';
+
+const CLOSE_HELP = `
+A closed run never changes; values replaced later become corrections in the
+next run. After an interruption, repeat the command.
+
+Examples:
+  $ busbar sharing close --month 2026-04 --dry-run --dir ./net
+  $ busbar sharing close --month 2026-04 --dir ./net`;
+
+const WHO = 'member number, name, mail address or metering point';
+const formatExample = (line: string): string =>
+  `\nExample:\n  $ busbar sharing ${line} --dir ./net`;
+const withReading = (command: Command): Command =>
+  withNode(command).option('--json', 'one JSON document on stdout');
+const withSigning = (command: Command): Command => withKey(withReading(command));
+
+export function register(program: Command): void {
+  const sharing = program
+    .command('sharing')
+    .description('publish tariffs, close billing runs and write bills')
+    .addHelpText('after', formatExample('status'));
+  const add = (name: string, description: string, example: string): Command =>
+    sharing.command(name).description(description).addHelpText('after', formatExample(example));
+  withReading(add('init', 'set up or change the community', 'init --zone Europe/Vienna'))
+    .option('--zone <zone>', "time zone of the community's days; needed the first time")
+    .option('--key <key>', 'dynamic (default), static, priority or as-delivered')
+    .option('--market <id>', 'the sharing market, if the chain has several')
+    .option('--name <text>', "name on invoices; default: the chain's name")
+    .option('--address <text>', 'postal address on invoices')
+    .option('--vat-id <text>', 'VAT number on invoices')
+    .option('--iban <text>', 'bank account on invoices')
+    .action(run.runInit);
+  withSigning(add('tariff', 'publish a version of the tariffs', 'tariff tariff.toml'))
+    .argument('<file>', 'TOML file with the first day, the groups and their prices')
+    .action(run.runTariff);
+  withSigning(add('index', 'publish prices of a series that tariffs use', 'index spot prices.csv'))
+    .argument('<name>', 'name of the series in the tariffs')
+    .argument('<file>', 'CSV, aWATTar JSON or ENTSO-E XML')
+    .action(run.runIndex);
+  withRegister(add('supplier', "enter a member's own supplier's prices", 'supplier M1 own.toml'))
+    .argument('<member>', WHO)
+    .argument('<file>', 'TOML file with the prices buy and sell')
+    .action(run.runSupplier);
+  withRegister(add('status', 'show open days, gaps and pending corrections', 'status')).action(
+    run.runStatus,
+  );
+  withRegister(add('preview', 'show what a member may see of the open days', 'preview M1'))
+    .argument('<member>', WHO)
+    .action(run.runPreview);
+  withSigning(sharing.command('close'))
+    .description('close a billing run: freeze it and publish its commitments')
+    .option('--month <month>', 'close this month, written as 2026-04')
+    .option('--to <day>', 'close all open days up to this one')
+    .option('--from <day>', 'first day of the first run; default: the first with values')
+    .option('--allow-gaps', 'count missing values as 0')
+    .option('--allow-provisional', 'bill provisional and live values')
+    .option('--dry-run', 'show invoices and findings; store and send nothing')
+    .addHelpText('after', CLOSE_HELP)
+    .action(run.runClose);
+  withReading(add('bills', 'write verifiable bills and a bookkeeping table', 'bills --out bills'))
+    .requiredOption('--out <dir>', 'directory for the files')
+    .option('--run <n>', 'number of the run; default: the last closed one')
+    .option('--language <language>', "en, de or zh; default: this machine's language")
+    .action(run.runBills);
+}
