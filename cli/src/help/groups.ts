@@ -18,7 +18,7 @@ export const MAIN_GROUPS: readonly CommandGroup[] = [
   { heading: 'Your home:', commands: ['home', 'statement', 'verify'] },
   {
     heading: 'Your community:',
-    commands: ['genesis', 'invite', 'members', 'meter', 'import', 'market', 'books'],
+    commands: ['genesis', 'invite', 'members', 'meter', 'import', 'sharing', 'market', 'books'],
   },
   { heading: 'Your node:', commands: ['init', 'doctor', 'start', 'status', 'backup'] },
   { heading: 'Programs:', commands: ['rpc'] },
@@ -32,7 +32,7 @@ export const TOPICS: readonly HelpTopic[] = [
     commands: [
       ...['account', 'points'],
       ...['admit', 'suspend', 'readmit', 'correct', 'changes', 'approve', 'withdraw'],
-      ...['reinstate', 'validator', 'upgrade'],
+      ...['reinstate', 'validator', 'upgrade', 'audit'],
     ],
   },
   {

@@ -99,7 +99,7 @@ function* readSource(
       if (depth === MAX_ARCHIVE_DEPTH)
         refuse('TOO_LARGE', name, `archives nested more than ${depth} deep (MAX_ARCHIVE_DEPTH)`);
       members = listMembers(name, bytes, budget);
-    } else file = readFile(name, bytes, options);
+    } else file = readIntervalBytes(name, bytes, options);
   } catch (error) {
     skip(name, error, options);
   }
@@ -134,7 +134,8 @@ function listMembers(archive: string, bytes: Uint8Array, budget: Budget): Source
     });
 }
 
-function readFile(name: string, bytes: Uint8Array, options: DataOptions): IntervalFile {
+/** One file that is no archive. */
+export function readIntervalBytes(name: string, bytes: Uint8Array, options: DataOptions): IntervalFile {
   const content = readKnownFormat(name, bytes, options) ?? readOtherTable(name, bytes, options);
   return { name, bytes, ...content };
 }

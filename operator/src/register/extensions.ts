@@ -1,6 +1,7 @@
 // The subjects that keep tables in the register, in the order of their migrations.
+import { RUN_TABLES } from '../sharing/tables.js';
 import type { RegisterExtension } from './extension.js';
 import { METER_TABLES } from './meterTables.js';
 import { REGISTER_TABLES } from './schema.js';
 
-export const EXTENSIONS: readonly RegisterExtension[] = [REGISTER_TABLES, METER_TABLES];
+export const EXTENSIONS: readonly RegisterExtension[] = [REGISTER_TABLES, METER_TABLES, RUN_TABLES];

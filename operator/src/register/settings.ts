@@ -10,7 +10,7 @@ export interface Settings {
   readonly intervalMs: number;
   readonly key: SharingKey;
   /** The id of the market on the chain. */
-  readonly market: number;
+  readonly market: string;
   readonly currency: string;
 }
 

@@ -4,19 +4,34 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { commitDay, commitInvoice, hashSalted } from '../../../core/src/sharingCommitments.js';
 import { allocateShares, computeExpectedShare } from '../../../market/src/sharing/allocate.js';
-import { computeInvoice, findTariff, type Invoice, type VatStatus } from '../../../market/src/sharing/invoice.js';
+import {
+  computeInvoice,
+  findTariff,
+  type Invoice,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
 import type { LocalDay } from '../../../market/src/sharing/model.js';
 import { encodeInvoice, formatAmounts, type InvoiceData } from '../../../rpc/src/sharing/bill.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
-import { SHARING_DAYS, SHARING_RUNS, type SharingDay } from '../../../state/src/markets/sharing/tables.js';
+import {
+  SHARING_DAYS,
+  SHARING_RUNS,
+  type SharingDay,
+} from '../../../state/src/markets/sharing/tables.js';
 import { listMembers } from '../register/members.js';
-import { coversDay, listPoints, normalisePoint, type Point, type PointName } from '../register/points.js';
+import {
+  coversDay,
+  listPoints,
+  normalisePoint,
+  type Point,
+  type PointName,
+} from '../register/points.js';
 import { readFirstKeptDay } from '../register/settings.js';
 import { listSources } from '../register/sources.js';
 import { LIVE_SOURCE, readDay } from '../register/values.js';
 import { findSourceFault } from './auditSources.js';
 import { type Books, fetchPrices, isSameValue, readLeaf } from './books.js';
-import { hasSameValues, isSameList, listCorrectedRuns, prepareCorrections, selectPrices } from './corrections.js';
+import { hasSameValues, isSameList, prepareCorrections, selectPrices } from './corrections.js';
 import { collectPoint, createCalendars, type OnProgress } from './days.js';
 import {
   type FrozenPoint,
@@ -103,22 +118,32 @@ async function auditCommitments(audit: Auditing, { day, leaf, points, erased }: 
   }
 }
 
-/** Compares the newest version of a day with the values in force. Returns the reason to wait. */
+/** Compares the newest version of a day with the values in force. True if a correction is due. */
 function auditValues(audit: Auditing, { day, leaf }: AuditedDay): boolean {
   const { register } = audit.books;
   const lastSource = listRuns(register).at(-1)?.lastSource ?? 0;
   const billed = readDayPoints(register, findNewestVersion(register, day));
-  const source = { calendar: audit.findCalendar(day), key: leaf.key, lookUp: readDay(register, day) };
+  const source = {
+    calendar: audit.findCalendar(day),
+    key: leaf.key,
+    lookUp: readDay(register, day),
+  };
   let isPending = false;
   for (const point of billed) {
     const sources = new Set<number>();
     if (hasSameValues(point, collectPoint(point, { ...source, sources }))) continue;
     if ([...sources].some((id) => id > lastSource || id === LIVE_SOURCE)) isPending = true;
-    else audit.faults.push(`${formatDay(day)}: ${namePoint(point)} was not billed with the imported values`);
+    else
+      audit.faults.push(
+        `${formatDay(day)}: ${namePoint(point)} was not billed with the imported values`,
+      );
   }
   const names = new Set(billed.map(({ id, direction }) => `${direction} ${normalisePoint(id)}`));
   for (const point of audit.points.filter((one) => coversDay(one, day)))
-    if (!names.has(`${point.direction} ${normalisePoint(point.id)}`) && source.lookUp(point, 'metered'))
+    if (
+      !names.has(`${point.direction} ${normalisePoint(point.id)}`) &&
+      source.lookUp(point, 'metered')
+    )
       audit.faults.push(
         `${formatDay(day)}: ${namePoint(point)} has values but was left out; if it joined later, ` +
           'give it a first day',
@@ -151,12 +176,8 @@ function auditAmounts(audit: Auditing, run: Run, invoices: readonly StoredInvoic
   const { register } = books;
   const stored = new Map(invoices.map((one) => [`${one.member} ${one.isCorrection}`, one.data]));
   const computeCorrection = prepareCorrections({ register, run: run.run, prices, findCalendar });
-  // The newest correction of a day is checked only while the runs that it corrects are whole.
-  const corrected = listCorrectedRuns(register, run.run);
-  const canCorrect = corrected.length > 0 && corrected.every((one) => hasAllDays(register, one));
-  const isAllKept = listRuns(register).every((one) => hasAllDays(register, one));
-  if (!isAllKept && invoices.some(({ isCorrection }) => isCorrection))
-    audit.unchecked.push(`run ${run.run}: corrections of days that retention has deleted`);
+  const canCorrect = run.firstCorrectedDay >= readFirstKeptDay(register);
+  if (!canCorrect) audit.unchecked.push(`run ${run.run}: it corrects days that are deleted`);
   for (const { id, number } of listMembers(register)) {
     const compare = (kind: string, amounts: Invoice | undefined): void => {
       const data = stored.get(`${id} ${kind === 'correction'}`);
@@ -169,8 +190,7 @@ function auditAmounts(audit: Auditing, run: Run, invoices: readonly StoredInvoic
     const vat = (stored.get(`${id} false`)?.member.vat ?? 'private') as VatStatus;
     const input = { ...selectPrices(prices, run), days, vat };
     compare('invoice', days.length > 0 ? computeInvoice(input) : undefined);
-    if (isAllKept || (canCorrect && !stored.has(`${id} true`)))
-      compare('correction', computeCorrection(id));
+    if (canCorrect) compare('correction', computeCorrection(id)?.amounts);
   }
 }
 
@@ -188,7 +208,10 @@ async function auditSeals(audit: Auditing, run: Run, invoices: readonly StoredIn
       soldMicroKwh: isCorrection ? 0n : BigInt(data.soldMicroKwh),
       totalCents: BigInt(data.totalCents),
     };
-    const [commitment, hash] = [commitInvoice(opening, blinding), hashSalted(blinding, encodeInvoice(data))];
+    const [commitment, hash] = [
+      commitInvoice(opening, blinding),
+      hashSalted(blinding, encodeInvoice(data)),
+    ];
     if (!entries.delete(formatEntry({ commitment, hash, isCorrection })))
       audit.faults.push(`${data.kind} ${data.number} is not the one on the chain`);
   }
@@ -221,7 +244,9 @@ async function auditDays(audit: Auditing, run: Run, onProgress?: OnProgress): Pr
     if (sums !== undefined) auditShares(audit, sums, readDayPoints(register, version));
   }
   if (pending.length > 0)
-    audit.unchecked.push(`${name}: values replaced since await their correction (${pending.join(', ')})`);
+    audit.unchecked.push(
+      `${name}: values replaced since await their correction (${pending.join(', ')})`,
+    );
   if (erased.length === 0) return;
   const others = ['dynamic', 'static'].includes(run.key)
     ? "the others' shares were compared with the public sums only"

@@ -16,7 +16,13 @@ import { type Books, fetchPrices } from './books.js';
 import { selectPrices } from './corrections.js';
 import { createCalendars, type OnProgress } from './days.js';
 import { hasAllDays, listRuns, type Run, readMemberPoints } from './frozen.js';
-import { findSupplier, groupByDay, listInvoices, type Prices, type StoredInvoice } from './invoices.js';
+import {
+  findSupplier,
+  groupByDay,
+  listInvoices,
+  type Prices,
+  type StoredInvoice,
+} from './invoices.js';
 
 /** What all bills of one run have in common. */
 export interface BilledRun {
@@ -70,7 +76,15 @@ function createRow({ register }: Books, { data, member }: StoredInvoice): Cell[]
     money(sumOf(data.vatLines.map((line) => (line.on === on ? BigInt(line.cents) : 0n))));
   const { iban = '', mandate = '' } = findMember(register, member) ?? {};
   return [
-    ...[data.number, data.kind, data.date, data.from, data.to, data.member.number, data.member.name],
+    ...[
+      data.number,
+      data.kind,
+      data.date,
+      data.from,
+      data.to,
+      data.member.number,
+      data.member.name,
+    ],
     ...[energy(data.boughtMicroKwh), energy(data.soldMicroKwh), money(data.netCents)],
     ...[sumVat('charges'), sumVat('credits'), money(data.totalCents), data.currency, iban, mandate],
   ];
@@ -86,7 +100,11 @@ export interface BillOptions {
 export interface WrittenBills {
   readonly run: number;
   readonly table: string;
-  readonly bills: readonly { readonly member: string; readonly invoice: string; readonly file: string }[];
+  readonly bills: readonly {
+    readonly member: string;
+    readonly invoice: string;
+    readonly file: string;
+  }[];
   /** The numbers of invoices that are only in the table, after an erasure or retention. */
   readonly withoutBill: readonly string[];
 }
@@ -109,7 +127,7 @@ export async function writeBills(books: Books, options: BillOptions): Promise<Wr
     else {
       const suffix = member.number.replace(/[^A-Za-z0-9-]/g, '_').slice(0, 40);
       const file = join(out, `${kind}-${number}-${suffix}.html`);
-      writeText(file, renderBill(bill), PRIVATE);
+      writeText(file, renderBill(bill, language), PRIVATE);
       bills.push({ member: member.number, invoice: number, file });
     }
     options.onProgress?.('writing bills', i + 1, invoices.length);

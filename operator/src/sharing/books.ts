@@ -3,7 +3,11 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { decode, encode, type Field } from '../../../core/src/codec/codec.js';
 import { CODES, type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { MAX_LEAF_BYTES, MAX_TX_BYTES } from '../../../core/src/limits.js';
-import { listIndexNames, type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
+import {
+  listIndexNames,
+  type SharingTariff,
+  sharingTariff,
+} from '../../../core/src/sharingTariff.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import type { IndexPart } from '../../../market/src/sharing/invoice.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
@@ -113,7 +117,8 @@ async function awaitOutcome(actor: Actor, sent: Outcome): Promise<ErrorCode | un
     if (status === 'final') return undefined;
     // A node that restarted may have forgotten it.
     if (status === 'unknown') return 'EXPIRED';
-    if (status === 'rejected') return Object.hasOwn(CODES, code) ? (code as ErrorCode) : 'RPC_FAULT';
+    if (status === 'rejected')
+      return Object.hasOwn(CODES, code) ? (code as ErrorCode) : 'RPC_FAULT';
   }
   throw new ProtocolError(
     'NOT_READY',

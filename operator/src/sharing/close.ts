@@ -91,7 +91,10 @@ function selectFirstDay({ register }: Books, options: CloseOptions, lastDay: num
   const open = findFirstOpenDay(register);
   const firstDay = options.from === undefined ? open : parseDay(options.from);
   if (firstDay === undefined || listPoints(register).length === 0)
-    throw new ProtocolError('NOT_FOUND', 'there is nothing to bill: import members and meter values');
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'there is nothing to bill: import members and meter values',
+    );
   const isFirstRun = listRuns(register).length === 0;
   const refuse = (why: string): never => {
     throw new ProtocolError('USAGE', why);
@@ -122,7 +125,9 @@ async function readPublished(books: Books, plan: Pick<Run, 'run' | 'firstDay' | 
   const days = [...new Set([...listDays(plan), ...published.days.map(Number)])];
   const leaves = [];
   for (const day of days) leaves.push(await readLeaf(books, SHARING_DAYS, { market, day }));
-  const hashes = published.invoices.flatMap(({ entries }) => entries.map(({ hash }) => bytesOf(hash)));
+  const hashes = published.invoices.flatMap(({ entries }) =>
+    entries.map(({ hash }) => bytesOf(hash)),
+  );
   const check = (found: readonly Parameters<typeof checkDay>[2][]) => (): void => {
     for (const [i, day] of days.entries()) checkDay(register, { run, day }, found[i]);
     if (closed === undefined) return;

@@ -5,8 +5,8 @@ import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { wholeNumber } from '../arguments.js';
+import { type LanguageOption, languageOf } from '../billing/spanOptions.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
-import { type LanguageOption, languageOf } from '../files/statementFile.js';
 import { type JsonOption, printLine, printTable, ReportedFailure } from '../print.js';
 import type { Register } from '../register/database.js';
 import { selectMember } from '../register/editMember.js';
@@ -50,7 +50,9 @@ export async function runInit(options: Options & SetUp): Promise<void> {
   printResult(settings, options, () => {
     const { community, market, key, zone, intervalMs, currency } = settings;
     printLine(`${community} shares energy in the market ${market} by the key ${key}.`);
-    printLine(`Days in ${zone}, intervals of ${intervalMs / 60_000} minutes, money in ${currency}.`);
+    printLine(
+      `Days in ${zone}, intervals of ${intervalMs / 60_000} minutes, money in ${currency}.`,
+    );
   });
 }
 
@@ -63,8 +65,10 @@ export async function runTariff(file: string, options: SubmitOptions): Promise<v
     const { number, from, isNew, isRetroactive, closedUntil, indexes } = result;
     printLine(`Tariff version ${number}, from ${from}, ${isNew ? 'is' : 'was already'} published.`);
     if (isRetroactive) printLine('It is retroactive, and the bills will say so.');
-    if (isNew && closedUntil) printLine(`The days up to ${closedUntil} are closed and keep their prices.`);
-    for (const name of indexes) printLine(`It needs the prices of: busbar sharing index ${name} FILE`);
+    if (isNew && closedUntil)
+      printLine(`The days up to ${closedUntil} are closed and keep their prices.`);
+    for (const name of indexes)
+      printLine(`It needs the prices of: busbar sharing index ${name} FILE`);
   });
 }
 
@@ -92,14 +96,19 @@ export async function runSupplier(who: string, file: string, options: Options): 
 }
 
 export async function runStatus(options: Options): Promise<void> {
-  const status = await useOwnRegister(options, (register) => readStatus(register, createProgress()));
+  const status = await useOwnRegister(options, (register) =>
+    readStatus(register, createProgress()),
+  );
   printResult(status, options, () => {
     const { community, key, zone, runs, open, completeUntil, pendingCorrections } = status;
     printLine(`${community}: key ${key}, ${zone}`);
     printTable('Runs', runs, [
       { title: 'run', of: ({ run }) => String(run), right: true },
       { title: 'days', of: ({ from, to }) => `${from} to ${to}` },
-      { title: 'state', of: (run) => (run.isClosed ? 'closed' : 'interrupted: busbar sharing close') },
+      {
+        title: 'state',
+        of: (run) => (run.isClosed ? 'closed' : 'interrupted: busbar sharing close'),
+      },
     ]);
     printFindings(status.findings);
     printTable('Values replaced after closing; the next run corrects them', pendingCorrections, [
@@ -107,7 +116,8 @@ export async function runStatus(options: Options): Promise<void> {
       { title: 'points', of: ({ points }) => points.join(', ') },
     ]);
     if (open === undefined) printLine('No open day has values.');
-    else printLine(`Open: ${open.from} to ${open.to}; complete up to: ${completeUntil ?? 'no day'}.`);
+    else
+      printLine(`Open: ${open.from} to ${open.to}; complete up to: ${completeUntil ?? 'no day'}.`);
   });
 }
 
@@ -143,7 +153,8 @@ export async function runClose(options: SubmitOptions & CloseOptions): Promise<v
     closeRun(register, await openCentre(options), { ...options, onProgress: createProgress() }),
   );
   printResult(report, options, () => {
-    const { run, from, to, currency, invoices, sharedMicroKwh, totalCents, correctionCents } = report;
+    const { run, from, to, currency, invoices, sharedMicroKwh, totalCents, correctionCents } =
+      report;
     printTable('Invoices; the member pays a positive amount', invoices, [
       { title: 'number', of: ({ number }) => number },
       { title: 'kind', of: ({ kind }) => kind },
@@ -163,13 +174,20 @@ type BillsOptions = Options & LanguageOption & { readonly out: string; readonly 
 export async function runBills(options: BillsOptions): Promise<void> {
   loadNativeModule();
   const run = options.run === undefined ? undefined : Number(wholeNumber('--run', options.run));
-  const wish = { out: options.out, run, language: languageOf(options), onProgress: createProgress() };
+  const wish = {
+    out: options.out,
+    run,
+    language: languageOf(options),
+    onProgress: createProgress(),
+  };
   const written = await useOwnRegister(options, async (register) =>
     writeBills(await openBooks(register, openClient(options)), wish),
   );
   printResult(written, options, () => {
     const { bills, table, withoutBill } = written;
-    printLine(`Run ${written.run}: ${bills.length} bills in ${options.out}, and the table ${table}.`);
+    printLine(
+      `Run ${written.run}: ${bills.length} bills in ${options.out}, and the table ${table}.`,
+    );
     if (withoutBill.length > 0)
       printLine(`Only in the table, because their data are deleted: ${withoutBill.join(', ')}.`);
     printLine("A bill holds its member's values and secret: send it to that member only.");

@@ -4,7 +4,11 @@ import { largest, PPM, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { sumDayOpenings } from '../../../core/src/sharingCommitments.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
-import { computeInvoice, type Invoice, type VatStatus } from '../../../market/src/sharing/invoice.js';
+import {
+  computeInvoice,
+  type Invoice,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
 import type { LocalDay, PointShares, SharingKey } from '../../../market/src/sharing/model.js';
 import type { Register } from '../register/database.js';
 import { readDay } from '../register/values.js';

@@ -130,7 +130,8 @@ export function inspectDay(
   for (const at of calendar.clockMinutes.keys()) {
     const shown = sides.flatMap(({ direction, side }) => {
       const members = listExposed(side, at);
-      if (members.length > 0) findings?.add({ kind: 'exposed', point: '', direction }, calendar, at);
+      if (members.length > 0)
+        findings?.add({ kind: 'exposed', point: '', direction }, calendar, at);
       return members;
     });
     for (const member of new Set(shown)) exposed.set(member, (exposed.get(member) ?? 0) + 1);

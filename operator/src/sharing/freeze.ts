@@ -17,7 +17,13 @@ import { coversDay, listPoints, type Point } from '../register/points.js';
 import { readSettings, type Settings } from '../register/settings.js';
 import { listSources } from '../register/sources.js';
 import { readDay } from '../register/values.js';
-import { allocateAgain, listChangedDays, prepareCorrections, sumPoints } from './corrections.js';
+import {
+  allocateAgain,
+  listChangedDays,
+  listCorrectedRuns,
+  prepareCorrections,
+  sumPoints,
+} from './corrections.js';
 import {
   collectPoint,
   createCalendars,
@@ -124,7 +130,10 @@ function freezeInvoices(freezing: Freezing, run: Run): void {
     ...{ date: formatDay(freezing.issueDay), issuer: readIssuer(register) },
   };
   let count = 0;
-  const issue = (member: Member, facts: Pick<InvoiceFacts, 'kind' | 'days' | 'amounts' | 'remarks'>) => {
+  const issue = (
+    member: Member,
+    facts: Pick<InvoiceFacts, 'kind' | 'days' | 'amounts' | 'remarks'>,
+  ) => {
     const number = `${run.run}-${String(++count).padStart(4, '0')}`;
     const data = createInvoiceData({ ...common, ...facts, number, member });
     const exposedIntervals = facts.kind === 'invoice' ? (freezing.exposed.get(member.id) ?? 0) : 0;
@@ -137,7 +146,9 @@ function freezeInvoices(freezing: Freezing, run: Run): void {
     const points = readMemberPoints(register, member.id, { run });
     const days = groupByDay(points, findCalendar);
     const amounts = computeInvoice({ ...prices, days, vat: member.vat });
-    const findings = [...new Set(points.map(({ id }) => id))].flatMap((id) => byPoint.get(id) ?? []);
+    const findings = [...new Set(points.map(({ id }) => id))].flatMap(
+      (id) => byPoint.get(id) ?? [],
+    );
     if (days.length > 0)
       issue(member, { kind: 'invoice', days, amounts, remarks: listRemarks(findings, points) });
     freezing.onProgress?.('computing invoices', i + 1, members.size);
@@ -171,7 +182,9 @@ export function freezeRun(register: Register, plan: RunPlan): readonly Finding[]
   const run: Run = {
     ...{ run: plan.run, firstDay: plan.firstDay, lastDay: plan.lastDay, key: settings.key },
     tariffs: [...used].sort((a, b) => a - b),
-    ...{ lastSource: sources.at(-1)?.id ?? 0, frozenMs: register.now(), isClosed: false },
+    lastSource: sources.at(-1)?.id ?? 0,
+    firstCorrectedDay: listCorrectedRuns(register, plan.run)[0]?.firstDay ?? plan.firstDay,
+    isClosed: false,
   };
   saveRun(register, run);
   for (const { id, salt, hash } of sources.filter((source) => freezing.sources.has(source.id)))

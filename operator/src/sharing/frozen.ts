@@ -17,7 +17,8 @@ export interface Run {
   readonly tariffs: readonly number[];
   /** The id of the last file that had been imported when the run was frozen. */
   readonly lastSource: number;
-  readonly frozenMs: number;
+  /** The first day of the earliest run that it corrects; otherwise its own first day. */
+  readonly firstCorrectedDay: number;
   /** False from the freeze until the chain has all of the run. */
   readonly isClosed: boolean;
 }
@@ -56,7 +57,7 @@ export function saveRun(register: Register, run: Run): void {
   register.run(
     'INSERT OR REPLACE INTO runs VALUES (?, ?, ?, ?, ?, ?, ?, ?)',
     ...[run.run, run.firstDay, run.lastDay, run.key, JSON.stringify(run.tariffs)],
-    ...[run.lastSource, run.frozenMs, Number(run.isClosed)],
+    ...[run.lastSource, run.firstCorrectedDay, Number(run.isClosed)],
   );
 }
 
@@ -161,6 +162,11 @@ export const readMemberPoints = (
 /** The versions of all days that a run billed or corrected, and that are still kept. */
 export const listVersions = (register: Register, run: number): DayVersion[] =>
   register.all<DayVersion>('SELECT run, day FROM run_days WHERE run = ? ORDER BY day', run);
+
+export function findNewestVersion(register: Register, day: number): DayVersion {
+  const sql = 'SELECT max(run) AS run FROM run_days WHERE day = ?';
+  return { day, run: register.get<{ run?: number }>(sql, day)?.run ?? 0 };
+}
 
 /** The newest version of each frozen day for which values have arrived since. */
 export const listTouchedDays = (register: Register): DayVersion[] =>

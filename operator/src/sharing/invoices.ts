@@ -86,7 +86,12 @@ function addLines(terms: readonly Signed[]): InvoiceLine[] {
       const key = JSON.stringify([kind, name, group, tariffFromDay, unit, String(vatPpm)]);
       const add = (field: 'quantity' | 'amount' | 'cents'): bigint =>
         (sums.get(key)?.[field] ?? 0n) + sign * line[field];
-      sums.set(key, { ...line, quantity: add('quantity'), amount: add('amount'), cents: add('cents') });
+      sums.set(key, {
+        ...line,
+        quantity: add('quantity'),
+        amount: add('amount'),
+        cents: add('cents'),
+      });
     }
   return [...sums.values()].filter(({ quantity, cents }) => quantity !== 0n || cents !== 0n);
 }

@@ -2,7 +2,11 @@
 // nothing.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INDEX_PRICES } from '../../../core/src/limits.js';
-import { listIndexNames, type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
+import {
+  listIndexNames,
+  type SharingTariff,
+  sharingTariff,
+} from '../../../core/src/sharingTariff.js';
 import type { IndexPart } from '../../../market/src/sharing/invoice.js';
 import { findLocalDay, formatDay } from '../../../rpc/src/sharing/calendar.js';
 import { SHARING_INDEXES, SHARING_TARIFFS } from '../../../state/src/markets/sharing/tables.js';
@@ -59,7 +63,8 @@ export function publishTariff(
     const lastDay = listRuns(register).at(-1)?.lastDay ?? -1;
     return {
       ...{ number, from: formatDay(tariff.fromDay), isNew, indexes: listIndexNames(tariff) },
-      isRetroactive: isNew && createCalendars(books.settings)(tariff.fromDay).startMs < register.now(),
+      isRetroactive:
+        isNew && createCalendars(books.settings)(tariff.fromDay).startMs < register.now(),
       closedUntil: tariff.fromDay <= lastDay ? formatDay(lastDay) : undefined,
     };
   });
@@ -73,7 +78,10 @@ function isKnown(known: readonly IndexPart[], slot: IndexPart): boolean {
   const endMs = computeEndMs(slot);
   let [coveredMs, differs] = [0, false];
   for (const part of known) {
-    const [from, until] = [Math.max(part.startMs, slot.startMs), Math.min(computeEndMs(part), endMs)];
+    const [from, until] = [
+      Math.max(part.startMs, slot.startMs),
+      Math.min(computeEndMs(part), endMs),
+    ];
     if (from >= until) continue;
     coveredMs += until - from;
     const first = Math.floor((from - part.startMs) / part.intervalMs);
@@ -127,7 +135,10 @@ export function publishIndex(
       throw new ProtocolError('FILE_FORMAT', 'the series has no prices');
     const { name } = first;
     if (!/^[\x21-\x7e]{1,32}$/.test(name))
-      throw new ProtocolError('USAGE', 'the name of an index is 1 to 32 ASCII characters, no space');
+      throw new ProtocolError(
+        'USAGE',
+        'the name of an index is 1 to 32 ASCII characters, no space',
+      );
     const fresh = listNewParts(await fetchIndex(books, name), parts);
     const publications = fresh.map(({ startMs, intervalMs: stepMs, prices }): Publication => {
       const key = { market: books.market, name, startMs: BigInt(startMs) };

@@ -6,7 +6,12 @@ import { toHex } from '../../../core/src/bytes.js';
 import { record } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { DIRECTIONS, type InvoiceEntry, RUN_FIELDS, splitIntoParts } from '../../../core/src/sharing.js';
+import {
+  DIRECTIONS,
+  type InvoiceEntry,
+  RUN_FIELDS,
+  splitIntoParts,
+} from '../../../core/src/sharing.js';
 import { commitDay, sumBlindings } from '../../../core/src/sharingCommitments.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import {
@@ -95,7 +100,9 @@ function listPointParts(books: Books, run: number, day: number): Publication[] {
     for (const point of points) saveCommitment(register, { run, day }, point);
   });
   return DIRECTIONS.flatMap((direction) => {
-    const side = points.flatMap((point) => (point.direction === direction ? [point.commitment] : []));
+    const side = points.flatMap((point) =>
+      point.direction === direction ? [point.commitment] : [],
+    );
     return splitIntoParts(side, (bytes) => bytes).map((commitments, part): Publication => {
       const key = { market, day, direction, part };
       return {

@@ -53,7 +53,14 @@ function createSettings(parameters: Parameters, given: SetUp, old?: Settings): S
   const community = (given.name ?? old?.community ?? parameters.name).trim();
   if (community === '') throw new ProtocolError('USAGE', '--name: the community needs a name');
   const intervalMs = Number(market.periodMs);
-  return { community, zone, intervalMs, key, market: market.id, currency: parameters.money.currency };
+  return {
+    community,
+    zone,
+    intervalMs,
+    key,
+    market: market.id,
+    currency: parameters.money.currency,
+  };
 }
 
 /** A new key holds for all days that are not closed. Throws USAGE, WRONG_MECHANISM, CONFLICT. */
@@ -77,7 +84,10 @@ export async function setUpSharing(
       old?.market === settings.market &&
       old.zone === zone;
     if (!isSame && listRuns(register).length > 0)
-      throw new ProtocolError('CONFLICT', 'chain, market and zone cannot change after the first run');
+      throw new ProtocolError(
+        'CONFLICT',
+        'chain, market and zone cannot change after the first run',
+      );
     writeSettings(register, settings);
     const issuer = readIssuer(register);
     const { address = issuer.address, vatId = issuer.vatId, iban = issuer.iban } = given;

@@ -43,7 +43,10 @@ function visitOpenDays(
   for (const [i, day] of days.entries()) {
     const lookUp = readDay(register, day);
     const source = { ...options, calendar: findCalendar(day), key: settings.key, lookUp };
-    visit(day, points.flatMap((point) => (coversDay(point, day) ? collectPoint(point, source) : [])));
+    visit(
+      day,
+      points.flatMap((point) => (coversDay(point, day) ? collectPoint(point, source) : [])),
+    );
     options.onProgress?.('reading days', i + 1, days.length);
   }
   return days;
@@ -60,7 +63,10 @@ export function readStatus(register: Register, onProgress?: OnProgress): Sharing
     const pendingCorrections = [];
     for (const { day, before, after } of listChangedDays(register, createCalendars(settings))) {
       const changed = after.filter((point, i) => !hasSameValues(point, before[i] as HeldPoint));
-      pendingCorrections.push({ day: formatDay(day), points: [...new Set(changed.map((p) => p.id))] });
+      pendingCorrections.push({
+        day: formatDay(day),
+        points: [...new Set(changed.map((p) => p.id))],
+      });
     }
     const [first, last = 0] = [days[0], days.at(-1)];
     return {
@@ -102,7 +108,11 @@ const roundTo = (step: bigint, value: bigint): bigint => divHalfAway(value, step
  * Never a share of an interval, and no exact total: from two such previews a member could work out
  * the values of a neighbour whose data arrived in between.
  */
-export function previewMember(register: Register, member: Member, onProgress?: OnProgress): Preview {
+export function previewMember(
+  register: Register,
+  member: Member,
+  onProgress?: OnProgress,
+): Preview {
   return register.read(() => {
     const { key } = readSettings(register);
     const days: PreviewDay[] = [];
@@ -111,7 +121,10 @@ export function previewMember(register: Register, member: Member, onProgress?: O
       const shares = allocateShares(key, points);
       for (const [i, { id, direction, metered, member: holder }] of points.entries()) {
         if (holder !== member.id) continue;
-        const sharedMicroKwh = roundTo(DAY_STEP_MICRO_KWH, sumOf((shares[i] as PointShares).shared));
+        const sharedMicroKwh = roundTo(
+          DAY_STEP_MICRO_KWH,
+          sumOf((shares[i] as PointShares).shared),
+        );
         days.push({ day: formatDay(day), id, direction, meteredMicroKwh: metered, sharedMicroKwh });
       }
     });
@@ -123,7 +136,9 @@ export function previewMember(register: Register, member: Member, onProgress?: O
     const hasLeft = days.at(-1)?.day !== formatDay(lastDay);
     const all = known + BigInt(hasLeft ? 0 : daysInMonth - dayOfMonth);
     const [consumption = 0n, generation = 0n] = DIRECTIONS.map((direction) => {
-      const shared = sumOf(days.map((one) => (one.direction === direction ? one.sharedMicroKwh : 0n)));
+      const shared = sumOf(
+        days.map((one) => (one.direction === direction ? one.sharedMicroKwh : 0n)),
+      );
       return roundTo(FORECAST_STEP_MICRO_KWH, (shared * all) / known);
     });
     const to = formatDay(lastDay + daysInMonth - dayOfMonth);

@@ -4,7 +4,7 @@ import type { Register } from '../register/database.js';
 import type { Obstacle, RegisterExtension } from '../register/extension.js';
 import type { Member } from '../register/members.js';
 import { listMemberPoints } from '../register/points.js';
-import { findSettings } from '../register/settings.js';
+import { findSettings, readFirstKeptDay } from '../register/settings.js';
 import { listValueDays, readDayValues } from '../register/values.js';
 import { findUnfinishedRun, listRuns, readMemberPoints } from './frozen.js';
 import { findSupplier, listInvoices } from './invoices.js';
@@ -14,7 +14,7 @@ import { findSupplier, listInvoices } from './invoices.js';
 const FIRST_SCHEMA = `
 CREATE TABLE runs (
   run INTEGER PRIMARY KEY, firstDay INTEGER NOT NULL, lastDay INTEGER NOT NULL, key TEXT NOT NULL,
-  tariffs TEXT NOT NULL, lastSource INTEGER NOT NULL, frozenMs INTEGER NOT NULL,
+  tariffs TEXT NOT NULL, lastSource INTEGER NOT NULL, firstCorrectedDay INTEGER NOT NULL,
   isClosed INTEGER NOT NULL
 ) STRICT;
 CREATE TABLE run_days (
@@ -48,6 +48,9 @@ CREATE TRIGGER delivery_added AFTER INSERT ON deliveries BEGIN
 END;
 CREATE TRIGGER delivery_changed AFTER UPDATE ON deliveries BEGIN
   UPDATE run_days SET isTouched = 1 WHERE day = NEW.day AND isTouched = 0;
+END;
+CREATE TRIGGER delivery_removed AFTER DELETE ON deliveries BEGIN
+  UPDATE run_days SET isTouched = 1 WHERE day = OLD.day AND isTouched = 0;
 END;
 `;
 
@@ -109,7 +112,8 @@ export const RUN_TABLES: RegisterExtension = {
     findSettings(register) && (findUnfinishedRun(register)?.firstDay ?? findFirstOpenDay(register)),
   applyRetention(register, { valuesBeforeDay, invoicesBeforeDay }) {
     register.run('DELETE FROM run_points WHERE day < ?', valuesBeforeDay);
-    register.run('DELETE FROM run_days WHERE day < ?', valuesBeforeDay);
+    if (register.run('DELETE FROM run_days WHERE day < ?', valuesBeforeDay).changes > 0)
+      register.writeMeta('firstKeptDay', Math.max(readFirstKeptDay(register), valuesBeforeDay));
     register.run('DELETE FROM invoices WHERE day < ?', invoicesBeforeDay);
   },
 };
