@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { encode, type Field } from '../../core/src/codec/codec.js';
 import { printAccount } from '../../core/src/ids.js';
+import { SHARING_BODIES } from '../../core/src/sharing.js';
 import { BODIES, TX_KINDS } from '../../core/src/tx.js';
 import { valuesOf } from '../../core/test/samples.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
@@ -12,7 +13,7 @@ import { bodyIn } from '../src/my/draft.js';
 
 const BY_HAND = TX_KINDS.filter(
   (kind) => !['sealBid', 'revealBid', 'reading', 'terms', 'evidence'].includes(kind),
-);
+).filter((kind) => !(kind in SHARING_BODIES));
 
 test('the JSON form of every body is read as what it was', () => {
   for (const kind of BY_HAND) {
