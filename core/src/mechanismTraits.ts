@@ -74,3 +74,7 @@ export function hasTrait(mechanism: string | undefined, trait: Trait): boolean {
   if (mechanism === undefined || !Object.hasOwn(TRAITS, mechanism)) return false;
   return TRAITS[mechanism as Mechanism].includes(trait);
 }
+
+/** Whether meters can be enrolled in the market. */
+export const takesMeters = ({ mechanism }: { readonly mechanism?: string }): boolean =>
+  !hasTrait(mechanism, 'publishesBooks');

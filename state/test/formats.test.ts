@@ -90,8 +90,9 @@ test('a released format makes the chains that it always made', () => {
   for (const format of released)
     for (const mechanism of CHAIN_MECHANISMS) {
       if (!supports(format, mechanism)) {
+        const since = findFirstVersion(mechanism);
         assert.throws(() => readGenesis(fileOf(format, mechanism)), {
-          message: `markets[0].mechanism: ${mechanism} requires format ${findFirstVersion(mechanism)}, not ${format}`,
+          message: `markets[0].mechanism: ${mechanism} requires format ${since}, not ${format}`,
         });
         continue;
       }

@@ -178,6 +178,27 @@ test('market-sharing 3.4: wrong parts are replaced, and left-over ones removed',
   assert.equal(chain.send('sharingPoints', PART), 'ALREADY_PUBLISHED');
 });
 
+test('market-sharing 3.4: commitments ascend across parts, and belong to their run', () => {
+  const openings = createOpenings(10);
+  const idle = openings.slice(1, 2).map((one) => {
+    const zeros = one.measured.map(() => 0n);
+    return { ...one, measured: zeros, shared: zeros };
+  });
+  const day = createDay(1, [...openings, ...Array.from({ length: 127 }, () => idle).flat()]);
+  const [full, rest] = day.parts as [typeof PART, typeof PART];
+  const [smallest, ...others] = [...full.commitments, ...rest.commitments];
+  const chain = new Books().sendParts(day);
+  chain.send('sharingPoints', { ...full, commitments: others });
+  chain.send('sharingPoints', { ...rest, commitments: [smallest as Uint8Array] });
+  assert.equal(chain.send('sharingDay', day.sums), 'BAD_PARTS');
+  assert.equal(chain.sendDay(day), 'OK');
+
+  const next = createDay(1, createOpenings(11));
+  const later = new Books().prepareRun().sendParts(next);
+  assert.equal(later.send('sharingRun', RUN.totals), 'OK');
+  assert.equal(later.send('sharingDay', { ...next.sums, run: 2 }), 'BAD_PARTS');
+});
+
 test('market-sharing 3.7: a run is refused unless its invoices add up to its totals', () => {
   const chain = new Books().prepareRun();
   const cases: readonly [string, Partial<BodyOf<'sharingRun'>>][] = [
@@ -297,7 +318,7 @@ test('market-sharing 5: work beyond the bound waits for the next block, and is n
   assert.equal(chain.block(1001n, txs.slice(-1)).txs.length, 1);
 });
 
-test('market-sharing 5: a node adds up commitments only after it has verified the signature', () => {
+test('market-sharing 5: a node adds up commitments only after verifying the signature', () => {
   const chain = new Books();
   const tx = chain.tx(CENTRE, 'sharingPoints', { ...PART, commitments: [INVALID] });
   const at = { world: chain.world(), chain: chain.at.chain, nowMs: 1n, tipMs: 0n, driftMs: 0n };

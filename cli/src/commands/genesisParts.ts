@@ -2,6 +2,7 @@
 // file that was begun. The file is written only where the whole of it is sound.
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
 import { beaconJsonIn, type BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
@@ -186,7 +187,9 @@ function meterOf(o: AccountOptions, json: GenesisJson) {
   if (meterKey === undefined && meterNumber === undefined && !isNamed) return undefined;
   if (meterKey === undefined || meterNumber === undefined)
     throw new ProtocolError('USAGE', 'a meter needs --meter-key and --meter-number');
-  const [first] = listOf(json, 'markets') as { id?: unknown }[];
+  const first = (listOf(json, 'markets') as { id?: unknown; mechanism?: string }[]).find(
+    takesMeters,
+  );
   return {
     number: meterNumber,
     publicKey: publicKeyHex(meterKey, '--meter-key'),

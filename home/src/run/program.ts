@@ -1,5 +1,6 @@
 // The program of a household: the one place that knows all its parts. It reads the folder, opens
 // links and meter, and takes turns until it is closed.
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { present } from '../../../core/src/assert.js';
@@ -151,7 +152,7 @@ export class Program {
     const belief = this.#belief();
     const state = new ProvenState({ belief, nodes: this.#nodes, home });
     const past = new MeterPast(keep);
-    const [first, ...others] = home.chain.markets;
+    const [first, ...others] = home.chain.markets.filter(takesMeters);
     const onlyMarket = others.length === 0 ? first : undefined;
     this.#trading = this.#tradingOn(state, past);
     this.#watch = new AccountWatch({

@@ -1,6 +1,6 @@
-// The values of energy sharing (docs/spec/market-sharing.md). Its units do not depend on the chain's
-// `priceDecimals`: energy is in 10^-6 kWh, a price in 10^-5 currency per kWh, an exact amount of
-// money in 10^-11 currency, and a fraction in ppm.
+// The values of energy sharing (docs/spec/market-sharing.md). Its units do not depend on the
+// chain's `priceDecimals`: energy is in 10^-6 kWh, a price in 10^-5 currency per kWh, an exact
+// amount of money in 10^-11 currency, and a fraction in ppm.
 import type { Direction } from '../../../core/src/sharing.js';
 
 export { type Direction, SHARING_KEYS, type SharingKey } from '../../../core/src/sharing.js';

@@ -13,6 +13,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import type { ConsensusParams } from '../../../core/src/params.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { quorumOf } from '../../../core/src/validators.js';
@@ -76,7 +77,7 @@ function yearBytes(genesis: Genesis, speed: Speed | undefined, homes: number): n
   const certificate = SIGNATURE_BYTES * quorumOf(validators.length);
   // It is stored with its block, and once more in the next one.
   const blocks = (YEAR_MS / consensus.maxIdleMs) * (BLOCK_BYTES + 2 * certificate);
-  const [market] = markets;
+  const market = markets.find(takesMeters);
   const periods = market === undefined ? 0 : (YEAR_MS * rate) / Number(market.periodMs);
   return blocks + homes * periods * (speed?.homes?.bytesPerHome ?? 0);
 }

@@ -1,5 +1,6 @@
 // The limits of a genesis file beside what this machine does (consensus 5a.2e). A block that takes
 // too long costs a round, and the next one is half as large (5a.2b): a warning, no fault.
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { type Finding, warning } from './finding.js';
 import { type FullBlock, fullOfPayments, type Settled, settlingHomes } from './speed.js';
@@ -21,7 +22,7 @@ const WORK_OF_HOME = 2;
 export function measureSpeed(genesis: Genesis, tell: (what: string) => void): Speed {
   tell('measuring how long a full block takes here');
   const payments = fullOfPayments(genesis);
-  const [market] = genesis.markets;
+  const market = genesis.markets.find(takesMeters);
   if (market !== undefined) tell('measuring how many homes this machine settles in time');
   let homes: Settled | undefined;
   for (let count = FIRST_HOMES; market !== undefined && count <= MOST_HOMES; count *= 2) {

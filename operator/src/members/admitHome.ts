@@ -3,6 +3,7 @@
 // What is done already is left out: the command can be run again.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
 import { verifyStrict } from '../../../core/src/ed25519.js';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
   type AccountId,
@@ -154,7 +155,8 @@ export async function admitHome(
   const money = options.money ?? plan.money;
   if (money !== undefined && (await issue(actor, home, { money, options })))
     say(`${money} ${actor.parameters.money.currency} issued`);
-  if (await bind(actor, home, binding)) say(`meter bound in market ${facts.market}`);
+  if (await bind(actor, home, binding))
+    say(facts.market === '' ? 'meter bound' : `meter bound in market ${facts.market}`);
   if (described !== undefined) await describe(actor, home, described);
   const account = printAccount(home);
   if (options.json === true) printJson({ account, number: String(number), name, digits });
@@ -266,8 +268,10 @@ function factsOf(
       "the capacity of the household's grid connection is missing: give --max-import and " +
         '--max-export in kW',
     );
-  const markets = parameters.markets.map(({ id }) => id);
-  const market = options.market ?? plan.market ?? (markets.length === 1 ? markets[0] : undefined);
+  const markets = parameters.markets.filter(takesMeters).map(({ id }) => id);
+  // With only `sharing` markets, the meter is enrolled in none.
+  const only = markets.length > 1 ? undefined : (markets[0] ?? '');
+  const market = options.market ?? plan.market ?? only;
   if (market === undefined)
     throw new ProtocolError(
       'USAGE',

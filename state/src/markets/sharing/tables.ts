@@ -1,5 +1,5 @@
-// Kinds 130 to 138 of the state: the books of a `sharing` market (market-sharing 3). All of them are
-// public, and none names a member or a metering point.
+// Kinds 130 to 138 of the state: the books of a `sharing` market (market-sharing 3). All of them
+// are public, and none names a member or a metering point.
 import {
   list,
   optional,
