@@ -12,7 +12,7 @@ export type FileContent = Pick<IntervalFile, 'format' | 'series' | 'notes' | 'ti
 /** From the best to the worst. */
 const QUALITIES: readonly Quality[] = ['measured', 'substitute', 'provisional'];
 /** How many values of a file stay expanded into objects. */
-const CACHED_VALUES = 200_000;
+const CACHED_VALUES = 10_000;
 const LAST_START_MS = Date.UTC(2200, 0, 1);
 
 /** A zone is slow to create, and a folder may hold thousands of files. */

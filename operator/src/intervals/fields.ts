@@ -21,6 +21,9 @@ export const findUnitExponent = (unit: string | undefined): number | undefined =
 
 export const quote = (text: string | undefined): string => `"${(text ?? '').slice(0, 80)}"`;
 
+/** A copy to keep: a cell is a slice, which holds the text of its whole file or piece in memory. */
+export const detach = (cell: string): string => Buffer.from(cell).toString();
+
 /** `text` times 10^`exponent` kWh, in 10^-6 kWh. Further decimals are rounded, with a note. */
 export function parseEnergy(into: Collector, text: string, exponent = 0): bigint {
   const [, sign, whole = '', mark, fraction = '', power] = DECIMAL.exec(text) ?? [];
@@ -54,7 +57,7 @@ export function createStampParser(into: Collector, order?: DateOrder): (text: st
     if (written === 'open')
       into.refuse(`${quote(text)} may have the day or the month first; use --dates dmy or mdy`);
     const stamp = readStamp(text, written) ?? into.refuse(`${quote(text)} is not a time`);
-    stamps.set(text, stamp);
+    stamps.set(detach(text), stamp);
     return stamp;
   };
 }

@@ -6,7 +6,14 @@ import { AS_WRITTEN, type Calendar, zoneOf } from '../data/calendar.js';
 import type { DataOptions } from '../data/options.js';
 import type { Row } from '../data/table.js';
 import type { Collector, SeriesKey, ValueList } from './collector.js';
-import { createStampParser, LocalClock, parseEnergy, parseVersion, quote } from './fields.js';
+import {
+  createStampParser,
+  detach,
+  LocalClock,
+  parseEnergy,
+  parseVersion,
+  quote,
+} from './fields.js';
 import type { Quality, Quantity } from './series.js';
 import type { Table } from './table.js';
 
@@ -113,7 +120,7 @@ function parsePoint(into: Collector, text: string): string {
   if (text === '') into.refuse('the metering point is missing');
   if (/^\d[.,]\d+E\+\d+$/i.test(text))
     into.refuse(`a spreadsheet has shortened the metering point to ${text}; format it as text`);
-  return text;
+  return detach(text);
 }
 
 /** A small whole number counts as that many milliseconds, so that 2 replaces 1. */

@@ -14,7 +14,7 @@ import { isEdifact, readMscons } from './mscons.js';
 import { isNem12, readNem12 } from './nem12.js';
 import { isPlainTable, readPlainTable } from './plain.js';
 import { isSdat, readSdatBlock } from './sdat.js';
-import { createSheetTable, listCsvTables, type Table } from './table.js';
+import { createSheetTable, listCsvTables, splitText, type Table } from './table.js';
 import { openWorkbook } from './xlsx.js';
 import { parseXml } from './xml.js';
 import { isZip } from './zip.js';
@@ -46,9 +46,7 @@ export function readKnownFormat(
   options: DataOptions,
 ): FileContent | undefined {
   const into = new Collector(file);
-  const format = isZip(bytes)
-    ? readWorkbook(into, bytes, options)
-    : readText(into, decodeText(bytes, file).text, options);
+  const format = isZip(bytes) ? readWorkbook(into, bytes, options) : readText(into, bytes, options);
   return format === undefined ? undefined : into.finish(format);
 }
 
@@ -70,14 +68,17 @@ function readWorkbook(
   return name;
 }
 
-function readText(into: Collector, text: string, options: DataOptions): string | undefined {
-  if (/^\s*<[?!\w]/.test(text)) return readXml(into, text);
-  if (/^\s*(\{\s*["}]|\[\s*[{\]])/.test(text)) return readJson(into, text, options);
+function readText(into: Collector, bytes: Uint8Array, options: DataOptions): string | undefined {
+  const [first = bytes, ...rest] = splitText(bytes);
+  const { text } = decodeText(first, into.file);
+  const decodeAll = (): string => (rest.length === 0 ? text : decodeText(bytes, into.file).text);
+  if (/^\s*<[?!\w]/.test(text)) return readXml(into, decodeAll());
+  if (/^\s*(\{\s*["}]|\[\s*[{\]])/.test(text)) return readJson(into, decodeAll(), options);
   if (isEdifact(text)) {
-    readMscons(into, text);
+    readMscons(into, decodeAll());
     return 'MSCONS';
   }
-  for (const table of listCsvTables(into.file, text)) {
+  for (const table of listCsvTables(into.file, text, rest)) {
     const format = TABLE_FORMATS.find(({ matches }) => matches(table));
     if (format === undefined) continue;
     format.read(into, table, options);
