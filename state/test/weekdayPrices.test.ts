@@ -23,7 +23,7 @@ const listRetail = (tariffs: readonly object[], times: readonly string[]): bigin
     return pricedAt(readMarket(tariffs), ms).params.retail;
   });
 
-test('parameters 3.2: a local day uses its own bands, the general ones, or the market’s prices', () => {
+test('parameters 3.2: a day uses its own bands, else the general ones, else retail', () => {
   const edges = ['03T23:59', '04T00:00', '05T23:59', '06T00:00'];
   assert.deepEqual(listRetail(WEEKEND, edges), [300n, 240n, 240n, 300n]);
   const daily = [band('0.34', { from: '06:00' }), band('0.20', { from: '22:00' })];

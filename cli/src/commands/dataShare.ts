@@ -1,4 +1,4 @@
-// `busbar data share PATH...`: allocates interval data by a key of energy sharing, or compares keys.
+// `busbar data share PATH...`: allocates interval data by one key, or compares the keys.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
