@@ -67,6 +67,17 @@ test('tables of shares and ranks: what is missing is said, and what is wrong is 
     assert.throws(() => allocateCommunity(readCommunity(NOON, {}, ignore), key), { code: 'USAGE' });
 });
 
+test('an EDA report agrees with the key once its participation factor is given', () => {
+  const report = [join('examples', 'sharing', 'formats', 'eda-report.xlsx')];
+  const factors = save('point,factor\nAT0099990000000000000000000000002,50%');
+  const [without, given] = [{}, { factors }].map((options) =>
+    allocateCommunity(readCommunity(report, options, ignore), 'as-delivered'),
+  );
+  assert.equal(without?.differences?.[0]?.start, '2026-10-25T06:15Z');
+  assert.deepEqual(given?.differences, []);
+  assert.equal(given?.shared, without?.shared);
+});
+
 function createFile(minutes: number, kwh: bigint[], more: Partial<IntervalSeries>): IntervalFile {
   const durationMs = minutes * 60_000;
   const values = kwh.map((microKwh, i) => ({

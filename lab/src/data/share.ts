@@ -3,21 +3,27 @@
 import { PPM, sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { allocateShares, listDifferences } from '../../../market/src/sharing/allocate.js';
+import {
+  allocateShares,
+  applyFactor,
+  listDifferences,
+} from '../../../market/src/sharing/allocate.js';
 import type { Direction, PointValues, SharingKey } from '../../../market/src/sharing/model.js';
 import { largestRemainder } from '../../../market/src/shares.js';
 import type { DataOptions } from '../../../operator/src/data/options.js';
 import { readIntervalFiles } from '../../../operator/src/intervals/read.js';
 import { createPointGrid, type PointGrid } from './sharingPoints.js';
-import { RANKS, readPointTable, SHARES } from './sharingTables.js';
+import { FACTORS, RANKS, readPointTable, SHARES } from './sharingTables.js';
 import { suggestFractions } from './staticShares.js';
 
 export interface ShareOptions extends DataOptions {
-  /** The paths of the tables `point,share` and `point,rank`. */
+  /** The paths of the tables `point,share`, `point,rank` and `point,factor`. */
   readonly shares?: string;
   readonly ranks?: string;
+  readonly factors?: string;
 }
 
+/** The points' values are those after their participation factors. */
 export interface Community extends PointGrid {
   readonly consumers: readonly string[];
   readonly fractions: ReadonlyMap<string, bigint> | undefined;
@@ -27,7 +33,7 @@ export interface Community extends PointGrid {
 /** Calls `note` with what was left out or assumed. */
 export function readCommunity(
   paths: readonly string[],
-  { shares, ranks, ...options }: ShareOptions,
+  { shares, ranks, factors, ...options }: ShareOptions,
   note: (text: string) => void,
 ): Community {
   const grid = createPointGrid(readIntervalFiles(paths, options), note);
@@ -36,9 +42,16 @@ export function readCommunity(
   );
   if (consumers.length === 0 || consumers.length === grid.points.length)
     note(`the data have no ${consumers.length === 0 ? 'consumption' : 'generation'} to share`);
-  const context = { consumers, note };
+  const context = { ids: consumers, note };
+  const ids = grid.points.map((point) => point.id);
+  const parts = factors === undefined ? undefined : readPointTable(factors, FACTORS, { ids, note });
+  const points = grid.points.map((point) => {
+    const ppm = parts?.get(point.id);
+    if (ppm === undefined) return point;
+    return { ...point, metered: point.metered.map((energy) => applyFactor(energy, ppm)) };
+  });
   return {
-    ...{ ...grid, consumers },
+    ...{ startsMs: grid.startsMs, points, consumers },
     fractions: shares === undefined ? undefined : readPointTable(shares, SHARES, context),
     ranks: ranks === undefined ? undefined : readPointTable(ranks, RANKS, context),
   };

@@ -54,11 +54,36 @@ function resample({ values, versionMs = 0 }: IntervalSeries): Slots {
   return slots;
 }
 
+/** A resampled series in typed arrays, which take far less memory than its values. */
+interface PackedSeries extends Omit<IntervalSeries, 'values'> {
+  readonly intervals: Int32Array;
+  readonly microKwh: BigInt64Array;
+  readonly coveredMs: Int32Array;
+  readonly qualities: Uint8Array;
+}
+
+function pack(series: IntervalSeries): PackedSeries {
+  const { point, direction, quantity, versionMs } = series;
+  const slots = resample(series);
+  return {
+    ...{ point, direction, quantity, versionMs, intervals: Int32Array.from(slots.keys()) },
+    microKwh: BigInt64Array.from(slots.values(), (slot) => slot.microKwh),
+    coveredMs: Int32Array.from(slots.values(), (slot) => slot.coveredMs),
+    qualities: Uint8Array.from(slots.values(), (slot) => slot.quality),
+  };
+}
+
+const unpack = ({ versionMs = 0, ...series }: PackedSeries): [number, Slot][] =>
+  Array.from(series.intervals, (interval, i) => {
+    const [coveredMs = 0, quality = 0] = [series.coveredMs[i], series.qualities[i]];
+    return [interval, { microKwh: series.microKwh[i] as bigint, coveredMs, quality, versionMs }];
+  });
+
 /** As in the register: the later version, the better quality, then the later file. */
-function mergeSeries(all: readonly IntervalSeries[], note: Note): Slots {
-  const [merged = new Map<number, Slot>(), ...later] = all.map(resample);
+function mergeSeries(all: readonly PackedSeries[], note: Note): Slots {
+  const merged: Slots = new Map();
   let disputed = 0;
-  for (const [interval, slot] of later.flatMap((slots) => [...slots])) {
+  for (const [interval, slot] of all.flatMap(unpack)) {
     const old = merged.get(interval) ?? slot;
     const standing = slot.versionMs - old.versionMs || slot.quality - old.quality;
     if (standing === 0 && slot.microKwh !== old.microKwh) disputed++;
@@ -69,8 +94,8 @@ function mergeSeries(all: readonly IntervalSeries[], note: Note): Slots {
   return merged;
 }
 
-function createPoint(all: readonly IntervalSeries[], intervals: number[], note: Note): GridPoint {
-  const { point: id, direction } = all[0] as IntervalSeries;
+function createPoint(all: readonly PackedSeries[], intervals: number[], note: Note): GridPoint {
+  const { point: id, direction } = all[0] as PackedSeries;
   const noteOnPoint: Note = (text) => note(`${id} (${direction}): ${text}`);
   const read = (quantity: IntervalSeries['quantity']): Slots =>
     mergeSeries(
@@ -92,16 +117,14 @@ function createPoint(all: readonly IntervalSeries[], intervals: number[], note: 
 
 /** Calls `note` with what was left out or assumed. Throws FILE_FORMAT where there is no value. */
 export function createPointGrid(files: Iterable<IntervalFile>, note: Note): PointGrid {
-  const byPoint = new Map<string, IntervalSeries[]>();
+  const byPoint = new Map<string, PackedSeries[]>();
   const seen = new Set<number>();
   for (const file of files) {
     for (const text of file.notes) note(`${file.name}: ${text}`);
-    for (const series of file.series) {
+    for (const series of file.series.map(pack)) {
       const key = `${series.point}\0${series.direction}`;
       byPoint.set(key, [...(byPoint.get(key) ?? []), series]);
-      for (const { startMs, durationMs } of series.values)
-        for (let at = Math.floor(startMs / INTERVAL_MS); at * INTERVAL_MS < startMs + durationMs; )
-          seen.add(at++);
+      for (const interval of series.intervals) seen.add(interval);
     }
     if (file.series.some(({ values }) => values.some((one) => one.durationMs > INTERVAL_MS)))
       note(`${file.name}: values of more than 15 minutes were spread evenly`);
