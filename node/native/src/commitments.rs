@@ -25,7 +25,9 @@ fn derive_generator(seed: &Seed) -> RistrettoPoint {
 /// None if the blinding is not a canonical scalar.
 pub fn commit(terms: &[(&Seed, i64)], blinding: &[u8], blinding_seed: &Seed) -> Option<[u8; 32]> {
     let blinding = Scalar::from_canonical_bytes(blinding.try_into().ok()?).into_option()?;
-    let scalars = terms.iter().map(|(_, value)| Scalar::from(value.unsigned_abs()));
+    let scalars = terms
+        .iter()
+        .map(|(_, value)| Scalar::from(value.unsigned_abs()));
     let points = terms.iter().map(|(seed, value)| {
         let generator = derive_generator(seed);
         if *value < 0 { -generator } else { generator }
