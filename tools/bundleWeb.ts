@@ -11,12 +11,17 @@ const ROOM = fileURLToPath(new URL('../web/src/', import.meta.url));
 /** The page only reads canonical bytes, which takes a tenth of the library. */
 const READER = fileURLToPath(new URL('../web/src/belief/unpack.js', import.meta.url));
 
+/** One text, or several lines of text that are joined with `+`. */
+const ABOUT = /^ +about: (?:['"].*['"] \+\n +)*['"].*['"],?$/gm;
+/** The last argument of `single`, which the compiler writes on one line. */
+const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/gm;
+
 /** What a table of the state stands for is told on the reference page alone. */
 const WITHOUT_PROSE: Plugin = {
   name: 'without prose',
   setup: ({ onLoad }) =>
     onLoad({ filter: /[/\\]state[/\\]src[/\\].*\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace(/^ +about: '.*',?$/gm, ''),
+      contents: readFileSync(path, 'utf8').replace(ABOUT, '').replace(ABOUT_SINGLE, "$1'');"),
     })),
 };
 
@@ -48,10 +53,35 @@ export function withImports(
   return found;
 }
 
-/** Gives what went into it. */
-export async function bundleDesk(main: string, out: string): Promise<Metafile> {
+/**
+ * The check of sharing bills is a bundle of its own. esbuild splits by file, so as a chunk it would
+ * move ristretto255 into the first view, which needs Ed25519 from the same file.
+ */
+async function bundleBillCheck(out: string): Promise<{ metafile: Metafile; link: Plugin }> {
   const { metafile } = await build({
     ...FOR_BROWSERS,
+    entryPoints: { bill: `${ROOM}belief/bill.js` },
+    alias: { msgpackr: READER },
+    entryNames: '[name]-[hash]',
+    outdir: out,
+  });
+  const path = `./${basename(present(Object.keys(metafile.outputs)[0], 'a bundle has a file'))}`;
+  const link: Plugin = {
+    name: 'link to the check of bills',
+    setup: ({ onResolve }) =>
+      onResolve({ filter: /^\.\/bill\.js$/ }, ({ resolveDir }) =>
+        basename(resolveDir) === 'belief' ? { path, external: true } : undefined,
+      ),
+  };
+  return { metafile, link };
+}
+
+/** Gives what went into it. */
+export async function bundleDesk(main: string, out: string): Promise<Metafile> {
+  const bills = await bundleBillCheck(out);
+  const { metafile } = await build({
+    ...FOR_BROWSERS,
+    plugins: [WITHOUT_PROSE, bills.link],
     entryPoints: {
       desk: main,
       belief: `${ROOM}belief/main.js`,
@@ -70,7 +100,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
     entryNames: '[name]-[hash]',
     outdir: out,
   });
-  const outputs = { ...metafile.outputs, ...keys.metafile.outputs };
+  const outputs = { ...metafile.outputs, ...keys.metafile.outputs, ...bills.metafile.outputs };
   const pathOf = (start: RegExp): string =>
     present(
       Object.keys(outputs).find((path) => start.test(basename(path))),
@@ -100,5 +130,6 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
 `,
   );
   copyFileSync(`${ROOT}web/src/kit/icon.svg`, `${out}/icon.svg`);
-  return { inputs: { ...metafile.inputs, ...keys.metafile.inputs }, outputs };
+  const inputs = { ...metafile.inputs, ...keys.metafile.inputs, ...bills.metafile.inputs };
+  return { inputs, outputs };
 }
