@@ -1,6 +1,6 @@
 // A member's bill file, `busbar-bill/1` (docs/households/sharing-bill.md): one invoice or one
 // correction, the values behind it, and the proofs. Every value is text, and amounts are whole
-// numbers in the units of market/src/sharing/model.ts. assemble.ts makes a bill; verify.ts checks it.
+// numbers in the units of market/src/sharing/model.ts. assemble.ts makes one; verify.ts checks it.
 import { fromHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';

@@ -87,7 +87,8 @@ function renderTotal(view: View): string {
   const saving = BigInt(books.bill.savingCents ?? 0);
   const amount = `${figure('saving', formatMoney(view, magnitude(saving)))} ${currency}`;
   const compared = filled(saving > 0n ? words.saved : words.lost, { amount });
-  return `${head}${saving === 0n ? '' : `<p class="means">${compared}</p>`}<p class="quiet">${energy}</p>`;
+  const means = saving === 0n ? '' : `<p class="means">${compared}</p>`;
+  return `${head}${means}<p class="quiet">${energy}</p>`;
 }
 
 function renderLine(view: View, line: InvoiceData['lines'][number], place: number): string {
@@ -182,13 +183,14 @@ function renderPoints(view: View): string {
   if (invoice.points.length === 0) return '';
   const rows = invoice.points.map((span) =>
     renderRow([
-      `${typed(span.id)}<br><span class="quiet">${escaped(words.directions[span.direction as Direction])}</span>`,
-      escaped(`${span.from} \u2013 ${span.to}`),
+      `${typed(span.id)}<br><span class="quiet">` +
+        `${escaped(words.directions[span.direction as Direction])}, ` +
+        `${escaped(`${span.from} \u2013 ${span.to}`)}</span>`,
       escaped(formatPercent(view, span.factorPpm)),
       escaped(formatKeys(view, span)),
     ]),
   );
-  const table = renderTable(['', words.period, words.factor, words.key], rows);
+  const table = renderTable(['', words.factor, words.key], rows);
   return `<section><h2>${escaped(words.points)}</h2>${table}</section>`;
 }
 
@@ -209,7 +211,7 @@ function renderChecking({ books, invoice, words }: View): string {
   });
   return (
     `<section class="who"><h2>${escaped(words.checking)}</h2>` +
-    `<p>${filled(words.check, { command: '<code>busbar verify</code>' })} ${escaped(words.secret)}</p>` +
-    `<p class="quiet">${run}</p></section>`
+    `<p>${filled(words.check, { command: '<code>busbar verify</code>' })} ` +
+    `${escaped(words.secret)}</p><p class="quiet">${run}</p></section>`
   );
 }

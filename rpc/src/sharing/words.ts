@@ -47,7 +47,6 @@ const en = {
   rest: 'Not shared',
   points: 'Metering points',
   directions: { consumption: 'consumption', generation: 'generation' },
-  period: 'Period',
   factor: 'Participation',
   key: 'Allocation key',
   rank: 'rank',
@@ -59,18 +58,22 @@ const en = {
   run: 'Market {market}, run {run}, time zone {zone}, chain {chain}',
   notices: {
     correction:
-      'This is a correction. Only its money total is checked against the chain; the values, shares and prices behind it are not checked.',
+      'This is a correction. Only its money total is checked against the chain; the values, ' +
+      'shares and prices behind it are not checked.',
     shareNotChecked:
       'Share not checked: under the key "{key}" it does not follow from the public sums.',
     retroactiveTariff:
       'Retroactive tariff: it holds from {from}, but was published on {published}.',
     retroactiveIndex:
-      'Retroactive index: prices of "{name}" were published on {published}, after they began to hold. They are not checked against their source.',
+      'Retroactive index: prices of "{name}" were published on {published}, after they began to ' +
+      'hold. They are not checked against their source.',
     partOfRun:
-      '{point} is billed for {count} of the {all} days of the run. Compare the dates with your contract.',
+      '{point} is billed for {count} of the {all} days of the run. Compare the dates with your ' +
+      'contract.',
     factor: '{point} takes part with {percent} % of its energy. Compare that with your contract.',
     exposed:
-      'In at least {count} intervals, fewer than three members had a value on your side, so the public sums can reveal yours.',
+      'In at least {count} intervals, fewer than three members had a value on your side, so the ' +
+      'public sums can reveal yours.',
     saving: 'The comparison with your supplier is not checked.',
   },
 };
@@ -123,31 +126,35 @@ const de: BillWords = {
   rest: 'Nicht geteilt',
   points: 'Zählpunkte',
   directions: { consumption: 'Verbrauch', generation: 'Erzeugung' },
-  period: 'Zeitraum',
   factor: 'Teilnahmefaktor',
   key: 'Aufteilungsschlüssel',
   rank: 'Rang',
   notes: 'Hinweise',
   checking: 'Diese Rechnung prüfen',
   check:
-    'Diese Datei enthält ihre Nachweise. Prüfen Sie sie mit {command} oder auf der Seite „Rechnung“ der Gemeinschaft.',
+    'Diese Datei enthält ihre Nachweise. Prüfen Sie sie mit {command} oder auf der Seite ' +
+    '„Rechnung“ der Gemeinschaft.',
   secret: 'Sie enthält auch Ihre Messwerte und Ihr Geheimnis. Geben Sie sie nicht weiter.',
   run: 'Markt {market}, Abrechnungslauf {run}, Zeitzone {zone}, Kette {chain}',
   notices: {
     correction:
-      'Dies ist eine Korrektur. Nur ihr Gesamtbetrag wird gegen die Kette geprüft, nicht die Messwerte, Anteile und Preise dahinter.',
+      'Dies ist eine Korrektur. Nur ihr Gesamtbetrag wird gegen die Kette geprüft, nicht die ' +
+      'Messwerte, Anteile und Preise dahinter.',
     shareNotChecked:
       'Anteil nicht geprüft: Beim Schlüssel „{key}“ folgt er nicht aus den öffentlichen Summen.',
     retroactiveTariff:
       'Rückwirkender Tarif: Er gilt ab {from}, wurde aber erst am {published} veröffentlicht.',
     retroactiveIndex:
-      'Rückwirkender Index: Preise von „{name}“ wurden erst am {published} veröffentlicht. Sie werden nicht mit ihrer Quelle verglichen.',
+      'Rückwirkender Index: Preise von „{name}“ wurden erst am {published} veröffentlicht. Sie ' +
+      'werden nicht mit ihrer Quelle verglichen.',
     partOfRun:
-      '{point} ist für {count} der {all} Tage abgerechnet. Vergleichen Sie die Daten mit Ihrem Vertrag.',
+      '{point} ist für {count} der {all} Tage abgerechnet. Vergleichen Sie die Daten mit Ihrem ' +
+      'Vertrag.',
     factor:
       '{point} nimmt mit {percent} % seiner Energie teil. Vergleichen Sie das mit Ihrem Vertrag.',
     exposed:
-      'In mindestens {count} Intervallen hatten weniger als drei Mitglieder auf Ihrer Seite einen Wert. Die öffentlichen Summen können dort Ihren verraten.',
+      'In mindestens {count} Intervallen hatten weniger als drei Mitglieder auf Ihrer Seite ' +
+      'einen Wert. Die öffentlichen Summen können dort Ihren verraten.',
     saving: 'Der Vergleich mit Ihrem Lieferanten wird nicht geprüft.',
   },
 };
@@ -194,7 +201,6 @@ const zh: BillWords = {
   rest: '未共享',
   points: '计量点',
   directions: { consumption: '用电', generation: '发电' },
-  period: '期间',
   factor: '参与比例',
   key: '分配方式',
   rank: '优先级',

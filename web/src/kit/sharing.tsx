@@ -7,7 +7,9 @@ import { hrefOf, route } from '../source/route.js';
 
 const words = wordsOf({
   en: {
-    how: 'This community shares energy by the meter data of its grid operator. There are no orders or live figures: each member receives a bill afterwards.',
+    how:
+      'This community shares energy by the meter data of its grid operator. There are no orders ' +
+      'or live figures: each member receives a bill afterwards.',
     check: 'Check a bill',
   },
   zh: {
@@ -15,7 +17,9 @@ const words = wordsOf({
     check: '核对账单',
   },
   de: {
-    how: 'Diese Gemeinschaft teilt Strom nach den Messdaten ihres Netzbetreibers. Es gibt keine Aufträge und keine laufenden Zahlen: Jedes Mitglied erhält nachträglich eine Rechnung.',
+    how:
+      'Diese Gemeinschaft teilt Strom nach den Messdaten ihres Netzbetreibers. Es gibt keine ' +
+      'Aufträge und keine laufenden Zahlen: Jedes Mitglied erhält nachträglich eine Rechnung.',
     check: 'Eine Rechnung prüfen',
   },
 });
