@@ -1,5 +1,6 @@
 // Exports of customer portals, and folders that mix them with files of a DSO.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -83,7 +84,22 @@ test('--columns adds columns, and a misspelt load never leaves a roof alone', ()
 test('an empty phase is a gap', () =>
   assert.equal(readFolder({ 'a.csv': createTable('L1;L2;L3', '1;;1') }).gaps.length, 1));
 
-test('a title or the name of the file gives the direction, and a solar curve is asked about', () => {
+test('an empty tariff is a gap where the other rows have all tariffs', () => {
+  const text = `${createTable('HT;NT', '1;0')}2025-06-17 12:30;;0\n`;
+  assert.equal(readFolder({ 'a.csv': text }).gaps[0]?.from, '2025-06-17T12:30');
+});
+
+test('data bills pays a roof at a price with four decimals', () => {
+  const file = join(ROOT, 'roof.csv');
+  const hours = Array.from({ length: 24 }, (_, hour) => `2025-06-17 ${hour}:00;1\n`);
+  writeFileSync(file, `time;Einspeiser [kWh]\n${hours.join('')}`);
+  const program = join(import.meta.dirname, '../../../bin/busbar.js');
+  const args = [program, 'data', 'bills', file, '--feed-in', '0.0803', '--json'];
+  const { all } = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }));
+  assert.equal(all.gridOnly, '-1.9272');
+});
+
+test('a title or the file name gives the direction, and a solar curve is asked about', () => {
   const table = createTable('kWh;Status', '1;ok');
   const titles =
     'Kundennummer;17;\nBeginn;17.06.2025;\nEnde;17.06.2025;\nRichtung;Einspeisung;\n;;\n';
@@ -214,7 +230,11 @@ test('no file of a folder, and no home in it, is dropped in silence', () => {
 });
 
 const createPlain = (...rows: string[]): string =>
-  `point,direction,quantity,version,minutes,kwh,ts\n${rows.map((row) => `${row},2025-06-17T10:00Z\n`).join('')}`;
+  [
+    'point,direction,quantity,version,minutes,kwh,ts',
+    ...rows.map((row) => `${row},2025-06-17T10:00Z`),
+    '',
+  ].join('\n');
 
 test('series of a DSO: directions, versions, mixed lengths, surplus and shared energy', () => {
   const { homes, notes, periodMinutes } = readFolder({

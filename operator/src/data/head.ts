@@ -82,7 +82,7 @@ function listHeads(csv: CsvText, columns: Columns): readonly Head[] {
 
 const findDated = (data: readonly Row[]): number => data[0]?.cells.findIndex(isDated) ?? -1;
 
-/** A title above "Begin;18.03.2025" looks like a head too, but few dates follow and none is named. */
+/** A title above "Begin;18.03.2025" looks like a head too, but few dates follow it. */
 function chooseHead(heads: readonly Head[]): Head | undefined {
   const isNamed = ({ names, data }: Head): boolean => isTime(names[findDated(data)]?.role);
   const [first] = heads;

@@ -1,4 +1,4 @@
-// Reads a CSV file or a sheet that is in no DSO format: a portal's export, or a community's own table.
+// Reads a CSV file or a sheet that is in no DSO format: a portal's export, or one's own table.
 import { basename, extname } from 'node:path';
 import Papa from 'papaparse';
 import { divHalfAway } from '../../../core/src/amount.js';

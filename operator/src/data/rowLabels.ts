@@ -1,4 +1,4 @@
-// What the cells beside a value say about it: its direction and tariff, and whether it was measured.
+// What the cells beside a value say about it: its direction, its tariff and its quality.
 import { plain, readName } from './names.js';
 import type { Part } from './vocabulary.js';
 

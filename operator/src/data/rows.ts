@@ -32,6 +32,12 @@ export interface HomeRows {
 
 const KINDS = ['load', 'pv', 'net'] as const;
 
+interface Cell {
+  readonly rows: HomeRows;
+  readonly kind: Kind;
+  readonly at: number;
+}
+
 /** The rows of one home and interval in a table with a row per direction. */
 interface Slot {
   readonly at: number;
@@ -82,6 +88,7 @@ class Reader {
   /** The directions and units of rows that hold no electric energy. */
   readonly #foreign = new Set<string>();
   readonly #gasHomes = new Map<string, number>();
+  readonly #partialSums: Cell[] = [];
   #totals = 0;
   /** Line of the first row that ends with more commas than the names. */
   #longer: number | undefined;
@@ -123,7 +130,7 @@ class Reader {
       else {
         const at = addPlace(rows, place, line);
         for (const kind of KINDS)
-          this.#add(rows, row, { at, kind, value: this.#sum(energies, kind, row) });
+          this.#add(rows, row, { at, kind, value: this.#sum(energies, row, { rows, kind, at }) });
       }
     }
   }
@@ -184,7 +191,7 @@ class Reader {
       refuse(
         this.#layout,
         row.line,
-        `both "${rival.text}" and "${label.text}" could be the ${label.kind}: remove the rows of one`,
+        `both "${rival.text}" and "${label.text}" could be the ${label.kind}: remove one`,
       );
     slot.labels.push(label);
     const status = row.cells[this.#layout.quality?.index ?? -1] ?? '';
@@ -205,16 +212,29 @@ class Reader {
     if (estimate !== undefined) rows.estimates[kind].set(at, estimate);
   }
 
-  /** A tariff that does not apply may have an empty cell; an empty phase leaves the sum unknown. */
-  #sum(energies: readonly Energies[], kind: Kind, row: Row): bigint | undefined {
+  /** An empty phase leaves the sum unknown. For an empty tariff, `#clearPartialSums` decides. */
+  #sum(energies: readonly Energies[], row: Row, { rows, kind, at }: Cell): bigint | undefined {
     let sum: bigint | undefined;
+    let isPartial = false;
     for (const column of energies) {
       if (column.kind !== kind) continue;
       const value = this.#valueOf(column, row);
       if (value !== undefined) sum = (sum ?? 0n) + value;
       else if (column.part === 'phase') return undefined;
+      else isPartial = true;
     }
+    if (sum !== undefined && isPartial) this.#partialSums.push({ rows, kind, at });
     return sum;
+  }
+
+  /** Some tables leave the tariff that does not apply empty; in others that is a gap. */
+  #clearPartialSums(): void {
+    for (const rows of this.#homes.values())
+      for (const kind of KINDS) {
+        const partial = this.#partialSums.filter((one) => one.rows === rows && one.kind === kind);
+        if (2 * partial.length > rows.stamps.length) continue;
+        for (const { at } of partial) rows.values[kind][at] = undefined;
+      }
   }
 
   #placeOf(text: string, line: number): number {
@@ -256,6 +276,7 @@ class Reader {
   }
 
   finish(said: Unit | undefined): FileRows {
+    this.#clearPartialSums();
     const { unclear, hasMarks } = this.#quantities;
     const { csv, energies } = this.#layout;
     if (this.#longer !== undefined && !hasMarks && csv.separator === ',' && energies.length > 1)

@@ -108,7 +108,7 @@ export function seriesOf(rows: FileRows, options: DataOptions): Series<TableHome
 /** So many hours of night without energy, and of day with it, look like a roof. */
 const ROOF_HOURS = 4;
 
-/** Asks where the one load that nothing calls a load looks like generation; of several, it warns. */
+/** Asks if a single home without a direction looks like a roof; among several homes it warns. */
 function checkDirection(
   { layout }: FileRows,
   homes: readonly HomeSeries[],

@@ -1,5 +1,5 @@
-// What a column name of several words says, such as "Electricity 1 Returned (low tariff)". It names a
-// quantity if all its words are known; any other word may belong to the name of a home.
+// What a column name of several words says, such as "Electricity 1 Returned (low tariff)". It names
+// a quantity if all its words are known; any other word may belong to the name of a home.
 
 /** A share of a total, which is added to the other shares. */
 export type Part = 'tariff' | 'phase';
@@ -56,7 +56,7 @@ const KNOWN = [
 const hasAny = (words: readonly string[], ...sets: ReadonlySet<string>[]): boolean =>
   words.some((word) => sets.some((set) => set.has(word)));
 
-/** Whether the words mean what crosses the connection, and not all that a home uses or generates. */
+/** Whether the words mean what crosses the connection, not all that a home uses or generates. */
 export const isAtGrid = (words: readonly string[]): boolean =>
   hasAny(words, IMPORTED, EXPORTED) || words.includes('grid') || words.includes('netz');
 
