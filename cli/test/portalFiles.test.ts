@@ -58,6 +58,8 @@ for (const [names, cells, homes] of [
   ['Import L1;Import L2;Import total', '1;2;3', ['a 2 6 0']],
   ['Verbrauch kWh;Verbrauch kW', '1;4', ['a 2 2 0']],
   ['Berg HT;Berg NT;Max;Berg gas;Total load', '1;2;4;8;7', ['Berg 2 6 0', 'Max 2 8 0']],
+  ['Grandeur;Unité;Valeur', 'PROD;W;1000', ['a 2 0 0.5']],
+  ['Einspeisung;Qualität EG;Eigendeckung erneuerbare Energie', '1;;1', ['a 2 0 2']],
   ['T4;T5', '1;2', ['T4 2 2 0', 'T5 2 4 0']],
 ] as const)
   test(`columns: ${names}`, () =>
@@ -68,6 +70,7 @@ for (const [names, cells, message] of [
   ['Einspeisung kWh;Leistung kW', '1;4', /"Leistung kW" could be load or generation/],
   ['PV;Unknown', '1;1', /"PV" found, but no load column.*--columns/],
   ['Low load;Berg load', '1;1', /could be one home or two.*--columns/],
+  ['Dach Einspeisung Nord', '1', /could be a home or generation.*--columns/],
   ['Gas', '1', /no load column/],
   ['Zählerstand', '1', /--registers/],
   ['Direction;kWh', 'sideways;1', /:2: "sideways" is no known direction.*--columns/],

@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Head } from './head.js';
 import { type ColumnName, plain, type Role, readName, type Unit } from './names.js';
 import type { DataOptions, Kind } from './options.js';
-import { isAtGrid, listMentionedDirections, type Part } from './vocabulary.js';
+import { isAtGrid, listMentionedDirections, mentionsFeedIn, type Part } from './vocabulary.js';
 
 /** A column of energies. Several of one home and kind are added. */
 export interface Energies {
@@ -67,10 +67,11 @@ export function chooseEnergies(
   const [roof] = chosen;
   if (roof === undefined) return refuse(head, 'no load column found', 'load');
   const isSaid = options.columns?.has('pv') === true && !options.columns.has('load');
+  const say = `--columns "pv=${roof.text}"`;
   const couldBeLoad = ({ text, role }: Candidate): boolean =>
     text !== '' && role !== 'pv' && readName(text).role !== 'other';
   if (!isSaid && all.some(couldBeLoad))
-    refuse(head, `"${roof.text}" found, but no load column`, 'load');
+    refuse(head, `"${roof.text}" found, but no load column (if there is none, use ${say})`, 'load');
   return chosen.map((one) => createEnergies(one));
 }
 
@@ -158,6 +159,8 @@ function listHomes(head: Head, homes: readonly Candidate[]): readonly Energies[]
   // Generation columns that are only numbered are profiles, and name no home.
   if (homes.every(({ role, rest }) => role === 'pv' && /^[0-9]{1,4}$/.test(rest)))
     refuse(head, 'no load column found', 'load');
+  const roof = homes.find(({ role, rest }) => role === undefined && mentionsFeedIn(plain(rest)));
+  if (roof !== undefined) askDirection(head.csv.file, roof.text, 'could be a home or generation');
   const seen = new Set<string>();
   const stems = homes.map(({ rest }) => rest.replace(PART_OF_HOME, ''));
   return homes.map((one, i) => {

@@ -121,7 +121,7 @@ export function readName(cell: string): ColumnName {
     ? 'load'
     : FED_IN.test(bare)
       ? 'pv'
-      : ROLE_OF.get(plain(bare === '' ? text : bare));
+      : ROLE_OF.get(plain(bare === '' ? (unit ?? text) : bare));
   const tariff = /\.(8|9|29)\.[1-9]$/.test(bare) ? 'tariff' : undefined;
   if (role !== undefined) return { text, role, unit, rest: '', part: tariff };
   const meaning = findMeaning(plain(bare.replace(INNER_UNIT, '')).split(' '));

@@ -18,13 +18,15 @@ const IMPORTED =
   createSet(`import imported offtake drawn purchased bezug netzbezug strombezug bezogen
   bezogene entnahme soutirage prelevement afname levering prelievo prelevata`);
 const CONSUMED = createSet(`load consumption consumed usage used demand verbrauch stromverbrauch
-  energieverbrauch gesamtverbrauch verbraucht consommation conso verbruik consumo`);
+  energieverbrauch gesamtverbrauch verbraucht consommation conso verbruik consumo
+  cons`);
 const EXPORTED = createSet(`export exported returned feed feedin fed injection injected einspeisung
   einspeiser eingespeist eingespeiste netzeinspeisung uberschusseinspeisung rucklieferung
-  ruckspeisung injectie teruglevering teruggeleverd vertido immissione immessa`);
+  ruckspeisung injectie teruglevering teruggeleverd vertido vertida immissione immessa`);
 const PRODUCED =
   createSet(`pv solar generation generated production produced yield erzeugung erzeuger
-  erzeugt gesamterzeugung produktion ertrag opwek opwekking productie generacion produzione`);
+  erzeugt gesamterzeugung produktion ertrag opwek opwekking productie generacion produzione
+  prod`);
 /** These depend on who speaks: the supplier or the customer. */
 const UNCLEAR = createSet('lieferung abgabe geliefert delivered received supplied');
 const TARIFF = createSet(`ht nt hochtarif niedertarif low normal high peak
@@ -37,16 +39,17 @@ const REGISTER = createSet('zahlerstand meterstand');
 const ENERGY = createSet(`energy electricity power value volume energie strom wirkenergie menge wert
   messwert leistung elektriciteit stroom electricite energia kwh wh mwh kw`);
 const FILLER = createSet(`measured metered active grid from to in of the off dutch users gemessen
-  gemessene gemessener netz vom ins aus actief heures de du`);
+  gemessene gemessener netz vom ins aus actief heures de du aktuell aktuelle aktueller
+  stromnetz`);
 /** No home has one of these words in its name. */
 const FOREIGN =
   createSet(`gas gaz gasverbrauch gasverbruik m3 ersatzwert ersatzwerte kvarh varh kvar
   reactive blindenergie blindleistung capacitief inductief reactief eur chf usd gbp temperature
-  temperatur voltage spannung co2 soc fee fees`);
+  temperatur voltage spannung co2 soc fee fees status qualitat eigenverbrauch direktverbrauch
+  eigendeckung restnetzbezug restuberschuss gemeinschaftsuberschuss autarkie`);
 const OTHER = createSet(`water wasser wasserverbrauch heat warme battery batteries batterie stored
   charged discharged cost costs kosten price preis prijs prix current frequency substitute estimated
-  self eigenverbrauch direktverbrauch eigendeckung restnetzbezug restuberschuss
-  gemeinschaftsuberschuss autarkie status quality qualitat validation validatiestatus average`);
+  self quality validation validatiestatus average`);
 
 const KNOWN = [
   ...[IMPORTED, CONSUMED, EXPORTED, PRODUCED, UNCLEAR, TARIFF, RATE, PHASE],
@@ -89,6 +92,9 @@ export const listMentionedDirections = (plainText: string): readonly ('load' | '
   ...(SAYS_LOAD.test(plainText) ? (['load'] as const) : []),
   ...(SAYS_PV.test(plainText) ? (['pv'] as const) : []),
 ];
+
+export const mentionsFeedIn = (plainText: string): boolean =>
+  SAYS_PV.test(plainText) || hasAny(plainText.split(' '), EXPORTED);
 
 export const isDirectionWord = (word: string): boolean =>
   hasAny([word], IMPORTED, CONSUMED, EXPORTED, PRODUCED);
