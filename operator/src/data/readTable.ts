@@ -61,7 +61,22 @@ function decodeSource(name: string, source: TableSource): FileText {
 const isMetered = ({ flows, point, pv }: TableHome, flow: Flow): boolean =>
   flow === 'load' || flows.length === 1 || point !== undefined || pv.some(Boolean);
 
+/** The values are listed on first use: `data check` reads only the table, which may be large. */
 function createSeries(home: TableHome, flow: Flow, durationMs: number): IntervalSeries {
+  let values: readonly IntervalValue[] | undefined;
+  return {
+    point: home.point ?? home.name,
+    direction: flow === 'load' ? 'consumption' : 'generation',
+    quantity: 'metered',
+    versionMs: undefined,
+    get values() {
+      values ??= listValues(home, flow, durationMs);
+      return values;
+    },
+  };
+}
+
+function listValues(home: TableHome, flow: Flow, durationMs: number): readonly IntervalValue[] {
   const values: IntervalValue[] = [];
   for (const [i, startMs] of home.atMs.entries()) {
     const raw = home[flow][i];
@@ -69,7 +84,5 @@ function createSeries(home: TableHome, flow: Flow, durationMs: number): Interval
     const quality = home.estimates[flow].get(startMs) ?? 'measured';
     values.push({ startMs, durationMs, microKwh: divHalfAway(raw, RAW_PER_MICRO_KWH), quality });
   }
-  const direction = flow === 'load' ? 'consumption' : 'generation';
-  const point = home.point ?? home.name;
-  return { point, direction, quantity: 'metered', versionMs: undefined, values };
+  return values;
 }
