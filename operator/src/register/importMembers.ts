@@ -69,8 +69,11 @@ function groupRows(entries: readonly ListEntry[], { warnings, errors }: Findings
     if (first !== undefined && person === undefined) {
       const differing = listDifferences(first.details, details).join(', ');
       const lines = `lines ${first.line} and ${line}`;
-      if (details.number) errors.push(`${lines}: one member number with different ${differing}`);
-      else warnings.push(`${lines}: one name with different ${differing}, read as two members`);
+      if (details.number) {
+        errors.push(`${lines}: one member number with different ${differing}`);
+        continue;
+      }
+      warnings.push(`${lines}: one name with different ${differing}, read as two members`);
     }
     if (person === undefined) {
       person = { line, details, points: [] };
