@@ -15,6 +15,7 @@ import { invoiceOf } from '../../operator/src/billing/invoice.js';
 import { reconcile } from '../../operator/src/billing/reconcile.js';
 import { readTemplate } from '../../operator/src/billing/template.js';
 import * as books from '../src/commands/books.js';
+import * as members from '../src/commands/members.js';
 import { csvText } from '../../operator/src/files/csvOut.js';
 import { community, DAY, moveIn, NAMES, trade } from './community.js';
 
@@ -178,6 +179,18 @@ test('invoices are written once, of days that are over, and names stay text', as
   assert.match(pageOf('Roof'), /&lt;i&gt;Lane/);
   assert.doesNotMatch(pageOf('=Sun'), /Hill 1/, 'a home can take any nickname');
   assert.equal(await node.refused(...line), 'USAGE');
+});
+
+test('an invoice takes name and address from the member register', async (t) => {
+  const { node, run } = await community(t, [books, members]);
+  trade(run);
+  moveIn(run);
+  const details = ['name=Member 1', 'address=<b>Road\\nTown', `account=${node.idOf('heir')}`];
+  await node.json('members', 'edit', 'new', ...details);
+  const out = node.file('invoices');
+  await node.json('books', 'invoices', ...DAY, '--template', TEMPLATE, '--out', out);
+  const file = readdirSync(out).find((name) => name.endsWith('Member-1.html')) ?? '';
+  assert.match(readFileSync(join(out, file), 'utf8'), /Member 1.*<br>.*&lt;b&gt;Road.*<br>.*Town/);
 });
 
 test('the address of a meter is not on the invoices of two homes that had it', async (t) => {

@@ -33,7 +33,15 @@ async function createCommunity(t: TestContext) {
   write('in/other.csv', formatValues({ ATMOVED002: SECOND }));
   await json('import', join(root, 'in'));
   const [member] = listMembers(register) as [Member];
-  const marks = ['Marked', 'marked@', 'AT611904', 'ATMARKED', FIRST.kwh, MARKED_VALUE, member.secret];
+  const marks = [
+    'Marked',
+    'marked@',
+    'AT611904',
+    'ATMARKED',
+    FIRST.kwh,
+    MARKED_VALUE,
+    member.secret,
+  ];
   const countMarks = (below = dir) => marks.filter((m) => searchFiles(below, m).length > 0).length;
   assert.equal(countMarks(), marks.length);
   return { ...folder, member, countMarks };
@@ -43,6 +51,8 @@ test('erasure leaves no trace in any file, and spares everybody else', async (t)
   const { root, dir, register, run, json, countMarks } = await createCommunity(t);
   assert.equal((await run('members', 'erase', 'M1')).code, 'CHECK_FAILED');
   assert.equal(listMembers(register).length, 2);
+  const unbilled = await run('members', 'erase', 'M1', '--yes');
+  assert.match(unbilled.message, /2026-04-01 on are not billed.*--force/);
   const erasure = await json('members', 'erase', 'M1', '--yes', '--force');
   assert.deepEqual([erasure.points, erasure.days, erasure.sourceFiles], [2, 2, 2]);
   assert.match(erasure.remains.join(), /imported file .*all\.csv.*can be recomputed/);
@@ -66,8 +76,13 @@ test("an export has all of a member's values and none of the next holder's", asy
   const { member, values } = await json('members', 'export', 'M1');
   assert.equal(member.secret.length, 64);
   assert.deepEqual(
-    values.map((day: { point: string; day: string; kwh: string[] }) => `${day.point} ${day.day} ${day.kwh[95]}`),
-    ['ATMARKED01 2026-04-01', 'ATMARKED01 2026-04-02', 'ATMOVED002 2026-04-01'].map((day) => `${day} 7.654321`),
+    values.map(
+      (day: { point: string; day: string; kwh: string[] }) =>
+        `${day.point} ${day.day} ${day.kwh[95]}`,
+    ),
+    ['ATMARKED01 2026-04-01', 'ATMARKED01 2026-04-02', 'ATMOVED002 2026-04-01'].map(
+      (day) => `${day} 7.654321`,
+    ),
   );
 });
 
@@ -86,8 +101,9 @@ test('a backup restores the register, and later erasures are applied again', asy
     return { said, counts: [members.length, countMarks(to)] };
   };
   assert.deepEqual((await restore('whole', backup)).counts, [2, 7]);
+  write('node/data/invitations.json', '{"invitations":[{"number":4,"name":"MARKED member"}]}');
   const { remains } = await json('members', 'erase', 'M1', '--yes', '--force');
-  assert.match(remains.join(), /the backup .*node\.backup .*node\.backup\.erasures/);
+  assert.match(remains.join(), /the backup .*node\.backup .*node\.backup\.erasures.*--withdraw 4/);
   assert.equal(countMarks(), 0);
   assert.deepEqual((await restore('beside', backup)).counts, [1, 0]);
   const moved = join(root, 'moved.backup');
@@ -102,19 +118,33 @@ test('retention deletes old values and former members with the next write', (t) 
   let nowMs = Date.UTC(2030, 0, 10);
   const { dir, register, write } = createRegisterFolder(t, () => nowMs);
   const point = { direction: 'consumption', lastDay: Date.UTC(2026, 3, 30) / DAY_MS } as const;
-  savePoint(register, { ...point, id: 'ATMARKED01', member: addMember(register, { name: 'Marked' }).id });
+  savePoint(register, {
+    ...point,
+    id: 'ATMARKED01',
+    member: addMember(register, { name: 'Marked' }).id,
+  });
   const member = addMember(register, { name: 'Member 2' }).id;
   savePoint(register, { id: 'ATSTAYS003', direction: 'consumption', member });
   const old = write('old.csv', formatValues({ ATMARKED01: FIRST, ATSTAYS003: FIRST }));
-  const recent = write('new.csv', formatValues({ ATSTAYS003: { ...SECOND, from: '2029-04-01T22:00Z' } }));
+  const recent = write(
+    'new.csv',
+    formatValues({ ATSTAYS003: { ...SECOND, from: '2029-04-01T22:00Z' } }),
+  );
   importData(register, [old, recent]);
   const pass = (days: number): void => {
     nowMs += days * DAY_MS;
     addMember(register, { name: 'Member 3' });
   };
   pass(89);
-  assert.ok(readMetered(register, 'ATSTAYS003', '2026-04-01'), 'it was imported recently');
+  assert.ok(readMetered(register, 'ATSTAYS003', '2026-04-01'), 'it is recent');
   pass(2);
+  assert.ok(readMetered(register, 'ATSTAYS003', '2026-04-01'), 'it is not billed');
+  const april = Date.UTC(2026, 3) / DAY_MS;
+  register.run(
+    "INSERT INTO runs (run, firstDay, lastDay, key, tariffs, lastSource, firstCorrectedDay, isClosed) VALUES (1, ?, ?, 'dynamic', '[]', 0, 0, 1)",
+    ...[april, april + 29],
+  );
+  pass(1);
   for (const mark of ['Marked', 'ATMARKED', FIRST.kwh, MARKED_VALUE])
     assert.deepEqual(searchFiles(dir, mark), []);
   assert.ok(readMetered(register, 'ATSTAYS003', '2029-04-02'));

@@ -18,7 +18,7 @@ import { runCommand } from './run.js';
 export const QUARTER_MS = 900_000;
 export const SETTINGS: Settings = {
   ...{ community: 'Test', zone: 'Europe/Vienna', intervalMs: QUARTER_MS },
-  ...{ key: 'dynamic', market: 0, currency: 'EUR' },
+  ...{ key: 'dynamic', market: 'sharing', currency: 'EUR' },
 };
 
 export interface Rows {
@@ -40,7 +40,12 @@ export function formatValues(points: Readonly<Record<string, Rows>>): string {
 }
 
 export const readMetered = (register: Register, id: string, day: string) =>
-  readDayValues(register, { id, direction: 'consumption', quantity: 'metered', day: parseDay(day) });
+  readDayValues(register, {
+    id,
+    direction: 'consumption',
+    quantity: 'metered',
+    day: parseDay(day),
+  });
 
 /** The files below a folder that contain the text or bytes. */
 export const searchFiles = (dir: string, mark: string | Uint8Array): string[] =>

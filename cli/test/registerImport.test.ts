@@ -41,7 +41,10 @@ test('an import counts new, replaced and missing values, and a repeat changes no
   const dump = () => ['deliveries', 'sources'].map((name) => register.all(`SELECT * FROM ${name}`));
   const before = dump();
   const { values } = await json('import', second, first);
-  assert.deepEqual([values.new, values.replaced, values.unchanged, values.outdated], [0, 0, 96, 90]);
+  assert.deepEqual(
+    [values.new, values.replaced, values.unchanged, values.outdated],
+    [0, 0, 96, 90],
+  );
   assert.deepEqual(dump(), before);
   assert.equal(readMetered(register, 'AT001', '2026-04-01')?.microKwh[0], 500_000n);
   assert.equal(readdirSync(locateRegister(dir).sources).length, 2);
@@ -100,7 +103,9 @@ test('the value in force does not depend on the order of arrival', (t) => {
     const values = [{ ...value, microKwh, quality }];
     const file: IntervalFile = {
       ...{ name: 'file', format: 'test', bytes: Buffer.from(`${microKwh}`), notes: [] },
-      series: [{ point: POINT.id, direction: POINT.direction, quantity: 'metered', versionMs, values }],
+      series: [
+        { point: POINT.id, direction: POINT.direction, quantity: 'metered', versionMs, values },
+      ],
     };
     return () => importFile(register, file, options);
   };

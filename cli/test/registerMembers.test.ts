@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import { test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import { readMembers } from '../../operator/src/members/memberFile.js';
 import { locateRegister } from '../../operator/src/register/database.js';
 import { listMembers } from '../../operator/src/register/members.js';
 import { listPoints } from '../../operator/src/register/points.js';
@@ -57,6 +56,7 @@ test('what would make a bill wrong stops the import, even with --yes', async (t)
     ['name,point,from\nA,P1,03/04/2026', /unambiguous date/],
     ['name,point,factor\nA,P1,120', /from 0% to 100%/],
     ['name,point\nA,P1\nB,p 1', /line 3: .*already held/],
+    ['name,prm\nA,09111642617347\nB,9111642617347', /line 3: .*already held/],
     ['name,point\nA,P1\n,P2', /line 3: the name is missing/],
     ['member number,name\n1,A\n1,B', /one member number with different name/],
     ['name,point,from,to\nA,P1,2026-02-01,2026-01-01', /ends before it begins/],
@@ -113,7 +113,15 @@ test('a workbook is read, with titles that --column names', async (t) => {
 
 test('an edit is made whole or not at all', async (t) => {
   const { run, json } = createRegisterFolder(t);
-  await json('members', 'edit', 'new', 'name=Member 1', 'point=P1', 'direction=both', 'mail=a@b.cd');
+  await json(
+    'members',
+    'edit',
+    'new',
+    'name=Member 1',
+    'point=P1',
+    'direction=both',
+    'mail=a@b.cd',
+  );
   const edit = (...pairs: string[]) => run('members', 'edit', 'M1', ...pairs);
   for (const wrong of ['iban=AT001', 'colour=red', 'name=', 'factor=50%', 'point=P2'])
     assert.equal((await edit('group=a', wrong)).code, 'USAGE', wrong);
@@ -130,14 +138,4 @@ test('a register of a newer release is refused', (t) => {
   const { dir, register } = createRegisterFolder(t);
   register.run("UPDATE migrations SET count = 99 WHERE name = 'register'");
   assert.throws(() => openRegister(dir), /newer Busbar/);
-});
-
-test('`invite --csv` names the columns that it leaves out or doubts', (t) => {
-  const { write } = createRegisterFolder(t);
-  const notes: string[] = [];
-  const list = 'Vorname;Name;Notiz;PV;Bezug;Zählernummer\nMember;1;x;9,8;3500;1ABC0012345678\n';
-  const [member] = readMembers(write('club.csv', list), (note) => notes.push(note));
-  assert.deepEqual([member?.name, member?.green], ['Member 1', true]);
-  assert.equal(member?.number, '1ABC0012345678');
-  assert.match(notes.join('\n'), /"Notiz" is left out\n.*"PV" holds numbers.*\n.*"Bezug" .*unlikely/);
 });

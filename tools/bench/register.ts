@@ -25,7 +25,10 @@ const REPORT_USAGE =
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-register-'));
 const [empty, inbox] = [join(root, 'empty'), join(root, 'inbox')];
-const ids = Array.from({ length: Number(values.points) }, (_, i) => `AT${`${i}`.padStart(31, '0')}`);
+const ids = Array.from(
+  { length: Number(values.points) },
+  (_, i) => `AT${`${i}`.padStart(31, '0')}`,
+);
 
 /** Returns the time that the command took, in ms. */
 async function runBusbar(args: readonly string[], killAfterMs?: number): Promise<number> {
@@ -41,7 +44,9 @@ async function runBusbar(args: readonly string[], killAfterMs?: number): Promise
 
 const readState = (dir: string) =>
   useRegister(dir, (register) => {
-    const rows = register.all<{ data: Uint8Array }>('SELECT data FROM deliveries ORDER BY day, point');
+    const rows = register.all<{ data: Uint8Array }>(
+      'SELECT data FROM deliveries ORDER BY day, point',
+    );
     const hash = createHash('sha256');
     for (const { data } of rows) hash.update(data);
     return { days: rows.length / ids.length, digest: hash.digest('hex') };
@@ -61,9 +66,17 @@ try {
   mkdirSync(inbox);
   for (let day = 0; day < DAYS; day++) writeDay(day);
   const list = join(root, 'members.csv');
-  writeFileSync(list, `name,consumption point\n${ids.map((id, i) => `Member ${i},${id}\n`).join('')}`);
+  writeFileSync(
+    list,
+    `name,consumption point\n${ids.map((id, i) => `Member ${i},${id}\n`).join('')}`,
+  );
   console.log(`members import: ${await runBusbar(['members', 'import', list, '--dir', empty])} ms`);
-  const settings = { community: 'Bench', zone: 'Europe/Vienna', currency: 'EUR', market: 0 };
+  const settings = {
+    community: 'Bench',
+    zone: 'Europe/Vienna',
+    currency: 'EUR',
+    market: 'sharing',
+  };
   await useRegister(empty, (register) =>
     writeSettings(register, { ...settings, intervalMs: 900_000, key: 'dynamic' }),
   );

@@ -30,7 +30,7 @@ import {
 } from '../../../operator/src/connection/client.js';
 import { requireHashedNumbers } from '../../../operator/src/members/chainNumber.js';
 import { isName, type Member, readMembers } from '../../../operator/src/members/memberFile.js';
-import { normaliseName } from '../../../operator/src/members/meterBook.js';
+import { normaliseName } from '../../../operator/src/register/members.js';
 import {
   printDiagnostic,
   printFound,

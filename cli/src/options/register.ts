@@ -1,5 +1,6 @@
 // The options of commands that work on the member register and need no running node.
 import { type Command, Option } from 'commander';
+import { findRegisterDir } from '../../../operator/src/members/meterBook.js';
 
 export const withRegister = (command: Command): Command =>
   command
@@ -8,4 +9,8 @@ export const withRegister = (command: Command): Command =>
         .env('BUSBAR_DIR')
         .makeOptionMandatory(),
     )
-    .option('--json', 'one JSON document on stdout');
+    .option('--json', 'one JSON document on stdout')
+    .hook('preAction', (action) => {
+      const { dir } = action.opts();
+      action.setOptionValue('dir', findRegisterDir({ dir }) ?? dir);
+    });

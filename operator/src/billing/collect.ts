@@ -29,6 +29,8 @@ export interface InMarket {
 export interface Member {
   readonly account: string;
   readonly name: string;
+  /** From the member register; empty where it has none. */
+  readonly address: string;
   /** Of the meter that it has now, or had last. */
   readonly number: string;
   /** What it owes now. */
@@ -114,6 +116,7 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
     members.push({
       quality: qualityOf(await gapsOf({ client: node, page: { account } }, times)),
       ...{ account, name: book?.findName(account) || nameOfHome(home) },
+      address: book?.findAddress(account) ?? '',
       number: book?.printNumber(meter?.number ?? '') ?? meter?.number ?? '',
       ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
     });

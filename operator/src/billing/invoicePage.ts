@@ -34,9 +34,10 @@ export const addressKeyOf = ({ address }: Template, member: Member): string | un
 function whom({ template, member }: Issued): string {
   const { address, words } = template;
   const key = addressKeyOf(template, member);
+  const registered = `${member.name}\n${member.address}`;
   const meter = `${typed(words.meter)} ${escaped(member.number)}`;
   return (
-    `<div class="whom"><p>${lines(address[key ?? ''] ?? member.name)}</p>` +
+    `<div class="whom"><p>${lines(address[key ?? ''] ?? registered)}</p>` +
     `<p class="quiet">${meter}<br><code>${escaped(member.account)}</code></p></div>`
   );
 }

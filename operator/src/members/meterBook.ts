@@ -12,13 +12,20 @@ import { homeOf, type NodeOptions } from '../connection/client.js';
 import { networkPaths } from '../connection/networkPaths.js';
 import { printDiagnostic } from '../print.js';
 import type { Register } from '../register/database.js';
-import { addMember, listMembers, type Member, updateMember } from '../register/members.js';
+import {
+  addMember,
+  listMembers,
+  type Member,
+  normaliseName,
+  updateMember,
+} from '../register/members.js';
 import { listPoints } from '../register/points.js';
 import { hasRegister, openRegister } from '../register/register.js';
 
 export interface MeterBook {
   /** The member's name; empty where the register has none. */
   findName(account: string): string;
+  findAddress(account: string): string;
   /** The printed number for what the state holds; that itself where the register has none. */
   printNumber(stored: string): string;
   /** Everything that the state may hold for a number. */
@@ -70,10 +77,11 @@ function readRows(dir: string | undefined) {
 /** The book is empty where the options name no register. */
 export function readMeterBook(options: NodeOptions): MeterBook {
   const { members, meters } = readRows(findRegisterDir(options));
-  const names = new Map(members.map(({ account, name }) => [account, name]));
+  const byAccount = new Map(members.map((member) => [member.account, member]));
   const numbers = new Map(meters.map(({ stored, number }) => [stored, number]));
   return {
-    findName: (account) => names.get(account) ?? '',
+    findName: (account) => byAccount.get(account)?.name ?? '',
+    findAddress: (account) => byAccount.get(account)?.address ?? '',
     printNumber: (stored) => numbers.get(stored) ?? stored,
     listStored: (number) => [
       ...[normaliseMeterNumber(number)].filter(isPlainNumber),
@@ -81,10 +89,6 @@ export function readMeterBook(options: NodeOptions): MeterBook {
     ],
   };
 }
-
-/** A spreadsheet is typed anew, or sorted by another program. */
-export const normaliseName = (name: string): string =>
-  name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
 
 /** The one member without an account who is meant. A second entry is better than a wrong person. */
 function findImported(register: Register, { name, number }: MeterRecord): Member | undefined {

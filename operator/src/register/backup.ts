@@ -1,8 +1,8 @@
 // The register's part in `busbar backup` and `busbar restore`.
 import { chmodSync, existsSync, rmSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
-import { networkPaths } from '../connection/networkPaths.js';
+import { join, relative, resolve } from 'node:path';
 import { makeFolder } from '../files/write.js';
+import { findRegisterDir } from '../members/meterBook.js';
 import { printDiagnostic } from '../print.js';
 import { locateRegister, type Register } from './database.js';
 import { addErasures, locateBackupErasures, readErasures } from './erasureList.js';
@@ -15,14 +15,6 @@ interface BackupFile {
   readonly from: { readonly path: string };
 }
 
-/** The folder of the node, or that of the local network to which it belongs. */
-function findRegisterDir(config: string): string | undefined {
-  const nodeDir = dirname(resolve(config));
-  if (hasRegister(nodeDir)) return nodeDir;
-  const above = dirname(nodeDir);
-  return existsSync(networkPaths(above).plan) && hasRegister(above) ? above : undefined;
-}
-
 function recordBackup(register: Register, file: string, verb: 'REPLACE' | 'IGNORE'): void {
   const sql = `INSERT OR ${verb} INTO backups VALUES (?, ?)`;
   register.transact(() => register.run(sql, resolve(file), register.now()));
@@ -33,8 +25,8 @@ export async function backUpRegister<Result>(
   { config, file }: { readonly config: string; readonly file: string },
   save: (files: readonly BackupFile[]) => Promise<Result>,
 ): Promise<Result> {
-  const dir = findRegisterDir(config);
-  if (dir === undefined) return save([]);
+  const dir = findRegisterDir({ config });
+  if (dir === undefined || !hasRegister(dir)) return save([]);
   const { database, erasures, backupCopy } = locateRegister(dir);
   return useRegister(dir, async (register) => {
     recordBackup(register, file, 'REPLACE');

@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from './database.js';
-import { checkRegister, normaliseName } from './importMembers.js';
+import { checkRegister } from './importMembers.js';
 import {
   ACCOUNT,
   createPartReader,
@@ -23,6 +23,7 @@ import {
   listMembers,
   type Member,
   type MemberDetails,
+  normaliseName,
   updateMember,
 } from './members.js';
 import { listHolders, type Point, savePoint } from './points.js';

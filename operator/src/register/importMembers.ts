@@ -10,6 +10,7 @@ import {
   listMembers,
   type Member,
   type MemberDetails,
+  normaliseName,
   updateMember,
 } from './members.js';
 import {
@@ -40,9 +41,6 @@ interface Person {
   details: Partial<MemberDetails>;
   readonly points: (ListedPoint & { readonly line: number })[];
 }
-
-export const normaliseName = (text = ''): string =>
-  text.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
 
 const listDifferences = (a: Partial<MemberDetails>, b: Partial<MemberDetails>) =>
   DETAIL_NAMES.filter((name) => a[name] && b[name] && a[name] !== b[name]);

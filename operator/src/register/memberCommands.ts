@@ -1,4 +1,7 @@
 // The subcommands of `busbar members`: each opens the register, calls it and prints.
+import { join } from 'node:path';
+import { z } from 'zod';
+import { readJson } from '../connection/networkPaths.js';
 import { writeText } from '../files/write.js';
 import {
   printDiagnostic,
@@ -15,7 +18,7 @@ import { computeErasureMark, findErasures, locateBackupErasures } from './erasur
 import { describeMember, exportMember } from './exportMember.js';
 import { checkRegister, type MemberImport, mergeMembers } from './importMembers.js';
 import { type ListOptions, type MemberList, readMemberList } from './memberList.js';
-import { listMembers, type Member } from './members.js';
+import { listMembers, type Member, normaliseName } from './members.js';
 import { useRegister } from './register.js';
 import { type Retention, readRetention, writeRetention } from './settings.js';
 
@@ -23,6 +26,10 @@ interface Options {
   readonly dir: string;
   readonly json?: boolean;
 }
+
+const INVITATIONS = z.object({
+  invitations: z.array(z.object({ number: z.coerce.string(), name: z.string() })),
+});
 
 function printPreview({ columns }: MemberList, result: MemberImport): void {
   printTable('Columns', columns, [
@@ -124,6 +131,16 @@ export const runMemberExport = (who: string, options: Options & { readonly out?:
     printLine(`written to ${out}; it holds the member's secret, so give it to nobody else`);
   });
 
+/** Only the node may change its invitations, so an erasure can only point to them. */
+function listInvitations({ dir }: Register, { name }: Member): string[] {
+  return [dir, join(dir, 'centre')].flatMap((nodeDir) => {
+    const file = INVITATIONS.safeParse(readJson(join(nodeDir, 'data', 'invitations.json')));
+    return (file.data?.invitations ?? [])
+      .filter((invitation) => normaliseName(invitation.name) === normaliseName(name))
+      .map(({ number }) => `an invitation: remove it with \`busbar invite --withdraw ${number}\``);
+  });
+}
+
 /** What an erasure does not reach, one sentence each. */
 function listRemains(register: Register, member: Member, erasure: Erasure, isDone: boolean) {
   const list = locateRegister(register.dir).erasures;
@@ -139,10 +156,9 @@ function listRemains(register: Register, member: Member, erasure: Erasure, isDon
   return [
     ...erasure.retained,
     ...backups,
+    ...listInvitations(register, member),
     ...erasure.originals.map((path) => `the imported file ${path}, until you delete it`),
-    ...(member.account === ''
-      ? []
-      : [`all that the chain holds about ${member.account}, and its invitation on the node`]),
+    ...(member.account === '' ? [] : [`all that the chain holds about ${member.account}`]),
     'member lists, bills and exports that were saved outside the register',
     ...(erasure.days === 0
       ? []

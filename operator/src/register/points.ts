@@ -23,9 +23,13 @@ export type NewPoint = PointName & Pick<Point, 'member'> & Partial<Point>;
 
 export const WHOLE_PPM = 1_000_000n;
 
-/** Files and people write one number with different spaces and case. */
+/** Files and people write one number with different spaces, case and leading zeros. */
 export const normalisePoint = (id: string): string =>
-  id.normalize('NFKC').replace(/\s/g, '').toUpperCase();
+  id
+    .normalize('NFKC')
+    .replace(/\s/g, '')
+    .toUpperCase()
+    .replace(/^0+(?=\d+$)/, '');
 
 export const coversDay = (point: Point, day: number): boolean =>
   (point.firstDay ?? day) <= day && day <= (point.lastDay ?? day);
