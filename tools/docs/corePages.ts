@@ -4,6 +4,7 @@ import { CODES, type CodeEntry } from '../../core/src/errors.js';
 import * as coreLimits from '../../core/src/limits.js';
 import {
   CHAIN_MECHANISMS,
+  TRADING_MECHANISMS,
   DEFAULT_PERIOD_MS,
   defaultOf,
   hasParam,
@@ -138,7 +139,7 @@ const paramRows = (): readonly (readonly string[])[] =>
       KIND_TEXT[param.kind],
       defaultText(name),
       rangeText(param),
-      of.length === CHAIN_MECHANISMS.length ? 'all' : of.join(', '),
+      of.length === TRADING_MECHANISMS.length ? 'all but sharing' : of.join(', '),
       param.module ? 'modules' : 'params',
     ];
   });
