@@ -39,8 +39,9 @@ function createWorkbook(sheets: Record<string, string>): Uint8Array {
     ],
     [
       'styles.xml',
-      '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0.0 &quot;kWh&quot;;[Red]0"/></numFmts>' +
-        '<cellXfs><xf numFmtId="164"/><xf numFmtId="22"/><xf numFmtId="14"/><xf numFmtId="20"/></cellXfs>' +
+      '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0.0 &quot;kWh&quot;;[Red]0"/>' +
+        '</numFmts><cellXfs><xf numFmtId="164"/><xf numFmtId="22"/>' +
+        '<xf numFmtId="14"/><xf numFmtId="20"/></cellXfs>' +
         '</styleSheet>',
     ],
     ...names.map((name) => [
@@ -132,7 +133,7 @@ test('the cells of a sheet are text as a spreadsheet shows it', () => {
   );
 });
 
-test('of a workbook in no fixed format, the sheet with data is read and the others are named', () => {
+test('of any other workbook, the sheet with data is read and the others are named', () => {
   const formatText = (text: string): string => `<c t="str"><v>${text}</v></c>`;
   const rows = [0, 1, 2, 3].map(
     (quarter) => `<row><c s="1"><v>${46113 + quarter / 96}</v></c><c><v>0.25</v></c></row>`,

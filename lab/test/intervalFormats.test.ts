@@ -192,7 +192,8 @@ test('plain: local times of a long day, in either order of the rows', () => {
 
 test('plain: versions are separate series, and scattered corrections are quarter hours', () => {
   const rows = ['10:00Z,A,consumption,1,1', '11:00Z,A,consumption,2,1', '10:00Z,A,consumption,3,2'];
-  const text = `ts,point,direction,kwh,version\n${rows.map((row) => `2026-04-01T${row}\n`).join('')}`;
+  const lines = rows.map((row) => `2026-04-01T${row}\n`);
+  const text = `ts,point,direction,kwh,version\n${lines.join('')}`;
   assert.deepEqual(
     readContent(text).series.map(({ versionMs, values }) => [
       versionMs,
@@ -211,6 +212,12 @@ test('plain: a long file, which is read in pieces, keeps its values and line num
   const text = PLAIN + rows.join('');
   assert.deepEqual(summarise(readContent(text)), ['consumption metered 2500 2500/0/0']);
   assert.throws(() => readContent(`${text}x,A,import,1\n`), /data:2502: "x" is not a time/);
+});
+
+test('plain: spellings of a point that look the same are one point', () => {
+  const rows = ['00:00Z,Caf\u00e9 1', '00:15Z,Cafe\u0301\u00a01'];
+  const text = PLAIN + rows.map((row) => `2026-04-01T${row},consumption,1\n`).join('');
+  assert.deepEqual(summarise(readContent(text)), ['consumption metered 2 2/0/0']);
 });
 
 test('plain: faulty rows are refused with their line', () => {

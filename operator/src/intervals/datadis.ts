@@ -1,5 +1,5 @@
-// Consumption data of the Spanish platform Datadis: hours or quarter hours, stamped in local time at
-// their end, so that the last of a day is 24:00.
+// Consumption data of the Spanish platform Datadis: hours or quarter hours, stamped in local time
+// at their end, so that the last of a day is 24:00.
 import { z } from 'zod';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { type Calendar, dayStart } from '../data/calendar.js';
@@ -7,7 +7,7 @@ import type { DataOptions } from '../data/options.js';
 import { readStamp } from '../data/stamp.js';
 import type { Collector } from './collector.js';
 import { LocalClock, parseEnergy, quote } from './fields.js';
-import { checkShape, decimalText, hasKey } from './json.js';
+import { checkShape, decimalText, hasKey, NULL_NOTE } from './json.js';
 
 const createSchema = () =>
   z.object({
@@ -79,7 +79,9 @@ function addReading(
   reading: Reading,
   { startMs, durationMs }: { startMs: number; durationMs: number },
 ): void {
-  const quality = /^(real|r)?$/i.test(reading.obtainMethod ?? '') ? 'measured' : 'provisional';
+  const quality = /^\s*(real|r)?\s*$/i.test(reading.obtainMethod ?? '')
+    ? 'measured'
+    : 'provisional';
   for (const field of ['generationEnergyKWh', 'selfConsumptionEnergyKWh'] as const)
     if ((reading[field] ?? '0') !== '0') into.note(`${field} was left out`);
   const energies = [
@@ -87,6 +89,7 @@ function addReading(
     ['generation', reading.surplusEnergyKWh],
   ] as const;
   for (const [direction, text] of energies) {
+    if (text === null && direction === 'consumption') into.note(NULL_NOTE);
     if (text === null || text === undefined) continue;
     into
       .openSeries({ point: reading.cups, direction, quantity: 'metered', versionMs: undefined })

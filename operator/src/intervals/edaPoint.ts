@@ -1,5 +1,5 @@
-// What Austrian DSOs state about one metering point, in the EDA report and in EDA XML alike, and the
-// series that follow from it.
+// What Austrian DSOs state about one metering point, in the EDA report and in EDA XML alike, and
+// the series that follow from it.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { type Collector, pickWorseQuality, type SeriesKey, type ValueList } from './collector.js';
@@ -7,8 +7,8 @@ import { quote } from './fields.js';
 import type { IntervalValue, Quality, Quantity } from './series.js';
 
 /**
- * `participating` is the metered energy times the participation factor. `surplus` is what is left of
- * that, and `plantSurplus` is the name that files used for it before there were factors.
+ * `participating` is the metered energy times the participation factor. `surplus` is what is left
+ * of that, and `plantSurplus` is the name that files used for it before there were factors.
  */
 export type EdaMeasure = 'metered' | 'participating' | 'shared' | 'surplus' | 'plantSurplus';
 

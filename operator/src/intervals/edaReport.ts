@@ -101,10 +101,11 @@ function listColumns(
 ): Column[] {
   const findCell = (label: string, index: number): string => header.get(label)?.[index] ?? '';
   const isQuality = (index: number): boolean =>
-    findCell('meteringpointid', index) === 'MM' || findCell('metercode', index) === 'MM';
-  return (header.get('meteringpointid') ?? []).flatMap((point, index): Column[] => {
+    ['meteringpointid', 'metercode'].some((label) => /^mm$/i.test(findCell(label, index)));
+  return (header.get('meteringpointid') ?? []).flatMap((id, index): Column[] => {
+    const point = id.toUpperCase();
     const code = findCell('metercode', index);
-    if (index <= timeColumn || isQuality(index) || /^total$/i.test(point)) return [];
+    if (index <= timeColumn || isQuality(index) || point === 'TOTAL') return [];
     const leaveOut = (why: string): [] => {
       into.note(why);
       return [];

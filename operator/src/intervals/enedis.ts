@@ -5,7 +5,7 @@ import { divHalfAway } from '../../../core/src/amount.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Collector } from './collector.js';
 import { createStampParser, LocalClock, parseEnergy, quote } from './fields.js';
-import { checkShape, decimalText, hasKey } from './json.js';
+import { checkShape, decimalText, hasKey, NULL_NOTE } from './json.js';
 
 const createSchema = () =>
   z.object({
@@ -53,7 +53,10 @@ export function readEnedis(into: Collector, json: unknown): void {
     if (minutes === undefined) into.refuse(`the value of ${date} has no length such as PT30M`);
     const { localMs, offsetMs } = parseStamp(date);
     const endMs = offsetMs === undefined ? clock.resolve(localMs) : localMs - offsetMs;
-    if (value === null) continue;
+    if (value === null) {
+      into.note(NULL_NOTE);
+      continue;
+    }
     const durationMs = Number(minutes) * MINUTE_MS;
     series.add({
       startMs: endMs - durationMs,

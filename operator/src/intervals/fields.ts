@@ -17,7 +17,7 @@ const UNIT_EXPONENTS: ReadonlyMap<string, number> = new Map([
 
 /** The power of ten that turns a unit into kWh; undefined for what is no active energy. */
 export const findUnitExponent = (unit: string | undefined): number | undefined =>
-  UNIT_EXPONENTS.get(unit?.toLowerCase() ?? '');
+  UNIT_EXPONENTS.get(unit?.trim().toLowerCase() ?? '');
 
 export const quote = (text: string | undefined): string => `"${(text ?? '').slice(0, 80)}"`;
 

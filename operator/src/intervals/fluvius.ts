@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type Collector, pickWorseQuality } from './collector.js';
 import { findUnitExponent, parseEnergy, parseInstant, parseVersion, quote } from './fields.js';
-import { checkShape, decimalText, hasKey } from './json.js';
+import { checkShape, decimalText, hasKey, NULL_NOTE } from './json.js';
 import type { IntervalValue, Quality } from './series.js';
 
 const createRegistersSchema = () =>
@@ -76,6 +76,7 @@ function sumRegisters(
   const counted = typeof registers.total?.value === 'string' ? ['total'] : ['day', 'night'];
   let microKwh: bigint | undefined;
   let quality: Quality = 'measured';
+  if (Object.values(registers).some((register) => register?.value === null)) into.note(NULL_NOTE);
   for (const [name, register] of Object.entries(registers)) {
     if (typeof register?.value !== 'string') continue;
     const exponent = findUnitExponent(register.unit ?? undefined);

@@ -1,5 +1,5 @@
-// Green Button (NAESB ESPI): an Atom feed whose entries are tied together by their links. A block of
-// intervals belongs to a meter reading, which names its reading type and its usage point.
+// Green Button (NAESB ESPI): an Atom feed whose entries are tied together by their links. A block
+// of intervals belongs to a meter reading, which names its reading type and its usage point.
 import { basename, extname } from 'node:path';
 import { AS_WRITTEN } from '../data/calendar.js';
 import type { Collector } from './collector.js';
@@ -85,7 +85,7 @@ function findParent(parents: readonly XmlElement[], child: XmlElement): XmlEleme
   return parents.find(isParent) ?? (parents.length === 1 ? parents[0] : undefined);
 }
 
-/** The field that shows that readings are not the electrical energy of intervals in one direction. */
+/** The field that shows that readings are not electrical energy by interval and direction. */
 function findObstacle(
   type: XmlElement | undefined,
   usagePoint: XmlElement | undefined,

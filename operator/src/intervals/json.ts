@@ -5,6 +5,8 @@ import type { Collector } from './collector.js';
 /** As text. A JSON number of up to 15 digits prints exactly as it was written. */
 export const decimalText = z.union([z.string(), z.number()]).transform(String);
 
+export const NULL_NOTE = 'values of null were left out';
+
 export const hasKey = (value: unknown, key: string): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && key in value;
 

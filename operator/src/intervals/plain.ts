@@ -120,7 +120,9 @@ function parsePoint(into: Collector, text: string): string {
   if (text === '') into.refuse('the metering point is missing');
   if (/^\d[.,]\d+E\+\d+$/i.test(text))
     into.refuse(`a spreadsheet has shortened the metering point to ${text}; format it as text`);
-  return detach(text);
+  const point = detach(text).normalize().replace(/\s+/g, ' ');
+  if (/\p{Cc}/u.test(point)) into.refuse('the metering point contains a control character');
+  return point;
 }
 
 /** A small whole number counts as that many milliseconds, so that 2 replaces 1. */

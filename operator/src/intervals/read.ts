@@ -135,7 +135,11 @@ function listMembers(archive: string, bytes: Uint8Array, budget: Budget): Source
 }
 
 /** One file that is no archive. */
-export function readIntervalBytes(name: string, bytes: Uint8Array, options: DataOptions): IntervalFile {
+export function readIntervalBytes(
+  name: string,
+  bytes: Uint8Array,
+  options: DataOptions,
+): IntervalFile {
   const content = readKnownFormat(name, bytes, options) ?? readOtherTable(name, bytes, options);
   return { name, bytes, ...content };
 }

@@ -1,7 +1,7 @@
 // The rows of an XLSX workbook as text, one at a time. A month of 500 metering points is a sheet of
 // nine million cells. The usual XLSX libraries either hold all of them in memory or stream only
-// asynchronously, while the reader of interval data is synchronous; so the sheet goes through fflate
-// and saxes (`npm run bench -- intervals`).
+// asynchronously, while the reader of interval data is synchronous; so the sheet goes through
+// fflate and saxes (`npm run bench -- intervals`).
 import { posix } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { ProtocolError } from '../../../core/src/errors.js';
