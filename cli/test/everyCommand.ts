@@ -168,7 +168,9 @@ export function lineOf({ path, command }: Leaf, name: string, text: string): rea
     .flatMap(({ long: of = '' }) => [of, long(of) === name ? text : sound(long(of), words)]);
   const own = BESIDE[`${words} ${name}`] ?? BESIDE[words] ?? [];
   const beside = own.includes(`--${name}`) ? [] : own;
-  const key = has('key') && name !== 'key' ? ['--key', node.file('ann.json')] : [];
+  // In energy sharing, --key names an allocation key instead of a key file.
+  const signs = takes.some(({ flags }) => flags === '--key <file>');
+  const key = signs && name !== 'key' ? ['--key', node.file('ann.json')] : [];
   const household = path[0] === 'home' ? HOME : node.file('net');
   const dir = has('rpc') ? node.dir : household;
   const at = has('dir') && name !== 'dir' && name !== 'rpc' ? ['--dir', dir] : [];
