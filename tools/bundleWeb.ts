@@ -1,7 +1,7 @@
 // The page of the desk as browsers get it: a few small files whose names change with what is in
 // them, so that browsers may keep them for good, and index.html, which names them.
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { present } from '../core/src/assert.js';
@@ -16,13 +16,24 @@ const ABOUT = /^ +about: (?:['"].*['"] \+\n +)*['"].*['"],?$/gm;
 /** The last argument of `single`, which the compiler writes on one line. */
 const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/gm;
 
-/** What a table of the state stands for is told on the reference page alone. */
-const WITHOUT_PROSE: Plugin = {
-  name: 'without prose',
-  setup: ({ onLoad }) =>
+/** esbuild takes the spreads in this list for side effects, and would keep every table for them. */
+const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
+
+/** Leaves out the tables that no page reads, and the descriptions that the reference page prints. */
+const LEAN_TABLES: Plugin = {
+  name: 'lean tables',
+  setup({ onLoad, onResolve }) {
+    onResolve({ filter: /^\..*\/tables\.js$/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, path),
+      sideEffects: false,
+    }));
     onLoad({ filter: /[/\\]state[/\\]src[/\\].*\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace(ABOUT, '').replace(ABOUT_SINGLE, "$1'');"),
-    })),
+      contents: readFileSync(path, 'utf8')
+        .replace(ABOUT, '')
+        .replace(ABOUT_SINGLE, "$1'');")
+        .replace(ALL_TABLES, '$1/* @__PURE__ */ (() => $2)();'),
+    }));
+  },
 };
 
 const FOR_BROWSERS = {
@@ -36,7 +47,7 @@ const FOR_BROWSERS = {
   platform: 'browser' as const,
   target: ['es2022', 'safari16.4'],
   metafile: true as const,
-  plugins: [WITHOUT_PROSE],
+  plugins: [LEAN_TABLES],
   logLevel: 'warning' as const,
 };
 
@@ -81,7 +92,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
   const bills = await bundleBillCheck(out);
   const { metafile } = await build({
     ...FOR_BROWSERS,
-    plugins: [WITHOUT_PROSE, bills.link],
+    plugins: [LEAN_TABLES, bills.link],
     entryPoints: {
       desk: main,
       belief: `${ROOM}belief/main.js`,
