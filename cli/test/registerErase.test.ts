@@ -141,7 +141,8 @@ test('retention deletes old values and former members with the next write', (t) 
   assert.ok(readMetered(register, 'ATSTAYS003', '2026-04-01'), 'it is not billed');
   const april = Date.UTC(2026, 3) / DAY_MS;
   register.run(
-    "INSERT INTO runs (run, firstDay, lastDay, key, tariffs, lastSource, firstCorrectedDay, isClosed) VALUES (1, ?, ?, 'dynamic', '[]', 0, 0, 1)",
+    `INSERT INTO runs (run, firstDay, lastDay, key, tariffs, lastSource, firstCorrectedDay,
+     isClosed) VALUES (1, ?, ?, 'dynamic', '[]', 0, 0, 1)`,
     ...[april, april + 29],
   );
   pass(1);

@@ -30,7 +30,7 @@ function createCommunity(t: TestContext) {
   return { ...folder, member };
 }
 
-test('an import counts new, replaced and missing values, and a repeat changes nothing', async (t) => {
+test('an import counts new, replaced and missing values; a repeat changes nothing', async (t) => {
   const { dir, register, write, run, json } = createCommunity(t);
   const first = write('a.csv', formatValues({ AT001: { ...DAY, count: 90 } }));
   const report = await json('import', first);

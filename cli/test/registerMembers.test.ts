@@ -102,7 +102,8 @@ test('a workbook is read, with titles that --column names', async (t) => {
       '<workbook xmlns:r="r"><sheets><sheet name="List" r:id="a"/></sheets></workbook>',
     ),
     'xl/_rels/workbook.xml.rels': strToU8(
-      '<Relationships><Relationship Id="a" Type="/worksheet" Target="worksheets/a.xml"/></Relationships>',
+      '<Relationships><Relationship Id="a" Type="/worksheet" Target="worksheets/a.xml"/>' +
+        '</Relationships>',
     ),
     'xl/worksheets/a.xml': strToU8(`<worksheet><sheetData>${rows}</sheetData></worksheet>`),
   });

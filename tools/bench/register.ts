@@ -21,7 +21,8 @@ const DAYS = 30;
 const START_MS = Date.parse('2026-03-31T22:00Z');
 const REPORT_USAGE =
   'data:text/javascript,process.on("exit",()=>{const u=process.resourceUsage();' +
-  'console.error(`  ${((u.userCPUTime+u.systemCPUTime)/1e6).toFixed(1)} s of CPU, ${u.maxRSS>>10} MB`)})';
+  'console.error(((u.userCPUTime+u.systemCPUTime)/1e6).toFixed(1),"s of CPU,",' +
+  'u.maxRSS>>10,"MB")})';
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-register-'));
 const [empty, inbox] = [join(root, 'empty'), join(root, 'inbox')];

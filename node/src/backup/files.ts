@@ -28,7 +28,7 @@ export const isOfNode = (name: string): boolean => OF_NODE.includes(name) || OF_
 
 const OF_REGISTER = /^register\/(register\.db|erasures\.txt|sources\/[0-9a-f]{64})$/;
 
-/** Whether a file of this name belongs to the member register, which the caller adds to a backup. */
+/** Whether a file of this name belongs to the member register. */
 export const isOfRegister = (name: string): boolean => OF_REGISTER.test(name);
 
 const tableOf = (value: unknown): Record<string, unknown> =>

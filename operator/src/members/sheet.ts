@@ -45,7 +45,7 @@ function readCsv(file: string, bytes: Uint8Array, isHead: IsHead): MemberSheet {
   return splitAtHead(rows, isHead, decoded.note === undefined ? [] : [decoded.note]);
 }
 
-/** Of a workbook, the first sheet that has a head is read. Throws NOT_FOUND, FILE_FORMAT, TOO_LARGE. */
+/** Reads a workbook's first sheet with a head. Throws NOT_FOUND, FILE_FORMAT, TOO_LARGE. */
 export function readMemberSheet(file: string, maxBytes: number, isHead: IsHead): MemberSheet {
   const bytes = readBytes(file, maxBytes);
   if (!isWorkbook(file, bytes)) return readCsv(file, bytes, isHead);

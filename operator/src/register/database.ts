@@ -94,7 +94,7 @@ export class Register {
     this.#call(() => this.#database.exec(sql));
   }
 
-  /** All of `work` is on disk when this returns, or none of it. Calls may nest. Not for promises. */
+  /** All of `work` is on disk afterwards, or none of it. Calls may nest. Not for promises. */
   transact<Result>(work: () => Result): Result {
     const result = this.#enclose('BEGIN IMMEDIATE', work);
     if (this.#depth === 0) this.afterWrite();

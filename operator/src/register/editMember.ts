@@ -39,7 +39,7 @@ const REQUIRED = ['number', 'name', 'vat', 'point', 'direction', 'factor', 'frac
 
 type Changes = ReadonlyMap<string, string>;
 
-/** By member number, else by name, mail address, account or metering point. Throws NOT_FOUND, USAGE. */
+/** By number, else by name, mail address, account or point. Throws NOT_FOUND, USAGE. */
 export function selectMember(register: Register, text: string): Member {
   const numbered = findMemberByNumber(register, text);
   if (numbered !== undefined) return numbered;

@@ -100,7 +100,7 @@ function findOriginal(name: string): string {
   return path !== '' && existsSync(path) ? path : '';
 }
 
-/** Removes deleted data from the disk. False if another process keeps the log from being emptied. */
+/** Removes deleted data from the disk. False if another process holds on to the log. */
 export function scrubRegister(register: Register): boolean {
   sweepSourceFiles(register);
   rmSync(locateRegister(register.dir).backupCopy, { recursive: true, force: true });

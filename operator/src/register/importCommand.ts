@@ -48,7 +48,7 @@ function printReport(report: ImportReport): void {
   if (values.conflicting > 0)
     printLine(
       `${values.conflicting} values disagree with another file of equal version and quality. If ` +
-        'the files state no version, the one first imported later holds; otherwise the larger value.',
+        'they state no version, the later import holds; otherwise the larger value.',
     );
   const lacking = missing.reduce((sum, { intervals }) => sum + intervals, 0);
   const counts = COUNTS.map((name) => `${values[name]} ${name}`).join(', ');

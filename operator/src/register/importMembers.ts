@@ -48,7 +48,7 @@ const listDifferences = (a: Partial<MemberDetails>, b: Partial<MemberDetails>) =
 const isSamePoint = (a: ListedPoint, b: ListedPoint): boolean =>
   a.direction === b.direction && normalisePoint(a.id) === normalisePoint(b.id);
 
-/** Rows belong together if they have one number or, without it, one name and nothing else differs. */
+/** Rows belong together if they have one number, or else one name, and nothing differs. */
 function groupRows(entries: readonly ListEntry[], { warnings, errors }: Findings): Person[] {
   const groups = new Map<string, Person[]>();
   const people: Person[] = [];

@@ -88,7 +88,10 @@ export const runMemberList = ({ dir, json }: Options): Promise<void> =>
 
 function printMember(register: Register, member: Member, { json }: Options): void {
   const { points, ...details } = describeMember(register, member);
-  if (json === true) return printJson({ ...details, points });
+  if (json === true) {
+    printJson({ ...details, points });
+    return;
+  }
   for (const [name, value] of Object.entries(details))
     if (value !== '') printLine(`${name.padEnd(12)} ${value.replaceAll('\n', ', ')}`);
   const titles = ['id', 'direction', 'from', 'to', 'factor', 'fraction', 'rank'] as const;
@@ -147,10 +150,11 @@ function listRemains(register: Register, member: Member, erasure: Erasure, isDon
   const isMarked = (backup: string): boolean =>
     !isDone || findErasures(locateBackupErasures(backup)).includes(computeErasureMark(member));
   const backups = listBackups(register).map(({ path, made, exists }) => {
+    const why = exists ? 'nothing can be written beside it' : 'it is no longer there';
     const advice =
       exists && isMarked(path)
         ? `keep ${locateBackupErasures(path)} with it, so that a restore erases again`
-        : `${exists ? 'nothing can be written beside it' : 'it is no longer there'}; restore it only with --erasures ${list}`;
+        : `${why}; restore it only with --erasures ${list}`;
     return `the backup ${path} of ${made.slice(0, 10)} (UTC), until you delete it: ${advice}`;
   });
   return [
@@ -163,7 +167,7 @@ function listRemains(register: Register, member: Member, erasure: Erasure, isDon
     ...(erasure.days === 0
       ? []
       : [
-          "the community's sums of closed days: until retention deletes those days for everybody, " +
+          "the community's sums of closed days: until retention deletes the days for everybody, " +
             "the erased curve can be recomputed from the sums and the other members' values",
         ]),
   ];

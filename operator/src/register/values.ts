@@ -45,7 +45,7 @@ export function readSlot(data: Uint8Array, slot: number): bigint {
 
 export const readQuality = (data: Uint8Array, slot: number): number => data[slot * SLOT_BYTES] ?? 0;
 
-/** Positive if `a` takes precedence by origin, version or quality; 0 if they are of equal standing. */
+/** Positive if `a` takes precedence by origin, version or quality; 0 if they are equal. */
 export const compareStanding = (a: Delivery, b: Delivery, slot: number): number =>
   Number(a.source !== LIVE_SOURCE) - Number(b.source !== LIVE_SOURCE) ||
   a.versionMs - b.versionMs ||

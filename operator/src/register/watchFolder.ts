@@ -42,7 +42,7 @@ export class FolderWatcher {
     this.#folder = resolve(folder);
   }
 
-  /** Imports the files that have not changed since the previous call; undefined if there are none. */
+  /** Imports new files that are unchanged since the previous call; undefined if there are none. */
   poll(register: Register, options: ImportOptions): ImportReport | undefined {
     const points = listPoints(register)
       .map(({ id, direction, firstDay, lastDay }) => [id, direction, firstDay, lastDay])
