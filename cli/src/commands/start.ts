@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { LiveBatch } from '../../../core/src/liveReadings.js';
+import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import { programVersion } from '../../../operator/src/installation.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
@@ -45,6 +47,17 @@ function findConfigFiles({ config, dir }: StartOptions): readonly string[] {
   );
 }
 
+/** Most nodes never get a live reading, and so never load the register's code. */
+function loadLiveSink(config: string): LiveSink {
+  let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
+  return async (batch) => {
+    sink ??= import('../../../operator/src/meters/liveSink.js').then((module) =>
+      module.createLiveSink(config),
+    );
+    return (await sink)(batch);
+  };
+}
+
 export function register(program: Command): void {
   withPassword(program.command('start'))
     .description('run a node: trading centre, standby, validator or full node')
@@ -65,7 +78,12 @@ export function register(program: Command): void {
       // Nobody is asked: a node also starts where no person is.
       const password = passwordGiven(options);
       const status = await runProcess(
-        config.map((file) => ({ options: loadOptions(file), version, password })),
+        config.map((file) => ({
+          options: loadOptions(file),
+          version,
+          password,
+          liveSink: loadLiveSink(file),
+        })),
       );
       // Sockets of a library may linger; everything that matters is on the disk.
       process.exit(status);

@@ -11,6 +11,7 @@ import {
   printAccount,
 } from '../../../core/src/ids.js';
 import { type ListingTerms, listingBytes } from '../../../core/src/listing.js';
+import { encodeLiveReadings } from '../../../core/src/liveReadings.js';
 import { type BodyOf, buildTx, type TxKind } from '../../../core/src/tx.js';
 import type { CryptoBackend, KeyPair } from '../../../node/src/crypto/backend.js';
 import type { Registers } from './past.js';
@@ -46,6 +47,8 @@ export interface Wallet {
   countersign(terms: ListingTerms): Uint8Array;
   /** What the meter shows, signed with its key. */
   read(market: string, registers: Registers, window: Window): Signed;
+  /** Readings for the register, signed with the meter's key. */
+  signLive(readings: readonly Registers[]): { readonly meter: string; readonly signature: string };
 }
 
 export interface Secret {
@@ -112,6 +115,11 @@ export function walletOf(home: WalletKeys, { chainId, backend }: WalletOptions):
     sign: (draft, window) => signed(owner, draft, window),
     nonce: (name) => derive(owner.seed, `nonce/${name}`).slice(0, 16),
     countersign: (terms) => owner.keys.sign(listingBytes(chainId, terms)),
+    signLive(readings) {
+      const rows = readings.map((one) => ({ ...one, endMs: BigInt(one.endMs) }));
+      const signature = meter.keys.sign(encodeLiveReadings(chainId, meter.sender, rows));
+      return { meter: printAccount(meter.sender), signature: toHex(signature) };
+    },
     read(market, { endMs, importWh, exportWh }, window) {
       const registers = { importWh: importWh as WattHour, exportWh: exportWh as WattHour };
       const sequence = BigInt(Math.floor(endMs / SECOND_MS));

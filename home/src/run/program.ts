@@ -37,6 +37,7 @@ import { Phones } from '../phones/phones.js';
 import type { HouseholdOptions } from '../serve/household.js';
 import { type OpenDoor, openDoor } from '../serve/door.js';
 import { Gauge } from './gauge.js';
+import { findLiveMarket, LiveSender } from './live.js';
 import type { OwnerOptions } from './owner.js';
 import { Outbound } from './outbound.js';
 import { Reception } from './reception.js';
@@ -127,6 +128,7 @@ export class Program {
   readonly #trading: Trading;
   readonly #watch: AccountWatch;
   readonly #gauge: Gauge;
+  readonly #live: LiveSender;
   readonly #alerts: RunningAlerts;
   readonly #news: NewsFile;
   readonly #phones: Phones;
@@ -163,7 +165,7 @@ export class Program {
     this.#gauge = new Gauge({
       ...{ dir, settings: settings.meter, home, keep, past, events },
       behind: { roof: settings.roof, battery: settings.battery },
-      market: () => this.#trading.market ?? onlyMarket,
+      market: () => this.#trading.market ?? this.#liveMarket ?? onlyMarket,
       onChain: () => {
         const { meter, connection } = this.#trading.known?.profile ?? {};
         return meter?.market && connection ? { known: meter, connection } : undefined;
@@ -172,6 +174,7 @@ export class Program {
     // The page shows a battery by its meter: one that reports needs no other.
     if (loaded.devices !== undefined && settings.battery === undefined)
       loaded.devices.onBattery = (shown) => this.#gauge.behind.note('battery', shown);
+    this.#live = createLiveSender(loaded, past);
     this.#phones = phonesOf(loaded, reception);
     const asking = { account: wallet.id, state, nodes: this.#nodes, phones: this.#phones.keeper };
     const owner = {
@@ -190,14 +193,7 @@ export class Program {
       },
     });
     events.tell('news', 'program', `${settings.name} has started`);
-    if (door.isElsewhere)
-      events.tell(
-        'warning',
-        'program',
-        `another program is using port ${settings.port}, so this home listens at ` +
-          `${door.url ?? 'none'}. Set a free "port" in home.json, so that other programs can ` +
-          'find the home at a fixed address',
-      );
+    if (door.isElsewhere) warnOfPort(loaded, door);
     this.#alerts = startAlerts({
       ...{ dir, events, account: this.account, timeZone: getTimeZone(loaded.home) },
       balance: () => this.#balance,
@@ -225,6 +221,10 @@ export class Program {
       devices: this.#loaded.devices,
       nodes: this.#nodes.standing,
     });
+  }
+
+  get #liveMarket(): MarketConfig | undefined {
+    return findLiveMarket(this.#loaded.home.chain.markets, this.#trading.known?.profile.meter);
   }
 
   /** For the warning before the money runs out. */
@@ -324,8 +324,26 @@ export class Program {
       (settings.meter.kind === 'simulated' ? null : NEW_METER);
     if (meter != null) this.#opening ??= this.#gauge.open(meter).catch(this.#fail);
     this.#gauge.check(this.#trading.hasFallen);
+    if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);
     this.#timer = setTimeout(this.#turn, this.#trading.turnMs);
   };
+}
+
+/** Readings go to the first node alone, which is the one that issued the invitation. */
+const createLiveSender = ({ links, wallet, events }: Loaded, past: MeterPast): LiveSender =>
+  new LiveSender({
+    ...{ node: present(links.all[0], 'a home has a node'), past, wallet },
+    say: (weight, text) => events.tell(weight, 'meter', text),
+  });
+
+function warnOfPort({ events, settings }: Loaded, door: OpenDoor): void {
+  events.tell(
+    'warning',
+    'program',
+    `another program is using port ${settings.port}, so this home listens at ` +
+      `${door.url ?? 'none'}. Set a free "port" in home.json, so that other programs can ` +
+      'find the home at a fixed address',
+  );
 }
 
 const phonesOf = ({ paths, events, settings }: Loaded, { answer }: Reception): Phones =>

@@ -6,6 +6,7 @@ import { isOwnBeaconKey } from '../../../core/src/beaconKey.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import {
   type Genesis,
   type GenesisOptions,
@@ -62,6 +63,8 @@ export interface ProcessOptions {
   readonly options: NodeOptions;
   readonly version: string;
   readonly password: string | undefined;
+  /** Stores live readings in the register beside the node. */
+  readonly liveSink?: LiveSink | undefined;
 }
 
 const clockOf = (genesis: Genesis): NodeClock => {
@@ -197,6 +200,7 @@ async function start(
     peers: peers.map(({ publicKey, address }) => ({ key: publicKey, address })),
     rpc: { host, port, exposed, hosts: [host, ...hosts], others, tokens },
     homes: options.homes,
+    liveSink: run.liveSink,
     genesisText: () => readTextFile(genesisFile),
     verifyWorkers: options.verifyWorkers,
     review: options.review,

@@ -1,5 +1,6 @@
 // What a node with its ports is started with (service.ts), once its files are read.
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import type { TokenEntry } from '../../../rpc/src/server/access.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { ApprovalRule } from '../conduct/approvals.js';
@@ -38,6 +39,8 @@ export interface ServiceOptions {
   readonly genesisText?: () => string;
   /** The port for homes; without `listen` there is none. */
   readonly homes?: { readonly listen?: string | undefined; readonly address?: string | undefined };
+  /** Stores live readings in the register beside the node. */
+  readonly liveSink?: LiveSink | undefined;
   /** Threads for signatures; undefined: as many as the machine has to spare. */
   readonly verifyWorkers: number | undefined;
   /** false: listings are voted on by hand. */

@@ -83,9 +83,9 @@ function answersOf(
   parts: NodeParts,
   { links, port: homes }: Around & { readonly port: HomePort | undefined },
 ): Served {
-  const { name, version, log, role, metrics, genesisText } = options;
+  const { name, version, log, role, metrics, genesisText, liveSink } = options;
   const view = viewOf(parts, {
-    ...{ name, version, homes, genesisText },
+    ...{ name, version, homes, genesisText, liveSink },
     roles: rolesIn(networkOf(parts.executor.world()), parts.signer.publicKey),
     ...(role === undefined ? {} : { meantFor: role }),
     metrics,

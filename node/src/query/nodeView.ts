@@ -18,6 +18,7 @@ import { committeeView } from '../engine/committee.js';
 import { headerBytesAt } from './headers.js';
 import type {
   CommitteeView,
+  LiveSink,
   NodeView,
   PeerView,
   Tip,
@@ -40,6 +41,7 @@ export interface ViewOptions {
   readonly metrics?: (() => Promise<string>) | undefined;
   readonly addressOf: (peer: PublicKey) => string;
   readonly genesisText?: (() => string) | undefined;
+  readonly liveSink?: LiveSink | undefined;
   readonly homes?: HomeInvitations | undefined;
 }
 

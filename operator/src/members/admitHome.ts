@@ -13,7 +13,6 @@ import {
   type PublicKey,
 } from '../../../core/src/ids.js';
 import { joinBytes, joinDigits, type JoinStatement } from '../../../core/src/joining.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { isSameNumber } from '../../../core/src/meterNumber.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { moneyIn } from '../arguments.js';
@@ -133,13 +132,8 @@ export async function admitHome(
   const found = await requestOf(actor, number);
   const { request, plan, name } = found;
   checkNumber(found);
+  checkHashing(actor, request.number, options);
   const facts = factsOf(actor, found, options);
-  // A market that publishes its books takes no meters, and puts no number on the chain.
-  const { mechanism } = actor.parameters.markets.find(({ id }) => id === facts.market) ?? {};
-  const binding = hasTrait(mechanism, 'publishesBooks')
-    ? { number, market: '', options: { ...options, hashNumber: true } }
-    : { number, market: facts.market, options };
-  checkHashing(actor, request.number, binding.options);
   // The household has made the key of its meter.
   const described = factsIn(actor, options, 'home');
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
@@ -155,7 +149,7 @@ export async function admitHome(
   const money = options.money ?? plan.money;
   if (money !== undefined && (await issue(actor, home, { money, options })))
     say(`${money} ${actor.parameters.money.currency} issued`);
-  if (await bind(actor, home, binding))
+  if (await bind(actor, home, { number, market: facts.market, options }))
     say(facts.market === '' ? 'meter bound' : `meter bound in market ${facts.market}`);
   if (described !== undefined) await describe(actor, home, described);
   const account = printAccount(home);
@@ -324,7 +318,7 @@ async function bind(actor: Actor, home: AccountId, { number, market, options }: 
     salt: readSalt(request),
   };
   const onChain = await prepareNumber(actor, meter, options);
-  await submitTx(actor, createBinding(onChain, body), { ...options, wait: true });
+  await submitTx(actor, createBinding(actor, onChain, body), { ...options, wait: true });
   return true;
 }
 

@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import {
   computeMeterReference,
   hashMeterNumber,
@@ -75,9 +76,15 @@ export async function resolveMeter(client: RpcClient, text: string, options: Nod
   );
 }
 
+const listSharingMarkets = ({ parameters }: Actor): readonly string[] =>
+  parameters.markets
+    .filter(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'))
+    .map(({ id }) => id);
+
 /** Whether the number will be hashed. Throws NOT_SUPPORTED or USAGE where it cannot be. */
 export function checkHashing(actor: Actor, number: string, options: NumberOptions): boolean {
-  if (isPlainNumber(number) && options.hashNumber !== true) return false;
+  const isAsked = options.hashNumber === true || listSharingMarkets(actor).length > 0;
+  if (isPlainNumber(number) && !isAsked) return false;
   requireHashedNumbers(actor.parameters, number);
   requireRegisterDir(options);
   return true;
@@ -116,10 +123,13 @@ export async function prepareNumber(
   return { stored, numberHash };
 }
 
+/** The meters of a sharing market are enrolled in no market: they send live readings. */
 export function createBinding(
+  actor: Actor,
   { stored, numberHash }: ChainNumber,
-  body: Omit<BodyOf<'bindMeter'>, 'number'>,
+  given: Omit<BodyOf<'bindMeter'>, 'number'>,
 ): NewTx<'bindMeter' | 'bindHashedMeter'> {
+  const body = listSharingMarkets(actor).includes(given.market) ? { ...given, market: '' } : given;
   return numberHash === undefined
     ? { kind: 'bindMeter', body: { number: stored, ...body } }
     : { kind: 'bindHashedMeter', body: { numberHash, ...body } };

@@ -107,7 +107,11 @@ export async function bindMeter(whose: string, options: BindOptions): Promise<vo
   const onChain = await prepareNumber(actor, { account: about.participant, number }, options);
   // What is said of a meter needs the meter, and only a final hash counts as bound.
   const wait = facts !== undefined || onChain.numberHash !== undefined || options.wait === true;
-  await submitAndPrint(actor, { about, ...createBinding(onChain, body) }, { ...options, wait });
+  await submitAndPrint(
+    actor,
+    { about, ...createBinding(actor, onChain, body) },
+    { ...options, wait },
+  );
   if (facts === undefined) return;
   const described = { market: '', participant, ...facts };
   await submitTx(actor, { kind: 'describeMeter', body: described }, options);

@@ -14,10 +14,13 @@ import { HomeEvents, timeText, type Weight } from '../../../home/src/events.js';
 import type { ChainMeter } from '../../../home/src/meters/carried.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { Gauge } from '../../../home/src/run/gauge.js';
+import { findLiveMarket, LiveSender } from '../../../home/src/run/live.js';
 import { type ChainRegisters, nextReading, type Reading } from '../../../home/src/run/readings.js';
 import type { Parameters } from '../connection/client.js';
 import { configOf } from '../connection/marketConfig.js';
 import { countsText, registersText } from './words.js';
+
+type MeterWallet = Pick<Wallet, 'account' | 'read' | 'signLive'>;
 
 export interface ForwarderOptions {
   readonly dir: string;
@@ -26,7 +29,7 @@ export interface ForwarderOptions {
   readonly parameters: () => Promise<Parameters>;
   readonly clock: ChainClock;
   /** A node knows for which account its key signs: it may have replaced a lost one. */
-  readonly wallet: () => Promise<Pick<Wallet, 'account' | 'read'>>;
+  readonly wallet: () => Promise<MeterWallet>;
   readonly keep: Keep;
   readonly say: (weight: Weight, text: string) => void;
 }
@@ -36,7 +39,9 @@ interface Binding extends ChainMeter {
   readonly known: ChainRegisters;
   readonly market: MarketConfig;
   readonly maxTxWindowMs: number;
-  readonly wallet: Pick<Wallet, 'account' | 'read'>;
+  readonly wallet: MeterWallet;
+  /** The readings go to the register of a sharing market, and never to the chain. */
+  readonly isLive: boolean;
 }
 
 const READINGS = 'meter/';
@@ -58,6 +63,7 @@ export class Forwarder {
   #running: Promise<unknown> | undefined;
   #binding: Binding | undefined;
   #sent: { readonly id: string; turns: number } | undefined;
+  #live: LiveSender | undefined;
   #refusedMs = 0;
   #hasFallen = false;
 
@@ -79,7 +85,7 @@ export class Forwarder {
     this.#gauge = new Gauge({
       ...{ dir, settings, home: { clock }, keep, past: this.#past, events: this.#events },
       market: () => this.#binding?.market,
-      onChain: () => this.#binding,
+      onChain: () => (this.#binding?.isLive ? undefined : this.#binding),
       onCounted: (what, registers) =>
         say('detail', `${what} ${timeText(registers.atMs)}, ${registersText(registers)}`),
     });
@@ -128,18 +134,30 @@ export class Forwarder {
 
   async #turn(): Promise<void> {
     const { clock } = this.#options;
-    const doneMs = Math.max(Number(this.#binding?.known.endMs ?? 0), this.#refusedMs);
+    const doneMs = Math.max(
+      Number(this.#binding?.known.endMs ?? 0),
+      this.#refusedMs,
+      this.#live?.untilMs ?? 0,
+    );
     const isInDoubt = this.#gauge.wrong !== undefined || this.#gauge.isFallen;
     const isIdle = this.#past.since(doneMs).length === 0 && !isInDoubt;
     if (this.#binding !== undefined && isIdle) return;
     const binding = await this.#look();
     this.#binding = binding;
+    if (binding.isLive) return this.#sendLive(binding);
     const { known, market, maxTxWindowMs, wallet } = binding;
     this.#deleteBefore(Number(known.endMs));
     const options = { past: this.#past, wallet, market, maxTxWindowMs, refusedMs: this.#refusedMs };
     const next = nextReading(options, known, clock.now());
     this.#hasFallen = next === 'fallen';
     if (typeof next === 'object') await this.#send(next);
+  }
+
+  async #sendLive({ wallet }: Binding): Promise<void> {
+    const { client: node, say } = this.#options;
+    this.#live ??= new LiveSender({ node, wallet, say, past: this.#past });
+    await this.#live.turn();
+    this.#deleteBefore(this.#live.untilMs ?? 0);
   }
 
   async #look(): Promise<Binding> {
@@ -151,8 +169,9 @@ export class Forwarder {
       if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
       throw error;
     });
-    const market = markets.find(({ id }) => id === found?.market);
-    if (found?.meter?.id !== account || !found.meter.market || market === undefined)
+    const live = findLiveMarket(markets, found?.meter);
+    const market = live ?? markets.find(({ id }) => id === found?.market);
+    if (found?.meter?.id !== account || !(found.meter.market || live) || market === undefined)
       throw new ProtocolError(
         'UNKNOWN_METER',
         `${account} is not a bound meter: see busbar meter bind`,
@@ -165,6 +184,7 @@ export class Forwarder {
       );
     return {
       wallet,
+      isLive: live !== undefined,
       market: configOf(market),
       maxTxWindowMs: Number(consensus.maxTxWindowMs),
       known: {

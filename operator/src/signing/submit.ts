@@ -216,6 +216,8 @@ function refuse(code: string | undefined, what: string): never {
 async function handIn(client: RpcClient, bytes: string): Promise<string> {
   for (let i = 0; i < TRIES; i++) {
     const { status, code } = await client.call('tx_submit', { bytes });
+    // The chain has taken an earlier try, which no peer had acknowledged.
+    if (i > 0 && code === 'DUPLICATE_TX') return 'accepted';
     if (status === 'rejected') refuse(code, 'rejected');
     if (status === 'accepted') return status;
     await pause(AGAIN_MS);

@@ -69,6 +69,7 @@ export const PRIVACY_NOTICE: readonly string[] = [
   'Before you join: your meter number, all its readings and your bills will be stored permanently',
   'on every node of the community. Anyone who runs a node can read them; they cannot be deleted.',
   'Of a meter number with letters or more than 12 digits, the nodes store only a salted hash.',
+  'In a sharing market, your number and readings go only to the operator, who can erase them.',
 ];
 
 /** What the household gets; `busbar home join` finds the invitation in it. */

@@ -20,6 +20,7 @@ import { genesisMethods } from './genesis.js';
 import { invitationMethods } from './invitation.js';
 import { journalMethods } from './journal.js';
 import { lightMethods } from './light.js';
+import { liveReadingMethods } from './liveReadings.js';
 import { marketMethods } from './market.js';
 import { meterMethods } from './meters.js';
 import { type AnyMethod, method } from './method.js';
@@ -73,6 +74,7 @@ const called = {
   ...settlementMethods,
   ...readingMethods,
   ...meterMethods,
+  ...liveReadingMethods,
   ...feederMeterMethods,
   ...gapMethods,
   ...offerMethods,

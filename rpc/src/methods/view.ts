@@ -16,6 +16,7 @@ import type { TotalsKey } from '../../../state/src/totals/tables.js';
 import type { TreeNode } from '../../../state/src/tree/tree.js';
 import type { Table } from '../../../state/src/table.js';
 import type { World } from '../../../state/src/world.js';
+import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import type { HomeInvitations } from './invitationForm.js';
 
 export interface Tip {
@@ -109,6 +110,9 @@ export interface SnapshotFile {
   readonly bytes: number;
 }
 
+/** Stores a batch durably, and returns the end of the newest reading of its meter, or 0. */
+export type LiveSink = (batch: LiveBatch) => Promise<bigint>;
+
 export interface NodeView {
   readonly genesis: Genesis;
   readonly chain: Chain;
@@ -121,6 +125,8 @@ export interface NodeView {
   readonly genesisText?: (() => string) | undefined;
   /** undefined: this node serves no homes. */
   readonly homes?: HomeInvitations | undefined;
+  /** Stores live readings in the register beside the node. */
+  readonly liveSink?: LiveSink | undefined;
   tip(): Tip;
   confirmedHeight(): bigint;
   /** This node's chain clock, ms. */

@@ -188,6 +188,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     // Whole, or its hash says nothing: homes that are to be hidden are admitted later.
     chain_genesis: [],
     home_nodes: [{}],
+    meter_submitLive: [],
     home_invite: [],
     home_invitations: [{}],
     home_withdraw: [],
