@@ -51,6 +51,8 @@ import { printJson, printLine, ReportedFailure } from '../../../operator/src/pri
 import { addDataOptions } from '../options/data.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
+import { runSharingDemo, SHARING_OPTIONS } from '../../../lab/src/demo/sharingMonth/run.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const EXAMPLES = `
 Without --dir the demo starts from scratch in demo-data; with --dir it continues that network.
@@ -61,10 +63,11 @@ example with the columns ts,household,load_kwh,pv_kwh, where ts is the start of 
 A delivery period lasts 15 minutes; with --market neighbourhood it lasts 5 minutes (288 a day), and
 with reputation an hour (24 a day). --from and --periods select part of the day, which then takes
 only a minute or two. On a terminal, the homes and their web UI keep running afterwards until you
-press Ctrl-C.
+press Ctrl-C. --market sharing instead bills a month from a grid operator's files.
 
 Examples:
   $ busbar demo
+  $ busbar demo --market sharing
   $ busbar demo --from 13 --periods 12
   $ busbar demo --batteries 4 --cars 2
   $ busbar demo --market two-round --from 45 --periods 3
@@ -182,18 +185,20 @@ function errorOption(text: string): number {
   throw new ProtocolError('USAGE', '--forecast-error: expected a number from 0 to 0.5');
 }
 
-async function demo(options: Options): Promise<void> {
+async function demo(options: Options, command: Command): Promise<void> {
   const progress = new Progress(process.stderr);
   const stop = new AbortController();
   void untilSignal().then((signal) => {
     progress.say(`${signal}: stopping`);
     stop.abort();
   });
-  const profiles = profilesOf(options, (text) => progress.say(text));
+  const say = (text: string): void => progress.say(text);
+  if (hasTrait(options.market, 'publishesBooks')) return demoSharing(command, say, stop.signal);
+  const profiles = profilesOf(options, say);
   // What genesis refuses is told before the machine is measured and the last demo removed.
   const clock = { rate: rateOf(wantedOf(options, profiles)), wallStartMs: Date.now() };
   await checkNetwork(wantedOf(options, profiles), { ...genesisFor(options, profiles), ...clock });
-  const dir = await dirOf(options, (text) => progress.say(text));
+  const dir = await dirOf(options, say);
   // The chart library is large: load it before the clock runs, and not for `busbar help`.
   const { reportOf: renderReport } = await import('../../../lab/src/demo/report.js');
   // Measure before the browser starts: its start is no lasting load.
@@ -215,6 +220,24 @@ async function demo(options: Options): Promise<void> {
   } finally {
     await desk.close();
   }
+}
+
+async function demoSharing(command: Command, say: Note, stop: AbortSignal): Promise<void> {
+  const options = command.opts<Options>();
+  for (const option of command.options) {
+    const name = option.attributeName();
+    if (command.getOptionValueSource(name) === 'cli' && !SHARING_OPTIONS.includes(name))
+      throw new ProtocolError(
+        'USAGE',
+        `${option.long} does not apply to --market sharing: omit it`,
+      );
+  }
+  const summary = await runSharingDemo({ ...options, dir: await dirOf(options, say), say, stop });
+  if (summary === undefined) return;
+  if (options.json === true) return printJson(summary);
+  const { verifiedBills, seconds } = summary;
+  printLine(`${verifiedBills.length} bills written and verified in ${seconds} s.`);
+  printLine(`Open one in a browser: ${verifiedBills[0]}`);
 }
 
 async function run(setting: Setting): Promise<void> {
