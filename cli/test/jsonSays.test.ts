@@ -55,8 +55,10 @@ const MORE: Readonly<Record<string, readonly string[]>> = {
 };
 const FILES: Readonly<Record<string, string>> = {
   conformance: join('test', 'vectors', 'call', 'call.json'),
+  'members import': node.file('members.csv'),
   'market settle': join('examples', 'call', 'table3.json'),
 };
+writeFileSync(node.file('members.csv'), 'name\nMember 1\n');
 
 /** They go on until they are told to stop, or take a day of a market. */
 const LONG: ReadonlySet<string> = new Set(['demo', 'dev', 'watch', 'home start']);
@@ -85,6 +87,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],
   ...['books export', 'books grid', 'books invoices', 'meter compare', 'meter feeder'],
   ...['home plan', 'home status'],
+  ...['import', 'members erase'],
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',
