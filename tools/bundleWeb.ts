@@ -19,7 +19,7 @@ const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/
 /** esbuild takes the spreads in this list for side effects, and would keep every table for them. */
 const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
 
-/** Leaves out the tables that no page reads, and the descriptions that the reference page prints. */
+/** Leaves out the tables that no page reads, and the descriptions for the reference page. */
 const LEAN_TABLES: Plugin = {
   name: 'lean tables',
   setup({ onLoad, onResolve }) {

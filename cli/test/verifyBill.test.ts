@@ -77,7 +77,7 @@ test('a trusted header replaces the genesis file; another chain proves nothing',
 
 test('a correction says that only its money total is checked', async () => {
   const { out } = await verify(renderBill(correction));
-  assert.match(out, /you receive 1\.50 EUR[^]*are not checked[^]*valid +its money total/);
+  assert.match(out, /you receive 1\.50 EUR[\s\S]*are not checked[\s\S]*valid +its money total/);
   const download = writeDownload((values) => values);
   assert.equal((await verify(correction, '--against', download)).code, 'NOT_FOUND');
 });
@@ -116,7 +116,7 @@ test('--against names the intervals that differ, whatever the file calls the poi
     '--against',
     writeDownload((values) => values),
   );
-  assert.match(same.out, /71 of 71 intervals, of which 0 differ\n[^]*agrees with your file\n/);
+  assert.match(same.out, /71 of 71 intervals, of which 0 differ\n[\s\S]*agrees with your file\n/);
   const lowered = writeDownload(
     (values) => values.map((one, i) => (i === NOON ? { ...one, microKwh: 5_500_000n } : one)),
     'home',
@@ -128,18 +128,16 @@ test('--against names the intervals that differ, whatever the file calls the poi
 
 test('--against adds up a finer file, reports partial cover, and refuses none', async () => {
   const quarters = writeDownload((values) =>
-    values
-      .slice(0, 24)
-      .flatMap((one) =>
-        [0, 1, 2, 3].map((i) => ({
-          ...one,
-          startMs: one.startMs + i * 900_000,
-          microKwh: one.microKwh / 4n,
-        })),
-      ),
+    values.slice(0, 24).flatMap((one) =>
+      [0, 1, 2, 3].map((i) => ({
+        ...one,
+        startMs: one.startMs + i * 900_000,
+        microKwh: one.microKwh / 4n,
+      })),
+    ),
   );
   const { out } = await verify(bill, '--against', quarters);
-  assert.match(out, /24 of 71 intervals, of which 0 differ\n[^]*as far as that covers it/);
+  assert.match(out, /24 of 71 intervals, of which 0 differ\n[\s\S]*as far as that covers it/);
   const later = writeDownload((values) =>
     values.map((one) => ({ ...one, startMs: one.startMs + 10 * 86_400_000 })),
   );

@@ -47,7 +47,10 @@ test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async
     return status.innerText();
   };
   const html = renderBill(bill, 'de');
-  assert.match(await choose(html, 'This bill is valid.'), /Member 1, .*3\.06 EUR[^]*not checked/);
+  assert.match(
+    await choose(html, 'This bill is valid.'),
+    /Member 1, .*3\.06 EUR[\s\S]*not checked/,
+  );
   const values = bill.values.map((one) => ({ ...one, metered: one.metered.replace('0', '7') }));
   assert.match(
     await choose(JSON.stringify({ ...bill, values }), 'This bill is not valid.'),

@@ -53,7 +53,8 @@ const en = {
   notes: 'Notes',
   checking: 'Check this bill',
   check:
-    "This file contains its proofs. Check it with {command} or on the Bill page of the community's web UI.",
+    'This file contains its proofs. Check it with {command} or on the Bill page of the ' +
+    "community's web UI.",
   secret: 'It also contains your interval values and your secret. Keep it private.',
   run: 'Market {market}, run {run}, time zone {zone}, chain {chain}',
   notices: {
