@@ -5,7 +5,6 @@ import { setFlagsFromString } from 'node:v8';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
-import type { LiveSink } from '../../../rpc/src/methods/view.js';
 import { programVersion } from '../../../operator/src/installation.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
@@ -48,7 +47,7 @@ function findConfigFiles({ config, dir }: StartOptions): readonly string[] {
 }
 
 /** Most nodes never get a live reading, and so never load the register's code. */
-function loadLiveSink(config: string): LiveSink {
+function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
   let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
   return async (batch) => {
     sink ??= import('../../../operator/src/meters/liveSink.js').then((module) =>
