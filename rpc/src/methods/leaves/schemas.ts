@@ -257,7 +257,7 @@ export type ReadPeriod = z.output<typeof readPeriod>;
 export const readingQuestion = z.strictObject({
   meter: z
     .string()
-    .regex(/^([0-9]{12}|~[0-9a-f]{11}|bb1[02-9ac-hj-np-z]{1,60})$/)
+    .regex(/^([0-9]{12}|~[a-f0-9]{11}|bb1[02-9ac-hj-np-z]{1,60})$/)
     .describe("meter number as on the chain, the meter's account, or the household's account"),
   from: integer('include periods that end at or after this time, chain ms').optional(),
   to: integer('include periods that end before this time, chain ms').optional(),
