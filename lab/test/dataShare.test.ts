@@ -104,3 +104,17 @@ test('the grid sums, spreads, takes the later version and derives what a produce
   assert.match(notes.join('\n'), /spread evenly\na \(consumption\): values are missing in 2 /);
   assert.deepEqual(createPointGrid(files.reverse(), ignore).points, points);
 });
+
+test('files agree on their clock and on the spelling of a point', () => {
+  const portal = join(folder, 'flat.csv');
+  writeFileSync(portal, 'time;load (kWh)\n2026-04-01 12:00;1\n2026-04-01 12:15;1\n');
+  const rows = ['roof,generation,0.6', 'FLAT,consumption,1'];
+  const files = [
+    portal,
+    save(`ts,point,direction,kwh${['', ...rows].join('\n2026-04-01T10:00Z,')}`),
+  ];
+  assert.throws(() => readCommunity(files, {}, ignore), /flat\.csv: .*--timezone/);
+  const community = readCommunity(files, { timezone: 'Europe/Vienna' }, ignore);
+  const { shared, points } = allocateCommunity(community, 'dynamic');
+  assert.deepEqual([shared, ...points.map(({ measured }) => measured)], ['0.6', '2', '0.6']);
+});

@@ -3,7 +3,9 @@ import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
+import { AS_WRITTEN } from '../../../operator/src/data/calendar.js';
 import type { IntervalFile, IntervalSeries } from '../../../operator/src/intervals/series.js';
+import { normalisePoint } from '../../../operator/src/register/points.js';
 
 const INTERVAL_MS = 15 * MINUTE_MS;
 const QUALITY_RANKS = { provisional: 0, substitute: 1, measured: 2 } as const;
@@ -118,12 +120,21 @@ function createPoint(all: readonly PackedSeries[], intervals: number[], note: No
 /** Calls `note` with what was left out or assumed. Throws FILE_FORMAT where there is no value. */
 export function createPointGrid(files: Iterable<IntervalFile>, note: Note): PointGrid {
   const byPoint = new Map<string, PackedSeries[]>();
+  const spellings = new Map<string, string>();
   const seen = new Set<number>();
+  const clocks: { bare?: string; fixed?: string } = {};
   for (const file of files) {
+    clocks[file.table?.calendar === AS_WRITTEN ? 'bare' : 'fixed'] = file.name;
+    if (clocks.bare !== undefined && clocks.fixed !== undefined) {
+      const why = `its times have no offset to align them with ${clocks.fixed}; give --timezone`;
+      throw new ProtocolError('FILE_FORMAT', `${clocks.bare}: ${why}`);
+    }
     for (const text of file.notes) note(`${file.name}: ${text}`);
     for (const series of file.series.map(pack)) {
-      const key = `${series.point}\0${series.direction}`;
-      byPoint.set(key, [...(byPoint.get(key) ?? []), series]);
+      const point = spellings.get(normalisePoint(series.point)) ?? series.point;
+      spellings.set(normalisePoint(point), point);
+      const key = `${point}\0${series.direction}`;
+      byPoint.set(key, [...(byPoint.get(key) ?? []), { ...series, point }]);
       for (const interval of series.intervals) seen.add(interval);
     }
     if (file.series.some(({ values }) => values.some((one) => one.durationMs > INTERVAL_MS)))

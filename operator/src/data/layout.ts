@@ -32,6 +32,8 @@ export interface Layout extends Labels {
   /** Line of the first row of data. */
   readonly fromLine: number;
   readonly time: { readonly date: number; readonly clock?: number; readonly isEnd: boolean };
+  /** The name of the time column says that its times are UTC. */
+  readonly isUtc: boolean;
   readonly energies: readonly Energies[];
   /** `isFlag`: any mark in the column means a substitute value. */
   readonly quality: { readonly index: number; readonly isFlag: boolean } | undefined;
@@ -65,6 +67,7 @@ export function findLayout(file: string, text: string, options: EnergyOptions): 
   return {
     ...{ csv: head.csv, width: head.names.length, fromLine: head.data[0]?.line ?? 1, time },
     ...{ ...labels, energies, quality: findQuality(head) },
+    isUtc: [time.date, time.clock].some((i) => UTC_NAME.test(head.names[i ?? -1]?.text ?? '')),
     filePoint: findPoint(...texts) ?? findPoint(basename(file)),
     notes: [
       ...listIgnored(head, used),
@@ -107,6 +110,7 @@ function findTime({ names, data, csv, beside }: Head, columns: Columns): Layout[
   return clock < 0 ? { date, isEnd: isEnd(date) } : { date, clock, isEnd: isEnd(clock) };
 }
 
+const UTC_NAME = /(?<![a-z])(utc|gmt)(?![a-z]|\s*[+-]\s*\d)/i;
 const POINT_NAME = /\b(ean|cups|pod|prm|pdl|point|zahlpunkt\w*|messpunkt\w*|meteringpoint\w*)\b/;
 const DIRECTION_NAME = /^(energy |flow )?(direction|(energie)?richtung|richting|sens)$/;
 const UNIT_NAME = /^(unit|units|uom|einheit|masseinheit|eenheid|unite|unidad)$/;

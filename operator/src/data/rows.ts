@@ -88,7 +88,7 @@ class Reader {
   /** The directions and units of rows that hold no electric energy. */
   readonly #foreign = new Set<string>();
   readonly #gasHomes = new Map<string, number>();
-  readonly #partialSums: Cell[] = [];
+  readonly #partialSums = new Map<HomeRows, Cell[]>();
   #totals = 0;
   /** Line of the first row that ends with more commas than the names. */
   #longer: number | undefined;
@@ -223,15 +223,18 @@ class Reader {
       else if (column.part === 'phase') return undefined;
       else isPartial = true;
     }
-    if (sum !== undefined && isPartial) this.#partialSums.push({ rows, kind, at });
+    if (sum === undefined || !isPartial) return sum;
+    const cells = this.#partialSums.get(rows) ?? [];
+    this.#partialSums.set(rows, cells);
+    cells.push({ rows, kind, at });
     return sum;
   }
 
   /** Some tables leave the tariff that does not apply empty; in others that is a gap. */
   #clearPartialSums(): void {
-    for (const rows of this.#homes.values())
+    for (const [rows, cells] of this.#partialSums)
       for (const kind of KINDS) {
-        const partial = this.#partialSums.filter((one) => one.rows === rows && one.kind === kind);
+        const partial = cells.filter((one) => one.kind === kind);
         if (2 * partial.length > rows.stamps.length) continue;
         for (const { at } of partial) rows.values[kind][at] = undefined;
       }

@@ -20,6 +20,7 @@ export function readTimes(rows: FileRows, options: DataOptions): Times {
   const calendar = calendarOf(rows, stamps, options.timezone);
   const moments = stamps.map(({ localMs, offsetMs }, i) => {
     if (offsetMs !== undefined) return [localMs - offsetMs];
+    if (rows.layout.isUtc) return [localMs];
     const found = momentsOf(calendar, localMs);
     if (found.length > 0) return found;
     const { text, line = 1 } = rows.stamps[i] ?? {};

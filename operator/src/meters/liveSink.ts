@@ -132,10 +132,8 @@ export function createLiveSink(config: string): (batch: LiveBatch) => bigint {
   const open = (): Register | undefined => {
     const dir = findRegisterDir({ config });
     if (dir === undefined || !hasRegister(dir)) return undefined;
-    const register = openRegister(dir);
+    const register = openRegister(dir, { skipsUpkeep: true });
     register.exec('PRAGMA busy_timeout = 0');
-    // Retention can take long, so it is left to the operator's commands.
-    register.afterWrite = () => {};
     return register;
   };
   return (batch) => {

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type Libsql from 'libsql';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import { REGISTER_BUSY_MS } from './limits.js';
 
 /** `undefined` is stored as NULL. */
@@ -16,6 +17,16 @@ export const locateRegister = (dir: string) => ({
   erasures: join(dir, 'register', 'erasures.txt'),
   backupCopy: join(dir, 'register', 'backup.part'),
 });
+
+/** The node writes live readings, and its user makes backups, also after a command run by root. */
+export function handOverRegister(dir: string): void {
+  try {
+    giveTo(ownerOf(dir), locateRegister(dir).folder);
+  } catch (error) {
+    // Another command has just deleted a file, and hands over the rest when it ends.
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+  }
+}
 
 function bindValue(value: SqlValue): SqlValue {
   if (typeof value === 'number') return BigInt(value);
@@ -35,7 +46,8 @@ function convertRow(row: Record<string, unknown>): unknown {
   return row;
 }
 
-function loadLibsql(): typeof Libsql {
+/** Throws CONFIG where the package has no binary. */
+export function loadLibsql(): typeof Libsql {
   try {
     return createRequire(import.meta.url)('libsql') as typeof Libsql;
   } catch (cause) {
@@ -150,6 +162,7 @@ export class Register {
     this.emptyLog();
     this.#statements.clear();
     this.#database.close();
+    handOverRegister(this.dir);
   }
 
   #enclose<Result>(begin: string, work: () => Result): Result {

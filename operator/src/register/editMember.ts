@@ -105,9 +105,11 @@ function editPoint(register: Register, member: number, changes: Changes, remove:
     const old = selectHold(same, firstDay);
     if (remove && old === undefined)
       throw new ProtocolError('NOT_FOUND', `the member does not hold ${id} (${direction})`);
+    const { factorPpm, fractionPpm: fractionBefore, rank } = same.at(-1) ?? {};
     if (remove) removeHold(register, old as Point);
     else
       savePoint(register, {
+        ...dropEmpty({ factorPpm, fractionPpm: fractionBefore, rank }),
         ...{ id, ...old, member, direction },
         ...(changes.has('from') && { firstDay }),
         ...(changes.has('to') && { lastDay }),

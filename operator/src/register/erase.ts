@@ -2,6 +2,7 @@
 // all these in SQLite's free pages and log (docs/operators/register.md).
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { isZip, listZipEntries } from '../intervals/zip.js';
 import { locateRegister, type Register } from './database.js';
 import {
   addErasures,
@@ -13,7 +14,13 @@ import type { Obstacle } from './extension.js';
 import { EXTENSIONS } from './extensions.js';
 import { listMembers, type Member } from './members.js';
 import { listMemberPoints, normalisePoint } from './points.js';
-import { listSources, locateSource, type Source, sweepSourceFiles } from './sources.js';
+import {
+  DROP_SOURCES,
+  listSources,
+  locateSource,
+  type Source,
+  sweepSourceFiles,
+} from './sources.js';
 
 export interface KnownBackup {
   readonly path: string;
@@ -53,6 +60,25 @@ export const listBackups = (register: Register): KnownBackup[] =>
       exists: existsSync(path),
     }));
 
+/** A workbook is searched unpacked, piece by piece. One that is damaged counts as a match. */
+function containsAny(path: string, texts: readonly string[]): boolean {
+  const bytes = readFileSync(path);
+  if (!isZip(bytes)) return texts.some((text) => bytes.includes(text));
+  const overlap = Math.max(1, ...texts.map((text) => Buffer.byteLength(text)));
+  let window = Buffer.alloc(0);
+  try {
+    for (const entry of listZipEntries(path, bytes))
+      for (const piece of entry.inflate()) {
+        window = Buffer.concat([window.subarray(-overlap), piece]);
+        if (texts.some((text) => window.includes(text))) return true;
+      }
+  } catch (error) {
+    if (error instanceof ProtocolError) return true;
+    throw error;
+  }
+  return false;
+}
+
 /** Files with the member's values, and those that only mention the member. */
 function findSources(register: Register, member: Member): Source[] {
   const rows = register.all<{ source: number }>(
@@ -72,8 +98,7 @@ function findSources(register: Register, member: Member): Source[] {
   return listSources(register).filter((source) => {
     if (withValues.has(source.id) || texts.some((text) => source.name.includes(text))) return true;
     const path = locateSource(register, source.hash);
-    const bytes = existsSync(path) ? readFileSync(path) : undefined;
-    return texts.some((text) => bytes?.includes(text));
+    return existsSync(path) && containsAny(path, texts);
   });
 }
 
@@ -86,8 +111,7 @@ export function deleteMember(register: Register, member: Member): Erasure {
   const retained = EXTENSIONS.flatMap((one) => one.eraseMember?.(register, member) ?? []);
   register.run(`DELETE FROM ${OF_MEMBER}`, member.id);
   register.run('DELETE FROM members WHERE id = ?', member.id);
-  for (const { id } of sources)
-    register.run("UPDATE sources SET name = '', options = '', isStored = 0 WHERE id = ?", id);
+  for (const { id } of sources) register.run(`${DROP_SOURCES} WHERE id = ?`, id);
   register.writeMeta('needsScrub', true);
   const sourceFiles = sources.filter(({ isStored }) => isStored === 1).length;
   const originals = [...new Set(sources.map(({ name }) => findOriginal(name)))];

@@ -15,12 +15,14 @@ import {
 } from './importFile.js';
 import { coversDay, listPoints, type PointName } from './points.js';
 import { readSettings } from './settings.js';
-import { sweepSourceFiles } from './sources.js';
+import { formatReaderOptions, sweepSourceFiles } from './sources.js';
 import { readDay } from './values.js';
 
 export interface ImportOptions extends DataOptions {
   /** Also keeps values of points and days that no member holds. */
   readonly keepUnknown?: boolean;
+  /** The paths come from a watched folder; the operator has not named them. */
+  readonly isWatched?: boolean;
   readonly onProgress?: (text: string) => void;
 }
 
@@ -74,18 +76,10 @@ export function importData(
 ): ImportReport {
   const settings = readSettings(register);
   const calendar = new Calendar(settings);
-  const {
-    keepUnknown = false,
-    onProgress,
-    columns,
-    unit,
-    stamps,
-    dates,
-    fill,
-    registers,
-  } = options;
+  const { keepUnknown = false, onProgress } = options;
   const timezone = options.timezone ?? settings.zone;
-  const readerOptions = JSON.stringify({ columns, timezone, unit, stamps, dates, fill, registers });
+  const readerOptions = formatReaderOptions({ ...options, timezone });
+  const hasOptions = readerOptions !== formatReaderOptions({ timezone: settings.zone });
   const imports: FileImport[] = [];
   const refused: ImportReport['refused'][number][] = [];
   const onSkipped = (name: string, { code, message }: ProtocolError): void => {
@@ -93,10 +87,15 @@ export function importData(
   };
   sweepSourceFiles(register);
   const absolute = paths.map((path) => resolve(path));
+  const named = new Set(absolute);
   for (const file of readIntervalFiles(absolute, { ...options, timezone, onSkipped })) {
     onProgress?.(`importing file ${imports.length + 1}: ${file.name}`);
     try {
-      imports.push(importFile(register, file, { calendar, keepUnknown, readerOptions }));
+      const isNamed = named.has(file.name);
+      const keepsReading = options.isWatched === true || !(isNamed || hasOptions);
+      imports.push(
+        importFile(register, file, { calendar, keepUnknown, readerOptions, keepsReading }),
+      );
     } catch (error) {
       if (!(error instanceof ProtocolError) || !/^(FILE_FORMAT|TOO_LARGE)$/.test(error.code))
         throw error;

@@ -54,6 +54,8 @@ export interface FileImportOptions {
   readonly keepUnknown: boolean;
   /** The reader's options as JSON. With other options, a file replaces its earlier import. */
   readonly readerOptions: string;
+  /** Leaves such an earlier import as it is. */
+  readonly keepsReading?: boolean;
 }
 
 interface DayDelivery extends SeriesDay {
@@ -142,6 +144,18 @@ function addSource(register: Register, file: IntervalFile, hash: Uint8Array, jso
   return register.run(sql, hash, salt, file.name, file.format, json, register.now()).id;
 }
 
+/** Some files state their direction only by their name, and are renamed to correct it. */
+function dropOtherDirection(register: Register, file: IntervalFile, known: Source): boolean {
+  const [first] = file.series;
+  if (first === undefined || file.series.length > 1) return false;
+  const { changes } = register.run(
+    'DELETE FROM deliveries WHERE source = ? AND point = ? AND direction != ?',
+    ...[known.id, normalisePoint(first.point), first.direction],
+  );
+  if (changes > 0) register.run('UPDATE sources SET name = ? WHERE id = ?', file.name, known.id);
+  return changes > 0;
+}
+
 /** Throws FILE_FORMAT, TOO_LARGE, STORE_WRITE, and then keeps nothing of the file. */
 export function importFile(
   register: Register,
@@ -150,14 +164,30 @@ export function importFile(
 ): FileImport {
   const hash = createHash('sha256').update(file.bytes).digest();
   return register.transact(() => {
-    const { kept, unknown, notes, isWhole } = selectDeliveries(register, file, options);
+    const known = register.get<Source>('SELECT * FROM sources WHERE hash = ?', hash);
+    const isReread = known !== undefined && known.options !== options.readerOptions;
     const values = createCounts();
+    if (isReread && options.keepsReading === true) {
+      const notes = [
+        'it stays as it was imported with other options; import it alone to change that',
+      ];
+      const { name, format } = file;
+      return { name, format, values, unknown: [], days: [], notes, isStored: known.isStored === 1 };
+    }
+    // The unknown points of a file that erasure has dropped include the erased member's.
+    const keepUnknown = options.keepUnknown && known?.name !== '';
+    const { kept, unknown, notes, isWhole } = selectDeliveries(register, file, {
+      ...options,
+      keepUnknown,
+    });
+    if (options.keepUnknown && !keepUnknown && unknown.length > 0)
+      notes.push('erasure or retention has dropped this file, so its unknown points were not kept');
     const days = [...new Set(kept.map(({ day }) => day))];
     const result = { name: file.name, format: file.format, values, unknown, days, notes };
     if (kept.length === 0) return { ...result, isStored: false };
-    const known = register.get<Source>('SELECT * FROM sources WHERE hash = ?', hash);
     const source = known?.id ?? addSource(register, file, hash, options.readerOptions);
-    const isReread = known !== undefined && known.options !== options.readerOptions;
+    if (known !== undefined && !isReread && dropOtherDirection(register, file, known))
+      notes.push('it was imported before in the other direction; this import replaces that one');
     const changed = kept.filter((delivery) => {
       const { versionMs, data } = delivery;
       const before = listDeliveries(register, delivery);
@@ -178,7 +208,7 @@ export function importFile(
       });
     if (isWhole && known?.isStored !== 1) {
       storeSourceFile(register, hash, file.bytes);
-      register.run('UPDATE sources SET isStored = 1 WHERE id = ?', source);
+      register.run('UPDATE sources SET isStored = 1, name = ? WHERE id = ?', file.name, source);
     }
     return { ...result, isStored: isWhole || known?.isStored === 1 };
   });

@@ -4,7 +4,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder } from '../files/write.js';
-import { locateRegister, Register } from './database.js';
+import { handOverRegister, loadLibsql, locateRegister, Register } from './database.js';
 import { applyErasures } from './erase.js';
 import { EXTENSIONS } from './extensions.js';
 import { applyRetention } from './retention.js';
@@ -12,6 +12,8 @@ import { applyRetention } from './retention.js';
 export interface OpenOptions {
   /** Creates the register if there is none; otherwise that is NOT_FOUND. */
   readonly create?: boolean;
+  /** Leaves erasure and retention, which wait for locks and take long, to other commands. */
+  readonly skipsUpkeep?: boolean;
   /** The clock, in ms since 1970. */
   readonly now?: () => number;
 }
@@ -20,6 +22,8 @@ export const hasRegister = (dir: string): boolean => existsSync(locateRegister(d
 
 function createFile(dir: string): void {
   const { folder, database } = locateRegister(dir);
+  // An empty register that cannot be opened would stop every command that looks for one.
+  loadLibsql();
   makeFolder(folder);
   try {
     // SQLite gives its log files the mode of the database file.
@@ -29,6 +33,7 @@ function createFile(dir: string): void {
     if (code !== 'EEXIST')
       throw new ProtocolError('STORE_WRITE', `${database}: cannot write file (${code})`);
   }
+  handOverRegister(dir);
 }
 
 function listPendingMigrations(register: Register) {
@@ -68,6 +73,7 @@ export function openRegister(dir: string, options: OpenOptions = {}): Register {
   const register = new Register(locateRegister(dir).database, options.now ?? Date.now);
   try {
     migrate(register);
+    if (options.skipsUpkeep === true) return register;
     applyErasures(register);
     register.afterWrite = () => applyRetention(register);
     return register;

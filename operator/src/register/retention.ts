@@ -6,6 +6,7 @@ import { EXTENSIONS } from './extensions.js';
 import { RETENTION_GRACE_DAYS } from './limits.js';
 import { findMember, type Member } from './members.js';
 import { readFirstKeptDay, readRetention } from './settings.js';
+import { DROP_SOURCES } from './sources.js';
 
 function findFirstNeededDay(register: Register, graceMs: number): number {
   const recent = register.get<{ day?: number }>(
@@ -22,8 +23,7 @@ function deleteValues(register: Register, beforeDay: number): void {
   const lastDay = register.get<{ day?: number }>(sql, beforeDay)?.day;
   if (lastDay === undefined) return;
   register.run(
-    `UPDATE sources SET name = '', options = '', isStored = 0
-     WHERE id IN (SELECT source FROM deliveries WHERE day < ?)`,
+    `${DROP_SOURCES} WHERE id IN (SELECT source FROM deliveries WHERE day < ?)`,
     beforeDay,
   );
   register.run('DELETE FROM deliveries WHERE day < ?', beforeDay);

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeDirectory, syncDirectory } from '../../../node/src/directory.js';
+import type { DataOptions } from '../data/options.js';
 import { locateRegister, type Register } from './database.js';
 
 export interface Source {
@@ -21,6 +22,21 @@ export interface Source {
   /** 1 if the copy exists. */
   readonly isStored: number;
 }
+
+export function formatReaderOptions(options: DataOptions): string {
+  const { columns, timezone, unit, stamps, dates, fill, registers } = options;
+  const pairs = columns && [...columns];
+  return JSON.stringify({ columns: pairs, timezone, unit, stamps, dates, fill, registers });
+}
+
+export function parseReaderOptions(json: string): DataOptions {
+  const { columns, ...options } = JSON.parse(json);
+  return columns === undefined ? options : { ...options, columns: new Map(columns) };
+}
+
+/** Forgets a source's copy, and the names of the file and its columns, which may be a member's. */
+export const DROP_SOURCES = `UPDATE sources
+  SET name = '', options = json_replace(options, '$.columns', json('[]')), isStored = 0`;
 
 export const listSources = (register: Register): Source[] =>
   register.all<Source>('SELECT * FROM sources ORDER BY id');

@@ -3,7 +3,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Register } from './database.js';
+import { handOverRegister, type Register } from './database.js';
 import { type ImportOptions, type ImportReport, importData } from './importData.js';
 import { listPoints } from './points.js';
 
@@ -59,7 +59,8 @@ export class FolderWatcher {
     this.#previous = stamps;
     if (ready.length === 0) return undefined;
     const paths = ready.map(([path]) => path);
-    const report = importData(register, paths, options);
+    const report = importData(register, paths, { ...options, isWatched: true });
+    handOverRegister(register.dir);
     for (const [path, stamp] of ready) {
       this.#imported.set(path, stamp);
       if (report.unknown.length > 0) this.#withUnknown.add(path);

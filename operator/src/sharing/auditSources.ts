@@ -4,14 +4,13 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
-import type { DataOptions } from '../data/options.js';
 import { readBytes } from '../files/read.js';
 import { readIntervalBytes } from '../intervals/read.js';
 import type { Register } from '../register/database.js';
 import { Calendar, fillGaps, packSeries } from '../register/delivery.js';
 import { normalisePoint } from '../register/points.js';
 import { readSettings } from '../register/settings.js';
-import { locateSource, type Source } from '../register/sources.js';
+import { locateSource, parseReaderOptions, type Source } from '../register/sources.js';
 import { NO_VERSION } from '../register/values.js';
 
 function readDeliveries(register: Register, source: Source): Map<string, Uint8Array> {
@@ -19,7 +18,7 @@ function readDeliveries(register: Register, source: Source): Map<string, Uint8Ar
   if (!equalBytes(createHash('sha256').update(bytes).digest(), source.hash))
     throw new ProtocolError('CHECK_FAILED', 'the copy was changed after its import');
   const calendar = new Calendar(readSettings(register));
-  const file = readIntervalBytes(source.name, bytes, JSON.parse(source.options) as DataOptions);
+  const file = readIntervalBytes(source.name, bytes, parseReaderOptions(source.options));
   const deliveries = new Map<string, Uint8Array>();
   for (const { point, direction, quantity, versionMs = NO_VERSION, values } of file.series)
     for (const [day, data] of packSeries(calendar, values, point).days) {
