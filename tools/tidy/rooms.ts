@@ -92,7 +92,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     ...CLIENT_IMPORTS,
     { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
     { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
-    { to: 'node', from: /^operator\/src\/register\//, only: /^node\/src\/directory\.ts$/ },
+    {
+      to: 'node',
+      from: /^operator\/src\/register\//,
+      only: /^node\/src\/(directory|process\/owner)\.ts$/,
+    },
   ],
   lab: [
     ...CLIENT_IMPORTS,
