@@ -129,6 +129,8 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   'flex emin': ['--g', '1', '--k', '1'],
   'flex emax': ['--g', '1', '--k', '1'],
   'keys new': ['--plain'],
+  'genesis new': ['--feed-in', '0.08', '--retail', '0.3'],
+  'genesis add-market': ['--feed-in', '0.08', '--retail', '0.3'],
   init: ['--plain'],
   'home alerts webhook': ['--address-file', webAddress],
   offer: ['--market', 'spot', '--side', 'sell', '--energy', '1', '--first', '9'],

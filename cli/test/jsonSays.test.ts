@@ -87,7 +87,10 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],
   ...['books export', 'books grid', 'books invoices', 'meter compare', 'meter feeder'],
   ...['home plan', 'home status'],
-  ...['import', 'members erase'],
+  ...['import', 'members erase', 'audit'],
+  ...['init', 'tariff', 'index', 'supplier', 'status', 'preview', 'close', 'bills'].map(
+    (name) => `sharing ${name}`,
+  ),
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',

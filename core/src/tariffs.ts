@@ -26,9 +26,12 @@ export type TariffBand = ValueOf<typeof dailyBand> & {
 export const hasWeekdays = (band: TariffBand): band is ValueOf<typeof weekdayBand> =>
   band.weekdays !== undefined;
 
-/** A band without weekdays keeps the four fields, and so the bytes, of rules version 5. */
+/**
+ * A band without weekdays keeps the four fields, and so the bytes, of rules version 5. The
+ * reference lists those four; parameters 3.2 specifies the fifth.
+ */
 const bandField: Field<TariffBand> = {
-  ...weekdayBand,
+  ...dailyBand,
   toWire: (band) => (hasWeekdays(band) ? weekdayBand.toWire(band) : dailyBand.toWire(band)),
   fromWire(wire) {
     const daily = dailyBand.fromWire(wire);

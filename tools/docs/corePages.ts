@@ -139,7 +139,7 @@ const paramRows = (): readonly (readonly string[])[] =>
       KIND_TEXT[param.kind],
       defaultText(name),
       rangeText(param),
-      of.length === TRADING_MECHANISMS.length ? 'all but sharing' : of.join(', '),
+      of.length === TRADING_MECHANISMS.length ? 'all' : of.join(', '),
       param.module ? 'modules' : 'params',
     ];
   });
@@ -221,6 +221,7 @@ export function parameters(): Page {
     '',
     'The genesis file uses decimals. The defaults and ranges below are in base units, as in the',
     'state and in `chain_parameters`, and assume prices with three decimals.',
+    '"all" means every mechanism except `sharing`, which has no market parameters.',
     '',
     ...table(
       ['in files', 'in the state', 'unit', 'default', 'range', 'mechanisms', 'part of'],

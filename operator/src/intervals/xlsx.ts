@@ -67,7 +67,11 @@ export function openWorkbook(file: string, bytes: Uint8Array): Sheet[] {
     const entry = parts.get(posix.resolve('/xl', target).slice(1));
     const { name = '' } = attributes;
     if (entry === undefined)
-      throw new ProtocolError('FILE_FORMAT', `${file}: the sheet "${name}" is missing`, { file });
+      throw new ProtocolError(
+        'FILE_FORMAT',
+        `${file}: the workbook lacks its sheet "${name}"; save it again, or save it as CSV`,
+        { file },
+      );
     return { name, readRows: () => readSheet(workbook, entry) };
   });
 }
