@@ -119,3 +119,17 @@ test('without libsql, a plain meter leaves no register that later commands fail 
   recordMeter({ dir }, { account: 'bb1', name: 'Member 1', ...meter });
   assert.deepEqual([hasRegister(dir), readMeterBook({ dir }).findName('bb1')], [false, '']);
 });
+
+test('a hold that was shortened cannot be removed and leave its values behind', async (t) => {
+  const { write, run, json } = createCommunity(t);
+  await json('import', write('a.csv', formatValues({ [POINT]: DAY })));
+  const edit = ['members', 'edit', 'M1', `point=${POINT}`];
+  await json(...edit, 'to=2026-03-01');
+  assert.equal((await run(...edit, '--remove-point')).code, 'CONFLICT');
+});
+
+test('a lone row in the hour that the clocks repeat is named', async (t) => {
+  const { write, json } = createCommunity(t);
+  const file = write('a.csv', `ts,point,direction,kwh\n2026-10-25 02:15,${POINT},consumption,1\n`);
+  assert.match((await json('import', file)).files[0].notes.join(), /occurs twice.*offset/);
+});

@@ -2,6 +2,7 @@
 // separators, and either state their offset from UTC or belong to one country's time zone.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { MAX_DECIMAL_CHARS } from '../../../core/src/decimal.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import { type Calendar, momentsOf } from '../data/calendar.js';
 import { type DateOrder, orderIn, readStamp, type Stamp } from '../data/stamp.js';
 import type { Collector } from './collector.js';
@@ -121,6 +122,11 @@ export class LocalClock {
           : 'occurs twice, and the order of the rows does not say which is meant';
       return this.#into.refuse(`${time} in ${this.#zone.name} ${why}`);
     }
+    if (moments.length > 1 && Math.abs(moment - (lastMs ?? 0)) > HOUR_MS)
+      this.#into.note(
+        `a time that occurs twice in ${this.#zone.name} follows no adjacent row, and was read ` +
+          `as ${new Date(moment).toISOString()}; if that is wrong, give it an offset`,
+      );
     this.#isBackwards = lastMs !== undefined && moment < lastMs;
     this.#lastMs = moment;
     return moment;

@@ -124,8 +124,11 @@ function editPoint(register: Register, member: number, changes: Changes, remove:
 
 /** Values that no hold leads to would escape the member's erasure. */
 function removeHold(register: Register, { row, id }: Point): void {
-  const sql = `SELECT 1 FROM points JOIN deliveries USING (point, direction) WHERE row = ?
-    AND day BETWEEN coalesce(firstDay, day) AND coalesce(lastDay, day) LIMIT 1`;
+  const sql = `SELECT 1 FROM points JOIN deliveries USING (point, direction) WHERE row = ?1
+    AND (day BETWEEN coalesce(firstDay, day) AND coalesce(lastDay, day) OR NOT EXISTS (
+      SELECT 1 FROM points AS other
+      WHERE other.point = points.point AND other.direction = points.direction AND other.row != ?1
+    )) LIMIT 1`;
   if (register.get(sql, row) !== undefined)
     throw new ProtocolError('CONFLICT', `${id} has interval values: end it with to=DAY instead`);
   register.run('DELETE FROM points WHERE row = ?', row);
