@@ -114,7 +114,7 @@ test('gaps are named with home and time, and filled on request', () => {
 for (const [name, words] of Object.entries({
   'cumulative-registers.csv': /:2: h1: load_kwh only increases, like a meter register/,
   'negative-net.csv': /:123: h2: load_kwh is negative .*--columns net=load_kwh/,
-  'workbook.xlsx': /the sheet "Messwerte" is missing/,
+  'workbook.xlsx': /lacks its sheet "Messwerte"; save it again, or save it as CSV/,
 }))
   test(`refused with the cause: ${name}`, () =>
     assert.throws(
