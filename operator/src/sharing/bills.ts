@@ -3,7 +3,12 @@ import { join } from 'node:path';
 import { sumOf } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { computeSavingCents, type VatStatus } from '../../../market/src/sharing/invoice.js';
+import {
+  computeSavingCents,
+  type InvoiceInput,
+  type SupplierTariff,
+  type VatStatus,
+} from '../../../market/src/sharing/invoice.js';
 import type { LocalDay } from '../../../market/src/sharing/model.js';
 import { assembleBill, collectRunProof, type RunProof } from '../../../rpc/src/sharing/assemble.js';
 import type { Bill } from '../../../rpc/src/sharing/bill.js';
@@ -11,8 +16,8 @@ import { renderBill } from '../../../rpc/src/sharing/page.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
 import { type Cell, csvText } from '../files/csvOut.js';
 import { makeFolder, writeText } from '../files/write.js';
-import { findMember } from '../register/members.js';
-import { type Books, fetchPrices } from './books.js';
+import { findMember, listMembers } from '../register/members.js';
+import { type Books, fetchIndex, fetchPrices } from './books.js';
 import { selectPrices } from './corrections.js';
 import { createCalendars, type OnProgress } from './days.js';
 import { hasAllDays, listRuns, type Run, readMemberPoints } from './frozen.js';
@@ -33,6 +38,29 @@ export interface BilledRun {
   readonly findCalendar: (day: number) => LocalDay;
 }
 
+/** Adds the series that only members' own suppliers use. */
+async function addSupplierIndexes(books: Books, prices: Prices): Promise<Prices> {
+  const suppliers = listMembers(books.register).flatMap(
+    ({ id }) => findSupplier(books.register, id) ?? [],
+  );
+  const bands = suppliers.flatMap(({ buy, sell }) => [...buy, ...sell]);
+  const indexes = [...prices.indexes];
+  for (const name of new Set(bands.flatMap(({ index }) => index ?? [])))
+    if (!indexes.some((part) => part.name === name))
+      indexes.push(...(await fetchIndex(books, name)));
+  return { ...prices, indexes };
+}
+
+/** Undefined where the supplier's index lacks a price. */
+function findSavingCents(input: InvoiceInput, supplier: SupplierTariff): bigint | undefined {
+  try {
+    return computeSavingCents(input, supplier);
+  } catch (error) {
+    if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
 /** By default the last closed run. Throws NOT_FOUND. */
 export async function openBilledRun(books: Books, number?: number): Promise<BilledRun> {
   const closed = listRuns(books.register).filter(({ isClosed }) => isClosed);
@@ -41,7 +69,7 @@ export async function openBilledRun(books: Books, number?: number): Promise<Bill
     const what = number === undefined ? 'no run is closed' : `run ${number} is not closed`;
     throw new ProtocolError('NOT_FOUND', `${what}: see \`busbar sharing status\``);
   }
-  const prices = selectPrices(await fetchPrices(books), run);
+  const prices = await addSupplierIndexes(books, selectPrices(await fetchPrices(books), run));
   const query = { market: books.market, run: run.run, indexes: prices.indexes };
   const proof = await collectRunProof(books.client, query);
   return { books, run, prices, proof, findCalendar: createCalendars(books.settings) };
@@ -60,7 +88,7 @@ export function buildMemberBill(billed: BilledRun, stored: StoredInvoice): Bill 
   const days = groupByDay(readMemberPoints(register, member.id, { run }), findCalendar);
   const supplier = findSupplier(register, member.id);
   const vat = invoice.member.vat as VatStatus;
-  const savingCents = supplier && computeSavingCents({ ...prices, days, vat }, supplier);
+  const savingCents = supplier && findSavingCents({ ...prices, days, vat }, supplier);
   return assembleBill(proof, { invoice, secret, days, savingCents, exposedIntervals });
 }
 
@@ -107,6 +135,8 @@ export interface WrittenBills {
   }[];
   /** The numbers of invoices that are only in the table, after an erasure or retention. */
   readonly withoutBill: readonly string[];
+  /** Those whose bill shows no saving, because the index of the member's supplier lacks prices. */
+  readonly withoutSaving: readonly string[];
 }
 
 /** A bill holds its member's secret. */
@@ -120,6 +150,7 @@ export async function writeBills(books: Books, options: BillOptions): Promise<Wr
   const invoices = listInvoices(books.register, { run });
   makeFolder(out);
   const [bills, withoutBill]: [WrittenBills['bills'][number][], string[]] = [[], []];
+  const withoutSaving: string[] = [];
   for (const [i, stored] of invoices.entries()) {
     const { kind, number, member } = stored.data;
     const bill = buildMemberBill(billed, stored);
@@ -129,11 +160,13 @@ export async function writeBills(books: Books, options: BillOptions): Promise<Wr
       const file = join(out, `${kind}-${number}-${suffix}.html`);
       writeText(file, renderBill(bill, language), PRIVATE);
       bills.push({ member: member.number, invoice: number, file });
+      const lacksSaving = !stored.isCorrection && bill.savingCents === undefined;
+      if (lacksSaving && findSupplier(books.register, stored.member)) withoutSaving.push(number);
     }
     options.onProgress?.('writing bills', i + 1, invoices.length);
   }
   const table = join(out, `run-${run}.csv`);
   const rows = invoices.map((stored) => createRow(books, stored));
   writeText(table, csvText([COLUMNS, ...rows], language), PRIVATE);
-  return { run, table, bills, withoutBill };
+  return { run, table, bills, withoutBill, withoutSaving };
 }

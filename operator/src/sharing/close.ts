@@ -138,6 +138,15 @@ async function readPublished(books: Books, plan: Pick<Run, 'run' | 'firstDay' | 
   return { closed, check: check(leaves) };
 }
 
+/** A frozen run that the chain never takes would block every erasure. */
+async function checkMarketOpen({ client, market }: Books): Promise<void> {
+  const { markets } = await client.call('market_list', {});
+  const found = markets.find(({ id }) => id === market);
+  if (found !== undefined && found.terms?.[0]?.closed !== true) return;
+  const why = `the market ${market} is closed, so the chain takes no further run`;
+  throw new ProtocolError('UNKNOWN_MARKET', why);
+}
+
 async function freezeNext(books: Books, actor: Actor, options: CloseOptions, lastDay: number) {
   const { register, settings } = books;
   const today = findLocalDay(settings.zone, register.now());
@@ -148,6 +157,7 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   if (!(await accountAt(actor.client, actor.account))?.roles.includes('centre'))
     throw new ProtocolError('NOT_ALLOWED', 'only a trading centre closes runs: give its --key');
   const { closed, check } = await readPublished(books, span);
+  if (closed === undefined) await checkMarketOpen(books);
   const { tariffs, indexes } = await fetchPrices(books);
   const { wallStartMs, chainStartMs, rate } = actor.parameters.clock;
   const closedMs =

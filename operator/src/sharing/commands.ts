@@ -184,12 +184,16 @@ export async function runBills(options: BillsOptions): Promise<void> {
     writeBills(await openBooks(register, openClient(options)), wish),
   );
   printResult(written, options, () => {
-    const { bills, table, withoutBill } = written;
+    const { bills, table, withoutBill, withoutSaving } = written;
     printLine(
       `Run ${written.run}: ${bills.length} bills in ${options.out}, and the table ${table}.`,
     );
     if (withoutBill.length > 0)
       printLine(`Only in the table, because their data are deleted: ${withoutBill.join(', ')}.`);
+    if (withoutSaving.length > 0)
+      printLine(
+        `No saving, because the supplier's index lacks prices: ${withoutSaving.join(', ')}.`,
+      );
     printLine("A bill holds its member's values and secret: send it to that member only.");
   });
 }

@@ -105,11 +105,19 @@ export function sumPoints(
 
 /** The new version of a day. Its sums stay in the register: the chain never sees them. */
 export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: FrozenPoint[] } {
-  const { sums: old, after, calendar } = changed;
+  const { sums: old, before, after, calendar } = changed;
   const all = [...after, ...createStandIns(changed)];
   const shares = allocateShares(old.key, all);
+  // One stand-in for several members is inexact, so unchanged intervals keep their shares.
+  const isChanged = calendar.clockMinutes.map((_, at) =>
+    after.some(
+      ({ metered, delivered }, i) =>
+        metered[at] !== before[i]?.metered[at] || delivered?.[at] !== before[i]?.delivered?.[at],
+    ),
+  );
   const points = all.map((point, i) => {
-    const { measured, shared } = shares[i] as PointShares;
+    const { measured, shared: anew } = shares[i] as PointShares;
+    const shared = anew.map((share, at) => (isChanged[at] ? share : (point.shared[at] ?? 0n)));
     return { ...point, measured, shared, blinding: new Uint8Array(0), commitment: undefined };
   });
   const sums = sumPoints(old.key, calendar.clockMinutes.length, points);

@@ -4,6 +4,12 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
+import {
+  MAX_INTERVAL_MICRO_KWH,
+  MAX_SHARING_PARTS,
+  SHARING_PART_ITEMS,
+} from '../../../core/src/limits.js';
+import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { deriveBlinding, hashSalted } from '../../../core/src/sharingCommitments.js';
 import type { SharingTariff } from '../../../core/src/sharingTariff.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
@@ -34,6 +40,7 @@ import {
 } from './days.js';
 import {
   type FrozenPoint,
+  type FrozenSums,
   listDays,
   type Run,
   readMemberPoints,
@@ -74,6 +81,24 @@ function findGroup(tariff: SharingTariff, member: Member): number {
   );
 }
 
+/** A frozen run cannot be undone, so what the chain would refuse must not be frozen. */
+export function checkItemCount(count: number, what: string): void {
+  const most = MAX_SHARING_PARTS * SHARING_PART_ITEMS;
+  if (count <= most) return;
+  const why = `the chain takes at most ${most} (MAX_SHARING_PARTS)`;
+  throw new ProtocolError('TOO_LARGE', `nothing was closed: ${count} ${what}, but ${why}`);
+}
+
+function checkSums(day: number, sums: FrozenSums): void {
+  for (const direction of DIRECTIONS) {
+    const what = `${direction} on ${formatDay(day)}`;
+    checkItemCount(sums[direction].count, `points of ${what}`);
+    if (sums[direction].measured.every((sum) => sum <= MAX_INTERVAL_MICRO_KWH)) continue;
+    const why = 'exceeds 10 GWh in one interval (MAX_INTERVAL_MICRO_KWH): check the values';
+    throw new ProtocolError('TOO_LARGE', `nothing was closed: the ${what} ${why}`);
+  }
+}
+
 function freezeDay(freezing: Freezing, day: number): void {
   const { register, chainId, run, findings, sources } = freezing;
   const { key } = freezing.settings;
@@ -93,6 +118,7 @@ function freezeDay(freezing: Freezing, day: number): void {
     return { blinding: deriveBlinding(member.secret, context), ...values };
   });
   const sums = sumPoints(key, calendar.clockMinutes.length, points);
+  checkSums(day, sums);
   saveDay(register, { run, day }, { sums, points });
 }
 
@@ -158,9 +184,10 @@ function freezeInvoices(freezing: Freezing, run: Run): void {
     const correction = computeCorrection(member.id);
     if (correction !== undefined) issue(member, { kind: 'correction', days: [], ...correction });
   }
+  checkItemCount(count, 'invoices and corrections');
 }
 
-/** Throws NOT_FOUND where a tariff, group or price is missing, and what `checkFindings` throws. */
+/** Throws NOT_FOUND for a missing tariff, group or price, TOO_LARGE, and as `checkFindings`. */
 export function freezeRun(register: Register, plan: RunPlan): readonly Finding[] {
   const settings = readSettings(register);
   const freezing: Freezing = {
@@ -187,7 +214,9 @@ export function freezeRun(register: Register, plan: RunPlan): readonly Finding[]
     isClosed: false,
   };
   saveRun(register, run);
-  for (const { id, salt, hash } of sources.filter((source) => freezing.sources.has(source.id)))
+  const files = sources.filter((source) => freezing.sources.has(source.id));
+  checkItemCount(files.length, 'source files (close fewer days with --to)');
+  for (const { id, salt, hash } of files)
     register.run('INSERT INTO run_sources VALUES (?, ?, ?)', run.run, id, hashSalted(salt, hash));
   freezeInvoices(freezing, run);
   return freezing.findings.list();
