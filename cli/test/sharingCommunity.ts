@@ -1,0 +1,149 @@
+// A sharing community for tests: a real register, and a chain in this process behind a real server.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { openCrypto } from '../../node/src/crypto/backend.js';
+import type { Direction } from '../../market/src/sharing/model.js';
+import type { Register } from '../../operator/src/register/database.js';
+import { importData } from '../../operator/src/register/importData.js';
+import { addMember } from '../../operator/src/register/members.js';
+import { type NewPoint, savePoint } from '../../operator/src/register/points.js';
+import { openRegister } from '../../operator/src/register/register.js';
+import { type AuditReport, auditBooks } from '../../operator/src/sharing/audit.js';
+import { writeBills } from '../../operator/src/sharing/bills.js';
+import { openBooks } from '../../operator/src/sharing/books.js';
+import { type CloseOptions, closeRun, type RunReport } from '../../operator/src/sharing/close.js';
+import { publishTariff } from '../../operator/src/sharing/publishPrices.js';
+import { setUpSharing } from '../../operator/src/sharing/setUp.js';
+import { readTariffFile } from '../../operator/src/sharing/tariffFile.js';
+import { type Actor, openActor } from '../../operator/src/signing/submit.js';
+import { createLocalDay, parseDay } from '../../rpc/src/sharing/calendar.js';
+import { type CheckedBill, findBill, verifyBill } from '../../rpc/src/sharing/verify.js';
+import { knownGenesis } from '../../rpc/src/statement/known.js';
+import { testGenesis } from '../../state/test/harness.js';
+import * as audit from '../src/commands/audit.js';
+import * as sharing from '../src/commands/sharing.js';
+import { TestNode } from './testNode.js';
+
+export const ZONE = 'Europe/Vienna';
+export const HOUR_MS = 3_600_000;
+export const FLAT_TARIFF = `from = 2025-01-01
+[[group]]
+name = "standard"
+buy = "0.20"
+sell = "0.10"
+`;
+
+/** The values of one point on one day. */
+export interface DayRows {
+  readonly day: string;
+  readonly point: string;
+  /** kWh by interval; the other intervals are 0, and null leaves one out. */
+  readonly kwh: Readonly<Record<number, string | null>>;
+  readonly quality?: string;
+  readonly version?: string;
+  readonly quantity?: string;
+}
+
+/** Points whose id ends in G generate. */
+export const findDirection = (id: string): Direction =>
+  id.endsWith('G') ? 'generation' : 'consumption';
+
+export function formatRows(rows: readonly DayRows[], intervalMs: number): string {
+  const lines = rows.flatMap(({ day, point, kwh, ...more }) => {
+    const { quality = 'measured', version = '2025-06-01T00:00:00Z', quantity = 'metered' } = more;
+    const { startMs, clockMinutes } = createLocalDay(ZONE, parseDay(day), intervalMs);
+    return clockMinutes.flatMap((_, i) => {
+      if (kwh[i] === null) return [];
+      const ts = new Date(startMs + i * intervalMs).toISOString();
+      const cells = [ts, point, findDirection(point), kwh[i] ?? '0', quality, version, quantity];
+      return [...cells, intervalMs / 60_000].join();
+    });
+  });
+  return `ts,point,direction,kwh,quality,version,quantity,minutes\n${lines.join('\n')}\n`;
+}
+
+export interface CommunityOptions {
+  /** The points of each member. */
+  readonly members: readonly (readonly (string | (Partial<NewPoint> & { id: string }))[])[];
+  readonly key?: string;
+  readonly intervalMs?: number;
+  readonly tariff?: string;
+}
+
+export class SharingCommunity {
+  readonly node: TestNode;
+  readonly actor: Actor;
+  readonly register: Register;
+  readonly intervalMs: number;
+  #files = 0;
+
+  private constructor(node: TestNode, actor: Actor, intervalMs: number) {
+    this.node = node;
+    this.actor = actor;
+    this.intervalMs = intervalMs;
+    this.register = openRegister(node.dir, { create: true, now: () => Date.UTC(2026, 0, 15) });
+  }
+
+  static async start(options: CommunityOptions): Promise<SharingCommunity> {
+    const { members, key, intervalMs = HOUR_MS, tariff = FLAT_TARIFF } = options;
+    openCrypto(() => undefined);
+    const markets = [{ id: 'share', mechanism: 'sharing', periodMs: intervalMs }];
+    const genesis = testGenesis([], { markets });
+    const node = await TestNode.start({ genesis, modules: [sharing, audit], keys: ['centre'] });
+    node.view.block(1000n);
+    const actor = await openActor({ dir: node.dir, key: node.file('centre.json') });
+    const community = new SharingCommunity(node, actor, intervalMs);
+    const { register } = community;
+    await setUpSharing(register, actor.client, { zone: ZONE, key });
+    register.transact(() => {
+      for (const [i, points] of members.entries()) {
+        const member = addMember(register, { name: `Member ${i + 1}` }).id;
+        for (const point of points.map((one) => (typeof one === 'string' ? { id: one } : one)))
+          savePoint(register, { ...point, member, direction: findDirection(point.id) });
+      }
+    });
+    await publishTariff(register, actor, readTariffFile(community.write(tariff, 'toml')));
+    return community;
+  }
+
+  write(text: string, ending = 'csv'): string {
+    const file = this.node.file(`file-${++this.#files}.${ending}`);
+    writeFileSync(file, text);
+    return file;
+  }
+
+  import(...rows: readonly DayRows[]): void {
+    const file = this.write(formatRows(rows, this.intervalMs));
+    assert.deepEqual(importData(this.register, [file]).refused, []);
+  }
+
+  close(to: string, more: CloseOptions = {}): Promise<RunReport> {
+    return closeRun(this.register, this.actor, { to, ...more });
+  }
+
+  async audit(): Promise<AuditReport> {
+    return auditBooks(await openBooks(this.register, this.actor.client));
+  }
+
+  /** Writes the bills of a run, and asserts that each verifies as a member would check it. */
+  async verifyBills(run?: number): Promise<CheckedBill[]> {
+    const { view } = this.node;
+    const books = await openBooks(this.register, this.actor.client);
+    const { bills } = await writeBills(books, { out: this.node.file('bills'), run });
+    return bills.map(({ file }) => {
+      const found = findBill(readFileSync(file, 'utf8')) ?? assert.fail(file);
+      const checked = verifyBill(found, knownGenesis(view.genesis, view.tip().timeMs));
+      assert.deepEqual(checked.faults, []);
+      return checked;
+    });
+  }
+
+  async stop(): Promise<void> {
+    this.register.close();
+    await this.node.stop();
+  }
+}
+
+/** The amounts of a run in cents, as "M1 invoice 20". */
+export const listAmounts = ({ invoices }: RunReport): string[] =>
+  invoices.map(({ member, kind, totalCents }) => `${member} ${kind} ${totalCents}`);
