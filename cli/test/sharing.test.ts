@@ -201,9 +201,7 @@ test('a register from an older backup may close a published run only identically
   const invoices = listInvoices(register, {}).map(({ data }) => data);
   const tables = ['runs', 'run_days', 'run_points', 'run_sources', 'invoices'];
   register.exec(tables.map((table) => `DELETE FROM ${table}`).join(';'));
-  register.exec('BEGIN');
   savePoint(register, { id: 'newC', direction: 'consumption', member: 1 });
-  register.exec('COMMIT');
   await assert.rejects(community.close(DAY_1, { allowGaps: true }), { code: 'CONFLICT' });
   assert.deepEqual(listRuns(register), []);
   register.exec("DELETE FROM points WHERE id = 'newC'");

@@ -139,8 +139,11 @@ export class SharingCommunity {
   }
 
   async stop(): Promise<void> {
-    this.register.close();
-    await this.node.stop();
+    try {
+      this.register.close();
+    } finally {
+      await this.node.stop();
+    }
   }
 }
 
