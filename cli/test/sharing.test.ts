@@ -205,6 +205,7 @@ test('a register from an older backup may close a published run only identically
   await assert.rejects(community.close(DAY_1, { allowGaps: true }), { code: 'CONFLICT' });
   assert.deepEqual(listRuns(register), []);
   register.exec("DELETE FROM points WHERE id = 'newC'");
+  await assert.rejects(community.close(DAY_1, { date: DAY_3 }), { code: 'CONFLICT' });
   await community.close(DAY_1);
   assert.deepEqual(
     listInvoices(register, {}).map(({ data }) => data),

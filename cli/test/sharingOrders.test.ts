@@ -107,7 +107,7 @@ async function killAt(community: SharingCommunity, at: number, work: () => unkno
   }
 }
 
-test('a kill after any write or submission of an import or a close books nothing twice', async (t) => {
+test('a kill after any write or submission of import or close books nothing twice', async (t) => {
   const community = await SharingCommunity.start({ members });
   t.after(() => community.stop());
   const createDay = (at: number, roof: string): DayRows[] =>

@@ -58,6 +58,7 @@ export function register(program: Command): void {
     .option('--month <month>', 'close this month, written as 2026-04')
     .option('--to <day>', 'close all open days up to this one')
     .option('--from <day>', 'first day of the first run; default: the first with values')
+    .option('--date <day>', 'date of the invoices; default: today')
     .option('--allow-gaps', 'count missing values as 0')
     .option('--allow-provisional', 'bill provisional and live values')
     .option('--dry-run', 'show invoices and findings; store and send nothing')

@@ -88,7 +88,7 @@ function auditShares(audit: Auditing, sums: FrozenSums, points: readonly FrozenP
   for (const [i, point] of points.entries())
     if (!(shares ? isSameList(shares[i]?.shared, point.shared) : followsFromSums(point)))
       audit.faults.push(
-        `${formatDay(point.day)}: the shares of ${namePoint(point)} do not follow from the key ${key}`,
+        `${formatDay(point.day)}: the shares of ${namePoint(point)} do not follow from the key`,
       );
 }
 
@@ -113,7 +113,8 @@ async function auditCommitments(audit: Auditing, { day, leaf, points, erased }: 
     const known = [...points, ...erased].filter((point) => point.direction === direction).length;
     if (known !== leaf[direction].count)
       audit.faults.push(
-        `${date}: the chain has ${leaf[direction].count} points of ${direction}, the register ${known}`,
+        `${date}: the chain has ${leaf[direction].count} points of ${direction}, ` +
+          `the register ${known}`,
       );
   }
 }

@@ -25,6 +25,8 @@ export interface CloseOptions {
   readonly to?: string | undefined;
   /** The first day of the first run; by default the first day with values. */
   readonly from?: string | undefined;
+  /** The date of the invoices; by default today. */
+  readonly date?: string | undefined;
   readonly allowGaps?: boolean | undefined;
   readonly allowProvisional?: boolean | undefined;
   /** Computes everything, and neither stores nor sends anything. */
@@ -152,6 +154,9 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   const today = findLocalDay(settings.zone, register.now());
   if (lastDay >= today)
     throw new ProtocolError('USAGE', `${formatDay(lastDay)} is not over yet in ${settings.zone}`);
+  const issueDay = options.date === undefined ? today : parseDay(options.date);
+  if (issueDay < lastDay || issueDay > today)
+    throw new ProtocolError('USAGE', "--date: expected a day from the run's last day until today");
   const run = listRuns(register).length + 1;
   const span = { run, firstDay: selectFirstDay(books, options, lastDay), lastDay };
   if (!(await accountAt(actor.client, actor.account))?.roles.includes('centre'))
@@ -159,17 +164,13 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   const { closed, check } = await readPublished(books, span);
   if (closed === undefined) await checkMarketOpen(books);
   const { tariffs, indexes } = await fetchPrices(books);
-  const { wallStartMs, chainStartMs, rate } = actor.parameters.clock;
-  const closedMs =
-    closed && Number(wallStartMs) + (Number(closed.closedMs) - Number(chainStartMs)) / Number(rate);
-  const plan: RunPlan = {
+  const plan: Omit<RunPlan, 'issueDay'> = {
     ...{ ...span, chainId: actor.chainId, onProgress: options.onProgress },
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
-    issueDay: closedMs === undefined ? today : findLocalDay(settings.zone, closedMs),
     checkFindings: (findings) => checkFindings(findings, options),
   };
   const freeze = (): RunReport => {
-    const findings = freezeRun(register, plan);
+    const findings = freezeRun(register, { ...plan, issueDay });
     check();
     const outcome = options.dryRun === true ? 'dry-run' : 'closed';
     return { ...reportRun(books, listRuns(register).at(-1) as Run, outcome), findings };

@@ -73,7 +73,7 @@ export function publishTariff(
 const computeEndMs = ({ startMs, intervalMs, prices }: IndexPart): number =>
   startMs + intervalMs * prices.length;
 
-/** Whether the chain has the price. Throws CONFLICT if it has another, or only for part of the time. */
+/** Whether the chain has the price. Throws CONFLICT if it has another, or only a part. */
 function isKnown(known: readonly IndexPart[], slot: IndexPart): boolean {
   const endMs = computeEndMs(slot);
   let [coveredMs, differs] = [0, false];
@@ -92,7 +92,7 @@ function isKnown(known: readonly IndexPart[], slot: IndexPart): boolean {
   throw new ProtocolError(
     'CONFLICT',
     `the index "${slot.name}" has another price for ${new Date(slot.startMs).toISOString()}, and ` +
-      'published prices never change: publish the series under a new name, and a tariff that uses it',
+      'published prices never change: give the series a new name, also in the tariff',
   );
 }
 

@@ -63,7 +63,7 @@ export const refuseOtherBooks = (what: string): ProtocolError =>
   new ProtocolError(
     'CONFLICT',
     `the chain has ${what} with other content than this register gives: restore the backup of ` +
-      'the register that published it',
+      'the register that published it, or close with the same files, days and --date',
   );
 
 /** Whether the chain has the day as it is frozen. Throws CONFLICT if it has it otherwise. */

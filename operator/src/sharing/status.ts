@@ -1,4 +1,4 @@
-// What is provisional: the open days, and what a member may see of them (docs/operators/sharing.md).
+// The open days, and what a member may see of them (docs/operators/sharing.md).
 import { divHalfAway, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
