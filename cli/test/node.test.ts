@@ -218,7 +218,8 @@ test('admit a home and its meter, suspend and readmit', async () => {
   const { account } = JSON.parse(key.out) as { account: string };
   const bound = ['--participant', account, '--number', '123456789012', '--market', 'spot'];
   const newMeter = ['admit', '--role', 'meter', '--key-of', file('newmeter.json')];
-  assert.equal(await refused(...newMeter, ...bound, '--number', '12', ...centre), 'USAGE');
+  const tooLong = ['--number', '1'.repeat(200)];
+  assert.equal(await refused(...newMeter, ...bound, ...tooLong, ...centre), 'USAGE');
   await json(...newMeter, ...bound, ...centre);
   const shown = await json('account', 'show', account);
   assert.equal((shown.meter as { number: string }).number, '123456789012');
