@@ -89,6 +89,8 @@ function checkRun({ bill, run }: BillBooks, known: KnownGenesis | KnownHeader): 
     faults.push(`the invoice is for ${from} to ${to}, but its run is for ${first} to ${last}`);
   if ('genesis' in known && known.community.aheadMs !== bill.aheadMs)
     faults.push("the bill's clock (aheadMs) differs from that of the genesis file");
+  if ('genesis' in known && known.community.currency !== bill.invoice.currency)
+    faults.push(`the invoice's currency is not ${known.community.currency}, that of the chain`);
   return faults;
 }
 

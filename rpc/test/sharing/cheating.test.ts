@@ -232,6 +232,11 @@ const CHEATS: readonly Cheat[] = [
     },
   },
   {
+    what: 'Invoices in another currency',
+    by: [MEMBER, 'run'],
+    invoices: (drafts) => Object.assign(first(drafts), { currency: 'CHF' }),
+  },
+  {
     what: 'Adds a fee that is in no tariff',
     by: [MEMBER, 'amount'],
     invoices: (drafts) => addCents(first(drafts), 200n),
