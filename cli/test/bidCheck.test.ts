@@ -93,11 +93,13 @@ const MARKETS: Readonly<Record<'call' | 'neighbourhood' | 'reputation', Market>>
 };
 
 test('every market that takes bids or orders says what stands against one by its terms', () => {
-  const sealed = Object.entries(CHAIN).filter(([, { bids }]) => bids.seal !== undefined);
+  // A sharing market has these rules only to refuse every bid.
+  const trading = Object.entries(CHAIN).filter(([name]) => name !== 'sharing');
+  const sealed = trading.filter(([, { bids }]) => bids.seal !== undefined);
   assert.deepEqual(sealed.map(([name]) => name).sort(), Object.keys(MARKETS).sort());
   // Contracts are agreed on by two, and meters are not asked.
   const without = ['bilateral', 'metered'];
-  for (const [name, { bids }] of Object.entries(CHAIN))
+  for (const [name, { bids }] of trading)
     assert.equal(bids.terms !== undefined, !without.includes(name), name);
 });
 

@@ -74,7 +74,8 @@ function checkFindings(findings: readonly Finding[], options: CloseOptions): voi
   if (more > 0) named.push(`and ${more} more, which \`busbar sharing status --json\` lists`);
   throw new ProtocolError(
     'CHECK_FAILED',
-    `nothing was closed, because values are ${named.join('; ')}. Import the final values, or ` +
+    `nothing was closed, because values are ${named.join('; ')}. Import the final values, close ` +
+      'fewer days with --to DAY, or ' +
       `close with ${[...flags].join(' ')} and let a later run correct them`,
   );
 }
