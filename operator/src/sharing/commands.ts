@@ -7,6 +7,7 @@ import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { wholeNumber } from '../arguments.js';
 import { type LanguageOption, languageOf } from '../billing/spanOptions.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
+import { findRegisterDir } from '../members/meterBook.js';
 import { type JsonOption, printLine, printTable, ReportedFailure } from '../print.js';
 import type { Register } from '../register/database.js';
 import { selectMember } from '../register/editMember.js';
@@ -35,7 +36,7 @@ function useOwnRegister<Result>(
   const folder = dir ?? (config === undefined ? undefined : dirname(config));
   if (folder === undefined)
     throw new ProtocolError('USAGE', "which register? Give the centre's directory with --dir DIR");
-  return useRegister(folder, work, options);
+  return useRegister(findRegisterDir({ dir: folder }) ?? folder, work, options);
 }
 
 /** Commitments are many times faster with the native module. */

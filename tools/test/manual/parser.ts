@@ -45,6 +45,9 @@ function prepareCommand(command: Command, isComplete: boolean): void {
       PLACEHOLDER.test(value) ? previous : parseValue(value, previous),
     );
   }
+  // The operators' pages set BUSBAR_DIR once (docs/operators/README.md).
+  for (const option of command.options)
+    if (option.envVar === 'BUSBAR_DIR') option.makeOptionMandatory(false);
   if (!isComplete) {
     for (const option of command.options) option.makeOptionMandatory(false);
     for (const argument of command.registeredArguments) argument.argOptional();
