@@ -9,6 +9,7 @@ import { PROGRAM } from '../../../../operator/src/installation.js';
 import { DEFAULT_HOMES, findNetwork, makeNetwork } from '../../network/local.js';
 import { type Network, runNetwork } from '../../network/network.js';
 import { MONTH, writeMonthFiles, ZONE } from './files.js';
+import { DEFAULT_PERIOD_MS } from '../../../../core/src/markets.js';
 
 export interface SharingDemo {
   readonly dir: string;
@@ -82,7 +83,8 @@ async function verifyBills(demo: SharingDemo): Promise<readonly string[]> {
 async function openOrMakeNetwork({ dir, homes, validators }: SharingDemo): Promise<Network> {
   const wanted = { kind: 'demo', market: 'sharing', rate: 1, validators, homes } as const;
   const names = Array.from({ length: homes ?? DEFAULT_HOMES }, (_, i) => `home-${i + 1}`);
-  const clock = { rate: 1, wallStartMs: Date.now(), chainStartMs: Date.now() };
+  const [nowMs, periodMs] = [Date.now(), DEFAULT_PERIOD_MS.sharing];
+  const clock = { rate: 1, wallStartMs: nowMs, chainStartMs: nowMs - (nowMs % periodMs) };
   // A sharing market has no grid prices, so the genesis file omits these.
   const fresh = { names, green: () => false, retail: '0', feedIn: '0', currency: 'EUR', ...clock };
   return findNetwork(dir, wanted) ?? makeNetwork(dir, { ...wanted, centresValidate: true }, fresh);
