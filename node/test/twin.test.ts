@@ -1,6 +1,8 @@
 // consensus 8.3: a node asks where its key should be listening whether somebody is there, over real
 // sockets. An address that leads back to the node itself must never stop it.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { test } from 'node:test';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import { peerIdOf } from '../src/net/libp2p/keys.js';
@@ -89,4 +91,21 @@ test('an address may name the key', async () => {
   } finally {
     await first.transport.stop();
   }
+});
+
+test('a process that is too busy to answer the first knock in time is still found', async (t) => {
+  const first = await node(SEED);
+  t.after(() => first.transport.stop());
+  const port = Number(/tcp\/(\d+)/.exec(first.transport.address())?.[1]);
+  let connections = 0;
+  // The first connection gets no answer; later ones reach the node.
+  const relay = createServer((socket) => {
+    socket.on('error', () => undefined);
+    if (++connections === 1) return void socket.resume();
+    socket.pipe(connect(port, '127.0.0.1').on('error', () => undefined)).pipe(socket);
+  }).listen(0, '127.0.0.1');
+  t.after(() => relay.close());
+  await once(relay, 'listening');
+  const address = `/ip4/127.0.0.1/tcp/${(relay.address() as AddressInfo).port}`;
+  assert.equal(await knock(SEED, address), true);
 });

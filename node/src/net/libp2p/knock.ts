@@ -5,6 +5,8 @@ import { createHost } from './host.js';
 import { P2P_CODE } from './keys.js';
 
 const KNOCK_MS = 2000;
+/** A timeout does not show that nobody listens: either machine may be busy. A refusal does. */
+const MAX_KNOCKS = 3;
 
 /** Without the key that it may name: nobody dials his own. undefined: it is none (format 1). */
 function placeOf(address: string): Multiaddr | undefined {
@@ -34,9 +36,14 @@ export async function knock(seed: Uint8Array, address: string): Promise<boolean>
   });
   try {
     await host.start();
-    await host.dial(place, { signal: AbortSignal.timeout(KNOCK_MS) });
+    for (let knocks = 1; ; knocks++) {
+      const signal = AbortSignal.timeout(KNOCK_MS);
+      // The usual case is a refusal: nobody listens there, so nobody else has the key.
+      await host.dial(place, { signal }).catch(() => undefined);
+      if (isSame || !signal.aborted || knocks === MAX_KNOCKS) break;
+    }
   } catch {
-    // The usual case: nobody listens there, so nobody else has the key.
+    // No socket could be opened, so nothing is learnt.
   }
   await host.stop();
   return isSame;
