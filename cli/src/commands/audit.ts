@@ -4,7 +4,7 @@ import { runAudit } from '../../../operator/src/sharing/commands.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `
-It needs the register (DIR/register) and believes the node that it asks, so an
+It needs the register (DIR/register) and trusts the node that it asks, so an
 auditor names a node of their own.
 
 Examples:
