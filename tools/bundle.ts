@@ -5,6 +5,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { bundlePage } from './bundlePages.js';
 import { bundleDesk } from './bundleWeb.js';
 import { licencesOf } from './licences.js';
 
@@ -47,5 +48,6 @@ const modules = await build({
   logLevel: 'warning',
 });
 const page = await bundleDesk(`${DIST}web/src/main.js`, `${DIST}bundle/web`);
-const inputs = [metafile, modules.metafile, page].flatMap((made) => Object.keys(made.inputs));
+const pages = [page, await bundlePage('console'), await bundlePage('member')];
+const inputs = [metafile, modules.metafile, ...pages].flatMap((made) => Object.keys(made.inputs));
 writeFileSync(`${DIST}bundle/LICENCES.txt`, licencesOf(inputs));

@@ -36,7 +36,7 @@ const LEAN_TABLES: Plugin = {
   },
 };
 
-const FOR_BROWSERS = {
+export const FOR_BROWSERS = {
   bundle: true,
   minify: true,
   // Browsers read modules and workers as UTF-8: a Chinese sign is three bytes, its escape six.

@@ -79,6 +79,29 @@ const homes = z.strictObject({
     ),
 });
 
+const isWebAddress = (value: string): boolean =>
+  /^https?:\/\/[^?#]+$/.test(value) && URL.canParse(value);
+
+const webConsole = z.strictObject({
+  host: text(255)
+    .default('127.0.0.1')
+    .describe("Address on which the console and members' pages listen, without encryption."),
+  port: port.default(9300).describe("Port of the console and members' pages."),
+  url: text(255)
+    .refine(isWebAddress, { error: 'expected an address like https://example.org/energy/' })
+    .optional()
+    .describe(
+      'Address at which members reach their pages, usually that of a TLS proxy. Personal links ' +
+        'begin with it. Default: this computer only.',
+    ),
+  backups: text(4096)
+    .optional()
+    .describe(
+      'Folder for the backups that the console makes, best on another disk. Default: backups, ' +
+        'beside this file.',
+    ),
+});
+
 const peer = z.strictObject({
   publicKey: publicKey.describe('Public key of the peer.'),
   address: address.describe('Address at which the peer listens.'),
@@ -136,6 +159,9 @@ export const optionsSchema = z.strictObject({
   keys: keys.prefault({}).describe('Keys of the node.'),
   rpc: rpc.prefault({}).describe('JSON-RPC.'),
   homes: homes.prefault({}).describe('Settings of the port for home programs.'),
+  console: webConsole
+    .optional()
+    .describe("Serve the operator's console and members' pages; for a trading centre only."),
   peers: z
     .array(peer)
     .max(256)
@@ -241,7 +267,14 @@ const fileOf = (path: string): string =>
   path !== '' && existsSync(`${path}/`) ? join(path, 'node.toml') : path;
 
 /** Options that name a file or folder. */
-const PATHS = ['dataDir', 'genesis', 'keys.file', 'keys.beaconFile', 'rpc.tokens'];
+const PATHS = [
+  'dataDir',
+  'genesis',
+  'keys.file',
+  'keys.beaconFile',
+  'rpc.tokens',
+  'console.backups',
+];
 
 /**
  * Relative paths begin at the folder of the file, so that the node starts the same from everywhere,

@@ -79,6 +79,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'light' },
     { to: 'rpc', only: /^rpc\/src\/(?!server\/)/ },
     { to: 'home', types: true },
+    { to: 'operator', from: /^web\/src\/(console|member)\//, types: true },
     { to: 'home', only: /^home\/src\/(agent|my)\// },
     // A key in the browser trades as a home does, and is kept in the same file.
     {
@@ -90,6 +91,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   ],
   operator: [
     ...CLIENT_IMPORTS,
+    { to: 'rpc', from: /^operator\/src\/console\/server\//, only: /^rpc\/src\/server\/page\.ts$/ },
     { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
     { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
     {
@@ -161,8 +163,8 @@ export const PACKAGES: readonly PackageRule[] = [
   },
   {
     name: /^(fastify|@fastify\/.*)$/,
-    by: /^rpc\/(src\/server|test)\//,
-    instead: 'import it in rpc/src/server only',
+    by: /^(rpc\/(src\/server|test)|operator\/src\/console\/server)\//,
+    instead: 'import it in rpc/src/server and operator/src/console/server only',
   },
   {
     name: /^(commander|cli-progress)$/,

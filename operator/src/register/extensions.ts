@@ -1,7 +1,15 @@
 // The subjects that keep tables in the register, in the order of their migrations.
+import { CONSOLE_TABLES } from '../console/tables.js';
+import { DOCUMENT_TABLES } from '../invoices/tables.js';
 import { RUN_TABLES } from '../sharing/tables.js';
 import type { RegisterExtension } from './extension.js';
 import { METER_TABLES } from './meterTables.js';
 import { REGISTER_TABLES } from './schema.js';
 
-export const EXTENSIONS: readonly RegisterExtension[] = [REGISTER_TABLES, METER_TABLES, RUN_TABLES];
+export const EXTENSIONS: readonly RegisterExtension[] = [
+  REGISTER_TABLES,
+  METER_TABLES,
+  RUN_TABLES,
+  DOCUMENT_TABLES,
+  CONSOLE_TABLES,
+];

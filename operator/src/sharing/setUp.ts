@@ -7,9 +7,10 @@ import type { InvoiceData } from '../../../rpc/src/sharing/bill.js';
 import { createLocalDay, findLocalDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Parameters } from '../connection/client.js';
 import { marketOf } from '../connection/marketNow.js';
+import { readCommunity, writeCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { MAX_FIELD_CHARS } from '../register/limits.js';
-import { findSettings, readSettings, type Settings, writeSettings } from '../register/settings.js';
+import { findSettings, type Settings, writeSettings } from '../register/settings.js';
 import { CHAIN_META } from './books.js';
 import { listRuns } from './frozen.js';
 
@@ -26,10 +27,10 @@ export interface SetUp {
 
 export type Issuer = InvoiceData['issuer'];
 
-export const readIssuer = (register: Register): Issuer => ({
-  ...{ address: '', vatId: '', iban: '', ...register.readMeta<Partial<Issuer>>('issuer') },
-  name: readSettings(register).community,
-});
+export function readIssuer(register: Register): Issuer {
+  const { name, address, vatId, iban } = readCommunity(register);
+  return { name, address, vatId, iban };
+}
 
 function selectMarket(parameters: Parameters, id: string | undefined) {
   const all = id === undefined ? parameters.markets : [marketOf({ parameters }, id)];
@@ -91,7 +92,7 @@ export async function setUpSharing(
     writeSettings(register, settings);
     const issuer = readIssuer(register);
     const { address = issuer.address, vatId = issuer.vatId, iban = issuer.iban } = given;
-    register.writeMeta('issuer', { address, vatId, iban });
+    writeCommunity(register, { address, vatId, iban });
     register.writeMeta(CHAIN_META, parameters.chainId);
     return settings;
   });

@@ -1,0 +1,34 @@
+// Every request that the console and members' pages can make, by name.
+import type { z } from 'zod';
+import { backupsRoutes } from './routes/backups.js';
+import { bankRoutes } from './routes/bank.js';
+import { billingRoutes } from './routes/billing.js';
+import { dataRoutes } from './routes/data.js';
+import { explorerRoutes } from './routes/explorer.js';
+import { mailRoutes } from './routes/mail.js';
+import { memberRoutes } from './routes/member.js';
+import { membersRoutes } from './routes/members.js';
+import { neighboursRoutes } from './routes/neighbours.js';
+import { overviewRoutes } from './routes/overview.js';
+import { settingsRoutes } from './routes/settings.js';
+import { tariffsRoutes } from './routes/tariffs.js';
+
+export const ROUTES = {
+  ...backupsRoutes,
+  ...bankRoutes,
+  ...billingRoutes,
+  ...dataRoutes,
+  ...explorerRoutes,
+  ...mailRoutes,
+  ...memberRoutes,
+  ...membersRoutes,
+  ...neighboursRoutes,
+  ...overviewRoutes,
+  ...settingsRoutes,
+  ...tariffsRoutes,
+};
+
+type Routes = typeof ROUTES;
+export type RouteName = keyof Routes;
+export type ParamsOf<Name extends RouteName> = z.input<Routes[Name]['params']>;
+export type ResultOf<Name extends RouteName> = Awaited<ReturnType<Routes[Name]['run']>>;

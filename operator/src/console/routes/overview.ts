@@ -1,0 +1,23 @@
+// What the console's frame and its first view show.
+import { z } from 'zod';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { findLocalDay, formatDay } from '../../../../rpc/src/sharing/calendar.js';
+import { readCommunity } from '../../register/community.js';
+import { defineQuery } from '../route.js';
+
+export const overviewRoutes = {
+  session: defineQuery({
+    params: z.strictObject({}),
+    async run({ register, client, operator, publicUrl }) {
+      const { name, zone } = readCommunity(register);
+      const { chainId, money, markets, ...chain } = await client.call('chain_parameters', {});
+      return {
+        ...{ operator, publicUrl, chainId, zone, community: name || chain.name },
+        ...{ currency: money.currency, priceDecimals: Number(money.priceDecimals) },
+        today: formatDay(findLocalDay(zone, register.now())),
+        /** Whether it bills afterwards from the DSO's files; otherwise members prepay. */
+        isSharing: markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks')),
+      };
+    },
+  }),
+};

@@ -1,0 +1,13 @@
+// JSON that keeps `bigint`, written as {"$n": "12"}. The console's private API and the register's
+// documents use it; JSON-RPC does not.
+
+export const writeTaggedJson = (value: unknown): string =>
+  JSON.stringify(value ?? null, (_, one) => (typeof one === 'bigint' ? { $n: String(one) } : one));
+
+const INTEGER = /^-?\d{1,40}$/;
+
+/** Throws SyntaxError. */
+export const readTaggedJson = (text: string): unknown =>
+  JSON.parse(text, (_, one) =>
+    typeof one?.$n === 'string' && INTEGER.test(one.$n) ? BigInt(one.$n) : one,
+  );

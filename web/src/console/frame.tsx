@@ -1,0 +1,87 @@
+// The console's frame: the community's name, the list of views, and the view that the address names.
+import type { ComponentType, JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { Blocks, CalendarDays, House, Landmark, Network, ReceiptText } from 'lucide-preact';
+import { Settings, Tag, UsersRound } from 'lucide-preact';
+import { wordsOf } from '../show/language.js';
+import { unit } from '../show/numbers.js';
+import { renew } from '../source/renew.js';
+import { hrefOf, route } from '../source/route.js';
+import { useQuery } from './kit/hooks.js';
+import { Notice } from './kit/notice.js';
+import { session } from './kit/session.js';
+
+const VIEWS = {
+  overview: [House, async () => (await import('./views/overview/overview.js')).OverviewView],
+  members: [UsersRound, async () => (await import('./views/members/members.js')).MembersView],
+  data: [CalendarDays, async () => (await import('./views/data/data.js')).DataView],
+  tariffs: [Tag, async () => (await import('./views/tariffs/tariffs.js')).TariffsView],
+  billing: [ReceiptText, async () => (await import('./views/billing/billing.js')).BillingView],
+  bank: [Landmark, async () => (await import('./views/bank/bank.js')).BankView],
+  neighbours: [
+    Network,
+    async () => (await import('./views/neighbours/neighbours.js')).NeighboursView,
+  ],
+  explorer: [Blocks, async () => (await import('./views/explorer/explorer.js')).ExplorerView],
+  settings: [Settings, async () => (await import('./views/settings/settings.js')).SettingsView],
+} as const;
+type ViewName = keyof typeof VIEWS;
+
+const words = wordsOf<Record<ViewName | 'views', string>>({
+  en: {
+    ...{ views: 'Views', overview: 'Overview', members: 'Members', data: 'Meter data' },
+    ...{ tariffs: 'Prices', billing: 'Invoices', bank: 'Bank', neighbours: 'Machines' },
+    ...{ explorer: 'Explorer', settings: 'Settings' },
+  },
+  de: {
+    ...{ views: 'Ansichten', overview: 'Übersicht', members: 'Mitglieder', data: 'Messdaten' },
+    ...{ tariffs: 'Preise', billing: 'Rechnungen', bank: 'Bank', neighbours: 'Rechner' },
+    ...{ explorer: 'Explorer', settings: 'Einstellungen' },
+  },
+  zh: {
+    ...{ views: '视图', overview: '概览', members: '成员', data: '电表数据' },
+    ...{ tariffs: '价格', billing: '账单', bank: '银行', neighbours: '节点' },
+    ...{ explorer: '区块浏览器', settings: '设置' },
+  },
+});
+
+function View({ name }: { readonly name: ViewName }): JSX.Element | null {
+  const [loaded, setLoaded] = useState<{ readonly Part: ComponentType }>();
+  useEffect(() => void VIEWS[name][1]().then((Part) => setLoaded({ Part }), renew), [name]);
+  return loaded === undefined ? null : <loaded.Part />;
+}
+
+export function Frame(): JSX.Element {
+  const query = useQuery('session', {});
+  const { data } = query;
+  useEffect(() => {
+    if (data === undefined) return;
+    const { currency, priceDecimals, zone } = data;
+    unit.value = { currency, priceDecimals, timeZone: zone };
+    document.title = data.community;
+    session.value = data;
+  }, [data]);
+  const asked = route.value.view;
+  const view = Object.hasOwn(VIEWS, asked) ? (asked as ViewName) : 'overview';
+  return (
+    <div class="console">
+      <header class="side">
+        <strong>{session.value?.community}</strong>
+        <nav aria-label={words().views}>
+          {(Object.keys(VIEWS) as ViewName[]).map((name) => {
+            const [Icon] = VIEWS[name];
+            return (
+              <a key={name} href={hrefOf(name)} aria-current={name === view ? 'page' : undefined}>
+                <Icon aria-hidden="true" />
+                {words()[name]}
+              </a>
+            );
+          })}
+        </nav>
+      </header>
+      <main>
+        {session.value === undefined ? <Notice of={query} /> : <View key={view} name={view} />}
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+// Requests of the console and of a member's page to their server (operator/src/console).
+import { signal } from '@preact/signals';
+import type { ParamsOf, ResultOf, RouteName } from '../../../../operator/src/console/routeTable.js';
+import { readTaggedJson, writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
+import { saveFile } from '../../source/save.js';
+
+export type { ParamsOf, ResultOf, RouteName };
+
+export class Failure extends Error {
+  readonly code: string;
+
+  constructor(code: string, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+export interface Progress {
+  readonly step: string;
+  readonly done: number;
+  readonly total: number;
+}
+
+/** Each page sets these before its first request. */
+export const connection = {
+  /** Relative to the page, so that it works below any path of a proxy. */
+  base: 'api/',
+  /** The operator's session or the member's link. */
+  token: signal(''),
+  /** Asks for the password again, and says whether the server took it. */
+  confirmPassword: async (): Promise<boolean> => false,
+};
+
+async function post(name: string, body: BodyInit, type: string): Promise<Response> {
+  const headers = { authorization: `Bearer ${connection.token.value}`, 'content-type': type };
+  const request = { method: 'POST', headers, body };
+  const response = await fetch(connection.base + name, request).catch(() => undefined);
+  if (response?.ok) return response;
+  const failure = await response?.json().catch(() => undefined);
+  if (failure?.code === 'RPC_TOKEN') connection.token.value = '';
+  throw new Failure(failure?.code ?? 'RPC_UNREACHABLE', failure?.message ?? '');
+}
+
+const postJson = (name: string, params: unknown): Promise<Response> =>
+  post(name, writeTaggedJson(params), 'application/json');
+
+/** For the requests of the server itself, such as signing in. */
+export const callServer = async <Result>(name: string, params: unknown = {}): Promise<Result> =>
+  readTaggedJson(await (await postJson(name, params)).text()) as Result;
+
+const STILL_RUNNING = 202;
+type OnProgress = (progress: Progress) => void;
+
+/** Asks for the password where the server wants it, and waits for the end of long work. */
+async function request(name: string, params: unknown, onProgress?: OnProgress): Promise<Response> {
+  let response = await postJson(name, params).catch(async (failure: Failure) => {
+    if (failure.code !== 'PASSWORD_NEEDED' || !(await connection.confirmPassword())) throw failure;
+    return postJson(name, params);
+  });
+  while (response.status === STILL_RUNNING) {
+    const { job, progress } = (await response.json()) as { job: string; progress?: Progress };
+    if (progress !== undefined) onProgress?.(progress);
+    response = await postJson('job', { job });
+  }
+  return response;
+}
+
+/** Throws Failure. */
+export async function call<Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name>,
+  onProgress?: OnProgress,
+): Promise<ResultOf<Name>> {
+  return readTaggedJson(await (await request(name, params, onProgress)).text()) as ResultOf<Name>;
+}
+
+/** Saves the file that a route returns as a `Download`. Throws Failure. */
+export async function download<Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name>,
+  onProgress?: OnProgress,
+): Promise<void> {
+  const response = await request(name, params, onProgress);
+  const fileName = decodeURIComponent(response.headers.get('x-file-name') ?? name);
+  saveFile(fileName, response.headers.get('content-type') ?? '', await response.blob());
+}
+
+/** Returns the id that a route passes to `findUpload`. Throws Failure. */
+export async function uploadFile(file: File): Promise<string> {
+  const name = `upload?${new URLSearchParams({ name: file.name })}`;
+  const response = await post(name, file, 'application/octet-stream');
+  return ((await response.json()) as { id: string }).id;
+}

@@ -1,0 +1,29 @@
+// Cents, shared energy and calendar days as the reader's language writes them.
+import { language } from '../../show/language.js';
+import { amountText, energy, unit } from '../../show/numbers.js';
+
+export const formatCents = (cents: bigint): string => amountText(String(Number(cents) / 100));
+
+export const formatMicroKwh = (microKwh: bigint): string => energy(Number(microKwh) / 1000);
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function format(ms: number, options: Intl.DateTimeFormatOptions): string {
+  const locale = language.value === 'en' ? 'en-GB' : language.value;
+  const key = locale + JSON.stringify(options);
+  const made = formats.get(key) ?? new Intl.DateTimeFormat(locale, options);
+  formats.set(key, made);
+  return made.format(ms);
+}
+
+/** `day` is written as 2026-04-30. */
+export const formatDate = (day: string): string =>
+  format(Date.parse(day), { dateStyle: 'medium', timeZone: 'UTC' });
+
+/** `month` is written as 2026-04, or is one of its days. */
+export const formatMonth = (month: string): string =>
+  format(Date.parse(month), { month: 'long', year: 'numeric', timeZone: 'UTC' });
+
+/** In the community's time zone. */
+export const formatTime = (ms: number): string =>
+  format(ms, { dateStyle: 'medium', timeStyle: 'short', timeZone: unit.value.timeZone });

@@ -1,0 +1,75 @@
+// Loading and changing data from a view.
+import { signal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
+import { writeTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
+import { call, Failure, type ParamsOf, type Progress } from './api.js';
+import type { ResultOf, RouteName } from './api.js';
+
+/** Rises after every action, which makes all visible queries load again. */
+const changes = signal(0);
+
+export interface Status {
+  readonly isBusy: boolean;
+  readonly progress?: Progress | undefined;
+  readonly failure?: Failure | undefined;
+}
+
+export interface Query<Result> extends Status {
+  /** Stays while the same request is loaded again. */
+  readonly data?: Result | undefined;
+}
+
+const toFailure = (error: unknown): Failure =>
+  error instanceof Failure ? error : new Failure('RPC_FAULT', String(error));
+
+/** With `params` undefined, nothing is loaded. */
+export function useQuery<Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name> | undefined,
+): Query<ResultOf<Name>> {
+  const key = params === undefined ? '' : `${name} ${writeTaggedJson(params)}`;
+  const [state, setState] = useState<Query<ResultOf<Name>> & { key: string }>();
+  const version = changes.value;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for name and params
+  useEffect(() => {
+    if (params === undefined) return;
+    let isWanted = true;
+    const update = (next: Query<ResultOf<Name>>): void => {
+      if (isWanted)
+        setState((old) => ({ key, data: old?.key === key ? old.data : undefined, ...next }));
+    };
+    call(name, params, (progress) => update({ isBusy: true, progress })).then(
+      (data) => update({ isBusy: false, data }),
+      (error) => update({ isBusy: false, data: undefined, failure: toFailure(error) }),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [key, version]);
+  return state?.key === key ? state : { isBusy: params !== undefined };
+}
+
+export interface Action extends Status {
+  /** Resolves with undefined after a failure, which `Notice` then shows. */
+  run<Result>(
+    work: (onProgress: (progress: Progress) => void) => Promise<Result>,
+  ): Promise<Result | undefined>;
+}
+
+export function useAction(): Action {
+  const [status, setStatus] = useState<Status>({ isBusy: false });
+  const run: Action['run'] = async (work) => {
+    setStatus({ isBusy: true });
+    try {
+      const result = await work((progress) => setStatus({ isBusy: true, progress }));
+      setStatus({ isBusy: false });
+      return result;
+    } catch (error) {
+      setStatus({ isBusy: false, failure: toFailure(error) });
+      return undefined;
+    } finally {
+      changes.value++;
+    }
+  };
+  return { ...status, run };
+}

@@ -1,0 +1,1 @@
+export const NeighboursView = (): null => null;
