@@ -16,8 +16,8 @@ Examples:
 
 const EDIT_HELP = `
 Fields of a member: number, name, address, mail, iban, mandate, mandateDate,
-vat, vatId, group, account. Fields of a point: point, direction, from, to,
-factor, fraction, rank. An empty value clears a field.
+vat, vatId, group, account, language. Fields of a point: point, direction, from,
+to, factor, fraction, rank. An empty value clears a field.
 
 Examples:
   $ busbar members edit M1 group=reduced --dir ./net

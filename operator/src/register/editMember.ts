@@ -9,6 +9,7 @@ import {
   DIRECTIONS,
   type FieldReader,
   IBAN,
+  LANGUAGE,
   MAIL,
   POINT,
   RANK,
@@ -30,7 +31,7 @@ import { listHolders, type Point, savePoint } from './points.js';
 
 const DAY: FieldReader<number> = { expected: 'a date', read: parseDay };
 const DETAIL_READERS: Readonly<Partial<Record<keyof MemberDetails, FieldReader<string>>>> = {
-  ...{ mail: MAIL, iban: IBAN, vat: VAT, account: ACCOUNT },
+  ...{ mail: MAIL, iban: IBAN, vat: VAT, account: ACCOUNT, language: LANGUAGE },
   mandateDate: { expected: 'a date', read: (text) => formatDay(parseDay(text)) },
   address: { ...TEXT, read: (text) => TEXT.read(text.replaceAll('\\n', '\n')) },
 };

@@ -3,6 +3,7 @@
 import { printAccount, accountIn } from '../../../core/src/ids.js';
 import { ibanIn } from '../../../home/src/money/transfer.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
+import { LANGUAGES, type Language } from '../../../rpc/src/statement/words.js';
 import { words } from '../data/names.js';
 import { MAX_FIELD_CHARS, MAX_RANK } from './limits.js';
 import { VAT_STATUSES, type VatStatus } from './members.js';
@@ -30,6 +31,7 @@ const COLUMN_NAMES = {
   vatId: 'vat id, vat number, uid, uid nummer, ust id, ust idnr, umsatzsteuernr, btw nummer',
   group: 'group, tariff group, tariff, tarif, tarifgruppe, gruppe, groupe, tarief, tarifa',
   account: 'account, chain account, busbar account',
+  language: 'language, sprache, langue, taal, idioma, 语言',
   point: `point, metering point, meter, meter number, zählpunkt, zählpunktnummer,
     zählpunktbezeichnung, messpunkt, marktlokation, malo, zählernummer, zähler, compteur, pdl, prm,
     pod, ean, ean code, meternummer, cups, nmi, 电表号`,
@@ -106,6 +108,12 @@ export const VAT: FieldReader<VatStatus> = createChoice(VAT_STATUSES.join(', '),
   ['exempt', 'exempt, small business, kleinunternehmer, befreit'],
   ['liable', 'liable, yes, ja, oui, true, x, 1, pflichtig, ust pflichtig, assujetti'],
   ['reverse-charge', 'reverse charge'],
+]);
+
+export const LANGUAGE: FieldReader<Language> = createChoice(LANGUAGES.join(', '), [
+  ['en', 'en, english, englisch, 英语, 英文'],
+  ['de', 'de, german, deutsch, 德语, 德文'],
+  ['zh', 'zh, chinese, chinesisch, 中文, 汉语'],
 ]);
 
 export const DIRECTIONS: FieldReader<readonly Direction[]> = createChoice<readonly Direction[]>(

@@ -15,6 +15,7 @@ import {
   type FieldReader,
   findField,
   IBAN,
+  LANGUAGE,
   MAIL,
   PERCENT_SIGN,
   POINT,
@@ -148,6 +149,7 @@ class RowReader implements Findings {
       vatId: text('vatId'),
       group: text('group'),
       account: this.#read(row, 'account', ACCOUNT, this.warnings),
+      language: this.#read(row, 'language', LANGUAGE, this.warnings),
     });
     return { line: row.line, details, points: this.#readPoints(row) };
   }

@@ -1,6 +1,7 @@
 // The members of the register.
 import { randomBytes } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { Language } from '../../../rpc/src/statement/words.js';
 import type { Register } from './database.js';
 
 /** `exempt` is a small business that charges no VAT; `liable` charges it on what it sells. */
@@ -25,6 +26,8 @@ export interface MemberDetails {
   readonly group: string;
   /** The member's account on the chain, as printed. */
   readonly account: string;
+  /** Of invoices and mail; empty for the community's. */
+  readonly language: Language | '';
 }
 
 export interface Member extends MemberDetails {
@@ -37,7 +40,7 @@ export interface Member extends MemberDetails {
 const SECRET_BYTES = 32;
 const NO_DETAILS: MemberDetails = {
   ...{ number: '', name: '', address: '', mail: '', iban: '', mandate: '', mandateDate: '' },
-  ...{ vat: 'private', vatId: '', group: '', account: '' },
+  ...{ vat: 'private', vatId: '', group: '', account: '', language: '' },
 };
 export const DETAIL_NAMES = Object.keys(NO_DETAILS) as readonly (keyof MemberDetails)[];
 const COLUMNS = DETAIL_NAMES.map((name) => `"${name}"`).join(', ');
