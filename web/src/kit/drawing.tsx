@@ -1,5 +1,5 @@
 // A drawing as wide as its place: letters and lines keep their size on a phone.
-import type { ComponentChildren, TargetedPointerEvent } from 'preact';
+import type { ComponentChildren, TargetedMouseEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Patterns } from './sources.js';
 
@@ -11,8 +11,7 @@ interface DrawingProps {
   readonly draw: (width: number) => ComponentChildren;
   /** Part of the width at which somebody points, 0 to 1; undefined: nobody does any more. */
   readonly onPoint?: (part: number | undefined) => void;
-  /** After `onPoint` of the same place. */
-  readonly onTap?: () => void;
+  readonly onTap?: (part: number) => void;
 }
 
 /** Until it is measured: that of a small phone. */
@@ -30,13 +29,16 @@ export function Drawing({ label, height, draw, onPoint, onTap }: DrawingProps) {
     observer.observe(current);
     return () => observer.disconnect();
   }, []);
-  const point = ({ currentTarget, clientX }: TargetedPointerEvent<SVGSVGElement>): void => {
+  const findPart = ({ currentTarget, clientX }: TargetedMouseEvent<SVGSVGElement>): number => {
     const { left, width: wide } = currentTarget.getBoundingClientRect();
-    onPoint?.((clientX - left) / wide);
+    return (clientX - left) / wide;
   };
+  const point = (event: TargetedMouseEvent<SVGSVGElement>): void => onPoint?.(findPart(event));
   const leave = (): void => onPoint?.(undefined);
   const events = onPoint && { onPointerMove: point, onPointerDown: point, onPointerLeave: leave };
-  const tap = onTap && { onClick: onTap };
+  const tap = onTap && {
+    onClick: (event: TargetedMouseEvent<SVGSVGElement>) => onTap(findPart(event)),
+  };
   return (
     <div ref={place} class="drawing">
       <svg {...events} {...tap} width={width} height={height} role="img" aria-label={label}>

@@ -1,8 +1,11 @@
-// Where energy comes from and goes to: one colour and one pattern each, the same on every view.
+// Where energy comes from and goes to: one colour each, the same on every view. Readers who cannot
+// tell the colours apart switch patterns on in the settings.
+import { signal } from '@preact/signals';
 import { wordsOf } from '../show/language.js';
+import { keep, kept } from '../source/kept.js';
+import { type Source, SOURCES } from './energyBars.js';
 
-export const SOURCES = ['roof', 'battery', 'neighbours', 'grid'] as const;
-export type Source = (typeof SOURCES)[number];
+export { type Source, SOURCES };
 
 export const sourceNames = wordsOf<Readonly<Record<Source | 'home', string>>>({
   en: { roof: 'Roof', battery: 'Battery', neighbours: 'Neighbours', grid: 'Grid', home: 'Home' },
@@ -10,7 +13,15 @@ export const sourceNames = wordsOf<Readonly<Record<Source | 'home', string>>>({
   de: { roof: 'Dach', battery: 'Batterie', neighbours: 'Nachbarn', grid: 'Netz', home: 'Haus' },
 });
 
-/** Textures for who does not see the colours apart. */
+const SETTING = 'busbar.patterns';
+
+export const hasPatterns = signal(kept(SETTING) !== null);
+
+export function choosePatterns(isOn: boolean): void {
+  keep(SETTING, isOn ? 'on' : null);
+  hasPatterns.value = isOn;
+}
+
 const MARKS: Readonly<Record<Source, string>> = {
   roof: '',
   battery: 'M0 4H8',
@@ -18,31 +29,30 @@ const MARKS: Readonly<Record<Source, string>> = {
   grid: 'M4 0V8M0 4H8',
 };
 
-/** Once in each drawing, before it is filled with `fillOf`. */
-export const Patterns = () => (
-  <defs>
-    {SOURCES.map((source) => (
-      <pattern key={source} id={`of-${source}`} width="8" height="8" patternUnits="userSpaceOnUse">
-        <rect width="8" height="8" fill={`var(--${source})`} />
-        <path d={MARKS[source]} stroke="var(--ground)" stroke-opacity="0.35" stroke-width="1.5" />
-      </pattern>
-    ))}
-    {SOURCES.map((source) => (
-      <pattern
-        key={source}
-        id={`plan-${source}`}
-        width="4"
-        height="4"
-        patternUnits="userSpaceOnUse"
-      >
-        <path d="M-1 1L1 -1M0 4L4 0M3 5L5 3" stroke={`var(--${source})`} stroke-width="1.2" />
-      </pattern>
-    ))}
-  </defs>
+/** Once in each drawing that is filled with `paintOf`. */
+export const Patterns = () =>
+  hasPatterns.value ? (
+    <defs>
+      {SOURCES.map((source) => (
+        <pattern
+          key={source}
+          id={`of-${source}`}
+          width="8"
+          height="8"
+          patternUnits="userSpaceOnUse"
+        >
+          <rect width="8" height="8" fill={`var(--${source})`} />
+          <path d={MARKS[source]} stroke="var(--ground)" stroke-opacity="0.6" stroke-width="1.5" />
+        </pattern>
+      ))}
+    </defs>
+  ) : null;
+
+export const paintOf = (source: Source, _isPlanned = false): string =>
+  hasPatterns.value ? `url(#of-${source})` : `var(--${source})`;
+
+export const Swatch = ({ of }: { readonly of: Source }) => (
+  <svg class="swatch" aria-hidden="true">
+    <rect width="12" height="12" fill={paintOf(of)} />
+  </svg>
 );
-
-/** Hatched where it is only planned. */
-export const paintOf = (source: Source, isPlanned = false): string =>
-  `url(#${isPlanned ? 'plan' : 'of'}-${source})`;
-
-export const Swatch = ({ of }: { readonly of: Source }) => <i class={`swatch ${of}`} />;

@@ -63,7 +63,7 @@ export const percent = (part: number): string =>
   format(part, { style: 'percent', maximumFractionDigits: 0 });
 
 const times = new Map<string, Intl.DateTimeFormat>();
-function time(ms: Whole, options: Intl.DateTimeFormatOptions): string {
+export function time(ms: Whole, options: Intl.DateTimeFormatOptions): string {
   const { timeZone } = unit.value;
   const name = `${language.value}${timeZone}${JSON.stringify(options)}`;
   const made =
@@ -122,5 +122,7 @@ export const energyText = (text: string): string => `${thousands(Number(text), 1
 /** An account that has no name. */
 export const shortName = (account: string): string =>
   account === '' ? '–' : `${account.slice(0, 7)}…${account.slice(-4)}`;
+
+export const decimal = (value: number): string => format(value, { maximumFractionDigits: 4 });
 
 export const whole = (value: number): string => format(value, digits(0));

@@ -1,0 +1,75 @@
+// Chooses a day, week, month or year, and steps to the previous or next one.
+import { ChevronLeft, ChevronRight } from 'lucide-preact';
+import { wordsOf } from '../show/language.js';
+import { day, month, shortDay, time } from '../show/numbers.js';
+import {
+  findNextSpan,
+  findPreviousSpan,
+  findSpan,
+  type Span,
+  SPAN_KINDS,
+  type SpanKind,
+} from './spans.js';
+
+const words = wordsOf({
+  en: { day: 'Day', week: 'Week', month: 'Month', year: 'Year', back: 'Earlier', on: 'Later' },
+  zh: { day: '日', week: '周', month: '月', year: '年', back: '更早', on: '更晚' },
+  de: { day: 'Tag', week: 'Woche', month: 'Monat', year: 'Jahr', back: 'Früher', on: 'Später' },
+});
+
+export function describeSpan({ kind, fromMs, toMs }: Span): string {
+  if (kind === 'week') return `${shortDay(fromMs)} – ${shortDay(toMs - 1)}`;
+  if (kind === 'year') return time(fromMs, { year: 'numeric' });
+  return kind === 'day' ? day(fromMs) : month(fromMs);
+}
+
+interface SpanSwitchProps {
+  readonly span: Span;
+  readonly onChange: (span: Span) => void;
+  /** The first and the last moment for which there can be data. */
+  readonly firstMs?: number | undefined;
+  readonly lastMs: number;
+}
+
+export function SpanSwitch({ span, onChange, firstMs = 0, lastMs }: SpanSwitchProps) {
+  const choose = (kind: SpanKind): void =>
+    onChange(findSpan(kind, Math.min(lastMs, span.toMs - 1), span.timeZone));
+  return (
+    <div class="span-switch">
+      <div class="choice">
+        {SPAN_KINDS.map((kind) => (
+          <button
+            key={kind}
+            type="button"
+            class="plain"
+            aria-pressed={kind === span.kind}
+            onClick={() => choose(kind)}
+          >
+            {words()[kind]}
+          </button>
+        ))}
+      </div>
+      <div class="stepper">
+        <button
+          type="button"
+          class="icon"
+          aria-label={words().back}
+          disabled={span.fromMs <= firstMs}
+          onClick={() => onChange(findPreviousSpan(span))}
+        >
+          <ChevronLeft />
+        </button>
+        <b aria-live="polite">{describeSpan(span)}</b>
+        <button
+          type="button"
+          class="icon"
+          aria-label={words().on}
+          disabled={span.toMs > lastMs}
+          onClick={() => onChange(findNextSpan(span))}
+        >
+          <ChevronRight />
+        </button>
+      </div>
+    </div>
+  );
+}
