@@ -19,7 +19,11 @@ const require = requireOf(import.meta.url);`;
 
 rmSync(`${DIST}bundle`, { recursive: true, force: true });
 const { metafile } = await build({
-  entryPoints: [`${DIST}cli/src/main.js`, `${DIST}node/src/crypto/verifyWorker.js`],
+  entryPoints: [
+    `${DIST}cli/src/main.js`,
+    `${DIST}node/src/crypto/verifyWorker.js`,
+    `${DIST}operator/src/console/server/consoleWorker.js`,
+  ],
   entryNames: '[name]',
   outdir: OUT,
   bundle: true,

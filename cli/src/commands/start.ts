@@ -5,6 +5,7 @@ import { setFlagsFromString } from 'node:v8';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
+import { createConsoleStarter } from '../../../operator/src/console/server/thread.js';
 import { programVersion } from '../../../operator/src/installation.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
@@ -77,12 +78,11 @@ export function register(program: Command): void {
       // Nobody is asked: a node also starts where no person is.
       const password = passwordGiven(options);
       const status = await runProcess(
-        config.map((file) => ({
-          options: loadOptions(file),
-          version,
-          password,
-          liveSink: loadLiveSink(file),
-        })),
+        config.map((file) => {
+          const node = loadOptions(file);
+          const onStarted = node.console && createConsoleStarter(file);
+          return { options: node, version, password, liveSink: loadLiveSink(file), onStarted };
+        }),
       );
       // Sockets of a library may linger; everything that matters is on the disk.
       process.exit(status);

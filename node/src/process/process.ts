@@ -65,6 +65,8 @@ export interface ProcessOptions {
   readonly password: string | undefined;
   /** Stores live readings in the register beside the node. */
   readonly liveSink?: LiveSink | undefined;
+  /** Starts what runs beside the node with its key, once the node answers. */
+  readonly onStarted?: ((seed: Uint8Array, log: Log) => void) | undefined;
 }
 
 const clockOf = (genesis: Genesis): NodeClock => {
@@ -216,6 +218,7 @@ async function start(
     },
   });
   const stopWatching = watchGauges(metrics, service.parts);
+  run.onStarted?.(seed, log);
   return {
     close() {
       stopWatching();

@@ -44,6 +44,8 @@ export interface Actor {
   readonly chainId: Hash;
   readonly signer: KeyPair;
   readonly account: AccountId;
+  /** Throws to refuse a transaction before it is signed. */
+  readonly checkTx?: (tx: Pick<Tx, 'kind' | 'body'>) => Promise<void>;
 }
 
 export const bytesOf = (hex: string): Uint8Array => {
@@ -67,7 +69,14 @@ export async function accountOfPublicKey(
 export async function openActor(options: SubmitOptions): Promise<Actor> {
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
-  const signer = await openSigner(options, parameters.demo);
+  return createActor(client, parameters, await openSigner(options, parameters.demo));
+}
+
+export async function createActor(
+  client: RpcClient,
+  parameters: Parameters,
+  signer: KeyPair,
+): Promise<Actor> {
   const chainId = asHash(bytesOf(parameters.chainId));
   const account = await accountOfPublicKey({ client, parameters }, signer.publicKey);
   return { client, parameters, scale: scaleOf(parameters), chainId, signer, account };
@@ -128,6 +137,7 @@ export async function submitTx<K extends TxKind>(
   const { client, chainId, signer, account } = actor;
   if (tx.kind !== 'terms') checkMarket(actor, tx.body);
   checkTexts(tx);
+  await actor.checkTx?.(tx as Pick<Tx, 'kind' | 'body'>);
   await checkOffered(actor, tx as Pick<Tx, 'kind' | 'body'>);
   const validFrom = tx.once?.fromMs ?? (await finalTime(client));
   const validUntil = (validFrom +

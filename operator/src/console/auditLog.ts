@@ -1,0 +1,40 @@
+// Who did what in the console. No request can change or delete an entry.
+import type { Register } from '../register/database.js';
+
+export interface AuditEntry {
+  readonly id: number;
+  readonly timeMs: number;
+  readonly operator: string;
+  readonly action: string;
+  readonly details: string;
+  /** `done`, an error code, or `started` for an action that was interrupted or still runs. */
+  readonly outcome: string;
+}
+
+const MAX_DETAIL_CHARS = 500;
+export const AUDIT_PAGE_ENTRIES = 50;
+
+/** Returns the entry's id. */
+export function addAuditEntry(
+  register: Register,
+  entry: Omit<AuditEntry, 'id' | 'timeMs'>,
+): number {
+  const { operator, action, outcome } = entry;
+  const details = entry.details.replaceAll('\0', '').slice(0, MAX_DETAIL_CHARS);
+  const sql = 'INSERT INTO audit_log VALUES (NULL, ?, ?, ?, ?, ?)';
+  return register.transact(
+    () => register.run(sql, register.now(), operator, action, details, outcome).id,
+  );
+}
+
+export function setAuditOutcome(register: Register, id: number, outcome: string): void {
+  const sql = 'UPDATE audit_log SET outcome = ? WHERE id = ?';
+  register.transact(() => register.run(sql, outcome, id));
+}
+
+/** Newest first. */
+export const listAuditEntries = (register: Register, beforeId?: number): AuditEntry[] =>
+  register.all<AuditEntry>(
+    'SELECT * FROM audit_log WHERE id < ? ORDER BY id DESC LIMIT ?',
+    ...[beforeId ?? Number.MAX_SAFE_INTEGER, AUDIT_PAGE_ENTRIES],
+  );

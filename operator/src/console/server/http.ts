@@ -1,0 +1,177 @@
+// The console's HTTP server: a member's page at /, the console at /console/, and their API at /api/.
+// Every address in the pages is relative, so a proxy may serve them below any path. Tokens travel
+// in a header and never in a cookie, so another site cannot act with them.
+import type { Readable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { loadOptions } from '../../../../node/src/config.js';
+import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
+import { Page } from '../../../../rpc/src/server/page.js';
+import type { Office } from '../route.js';
+import { Jobs } from './jobs.js';
+import * as limits from './limits.js';
+import { type ConsoleSetup, describeFailure, openConsoleOffice, perform } from './perform.js';
+import { type Answer, type Caller, type Handler, Requests } from './requests.js';
+import type { LogEntry } from './thread.js';
+import { checkUploadSize, clearUploads, saveUpload } from './uploads.js';
+
+export interface ServerOptions {
+  readonly log: (entry: LogEntry) => void;
+  /** The clock, in ms since 1970. */
+  readonly now?: () => number;
+}
+
+export interface ConsoleServer {
+  /** Ends in a slash. */
+  readonly url: string;
+  close(): Promise<void>;
+}
+
+const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
+const STATUS_BY_CODE: Readonly<Record<string, number>> = {
+  ...{ RPC_TOKEN: 401, NOT_ALLOWED: 403, PASSWORD_NEEDED: 403, NOT_FOUND: 404 },
+  ...{ TOO_LARGE: 413, RPC_LIMIT: 429, OWN_FAULT: 500 },
+};
+
+function describeCaller({ headers, socket }: FastifyRequest): Caller {
+  const peer = socket.remoteAddress ?? '';
+  const isLocal = LOOPBACK.test(peer);
+  // A proxy appends the address that it saw; the earlier entries are the client's own claim.
+  const forwarded = String(headers['x-forwarded-for'] ?? '')
+    .split(',')
+    .at(-1)
+    ?.trim();
+  const protocol = headers['x-forwarded-proto'];
+  return {
+    token: /^Bearer (\S{1,100})$/.exec(headers.authorization ?? '')?.[1] ?? '',
+    address: ((isLocal && forwarded) || peer).slice(0, 64),
+    isProtected: protocol === undefined ? isLocal : protocol === 'https',
+  };
+}
+
+function createSender(log: ServerOptions['log']) {
+  return (reply: FastifyReply, answer: Answer): FastifyReply => {
+    if (answer.kind === 'json') return reply.type('application/json').send(answer.text);
+    if (answer.kind === 'running')
+      return reply.code(202).send({ job: answer.job.id, progress: answer.job.progress });
+    if (answer.kind === 'file') {
+      const { name, type, bytes } = answer;
+      const fileName = encodeURIComponent(Buffer.from(name).toString());
+      reply.headers({ 'content-disposition': 'attachment', 'x-file-name': fileName });
+      return reply.type(type).send(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+    }
+    const { code, message, stack } = answer;
+    if (stack !== undefined)
+      log({ level: 'error', fields: { code, error: stack }, message: 'the console hit a bug' });
+    return reply.code(STATUS_BY_CODE[code] ?? 400).send({ code, message });
+  };
+}
+
+function readParams(body: unknown): unknown {
+  try {
+    return readTaggedJson(String(body));
+  } catch {
+    throw new ProtocolError('USAGE', 'the request is not JSON');
+  }
+}
+
+function addApi(app: FastifyInstance, parts: { office: Office; jobs: Jobs } & ServerOptions): void {
+  const { office, jobs, log } = parts;
+  const [requests, send] = [new Requests(office, jobs), createSender(log)];
+  app.removeAllContentTypeParsers();
+  app.addContentTypeParser('application/json', { parseAs: 'string' }, (_, body, done) =>
+    done(null, body),
+  );
+  app.addContentTypeParser('application/octet-stream', (_, body, done) => done(null, body));
+  app.setErrorHandler((error: Error & { statusCode?: number }, _, reply) => {
+    const code = error.statusCode === 413 ? 'TOO_LARGE' : 'USAGE';
+    const isClientFault = (error.statusCode ?? 500) < 500;
+    return send(
+      reply,
+      describeFailure(isClientFault ? new ProtocolError(code, error.message) : error),
+    );
+  });
+  app.setNotFoundHandler((_, reply) =>
+    send(reply, { kind: 'failure', code: 'NOT_FOUND', message: 'there is no such page' }),
+  );
+  let chainId: string | undefined;
+  app.get('/api/ping', async (_, reply) => {
+    chainId ??= (await office.client.call('node_status', {}).catch(() => undefined))?.chainId;
+    return reply.code(chainId === undefined ? 503 : 200).send({ chainId });
+  });
+  const admitUpload = async (request: FastifyRequest): Promise<void> => {
+    requests.requireSession(describeCaller(request));
+    checkUploadSize(Number(request.headers['content-length'] ?? 0));
+    if (request.headers['content-type'] !== 'application/octet-stream')
+      throw new ProtocolError('USAGE', 'content-type must be application/octet-stream');
+  };
+  app.post('/api/upload', { onRequest: admitUpload }, async ({ query, raw }, reply) => {
+    const name = String((query as { name?: unknown }).name ?? '');
+    const save = async () => ({ id: await saveUpload(office.register, name, raw as Readable) });
+    return send(reply, await perform(save));
+  });
+  const handlers = new WeakMap<FastifyRequest, Handler>();
+  const admit = async (request: FastifyRequest): Promise<void> => {
+    const { name } = request.params as { name: string };
+    handlers.set(request, requests.admit(name, describeCaller(request)));
+  };
+  app.post('/api/:name', { onRequest: admit }, async (request, reply) =>
+    send(reply, await (handlers.get(request) as Handler)(readParams(request.body))),
+  );
+}
+
+function addPages(app: FastifyInstance): void {
+  for (const [prefix, name] of [
+    ['', 'member'],
+    ['/console', 'console'],
+  ] as const) {
+    const page = new Page([], fileURLToPath(new URL(`../${name}/`, import.meta.resolve('#web'))));
+    for (const path of ['/', '/:file'])
+      app.get(prefix + path, async ({ url, headers }, reply) => {
+        const file = await page.at(url.slice(prefix.length), headers['accept-encoding']);
+        if (file === undefined) return reply.callNotFound();
+        return reply.code(file.status).headers(file.headers).send(file.body);
+      });
+  }
+  app.get('/console', (_, reply) => reply.redirect('console/'));
+}
+
+/** Throws CONFIG if the port is taken, and as `openRegister`. */
+export async function startConsoleServer(
+  setup: ConsoleSetup,
+  options: ServerOptions,
+): Promise<ConsoleServer> {
+  const { host, port } = loadOptions(setup.config).console ?? {};
+  const [office, jobs] = [openConsoleOffice(setup, options.now), new Jobs(setup)];
+  const app = fastify({
+    ...{ logger: false, bodyLimit: limits.MAX_REQUEST_BYTES, forceCloseConnections: true },
+    requestTimeout: limits.REQUEST_TIMEOUT_MS,
+    http: { headersTimeout: limits.HEADERS_TIMEOUT_MS },
+  });
+  app.server.maxConnections = limits.MAX_CONNECTIONS;
+  app.addHook('onRequest', async (_, reply) => {
+    reply.headers({ 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' });
+  });
+  addApi(app, { office, jobs, ...options });
+  addPages(app);
+  const url = await app.listen({ host, port }).catch(({ code }: NodeJS.ErrnoException) => {
+    office.register.close();
+    const why = `cannot listen on ${host}:${port} (${code}): choose another in node.toml`;
+    throw new ProtocolError('CONFIG', `console.port: ${why}`);
+  });
+  clearUploads(office.register);
+  options.log({
+    level: 'info',
+    fields: { url: `${url}/console/` },
+    message: 'the console is ready',
+  });
+  return {
+    url: `${url}/`,
+    async close() {
+      await app.close();
+      await jobs.close();
+      office.register.close();
+    },
+  };
+}

@@ -1,0 +1,123 @@
+// Runs long work, one job at a time, in a thread of its own, so that the console keeps answering.
+import type { Worker } from 'node:worker_threads';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { createToken } from '../links.js';
+import { JOB_POLL_MS, JOB_RESULT_LIFE_MS, JOB_THREAD_IDLE_MS, MAX_WAITING_JOBS } from './limits.js';
+import { type ConsoleSetup, describeFailure, type Outcome } from './perform.js';
+import { startThread } from './thread.js';
+
+/** The console's own periodic work, which no request can name. */
+export const UPKEEP = 'console upkeep';
+
+export interface JobRequest {
+  readonly name: string;
+  readonly params: unknown;
+  readonly operator: string;
+}
+
+export interface Progress {
+  readonly step: string;
+  readonly done: number;
+  readonly total: number;
+}
+
+export type JobMessage = { readonly progress: Progress } | { readonly outcome: Outcome };
+
+export interface Job {
+  readonly id: string;
+  readonly operator: string;
+  readonly outcome: Promise<Outcome>;
+  progress?: Progress;
+}
+
+export class Jobs {
+  readonly #setup: ConsoleSetup;
+  readonly #known = new Map<string, Job>();
+  #queue: Promise<unknown> = Promise.resolve();
+  #waiting = 0;
+  #thread: Worker | undefined;
+  #idle: NodeJS.Timeout | undefined;
+
+  constructor(setup: ConsoleSetup) {
+    this.#setup = setup;
+  }
+
+  /** Throws RPC_LIMIT. */
+  start(request: JobRequest): Job {
+    if (this.#waiting >= MAX_WAITING_JOBS)
+      throw new ProtocolError('RPC_LIMIT', 'too much work is waiting: try again when it has ended');
+    this.#waiting++;
+    const outcome = this.#queue.then(() => this.#run(request, job)).catch(describeFailure);
+    const job: Job = { id: createToken(), operator: request.operator, outcome };
+    this.#known.set(job.id, job);
+    this.#queue = outcome.then(() => {
+      this.#waiting--;
+      this.#forgetLater(job.id);
+    });
+    return job;
+  }
+
+  /** Throws NOT_FOUND. */
+  find(id: string, operator: string): Job {
+    const job = this.#known.get(id);
+    if (job?.operator === operator) return job;
+    throw new ProtocolError('NOT_FOUND', 'the result of this step has expired: reload the page');
+  }
+
+  /** Undefined while the job is still running. An outcome is handed out once. */
+  async poll(job: Job): Promise<Outcome | undefined> {
+    const pause = new Promise<undefined>((resolve) => setTimeout(resolve, JOB_POLL_MS, undefined));
+    const outcome = await Promise.race([job.outcome, pause]);
+    if (outcome !== undefined) this.#known.delete(job.id);
+    return outcome;
+  }
+
+  /** Lets the thread end by itself: ending it by force could interrupt native code. */
+  async close(): Promise<void> {
+    await this.#queue;
+    clearTimeout(this.#idle);
+    const thread = this.#release();
+    if (thread !== undefined) await new Promise((resolve) => thread.once('exit', resolve));
+  }
+
+  #forgetLater(id: string): void {
+    setTimeout(() => this.#known.delete(id), JOB_RESULT_LIFE_MS).unref();
+  }
+
+  #release(): Worker | undefined {
+    const thread = this.#thread;
+    this.#thread = undefined;
+    thread?.postMessage(null);
+    return thread;
+  }
+
+  #startThread(): Worker {
+    const thread = startThread('jobs', this.#setup);
+    const forget = (): void => {
+      if (this.#thread === thread) this.#thread = undefined;
+    };
+    return thread.on('error', forget).on('exit', forget);
+  }
+
+  async #run(request: JobRequest, job: Job): Promise<Outcome> {
+    clearTimeout(this.#idle);
+    this.#thread ??= this.#startThread();
+    const thread = this.#thread;
+    let stopListening = (): void => {};
+    try {
+      return await new Promise<Outcome>((resolve, reject) => {
+        const onMessage = (message: JobMessage): void => {
+          if ('outcome' in message) resolve(message.outcome);
+          else job.progress = message.progress;
+        };
+        thread.on('message', onMessage).on('error', reject).on('exit', reject);
+        stopListening = () =>
+          thread.off('message', onMessage).off('error', reject).off('exit', reject);
+        thread.postMessage(request);
+      });
+    } finally {
+      stopListening();
+      this.#idle = setTimeout(() => this.#release(), JOB_THREAD_IDLE_MS);
+    }
+  }
+}

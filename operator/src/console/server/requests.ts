@@ -1,0 +1,211 @@
+// Decides who may make a request of the console's API, and carries it out (docs/operators/console.md).
+import { z } from 'zod';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import type { Member } from '../../register/members.js';
+import { addAuditEntry, setAuditOutcome } from '../auditLog.js';
+import { findLinkHolder } from '../links.js';
+import { isPassword, listOperators, normaliseOperator, signUp } from '../operators.js';
+import type { MemberContext, Office, Route } from '../route.js';
+import type { Job, Jobs } from './jobs.js';
+import { ATTEMPTS_IN_ALL, ATTEMPTS_PER_ADDRESS, REQUESTS_PER_MEMBER } from './limits.js';
+import {
+  createOperatorContext,
+  describeFailure,
+  findRoute,
+  type Outcome,
+  perform,
+} from './perform.js';
+import { Counter, type Session, Sessions } from './sessions.js';
+
+export interface Caller {
+  readonly token: string;
+  readonly address: string;
+  /** Whether the connection stays on this machine or came through a TLS proxy. */
+  readonly isProtected: boolean;
+}
+
+export type Answer = Outcome | { readonly kind: 'running'; readonly job: Job };
+
+/** Carries out a request whose caller has been admitted. */
+export type Handler = (params: unknown) => Promise<Answer>;
+
+const PASSWORD = z.string().max(1000);
+const NAME = z
+  .string()
+  .max(100)
+  .regex(/^\P{C}*$/u)
+  .transform(normaliseOperator);
+const SIGN_IN = z.strictObject({ name: NAME, password: PASSWORD });
+const SIGN_UP = SIGN_IN.extend({ code: z.string().max(100) });
+const CONFIRM = z.strictObject({ password: PASSWORD });
+const POLL = z.strictObject({ job: z.string().max(100) });
+
+const PASSWORD_NEEDED: Outcome = { kind: 'failure', code: 'PASSWORD_NEEDED', message: '' };
+
+function parse<Form extends z.ZodType>(form: Form, params: unknown): z.output<Form> {
+  const parsed = form.safeParse(params);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  throw new ProtocolError('USAGE', `${issue?.path.join('.') || 'request'}: ${issue?.message}`);
+}
+
+/** A member learns nothing from the text of a failure, which may name a neighbour or a path. */
+const hideDetails = (outcome: Outcome): Outcome =>
+  outcome.kind === 'failure' ? { ...outcome, message: '' } : outcome;
+
+export class Requests {
+  readonly #office: Office;
+  readonly #jobs: Jobs;
+  readonly #sessions: Sessions;
+  readonly #attempts: Counter;
+  readonly #allAttempts: Counter;
+  readonly #memberRequests: Counter;
+
+  constructor(office: Office, jobs: Jobs) {
+    const { register } = office;
+    this.#office = office;
+    this.#jobs = jobs;
+    this.#sessions = new Sessions(register);
+    this.#attempts = new Counter(ATTEMPTS_PER_ADDRESS, register.now);
+    this.#allAttempts = new Counter(ATTEMPTS_IN_ALL, register.now);
+    this.#memberRequests = new Counter(REQUESTS_PER_MEMBER, register.now);
+  }
+
+  /** Runs before the body is read. Throws RPC_TOKEN, RPC_LIMIT, NOT_ALLOWED, NOT_FOUND. */
+  admit(name: string, caller: Caller): Handler {
+    if (name === 'signIn' || name === 'signUp') {
+      if (!caller.isProtected) {
+        const why = 'this connection is not encrypted: open the console by its https address';
+        throw new ProtocolError('NOT_ALLOWED', `${why}, or on the computer that runs Busbar`);
+      }
+      return (params) =>
+        perform(() => (name === 'signIn' ? this.#signIn(caller, params) : this.#signUp(params)));
+    }
+    const route = findRoute(name);
+    if (route?.access === 'member') {
+      const member = this.#requireMember(caller);
+      return (params) => this.#runForMember(route, member, params);
+    }
+    const session = this.requireSession(caller);
+    if (name === 'signOut') return () => perform(() => this.#sessions.close(session));
+    if (name === 'confirm')
+      return (params) => perform(() => this.#confirm(session, caller, params));
+    if (name === 'job')
+      return (params) => this.#await(this.#jobs.find(parse(POLL, params).job, session.operator));
+    if (route === undefined)
+      throw new ProtocolError('NOT_FOUND', 'unknown request: reload the page');
+    return (params) => this.#runForOperator({ name, route, session }, params);
+  }
+
+  /** Throws RPC_TOKEN. */
+  requireSession({ token }: Caller): Session {
+    const session = this.#sessions.find(token);
+    if (session === undefined) throw new ProtocolError('RPC_TOKEN', 'please sign in');
+    return session;
+  }
+
+  #requireMember({ token }: Caller): Member {
+    const member = findLinkHolder(this.#office.register, token);
+    if (member === undefined)
+      throw new ProtocolError(
+        'RPC_TOKEN',
+        'this link is not valid: ask the operator for a new one',
+      );
+    this.#memberRequests.use(String(member.id));
+    return member;
+  }
+
+  /** A full disk must not keep out the operator who could find that out. */
+  #tryToLog(operator: string, action: string, details: string, outcome: string): void {
+    try {
+      addAuditEntry(this.#office.register, { operator, action, details, outcome });
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+    }
+  }
+
+  /** The attempt counts before the slow check, so that simultaneous guesses count too. */
+  async #checkPassword({ address }: Caller, name: string, password: string): Promise<void> {
+    const { register } = this.#office;
+    this.#allAttempts.check('');
+    const refunds = [this.#attempts.use(address), this.#allAttempts.use('')];
+    if (await isPassword(register, { name, password })) {
+      for (const refund of refunds) refund();
+      return;
+    }
+    // People type their password into the field for the name.
+    this.#tryToLog(
+      listOperators(register).includes(name) ? name : '?',
+      'signIn',
+      address,
+      'NOT_ALLOWED',
+    );
+    throw new ProtocolError('NOT_ALLOWED', 'the name or the password is wrong');
+  }
+
+  async #signIn(caller: Caller, params: unknown): Promise<{ token: string }> {
+    const { name, password } = parse(SIGN_IN, params);
+    await this.#checkPassword(caller, name, password);
+    this.#tryToLog(name, 'signIn', caller.address, 'done');
+    return { token: this.#sessions.open(name) };
+  }
+
+  async #signUp(params: unknown): Promise<{ token: string }> {
+    const { code, name, password } = parse(SIGN_UP, params);
+    await signUp(this.#office.register, code, { name, password });
+    this.#tryToLog(name, 'signUp', '', 'done');
+    return { token: this.#sessions.open(name) };
+  }
+
+  async #confirm(session: Session, caller: Caller, params: unknown): Promise<void> {
+    await this.#checkPassword(caller, session.operator, parse(CONFIRM, params).password);
+    session.confirmedMs = this.#office.register.now();
+  }
+
+  async #runForMember(route: Route, member: Member, given: unknown): Promise<Outcome> {
+    const { config, register, client, publicUrl } = this.#office;
+    const context: MemberContext = { config, register, client, publicUrl, member };
+    return hideDetails(
+      await perform(() => route.run(context as never, parse(route.params, given))),
+    );
+  }
+
+  async #runForOperator(
+    { name, route, session }: { name: string; route: Route; session: Session },
+    given: unknown,
+  ): Promise<Answer> {
+    const params = parse(route.params, given);
+    const { needsPassword = false } = route;
+    const isGuarded = typeof needsPassword === 'function' ? needsPassword(params) : needsPassword;
+    if (isGuarded && !this.#sessions.isConfirmed(session)) return PASSWORD_NEEDED;
+    const { operator } = session;
+    const finish = this.#beginAudit(name, operator, route.describe?.(params));
+    if (route.isLong !== true) {
+      const context = createOperatorContext(this.#office, operator);
+      return finish(await perform(() => route.run(context as never, params)));
+    }
+    const job = this.#jobs.start({ name, params, operator });
+    void job.outcome.then(finish);
+    return this.#await(job);
+  }
+
+  /** An action that cannot be logged does not begin. */
+  #beginAudit(action: string, operator: string, details?: string): (outcome: Outcome) => Outcome {
+    if (details === undefined) return (outcome) => outcome;
+    const { register } = this.#office;
+    const id = addAuditEntry(register, { operator, action, details, outcome: 'started' });
+    return (outcome) => {
+      try {
+        setAuditOutcome(register, id, outcome.kind === 'failure' ? outcome.code : 'done');
+      } catch (error) {
+        // The action has happened, and its entry stays `started`.
+        if (!(error instanceof ProtocolError)) return describeFailure(error);
+      }
+      return outcome;
+    };
+  }
+
+  async #await(job: Job): Promise<Answer> {
+    return (await this.#jobs.poll(job)) ?? { kind: 'running', job };
+  }
+}

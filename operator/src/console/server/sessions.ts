@@ -1,0 +1,95 @@
+// Operators' sessions, and the count of attempts to get one. Both are in memory only, so a restart
+// signs everybody out and a backup holds no session.
+import { ProtocolError } from '../../../../core/src/errors.js';
+import type { Register } from '../../register/database.js';
+import { createToken, hashToken } from '../links.js';
+import { findPasswordVersion } from '../operators.js';
+import { PASSWORD_FRESH_MS, type Quota, SESSION_IDLE_MS, SESSION_LIFE_MS } from './limits.js';
+
+export interface Session {
+  /** The hash of the token. */
+  readonly id: string;
+  readonly operator: string;
+  readonly passwordVersion: string;
+  readonly startMs: number;
+  usedMs: number;
+  confirmedMs: number;
+}
+
+export class Sessions {
+  readonly #register: Register;
+  readonly #open = new Map<string, Session>();
+
+  constructor(register: Register) {
+    this.#register = register;
+  }
+
+  /** Returns the token. */
+  open(operator: string): string {
+    for (const session of this.#open.values()) if (!this.#isValid(session)) this.close(session);
+    const [token, now] = [createToken(), this.#register.now()];
+    const [id, passwordVersion] = [hashToken(token), findPasswordVersion(this.#register, operator)];
+    const times = { startMs: now, usedMs: now, confirmedMs: now };
+    this.#open.set(id, { id, operator, passwordVersion, ...times });
+    return token;
+  }
+
+  find(token: string): Session | undefined {
+    const session = this.#open.get(hashToken(token));
+    if (session === undefined || !this.#isValid(session)) return undefined;
+    session.usedMs = this.#register.now();
+    return session;
+  }
+
+  close({ id }: Session): void {
+    this.#open.delete(id);
+  }
+
+  isConfirmed({ confirmedMs }: Session): boolean {
+    return this.#register.now() - confirmedMs < PASSWORD_FRESH_MS;
+  }
+
+  #isValid({ operator, passwordVersion, startMs, usedMs }: Session): boolean {
+    const now = this.#register.now();
+    if (now - usedMs >= SESSION_IDLE_MS || now - startMs >= SESSION_LIFE_MS) return false;
+    return findPasswordVersion(this.#register, operator) === passwordVersion;
+  }
+}
+
+/** Counts uses by key, within a window that begins with the first. */
+export class Counter {
+  readonly #quota: Quota;
+  readonly #now: () => number;
+  /** In the order in which the windows end. */
+  readonly #windows = new Map<string, { readonly endMs: number; count: number }>();
+
+  constructor(quota: Quota, now: () => number) {
+    this.#quota = quota;
+    this.#now = now;
+  }
+
+  /** Throws RPC_LIMIT if `key` has no use left. */
+  check(key: string): void {
+    const now = this.#now();
+    for (const [old, { endMs }] of this.#windows) {
+      if (endMs > now) break;
+      this.#windows.delete(old);
+    }
+    const window = this.#windows.get(key);
+    if (window === undefined || window.count < this.#quota.count) return;
+    const minutes = Math.ceil((window.endMs - now) / 60_000);
+    throw new ProtocolError('RPC_LIMIT', `too many requests: try again in ${minutes} min`);
+  }
+
+  /** Throws as `check`. Returns a function that gives the use back. */
+  use(key: string): () => void {
+    this.check(key);
+    const window = this.#windows.get(key) ?? {
+      endMs: this.#now() + this.#quota.windowMs,
+      count: 0,
+    };
+    this.#windows.set(key, window);
+    window.count++;
+    return () => void window.count--;
+  }
+}

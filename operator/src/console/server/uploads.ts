@@ -1,0 +1,83 @@
+// Files that an operator has dropped on the console. They hold personal data, so they wait inside
+// the register's folder and are deleted within the hour.
+import { createWriteStream, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { locateRegister, type Register } from '../../register/database.js';
+import { createToken } from '../links.js';
+import type { Upload } from '../route.js';
+import { MAX_UPLOAD_BYTES, MAX_UPLOADS, UPLOAD_LIFE_MS } from './limits.js';
+
+/** Four bytes each stay below the 255 bytes that file systems allow. */
+const MAX_STEM_CHARS = 50;
+const MAX_EXTENSION_CHARS = 10;
+
+const locateUploads = ({ dir }: Register): string => join(locateRegister(dir).folder, 'uploads');
+
+function cleanName(given: string): string {
+  const name = given.replace(/^.*[/\\]/s, '').replace(/\p{C}|^\.+/gu, '_') || 'file';
+  const extension = extname(name);
+  const stem = [...name.slice(0, name.length - extension.length)].slice(0, MAX_STEM_CHARS);
+  return [...stem, ...[...extension].slice(0, MAX_EXTENSION_CHARS)].join('');
+}
+
+export function clearUploads(register: Register): void {
+  rmSync(locateUploads(register), { recursive: true, force: true });
+}
+
+async function* limitSize(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    bytes += chunk.length;
+    checkUploadSize(bytes);
+    yield chunk;
+  }
+}
+
+/** Throws TOO_LARGE. */
+export function checkUploadSize(bytes: number): void {
+  if (bytes <= MAX_UPLOAD_BYTES) return;
+  const most = `${MAX_UPLOAD_BYTES >> 20} MiB (MAX_UPLOAD_BYTES)`;
+  throw new ProtocolError('TOO_LARGE', `the file is larger than ${most}: split it`);
+}
+
+/** Returns the upload's id. Throws TOO_LARGE, STORE_WRITE. */
+export async function saveUpload(
+  register: Register,
+  name: string,
+  body: Readable,
+): Promise<string> {
+  const id = createToken();
+  const folder = join(locateUploads(register), id);
+  const remove = (): void => rmSync(folder, { recursive: true, force: true });
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    if (readdirSync(locateUploads(register)).length > MAX_UPLOADS) {
+      const why = `more than ${MAX_UPLOADS} files in an hour (MAX_UPLOADS): put them into a ZIP file`;
+      throw new ProtocolError('TOO_LARGE', why);
+    }
+    const file = createWriteStream(join(folder, cleanName(name)), { mode: 0o600 });
+    await pipeline(body, limitSize, file);
+  } catch (error) {
+    remove();
+    if (error instanceof ProtocolError) throw error;
+    const { code } = error as NodeJS.ErrnoException;
+    throw new ProtocolError('STORE_WRITE', `the file could not be stored (${code}): try again`);
+  }
+  setTimeout(remove, UPLOAD_LIFE_MS).unref();
+  return id;
+}
+
+/** Throws NOT_FOUND. */
+export function findUpload(register: Register, id: string): Upload {
+  const folder = join(locateUploads(register), id);
+  try {
+    const [name] = /^[\w-]{32}$/.test(id) ? readdirSync(folder) : [];
+    if (name !== undefined) return { name, path: join(folder, name) };
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+  }
+  throw new ProtocolError('NOT_FOUND', 'the uploaded file has expired: drop it again');
+}
