@@ -223,14 +223,26 @@ export interface BlindingContext {
   readonly values: DayOpening | InvoiceOpening;
 }
 
-/** HMAC-SHA-512 under the member's secret, reduced to a scalar. */
-export function deriveBlinding(secret: Uint8Array, context: BlindingContext): Uint8Array {
+/** It opens one invoice with its days, or one correction, and says nothing of any other. */
+export function deriveOpeningKey(
+  secret: Uint8Array,
+  { chainId, kind, run }: Pick<BlindingContext, 'chainId' | 'kind' | 'run'>,
+): Uint8Array {
+  const document = kind === 'correction' ? 'correction' : 'invoice';
+  return hmac(sha256, secret, encodeWire(['sharing-opening', chainId, document, run]));
+}
+
+/** HMAC-SHA-512 under the opening key, reduced to a scalar. */
+export function expandBlinding(openingKey: Uint8Array, context: BlindingContext): Uint8Array {
   const { chainId, kind, point, day, run } = context;
   const values = checkRange(listValues(context.values)).map(([, value]) => value);
   const direction = 'direction' in context.values ? context.values.direction : '';
   const message = ['sharing-blinding', chainId, kind, textWire(point), direction, day, run, values];
-  return Fn.toBytes(Fn.create(bytesToNumberLE(hmac(sha512, secret, encodeWire(message)))));
+  return Fn.toBytes(Fn.create(bytesToNumberLE(hmac(sha512, openingKey, encodeWire(message)))));
 }
+
+export const deriveBlinding = (secret: Uint8Array, context: BlindingContext): Uint8Array =>
+  expandBlinding(deriveOpeningKey(secret, context), context);
 
 /**
  * HMAC-SHA-256 of an invoice's canonical data or of a source file. The salt is secret: an invoice

@@ -30,7 +30,7 @@ test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async
   const problems: string[] = [];
   tab.on('pageerror', (error) => problems.push(String(error)));
   tab.on('request', (request) => {
-    if (request.postData()?.includes(bill.secret)) problems.push('the secret left the browser');
+    if (request.postData()?.includes(bill.openingKey)) problems.push('the bill left the browser');
   });
 
   await tab.goto(`${url}/#token=member`);

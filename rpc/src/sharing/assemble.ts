@@ -19,8 +19,9 @@ import {
   type Bill,
   BILL_FORM,
   type BillDay,
+  deriveInvoiceKey,
   type InvoiceData,
-  sealInvoice,
+  sealInvoiceWithKey,
   sealPointDay,
 } from './bill.js';
 import { createLocalDay, formatDay } from './calendar.js';
@@ -140,23 +141,24 @@ export interface MemberBooks {
 export function assembleBill(proof: RunProof, books: MemberBooks): Bill {
   const { invoice, secret, days, savingCents, exposedIntervals } = books;
   const { leaves, parts, market } = proof;
+  const openingKey = deriveInvoiceKey(invoice, secret);
   const needed = [
     leaves.findLeaf(nameLeaf(SHARING_RUNS, proof)),
-    parts.get(toHex(sealInvoice(invoice, secret).commitment)),
+    parts.get(toHex(sealInvoiceWithKey(invoice, openingKey).commitment)),
     ...(invoice.kind === 'correction' ? [] : proof.prices),
   ];
   const values = days.flatMap(({ day, points }) => {
     const { key } = leaves.read(SHARING_DAYS, { market, day }, formatDay(day));
     needed.push(leaves.findLeaf(nameLeaf(SHARING_DAYS, { market, day })));
     return points.map((point) => {
-      const commitment = point.commitment ?? sealPointDay(point, { invoice, secret, day, key });
+      const commitment = point.commitment ?? sealPointDay(point, { invoice, openingKey, day, key });
       needed.push(parts.get(toHex(commitment)));
       const [metered, shared] = [point.metered.join(' '), point.shared.join(' ')];
       return { day: formatDay(day), id: point.id, direction: point.direction, metered, shared };
     });
   });
   return {
-    ...{ form: BILL_FORM, invoice, secret: toHex(secret), aheadMs: proof.aheadMs, values },
+    ...{ form: BILL_FORM, invoice, openingKey: toHex(openingKey), aheadMs: proof.aheadMs, values },
     ...(savingCents !== undefined && { savingCents: String(savingCents) }),
     ...(exposedIntervals !== undefined && { exposedIntervals: String(exposedIntervals) }),
     proof: { hops: proof.hops, leaves: [...new Set(needed)].filter((leaf) => leaf !== undefined) },

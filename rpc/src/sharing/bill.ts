@@ -8,7 +8,8 @@ import { DIRECTIONS, type InvoiceEntry } from '../../../core/src/sharing.js';
 import {
   commitDay,
   commitInvoice,
-  deriveBlinding,
+  deriveOpeningKey,
+  expandBlinding,
   hashSalted,
   type InvoiceOpening,
 } from '../../../core/src/sharingCommitments.js';
@@ -81,8 +82,11 @@ const INVOICE = {
 const BILL = {
   form: 'text',
   invoice: INVOICE,
-  /** The member's secret, from which the blindings and the salt follow. */
-  secret: 'text',
+  /**
+   * The blindings and the salt of this invoice alone follow from it. A bill does not list them,
+   * because the operator could then show one commitment to two members with equal values.
+   */
+  openingKey: 'text',
   /** How far wall clocks are ahead of chain time. */
   aheadMs: 'text',
   /** One entry for each point and day; the values of its intervals are separated by spaces. */
@@ -206,15 +210,25 @@ export interface SealedInvoice extends InvoiceEntry {
   readonly blinding: Uint8Array;
 }
 
+export const deriveInvoiceKey = (invoice: InvoiceData, secret: Uint8Array): Uint8Array =>
+  deriveOpeningKey(secret, {
+    chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
+    kind: invoice.kind === 'correction' ? 'correction' : 'invoice',
+    run: Number(invoice.run),
+  });
+
 /** What `sharingInvoices` publishes of an invoice, and what the run's totals add up. */
-export function sealInvoice(invoice: InvoiceData, secret: Uint8Array): SealedInvoice {
+export const sealInvoice = (invoice: InvoiceData, secret: Uint8Array): SealedInvoice =>
+  sealInvoiceWithKey(invoice, deriveInvoiceKey(invoice, secret));
+
+export function sealInvoiceWithKey(invoice: InvoiceData, openingKey: Uint8Array): SealedInvoice {
   const isCorrection = invoice.kind === 'correction';
   const opening = {
     boughtMicroKwh: isCorrection ? 0n : BigInt(invoice.boughtMicroKwh),
     soldMicroKwh: isCorrection ? 0n : BigInt(invoice.soldMicroKwh),
     totalCents: BigInt(invoice.totalCents),
   };
-  const blinding = deriveBlinding(secret, {
+  const blinding = expandBlinding(openingKey, {
     chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
     kind: isCorrection ? 'correction' : 'invoice',
     ...{ point: '', day: parseDay(invoice.from), run: Number(invoice.run), values: opening },
@@ -225,18 +239,18 @@ export function sealInvoice(invoice: InvoiceData, secret: Uint8Array): SealedInv
 
 interface PointDayContext {
   readonly invoice: Pick<InvoiceData, 'chainId' | 'run'>;
-  readonly secret: Uint8Array;
+  readonly openingKey: Uint8Array;
   readonly day: number;
   readonly key: SharingKey;
 }
 
 /** The commitment that `sharingPoints` must hold for a point's day. */
 export function sealPointDay(point: BillPoint, context: PointDayContext): Uint8Array {
-  const { invoice, secret, day, key } = context;
+  const { invoice, openingKey, day, key } = context;
   const { direction, fractionPpm, rank, factorPpm, group, shared } = point;
   const measured = point.metered.map((value) => applyFactor(value, factorPpm));
   const values = { day, direction, key, fractionPpm, rank, factorPpm, group, measured, shared };
-  const blinding = deriveBlinding(secret, {
+  const blinding = expandBlinding(openingKey, {
     chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
     ...{ kind: 'day', point: point.id, day, run: Number(invoice.run), values },
   });
@@ -271,7 +285,7 @@ const VALUES: Grammar = [
 /** By the path of a field, or else by its name. Any other field is free text. */
 const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
   Object.entries({
-    ...{ form: oneOf(BILL_FORM), secret: BYTES_32, chainId: BYTES_32 },
+    ...{ form: oneOf(BILL_FORM), openingKey: BYTES_32, chainId: BYTES_32 },
     'invoice.kind': oneOf('invoice', 'correction'),
     'invoice.lines.kind': oneOf('bought', 'sold', 'rest-bought', 'rest-sold', 'fee'),
     ...{ direction: oneOf(...DIRECTIONS), vat: oneOf(...VAT_STATUSES) },

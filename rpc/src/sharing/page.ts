@@ -212,6 +212,6 @@ function renderChecking({ books, invoice, words }: View): string {
   return (
     `<section class="who"><h2>${escaped(words.checking)}</h2>` +
     `<p>${filled(words.check, { command: '<code>busbar verify</code>' })} ` +
-    `${escaped(words.secret)}</p><p class="quiet">${run}</p></section>`
+    `${escaped(words.privacy)}</p><p class="quiet">${run}</p></section>`
   );
 }

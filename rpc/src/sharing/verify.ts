@@ -18,7 +18,14 @@ import {
 import { bytesOf } from '../statement/form.js';
 import { embeddedIn } from '../statement/markup.js';
 import { comparePage } from '../statement/pageFaults.js';
-import { BILL_FORM, formatAmounts, isBill, readBill, sealInvoice, sealPointDay } from './bill.js';
+import {
+  BILL_FORM,
+  formatAmounts,
+  isBill,
+  readBill,
+  sealInvoiceWithKey,
+  sealPointDay,
+} from './bill.js';
 import { type BillBooks, type BookDay, type BookPoint, openBooks } from './books.js';
 import { formatDay } from './calendar.js';
 import { countFrom, readIndexes, readTariffs, verifyLeaves } from './leaves.js';
@@ -95,7 +102,7 @@ function checkRun({ bill, run }: BillBooks, known: KnownGenesis | KnownHeader): 
 }
 
 function checkSeal({ bill, key, run, leaves }: BillBooks): string[] {
-  const own = sealInvoice(bill.invoice, bytesOf(bill.secret, 'secret'));
+  const own = sealInvoiceWithKey(bill.invoice, bytesOf(bill.openingKey, 'openingKey'));
   const entry = countFrom(0, countParts(run.invoices + run.corrections))
     .flatMap((part) => leaves.find(SHARING_INVOICES, { ...key, part })?.entries ?? [])
     .find(({ commitment }) => equalBytes(commitment, own.commitment));
@@ -109,10 +116,10 @@ const namePoint = ({ id, direction }: BookPoint): string => `${id} (${direction}
 
 function checkCommitments({ bill, key, leaves }: BillBooks, of: BookDay): string[] {
   const { day } = of.calendar;
-  const secret = bytesOf(bill.secret, 'secret');
+  const openingKey = bytesOf(bill.openingKey, 'openingKey');
   return of.points.flatMap((point) => {
     const { direction } = point;
-    const own = sealPointDay(point, { invoice: bill.invoice, secret, day, key: of.sums.key });
+    const own = sealPointDay(point, { invoice: bill.invoice, openingKey, day, key: of.sums.key });
     // Validators added up exactly these parts.
     const isBooked = countFrom(0, countParts(of.sums[direction].count)).some((part) =>
       leaves

@@ -55,7 +55,7 @@ const en = {
   check:
     'This file contains its proofs. Check it with {command} or on the Bill page of the ' +
     "community's web UI.",
-  secret: 'It also contains your interval values and your secret. Keep it private.',
+  privacy: 'It also contains your interval values. Keep it private.',
   run: 'Market {market}, run {run}, time zone {zone}, chain {chain}',
   notices: {
     correction:
@@ -135,7 +135,7 @@ const de: BillWords = {
   check:
     'Diese Datei enthält ihre Nachweise. Prüfen Sie sie mit {command} oder auf der Seite ' +
     '„Rechnung“ der Gemeinschaft.',
-  secret: 'Sie enthält auch Ihre Messwerte und Ihr Geheimnis. Geben Sie sie nicht weiter.',
+  privacy: 'Sie enthält auch Ihre Messwerte. Geben Sie sie nicht weiter.',
   run: 'Markt {market}, Abrechnungslauf {run}, Zeitzone {zone}, Kette {chain}',
   notices: {
     correction:
@@ -208,7 +208,7 @@ const zh: BillWords = {
   notes: '说明',
   checking: '核验本账单',
   check: '本文件附有证明。可用 {command} 或在社区网页的“账单”页核验。',
-  secret: '文件还包含您的分时电量和密钥，请勿外传。',
+  privacy: '文件还包含您的分时电量，请勿外传。',
   run: '市场 {market}，第 {run} 次结算，时区 {zone}，链 {chain}',
   notices: {
     correction: '这是一份更正。只有合计金额与链上记录核对；其背后的电量、份额和电价未经核验。',
