@@ -93,6 +93,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     ...CLIENT_IMPORTS,
     { to: 'rpc', from: /^operator\/src\/console\/server\//, only: /^rpc\/src\/server\/page\.ts$/ },
     { to: 'node', from: /^operator\/src\/snapshot\//, only: /^node\/src\/snapshot\// },
+    {
+      to: 'node',
+      from: /^operator\/src\/(setup|backups)\//,
+      only: /^node\/src\/(backup|process|signer|store)\/|^node\/src\/(directory|start)\.ts$/,
+    },
     { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
     {
       to: 'node',

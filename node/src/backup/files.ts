@@ -2,7 +2,7 @@
 // upgrades, invitations. Not among them is what it has signed: it is old in any backup, and a
 // validator that believed it might sign twice (consensus 8.4).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { parse, stringify } from 'smol-toml';
 import { keyFileOf, loadOptions } from '../config.js';
 import { INVITATIONS_FILE } from '../homes/invitations.js';
@@ -15,16 +15,23 @@ export const OPTIONS = 'node.toml';
 const GENESIS = 'genesis.json';
 const KEY = 'keys/node.json';
 const BEACON_KEY = 'keys/beacon.json';
+const GRID_KEY = 'keys/grid.json';
 const TOKENS = 'tokens.json';
 export const DATA = 'data';
+export const STORE = `${DATA}/store`;
 export const PASSWORD = 'password';
 export const SNAPSHOT = 'snapshot';
 
-const OF_NODE = [OPTIONS, GENESIS, KEY, BEACON_KEY, TOKENS, `${DATA}/${INVITATIONS_FILE}`];
+const OF_NODE = [OPTIONS, GENESIS, KEY, BEACON_KEY, GRID_KEY, TOKENS, `${DATA}/${INVITATIONS_FILE}`];
 const OF_UPGRADE = new RegExp(`^${DATA}/${UPGRADES}/[0-9]{1,20}\\.json$`);
 
 /** Whether a file of this name belongs into the folder of a node. */
 export const isOfNode = (name: string): boolean => OF_NODE.includes(name) || OF_UPGRADE.test(name);
+
+const OF_STORE = new RegExp(`^${STORE}/(CURRENT|MANIFEST-[0-9]{1,20}|[0-9]{1,20}\\.(ldb|log))$`);
+
+/** Whether a file of this name holds blocks. */
+export const isOfStore = (name: string): boolean => OF_STORE.test(name);
 
 const OF_REGISTER = /^register\/(register\.db|erasures\.txt|sources\/[0-9a-f]{64})$/;
 
@@ -62,6 +69,7 @@ export function filesOfNode(config: string): readonly PackedFile[] {
     [GENESIS, genesis],
     [KEY, keyFileOf(options)],
     [BEACON_KEY, keys.beaconFile],
+    [GRID_KEY, join(dirname(config), GRID_KEY)],
     [TOKENS, rpc.tokens],
     [`${DATA}/${INVITATIONS_FILE}`, join(dataDir, INVITATIONS_FILE)],
     ...beside.map((name) => [`${DATA}/${UPGRADES}/${name}`, join(upgrades, name)] as const),

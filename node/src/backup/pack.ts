@@ -1,6 +1,6 @@
 // Files in one archive that its owner alone reads: tar, compressed by gzip, so that it can also be
 // opened without this program. Only plain files; whatever else stands in one is refused.
-import { createReadStream, rmSync, statSync } from 'node:fs';
+import { createReadStream, readSync, rmSync, statSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Readable, type Transform } from 'node:stream';
@@ -10,8 +10,13 @@ import { syncDirectory } from '../directory.js';
 
 export interface PackedFile {
   readonly name: string;
-  /** Bytes, or the path of a file that may be large. */
-  readonly from: Uint8Array | { readonly path: string };
+  /** Bytes, the path of a file that may be large, or the beginning of an open file. */
+  readonly from: Uint8Array | { readonly path: string } | OpenFile;
+}
+
+interface OpenFile {
+  readonly descriptor: number;
+  readonly size: number;
 }
 
 const BLOCK = 512;
@@ -45,11 +50,24 @@ function headOf(name: string, size: number): Uint8Array {
 
 const padding = (size: number): Uint8Array => new Uint8Array((BLOCK - (size % BLOCK)) % BLOCK);
 
+const CHUNK_BYTES = 1 << 18;
+
+function* readChunks({ descriptor, size }: OpenFile): Generator<Uint8Array> {
+  for (let at = 0; at < size; ) {
+    const chunk = Buffer.alloc(Math.min(CHUNK_BYTES, size - at));
+    const count = readSync(descriptor, chunk, 0, chunk.length, at);
+    if (count === 0) throw new ProtocolError('STORE_DAMAGED', 'a file shrank while it was read');
+    at += count;
+    yield chunk.subarray(0, count);
+  }
+}
+
 async function* packed(files: readonly PackedFile[]): AsyncGenerator<Uint8Array> {
   for (const { name, from } of files) {
-    const size = 'path' in from ? statSync(from.path).size : from.length;
+    const size = 'path' in from ? statSync(from.path).size : 'size' in from ? from.size : from.length;
     yield headOf(name, size);
     if ('path' in from) yield* createReadStream(from.path);
+    else if ('size' in from) yield* readChunks(from);
     else yield from;
     yield padding(size);
   }

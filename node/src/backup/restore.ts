@@ -6,10 +6,10 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { makeDirectory, syncDirectory } from '../directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { writeFailed } from '../health/trouble.js';
-import { DATA, isOfNode, isOfRegister, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
+import { DATA, isOfNode, isOfRegister, isOfStore, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
 import { readPack, removeHalf, writeWhole } from './pack.js';
 
-/** Of everything but the snapshot and the register: a genesis file may have thousands of homes. */
+/** Of everything but snapshot, register and blocks: a genesis file may have thousands of homes. */
 const MAX_FILE_BYTES = 64 << 20;
 /** The register has one for each file that was imported. */
 const MAX_FILES = 1_000_000;
@@ -35,7 +35,7 @@ export async function restoreBackup<State>(
   dir: string,
   begin: Begin<State>,
   /** Runs on the unpacked folder, before it gets its name. */
-  finish?: (folder: string) => void,
+  finish?: (folder: string) => void | Promise<void>,
 ): Promise<Restored<State>> {
   const to = resolve(dir);
   if (existsSync(to) && readdirSync(to).length > 0)
@@ -55,7 +55,7 @@ export async function restoreBackup<State>(
     const snapshot = join(beside, SNAPSHOT);
     const state = names.has(SNAPSHOT) ? await begin(beside, snapshot) : undefined;
     rmSync(snapshot, { force: true });
-    finish?.(beside);
+    await finish?.(beside);
     rmSync(to, { recursive: true, force: true });
     renameSync(beside, to);
     syncDirectory(dirname(to));
@@ -70,8 +70,9 @@ export async function restoreBackup<State>(
 async function unpack(file: string, beside: string): Promise<ReadonlySet<string>> {
   const names = new Set<string>();
   await readPack(file, async ({ name, size }, content) => {
-    const isLarge = size > MAX_FILE_BYTES && name !== SNAPSHOT && !isOfRegister(name);
-    if (![PASSWORD, SNAPSHOT].includes(name) && !isOfNode(name) && !isOfRegister(name))
+    const mayBeLarge = name === SNAPSHOT || isOfRegister(name) || isOfStore(name);
+    const isLarge = size > MAX_FILE_BYTES && !mayBeLarge;
+    if (name !== PASSWORD && !isOfNode(name) && !mayBeLarge)
       throw refuse(`not a node backup: it contains the unexpected file ${name.slice(0, 100)}`);
     if (isLarge || names.has(name) || names.size === MAX_FILES)
       throw refuse(`${name} is too large, or appears twice in the backup`);

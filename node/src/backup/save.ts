@@ -1,10 +1,11 @@
-// Writes the backup of a node, also while it runs: nothing in it changes with each block.
+// Writes the backup of a node, also while it runs.
 import { existsSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { keyFileOf, loadOptions } from '../config.js';
 import { readKeyFile } from '../signer/keyfile.js';
 import { filesOfNode, PASSWORD, SNAPSHOT } from './files.js';
 import { type PackedFile, writePack } from './pack.js';
+import { useStoreFiles } from './store.js';
 
 export interface BackupParts {
   /** The options file of the node. */
@@ -15,14 +16,17 @@ export interface BackupParts {
   readonly snapshot?: string | undefined;
   /** The files of the member register. */
   readonly register?: readonly PackedFile[];
+  /** For a node whose blocks no peer could give back. */
+  readonly hasBlocks?: boolean;
 }
 
 /** Names of what is in it. Throws CONFIG, KEY_FILE, STORE_WRITE. */
 export async function saveBackup(
   file: string,
-  { config, password, snapshot, register = [] }: BackupParts,
+  { config, password, snapshot, register = [], hasBlocks }: BackupParts,
 ): Promise<readonly string[]> {
-  const key = keyFileOf(loadOptions(config));
+  const options = loadOptions(config);
+  const key = keyFileOf(options);
   if (!existsSync(key))
     throw new ProtocolError(
       'KEY_FILE',
@@ -38,6 +42,10 @@ export async function saveBackup(
       : [{ name: PASSWORD, from: new TextEncoder().encode(`${password}\n`) }]),
     ...(snapshot === undefined ? [] : [{ name: SNAPSHOT, from: { path: snapshot } }]),
   ];
-  await writePack(file, files);
-  return files.map(({ name }) => name);
+  const save = async (blocks: readonly PackedFile[]): Promise<readonly string[]> => {
+    const all = [...files, ...blocks];
+    await writePack(file, all);
+    return all.map(({ name }) => name);
+  };
+  return hasBlocks === true ? useStoreFiles(options.dataDir, save) : save([]);
 }

@@ -22,10 +22,10 @@ function recordBackup(register: Register, file: string, verb: 'REPLACE' | 'IGNOR
 
 /** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
 export async function backUpRegister<Result>(
-  { config, file }: { readonly config: string; readonly file: string },
+  from: { readonly config: string; readonly file: string; readonly dir?: string },
   save: (files: readonly BackupFile[]) => Promise<Result>,
 ): Promise<Result> {
-  const dir = findRegisterDir({ config });
+  const { config, file, dir = findRegisterDir({ config }) } = from;
   if (dir === undefined || !hasRegister(dir)) return save([]);
   const { database, erasures, backupCopy } = locateRegister(dir);
   return useRegister(dir, async (register) => {

@@ -1,4 +1,6 @@
 // Keys of the person at the keyboard. They are read here, sign here, and never go to a node.
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
@@ -33,6 +35,14 @@ export function passwordGiven({ passwordFile }: KeyOptions): string | undefined 
   return kept === undefined ? undefined : firstLineOf(kept);
 }
 
+/** The file `password` beside node.toml, which `setup` and `restore` write for the keys in keys/. */
+export function findKeptPassword(keyFile: string): string | undefined {
+  const dir = join(dirname(keyFile), '..');
+  const file = join(dir, 'password');
+  const isOwn = ['node.json', 'grid.json'].includes(basename(keyFile));
+  return isOwn && existsSync(join(dir, 'node.toml')) && existsSync(file) ? firstLineOf(file) : undefined;
+}
+
 export const firstLineOf = (file: string): string =>
   readText(file, MAX_PASSWORD_BYTES).split(/\r?\n/)[0] ?? '';
 
@@ -64,7 +74,9 @@ export async function openSigner(options: KeyOptions, demo: boolean): Promise<Ke
   const { key } = options;
   if (key === undefined)
     throw new ProtocolError('USAGE', 'no signing key was named: give --key FILE');
-  const password = readKeyInfo(key).plain ? undefined : await passwordOf(options);
+  const password = readKeyInfo(key).plain
+    ? undefined
+    : (passwordGiven(options) ?? findKeptPassword(key) ?? (await passwordOf(options)));
   const stored = readKeyFile(key, {
     allowPlain: demo,
     ...(password !== undefined && { password }),

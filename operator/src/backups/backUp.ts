@@ -1,0 +1,157 @@
+// Backups of a whole community: blocks, register, keys and options (docs/operators/backup.md).
+import { existsSync, readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { saveBackup } from '../../../node/src/backup/save.js';
+import { keyFileOf, loadOptions } from '../../../node/src/config.js';
+import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
+import type { Office } from '../console/route.js';
+import { makeFolder } from '../files/write.js';
+import { backUpRegister } from '../register/backup.js';
+import { locateRegister, Register } from '../register/database.js';
+import { locateBackupErasures } from '../register/erasureList.js';
+import { findSettings } from '../register/settings.js';
+import { readKeyInfo } from '../signing/keyInfo.js';
+import { findKeptPassword } from '../signing/keystore.js';
+import { selectSurplus } from './rotation.js';
+
+type BackupOffice = Pick<Office, 'config' | 'register' | 'onProgress'>;
+
+export interface Backup {
+  /** The name of the file in the folder. */
+  readonly name: string;
+  readonly madeMs: number;
+  readonly bytes: number;
+}
+
+export interface BackupList {
+  readonly folder: string;
+  /** If so, the backups are lost together with the community's disk. */
+  readonly isOnSameDisk: boolean;
+  /** Newest first. */
+  readonly backups: readonly Backup[];
+}
+
+const DAY_MS = 86_400_000;
+/** After this long a backup is made for the sake of the idle blocks alone. */
+const MAX_AGE_MS = 7 * DAY_MS;
+const LOCK_WAIT_MS = 600_000;
+const LOCK_AGAIN_MS = 100;
+
+function locateFolder(config: string): string {
+  return resolve(loadOptions(config).console?.backups ?? join(dirname(config), 'backups'));
+}
+
+/** Communities may share a folder, so names begin with a part of the centre's public key. */
+function createPrefix(config: string): string {
+  return `busbar-${toHex(readKeyInfo(keyFileOf(loadOptions(config))).publicKey).slice(0, 8)}-`;
+}
+
+const formatStamp = (ms: number): string => new Date(ms).toISOString().replaceAll(':', '-');
+const parseStamp = (stamp: string): number => Date.parse(stamp.replace(/T(..)-(..)-/, 'T$1:$2:'));
+
+function findDevice(path: string): number {
+  return existsSync(path) ? statSync(path).dev : findDevice(dirname(path));
+}
+
+export function listBackups({ config, register }: BackupOffice): BackupList {
+  const folder = locateFolder(config);
+  const form = new RegExp(`^${createPrefix(config)}([-0-9T.]{23}Z)\\.backup$`);
+  const isFolder = existsSync(`${folder}/`);
+  const backups = (isFolder ? readdirSync(folder) : []).flatMap((name) => {
+    const madeMs = parseStamp(form.exec(name)?.[1] ?? '');
+    const bytes = statSync(join(folder, name), { throwIfNoEntry: false })?.size;
+    return Number.isNaN(madeMs) || bytes === undefined ? [] : [{ name, madeMs, bytes }];
+  });
+  return {
+    folder,
+    isOnSameDisk: findDevice(folder) === findDevice(resolve(register.dir)),
+    backups: backups.sort((a, b) => b.madeMs - a.madeMs),
+  };
+}
+
+/** Waits for a backup that another thread or process is making. Throws NOT_READY. */
+async function holdLock<Result>(register: Register, work: () => Promise<Result>): Promise<Result> {
+  const lock = new Register(join(locateRegister(register.dir).folder, 'backup.lock'), register.now);
+  try {
+    for (let waitedMs = 0; ; waitedMs += LOCK_AGAIN_MS) {
+      try {
+        lock.exec('PRAGMA busy_timeout = 0; BEGIN IMMEDIATE');
+        break;
+      } catch (error) {
+        const isHeld = error instanceof ProtocolError && error.code === 'NOT_READY';
+        if (!isHeld || waitedMs >= LOCK_WAIT_MS) throw error;
+        await setTimeout(LOCK_AGAIN_MS);
+      }
+    }
+    return await work().finally(() => lock.exec('ROLLBACK'));
+  } finally {
+    lock.close();
+  }
+}
+
+function rotate(office: BackupOffice): void {
+  const { register } = office;
+  const { folder, backups } = listBackups(office);
+  for (const { name } of selectSurplus(backups)) {
+    const file = join(folder, name);
+    for (const path of [file, locateBackupErasures(file)]) rmSync(path, { force: true });
+    register.transact(() => register.run('DELETE FROM backups WHERE path = ?', file));
+  }
+  // A backup that was interrupted leaves its part behind.
+  const prefix = createPrefix(office.config);
+  for (const name of readdirSync(folder))
+    if (name.startsWith(prefix) && name.endsWith('.backup.part')) rmSync(join(folder, name));
+}
+
+/** The node may be running. Throws STORE_WRITE, FILE_FORMAT, NOT_READY, KEY_FILE. */
+export function backUpCommunity(office: BackupOffice): Promise<Backup> {
+  const { config, register, onProgress } = office;
+  return holdLock(register, async () => {
+    onProgress?.('backup', 0, 1);
+    const { folder, backups } = listBackups(office);
+    // The newest backup must sort first, even after the clock was set back.
+    const madeMs = Math.max(register.now(), (backups[0]?.madeMs ?? 0) + 1);
+    const name = `${createPrefix(config)}${formatStamp(madeMs)}.backup`;
+    const file = join(folder, name);
+    const owner = ownerOf(folder);
+    makeFolder(folder);
+    const password = findKeptPassword(keyFileOf(loadOptions(config)));
+    // The register is copied first, so the blocks hold every run that it knows as closed.
+    await backUpRegister({ config, file, dir: register.dir }, (files) =>
+      saveBackup(file, { config, password, register: files, hasBlocks: true }),
+    );
+    rotate(office);
+    if (folder.startsWith(`${resolve(dirname(config))}/`)) giveTo(owner, folder);
+    // The backup's own entries in the register do not count as a change.
+    register.emptyLog();
+    utimesSync(file, new Date(), new Date(findChangeMs(register) + 1));
+    onProgress?.('backup', 1, 1);
+    return { name, madeMs, bytes: statSync(file).size };
+  });
+}
+
+function findChangeMs({ dir }: Register): number {
+  const { database } = locateRegister(dir);
+  const files = [database, `${database}-wal`].map((path) =>
+    statSync(path, { throwIfNoEntry: false }),
+  );
+  return Math.ceil(Math.max(...files.map((file) => (file?.size ? file.mtimeMs : 0))));
+}
+
+/** Makes a backup if the last one is a day old and something has changed since. */
+export async function backUpIfDue(office: BackupOffice): Promise<Backup | undefined> {
+  const { register } = office;
+  const { folder, backups } = listBackups(office);
+  const [last] = backups;
+  if (last === undefined) return backUpCommunity(office);
+  const ageMs = register.now() - last.madeMs;
+  if (ageMs < DAY_MS) return undefined;
+  // In a prepaid market every period moves money on the chain.
+  const hasChanged =
+    findSettings(register) === undefined ||
+    findChangeMs(register) > statSync(join(folder, last.name)).mtimeMs;
+  return hasChanged || ageMs >= MAX_AGE_MS ? backUpCommunity(office) : undefined;
+}
