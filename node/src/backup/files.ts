@@ -22,7 +22,15 @@ export const STORE = `${DATA}/store`;
 export const PASSWORD = 'password';
 export const SNAPSHOT = 'snapshot';
 
-const OF_NODE = [OPTIONS, GENESIS, KEY, BEACON_KEY, GRID_KEY, TOKENS, `${DATA}/${INVITATIONS_FILE}`];
+const OF_NODE = [
+  OPTIONS,
+  GENESIS,
+  KEY,
+  BEACON_KEY,
+  GRID_KEY,
+  TOKENS,
+  `${DATA}/${INVITATIONS_FILE}`,
+];
 const OF_UPGRADE = new RegExp(`^${DATA}/${UPGRADES}/[0-9]{1,20}\\.json$`);
 
 /** Whether a file of this name belongs into the folder of a node. */

@@ -64,7 +64,8 @@ function* readChunks({ descriptor, size }: OpenFile): Generator<Uint8Array> {
 
 async function* packed(files: readonly PackedFile[]): AsyncGenerator<Uint8Array> {
   for (const { name, from } of files) {
-    const size = 'path' in from ? statSync(from.path).size : 'size' in from ? from.size : from.length;
+    const size =
+      'path' in from ? statSync(from.path).size : 'size' in from ? from.size : from.length;
     yield headOf(name, size);
     if ('path' in from) yield* createReadStream(from.path);
     else if ('size' in from) yield* readChunks(from);

@@ -19,7 +19,8 @@ function refuse(flag: string, why: string): never {
 
 export function parseName(text: string): string {
   const name = text.trim().normalize('NFC');
-  if (name !== '' && isTextOf('all', name) && Buffer.byteLength(name) <= MAX_NAME_BYTES) return name;
+  if (name !== '' && isTextOf('all', name) && Buffer.byteLength(name) <= MAX_NAME_BYTES)
+    return name;
   return refuse('--name', `expected 1 to ${MAX_NAME_BYTES} bytes without invisible characters`);
 }
 

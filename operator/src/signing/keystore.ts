@@ -40,7 +40,9 @@ export function findKeptPassword(keyFile: string): string | undefined {
   const dir = join(dirname(keyFile), '..');
   const file = join(dir, 'password');
   const isOwn = ['node.json', 'grid.json'].includes(basename(keyFile));
-  return isOwn && existsSync(join(dir, 'node.toml')) && existsSync(file) ? firstLineOf(file) : undefined;
+  return isOwn && existsSync(join(dir, 'node.toml')) && existsSync(file)
+    ? firstLineOf(file)
+    : undefined;
 }
 
 export const firstLineOf = (file: string): string =>
