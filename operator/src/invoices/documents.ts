@@ -17,11 +17,15 @@ export interface StoredDocument {
 export type DocumentState = 'closed' | 'sent' | 'overdue' | 'paid';
 
 export function saveDocument(register: Register, member: number, document: BillingDocument): void {
-  const { number, run, date, payment } = document;
+  const { number, run, date, dueDate, grossCents, dueCents, payment } = document;
   register.run(
-    'INSERT INTO documents (number, run, member, day, reference, data) VALUES (?, ?, ?, ?, ?, ?)',
-    ...[number, run, member, parseDay(date), payment.reference, writeTaggedJson(document)],
+    `INSERT INTO documents (number, run, member, day, reference, dueDay, grossCents, dueCents, data)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    ...[number, run, member, parseDay(date), payment.reference, parseDay(dueDate)],
+    ...[grossCents, dueCents, writeTaggedJson(document)],
   );
+  for (const corrected of document.corrects)
+    register.run('INSERT INTO document_corrections VALUES (?, ?)', corrected.number, number);
 }
 
 export interface DocumentFilter {
@@ -29,7 +33,15 @@ export interface DocumentFilter {
   readonly run?: number;
   readonly member?: number;
   readonly reference?: string;
+  /** Also those of a run that is not yet published and backed up, which nobody may be given. */
+  readonly includesHeld?: boolean;
 }
+
+/** SQL for what is open of a row of `documents`. */
+export const OPEN_CENTS =
+  '(dueCents - (SELECT COALESCE(SUM(cents), 0) FROM payments WHERE payments.document = number))';
+
+const IS_RELEASED = "run NOT IN (SELECT run FROM document_runs WHERE stage != 'released')";
 
 interface Row extends Pick<StoredDocument, 'member' | 'sentMs'> {
   readonly data: string;
@@ -41,7 +53,8 @@ export function listDocuments(register: Register, filter: DocumentFilter = {}): 
   const fields = (['number', 'run', 'member', 'reference'] as const).filter(
     (field) => filter[field] !== undefined,
   );
-  const where = ['1', ...fields.map((field) => `${field} = ?`)].join(' AND ');
+  const released = filter.includesHeld === true ? '1' : IS_RELEASED;
+  const where = [released, ...fields.map((field) => `${field} = ?`)].join(' AND ');
   const paid = 'SELECT COALESCE(SUM(cents), 0) FROM payments WHERE document = number';
   const sql = `SELECT member, sentMs, data, (${paid}) AS paidCents FROM documents WHERE ${where}`;
   const rows = register.all<Row>(`${sql} ORDER BY id`, ...fields.map((field) => filter[field]));
@@ -55,7 +68,10 @@ export const findDocument = (register: Register, number: string): StoredDocument
   listDocuments(register, { number })[0];
 
 /** `today` is written as 2026-04-30. */
-export function computeState(stored: StoredDocument, today: string): DocumentState {
+export function computeState(
+  stored: Omit<StoredDocument, 'document' | 'member'> & { readonly document: { dueDate: string } },
+  today: string,
+): DocumentState {
   const { document, sentMs, openCents } = stored;
   if (openCents === 0n) return 'paid';
   if (sentMs === undefined) return 'closed';

@@ -1,0 +1,101 @@
+// Billing runs of any market, and the series of their numbers (docs/operators/invoices.md).
+import { randomInt } from 'node:crypto';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Register } from '../register/database.js';
+
+/**
+ * `frozen`: the chain does not have all of it yet. `closed`: it waits for a backup. `released`: its
+ * documents may be sent, downloaded and collected.
+ */
+export type RunStage = 'frozen' | 'closed' | 'released';
+
+export interface DocumentRun {
+  readonly run: number;
+  readonly firstDay: number;
+  readonly lastDay: number;
+  readonly zone: string;
+  /** The date of its documents. */
+  readonly day: number;
+  readonly stage: RunStage;
+}
+
+export const listDocumentRuns = (register: Register): DocumentRun[] =>
+  register.all<DocumentRun>('SELECT * FROM document_runs ORDER BY run');
+
+/** By default the last one. Throws NOT_FOUND. */
+export function selectDocumentRun(register: Register, run?: number): DocumentRun {
+  const found = listDocumentRuns(register).findLast((one) => one.run === (run ?? one.run));
+  if (found !== undefined) return found;
+  const why = run === undefined ? 'no billing run is closed yet' : `there is no billing run ${run}`;
+  throw new ProtocolError('NOT_FOUND', why);
+}
+
+export function saveDocumentRun(register: Register, run: DocumentRun): void {
+  register.run(
+    'INSERT INTO document_runs VALUES (?, ?, ?, ?, ?, ?)',
+    ...[run.run, run.firstDay, run.lastDay, run.zone, run.day, run.stage],
+  );
+}
+
+export function markClosed(register: Register, run: number): void {
+  register.run("UPDATE document_runs SET stage = 'closed' WHERE run = ?", run);
+}
+
+/** The runs that wait for a backup. */
+export const listHeldRuns = (register: Register): number[] =>
+  listDocumentRuns(register).flatMap(({ run, stage }) => (stage === 'closed' ? [run] : []));
+
+/** `runs` is what `listHeldRuns` returned before a backup began that has now succeeded. */
+export function releaseRuns(register: Register, runs: readonly number[]): void {
+  if (runs.length === 0) return;
+  const sql = "UPDATE document_runs SET stage = 'released' WHERE run = ?";
+  register.transact(() => {
+    for (const run of runs) register.run(sql, run);
+  });
+}
+
+/** Unsent documents that may have been mailed from a register that was lost. */
+export function markMailsUncertain(register: Register, fromRun = 0): void {
+  register.run(
+    `INSERT OR REPLACE INTO document_mails SELECT documents.number, 'uncertain', 'restored'
+     FROM documents JOIN members ON members.id = member
+     WHERE sentMs IS NULL AND mail != '' AND run >= ?`,
+    fromRun,
+  );
+}
+
+const SERIES_META = 'series';
+const NEXT_SERIES_META = 'nextSeries';
+/** Without vowels, so that a series spells no word. */
+const SERIES_LETTERS = 'BCDFGHJKLMNPQRSTVWXZ';
+const SERIES_LENGTH = 6;
+const COUNT_DIGITS = 4;
+
+/**
+ * A restored register cannot know which numbers were issued after its backup, nor how often that
+ * backup was restored before. Its new runs therefore get a random series.
+ */
+export function recordRestore(register: Register): void {
+  const drawLetter = (): string => SERIES_LETTERS.charAt(randomInt(SERIES_LETTERS.length));
+  register.transact(() => {
+    register.writeMeta(
+      NEXT_SERIES_META,
+      Array.from({ length: SERIES_LENGTH }, drawLetter).join(''),
+    );
+    releaseRuns(register, listHeldRuns(register));
+    markMailsUncertain(register);
+  });
+}
+
+/** Empty until a restore. A run that the chain already has keeps the series from before it. */
+export function takeSeries(register: Register, { isNewRun }: { isNewRun: boolean }): string {
+  const next = register.readMeta<string>(NEXT_SERIES_META) ?? '';
+  const current = register.readMeta<string>(SERIES_META) ?? '';
+  if (!isNewRun || next === current) return current;
+  register.writeMeta(SERIES_META, next);
+  return next;
+}
+
+/** `count` begins at 1 in each run. */
+export const formatNumber = (series: string, run: number, count: number): string =>
+  [series, String(run), String(count).padStart(COUNT_DIGITS, '0')].filter(Boolean).join('-');
