@@ -1,12 +1,8 @@
 // `busbar start`: runs one node from its option file until a signal.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { LiveBatch } from '../../../core/src/liveReadings.js';
-import { createConsoleStarter } from '../../../operator/src/console/server/thread.js';
-import { programVersion } from '../../../operator/src/installation.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
 
@@ -15,7 +11,7 @@ If you give several configuration files, their nodes run in one process, and all
 stops. Use this only to try out many nodes on one machine.
 
 The password of an encrypted key is read from the first line of --password-file, from
-BUSBAR_PASSWORD, or from the first line of the file that BUSBAR_PASSWORD_FILE names.
+BUSBAR_PASSWORD, from the file that BUSBAR_PASSWORD_FILE names, or from "password" beside node.toml.
 
 Exit status:
   0   the node was stopped by a signal
@@ -47,17 +43,6 @@ function findConfigFiles({ config, dir }: StartOptions): readonly string[] {
   );
 }
 
-/** Most nodes never get a live reading, and so never load the register's code. */
-function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
-  let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
-  return async (batch) => {
-    sink ??= import('../../../operator/src/meters/liveSink.js').then((module) =>
-      module.createLiveSink(config),
-    );
-    return (await sink)(batch);
-  };
-}
-
 export function register(program: Command): void {
   withPassword(program.command('start'))
     .description('run a node: trading centre, standby, validator or full node')
@@ -68,22 +53,9 @@ export function register(program: Command): void {
     .action(async (options: StartOptions) => {
       const config = findConfigFiles(options);
       // The other commands start in a fraction of the time without the node.
-      const [{ loadOptions }, { runProcess }] = await Promise.all([
-        import('../../../node/src/config.js'),
-        import('../../../node/src/process/process.js'),
-      ]);
-      // On a large machine V8 lets garbage grow to three times what is alive.
-      setFlagsFromString('--heap-growing-percent=100');
-      const version = programVersion();
+      const { runNodes } = await import('../../../operator/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.
-      const password = passwordGiven(options);
-      const status = await runProcess(
-        config.map((file) => {
-          const node = loadOptions(file);
-          const onStarted = node.console && createConsoleStarter(file);
-          return { options: node, version, password, liveSink: loadLiveSink(file), onStarted };
-        }),
-      );
+      const status = await runNodes(config, { password: passwordGiven(options) });
       // Sockets of a library may linger; everything that matters is on the disk.
       process.exit(status);
     });

@@ -1,0 +1,38 @@
+// Runs nodes in this process, each with its console, for `busbar start` and `busbar setup`.
+import { setFlagsFromString } from 'node:v8';
+import type { LiveBatch } from '../../../core/src/liveReadings.js';
+import { keyFileOf, loadOptions, type Overrides } from '../../../node/src/config.js';
+import { runProcess } from '../../../node/src/process/process.js';
+import { createConsoleStarter } from '../console/server/thread.js';
+import { programVersion } from '../installation.js';
+import { findKeptPassword } from '../signing/keystore.js';
+
+/** Most nodes never get a live reading, and so never load the register's code. */
+function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
+  let sink: Promise<(batch: LiveBatch) => bigint> | undefined;
+  return async (batch) => {
+    sink ??= import('../meters/liveSink.js').then((module) => module.createLiveSink(config));
+    return (await sink)(batch);
+  };
+}
+
+export interface RunOptions {
+  /** By default the one that is kept beside each node.toml. */
+  readonly password?: string | undefined;
+  readonly overrides?: Overrides;
+}
+
+/** Resolves with the exit status, after a signal or a fatal error. */
+export function runNodes(configs: readonly string[], given: RunOptions): Promise<number> {
+  // On a large machine V8 lets garbage grow to three times what is alive.
+  setFlagsFromString('--heap-growing-percent=100');
+  const version = programVersion();
+  return runProcess(
+    configs.map((file) => {
+      const options = loadOptions(file, given.overrides);
+      const password = given.password ?? findKeptPassword(keyFileOf(options));
+      const onStarted = options.console && createConsoleStarter(file);
+      return { options, version, password, liveSink: loadLiveSink(file), onStarted };
+    }),
+  );
+}
