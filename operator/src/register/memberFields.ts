@@ -1,9 +1,9 @@
 // The fields of a member and a point as people write them: their column names in several
 // languages, and how their text is read. The import and `members edit` share them.
 import { printAccount, accountIn } from '../../../core/src/ids.js';
-import { ibanIn } from '../../../home/src/money/transfer.js';
 import type { Direction } from '../../../market/src/sharing/model.js';
 import { LANGUAGES, type Language } from '../../../rpc/src/statement/words.js';
+import { readIban } from '../bank/iban.js';
 import { words } from '../data/names.js';
 import { MAX_FIELD_CHARS, MAX_RANK } from './limits.js';
 import { VAT_STATUSES, type VatStatus } from './members.js';
@@ -92,7 +92,7 @@ export const MAIL: FieldReader<string> = {
 
 export const IBAN: FieldReader<string> = {
   expected: 'an IBAN with correct check digits',
-  read: (text) => (TEXT.read(text) ? ibanIn(text) : undefined),
+  read: (text) => (TEXT.read(text) ? readIban(text) : undefined),
 };
 
 export const ACCOUNT: FieldReader<string> = {

@@ -1,0 +1,20 @@
+// Checks of the identifiers in bank files. Each takes its text with blanks and in either case.
+import { isValidBIC, isValidIBAN } from 'ibantools';
+import { validateCreditorID } from 'sepa';
+
+/** The form in which an IBAN, BIC or creditor identifier is stored. */
+export const compactIdentifier = (text: string): string => text.replace(/\s+/g, '').toUpperCase();
+
+/** Checks the country's length and format too. Returns the compact form, or undefined. */
+export function readIban(text: string): string | undefined {
+  const iban = compactIdentifier(text);
+  return isValidIBAN(iban) ? iban : undefined;
+}
+
+export const isBic = (text: string): boolean => isValidBIC(compactIdentifier(text));
+
+/** A SEPA creditor identifier, such as DE98ZZZ09999999999. */
+export function isCreditorId(text: string): boolean {
+  const id = compactIdentifier(text);
+  return /^[A-Z]{2}\d\d[A-Z0-9]{4,31}$/.test(id) && validateCreditorID(id);
+}
