@@ -125,16 +125,17 @@ test('validators get beacon keys by themselves, and are heralds with them', asyn
     const from = cluster.height('v1');
     // A node that was away takes the values over with the blocks.
     await cluster.stop('v4');
-    assert.ok(await cluster.reach(from + 6n));
-    const blocks = Array.from({ length: 5 }, (_, i): Block => {
-      const bytes = cluster.nodes.get('v1')?.store.block(from + BigInt(i + 2));
-      return decodeBlock(bytes ?? new Uint8Array(0)) as Block;
-    });
-    const carries = blocks.filter(({ head }) => head.beaconProof.length > 0);
-    assert.ok(carries.length >= 1, `${carries.length} values in 5 blocks`);
-    for (const { head } of carries) assert.equal((head.height - 1n) % BigInt(EVERY), 0n);
+    // The stopped validator can be drawn several times in a row, and then contributes nothing.
+    const listCarriers = (): Block[] =>
+      Array.from({ length: Number(cluster.height('v1') - from) }, (_, i): Block => {
+        const bytes = cluster.nodes.get('v1')?.store.block(from + BigInt(i + 1));
+        return decodeBlock(bytes ?? new Uint8Array(0)) as Block;
+      }).filter(({ head }) => head.height > from + 2n && head.beaconProof.length > 0);
+    assert.ok(await cluster.until(() => listCarriers().length > 0), 'no block carries a value');
+    for (const { head } of listCarriers()) assert.equal((head.height - 1n) % BigInt(EVERY), 0n);
+    const reached = cluster.height('v1');
     await cluster.start('v4');
-    assert.ok(await cluster.reach(from + 6n));
+    assert.ok(await cluster.reach(reached));
   } finally {
     rest();
     await cluster.close();
