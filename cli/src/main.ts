@@ -21,6 +21,7 @@ const COMMANDS = {
   choose: () => import('./commands/choose.js'),
   committee: () => import('./commands/committee.js'),
   conformance: () => import('./commands/conformance.js'),
+  console: () => import('./commands/console.js'),
   contract: () => import('./commands/contract.js'),
   correct: () => import('./commands/correct.js'),
   data: () => import('./commands/data.js'),

@@ -2,6 +2,7 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../node/src/crypto/backend.js';
+import { backUpIfDue } from '../../backups/backUp.js';
 import { type JobMessage, type JobRequest, UPKEEP } from './jobs.js';
 import { createOperatorContext, findRoute, openConsoleOffice, perform } from './perform.js';
 import type { ThreadData } from './thread.js';
@@ -18,7 +19,7 @@ function serveJobs(port: MessagePort, data: ThreadData): void {
   };
   const office = { ...openConsoleOffice(data), onProgress };
   const run = ({ name, params, operator }: JobRequest): unknown => {
-    if (name === UPKEEP) return undefined;
+    if (name === UPKEEP) return backUpIfDue(office);
     const route = present(findRoute(name), 'the server has found this route');
     return route.run(createOperatorContext(office, operator) as never, params);
   };

@@ -9,7 +9,7 @@ import { loadOptions } from '../../../../node/src/config.js';
 import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { Page } from '../../../../rpc/src/server/page.js';
 import type { Office } from '../route.js';
-import { Jobs } from './jobs.js';
+import { Jobs, UPKEEP } from './jobs.js';
 import * as limits from './limits.js';
 import { type ConsoleSetup, describeFailure, openConsoleOffice, perform } from './perform.js';
 import { type Answer, type Caller, type Handler, Requests } from './requests.js';
@@ -137,6 +137,14 @@ function addPages(app: FastifyInstance): void {
   app.get('/console', (_, reply) => reply.redirect('console/'));
 }
 
+async function runUpkeep(jobs: Jobs, log: ServerOptions['log']): Promise<void> {
+  const start = async () => jobs.start({ name: UPKEEP, params: {}, operator: '' }).outcome;
+  const outcome = await start().catch(describeFailure);
+  if (outcome.kind !== 'failure') return;
+  const fields = { code: outcome.code, error: outcome.stack ?? outcome.message };
+  log({ level: 'error', fields, message: 'the daily backup failed and will be tried again' });
+}
+
 /** Throws CONFIG if the port is taken, and as `openRegister`. */
 export async function startConsoleServer(
   setup: ConsoleSetup,
@@ -161,6 +169,7 @@ export async function startConsoleServer(
     throw new ProtocolError('CONFIG', `console.port: ${why}`);
   });
   clearUploads(office.register);
+  const upkeep = setInterval(() => void runUpkeep(jobs, options.log), limits.UPKEEP_EVERY_MS);
   options.log({
     level: 'info',
     fields: { url: `${url}/console/` },
@@ -169,6 +178,7 @@ export async function startConsoleServer(
   return {
     url: `${url}/`,
     async close() {
+      clearInterval(upkeep);
       await app.close();
       await jobs.close();
       office.register.close();

@@ -26,6 +26,9 @@ export const HEADERS_TIMEOUT_MS = 20_000;
 /** For a whole request to arrive, which may be a large upload over a slow line. */
 export const REQUEST_TIMEOUT_MS = 20 * MINUTE_MS;
 
+/** How often the console looks whether a backup is due. */
+export const UPKEEP_EVERY_MS = 60 * MINUTE_MS;
+
 export const MAX_WAITING_JOBS = 16;
 /** A request for long work returns its progress after this time. */
 export const JOB_POLL_MS = 400;

@@ -1,0 +1,24 @@
+// `busbar console`: prints and opens a one-time link to the operator's console.
+import { type Command, Option } from 'commander';
+import { runConsole } from '../../../operator/src/console/command.js';
+
+const HELP = `
+The link lets one person choose a name and a password, within a day. Use it to add an operator, or
+with an existing name if a password is forgotten.
+
+Examples:
+  $ busbar console
+  $ busbar console --dir /var/lib/busbar/node`;
+
+export function register(program: Command): void {
+  program
+    .command('console')
+    .description("get a one-time link to the operator's console")
+    .addOption(
+      new Option('--dir <dir>', "the centre's directory; default: that of setup").env('BUSBAR_DIR'),
+    )
+    .option('--json', 'one JSON document on stdout')
+    .option('--no-open', 'only print the link')
+    .addHelpText('after', HELP)
+    .action(runConsole);
+}

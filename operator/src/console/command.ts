@@ -1,0 +1,35 @@
+// `busbar console`: a one-time link with which an operator chooses a password.
+import { dirname, join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { loadOptions } from '../../../node/src/config.js';
+import type { NodeOptions } from '../connection/client.js';
+import { showPage } from '../connection/showPage.js';
+import { findCentreConfig, formatLocalUrl, openOffice } from '../office.js';
+import { type JsonOption, printJson, printLine } from '../print.js';
+import { findDefaultDir } from '../setup/defaultDir.js';
+import { createSignUpLink } from './operators.js';
+
+type Options = NodeOptions & JsonOption & { readonly open: boolean };
+
+export async function runConsole(options: Options): Promise<void> {
+  const config = findCentreConfig({ ...options, dir: options.dir ?? findDefaultDir() });
+  const node = loadOptions(config);
+  if (node.console === undefined) {
+    const advice = 'add the line [console] at its end, and restart the node';
+    throw new ProtocolError('CONFIG', `${config} does not turn the console on: ${advice}`);
+  }
+  const localUrl = formatLocalUrl(node);
+  const { url, remoteUrl } = await openOffice({ config, create: true }, (office) => {
+    const link = createSignUpLink(office.register, localUrl);
+    const isEncrypted = office.publicUrl.startsWith('https:');
+    const remote = isEncrypted ? office.publicUrl + link.slice(localUrl.length) : undefined;
+    return { url: link, remoteUrl: remote };
+  });
+  if (options.json === true) return printJson({ url, remoteUrl });
+  printLine('Open this link once, within a day, and choose a name and a password:');
+  printLine(`  ${url}`);
+  if (remoteUrl !== undefined) printLine(`  or, from another computer: ${remoteUrl}`);
+  if (!(await fetch(`${localUrl}api/ping`).catch(() => undefined))?.ok)
+    return printLine(`The node is not running. Start it: busbar start --dir ${dirname(config)}`);
+  await showPage(url, { open: options.open, file: join(dirname(config), 'console.html') });
+}
