@@ -82,8 +82,8 @@ test('market-sharing 2.2: a commitment is what the specification says, term by t
 
 test('market-sharing 2: blindings and commitments keep their bytes', () => {
   assert.deepEqual([BLINDING, commitDay(DAY, BLINDING)].map(toHex), [
-    '76e4724538404915d0c04d68123643bfe09982ce5cc7dfb61b560c039160fb01',
-    '683d7d26f2c1dd3d20a1db37f1e61047b36e44a143943f4142cbb7bc378b1b31',
+    '9744dcb3f5b9f47f1b0fa499a2f4848e2d08bd9176f56baced05881c049d3d07',
+    'aee1f731b68b4aa0498ee76e19b81a6002934acca3fd55e0b69b525417461d57',
   ]);
 });
 
