@@ -5,6 +5,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { copyPdfAssets } from './bundleFonts.js';
 import { bundlePage } from './bundlePages.js';
 import { bundleDesk } from './bundleWeb.js';
 import { licencesOf } from './licences.js';
@@ -54,4 +55,4 @@ const modules = await build({
 const page = await bundleDesk(`${DIST}web/src/main.js`, `${DIST}bundle/web`);
 const pages = [page, await bundlePage('console'), await bundlePage('member')];
 const inputs = [metafile, modules.metafile, ...pages].flatMap((made) => Object.keys(made.inputs));
-writeFileSync(`${DIST}bundle/LICENCES.txt`, licencesOf(inputs));
+writeFileSync(`${DIST}bundle/LICENCES.txt`, licencesOf([...inputs, ...copyPdfAssets(OUT)]));
