@@ -52,6 +52,7 @@ const COMMANDS = {
   restore: () => import('./commands/restore.js'),
   right: () => import('./commands/right.js'),
   rpc: () => import('./commands/rpc.js'),
+  setup: () => import('./commands/setup.js'),
   sharing: () => import('./commands/sharing.js'),
   sim: () => import('./commands/sim.js'),
   snapshot: () => import('./commands/snapshot.js'),

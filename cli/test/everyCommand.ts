@@ -23,8 +23,8 @@ const loaded = await Promise.all(
 );
 /** Some hold subcommands of another. */
 const modules = loaded.filter((one): one is CommandModule => one.register !== undefined);
-/** It ends the process. */
-const ENDS: ReadonlySet<string> = new Set(['start']);
+/** They end the process. */
+const ENDS: ReadonlySet<string> = new Set(['setup', 'start']);
 
 export const ID = '00'.repeat(32);
 export const KEY = toHex(person('new').key);

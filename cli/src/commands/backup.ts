@@ -4,8 +4,13 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
+import { keyFileOf, loadOptions } from '../../../node/src/config.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
-import { firstLineOf, type KeyOptions } from '../../../operator/src/signing/keystore.js';
+import {
+  findKeptPassword,
+  firstLineOf,
+  type KeyOptions,
+} from '../../../operator/src/signing/keystore.js';
 import { checkReplaceable } from '../../../operator/src/files/overwrite.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { backUpRegister } from '../../../operator/src/register/backup.js';
@@ -24,7 +29,8 @@ invitations and the member register. You can make it while the node is running. 
 it also contains the key's password, so anybody who has the backup can use the key.
 
 The backup contains no blocks, because a restored node downloads them from its peers. With --state,
-the restored node starts from the saved state and downloads only later blocks.
+the restored node starts from the saved state and downloads only later blocks. The backup of a
+community made by "busbar setup" always contains its blocks and its password.
 
 Example:
   $ busbar backup node.backup --dir /var/lib/busbar/node \\
@@ -49,16 +55,23 @@ async function backup(file: string, options: BackupOptions): Promise<void> {
       'USAGE',
       'no node was named: give --dir DIR, the directory that contains its node.toml',
     );
-  const password =
-    options.passwordFile === undefined ? undefined : firstLineOf(options.passwordFile);
-  const snapshot = options.state === true ? `${file}.state` : undefined;
+  const node = loadOptions(config);
+  // A centre with a console may be the only node, and nobody has ever seen its password.
+  const hasBlocks = node.console !== undefined;
+  const kept = hasBlocks ? findKeptPassword(keyFileOf(node)) : undefined;
+  const password = options.passwordFile === undefined ? kept : firstLineOf(options.passwordFile);
+  const snapshot = options.state === true && !hasBlocks ? `${file}.state` : undefined;
   try {
     const state = snapshot === undefined ? null : await exportSnapshot(snapshot, options);
     const files = await backUpRegister({ config, file }, (register) =>
-      saveBackup(file, { config, password, snapshot, register }),
+      saveBackup(file, { config, password, snapshot, register, hasBlocks }),
     );
     if (options.json === true) return printJson({ file, files, state });
-    const shown = new Set(files.map((name) => name.replace(/^register\/.*/, 'member register')));
+    const shown = new Set(
+      files.map((name) =>
+        name.replace(/^register\/.*/, 'member register').replace(/^data\/store.*/, 'blocks'),
+      ),
+    );
     printLine(`file       ${file}: ${[...shown].join(', ')}`);
     if (state !== null) printLine(`state      at block ${state.height}`);
     if (password === undefined)

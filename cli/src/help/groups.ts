@@ -18,7 +18,7 @@ export const MAIN_GROUPS: readonly CommandGroup[] = [
   { heading: 'Your home:', commands: ['home', 'statement', 'verify'] },
   {
     heading: 'Your community:',
-    commands: ['genesis', 'invite', 'members', 'meter', 'import', 'sharing', 'market', 'books'],
+    commands: ['setup', 'invite', 'members', 'meter', 'import', 'sharing', 'market', 'books'],
   },
   { heading: 'Your node:', commands: ['init', 'doctor', 'start', 'status', 'backup'] },
   { heading: 'Programs:', commands: ['rpc'] },
@@ -46,7 +46,7 @@ export const TOPICS: readonly HelpTopic[] = [
   },
   {
     name: 'maintenance',
-    summary: 'diagnose, restore and prune a node; manage keys',
+    summary: 'diagnose, restore and prune a node; keys, genesis file',
     heading: 'Node maintenance:',
     commands: [
       'why',
@@ -54,6 +54,7 @@ export const TOPICS: readonly HelpTopic[] = [
       'console',
       'page',
       'keys',
+      'genesis',
       'restore',
       'snapshot',
       'prune',

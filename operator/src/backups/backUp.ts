@@ -1,16 +1,14 @@
 // Backups of a whole community: blocks, register, keys and options (docs/operators/backup.md).
 import { existsSync, readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { toHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import type { Office } from '../console/route.js';
 import { makeFolder } from '../files/write.js';
 import { backUpRegister } from '../register/backup.js';
-import { locateRegister, Register } from '../register/database.js';
+import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
 import { findSettings } from '../register/settings.js';
 import { readKeyInfo } from '../signing/keyInfo.js';
@@ -37,8 +35,6 @@ export interface BackupList {
 const DAY_MS = 86_400_000;
 /** After this long a backup is made for the sake of the idle blocks alone. */
 const MAX_AGE_MS = 7 * DAY_MS;
-const LOCK_WAIT_MS = 600_000;
-const LOCK_AGAIN_MS = 100;
 
 function locateFolder(config: string): string {
   return resolve(loadOptions(config).console?.backups ?? join(dirname(config), 'backups'));
@@ -72,26 +68,6 @@ export function listBackups({ config, register }: BackupOffice): BackupList {
   };
 }
 
-/** Waits for a backup that another thread or process is making. Throws NOT_READY. */
-async function holdLock<Result>(register: Register, work: () => Promise<Result>): Promise<Result> {
-  const lock = new Register(join(locateRegister(register.dir).folder, 'backup.lock'), register.now);
-  try {
-    for (let waitedMs = 0; ; waitedMs += LOCK_AGAIN_MS) {
-      try {
-        lock.exec('PRAGMA busy_timeout = 0; BEGIN IMMEDIATE');
-        break;
-      } catch (error) {
-        const isHeld = error instanceof ProtocolError && error.code === 'NOT_READY';
-        if (!isHeld || waitedMs >= LOCK_WAIT_MS) throw error;
-        await setTimeout(LOCK_AGAIN_MS);
-      }
-    }
-    return await work().finally(() => lock.exec('ROLLBACK'));
-  } finally {
-    lock.close();
-  }
-}
-
 function rotate(office: BackupOffice): void {
   const { register } = office;
   const { folder, backups } = listBackups(office);
@@ -100,37 +76,40 @@ function rotate(office: BackupOffice): void {
     for (const path of [file, locateBackupErasures(file)]) rmSync(path, { force: true });
     register.transact(() => register.run('DELETE FROM backups WHERE path = ?', file));
   }
-  // A backup that was interrupted leaves its part behind.
-  const prefix = createPrefix(office.config);
+}
+
+/** An interrupted backup leaves its part behind. */
+function removeParts(folder: string, prefix: string): void {
   for (const name of readdirSync(folder))
     if (name.startsWith(prefix) && name.endsWith('.backup.part')) rmSync(join(folder, name));
 }
 
 /** The node may be running. Throws STORE_WRITE, FILE_FORMAT, NOT_READY, KEY_FILE. */
-export function backUpCommunity(office: BackupOffice): Promise<Backup> {
+export async function backUpCommunity(office: BackupOffice): Promise<Backup> {
   const { config, register, onProgress } = office;
-  return holdLock(register, async () => {
-    onProgress?.('backup', 0, 1);
-    const { folder, backups } = listBackups(office);
-    // The newest backup must sort first, even after the clock was set back.
-    const madeMs = Math.max(register.now(), (backups[0]?.madeMs ?? 0) + 1);
-    const name = `${createPrefix(config)}${formatStamp(madeMs)}.backup`;
-    const file = join(folder, name);
-    const owner = ownerOf(folder);
-    makeFolder(folder);
-    const password = findKeptPassword(keyFileOf(loadOptions(config)));
-    // The register is copied first, so the blocks hold every run that it knows as closed.
-    await backUpRegister({ config, file, dir: register.dir }, (files) =>
-      saveBackup(file, { config, password, register: files, hasBlocks: true }),
-    );
-    rotate(office);
-    if (folder.startsWith(`${resolve(dirname(config))}/`)) giveTo(owner, folder);
-    // The backup's own entries in the register do not count as a change.
-    register.emptyLog();
-    utimesSync(file, new Date(), new Date(findChangeMs(register) + 1));
-    onProgress?.('backup', 1, 1);
-    return { name, madeMs, bytes: statSync(file).size };
+  onProgress?.('backup', 0, 1);
+  const { folder, backups } = listBackups(office);
+  // The newest backup must sort first, even after the clock was set back.
+  const madeMs = Math.max(register.now(), (backups[0]?.madeMs ?? 0) + 1);
+  const prefix = createPrefix(config);
+  const name = `${prefix}${formatStamp(madeMs)}.backup`;
+  const file = join(folder, name);
+  const isNewFolder = !existsSync(folder);
+  makeFolder(folder);
+  const password = findKeptPassword(keyFileOf(loadOptions(config)));
+  // The register is copied first, so the blocks hold every run that it knows as closed.
+  await backUpRegister({ config, file, dir: register.dir }, (files) => {
+    removeParts(folder, prefix);
+    return saveBackup(file, { config, password, register: files, hasBlocks: true });
   });
+  // A command that root runs must not lock the node's own user out of the folder.
+  if (isNewFolder) giveTo(ownerOf(register.dir), folder);
+  rotate(office);
+  // The backup's own entries in the register do not count as a change.
+  register.emptyLog();
+  utimesSync(file, new Date(), new Date(findChangeMs(register) + 1));
+  onProgress?.('backup', 1, 1);
+  return { name, madeMs, bytes: statSync(file).size };
 }
 
 function findChangeMs({ dir }: Register): number {

@@ -1,11 +1,14 @@
 // The register's part in `busbar backup` and `busbar restore`.
 import { chmodSync, existsSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder } from '../files/write.js';
 import { findRegisterDir } from '../members/meterBook.js';
 import { printDiagnostic } from '../print.js';
-import { locateRegister, type Register } from './database.js';
+import { locateRegister, Register } from './database.js';
 import { addErasures, locateBackupErasures, readErasures } from './erasureList.js';
+import { BACKUP_BUSY_MS } from './limits.js';
 import { hasRegister, openRegister, useRegister } from './register.js';
 import { listSources, locateSource } from './sources.js';
 
@@ -20,6 +23,28 @@ function recordBackup(register: Register, file: string, verb: 'REPLACE' | 'IGNOR
   register.transact(() => register.run(sql, resolve(file), register.now()));
 }
 
+const LOCK_AGAIN_MS = 100;
+
+/** Waits for a backup that another thread or process is making. Throws NOT_READY. */
+async function holdLock<Result>(dir: string, work: () => Promise<Result>): Promise<Result> {
+  const lock = new Register(join(locateRegister(dir).folder, 'backup.lock'), Date.now);
+  try {
+    for (let waitedMs = 0; ; waitedMs += LOCK_AGAIN_MS) {
+      try {
+        lock.exec('PRAGMA busy_timeout = 0; BEGIN IMMEDIATE');
+        break;
+      } catch (error) {
+        const isHeld = error instanceof ProtocolError && error.code === 'NOT_READY';
+        if (!isHeld || waitedMs >= BACKUP_BUSY_MS) throw error;
+        await setTimeout(LOCK_AGAIN_MS);
+      }
+    }
+    return await work().finally(() => lock.exec('ROLLBACK'));
+  } finally {
+    lock.close();
+  }
+}
+
 /** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
 export async function backUpRegister<Result>(
   from: { readonly config: string; readonly file: string; readonly dir?: string },
@@ -28,7 +53,7 @@ export async function backUpRegister<Result>(
   const { config, file, dir = findRegisterDir({ config }) } = from;
   if (dir === undefined || !hasRegister(dir)) return save([]);
   const { database, erasures, backupCopy } = locateRegister(dir);
-  return useRegister(dir, async (register) => {
+  const copyAndSave = async (register: Register): Promise<Result> => {
     recordBackup(register, file, 'REPLACE');
     rmSync(backupCopy, { recursive: true, force: true });
     makeFolder(backupCopy);
@@ -45,7 +70,8 @@ export async function backUpRegister<Result>(
     } finally {
       rmSync(backupCopy, { recursive: true, force: true });
     }
-  });
+  };
+  return holdLock(dir, () => useRegister(dir, copyAndSave));
 }
 
 /**

@@ -2,6 +2,8 @@
 
 /** How long a command waits for another one that is writing to the register, ms. */
 export const REGISTER_BUSY_MS = 60_000;
+/** How long a backup waits for another one, ms. */
+export const BACKUP_BUSY_MS = 600_000;
 /** Characters in a name, an address or another field of a member. */
 export const MAX_FIELD_CHARS = 500;
 /** Size of a member list, bytes. */

@@ -1,4 +1,5 @@
 // Checks the answers to `busbar setup`, and derives the defaults that follow from the country.
+import { isIPv4 } from 'node:net';
 import countryToCurrency from 'country-to-currency';
 import { isTextOf } from '../../../core/src/codec/text.js';
 import { parseDecimal, printMinimal } from '../../../core/src/decimal.js';
@@ -12,6 +13,9 @@ const MAX_NAME_BYTES = 64;
 const MAX_URL_CHARS = 255;
 /** Countries whose DSOs deliver other intervals than quarters of an hour, in minutes. */
 const INTERVALS: Readonly<Record<string, number>> = { AU: 30, ES: 60, GB: 30, IE: 30, NZ: 30 };
+
+/** No kWh costs two of these, so such a price was meant in cents. */
+const QUOTED_IN_CENTS = ['AUD', 'CAD', 'CHF', 'EUR', 'GBP', 'NZD', 'USD'];
 
 function refuse(flag: string, why: string): never {
   throw new ProtocolError('USAGE', `${flag}: ${why}`);
@@ -52,12 +56,14 @@ export const parseMarket = (text: string): Mechanism =>
 export const hasFixedPrice = (mechanism: Mechanism): boolean => hasParam(mechanism, 'price');
 
 /** A price per kWh with a decimal point or comma, as text with a point. */
-export function parsePrice(flag: string, text: string): string {
-  const grammar = { field: flag, decimals: SHARING_PRICE_DECIMALS };
+export function parsePrice(flag: string, text: string, currency: string): string {
   const plain = text.trim().replace(',', '.');
-  if (!/^(0|[1-9]\d{0,5})(\.\d+)?$/.test(plain))
-    refuse(flag, 'expected the price of one kWh as a number, such as 0.12');
-  return printMinimal(parseDecimal(plain, grammar), SHARING_PRICE_DECIMALS);
+  if (!/^(0|[1-9]\d{0,5})(\.\d{1,5})?$/.test(plain))
+    refuse(flag, 'expected the price of one kWh with at most five decimals, such as 0.12');
+  if (QUOTED_IN_CENTS.includes(currency) && !/^[01](\.|$)/.test(plain))
+    refuse(flag, `expected ${currency} per kWh, not cents: write 12 cents as 0.12`);
+  const units = parseDecimal(plain, { field: flag, decimals: SHARING_PRICE_DECIMALS });
+  return printMinimal(units, SHARING_PRICE_DECIMALS);
 }
 
 export function parseCurrency(text: string): string {
@@ -76,6 +82,9 @@ export function parseUrl(text: string): string {
   if (url !== '' && url.length < MAX_URL_CHARS) return url.replace(/\/?$/, '/');
   return refuse('--url', 'expected an address such as https://energy.example.org/');
 }
+
+export const parseHost = (text = '0.0.0.0'): string =>
+  isIPv4(text) ? text : refuse('--host', 'expected an IPv4 address of this machine');
 
 export const findCurrency = (country: string): string =>
   countryToCurrency[country as keyof typeof countryToCurrency];
@@ -108,12 +117,15 @@ const MAIN_ZONES: Readonly<Record<string, string>> = {
   PT: 'Europe/Lisbon',
 };
 
-/** The machine's zone if it lies in the country, otherwise the country's only or main zone. */
-export function findZone(country: string): string | undefined {
+/** The country's only or main zone. */
+export function findMainZone(country: string): string | undefined {
   const zones = listZones(country);
-  if (zones.includes(readMachineZone())) return readMachineZone();
   return zones.length === 1 ? zones[0] : MAIN_ZONES[country];
 }
+
+/** The machine's zone, if it lies in the country. */
+export const findMachineZone = (country: string): string | undefined =>
+  listZones(country).find((zone) => zone === readMachineZone());
 
 /** The country of the machine's time zone. */
 export function findMachineCountry(): string | undefined {

@@ -1,7 +1,6 @@
 // Writes the folder of a community that runs on one machine, whose centre is its only validator.
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { networkInterfaces } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { stringify } from 'smol-toml';
 import { toHex } from '../../../core/src/bytes.js';
@@ -28,6 +27,7 @@ import { findSettings } from '../register/settings.js';
 import { publishTariff } from '../sharing/publishPrices.js';
 import { setUpSharing } from '../sharing/setUp.js';
 import * as answers from './answers.js';
+import { findOwnHost } from './nodeFile.js';
 import type { Ports } from './ports.js';
 
 /** Texts are as the user gave them; prices are per kWh, with a decimal point or comma. */
@@ -84,6 +84,9 @@ interface FirstTariff {
 const toUnits = (price: string): bigint =>
   parseDecimal(price, { field: 'price', decimals: SHARING_PRICE_DECIMALS });
 
+const readCurrency = ({ currency, country }: NewCommunity): string =>
+  answers.parseCurrency(currency ?? answers.findCurrency(answers.parseCountry(country)));
+
 function readPrices(given: NewCommunity, mechanism: Mechanism) {
   const [price, feedIn, retail] = (
     [
@@ -91,7 +94,9 @@ function readPrices(given: NewCommunity, mechanism: Mechanism) {
       ['--feed-in', given.feedIn],
       ['--retail', given.retail],
     ] as const
-  ).map(([flag, text]) => (text === undefined ? undefined : answers.parsePrice(flag, text)));
+  ).map(([flag, text]) =>
+    text === undefined ? undefined : answers.parsePrice(flag, text, readCurrency(given)),
+  );
   const refuse = (why: string): never => {
     throw new ProtocolError('USAGE', why);
   };
@@ -100,6 +105,7 @@ function readPrices(given: NewCommunity, mechanism: Mechanism) {
       refuse('--feed-in and --retail do not apply to sharing: members keep their own supplier');
     return { price: price ?? refuse('give the price of a shared kWh with --price') };
   }
+  if (given.from !== undefined) refuse('--from applies only to sharing');
   if (feedIn === undefined || retail === undefined)
     return refuse("give the grid's prices with --feed-in and --retail");
   if (price !== undefined && !answers.hasFixedPrice(mechanism))
@@ -131,7 +137,7 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
     name: answers.parseName(given.name),
     time: 0,
     money: {
-      currency: answers.parseCurrency(given.currency ?? answers.findCurrency(country)),
+      currency: readCurrency(given),
       // Four decimals leave room for a later price such as 8.03 cents.
       priceDecimals: Math.max(4, priceDecimalsFor({ price, feedIn, retail })),
     },
@@ -145,18 +151,8 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
   };
 }
 
-/** The host that invitations name: that of the members' pages, or this machine's in its network. */
-function findOwnHost(url: string | undefined, host: string): string {
-  const name = url === undefined ? undefined : new URL(url).hostname;
-  if (name?.startsWith('[')) return `/ip6/${name.slice(1, -1)}`;
-  if (name !== undefined) return /^[\d.]+$/.test(name) ? `/ip4/${name}` : `/dns4/${name}`;
-  if (host !== '0.0.0.0') return `/ip4/${host}`;
-  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  const outer = all.find(({ family, internal }) => family === 'IPv4' && !internal);
-  return `/ip4/${outer?.address ?? '127.0.0.1'}`;
-}
-
-function createOptions({ ports, host = '0.0.0.0', backups, ...given }: NewCommunity) {
+function createOptions({ ports, backups, ...given }: NewCommunity) {
+  const host = answers.parseHost(given.host);
   const url = given.url === undefined ? undefined : answers.parseUrl(given.url);
   return {
     ...{ name: 'centre', role: 'centre', dataDir: 'data', genesis: 'genesis.json' },
@@ -230,7 +226,7 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
   );
   // The folder is a community from the moment that this file exists.
   const config = join(dir, 'node.toml');
-  replaceFile(config, `${stringify(options)}\n`);
+  replaceFile(config, stringify(options));
   rmSync(join(dir, UNFINISHED));
   return { dir, config, chainId: toHex(chainId) };
 }

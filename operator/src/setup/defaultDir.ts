@@ -2,4 +2,5 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-export const findDefaultDir = (): string => join(homedir(), '.busbar', 'community');
+/** It is not hidden, because sandboxed browsers cannot open files in a hidden folder. */
+export const findDefaultDir = (): string => join(homedir(), 'busbar-community');

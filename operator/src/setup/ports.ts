@@ -24,12 +24,6 @@ const tryListen = (port: number, host: string): Promise<Server | undefined> =>
 
 const close = (server: Server): Promise<unknown> => new Promise((done) => server.close(done));
 
-export async function isPortFree(port: number, host: string): Promise<boolean> {
-  const server = await tryListen(port, host);
-  if (server !== undefined) await close(server);
-  return server !== undefined;
-}
-
 /** For each purpose the first free port from the wanted one upwards. Throws CONFIG. */
 export async function findFreePorts(wanted: Ports, host = '127.0.0.1'): Promise<Ports> {
   const held: Server[] = [];

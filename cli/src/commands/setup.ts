@@ -1,0 +1,61 @@
+// `busbar setup`: a community on this one machine, from a few answers to its console.
+import { type Command, Option } from 'commander';
+import { wholeOption } from '../../../operator/src/arguments.js';
+import type { SetUpOptions } from '../../../operator/src/setup/command.js';
+
+const HELP = `
+At a terminal it asks for what is missing. An existing community is never overwritten: it is started
+again, and only --url, --backups and --service change it. Without a service, the community runs
+until you press Ctrl-C.
+
+Examples:
+  $ busbar setup
+  $ busbar setup --name "Energy Community" --country AT --market sharing --price 0.12 --service
+  $ busbar setup --url https://energy.example.org/ --backups /mnt/usb/busbar
+  $ busbar setup --restore community.backup`;
+
+export function register(program: Command): void {
+  const dir = new Option('--dir <dir>', "the community's folder; default: ~/busbar-community");
+  program
+    .command('setup')
+    .description('set up a community on this machine and open its console')
+    .addOption(dir.env('BUSBAR_DIR'))
+    .option('--name <name>', 'name of the community')
+    .option('--country <code>', 'two letters, such as AT')
+    .option('--zone <zone>', "time zone; default: the country's, if it has one")
+    .option('--market <kind>', 'sharing (public grid), metered or an auction (private grid)')
+    .option('--price <price>', 'price of a shared kWh, before VAT; not for auctions')
+    .option('--retail <price>', 'price of a kWh from the grid; not for sharing')
+    .option('--feed-in <price>', 'price that the grid pays for a kWh; not for sharing')
+    .option('--from <day>', 'first day of the sharing price; default: 1 January of last year')
+    .option('--currency <code>', "default: the country's")
+    .option('--language <code>', "of invoices: en, de or zh; default: the country's, or en")
+    .option(
+      '--interval <minutes>',
+      'length of a metering interval; default: what is usual in the country',
+      wholeOption('--interval', { min: 1, max: 1440 }),
+    )
+    .option('--url <url>', 'address of a TLS proxy at which members reach their pages')
+    .option('--backups <dir>', 'folder for backups, best on another disk')
+    .option(
+      '--port <port>',
+      'port of the console; default: the first free one from 9300; 0: any free ports',
+      wholeOption('--port', { min: 0, max: 65_535 }),
+    )
+    .option(
+      '--host <ip>',
+      "IPv4 address on which neighbours' nodes and homes connect; default: all",
+    )
+    .option('--service', 'install and start a service of systemd or launchd')
+    .option('--no-service', 'run in the foreground; the default without a terminal')
+    .option('--restore <file>', 'bring a community back from its backup')
+    .option('--old-machine-off', 'confirm for --restore that the old machine never runs again')
+    .option('--without-neighbours', "do not wait for neighbours' newer blocks after --restore")
+    .option('--no-open', 'do not open a browser')
+    .option('--json', 'one JSON document on stdout, once the community runs')
+    .addHelpText('after', HELP)
+    .action(async (options: SetUpOptions) => {
+      const { runSetUp } = await import('../../../operator/src/setup/command.js');
+      await runSetUp(options);
+    });
+}

@@ -1,0 +1,43 @@
+// The parts of a community's node.toml that depend on the machine, and may change later.
+import { readFileSync } from 'node:fs';
+import { networkInterfaces } from 'node:os';
+import { parse, stringify } from 'smol-toml';
+import { checkOptions } from '../../../node/src/config.js';
+import { replaceFile } from '../../../node/src/directory.js';
+
+/** The host that invitations name: that of the members' pages, or this machine's in its network. */
+export function findOwnHost(url: string | undefined, host: string): string {
+  const name = url === undefined ? undefined : new URL(url).hostname;
+  if (name?.startsWith('[')) return `/ip6/${name.slice(1, -1)}`;
+  if (name !== undefined) return /^[\d.]+$/.test(name) ? `/ip4/${name}` : `/dns4/${name}`;
+  if (host !== '0.0.0.0') return `/ip4/${host}`;
+  const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+  const outer = all.find(({ family, internal }) => family === 'IPv4' && !internal);
+  return `/ip4/${outer?.address ?? '127.0.0.1'}`;
+}
+
+/** As it is written, without defaults. */
+export interface NodeFile {
+  listen?: string;
+  rpc?: { port?: number };
+  homes?: { listen?: string; address?: string };
+  console?: { port?: number; url?: string; backups?: string };
+}
+
+/** Returns whether `edit` changed anything; only then is the file rewritten. Throws CONFIG. */
+export function editNodeFile(config: string, edit: (file: NodeFile) => void): boolean {
+  const file = parse(readFileSync(config, 'utf8'));
+  const before = stringify(file);
+  edit(file);
+  if (stringify(file) === before) return false;
+  checkOptions(file);
+  replaceFile(config, stringify(file));
+  return true;
+}
+
+/** An IP address belongs to one machine; a host name is the operator's choice and stays. */
+export function renewHomesAddress({ homes, console: web }: NodeFile): void {
+  if (homes?.listen === undefined || homes.address?.startsWith('/ip') !== true) return;
+  const [, , host = '', , port] = homes.listen.split('/');
+  homes.address = `${findOwnHost(web?.url, host)}/tcp/${port}`;
+}

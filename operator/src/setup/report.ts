@@ -1,0 +1,82 @@
+// What `busbar setup` says once the community runs.
+import { shipped } from '../installation.js';
+import { printLine } from '../print.js';
+import type { Reach } from './reach.js';
+import type { Service } from './service.js';
+
+export interface SetUpReport {
+  readonly origin: 'created' | 'restored' | 'existing';
+  /** `elsewhere`: in a process that was started before, and is no service. */
+  readonly runs: 'service' | 'foreground' | 'elsewhere';
+  readonly service: Pick<Service, 'name' | 'log' | 'removal'> | null;
+  readonly dir: string;
+  readonly chainId: string;
+  readonly name: string;
+  readonly zone: string;
+  readonly currency: string;
+  readonly market: string;
+  readonly intervalMinutes: number;
+  readonly validators: number;
+  /** The console's address, with a one-time code if `isSignUp`. */
+  readonly console: string;
+  readonly isSignUp: boolean;
+  readonly backups: { readonly folder: string; readonly isOnSameDisk: boolean };
+  readonly reach: Reach;
+}
+
+const ORIGINS = { created: 'is set up and running', restored: 'is restored and running' } as const;
+
+const ONE_MACHINE = [
+  'What one machine does not give:',
+  '  - Nobody else keeps the books. Members can check their own invoices, but whoever controls',
+  '    this machine could rewrite the history. To change that, invite a neighbour in the console.',
+  '  - While it is off, there is no console, no page for members and no billing.',
+  '  - If its disk fails, only a backup on another disk brings the community back.',
+];
+
+function describeReach({ kind, url, reason }: Reach): readonly string[] {
+  const manual = `For an address with TLS, see ${shipped(TLS_PAGE)}`;
+  switch (kind) {
+    case 'local':
+      return ["Only this computer can open members' pages. Invoices work all the same.", manual];
+    case 'reachable':
+      return [`Members' pages answer at ${url}. Try it from outside your network too.`];
+    case 'unencrypted':
+      return [`Members' pages answer at ${url}, but others can read that traffic.`, manual];
+    case 'other':
+      return [`Members cannot reach their pages: another site answers at ${url}.`, manual];
+    case 'unreachable':
+      return [`Members cannot reach their pages: ${url} does not answer (${reason}).`, manual];
+  }
+}
+
+const TLS_PAGE = 'docs/operators/console.md';
+
+export function printReport(report: SetUpReport): void {
+  const { origin, name, market, currency, zone, intervalMinutes, backups, service } = report;
+  const paragraphs = [
+    [
+      `${name} ${origin === 'existing' ? 'is running' : ORIGINS[origin]}.`,
+      `  kind     ${market}, in ${currency}, ${zone}, intervals of ${intervalMinutes} minutes`,
+      `  folder   ${report.dir}`,
+      `  backups  ${backups.folder}`,
+      ...(backups.isOnSameDisk
+        ? ['           This is the same disk. Name another with: busbar setup --backups DIR']
+        : []),
+      ...(service === null ? [] : [`  log      ${service.log}`, `  stop     ${service.removal}`]),
+    ],
+    report.validators === 1 ? ONE_MACHINE : [],
+    describeReach(report.reach),
+    [
+      report.isSignUp
+        ? 'Open the console and choose your password. This link works once:'
+        : 'Open the console:',
+      `  ${report.console}`,
+    ],
+    report.runs === 'foreground'
+      ? ['The community runs until you press Ctrl-C. Repeat busbar setup to start it again.']
+      : [],
+  ];
+  for (const line of paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])))
+    printLine(line);
+}

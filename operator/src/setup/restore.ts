@@ -1,0 +1,158 @@
+// `busbar setup --restore`: brings a community back from its backup, on a new machine.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { toHex } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { restoreBackup } from '../../../node/src/backup/restore.js';
+import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import { readGenesisFile } from '../../../node/src/process/process.js';
+import { assertKeyUnused } from '../../../node/src/signer/assertUnused.js';
+import { openStoredState } from '../../../node/src/start.js';
+import { hasStore, withStore } from '../../../node/src/store/stopped.js';
+import { allValidators } from '../../../state/src/changes/set.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { ACCOUNTS } from '../../../state/src/schema.js';
+import { isSuspended } from '../../../state/src/tx/context.js';
+import { World } from '../../../state/src/world.js';
+import { openClient } from '../connection/client.js';
+import { writeText } from '../files/write.js';
+import { PROGRAM } from '../installation.js';
+import { formatLocalUrl, formatPublicUrl } from '../office.js';
+import { printDiagnostic } from '../print.js';
+import { restoreRegister } from '../register/backup.js';
+import { readKeyInfo } from '../signing/keyInfo.js';
+import { editNodeFile, renewHomesAddress } from './nodeFile.js';
+import { findFreePorts } from './ports.js';
+import { ping } from './reach.js';
+
+/** Marks a restored folder whose node has not yet been told from which height it may sign. */
+const RESTORED = 'restore.part';
+/** Neighbours' nodes dial again at least once in this time. */
+const NEIGHBOURS_MS = 180_000;
+const POLL_MS = 200;
+
+export const readOwnGenesis = ({ genesis, dataDir }: NodeOptions): Genesis =>
+  readGenesisFile(genesis ?? join(dataDir, 'genesis.json'));
+
+async function checkOldMachineOff(options: NodeOptions): Promise<void> {
+  const chainId = toHex(readOwnGenesis(options).chainId);
+  for (const url of new Set([formatLocalUrl(options), formatPublicUrl(options)]))
+    if ((await ping(url)).chainId === chainId)
+      throw new ProtocolError('CONFLICT', `the community still runs at ${url}: stop it first`);
+}
+
+/** Keeps the ports where they are free, because neighbours and home programs know them. */
+async function adaptToMachine(config: string): Promise<void> {
+  const { listen, rpc, homes, console: web } = loadOptions(config);
+  const readPort = (address = ''): number => Number(address.split('/')[4] ?? 0);
+  const wanted = { peers: readPort(listen), homes: readPort(homes.listen) };
+  const ports = await findFreePorts({ ...wanted, rpc: rpc.port, console: web?.port ?? 0 });
+  editNodeFile(config, (file) => {
+    file.listen = listen.replace(/\d+$/, String(ports.peers));
+    file.rpc = { ...file.rpc, port: ports.rpc };
+    file.console = { ...file.console, port: ports.console };
+    if (file.homes?.listen) file.homes.listen = file.homes.listen.replace(/\d+$/, `${ports.homes}`);
+    renewHomesAddress(file);
+    if (web?.backups === undefined || existsSync(dirname(web.backups))) return;
+    printDiagnostic(
+      `This machine has no ${web.backups}: name a folder for backups with --backups.`,
+    );
+    delete file.console.backups;
+  });
+}
+
+/** All of it or nothing. Throws NOT_FOUND, FILE_FORMAT, CONFIG, CONFLICT, STORE_DAMAGED. */
+export async function restoreCommunity(file: string, dir: string): Promise<void> {
+  const finish = async (folder: string): Promise<void> => {
+    const config = join(folder, 'node.toml');
+    const options = loadOptions(config);
+    if (options.console === undefined || !hasStore(options.dataDir)) {
+      const why = 'is not the backup of a whole community with its blocks: use busbar restore';
+      throw new ProtocolError('FILE_FORMAT', `${file} ${why}`);
+    }
+    await checkOldMachineOff(options);
+    await inspectChain(options);
+    restoreRegister(folder, { file });
+    await adaptToMachine(config);
+    writeText(join(folder, RESTORED), '', { flush: true });
+  };
+  await restoreBackup(file, dir, async () => undefined, finish);
+}
+
+/** Checks the stored blocks and state of a stopped node, and says who else has the chain. */
+function inspectChain(options: NodeOptions) {
+  const own = toHex(readKeyInfo(keyFileOf(options)).publicKey);
+  return withStore(options.dataDir, async (store) => {
+    const { at } = await openStoredState(readOwnGenesis(options), store, { log: { info() {} } });
+    const world = new World(at.base);
+    const accounts = world.entries(ACCOUNTS).map(({ value }) => value);
+    return {
+      height: at.parent.height,
+      isSoleValidator: allValidators(world).every(({ publicKey }) => toHex(publicKey) === own),
+      hasNeighbours: accounts.some(
+        (account) => account.role === 'full' && !isSuspended(account, at.parent.timeMs),
+      ),
+    };
+  });
+}
+
+/** Runs the node, which signs nothing yet, until it has its peers' blocks. Throws NOT_READY. */
+async function catchUp(config: string): Promise<void> {
+  printDiagnostic(
+    "Waiting up to three minutes for a neighbour's node, which may have newer blocks.",
+  );
+  const child = spawn(process.execPath, [PROGRAM, 'start', '--config', config], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
+  const ended = once(child, 'exit');
+  const client = openClient({ config });
+  const isLevel = async (): Promise<boolean> => {
+    const { peers } = await client.call('node_peers', {});
+    const { height, syncing } = await client.call('node_status', {});
+    const heights = peers.map((peer) => BigInt(peer.height));
+    return !syncing && heights.some(Boolean) && heights.every((one) => one <= BigInt(height.final));
+  };
+  try {
+    const endMs = performance.now() + NEIGHBOURS_MS;
+    while (performance.now() < endMs && child.exitCode === null) {
+      if (await isLevel().catch(() => false)) return;
+      await setTimeout(POLL_MS);
+    }
+  } finally {
+    child.kill();
+    await ended;
+  }
+  throw new ProtocolError(
+    'NOT_READY',
+    "no neighbour's node has handed over its blocks: give this machine the old one's address " +
+      'and repeat `busbar setup`. With --without-neighbours it continues from the backup alone, ' +
+      'and neighbours must join again',
+  );
+}
+
+export const isRestoreUnfinished = (dir: string): boolean => existsSync(join(dir, RESTORED));
+
+/**
+ * A backup does not record what the old node signed later. A sole validator has nobody to learn
+ * that from, so the operator's word that the old machine is off takes its place (consensus 8.4).
+ * Returns false where there are other validators: then the node waits for them as usual.
+ */
+export async function finishRestore(dir: string, withoutNeighbours: boolean): Promise<boolean> {
+  const config = join(dir, 'node.toml');
+  const options = loadOptions(config);
+  let chain = await inspectChain(options);
+  if (chain.isSoleValidator && chain.hasNeighbours && !withoutNeighbours) {
+    await catchUp(config);
+    chain = await inspectChain(options);
+  }
+  if (chain.isSoleValidator)
+    await assertKeyUnused(options.dataDir, chain.height).catch((error: unknown) => {
+      // An interrupted restore has got this far before.
+      if (!(error instanceof ProtocolError) || error.code !== 'SIGN_STATE') throw error;
+    });
+  rmSync(join(dir, RESTORED));
+  return chain.isSoleValidator;
+}

@@ -1,0 +1,177 @@
+// Installs a community's node as a service of systemd or launchd, so that it survives a restart.
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { writeText } from '../files/write.js';
+import { PROGRAM } from '../installation.js';
+import { findDefaultDir } from './defaultDir.js';
+
+export interface Machine {
+  readonly platform: string;
+  readonly uid: number;
+  /** The folder from which the service manager reads this user's services. */
+  readonly servicesDir: string;
+}
+
+export function describeMachine(): Machine {
+  const { platform, env } = process;
+  const uid = process.getuid?.() ?? -1;
+  const userDir = join(env.XDG_CONFIG_HOME || join(homedir(), '.config'), 'systemd', 'user');
+  const systemdDir = uid === 0 ? '/etc/systemd/system' : userDir;
+  const isMac = platform === 'darwin';
+  return {
+    platform,
+    uid,
+    servicesDir: isMac ? join(homedir(), 'Library/LaunchAgents') : systemdDir,
+  };
+}
+
+export interface Service {
+  readonly name: string;
+  readonly file: string;
+  /** Where the node's log is read. */
+  readonly log: string;
+  /** The command that stops it and keeps it from starting again. */
+  readonly removal: string;
+  isAvailable(): boolean;
+  isInstalled(): boolean;
+  /** Installs it and starts it anew. Returns warnings. Throws CONFIG. */
+  install(): readonly string[];
+}
+
+const COMMAND_MS = 90_000;
+
+/** What went wrong, or undefined. */
+function tryCommand([program = '', ...args]: readonly string[]): string | undefined {
+  const { status, stderr, error } = spawnSync(program, args, { timeout: COMMAND_MS });
+  return status === 0 ? undefined : (error?.message ?? String(stderr).trim());
+}
+
+function runCommand(command: readonly string[]): void {
+  const why = tryCommand(command);
+  if (why === undefined) return;
+  const advice = 'repeat `busbar setup`, or run it without a service with --no-service';
+  throw new ProtocolError('CONFIG', `${command.join(' ')} failed (${why}): ${advice}`);
+}
+
+function writeService(file: string, text: string): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeText(file, text, { mode: 0o644, flush: true });
+}
+
+const listStartWords = (dir: string): string[] => [
+  process.execPath,
+  PROGRAM,
+  'start',
+  '--dir',
+  dir,
+];
+
+/** systemd expands % everywhere, and $ in all words but the first. */
+function quoteForSystemd(word: string, index: number): string {
+  const quoted = JSON.stringify(word).replaceAll('%', '%%');
+  return index === 0 ? quoted : quoted.replaceAll('$', () => '$$');
+}
+
+/** Only the system's manager can confine a service. The node runs as the owner of its folder. */
+const formatConfinement = (dir: string): string => `User=${statSync(dir).uid}
+CapabilityBoundingSet=CAP_CHOWN CAP_DAC_OVERRIDE CAP_FOWNER
+ProtectSystem=full
+ProtectKernelTunables=yes
+ProtectKernelModules=yes
+ProtectControlGroups=yes
+PrivateDevices=yes
+`;
+
+const formatUnit = (dir: string, isSystem: boolean): string => `# Written by busbar setup.
+[Unit]
+Description=Busbar community
+After=network.target time-sync.target
+StartLimitIntervalSec=10min
+StartLimitBurst=10
+
+[Service]
+ExecStart=${listStartWords(dir).map(quoteForSystemd).join(' ')}
+Restart=on-failure
+RestartSec=5s
+TimeoutStopSec=30s
+UMask=0077
+NoNewPrivileges=yes
+${isSystem ? formatConfinement(dir) : ''}
+[Install]
+WantedBy=${isSystem ? 'multi-user' : 'default'}.target
+`;
+
+type Parts = Omit<Service, 'isInstalled'>;
+
+function createSystemdService(dir: string, name: string, { uid, servicesDir }: Machine): Parts {
+  const scope = uid === 0 ? [] : ['--user'];
+  const file = join(servicesDir, `${name}.service`);
+  return {
+    ...{ name, file, log: ['journalctl', ...scope, '-u', name].join(' ') },
+    removal: ['systemctl', ...scope, 'disable --now', name].join(' '),
+    isAvailable: () => tryCommand(['systemctl', ...scope, 'show-environment']) === undefined,
+    install() {
+      writeService(file, formatUnit(dir, uid === 0));
+      for (const words of [['daemon-reload'], ['enable', name], ['restart', name]])
+        runCommand(['systemctl', ...scope, ...words]);
+      if (uid === 0)
+        return statSync(dir).uid === 0
+          ? ['The service runs as root. It is safer to run busbar setup as an ordinary user.']
+          : [];
+      const linger = ['loginctl', 'enable-linger', String(uid)];
+      if (tryCommand(linger) === undefined) return [];
+      return [`The service stops when you log out, until you run: sudo ${linger.join(' ')}`];
+    },
+  };
+}
+
+const formatString = (text: string): string =>
+  `<string>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}</string>`;
+
+function formatPropertyList(dir: string, name: string, log: string): string {
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<plist version="1.0">
+<dict>
+  <key>Label</key>${formatString(name)}
+  <key>ProgramArguments</key><array>${listStartWords(dir).map(formatString).join('')}</array>
+  <key>RunAtLoad</key><true/>
+  <key>KeepAlive</key><dict><key>SuccessfulExit</key><false/></dict>
+  <key>StandardOutPath</key>${formatString(log)}
+  <key>StandardErrorPath</key>${formatString(log)}
+</dict>
+</plist>
+`;
+}
+
+function createLaunchdService(dir: string, name: string, { uid, servicesDir }: Machine): Parts {
+  const [file, log] = [join(servicesDir, `${name}.plist`), join(dir, 'node.log')];
+  const [domain, target] = [`gui/${uid}`, `gui/${uid}/${name}`];
+  return {
+    ...{ name, file, log, removal: `launchctl disable ${target}; launchctl bootout ${target}` },
+    isAvailable: () => tryCommand(['launchctl', 'print', domain]) === undefined,
+    install() {
+      writeService(file, formatPropertyList(dir, name, log));
+      runCommand(['launchctl', 'enable', target]);
+      const isLoaded = tryCommand(['launchctl', 'print', target]) === undefined;
+      runCommand(
+        isLoaded
+          ? ['launchctl', 'kickstart', '-k', target]
+          : ['launchctl', 'bootstrap', domain, file],
+      );
+      return ['The service runs while you are logged in and the computer is awake.'];
+    },
+  };
+}
+
+/** `dir` is absolute. Each folder has a service of its own. */
+export function describeService(dir: string, machine = describeMachine()): Service {
+  const mark = createHash('sha256').update(dir).digest('hex').slice(0, 8);
+  const name = dir === findDefaultDir() ? 'busbar-community' : `busbar-community-${mark}`;
+  const create = machine.platform === 'darwin' ? createLaunchdService : createSystemdService;
+  const parts = create(dir, name, machine);
+  return { ...parts, isInstalled: () => existsSync(parts.file) };
+}
