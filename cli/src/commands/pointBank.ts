@@ -9,7 +9,7 @@ import { withSubmit } from '../options/signing.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 
 const TOPUPS_HELP = `
-FILE is a statement of the community's bank account, as exported by the bank in CSV format; export
+FILE is a statement of the community's bank account, as exported by the bank (camt or CSV); export
 whole days. Payments are matched by the reference that "busbar home topup" shows. Points are issued
 only for rows that are incoming, booked and in the chain's currency, and only once for each payment,
 even if it appears in several statements. If a row with a reference is ambiguous, the command
@@ -42,7 +42,7 @@ const withColumns = (command: Command): Command =>
 export function registerBank(points: Command): void {
   withColumns(withSubmit(points.command('topups')))
     .description('issue points for all payments in a bank statement (centre only)')
-    .argument('<file>', 'bank statement, CSV')
+    .argument('<file>', 'bank statement: camt.053, camt.054, a ZIP of them, or CSV')
     .addOption(
       new Option('--date-order <order>', 'how to read a date such as 05/06/2026').choices(
         DATE_ORDERS,

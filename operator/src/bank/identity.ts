@@ -14,6 +14,8 @@ export interface HomePayment {
   readonly day: string;
   /** The date as the file spells it. */
   readonly dateCell: string;
+  /** Its N, where the register has counted it; otherwise the order of the list decides. */
+  readonly position?: number | undefined;
 }
 
 export interface IdentifiedPayment<P> {
@@ -77,7 +79,7 @@ export function identifyPayments<P extends HomePayment>(
   const numbered = payments.map((payment) => {
     const { account, amount, day } = payment;
     const group = [account, amount, day].join(' ');
-    const number = (counts.get(group) ?? 0) + 1;
+    const number = payment.position ?? (counts.get(group) ?? 0) + 1;
     counts.set(group, number);
     const formatReference = (spelling: string): string => `bank ${spelling} ${number}`;
     return { payment, formatReference, issuedAs: undefined as string | undefined };

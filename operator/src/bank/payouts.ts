@@ -146,7 +146,10 @@ function printPayouts(actor: Actor, rows: readonly ListedPayout[], options: Payo
 }
 
 /** Transfers to a centre with the payout memo, oldest first. */
-async function findRequests(client: RpcClient, fromMs: bigint): Promise<readonly PayoutRequest[]> {
+export async function findRequests(
+  client: RpcClient,
+  fromMs: bigint,
+): Promise<readonly PayoutRequest[]> {
   const accounts = await accountsOf(client);
   const homes = new Map(accounts.map((home) => [home.account, home]));
   const found: PayoutRequest[] = [];

@@ -3,11 +3,15 @@
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
+import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { byReference } from '../../../home/src/money/reference.js';
 import { type Account, accountsOf, nameOfHome } from '../connection/allPages.js';
+import { readBytes } from '../files/read.js';
 import { printFound, printJson, printLine, printTable, ReportedFailure } from '../print.js';
 import { type Actor, openCentre, type SubmitOptions } from '../signing/submit.js';
+import { isCamt } from './camt.js';
+import { readCamtTopups } from './camtTopups.js';
 import { parseDay } from './date.js';
 import { identifyPayments } from './identity.js';
 import {
@@ -39,7 +43,7 @@ interface Topup {
 }
 
 /** How long before its date the issue of a payment is looked for: 0.6.0 took future dates. */
-const SEARCH_MARGIN_MS = 35 * DAY_MS;
+export const SEARCH_MARGIN_MS = 35 * DAY_MS;
 
 export const readStatementForChain = (
   { parameters, scale }: Actor,
@@ -53,9 +57,13 @@ export const readStatementForChain = (
   });
 
 export async function issueTopups(file: string, options: TopupOptions): Promise<void> {
-  const table = readBankTable(file, options);
+  const bytes = readBytes(file, MAX_BANK_STATEMENT_BYTES);
+  const table = isCamt(bytes) ? undefined : readBankTable(file, options);
   const actor = await openCentre(options);
-  const { payments, skipped } = readStatementForChain(actor, table, options);
+  const { payments, skipped } =
+    table === undefined
+      ? await readCamtTopups(actor, { file, bytes }, options)
+      : readStatementForChain(actor, table, options);
   const topups = matchHomes(payments, await accountsOf(actor.client));
   const ofHomes = topups.flatMap((topup) =>
     topup.home === undefined ? [] : [{ ...topup.payment, account: topup.home.account, topup }],

@@ -1,4 +1,5 @@
 // The subjects that keep tables in the register, in the order of their migrations.
+import { BANK_TABLES } from '../bank/tables.js';
 import { CONSOLE_TABLES } from '../console/tables.js';
 import { DOCUMENT_TABLES } from '../invoices/tables.js';
 import { RUN_TABLES } from '../sharing/tables.js';
@@ -11,5 +12,6 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   METER_TABLES,
   RUN_TABLES,
   DOCUMENT_TABLES,
+  BANK_TABLES,
   CONSOLE_TABLES,
 ];

@@ -1,1 +1,173 @@
-export const bankRoutes = {};
+// The Bank view: open items, files for the bank, statements and the journal.
+import { z } from 'zod';
+import { cancelBatch, confirmBatch, listBatches, loadBankFile } from '../../bank/batches.js';
+import {
+  assignEntries,
+  bookByHand,
+  MANUAL_KINDS,
+  undoByHand,
+  undoEntry,
+} from '../../bank/decisions.js';
+import { requireEntry } from '../../bank/entries.js';
+import { importStatement } from '../../bank/importStatement.js';
+import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
+import { listOpenItems } from '../../bank/openItems.js';
+import {
+  acceptPayoutRequests,
+  countPayoutRequests,
+  issueDueTopups,
+  markIssuedTopups,
+  readChainFacts,
+} from '../../bank/prepaid.js';
+import { createDebitFile, createPayoutFile, planFile } from '../../bank/sepa.js';
+import { listBookings, listUnmatched } from '../../bank/suggestions.js';
+import { summariseBank, tally } from '../../bank/summary.js';
+import { listMembers } from '../../register/members.js';
+import { Download, defineAction, defineQuery } from '../route.js';
+
+const id = z.int().min(0);
+const day = z.iso.date();
+const number = z.string().regex(/^[A-Z0-9-]{1,20}$/);
+const noParams = z.strictObject({});
+const ofRun = z.strictObject({ run: id.optional() });
+const ofFile = ofRun.extend({
+  kind: z.enum(['debit', 'payout']),
+  includesTransfers: z.boolean().optional(),
+});
+const target = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('document'), number }),
+  z.strictObject({ kind: z.literal('batch'), batch: id }),
+  z.strictObject({ kind: z.literal('topup'), member: id }),
+  z.strictObject({ kind: z.literal('ignore') }),
+]);
+const XLSX_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+
+export const bankRoutes = {
+  bank_summary: defineQuery({
+    params: ofRun,
+    run: ({ register }, { run }) => summariseBank(register, run),
+  }),
+  bank_items: defineQuery({
+    params: ofRun,
+    run: ({ register }, { run }) => listOpenItems(register, run),
+  }),
+  bank_plan: defineQuery({
+    params: ofFile,
+    run({ register }, { kind, ...options }) {
+      const { items, ...plan } = planFile(register, kind, options);
+      const retries = items.filter(({ state }) => state === 'returned').length;
+      return { ...plan, ...tally(items), retries };
+    },
+  }),
+  bank_files: defineQuery({
+    params: ofRun,
+    run: ({ register }, { run }) => listBatches(register, run),
+  }),
+  bank_file_create: defineAction({
+    params: ofFile.extend({ date: day.optional() }),
+    describe: ({ kind, run }) => (run === undefined ? kind : `${kind}, run ${run}`),
+    needsPassword: ({ kind }) => kind === 'payout',
+    run({ register }, { kind, ...options }) {
+      const create = kind === 'debit' ? createDebitFile : createPayoutFile;
+      const { xml: _, ...file } = create(register, options);
+      return file;
+    },
+  }),
+  bank_file_download: defineAction({
+    params: z.strictObject({ id }),
+    describe: (params) => `file ${params.id}`,
+    run({ register }, params) {
+      const { name, xml } = loadBankFile(register, params.id);
+      return new Download(name, 'application/xml', Buffer.from(xml));
+    },
+  }),
+  bank_file_cancel: defineAction({
+    params: z.strictObject({ id }),
+    describe: (params) => `file ${params.id}`,
+    run: ({ register }, params) => cancelBatch(register, params.id),
+  }),
+  bank_file_confirm: defineAction({
+    params: z.strictObject({ id, isExecuted: z.boolean() }),
+    describe: (params) => `file ${params.id}, executed: ${params.isExecuted}`,
+    run: ({ register }, params) => confirmBatch(register, params.id, params.isExecuted),
+  }),
+  bank_import: defineAction({
+    params: z.strictObject({ upload: z.string().max(100) }),
+    describe: () => '',
+    isLong: true,
+    async run({ register, client, findUpload }, { upload }) {
+      const file = findUpload(upload).path;
+      return importStatement(register, { file, ...(await readChainFacts(client)) });
+    },
+  }),
+  bank_unmatched: defineQuery({ params: noParams, run: ({ register }) => listUnmatched(register) }),
+  bank_accounts: defineQuery({
+    params: noParams,
+    run: ({ register }) =>
+      listMembers(register)
+        .filter(({ account }) => account !== '')
+        .map((member) => ({ id: member.id, number: member.number, name: member.name })),
+  }),
+  bank_assign: defineAction({
+    params: z.strictObject({ entries: z.array(id).min(1).max(1000), target }),
+    describe: (params) => `entries ${params.entries}: ${Object.values(params.target).join(' ')}`,
+    run: ({ register }, params) => assignEntries(register, params.entries, params.target),
+  }),
+  bank_settle: defineAction({
+    params: z.strictObject({ number, kind: z.enum(MANUAL_KINDS), cents: z.bigint().optional() }),
+    describe: (params) => `${params.number}, ${params.kind}, ${params.cents ?? 'all'}`,
+    run: ({ register }, params) => bookByHand(register, params),
+  }),
+  bank_bookings: defineQuery({
+    params: z.strictObject({ search: z.string().max(100) }),
+    run: ({ register }, { search }) => listBookings(register, search),
+  }),
+  bank_undo: defineAction({
+    params: z.strictObject({
+      id: z.union([
+        id,
+        z
+          .string()
+          .regex(/^\w+ [\da-f-]{36}$/)
+          .max(50),
+      ]),
+    }),
+    describe: (params) => `booking ${params.id}`,
+    async run(office, params) {
+      if (typeof params.id === 'string') return undoByHand(office.register, params.id);
+      if (requireEntry(office.register, params.id).state === 'due') await markIssuedTopups(office);
+      undoEntry(office.register, params.id);
+    },
+  }),
+  bank_topups_issue: defineAction({
+    params: noParams,
+    describe: () => '',
+    needsPassword: true,
+    isLong: true,
+    run: issueDueTopups,
+  }),
+  bank_requests: defineQuery({ params: noParams, isLong: true, run: countPayoutRequests }),
+  bank_requests_accept: defineAction({
+    params: noParams,
+    describe: () => '',
+    needsPassword: true,
+    isLong: true,
+    run: acceptPayoutRequests,
+  }),
+  bank_journal: defineAction({
+    params: z.strictObject({
+      ...{ from: day, to: day, format: z.enum(['csv', 'xlsx']) },
+      language: z.enum(['en', 'de', 'zh']),
+    }),
+    describe: ({ from, to }) => `${from} to ${to}`,
+    isLong: true,
+    async run({ register, client }, { format, ...options }) {
+      const { currency } = (await client.call('chain_parameters', {})).money;
+      const rows = createJournal(register, { ...options, currency });
+      const name = `journal-${options.from}-${options.to}.${format}`;
+      return format === 'csv'
+        ? new Download(name, 'text/csv', writeJournalCsv(rows, options.language))
+        : new Download(name, XLSX_TYPE, await writeJournalXlsx(rows));
+    },
+  }),
+};

@@ -1,0 +1,128 @@
+// What members owe and are owed: documents that are not settled and payouts that homes requested,
+// each with the reason, if any, why it cannot go into a bank file.
+import { isSEPACountry } from 'ibantools';
+import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
+import { computeState, findDocument, type StoredDocument } from '../invoices/documents.js';
+import { readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { listMembers, type Member } from '../register/members.js';
+import { haveSameSign } from './cents.js';
+import { findEntry } from './entries.js';
+import { readIban } from './iban.js';
+import { isPending, listOrders } from './orders.js';
+
+/** `transfer`: the invoice asked for a transfer, so a debit may come on top of one. */
+export type Hindrance = 'currency' | 'erased' | 'iban' | 'notSepa' | 'mandate' | 'transfer';
+
+export interface OpenItem {
+  /** Of the document, or PAYOUT and 16 characters. */
+  readonly number: string;
+  /** Undefined for a requested payout. */
+  readonly run: number | undefined;
+  readonly member: number;
+  readonly memberNumber: string;
+  readonly name: string;
+  /** Positive where the member pays. */
+  readonly cents: bigint;
+  readonly currency: string;
+  readonly reference: string;
+  readonly date: string;
+  readonly dueDate: string;
+  readonly ageDays: number;
+  readonly state: 'open' | 'overdue' | 'inFile' | 'returned';
+  /** The bank's reason for a return, such as AM04; may be empty. */
+  readonly returnCode: string;
+  readonly hindrance: Hindrance | undefined;
+}
+
+export const findToday = (register: Register): number =>
+  findLocalDay(readCommunity(register).zone, register.now());
+
+const MANDATE = /^(?!\/)(?!.*\/\/)[A-Za-z0-9+?/:().,' -]{1,35}(?<!\/)$/;
+
+function findHindrance(
+  { cents, currency }: Pick<OpenItem, 'cents' | 'currency'>,
+  member: Member | undefined,
+  today: string,
+): Hindrance | undefined {
+  if (currency !== 'EUR') return 'currency';
+  if (member === undefined) return 'erased';
+  if (readIban(member.iban) === undefined) return 'iban';
+  if (!isSEPACountry(member.iban.slice(0, 2))) return 'notSepa';
+  const { mandate, mandateDate } = member;
+  const hasMandate = MANDATE.test(mandate) && mandateDate !== '' && mandateDate <= today;
+  return cents > 0n && !hasMandate ? 'mandate' : undefined;
+}
+
+/** Decides in SQL which documents to parse, because most of a community's documents are paid. */
+function listOpenDocuments(register: Register): StoredDocument[] {
+  const rows = register.all<{ number: string }>(
+    `SELECT number FROM documents
+     WHERE CAST(json_extract(data, '$.dueCents."$n"') AS INTEGER) !=
+       (SELECT coalesce(sum(cents), 0) FROM payments WHERE document = number) ORDER BY id`,
+  );
+  return rows.flatMap(({ number }) => findDocument(register, number) ?? []);
+}
+
+type Debt = Omit<OpenItem, 'ageDays' | 'returnCode'>;
+
+function listDocumentDebts(register: Register, members: Members, today: string): Debt[] {
+  return listOpenDocuments(register).map((stored) => {
+    const { document, openCents: cents } = stored;
+    const { number, run, currency, date, dueDate, payment } = document;
+    const member = members.get(stored.member);
+    const { name, number: memberNumber } = member ?? document.member;
+    const isTransfer = cents > 0n && payment.means !== 'debit';
+    return {
+      ...{ number, run, member: stored.member, memberNumber, name, cents, currency },
+      ...{ reference: payment.reference, date, dueDate },
+      state: cents > 0n && computeState(stored, today) === 'overdue' ? 'overdue' : 'open',
+      hindrance:
+        findHindrance({ cents, currency }, member, today) ?? (isTransfer ? 'transfer' : undefined),
+    };
+  });
+}
+
+type Members = ReadonlyMap<number, Member>;
+
+function listPayoutDebts(register: Register, members: Members, today: string): Debt[] {
+  const rows = register.all<
+    Pick<Debt, 'number' | 'member' | 'cents' | 'currency'> & { day: number }
+  >(
+    `SELECT number, member, cents, currency, day FROM bank_payouts WHERE isRedeemed AND number
+     NOT IN (SELECT item FROM bank_orders WHERE settledBy IS NOT NULL AND returnedBy IS NULL)`,
+  );
+  return rows.map(({ day, ...row }) => {
+    const member = members.get(row.member);
+    const debt = { ...row, cents: BigInt(row.cents), run: undefined, reference: row.number };
+    return {
+      ...{ ...debt, memberNumber: member?.number ?? '', name: member?.name ?? '' },
+      ...{ date: formatDay(day), dueDate: formatDay(day), state: 'open' },
+      hindrance: findHindrance(debt, member, today),
+    };
+  });
+}
+
+/** Oldest first. */
+export function listOpenItems(register: Register, run?: number): OpenItem[] {
+  const todayDay = findToday(register);
+  const today = formatDay(todayDay);
+  const members = new Map(listMembers(register).map((member) => [member.id, member]));
+  const debts = [
+    ...listDocumentDebts(register, members, today),
+    ...listPayoutDebts(register, members, today),
+  ].filter((debt) => run === undefined || debt.run === run);
+  return debts.map((debt) => {
+    const orders = listOrders(register, 'item = ? AND NOT isCancelled', debt.number);
+    const last = orders.at(-1);
+    const returnedBy = last && haveSameSign(last.cents, debt.cents) ? last.returnedBy : undefined;
+    const entry = returnedBy === undefined ? undefined : findEntry(register, returnedBy);
+    const state = entry === undefined ? debt.state : 'returned';
+    return {
+      ...debt,
+      state: orders.some(isPending) ? 'inFile' : state,
+      returnCode: entry?.returnCode ?? '',
+      ageDays: todayDay - parseDay(debt.date),
+    };
+  });
+}
