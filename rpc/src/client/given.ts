@@ -3,6 +3,7 @@
 // to say.
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import { decodeHeader } from '../../../core/src/header.js';
 import type { GivenHeader, GivenSet, TrustedHeader } from '../../../light/src/believe.js';
 import type { Hop } from '../../../light/src/follow.js';
 import type { LeafKey } from '../../../light/src/leaf.js';
@@ -106,6 +107,21 @@ export async function askHeader(
     header: givenBytes(found.headerBytes ?? ''),
     certificate: givenBytes(found.certificateBytes ?? ''),
   }));
+}
+
+/**
+ * For a node that lacks a trusted header: whether its newest block is dated later. Such a node is
+ * not catching up, but continues a shorter chain (light-clients 3.7).
+ */
+export async function hasLaterTip(
+  link: Asked,
+  trusted: Pick<TrustedHeader, 'height' | 'time'>,
+): Promise<boolean> {
+  const { at } = await link.call('chain_parameters', {});
+  const height = readAnswer(link, () => BigInt(at.height));
+  if (height === 0n || height >= trusted.height) return false;
+  const tip = decodeHeader((await askHeader(link, height)).header);
+  return tip !== undefined && tip.time >= trusted.time;
 }
 
 /** At most MAX_LIGHT_LEAVES at a time. */

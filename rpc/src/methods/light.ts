@@ -38,6 +38,11 @@ const start = z.object({
   next: validatorSet.describe('validator set of the next height'),
 });
 
+const ancestor = z.object({
+  header: bytes('the header at `ancestorHeight`'),
+  path: list(hash('a sibling')).describe('from its hash to the `historyRoot` of the target height'),
+});
+
 export const lightMethods = {
   light_path: method({
     scope: 'read',
@@ -52,12 +57,16 @@ export const lightMethods = {
       start: flag(
         'include the trusted header itself, for a client that knows only its hash',
       ).optional(),
+      ancestorHeight: integer(
+        'also prove that the header of this height is in the history of the target height',
+      ).optional(),
     }),
     result: stated({
       hops: list(lightHop).describe('headers to verify in order; empty: there is no newer header'),
       start: start.optional(),
+      ancestor: ancestor.optional(),
     }),
-    async run(view, { fromHeight, fromHash, toHeight, start: wanted }) {
+    async run(view, { fromHeight, fromHash, toHeight, start: wanted, ancestorHeight }) {
       const at = atTip(view);
       const to = toHeight ?? at.height;
       if (to > at.height) return notHere('that height');
@@ -67,9 +76,12 @@ export const lightMethods = {
       const nextSet = await setAt(view, isKept ? fromHeight + 1n : at.height + 1n);
       const planned = await wayFrom(view, { height: fromHeight, nextSet }, to);
       const hops = await Promise.all(planned.map((one) => hopOf(view, one)));
-      if (wanted !== true || fromHeight === 0n) return { hops, at };
+      const proved = ancestorHeight !== undefined && {
+        ancestor: await proveAncestor(view, ancestorHeight, to),
+      };
+      if (wanted !== true || fromHeight === 0n) return { hops, ...proved, at };
       const header = headerOf(view, fromHeight).bytes;
-      return { hops, start: { header, next: shownSet(nextSet) }, at };
+      return { hops, start: { header, next: shownSet(nextSet) }, ...proved, at };
     },
     forHomes: 'same',
   }),
@@ -106,6 +118,13 @@ export const lightMethods = {
     hidden: "Without `operate`, leaves with other households' data are refused.",
   }),
 };
+
+/** light-clients 1.4. Throws NOT_FOUND, HISTORY_PRUNED. */
+async function proveAncestor(view: NodeView, height: bigint, under: bigint) {
+  if (height === 0n || height >= under) return notHere('an ancestor of that height');
+  const header = headerOf(view, height).bytes;
+  return { header, path: await view.historyPath(height, under - 1n) };
+}
 
 /** A client that trusts another header of that height has to hear it, not to be led on from it. */
 function checkShared(view: NodeView, height: bigint, hashThere: Uint8Array): void {

@@ -7,6 +7,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { sha256 } from '../../../core/src/hash.js';
 import { decodeHeader } from '../../../core/src/header.js';
+import { verifyInclusion } from '../../../core/src/merkle.js';
 import { verifyEventProof } from '../../../light/src/event.js';
 import { follow } from '../../../light/src/follow.js';
 import { trustedCheckpoint, trustedGenesis } from '../../../light/src/start.js';
@@ -106,6 +107,23 @@ test('a line of a receipt is proven under any newer header', async () => {
   }
   const early = async () => asks.event_proof({ ...asked, under: 4n });
   await assert.rejects(early, /header newer than/);
+});
+
+test('light-clients 1.4: a path proves an older header under the target header', async () => {
+  const view = chainOf(7);
+  const asks = asksOf(view);
+  const from = { fromHeight: 0n, fromHash: view.chain.chainId, toHeight: 6n };
+  const { historyRoot } = asks.chain_header({ height: 6n });
+  for (const ancestorHeight of [1n, 3n, 5n]) {
+    const { ancestor = assert.fail() } = await asks.light_path({ ...from, ancestorHeight });
+    const place = { index: Number(ancestorHeight) - 1, count: 5 };
+    const hash = sha256(ancestor.header);
+    assert.ok(verifyInclusion(historyRoot as never, hash, place, ancestor.path as never));
+  }
+  for (const ancestorHeight of [0n, 6n, 7n])
+    await assert.rejects(async () => asks.light_path({ ...from, ancestorHeight }), {
+      code: 'NOT_FOUND',
+    });
 });
 
 test('a checkpoint is its height and hash; another hash is a conflict', async () => {
