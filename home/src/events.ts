@@ -8,6 +8,7 @@ export type ConditionName =
   | 'bondAtRisk'
   | 'noNode'
   | 'twoHeaders'
+  | 'shorterChain'
   | 'suspended';
 
 /** How much it matters: of a day that went well people read the news alone. */

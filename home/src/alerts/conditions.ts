@@ -18,6 +18,8 @@ export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = {
   bondAtRisk: { title: 'Bond at risk', afterMs: 0 },
   noNode: { title: 'No node answers', afterMs: 10 * MINUTE_MS },
   twoHeaders: { title: 'Two versions of the chain', afterMs: 0 },
+  // The home's only node may be catching up after a restore, which takes minutes.
+  shorterChain: { title: 'Chain shorter than before', afterMs: 10 * MINUTE_MS },
   suspended: { title: 'Account suspended', afterMs: 0 },
 };
 export const CONDITION_NAMES = Object.keys(CONDITIONS) as readonly ConditionName[];

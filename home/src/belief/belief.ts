@@ -12,6 +12,7 @@ import type { Link } from '../link/link.js';
 import type { Nodes } from '../nodes.js';
 import { type Believed, keepBelieved, readBelieved } from './believed.js';
 import { conflictIn, contradictionOf, keepConflict } from './conflict.js';
+import { ShorterChain } from './shorter.js';
 import { askWay } from '../../../rpc/src/client/given.js';
 
 export interface BeliefOptions {
@@ -65,6 +66,7 @@ export class Belief {
     this.#believed = readBelieved(paths.trusted);
     const conflict = conflictIn(paths.conflict);
     events.condition('twoHeaders', conflict !== undefined, conflict);
+    events.condition('shorterChain', false);
   }
 
   /**
@@ -86,7 +88,7 @@ export class Belief {
     const { nodes, now, begin } = this.#options;
     const askedAt = now();
     const from = this.#believed?.trusted ?? (await begin());
-    const way = await nodes.ask((link) => this.#wayOf(link, from));
+    const way = await this.#askNodes(from);
     const newest = present(way ?? this.#believed, 'a way that leads nowhere is refused');
     if (askedAt - this.#comparedAt > SECOND_OPINION_MS) {
       this.#comparedAt = askedAt;
@@ -96,6 +98,16 @@ export class Belief {
     this.#askedAt = askedAt;
     if (askedAt - this.#keptAt > KEEP_EVERY_MS) this.#keep(newest);
     return newest;
+  }
+
+  async #askNodes(from: TrustedHeader): Promise<Believed | undefined> {
+    const { nodes, events } = this.#options;
+    const shorter = new ShorterChain(from);
+    try {
+      return await nodes.ask((link) => this.#wayOf(shorter.watch(link), from));
+    } finally {
+      await shorter.report(events);
+    }
   }
 
   /** A full disk is no reason to know nothing: it is believed again from what was kept before. */

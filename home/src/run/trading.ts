@@ -197,7 +197,7 @@ export class Trading {
       if (code === 'CONFLICT') return;
       events.condition(
         'noNode',
-        true,
+        !events.standing.has('shorterChain'),
         `the home cannot verify the current state of the chain: ${message}`,
       );
       for (const news of this.#sealed) this.#warnOfBond(news);

@@ -15,6 +15,9 @@ const words = wordsOf({
     split: ({ by }: Liar) =>
       `${by} has a different chain history from the one this page has verified. Nothing was ` +
       'lost. Ask your operator which is valid, and for a new link.',
+    shorter:
+      'The community’s chain is shorter than when this page last verified it. Blocks are missing, ' +
+      'perhaps after a restore from a backup, so figures may have changed. Ask your operator.',
     left: 'The page has switched to another node.',
     stays: 'This page cannot reach another node: tell your operator.',
     stale: (time: string) =>
@@ -29,6 +32,9 @@ const words = wordsOf({
       `${by} 给出的内容与验证者签名的不符。页面不会把它当作事实显示，没有任何损失。`,
     split: ({ by }: Liar) =>
       `${by} 的社区记录与本页面所见的不同。没有任何损失。请问运营者哪一份有效，并索取新链接。`,
+    shorter:
+      '社区的链比本页面上次验证时短。有区块缺失，可能是从备份恢复所致，因此数字可能已改变。' +
+      '请询问运营者。',
     left: '现在由另一个节点回答。',
     stays: '这里没有其他节点可询问，请告诉您的运营者。',
     stale: (time: string) =>
@@ -42,6 +48,10 @@ const words = wordsOf({
     split: ({ by }: Liar) =>
       `${by} hat eine andere Geschichte der Gemeinschaft, als diese Seite sie kennt. Nichts ging ` +
       'verloren. Fragen Sie Ihren Betreiber, welche gilt, und nach einem neuen Link.',
+    shorter:
+      'Die Kette der Gemeinschaft ist kürzer als bei der letzten Prüfung durch diese Seite. Es ' +
+      'fehlen Blöcke, vielleicht weil eine Sicherung eingespielt wurde; Zahlen können sich ' +
+      'geändert haben. Fragen Sie Ihren Betreiber.',
     left: 'Jetzt antwortet ein anderer Knoten.',
     stays: 'Ein anderer Knoten ist von hier aus nicht zu fragen: Sagen Sie es Ihrem Betreiber.',
     stale: (time: string) =>
@@ -72,8 +82,9 @@ export function Doubts() {
     const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
   }, []);
-  const { lied, split, left, stays, stale, clock } = words();
-  const { isStale = false, isClockWrong = false, newestMs = 0 } = news.value ?? {};
+  const { lied, split, left, stays, stale, clock, shorter } = words();
+  const { isStale = false, isClockWrong = false, isShorter, newestMs = 0 } = news.value ?? {};
+  const isWaiting = isStale && !isClockWrong && !isShorter && !isAway.value;
   return (
     <div role="status">
       {liars.value.map((one) => (
@@ -82,7 +93,8 @@ export function Doubts() {
         </p>
       ))}
       {isClockWrong && <p class="note">{clock}</p>}
-      {isStale && !isClockWrong && !isAway.value && <p class="note">{stale(wallTime(newestMs))}</p>}
+      {isShorter && <p class="note alarm">{shorter}</p>}
+      {isWaiting && <p class="note">{stale(wallTime(newestMs))}</p>}
     </div>
   );
 }

@@ -11,6 +11,7 @@ import { homeChainFrom } from './genesis.js';
 import { Headers, keptOf, trustedIn } from './headers.js';
 import type { Kept, Place, Said, Task, ToChecker, Verdict } from './messages.js';
 import { blameFor, givenBy, giverOf, loaded, nodeAt } from './node.js';
+import { isChainShorter, listOtherNodes } from './shorter.js';
 
 interface Begun {
   readonly home: HomeChain;
@@ -21,6 +22,7 @@ interface Begun {
 let place: Place;
 let kept: Kept | undefined;
 let begun: Promise<Begun> | undefined;
+let isShorter = false;
 
 const say = (said: Said): void => postMessage(said);
 
@@ -38,7 +40,7 @@ function tell({ home, headers, isFirstUse }: Begun, isClockWrong = false): void 
   say({
     news: {
       kept: { chain, isFirstUse, trusted: keptOf(newest) },
-      ...{ currency, priceDecimals, newestMs, isStale, isClockWrong },
+      ...{ currency, priceDecimals, newestMs, isStale, isClockWrong, isShorter },
     },
   });
 }
@@ -62,11 +64,13 @@ async function verdictOf(task: Task, node: Node): Promise<Verdict> {
   let isClockWrong = false;
   try {
     await headers.look(node);
+    isShorter = false;
   } catch (error) {
     const { code } = error as ProtocolError;
     isClockWrong = code === 'FROM_FUTURE';
     // One that is behind has not lied.
     if (code !== 'NOT_FOUND') throw error;
+    isShorter = await isChainShorter(headers.newest, node, await listOtherNodes(place));
   } finally {
     tell(checking, isClockWrong);
   }

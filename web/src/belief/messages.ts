@@ -100,6 +100,8 @@ export interface News {
   readonly isStale: boolean;
   /** Blocks are of a later time than this device has. */
   readonly isClockWrong: boolean;
+  /** No node has the newest header that this browser has verified (light-clients 3.7). */
+  readonly isShorter: boolean;
 }
 
 export type Said = { readonly id: number; readonly verdict: Verdict } | { readonly news: News };

@@ -23,6 +23,10 @@ const words = wordsOf<Readonly<Record<ConditionName, readonly [string, string]>>
       'There are two versions of the chain.',
       'Ask your operator which one is valid. Your home has stopped trading until then.',
     ],
+    shorterChain: [
+      'Your community’s chain is shorter than your home remembers.',
+      'Blocks are missing, perhaps after a restore from a backup. Ask your operator.',
+    ],
     suspended: ['Your community has suspended this account.', 'Ask your operator.'],
   },
   zh: {
@@ -31,6 +35,7 @@ const words = wordsOf<Readonly<Record<ConditionName, readonly [string, string]>>
     bondAtRisk: ['一个密封报价需要开启，但联系不上任何节点。', '请立即检查网络：押金有风险。'],
     noNode: ['社区的节点都没有应答。', '请检查网络，然后询问运营者。没有任何损失。'],
     twoHeaders: ['链出现了两个版本。', '请询问运营者哪个有效。在此之前您的家已停止交易。'],
+    shorterChain: ['社区的链比您家记得的短。', '有区块缺失，可能是从备份恢复所致。请询问运营者。'],
     suspended: ['社区已暂停此账户。', '请联系您的运营者。'],
   },
   de: {
@@ -50,6 +55,11 @@ const words = wordsOf<Readonly<Record<ConditionName, readonly [string, string]>>
     twoHeaders: [
       'Es gibt zwei Fassungen der Kette.',
       'Fragen Sie Ihren Betreiber, welche gilt. Bis dahin handelt Ihr Haus nicht.',
+    ],
+    shorterChain: [
+      'Die Kette Ihrer Gemeinschaft ist kürzer, als Ihr Haus sie kennt.',
+      'Es fehlen Blöcke, vielleicht weil eine Sicherung eingespielt wurde. ' +
+        'Fragen Sie Ihren Betreiber.',
     ],
     suspended: ['Ihre Gemeinschaft hat dieses Konto gesperrt.', 'Fragen Sie Ihren Betreiber.'],
   },
