@@ -72,6 +72,8 @@ export interface EnergyChartProps {
   /** The length of a day's bars; the default is a quarter of an hour. */
   readonly periodMs?: number | undefined;
   readonly nowMs?: number | undefined;
+  /** The sources are not known, so only the totals are named. */
+  readonly isUnsplit?: boolean | undefined;
   /** The address of a bar's details. */
   readonly findLink?: ((bar: Bar) => string | undefined) | undefined;
 }
@@ -121,7 +123,7 @@ export function EnergyChart(props: EnergyChartProps) {
   };
   return (
     <figure class="energy-chart">
-      <Readout {...{ span, bars, chosen, findLink }} />
+      <Readout {...{ span, bars, chosen, findLink }} isUnsplit={props.isUnsplit} />
       <Drawing
         {...{ label, draw }}
         height={HEIGHT + FOOT}
@@ -129,7 +131,7 @@ export function EnergyChart(props: EnergyChartProps) {
         onTap={(part) => tap(edges[findIndex(part)])}
       />
       <Key {...{ span, bars, line, nowMs }} />
-      <Table {...{ span, bars, findLink }} />
+      <Table {...{ span, bars, findLink }} isUnsplit={props.isUnsplit} />
     </figure>
   );
 }
@@ -220,7 +222,7 @@ function describeBar({ kind }: Span, { startMs, endMs }: Bar): string {
   return kind === 'year' ? month(startMs) : day(startMs);
 }
 
-interface PartProps extends Pick<EnergyChartProps, 'span' | 'findLink' | 'nowMs'> {
+interface PartProps extends Pick<EnergyChartProps, 'span' | 'findLink' | 'nowMs' | 'isUnsplit'> {
   readonly bars: readonly Bar[];
 }
 
@@ -228,7 +230,8 @@ const listSources = (bars: readonly Bar[], side: 'used' | 'given') =>
   SOURCES.filter((source) => bars.some((bar) => (bar[side][source] ?? 0) > 0));
 
 /** The legend with the totals, or with the values of the bar under the pointer. */
-function Readout({ span, bars, chosen, findLink }: PartProps & { chosen: Bar | undefined }) {
+function Readout(props: PartProps & { chosen: Bar | undefined }) {
+  const { span, bars, chosen, findLink, isUnsplit } = props;
   const shown = chosen ?? computeTotals(bars);
   const print = (wh = 0): string => energy(wh, chosen && span.kind === 'day' ? 2 : 1);
   const link = chosen && findLink?.(chosen);
@@ -244,7 +247,7 @@ function Readout({ span, bars, chosen, findLink }: PartProps & { chosen: Bar | u
           <b>
             {side === 'used' ? '↑' : '↓'} {words()[side]} {print(sumSources(shown[side]))}
           </b>
-          {listSources(bars, side).map((source) => (
+          {listSources(isUnsplit ? [] : bars, side).map((source) => (
             <span key={source}>
               <Swatch of={source} />
               {sourceNames()[source]} {print(shown[side][source])}
@@ -281,7 +284,7 @@ function Key({ span, bars, line, nowMs = Infinity }: PartProps & { line: readonl
   );
 }
 
-function Table({ span, bars, findLink }: PartProps) {
+function Table({ span, bars, findLink, isUnsplit }: PartProps) {
   const columns = SIDES.flatMap((side) => {
     const sources = listSources(bars, side);
     if (sources.length === 0) return [];
@@ -290,7 +293,7 @@ function Table({ span, bars, findLink }: PartProps) {
       head: `${side === 'used' ? '↑' : '↓'} ${sourceNames()[source]}`,
       read: (wh: BySource): number => wh[source] ?? 0,
     }));
-    return [{ side, head: words()[side], read: sumSources }, ...parts];
+    return [{ side, head: words()[side], read: sumSources }, ...(isUnsplit ? [] : parts)];
   });
   const listRows = (): readonly Row[] =>
     bars.map((bar) => {
