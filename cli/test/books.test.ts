@@ -21,6 +21,7 @@ import { community, DAY, moveIn, NAMES, trade } from './community.js';
 
 const TEMPLATE = join('examples', 'books', 'invoice.toml');
 const DAYS_LATER_MS = 49n * 3_600_000n;
+const JANUARY = { feeDays: [...Array(31).keys()], vat: 'private' } as const;
 const FINED = {
   modules: { penalty: true, credit: true, reward: true, wheelingOn: true },
   params: { wheeling: { c1: '0.01' } },
@@ -101,7 +102,11 @@ test('an invoice adds up as printed, with taxes inside and on top', () => {
   const figures = { boughtWh: 120_000n, importWh: 180_000n, boughtMoney: 24_005_000n };
   const more = { gridCharge: 18_000_000n, reward: 1_004_999n };
   const sum = { ...amountsBy(() => 0n), periods: 1n, ...figures, ...more };
-  const { lines, taxes, total, settled, due } = invoiceOf(sum, readTemplate(TEMPLATE), 6);
+  const { lines, taxes, total, settled, due } = invoiceOf(
+    { ...JANUARY, sum },
+    readTemplate(TEMPLATE),
+    6,
+  );
   assert.deepEqual(
     lines.map(({ amount }) => amount),
     [2401n, 1800n, -100n, 246n, 350n],
@@ -119,7 +124,11 @@ test('an invoice adds up as printed, with taxes inside and on top', () => {
 
 test('who paid neighbours for more than it used has no energy below 0 from the grid', () => {
   const sum = { ...amountsBy(() => 0n), periods: 1n, importWh: 6000n, boughtWh: 10_000n };
-  const { lines } = invoiceOf({ ...sum, soldWh: 1000n }, readTemplate(TEMPLATE), 6);
+  const { lines } = invoiceOf(
+    { ...JANUARY, sum: { ...sum, soldWh: 1000n } },
+    readTemplate(TEMPLATE),
+    6,
+  );
   assert.deepEqual(
     lines.filter(({ wh = 0n }) => wh < 0n),
     [],
@@ -175,7 +184,8 @@ test('invoices are written once, of days that are over, and names stay text', as
   const pageOf = (name?: string): string =>
     readFileSync(join(out, invoices.find((one) => one.name === name)?.file ?? ''), 'utf8');
   assert.match(pageOf(NAMES[1]), /Shade; &lt;b&gt;"x"/);
-  assert.match(pageOf(NAMES[1]), /Still to pay<\/bdi>.*<td>7\.09</);
+  // The levy of 2.46 and one day's fee of 0.11, with 19 % on top.
+  assert.match(pageOf(NAMES[1]), /Still to pay<\/bdi>.*<td>3\.06</);
   assert.match(pageOf('Roof'), /&lt;i&gt;Lane/);
   assert.doesNotMatch(pageOf('=Sun'), /Hill 1/, 'a home can take any nickname');
   assert.equal(await node.refused(...line), 'USAGE');

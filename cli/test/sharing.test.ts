@@ -199,7 +199,15 @@ test('a register from an older backup may close a published run only identically
   community.import(...createDay(DAY_1, '10', '10', '10'));
   await community.close(DAY_1);
   const invoices = listInvoices(register, {}).map(({ data }) => data);
-  const tables = ['runs', 'run_days', 'run_points', 'run_sources', 'invoices'];
+  const tables = [
+    'runs',
+    'run_days',
+    'run_points',
+    'run_sources',
+    'invoices',
+    'documents',
+    'document_runs',
+  ];
   register.exec(tables.map((table) => `DELETE FROM ${table}`).join(';'));
   savePoint(register, { id: 'newC', direction: 'consumption', member: 1 });
   await assert.rejects(community.close(DAY_1, { allowGaps: true }), { code: 'CONFLICT' });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { openCrypto } from '../../node/src/crypto/backend.js';
 import type { Direction } from '../../market/src/sharing/model.js';
+import { listHeldRuns, releaseRuns } from '../../operator/src/invoices/runTable.js';
 import type { Register } from '../../operator/src/register/database.js';
 import { importData } from '../../operator/src/register/importData.js';
 import { addMember } from '../../operator/src/register/members.js';
@@ -117,8 +118,11 @@ export class SharingCommunity {
     assert.deepEqual(importData(this.register, [file]).refused, []);
   }
 
-  close(to: string, more: CloseOptions = {}): Promise<RunReport> {
-    return closeRun(this.register, this.actor, { to, ...more });
+  /** This node has no files to back up, so the run's documents are released without a backup. */
+  async close(to: string, more: CloseOptions = {}): Promise<RunReport> {
+    const report = await closeRun(this.register, this.actor, { to, ...more });
+    releaseRuns(this.register, listHeldRuns(this.register));
+    return report;
   }
 
   async audit(): Promise<AuditReport> {

@@ -152,7 +152,12 @@ export const PACKAGES: readonly PackageRule[] = [
     instead: 'import it in node/src/net/libp2p/ and home/src/link/ only, behind what they export',
   },
   {
-    name: /^(nodemailer|mqtt)$/,
+    name: /^nodemailer$/,
+    by: /^(home\/src\/alerts|operator\/src\/mail)\//,
+    instead: 'import it in home/src/alerts and operator/src/mail only',
+  },
+  {
+    name: /^mqtt$/,
     by: /^home\/src\/alerts\//,
     instead: 'import it in home/src/alerts only',
   },

@@ -55,13 +55,15 @@ export interface BooksWish {
   readonly span: Span;
   /** Names and printed numbers from the register. */
   readonly book?: MeterBook;
+  /** Books without a member are no error. */
+  readonly allowsNone?: boolean;
   readonly onProgress?: (done: number, of: number) => void;
 }
 
 type Totals = ResultOf<'account_totals'>;
 type Line = Totals['lines'][number] | undefined;
 
-function sumBetween(older: Line, newer: Line): Sum {
+export function sumBetween(older: Line, newer: Line): Sum {
   const grown = (name: keyof NonNullable<Line>): bigint =>
     BigInt(newer?.[name] ?? 0) - BigInt(older?.[name] ?? 0);
   return { ...amountsBy((name) => grown(name) - grown(backOf(name))), periods: grown('periods') };
@@ -121,7 +123,7 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
     });
   }
-  if (members.length === 0)
+  if (members.length === 0 && wish.allowsNone !== true)
     throw new ProtocolError(
       'NOT_FOUND',
       `nothing is settled from ${span.from} to ${span.to}: choose other days`,

@@ -2,6 +2,8 @@
 // and a tax is taken of the sum of its rounded lines: so whoever adds up the page gets its total.
 import { FIGURES, type Sum } from '../../../rpc/src/statement/figures.js';
 import { divHalfAway, largest } from '../../../core/src/amount.js';
+import { computeDate } from '../../../market/src/sharing/dates.js';
+import type { VatStatus } from '../../../market/src/sharing/invoice.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
 import {
   type Energy,
@@ -15,6 +17,8 @@ import {
 export interface InvoiceLine {
   readonly of: TemplateLine;
   readonly wh: bigint | undefined;
+  /** Of a fee per day or month. */
+  readonly days?: number;
   /** Positive: the member pays. */
   readonly amount: bigint;
 }
@@ -37,6 +41,16 @@ export interface Invoice {
   /** Outside the chain. */
   readonly due: bigint;
 }
+
+/** What an invoice depends on besides the member's sums. */
+export interface Holder {
+  /** The days for which the member pays fees, since 1970-01-01. */
+  readonly feeDays: readonly number[];
+  readonly vat: VatStatus;
+}
+
+/** The least common multiple of 28, 29, 30 and 31: a day is a whole number of these parts. */
+const PARTS_PER_MONTH = 377_580n;
 
 const HUNDRED = 100n * 10n ** BigInt(PERCENT_DECIMALS);
 const sumOf = (all: readonly { readonly amount: bigint }[]): bigint =>
@@ -64,10 +78,15 @@ function taxesOf(lines: readonly InvoiceLine[]): readonly Tax[] {
 }
 
 /** `moneyDecimals`: of the amounts in `sum`. */
-export function invoiceOf(sum: Sum, template: Template, moneyDecimals: number): Invoice {
-  const coins = (units: bigint, decimals: number): bigint =>
-    divHalfAway(units * 10n ** BigInt(template.decimals), 10n ** BigInt(decimals));
-  const lineOf = (of: TemplateLine): InvoiceLine => {
+export function invoiceOf(
+  { sum, feeDays, vat }: Holder & { readonly sum: Sum },
+  template: Pick<Template, 'line' | 'decimals'>,
+  moneyDecimals: number,
+): Invoice {
+  const coins = (units: bigint, decimals: number, parts = 1n): bigint =>
+    divHalfAway(units * 10n ** BigInt(template.decimals), 10n ** BigInt(decimals) * parts);
+  const lineOf = (given: TemplateLine): InvoiceLine => {
+    const of = vat === 'liable' ? { ...given, tax: given.liableTax ?? given.tax } : given;
     const { settled, price = 0n, per = 'invoice' } = of;
     if (settled !== undefined) {
       const { sign, energy } = SETTLED[settled];
@@ -75,6 +94,15 @@ export function invoiceOf(sum: Sum, template: Template, moneyDecimals: number): 
       return { of, wh: energy && energyOf(sum, energy), amount };
     }
     if (per === 'invoice') return { of, wh: undefined, amount: coins(price, PRICE_DECIMALS) };
+    if (per === 'day' || per === 'month') {
+      const parts = feeDays.reduce(
+        (all, day) =>
+          all + PARTS_PER_MONTH / BigInt(per === 'day' ? 1 : computeDate(day).daysInMonth),
+        0n,
+      );
+      const amount = coins(price * parts, PRICE_DECIMALS, PARTS_PER_MONTH);
+      return { of, wh: undefined, days: feeDays.length, amount };
+    }
     const wh = energyOf(sum, per);
     return { of, wh, amount: coins(price * wh, PRICE_DECIMALS + ENERGY_DECIMALS) };
   };

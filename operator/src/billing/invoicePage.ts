@@ -6,14 +6,17 @@ import { priceOf, written } from '../../../rpc/src/statement/numbers.js';
 import { pageOf } from '../../../rpc/src/statement/page.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
+import { describeRegisters, WORDS } from '../invoices/words.js';
 import type { Books, Member } from './collect.js';
 import type { Invoice, InvoiceLine } from './invoice.js';
+import type { Membership } from './membership.js';
 import { PERCENT_DECIMALS, PRICE_DECIMALS, type Template } from './template.js';
 
 export interface Issued {
   readonly books: Pick<Books, 'community' | 'span'>;
   readonly template: Template;
   readonly member: Member;
+  readonly membership: Membership;
   readonly invoice: Invoice;
   readonly number: string;
   /** As 2026-12-31. */
@@ -74,14 +77,10 @@ function table({ template, invoice, books }: Issued): string {
   return [
     `<table><thead><tr>${titles.map((one) => `<th>${typed(one)}</th>`).join('')}</tr></thead>`,
     ...invoice.lines.map((line) => {
-      const { of, wh, amount } = line;
+      const { of, wh, days, amount } = line;
+      const text = days === undefined ? of.text : `${of.text} (${WORDS[language].days(days)})`;
       const energy = wh === undefined ? '' : exact(wh, ENERGY_DECIMALS, ENERGY_DECIMALS);
-      return row('', of.text, [
-        energy,
-        priceIn(line),
-        of.tax ? percent(of.tax) : '',
-        money(amount),
-      ]);
+      return row('', text, [energy, priceIn(line), of.tax ? percent(of.tax) : '', money(amount)]);
     }),
     ...[...taxes(false), sum('sum', words.total, invoice.total), ...taxes(true)],
     sum('', words.settled, -invoice.settled),
@@ -91,7 +90,7 @@ function table({ template, invoice, books }: Issued): string {
 }
 
 export function invoicePage(issued: Issued): string {
-  const { template, books, number, date } = issued;
+  const { template, membership, number, date } = issued;
   const { language, words, sender, footer } = template;
   const { substituted } = issued.member.quality;
   const title = `${words.title} ${number}`;
@@ -99,8 +98,9 @@ export function invoicePage(issued: Issued): string {
     `<header><b>${lines(sender)}</b><span>${escaped(dayWritten(language, date))}</span></header>`,
     whom(issued),
     `<h1>${typed(title)}</h1>`,
-    `<p class="word">${escaped(spanWritten(language, books.span.from, books.span.to))}</p>`,
+    `<p class="word">${escaped(spanWritten(language, membership.from, membership.to))}</p>`,
     `<figure>${table(issued)}</figure>`,
+    ...describeRegisters(language, membership.registers).map((text) => `<p>${escaped(text)}</p>`),
     substituted === 0 ? '' : `<p>${typed(words.substituted)}: ${substituted}</p>`,
     footer.trim() === '' ? '' : `<section class="who"><p>${lines(footer)}</p></section>`,
   ]);

@@ -6,11 +6,13 @@ import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { wholeNumber } from '../arguments.js';
 import { csvText } from '../files/csvOut.js';
+import { readMeterBook } from '../members/meterBook.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../print.js';
 import { makeFolder, writeText } from '../files/write.js';
 import type { Member } from './collect.js';
 import { invoiceOf } from './invoice.js';
 import { addressKeyOf, invoicePage, type Issued, namesOf } from './invoicePage.js';
+import { readMemberships } from './membership.js';
 import { type BooksOptions, openBooks, titleOf } from './open.js';
 import { readTemplate, type Template } from './template.js';
 
@@ -69,7 +71,7 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
   const first = wholeNumber('--first', options.first);
   if (existsSync(out) && !(statSync(out).isDirectory() && readdirSync(out).length === 0))
     throw new ProtocolError('USAGE', `${out} already exists: choose a new folder for the invoices`);
-  const { books } = await openBooks(options);
+  const { client, books } = await openBooks(options);
   const { span, community, members } = books;
   const date = options.date ?? localText(span.zone, Date.now()).slice(0, 10);
   // It refuses what is no day.
@@ -81,13 +83,16 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
         'choose earlier days',
     );
   checkAddresses(template, members, options.template);
+  const book = readMeterBook(options);
+  const memberships = await readMemberships(client, books);
   makeFolder(out);
-  const rows = members.map((member, i) => {
+  const rows = memberships.map(({ home: member, ...membership }, i) => {
     const n = String(first + BigInt(i)).padStart(NUMBER_DIGITS, '0');
     const parts: Readonly<Record<string, string>> = { n, from: span.from, to: span.to };
     const number = template.number.replace(/\{(n|from|to)\}/g, (_, name) => parts[name] ?? '');
-    const invoice = invoiceOf(member.sum, template, Number(community.moneyDecimals));
-    const issued = { books, template, member, invoice, number, date };
+    const holder = { ...membership, sum: member.sum, vat: book.findVat(member.account) };
+    const invoice = invoiceOf(holder, template, Number(community.moneyDecimals));
+    const issued = { books, template, member, membership, invoice, number, date };
     const file = fileName(n, member.name || member.number);
     writeText(join(out, file), invoicePage(issued));
     return listed(issued, file);

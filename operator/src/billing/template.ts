@@ -17,7 +17,7 @@ export const SETTLED = {
   penalties: { sign: 1n, energy: undefined },
   rewards: { sign: -1n, energy: undefined },
 } as const;
-type Settled = keyof typeof SETTLED;
+export type Settled = keyof typeof SETTLED;
 const SETTLED_NAMES = Object.keys(SETTLED) as Settled[];
 
 const ENERGIES = [
@@ -47,8 +47,10 @@ const line = z
     text,
     settled: z.enum(SETTLED_NAMES).optional(),
     price: decimal(PRICE_DECIMALS, true).optional(),
-    per: z.enum([...ENERGIES, 'invoice']).optional(),
+    per: z.enum([...ENERGIES, 'invoice', 'day', 'month']).optional(),
     tax: decimal(PERCENT_DECIMALS, false).optional(),
+    /** In place of `tax` for a member who is liable for VAT. */
+    liableTax: decimal(PERCENT_DECIMALS, false).optional(),
     taxIncluded: z.boolean().default(false),
   })
   .refine(

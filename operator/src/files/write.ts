@@ -14,7 +14,11 @@ function refuse(path: string, cause: unknown): never {
 const MAX_SHOWN = 200;
 
 /** Throws FILE_FORMAT. */
-export function writeText(path: string, text: string, options: WriteFileOptions = {}): void {
+export function writeText(
+  path: string,
+  text: string | Uint8Array,
+  options: WriteFileOptions = {},
+): void {
   try {
     writeFileSync(path, text, options);
   } catch (error) {

@@ -16,6 +16,7 @@ export interface DocumentRun {
   readonly zone: string;
   /** The date of its documents. */
   readonly day: number;
+  readonly footer: string;
   readonly stage: RunStage;
 }
 
@@ -32,8 +33,8 @@ export function selectDocumentRun(register: Register, run?: number): DocumentRun
 
 export function saveDocumentRun(register: Register, run: DocumentRun): void {
   register.run(
-    'INSERT INTO document_runs VALUES (?, ?, ?, ?, ?, ?)',
-    ...[run.run, run.firstDay, run.lastDay, run.zone, run.day, run.stage],
+    'INSERT INTO document_runs VALUES (?, ?, ?, ?, ?, ?, ?)',
+    ...[run.run, run.firstDay, run.lastDay, run.zone, run.day, run.footer, run.stage],
   );
 }
 
@@ -66,8 +67,8 @@ export function markMailsUncertain(register: Register, fromRun = 0): void {
 
 const SERIES_META = 'series';
 const NEXT_SERIES_META = 'nextSeries';
-/** Without vowels, so that a series spells no word. */
-const SERIES_LETTERS = 'BCDFGHJKLMNPQRSTVWXZ';
+/** Without vowels, so that it spells no word, and without X, a payment reference's hyphen. */
+const SERIES_LETTERS = 'BCDFGHJKLMNPQRSTVWZ';
 const SERIES_LENGTH = 6;
 const COUNT_DIGITS = 4;
 

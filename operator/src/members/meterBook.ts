@@ -26,6 +26,7 @@ export interface MeterBook {
   /** The member's name; empty where the register has none. */
   findName(account: string): string;
   findAddress(account: string): string;
+  findVat(account: string): Member['vat'];
   /** The printed number for what the state holds; that itself where the register has none. */
   printNumber(stored: string): string;
   /** Everything that the state may hold for a number. */
@@ -82,6 +83,7 @@ export function readMeterBook(options: NodeOptions): MeterBook {
   return {
     findName: (account) => byAccount.get(account)?.name ?? '',
     findAddress: (account) => byAccount.get(account)?.address ?? '',
+    findVat: (account) => byAccount.get(account)?.vat ?? 'private',
     printNumber: (stored) => numbers.get(stored) ?? stored,
     listStored: (number) => [
       ...[normaliseMeterNumber(number)].filter(isPlainNumber),

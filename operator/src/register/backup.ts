@@ -4,6 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { makeFolder } from '../files/write.js';
+import { listHeldRuns, recordRestore, releaseRuns } from '../invoices/runTable.js';
 import { findRegisterDir } from '../members/meterBook.js';
 import { printDiagnostic } from '../print.js';
 import { locateRegister, Register } from './database.js';
@@ -59,14 +60,17 @@ export async function backUpRegister<Result>(
     makeFolder(backupCopy);
     try {
       const copy = join(backupCopy, 'register.db');
+      const held = listHeldRuns(register);
       register.run('VACUUM INTO ?', copy);
       chmodSync(copy, 0o600);
       const sources = listSources(register).map(({ hash }) => locateSource(register, hash));
       const others = [erasures, ...sources].filter((path) => existsSync(path));
-      return await save([
+      const result = await save([
         { name: relative(dir, database), from: { path: copy } },
         ...others.map((path) => ({ name: relative(dir, path), from: { path } })),
       ]);
+      releaseRuns(register, held);
+      return result;
     } finally {
       rmSync(backupCopy, { recursive: true, force: true });
     }
@@ -89,6 +93,7 @@ export function restoreRegister(
   const register = openRegister(dir);
   try {
     recordBackup(register, file, 'IGNORE');
+    recordRestore(register);
   } finally {
     register.close();
   }

@@ -38,6 +38,7 @@ import {
   type FrozenSums,
   findNewestVersion,
   hasAllDays,
+  isTouched,
   listDays,
   listRuns,
   listVersions,
@@ -144,11 +145,14 @@ function auditValues(audit: Auditing, { day, leaf }: AuditedDay): boolean {
     if (
       !names.has(`${point.direction} ${normalisePoint(point.id)}`) &&
       source.lookUp(point, 'metered')
-    )
-      audit.faults.push(
-        `${formatDay(day)}: ${namePoint(point)} has values but was left out; if it joined later, ` +
-          'give it a first day',
-      );
+    ) {
+      if (point.firstDay !== undefined && isTouched(register, day)) isPending = true;
+      else
+        audit.faults.push(
+          `${formatDay(day)}: ${namePoint(point)} has values but was left out; if it joined ` +
+            'later, give it a first day',
+        );
+    }
   return isPending;
 }
 

@@ -39,7 +39,7 @@ export interface BilledRun {
 }
 
 /** Adds the series that only members' own suppliers use. */
-async function addSupplierIndexes(books: Books, prices: Prices): Promise<Prices> {
+export async function addSupplierIndexes(books: Books, prices: Prices): Promise<Prices> {
   const suppliers = listMembers(books.register).flatMap(
     ({ id }) => findSupplier(books.register, id) ?? [],
   );
@@ -52,7 +52,7 @@ async function addSupplierIndexes(books: Books, prices: Prices): Promise<Prices>
 }
 
 /** Undefined where the supplier's index lacks a price. */
-function findSavingCents(input: InvoiceInput, supplier: SupplierTariff): bigint | undefined {
+export function findSavingCents(input: InvoiceInput, supplier: SupplierTariff): bigint | undefined {
   try {
     return computeSavingCents(input, supplier);
   } catch (error) {
@@ -67,7 +67,7 @@ export async function openBilledRun(books: Books, number?: number): Promise<Bill
   const run = number === undefined ? closed.at(-1) : closed[number - 1];
   if (run === undefined) {
     const what = number === undefined ? 'no run is closed' : `run ${number} is not closed`;
-    throw new ProtocolError('NOT_FOUND', `${what}: see \`busbar sharing status\``);
+    throw new ProtocolError('NOT_FOUND', what);
   }
   const prices = await addSupplierIndexes(books, selectPrices(await fetchPrices(books), run));
   const query = { market: books.market, run: run.run, indexes: prices.indexes };

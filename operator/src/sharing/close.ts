@@ -1,16 +1,19 @@
 // Closes a billing run: freezes it in the register, then publishes it (docs/operators/sharing.md).
 import { ProtocolError } from '../../../core/src/errors.js';
-import { MAX_RUN_DAYS } from '../../../core/src/limits.js';
-import { computeDate } from '../../../market/src/sharing/dates.js';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { SHARING_DAYS, SHARING_RUNS } from '../../../state/src/markets/sharing/tables.js';
+import { saveRunDocuments } from '../invoices/issue.js';
+import { markClosed, markMailsUncertain, takeSeries } from '../invoices/runTable.js';
+import { checkFirstDay, checkNoneLeftOpen, parseSpan, type SpanWish } from '../invoices/span.js';
 import type { Register } from '../register/database.js';
 import { listPoints } from '../register/points.js';
 import { readFirstKeptDay } from '../register/settings.js';
 import { accountAt, type Actor, bytesOf } from '../signing/submit.js';
+import { addSupplierIndexes } from './bills.js';
 import { type Books, fetchPrices, openBooks, readLeaf } from './books.js';
 import { describeFinding, type Finding, type OnProgress } from './days.js';
-import { freezeRun, type RunPlan } from './freeze.js';
+import { freezeWithDocuments } from './documents.js';
+import type { RunPlan } from './freeze.js';
 import { findUnfinishedRun, listDays, listRuns, type Run, saveRun } from './frozen.js';
 import { listInvoices } from './invoices.js';
 import { holdBooks } from './lock.js';
@@ -18,13 +21,7 @@ import { checkDay, computeTotals, publishRun, refuseOtherBooks } from './publish
 import { findFirstOpenDay } from './tables.js';
 
 /** Without `month` and `to`, only an interrupted run is finished. */
-export interface CloseOptions {
-  /** As 2026-04. */
-  readonly month?: string | undefined;
-  /** The last day, as 2026-04-30. */
-  readonly to?: string | undefined;
-  /** The first day of the first run; by default the first day with values. */
-  readonly from?: string | undefined;
+export interface CloseOptions extends SpanWish {
   /** The date of the invoices; by default today. */
   readonly date?: string | undefined;
   readonly allowGaps?: boolean | undefined;
@@ -66,53 +63,36 @@ function checkFindings(findings: readonly Finding[], options: CloseOptions): voi
       (kind === 'provisional' && options.allowProvisional !== true),
   );
   if (refused.length === 0 || options.dryRun === true) return;
-  const flags = new Set(refused.map(({ kind }) => `--allow-${kind === 'gap' ? 'gaps' : kind}`));
+  const kinds = [...new Set(refused.map(({ kind }) => kind))];
   const named = refused
     .slice(0, MAX_NAMED_FINDINGS)
     .map((one) => `${one.kind === 'gap' ? 'missing' : one.kind} at ${describeFinding(one)}`);
   const more = refused.length - named.length;
-  if (more > 0) named.push(`and ${more} more, which \`busbar sharing status --json\` lists`);
+  if (more > 0) named.push(`and ${more} more`);
   throw new ProtocolError(
     'CHECK_FAILED',
     `nothing was closed, because values are ${named.join('; ')}. Import the final values, close ` +
-      'fewer days with --to DAY, or ' +
-      `close with ${[...flags].join(' ')} and let a later run correct them`,
+      'fewer days, or accept them and let a later run correct them',
+    { findings: kinds.join(' ') },
   );
 }
 
-function parseSpan({ month, to }: CloseOptions): { start?: number; lastDay?: number } {
-  if (month !== undefined && to !== undefined)
-    throw new ProtocolError('USAGE', 'give --month or --to, not both');
-  if (month === undefined) return to === undefined ? {} : { lastDay: parseDay(to) };
-  if (!/^\d{4}-(0[1-9]|1[0-2])$/.test(month))
-    throw new ProtocolError('USAGE', `--month: expected a month such as 2026-04, not "${month}"`);
-  const start = parseDay(`${month}-01`);
-  return { start, lastDay: start + computeDate(start).daysInMonth - 1 };
-}
-
-function selectFirstDay({ register }: Books, options: CloseOptions, lastDay: number): number {
+/** Throws NOT_FOUND where there is nothing to bill, and USAGE. */
+export function selectFirstDay(
+  register: Register,
+  from: string | undefined,
+  lastDay: number,
+): number {
   const open = findFirstOpenDay(register);
-  const firstDay = options.from === undefined ? open : parseDay(options.from);
-  if (firstDay === undefined || listPoints(register).length === 0)
+  if ((from ?? open) === undefined || listPoints(register).length === 0)
     throw new ProtocolError(
       'NOT_FOUND',
       'there is nothing to bill: import members and meter values',
     );
   const isFirstRun = listRuns(register).length === 0;
-  const refuse = (why: string): never => {
-    throw new ProtocolError('USAGE', why);
-  };
-  const first = formatDay(firstDay);
-  if (!isFirstRun && firstDay !== open)
-    refuse(`--from: runs leave no day out, so the next begins on ${formatDay(open ?? 0)}`);
-  if (firstDay > lastDay) refuse(`the first open day is ${first}, after ${formatDay(lastDay)}`);
-  if (firstDay < (parseSpan(options).start ?? firstDay))
-    refuse(
-      `the days from ${first} are still open: close them first, or take them in with --to ` +
-        `${formatDay(lastDay)}${isFirstRun ? ', or leave them out with --from DAY' : ''}`,
-    );
-  if (firstDay < readFirstKeptDay(register)) refuse(`retention has deleted the values of ${first}`);
-  if (lastDay - firstDay >= MAX_RUN_DAYS) refuse(`a run has at most ${MAX_RUN_DAYS} days`);
+  const firstDay = checkFirstDay({ open: open ?? 0, isFirstRun, from, lastDay });
+  if (firstDay < readFirstKeptDay(register))
+    throw new ProtocolError('USAGE', `retention has deleted the values of ${formatDay(firstDay)}`);
   return firstDay;
 }
 
@@ -159,20 +139,25 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   if (issueDay < lastDay || issueDay > today)
     throw new ProtocolError('USAGE', "--date: expected a day from the run's last day until today");
   const run = listRuns(register).length + 1;
-  const span = { run, firstDay: selectFirstDay(books, options, lastDay), lastDay };
+  const span = { run, firstDay: selectFirstDay(register, options.from, lastDay), lastDay };
+  checkNoneLeftOpen(options, span.firstDay);
   if (!(await accountAt(actor.client, actor.account))?.roles.includes('centre'))
     throw new ProtocolError('NOT_ALLOWED', 'only a trading centre closes runs: give its --key');
   const { closed, check } = await readPublished(books, span);
   if (closed === undefined) await checkMarketOpen(books);
-  const { tariffs, indexes } = await fetchPrices(books);
+  const { tariffs, indexes } = await addSupplierIndexes(books, await fetchPrices(books));
   const plan: Omit<RunPlan, 'issueDay'> = {
     ...{ ...span, chainId: actor.chainId, onProgress: options.onProgress },
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
     checkFindings: (findings) => checkFindings(findings, options),
   };
   const freeze = (): RunReport => {
-    const findings = freezeRun(register, { ...plan, issueDay });
+    const series = takeSeries(register, { isNewRun: closed === undefined });
+    const { findings, issued } = freezeWithDocuments(register, { ...plan, issueDay, series });
     check();
+    if (options.dryRun !== true)
+      saveRunDocuments(register, { ...span, day: issueDay, stage: 'frozen' }, issued);
+    if (closed !== undefined) markMailsUncertain(register, run);
     const outcome = options.dryRun === true ? 'dry-run' : 'closed';
     return { ...reportRun(books, listRuns(register).at(-1) as Run, outcome), findings };
   };
@@ -199,10 +184,13 @@ async function prepareRun(books: Books, actor: Actor, options: CloseOptions): Pr
     if (options.dryRun !== true && (lastDay ?? unfinished.lastDay) === unfinished.lastDay)
       return reportRun(books, unfinished, 'resumed');
     const what = `run ${unfinished.run}, to ${formatDay(unfinished.lastDay)}, was interrupted`;
-    throw new ProtocolError('CONFLICT', `${what}: finish it first with \`busbar sharing close\``);
+    throw new ProtocolError('CONFLICT', `${what}: finish that close first`);
   }
   if (lastDay === undefined)
-    throw new ProtocolError('USAGE', 'no run is interrupted: give --month YYYY-MM or --to DAY');
+    throw new ProtocolError(
+      'USAGE',
+      'no run is interrupted: name the month or the last day to close',
+    );
   const done = listRuns(books.register).find((run) => run.lastDay === lastDay);
   return done ? reportRun(books, done, 'unchanged') : freezeNext(books, actor, options, lastDay);
 }
@@ -222,7 +210,10 @@ export function closeRun(
     const run = findUnfinishedRun(register);
     if (run === undefined) return report;
     await publishRun(books, actor, { run, onProgress: options.onProgress });
-    register.transact(() => saveRun(register, { ...run, isClosed: true }));
+    register.transact(() => {
+      saveRun(register, { ...run, isClosed: true });
+      markClosed(register, run.run);
+    });
     return report;
   });
 }

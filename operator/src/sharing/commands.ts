@@ -1,5 +1,4 @@
 // `busbar sharing` and `busbar audit`: opens the register and the node, calls, and prints.
-import { dirname } from 'node:path';
 import { sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -7,8 +6,18 @@ import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { wholeNumber } from '../arguments.js';
 import { type LanguageOption, languageOf } from '../billing/spanOptions.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
+import { listHeldRuns } from '../invoices/runTable.js';
+import { backUpHeldRuns } from '../invoices/runs.js';
+import { writeRunFiles } from '../invoices/write.js';
 import { findRegisterDir } from '../members/meterBook.js';
-import { type JsonOption, printLine, printTable, ReportedFailure } from '../print.js';
+import { findCentreConfig } from '../office.js';
+import {
+  type JsonOption,
+  printDiagnostic,
+  printLine,
+  printTable,
+  ReportedFailure,
+} from '../print.js';
 import type { Register } from '../register/database.js';
 import { selectMember } from '../register/editMember.js';
 import { type OpenOptions, useRegister } from '../register/register.js';
@@ -33,10 +42,12 @@ function useOwnRegister<Result>(
   work: (register: Register) => Result | Promise<Result>,
   options?: OpenOptions,
 ): Promise<Result> {
-  const folder = dir ?? (config === undefined ? undefined : dirname(config));
+  const folder = findRegisterDir(
+    config === undefined ? (dir === undefined ? {} : { dir }) : { config },
+  );
   if (folder === undefined)
     throw new ProtocolError('USAGE', "which register? Give the centre's directory with --dir DIR");
-  return useRegister(findRegisterDir({ dir: folder }) ?? folder, work, options);
+  return useRegister(folder, work, options);
 }
 
 /** Commitments are many times faster with the native module. */
@@ -112,10 +123,14 @@ export async function runStatus(options: Options): Promise<void> {
       },
     ]);
     printFindings(status.findings);
-    printTable('Values replaced after closing; the next run corrects them', pendingCorrections, [
-      { title: 'day', of: ({ day }) => day },
-      { title: 'points', of: ({ points }) => points.join(', ') },
-    ]);
+    printTable(
+      'Values or holders changed after closing; the next run corrects them',
+      pendingCorrections,
+      [
+        { title: 'day', of: ({ day }) => day },
+        { title: 'points', of: ({ points }) => points.join(', ') },
+      ],
+    );
     if (open === undefined) printLine('No open day has values.');
     else
       printLine(`Open: ${open.from} to ${open.to}; complete up to: ${completeUntil ?? 'no day'}.`);
@@ -148,11 +163,38 @@ const OUTCOMES: Readonly<Record<RunReport['outcome'], string>> = {
   'dry-run': 'would close like this; nothing was stored or sent',
 };
 
+const FLAGS: Readonly<Record<string, string>> = {
+  gap: '--allow-gaps',
+  provisional: '--allow-provisional',
+};
+
+/** The console shows the same errors, so only the command names its options. */
+function nameFlags(error: unknown): never {
+  if (!(error instanceof ProtocolError) || error.data.findings === undefined) throw error;
+  const flags = String(error.data.findings).replace(/\w+/g, (kind) => FLAGS[kind] ?? kind);
+  const hint = `To accept them, give ${flags}; \`busbar sharing status\` lists them all`;
+  throw new ProtocolError(error.code, `${error.message}. ${hint}`);
+}
+
+/** Returns why the backup failed, or undefined. */
+async function backUp(register: Register, options: Options): Promise<string | undefined> {
+  const office = { register, onProgress: createProgress() };
+  const error = await backUpHeldRuns(office, () => findCentreConfig(options));
+  if (error !== undefined)
+    printDiagnostic(
+      `the backup failed, so no PDF is written or mailed until one succeeds: ${error}`,
+    );
+  return error;
+}
+
 export async function runClose(options: SubmitOptions & CloseOptions): Promise<void> {
   loadNativeModule();
-  const report = await useOwnRegister(options, async (register) =>
-    closeRun(register, await openCentre(options), { ...options, onProgress: createProgress() }),
-  );
+  const report = await useOwnRegister(options, async (register) => {
+    const wish = { ...options, onProgress: createProgress() };
+    const closed = await closeRun(register, await openCentre(options), wish).catch(nameFlags);
+    const backupError = options.dryRun === true ? undefined : await backUp(register, options);
+    return { ...closed, backupError };
+  });
   printResult(report, options, () => {
     const { run, from, to, currency, invoices, sharedMicroKwh, totalCents, correctionCents } =
       report;
@@ -181,13 +223,19 @@ export async function runBills(options: BillsOptions): Promise<void> {
     language: languageOf(options),
     onProgress: createProgress(),
   };
-  const written = await useOwnRegister(options, async (register) =>
-    writeBills(await openBooks(register, openClient(options)), wish),
-  );
+  const written = await useOwnRegister(options, async (register) => {
+    const client = openClient(options);
+    await backUp(register, options);
+    const bills = await writeBills(await openBooks(register, client), wish);
+    if (listHeldRuns(register).includes(bills.run)) return { ...bills, pdfs: [] };
+    const office = { register, client, onProgress: wish.onProgress };
+    return { ...bills, pdfs: (await writeRunFiles(office, { ...wish, run: bills.run })).files };
+  });
   printResult(written, options, () => {
-    const { bills, table, withoutBill, withoutSaving } = written;
+    const { bills, pdfs, table, withoutBill, withoutSaving } = written;
     printLine(
-      `Run ${written.run}: ${bills.length} bills in ${options.out}, and the table ${table}.`,
+      `Run ${written.run}: ${pdfs.length} PDFs and ${bills.length} bills in ${options.out}, ` +
+        `and the table ${table}.`,
     );
     if (withoutBill.length > 0)
       printLine(`Only in the table, because their data are deleted: ${withoutBill.join(', ')}.`);
@@ -201,7 +249,9 @@ export async function runBills(options: BillsOptions): Promise<void> {
 
 export async function runAudit(options: Options): Promise<void> {
   loadNativeModule();
-  const report = await useOwnRegister(options, async (register) =>
+  // An auditor names a copy of the register with --dir, and their own node with --config.
+  const copy = options.dir === undefined ? options : { dir: options.dir };
+  const report = await useOwnRegister(copy, async (register) =>
     auditBooks(await openBooks(register, openClient(options)), createProgress()),
   );
   const { checked, faults, unchecked } = report;

@@ -1,5 +1,5 @@
-// Values that were replaced after their run closed. One such value changes the shares of every
-// member in its interval, so the whole day is allocated again (docs/operators/sharing.md).
+// Values and holders of points that changed after their run closed. One such change moves the
+// shares of every member, so the whole day is allocated again (docs/operators/sharing.md).
 import { largest, PPM, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { sumDayOpenings } from '../../../core/src/sharingCommitments.js';
@@ -10,7 +10,17 @@ import {
   type VatStatus,
 } from '../../../market/src/sharing/invoice.js';
 import type { LocalDay, PointShares, SharingKey } from '../../../market/src/sharing/model.js';
+import type { InvoiceData } from '../../../rpc/src/sharing/bill.js';
+import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
+import { findMember } from '../register/members.js';
+import {
+  coversDay,
+  listPoints,
+  normalisePoint,
+  type Point,
+  type PointName,
+} from '../register/points.js';
 import { readDay } from '../register/values.js';
 import { collectPoint } from './days.js';
 import {
@@ -39,9 +49,50 @@ export interface ChangedDay extends DayVersion {
   readonly calendar: LocalDay;
   readonly sums: FrozenSums;
   readonly before: readonly FrozenPoint[];
-  /** The same points with the values in force. Their settings stay as they were billed. */
+  /** With the values and holders in force. A holder's settings stay as they were billed. */
   readonly after: readonly FrozenPoint[];
+  /** The numbers of the points that differ. */
+  readonly points: readonly string[];
   readonly sources: ReadonlySet<number>;
+}
+
+const namePoint = ({ id, direction }: PointName): string => `${direction} ${normalisePoint(id)}`;
+
+/** The tariff group of a point whose holder is new; the close that corrects the day chooses it. */
+export const NO_GROUP = -1;
+
+/**
+ * Who holds the points of a closed day now. A point that was deleted altogether stays as it was
+ * billed, and one that was not billed joins only by its first day: neither edit speaks of the past.
+ */
+function listHeldNow(
+  day: number,
+  before: readonly FrozenPoint[],
+  points: readonly Point[],
+): Omit<FrozenPoint, 'key'>[] {
+  const billed = new Map(before.map((point) => [namePoint(point), point]));
+  const known = new Set(points.map(namePoint));
+  const held = points.flatMap((point): Omit<FrozenPoint, 'key'>[] => {
+    const old = billed.get(namePoint(point));
+    if (!coversDay(point, day) || (old ?? point.firstDay) === undefined) return [];
+    if (old?.member === point.member) return [old];
+    const { id, direction, member, fractionPpm, rank, factorPpm } = point;
+    const values = { metered: [], measured: [], shared: [], blinding: new Uint8Array(0) };
+    const settings = { member, fractionPpm, rank, factorPpm, group: NO_GROUP };
+    return [{ id, direction, day, ...values, ...settings }];
+  });
+  return [...held, ...before.filter((point) => !known.has(namePoint(point)))];
+}
+
+function listUnmatched(
+  some: readonly FrozenPoint[],
+  others: readonly FrozenPoint[],
+): FrozenPoint[] {
+  const byName = new Map(others.map((point) => [namePoint(point), point]));
+  return some.filter((point) => {
+    const other = byName.get(namePoint(point));
+    return other?.member !== point.member || !hasSameValues(point, other);
+  });
 }
 
 /** A run is final once retention has deleted any of its days. */
@@ -50,6 +101,7 @@ export function* listChangedDays(
   findCalendar: (day: number) => LocalDay,
 ): Generator<ChangedDay> {
   const runs = listRuns(register).filter((run) => hasAllDays(register, run));
+  const holders = listPoints(register);
   for (const version of listTouchedDays(register)) {
     const { day } = version;
     const sums = readSums(register, version);
@@ -58,9 +110,13 @@ export function* listChangedDays(
     const [calendar, sources] = [findCalendar(day), new Set<number>()];
     const source = { calendar, key: sums.key, lookUp: readDay(register, day), sources };
     const before = readDayPoints(register, version);
-    const after = before.map((point) => ({ ...point, ...collectPoint(point, source) }));
-    if (after.some((point, i) => !hasSameValues(point, before[i] as FrozenPoint)))
-      yield { ...version, calendar, sums, before, after, sources };
+    const after = listHeldNow(day, before, holders).map((point) => ({
+      ...{ ...point, key: sums.key },
+      ...collectPoint(point, source),
+    }));
+    const changed = [...listUnmatched(after, before), ...listUnmatched(before, after)];
+    const points = [...new Set(changed.map(({ id }) => id))];
+    if (points.length > 0) yield { ...version, calendar, sums, before, after, points, sources };
   }
 }
 
@@ -109,11 +165,17 @@ export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: 
   const all = [...after, ...createStandIns(changed)];
   const shares = allocateShares(old.key, all);
   // One stand-in for several members is inexact, so unchanged intervals keep their shares.
-  const isChanged = calendar.clockMinutes.map((_, at) =>
-    after.some(
-      ({ metered, delivered }, i) =>
-        metered[at] !== before[i]?.metered[at] || delivered?.[at] !== before[i]?.delivered?.[at],
-    ),
+  const billed = new Map(before.map((point) => [namePoint(point), point]));
+  const olds = after.map((point) => billed.get(namePoint(point)));
+  const hasOtherHolders =
+    after.length !== before.length || after.some(({ member }, i) => member !== olds[i]?.member);
+  const isChanged = calendar.clockMinutes.map(
+    (_, at) =>
+      hasOtherHolders ||
+      after.some(
+        ({ metered, delivered }, i) =>
+          metered[at] !== olds[i]?.metered[at] || delivered?.[at] !== olds[i]?.delivered?.[at],
+      ),
   );
   const points = all.map((point, i) => {
     const { measured, shared: anew } = shares[i] as PointShares;
@@ -121,11 +183,21 @@ export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: 
     return { ...point, measured, shared, blinding: new Uint8Array(0), commitment: undefined };
   });
   const sums = sumPoints(old.key, calendar.clockMinutes.length, points);
-  const [consumption, generation] = DIRECTIONS.map((direction) => ({
-    ...old[direction],
-    measured: sums[direction].measured,
-    shared: sums[direction].shared,
-  })) as [FrozenSums['consumption'], FrozenSums['generation']];
+  const [consumption, generation] = DIRECTIONS.map((direction) => {
+    const computeGrowth = (read: (point: FrozenPoint) => bigint): bigint => {
+      const [now = 0n, then = 0n] = [after, before].map((some) =>
+        sumOf(some.filter((point) => point.direction === direction).map(read)),
+      );
+      return now - then;
+    };
+    const { count, fractionPpm, rank } = old[direction];
+    return {
+      ...{ ...old[direction], count: count + Number(computeGrowth(() => 1n)) },
+      fractionPpm: fractionPpm + computeGrowth((point) => point.fractionPpm),
+      rank: rank + computeGrowth((point) => BigInt(point.rank)),
+      ...{ measured: sums[direction].measured, shared: sums[direction].shared },
+    };
+  }) as [FrozenSums['consumption'], FrozenSums['generation']];
   return { sums: { key: old.key, consumption, generation }, points: points.slice(0, after.length) };
 }
 
@@ -141,6 +213,8 @@ export interface CorrectionContext {
 export interface Correction {
   readonly amounts: Invoice;
   readonly remarks: readonly string[];
+  /** The runs whose amounts change, with the member's invoice in each. */
+  readonly corrected: readonly { readonly run: Run; readonly invoice: InvoiceData | undefined }[];
 }
 
 /** The prices with which a run was billed; tariffs published later do not reach it. */
@@ -164,24 +238,27 @@ export function prepareCorrections(
   const { register, prices, findCalendar } = context;
   const corrected = listCorrectedRuns(register, context.run);
   return (member) => {
+    const invoices = corrected.length === 0 ? [] : listInvoices(register, { member });
     const pairs = corrected.flatMap((run) => {
-      const invoice = listInvoices(register, { run: run.run, member }).find((i) => !i.isCorrection);
-      if (invoice === undefined) return [];
-      const vat = invoice.data.member.vat as VatStatus;
+      // A member who took over a point after its run closed has no invoice in that run.
+      const next = invoices.find((one) => one.run >= run.run);
+      const invoice = next?.run === run.run && !next.isCorrection ? next.data : undefined;
+      const vat = (next?.data.member.vat ?? findMember(register, member)?.vat) as VatStatus;
       const compute = (asOf: number): Invoice => {
         const days = groupByDay(readMemberPoints(register, member, { run, asOf }), findCalendar);
         return computeInvoice({ ...selectPrices(prices, run), days, vat });
       };
       const pair = { before: compute(context.run - 1), after: compute(context.run) };
       const { lines } = subtractInvoices([pair]);
-      return lines.some(({ cents }) => cents !== 0n) ? [{ ...pair, data: invoice.data }] : [];
+      return lines.some(({ cents }) => cents !== 0n) ? [{ ...pair, run, invoice }] : [];
     });
     if (pairs.length === 0) return undefined;
-    const remarks = pairs.map(
-      ({ data }) =>
-        `Corrects invoice ${data.number} (${data.from} to ${data.to}), because meter values ` +
-        'were replaced after it was issued.',
-    );
-    return { amounts: subtractInvoices(pairs), remarks };
+    const remarks = pairs.map(({ run, invoice }) => {
+      const days = `${formatDay(run.firstDay)} to ${formatDay(run.lastDay)}`;
+      const what =
+        invoice === undefined ? `the days ${days}` : `invoice ${invoice.number} (${days})`;
+      return `Corrects ${what}, because meter values or a point's holder changed afterwards.`;
+    });
+    return { amounts: subtractInvoices(pairs), remarks, corrected: pairs };
   };
 }

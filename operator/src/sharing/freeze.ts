@@ -13,10 +13,11 @@ import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { deriveBlinding, hashSalted } from '../../../core/src/sharingCommitments.js';
 import type { SharingTariff } from '../../../core/src/sharingTariff.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
-import { computeInvoice, findTariff } from '../../../market/src/sharing/invoice.js';
+import { computeInvoice, findTariff, type Invoice } from '../../../market/src/sharing/invoice.js';
 import type { LocalDay, PointShares } from '../../../market/src/sharing/model.js';
-import { createInvoiceData, type InvoiceFacts } from '../../../rpc/src/sharing/bill.js';
+import { createInvoiceData, type InvoiceData } from '../../../rpc/src/sharing/bill.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
+import { formatNumber } from '../invoices/runTable.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { coversDay, listPoints, type Point } from '../register/points.js';
@@ -25,9 +26,12 @@ import { listSources } from '../register/sources.js';
 import { readDay } from '../register/values.js';
 import {
   allocateAgain,
+  type Correction,
   listChangedDays,
   listCorrectedRuns,
+  NO_GROUP,
   prepareCorrections,
+  selectPrices,
   sumPoints,
 } from './corrections.js';
 import {
@@ -42,13 +46,28 @@ import {
   type FrozenPoint,
   type FrozenSums,
   listDays,
+  listRuns,
   type Run,
   readMemberPoints,
   saveDay,
   saveRun,
 } from './frozen.js';
-import { groupByDay, type Prices, saveInvoice } from './invoices.js';
+import { groupByDay, type MemberDay, type Prices, saveInvoice } from './invoices.js';
 import { readIssuer } from './setUp.js';
+
+const REMARKS = {
+  gap: 'Some of your meter values were missing and count as 0.',
+  provisional: 'Some of your meter values were provisional.',
+};
+export type RemarkKind = keyof typeof REMARKS;
+
+/** An invoice or a correction, with what its documents need beyond its canonical data. */
+export interface FrozenBill extends Pick<Correction, 'corrected'> {
+  readonly member: Member;
+  readonly data: InvoiceData;
+  readonly days: readonly MemberDay[];
+  readonly remarkKinds: readonly RemarkKind[];
+}
 
 export interface RunPlan extends Pick<Run, 'run' | 'firstDay' | 'lastDay'> {
   readonly chainId: Hash;
@@ -57,6 +76,9 @@ export interface RunPlan extends Pick<Run, 'run' | 'firstDay' | 'lastDay'> {
   readonly issueDay: number;
   /** Called when the days are allocated; it throws to refuse them. */
   readonly checkFindings: (findings: readonly Finding[]) => void;
+  /** The series of the numbers; empty unless the register was restored. */
+  readonly series?: string;
+  readonly onBill?: (bill: FrozenBill) => void;
   readonly onProgress?: OnProgress | undefined;
 }
 
@@ -122,16 +144,28 @@ function freezeDay(freezing: Freezing, day: number): void {
   saveDay(register, { run, day }, { sums, points });
 }
 
-function freezeChangedDays({ register, run, findCalendar, sources }: Freezing): void {
+function freezeChangedDays(freezing: Freezing): void {
+  const { register, run, findCalendar, sources, prices, members } = freezing;
+  const runs = listRuns(register);
   for (const changed of listChangedDays(register, findCalendar)) {
-    saveDay(register, { run, day: changed.day }, allocateAgain(changed));
+    const { day } = changed;
+    const { tariffs } = selectPrices(prices, runs.find(({ lastDay }) => day <= lastDay) as Run);
+    const after = changed.after.map((point) => {
+      if (point.group !== NO_GROUP) return point;
+      const member = members.get(point.member) as Member;
+      return { ...point, group: findGroup(findTariff(tariffs, day), member) };
+    });
+    saveDay(register, { run, day }, allocateAgain({ ...changed, after }));
     for (const source of changed.sources) sources.add(source);
   }
   register.run('UPDATE run_days SET isTouched = 0 WHERE isTouched = 1');
 }
 
-/** Tells a member which of their own values were missing or provisional. */
-function listRemarks(findings: readonly Finding[], points: readonly FrozenPoint[]): string[] {
+/** Whether some of a member's own values were missing or provisional. */
+function listRemarkKinds(
+  findings: readonly Finding[],
+  points: readonly FrozenPoint[],
+): RemarkKind[] {
   const own = findings.filter(({ point, direction, first, last }) =>
     points.some((one) => {
       if (one.id !== point || one.direction !== direction) return false;
@@ -139,13 +173,7 @@ function listRemarks(findings: readonly Finding[], points: readonly FrozenPoint[
       return first.slice(0, date.length) <= date && date <= last.slice(0, date.length);
     }),
   );
-  const remarks = {
-    gap: 'Some of your meter values were missing and count as 0.',
-    provisional: 'Some of your meter values were provisional.',
-  };
-  return Object.entries(remarks).flatMap(([kind, remark]) =>
-    own.some((one) => one.kind === kind) ? `${remark} Later values lead to a correction.` : [],
-  );
+  return (['gap', 'provisional'] as const).filter((kind) => own.some((one) => one.kind === kind));
 }
 
 function freezeInvoices(freezing: Freezing, run: Run): void {
@@ -157,13 +185,16 @@ function freezeInvoices(freezing: Freezing, run: Run): void {
   };
   let count = 0;
   const issue = (
-    member: Member,
-    facts: Pick<InvoiceFacts, 'kind' | 'days' | 'amounts' | 'remarks'>,
-  ) => {
-    const number = `${run.run}-${String(++count).padStart(4, '0')}`;
-    const data = createInvoiceData({ ...common, ...facts, number, member });
-    const exposedIntervals = facts.kind === 'invoice' ? (freezing.exposed.get(member.id) ?? 0) : 0;
+    bill: Omit<FrozenBill, 'data'>,
+    { amounts, remarks }: { readonly amounts: Invoice; readonly remarks: readonly string[] },
+  ): void => {
+    const { member, days } = bill;
+    const kind = bill.corrected.length > 0 ? 'correction' : 'invoice';
+    const number = formatNumber(freezing.series ?? '', run.run, ++count);
+    const data = createInvoiceData({ ...common, kind, days, amounts, remarks, number, member });
+    const exposedIntervals = kind === 'invoice' ? (freezing.exposed.get(member.id) ?? 0) : 0;
     saveInvoice(register, member, { data, exposedIntervals });
+    freezing.onBill?.({ ...bill, data });
   };
   const byPoint = new Map<string, Finding[]>();
   for (const finding of freezing.findings.list())
@@ -175,14 +206,18 @@ function freezeInvoices(freezing: Freezing, run: Run): void {
     const findings = [...new Set(points.map(({ id }) => id))].flatMap(
       (id) => byPoint.get(id) ?? [],
     );
-    if (days.length > 0)
-      issue(member, { kind: 'invoice', days, amounts, remarks: listRemarks(findings, points) });
+    const remarkKinds = listRemarkKinds(findings, points);
+    const remarks = remarkKinds.map(
+      (kind) => `${REMARKS[kind]} Later values lead to a correction.`,
+    );
+    if (days.length > 0) issue({ member, days, remarkKinds, corrected: [] }, { amounts, remarks });
     freezing.onProgress?.('computing invoices', i + 1, members.size);
   }
   const computeCorrection = prepareCorrections({ register, run: run.run, prices, findCalendar });
   for (const member of members.values()) {
     const correction = computeCorrection(member.id);
-    if (correction !== undefined) issue(member, { kind: 'correction', days: [], ...correction });
+    if (correction !== undefined)
+      issue({ member, days: [], remarkKinds: [], corrected: correction.corrected }, correction);
   }
   checkItemCount(count, 'invoices and corrections');
 }
@@ -215,7 +250,7 @@ export function freezeRun(register: Register, plan: RunPlan): readonly Finding[]
   };
   saveRun(register, run);
   const files = sources.filter((source) => freezing.sources.has(source.id));
-  checkItemCount(files.length, 'source files (close fewer days with --to)');
+  checkItemCount(files.length, 'source files (close fewer days)');
   for (const { id, salt, hash } of files)
     register.run('INSERT INTO run_sources VALUES (?, ?, ?)', run.run, id, hashSalted(salt, hash));
   freezeInvoices(freezing, run);

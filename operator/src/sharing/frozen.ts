@@ -174,6 +174,9 @@ export const listTouchedDays = (register: Register): DayVersion[] =>
     'SELECT max(run) AS run, day FROM run_days WHERE isTouched = 1 GROUP BY day ORDER BY day',
   );
 
+export const isTouched = (register: Register, day: number): boolean =>
+  register.get('SELECT 1 FROM run_days WHERE day = ? AND isTouched = 1', day) !== undefined;
+
 /** Whether retention has left all days of the run. */
 export const hasAllDays = (register: Register, { run, firstDay }: Run): boolean =>
   register.get('SELECT 1 FROM run_days WHERE day = ? AND run = ?', firstDay, run) !== undefined;

@@ -10,7 +10,7 @@ import type { Member } from '../register/members.js';
 import { coversDay, listPoints } from '../register/points.js';
 import { readSettings, type Settings } from '../register/settings.js';
 import { listValueDays, readDay } from '../register/values.js';
-import { hasSameValues, listChangedDays } from './corrections.js';
+import { listChangedDays } from './corrections.js';
 import { collectPoint, createCalendars, type Finding, Findings, type OnProgress } from './days.js';
 import { type HeldPoint, listDays, listRuns } from './frozen.js';
 import { findFirstOpenDay } from './tables.js';
@@ -22,7 +22,7 @@ export interface SharingStatus extends Settings {
   /** The last open day up to which there is no gap and no provisional value. */
   readonly completeUntil: string | undefined;
   readonly findings: readonly Finding[];
-  /** Closed days with replaced values, which the next run corrects. */
+  /** Closed days with replaced values or other holders, which the next run corrects. */
   readonly pendingCorrections: readonly { day: string; points: readonly string[] }[];
 }
 
@@ -61,13 +61,8 @@ export function readStatus(register: Register, onProgress?: OnProgress): Sharing
       if (findings.list().length === 0) completeUntil = formatDay(day);
     });
     const pendingCorrections = [];
-    for (const { day, before, after } of listChangedDays(register, createCalendars(settings))) {
-      const changed = after.filter((point, i) => !hasSameValues(point, before[i] as HeldPoint));
-      pendingCorrections.push({
-        day: formatDay(day),
-        points: [...new Set(changed.map((p) => p.id))],
-      });
-    }
+    for (const { day, points } of listChangedDays(register, createCalendars(settings)))
+      pendingCorrections.push({ day: formatDay(day), points });
     const [first, last = 0] = [days[0], days.at(-1)];
     return {
       ...{ ...settings, completeUntil, findings: findings.list(), pendingCorrections },

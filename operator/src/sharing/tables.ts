@@ -9,6 +9,21 @@ import { listValueDays, readDayValues } from '../register/values.js';
 import { findUnfinishedRun, listRuns, readMemberPoints } from './frozen.js';
 import { findSupplier, listInvoices } from './invoices.js';
 
+/**
+ * Marks the closed days on which a point's row and the billed holder disagree. It spares the others,
+ * because a member list is imported again and again.
+ */
+function markHolderChanges(row: 'NEW' | 'OLD'): string {
+  const billed = `SELECT member FROM run_points WHERE day = run_days.day AND run = run_days.run
+    AND direction = ${row}.direction AND id = ${row}.id`;
+  const isBilledToHolder = `coalesce((${billed}) = ${row}.member, 0)`;
+  const isCovered = `(day BETWEEN coalesce(NEW.firstDay, day) AND coalesce(NEW.lastDay, day)
+    AND coalesce(NEW.firstDay, (${billed})) IS NOT NULL)`;
+  return `UPDATE run_days SET isTouched = 1 WHERE isTouched = 0
+    AND run = (SELECT max(run) FROM run_days AS other WHERE other.day = run_days.day)
+    AND ${isBilledToHolder} != ${row === 'NEW' ? isCovered : 0};`;
+}
+
 // Invoices have no foreign key: the law has them kept after their member is erased. The triggers
 // mark the frozen days that the next close must compare with the values in force.
 const FIRST_SCHEMA = `
@@ -52,6 +67,9 @@ END;
 CREATE TRIGGER delivery_removed AFTER DELETE ON deliveries BEGIN
   UPDATE run_days SET isTouched = 1 WHERE day = OLD.day AND isTouched = 0;
 END;
+CREATE TRIGGER point_added AFTER INSERT ON points BEGIN ${markHolderChanges('NEW')} END;
+CREATE TRIGGER point_changed AFTER UPDATE ON points BEGIN ${markHolderChanges('NEW')} END;
+CREATE TRIGGER point_removed AFTER DELETE ON points BEGIN ${markHolderChanges('OLD')} END;
 `;
 
 /** The first day after the last run, or before any run the first day with a value. */
@@ -63,7 +81,7 @@ export function findFirstOpenDay(register: Register): number | undefined {
 function listObstacles(register: Register, member: Member): Obstacle[] {
   const unfinished = findUnfinishedRun(register);
   if (unfinished !== undefined) {
-    const reason = `run ${unfinished.run} is being closed: finish it with \`busbar sharing close\``;
+    const reason = `run ${unfinished.run} is being closed: finish that close first`;
     return [{ reason, canForce: false }];
   }
   const firstDay = findFirstOpenDay(register);

@@ -1,1 +1,59 @@
-export const mailRoutes = {};
+// The mail server, and mailing invoices.
+import { z } from 'zod';
+import { resendDocument, sendRun, sendTestMail } from '../../mail/send.js';
+import { SECURITIES, showMailSettings, writeMailSettings } from '../../mail/settings.js';
+import { defineAction, defineQuery } from '../route.js';
+import { documentNumber } from './billing.js';
+
+const MAX_CHARS = 254;
+const MAX_PORT = 65_535;
+
+const address = z.email({ pattern: z.regexes.html5Email }).max(MAX_CHARS);
+
+export const mailRoutes = {
+  mail_settings: defineQuery({
+    params: z.strictObject({}),
+    run: ({ register }) => ({ settings: showMailSettings(register) }),
+  }),
+  mail_setSettings: defineAction({
+    params: z.strictObject({
+      host: z
+        .string()
+        .trim()
+        .toLowerCase()
+        .max(MAX_CHARS)
+        .regex(/^[a-z0-9._:-]+$/),
+      port: z.int().min(1).max(MAX_PORT),
+      security: z.enum(SECURITIES),
+      allowSelfSigned: z.boolean().default(false),
+      user: z.string().trim().max(MAX_CHARS).default(''),
+      // Left out, the stored password stays unless the host or the user changes.
+      password: z.string().max(MAX_CHARS).optional(),
+      from: address,
+    }),
+    needsPassword: true,
+    describe: ({ host, port }) => `${host}:${port}`,
+    run({ register }, settings) {
+      writeMailSettings(register, settings);
+      return { settings: showMailSettings(register) };
+    },
+  }),
+  mail_test: defineAction({
+    params: z.strictObject({ to: address.optional() }),
+    isLong: true,
+    describe: () => '',
+    run: async ({ register }, { to }) => ({ to: await sendTestMail(register, to) }),
+  }),
+  mail_send: defineAction({
+    params: z.strictObject({ run: z.int().positive(), includesUncertain: z.boolean().optional() }),
+    isLong: true,
+    describe: ({ run, includesUncertain }) => `run ${run}${includesUncertain ? ', again' : ''}`,
+    run: sendRun,
+  }),
+  mail_resend: defineAction({
+    params: z.strictObject({ number: documentNumber }),
+    isLong: true,
+    describe: ({ number }) => number,
+    run: (office, { number }) => resendDocument(office, number),
+  }),
+};

@@ -1,0 +1,114 @@
+// The sentences that Busbar writes into documents, in each language.
+import { printFixed } from '../../../core/src/decimal.js';
+import { written } from '../../../rpc/src/statement/numbers.js';
+import type { Language } from '../../../rpc/src/statement/words.js';
+
+const en = {
+  days: (count: number): string => (count === 1 ? '1 day' : `${count} days`),
+  point: (id: string): string => `Metering point ${id}`,
+  meter: (number: string): string => `Meter ${number}`,
+  tariffFrom: (day: string): string => `prices from ${day}`,
+  gap: 'Some of your meter values were missing and count as 0. Later values lead to a correction.',
+  provisional: 'Some of your meter values were provisional. Final values lead to a correction.',
+  corrects: (number: string, days: string): string =>
+    `Corrects ${number} (${days}), because meter values or a meter's holder changed afterwards.`,
+  addsDays: (days: string): string =>
+    `Bills energy and days that were assigned to you after the close of ${days}.`,
+  estimated: (periods: number): string =>
+    `Periods estimated because the meter was silent: ${periods}. A later invoice corrects them.`,
+  unpaidPoints: (amount: string): string =>
+    `Your prepaid account is ${amount} short. Please top it up.`,
+  registers: { import: 'Meter reading, import', export: 'Meter reading, export' },
+  readings: (start: string, end: string): string => `${start} to ${end} kWh`,
+  lastReading: (end: string): string => `${end} kWh at the end`,
+  settled: {
+    boughtMoney: 'Electricity from neighbours',
+    gridCharge: 'Electricity from the grid',
+    soldMoney: 'Sold to neighbours',
+    gridCredit: 'Fed into the grid',
+    fees: 'Grid and market fees',
+    penalties: 'Penalties',
+    rewards: 'Rewards',
+  },
+  monthlyFee: 'Membership fee',
+};
+
+const de: typeof en = {
+  days: (count) => (count === 1 ? '1 Tag' : `${count} Tage`),
+  point: (id) => `Zählpunkt ${id}`,
+  meter: (number) => `Zähler ${number}`,
+  tariffFrom: (day) => `Preise ab ${day}`,
+  gap: 'Einige Ihrer Messwerte fehlten und zählen als 0. Nachgelieferte Werte führen zu einer Korrektur.',
+  provisional:
+    'Einige Ihrer Messwerte waren vorläufig. Endgültige Werte führen zu einer Korrektur.',
+  corrects: (number, days) =>
+    `Korrigiert ${number} (${days}), weil sich Messwerte oder die Zuordnung eines Zählers ` +
+    'nachträglich geändert haben.',
+  addsDays: (days) =>
+    `Nachverrechnung für ${days}: Ihnen wurde nachträglich ein Zähler zugeordnet.`,
+  estimated: (periods) =>
+    `Mangels Messwerten geschätzte Perioden: ${periods}. Eine spätere Rechnung korrigiert sie.`,
+  unpaidPoints: (amount) => `Auf Ihrem Guthabenkonto fehlen ${amount}. Bitte laden Sie es auf.`,
+  registers: { import: 'Zählerstand Bezug', export: 'Zählerstand Einspeisung' },
+  readings: (start, end) => `${start} bis ${end} kWh`,
+  lastReading: (end) => `zuletzt ${end} kWh`,
+  settled: {
+    boughtMoney: 'Strom von Nachbarn',
+    gridCharge: 'Strom aus dem Netz',
+    soldMoney: 'Lieferung an Nachbarn',
+    gridCredit: 'Einspeisung ins Netz',
+    fees: 'Netz- und Marktentgelte',
+    penalties: 'Vertragsstrafen',
+    rewards: 'Prämien',
+  },
+  monthlyFee: 'Mitgliedsbeitrag',
+};
+
+const zh: typeof en = {
+  days: (count) => `${count} 天`,
+  point: (id) => `计量点 ${id}`,
+  meter: (number) => `电表 ${number}`,
+  tariffFrom: (day) => `${day}起的电价`,
+  gap: '您的部分电量数据缺失，按 0 计算。数据补齐后将予以更正。',
+  provisional: '您的部分电量数据为暂定值。最终数据到达后将予以更正。',
+  corrects: (number, days) => `因电量数据或电表归属事后变更，现更正 ${number}（${days}）。`,
+  addsDays: (days) => `补计${days}结算后划归您名下的电量和天数。`,
+  estimated: (periods) => `因电表未上报，${periods} 个时段按估算计费，将在以后的账单中更正。`,
+  unpaidPoints: (amount) => `您的预付费账户欠费 ${amount}，请充值。`,
+  registers: { import: '用电示数', export: '上网示数' },
+  readings: (start, end) => `${start} 至 ${end} kWh`,
+  lastReading: (end) => `期末 ${end} kWh`,
+  settled: {
+    boughtMoney: '从邻居购电',
+    gridCharge: '从电网购电',
+    soldMoney: '向邻居售电',
+    gridCredit: '余电上网',
+    fees: '电网和市场费用',
+    penalties: '违约金',
+    rewards: '奖励',
+  },
+  monthlyFee: '会员费',
+};
+
+export const WORDS: Readonly<Record<Language, typeof en>> = { en, de, zh };
+
+export const formatMoney = (language: Language, cents: bigint, currency: string): string =>
+  `${written(printFixed(cents, 2), 2, language)} ${currency}`;
+
+/** What a meter showed at the start and the end of a member's days. */
+export interface RegisterSpan {
+  readonly direction: 'import' | 'export';
+  readonly startWh: bigint | undefined;
+  readonly endWh: bigint;
+}
+
+export function describeRegisters(language: Language, all: readonly RegisterSpan[]): string[] {
+  const words = WORDS[language];
+  const format = (wh: bigint): string => written(printFixed(wh, 3), 3, language);
+  return all.map(({ direction, startWh, endWh }) => {
+    const end = format(endWh);
+    const values =
+      startWh === undefined ? words.lastReading(end) : words.readings(format(startWh), end);
+    return `${words.registers[direction]}${language === 'zh' ? '：' : ': '}${values}`;
+  });
+}

@@ -1,0 +1,162 @@
+// Mails issued documents, each at most once unless the operator asks again. An attempt is on disk
+// before its mail leaves, so after a crash it shows as uncertain (docs/operators/invoices.md).
+import { ProtocolError } from '../../../core/src/errors.js';
+import { formatLink, issueLink } from '../console/links.js';
+import type { Office } from '../console/route.js';
+import { listDocuments, type StoredDocument } from '../invoices/documents.js';
+import { listDocumentRows, type MailState } from '../invoices/overview.js';
+import { openPrinter, type Printer, selectReleasedRun } from '../invoices/printable.js';
+import { printDocument, selectDocument } from '../invoices/write.js';
+import { readCommunity } from '../register/community.js';
+import type { Register } from '../register/database.js';
+import { findMember } from '../register/members.js';
+import { composeLetter, composeTest } from './letter.js';
+import { readMailSettings } from './settings.js';
+import { type Delivery, type Mailer, openMailer } from './smtp.js';
+
+type MailOffice = Pick<Office, 'register' | 'client' | 'publicUrl' | 'onProgress'>;
+
+/** It counts mails; a member gets one with all their documents of the run. */
+export interface SendReport extends Readonly<Record<Delivery['state'], number>> {
+  /** Not tried, because the server stopped working. Sending again continues with them. */
+  readonly left: number;
+  /** The server's last complaint; empty if there was none. */
+  readonly error: string;
+}
+
+function isLoopback(url: string): boolean {
+  return /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname);
+}
+
+function recordMail(
+  register: Register,
+  documents: readonly StoredDocument[],
+  { state, reason }: Pick<Delivery, 'state' | 'reason'>,
+): void {
+  register.transact(() => {
+    for (const { number } of documents.map(({ document }) => document)) {
+      register.run('INSERT OR REPLACE INTO document_mails VALUES (?, ?, ?)', number, state, reason);
+      if (state === 'mailed') recordSent(register, number);
+    }
+  });
+}
+
+function recordSent(register: Register, number: string): void {
+  const sql = 'UPDATE documents SET sentMs = ? WHERE number = ? AND sentMs IS NULL';
+  register.run(sql, register.now(), number);
+}
+
+interface Sending {
+  readonly office: MailOffice;
+  readonly mailer: Mailer;
+  readonly printer: Printer;
+  readonly chainId: string;
+  /** Whether a document is still to be mailed. */
+  isDue(stored: StoredDocument): boolean;
+}
+
+/** Undefined if another sending, or an edit, came first. */
+async function mailMember(sending: Sending, documents: readonly StoredDocument[]) {
+  const { register, publicUrl } = sending.office;
+  const pdfs = [];
+  for (const stored of documents) pdfs.push(await printDocument(sending.printer, stored));
+  const claim = register.transact(() => {
+    const member = findMember(register, documents[0]?.member ?? 0);
+    if (!member?.mail || !documents.every(sending.isDue)) return undefined;
+    recordMail(register, documents, { state: 'uncertain', reason: '' });
+    return { member, link: isLoopback(publicUrl) ? undefined : issueLink(register, member.id) };
+  });
+  if (claim === undefined) return undefined;
+  const { member, link } = claim;
+  const letter = composeLetter(
+    documents.map(({ document }) => document),
+    link && formatLink(publicUrl, link, sending.chainId),
+  );
+  const to = { name: member.name, address: member.mail };
+  const delivery = await sending.mailer.send({ to, pdfs, ...letter });
+  recordMail(register, documents, delivery);
+  return delivery;
+}
+
+async function mailDocuments(
+  office: MailOffice,
+  documents: readonly StoredDocument[],
+  { run, isDue }: Pick<Sending, 'isDue'> & { readonly run: number },
+): Promise<SendReport> {
+  const { register, client } = office;
+  const settings = readMailSettings(register);
+  const byMember = new Map<number, StoredDocument[]>();
+  for (const one of documents) byMember.set(one.member, [...(byMember.get(one.member) ?? []), one]);
+  const report = { mailed: 0, failed: 0, uncertain: 0, left: byMember.size, error: '' };
+  if (byMember.size === 0) return report;
+  const printer = await openPrinter(office, run);
+  const { chainId } = await client.call('chain_parameters', {});
+  const mailer = await openMailer(settings, readCommunity(register));
+  try {
+    for (const own of byMember.values()) {
+      const delivery = await mailMember({ office, mailer, printer, chainId, isDue }, own);
+      office.onProgress?.('sending mails', byMember.size - --report.left, byMember.size);
+      if (delivery === undefined) continue;
+      report[delivery.state]++;
+      report.error = delivery.message || report.error;
+      if (!delivery.canContinue) break;
+    }
+    return report;
+  } finally {
+    mailer.close();
+  }
+}
+
+/**
+ * Mails what has not left yet, and with `includesUncertain` also what may have. Throws NOT_FOUND,
+ * and NOT_READY without a backup or a working server.
+ */
+export function sendRun(
+  office: MailOffice,
+  options: { readonly run: number; readonly includesUncertain?: boolean | undefined },
+): Promise<SendReport> {
+  const { register } = office;
+  const { run } = selectReleasedRun(register, options.run);
+  const rows = listDocumentRows(register, { run });
+  const doubtful = rows.filter(({ mail }) => mail === 'uncertain' && options.includesUncertain);
+  const isDue = ({ member, document }: StoredDocument): boolean => {
+    const row = listDocumentRows(register, { run, member }).find(
+      ({ number }) => number === document.number,
+    );
+    const due: MailState[] = ['waiting', 'failed'];
+    if (doubtful.some(({ number }) => number === document.number)) due.push('uncertain');
+    return row !== undefined && row.sentMs === undefined && due.includes(row.mail);
+  };
+  return mailDocuments(office, listDocuments(register, { run }).filter(isDue), { run, isDue });
+}
+
+/** Mails one document, whatever happened before. Throws NOT_FOUND, NOT_READY. */
+export function resendDocument(office: MailOffice, number: string): Promise<SendReport> {
+  const stored = selectDocument(office.register, number);
+  if (!findMember(office.register, stored.member)?.mail)
+    throw new ProtocolError('NOT_FOUND', `the member of ${number} has no mail address`);
+  return mailDocuments(office, [stored], { run: stored.document.run, isDue: () => true });
+}
+
+/** Records that documents were handed over, or that an uncertain mail did arrive. */
+export function markSent(register: Register, numbers: readonly string[]): void {
+  register.transact(() => {
+    for (const number of numbers) {
+      selectReleasedRun(register, selectDocument(register, number).document.run);
+      register.run("DELETE FROM document_mails WHERE document = ? AND state != 'mailed'", number);
+      recordSent(register, number);
+    }
+  });
+}
+
+/** By default to the sender's own address, which it returns. Throws NOT_READY. */
+export async function sendTestMail(register: Register, to?: string): Promise<string> {
+  const [settings, community] = [readMailSettings(register), readCommunity(register)];
+  const address = to ?? settings.from;
+  const mailer = await openMailer(settings, community);
+  const letter = composeTest(community.language, community.name);
+  const { state, message } = await mailer.send({ to: { name: '', address }, pdfs: [], ...letter });
+  mailer.close();
+  if (state === 'mailed') return address;
+  throw new ProtocolError('NOT_READY', `the mail server did not take the test mail: ${message}`);
+}
