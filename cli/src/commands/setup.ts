@@ -50,6 +50,7 @@ export function register(program: Command): void {
     .option('--no-service', 'run in the foreground; the default without a terminal')
     .option('--restore <file>', 'bring a community back from its backup')
     .option('--old-machine-off', 'confirm for --restore that the old machine never runs again')
+    .option('--erasures <file>', 'for --restore: the newest erasures.txt of the register')
     .option('--without-neighbours', "do not wait for neighbours' newer blocks after --restore")
     .option('--no-open', 'do not open a browser')
     .option('--json', 'one JSON document on stdout, once the community runs')

@@ -33,6 +33,7 @@ export interface SetUpOptions
   readonly port?: number;
   readonly service?: boolean;
   readonly restore?: string;
+  readonly erasures?: string;
   readonly oldMachineOff?: boolean;
   readonly withoutNeighbours?: boolean;
   readonly open: boolean;
@@ -73,7 +74,7 @@ async function restore(dir: string, file: string, options: SetUpOptions): Promis
       'nothing was restored: one key must never run on two machines',
     );
   printDiagnostic('Restoring the backup and checking its blocks.');
-  await restoreCommunity(file, dir);
+  await restoreCommunity(file, dir, options.erasures);
 }
 
 /** Returns whether the public address has changed, which a running node must be restarted for. */
