@@ -31,4 +31,9 @@ export const ROUTES = {
 type Routes = typeof ROUTES;
 export type RouteName = keyof Routes;
 export type ParamsOf<Name extends RouteName> = z.input<Routes[Name]['params']>;
-export type ResultOf<Name extends RouteName> = Awaited<ReturnType<Routes[Name]['run']>>;
+/** `ReturnType` would give `any`, because the context of `run` is `never`. */
+export type ResultOf<Name extends RouteName> = Routes[Name]['run'] extends (
+  ...args: never
+) => infer Result
+  ? Awaited<Result>
+  : never;

@@ -65,7 +65,11 @@ async function adaptToMachine(config: string): Promise<void> {
 }
 
 /** All of it or nothing. Throws NOT_FOUND, FILE_FORMAT, CONFIG, CONFLICT, STORE_DAMAGED. */
-export async function restoreCommunity(file: string, dir: string, erasures?: string): Promise<void> {
+export async function restoreCommunity(
+  file: string,
+  dir: string,
+  erasures?: string,
+): Promise<void> {
   const finish = async (folder: string): Promise<void> => {
     const config = join(folder, 'node.toml');
     const options = loadOptions(config);
