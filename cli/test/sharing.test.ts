@@ -5,10 +5,10 @@ import { readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { eraseMember } from '../../operator/src/register/erase.js';
 import { selectMember } from '../../operator/src/register/editMember.js';
-import { updateMember } from '../../operator/src/register/members.js';
-import { savePoint } from '../../operator/src/register/points.js';
+import { addMember, updateMember } from '../../operator/src/register/members.js';
+import { listHolders, savePoint } from '../../operator/src/register/points.js';
 import { describeFinding } from '../../operator/src/sharing/days.js';
-import { listRuns } from '../../operator/src/sharing/frozen.js';
+import { listRuns, listTouchedDays } from '../../operator/src/sharing/frozen.js';
 import { listInvoices } from '../../operator/src/sharing/invoices.js';
 import { previewMember, readStatus } from '../../operator/src/sharing/status.js';
 import { parseDay } from '../../rpc/src/sharing/calendar.js';
@@ -40,12 +40,14 @@ test('late-grid-data: the roof counts in full, however late its values come', as
   community.import(...others);
   await assert.rejects(community.close(DAY_1), {
     code: 'CHECK_FAILED',
-    message:
-      /missing at roofG \(generation\): 24 intervals, 2025-03-29T00:00\+01:00 .*--allow-gaps/,
+    message: /missing at roofG \(generation\): 24 intervals, 2025-03-29T00:00\+01:00 /,
   });
+  const { node } = community;
+  const close = ['sharing', 'close', '--to', DAY_1, '--key', node.file('centre.json')];
+  assert.match((await node.run([...close, '--dir', node.dir])).message, /--allow-gaps/);
   assert.deepEqual(listRuns(community.register), []);
   community.import({ ...roof, quality: 'provisional' });
-  await assert.rejects(community.close(DAY_1, { allowGaps: true }), /--allow-provisional/);
+  await assert.rejects(community.close(DAY_1, { allowGaps: true }), /provisional at roofG/);
   community.import(roof);
   assert.equal((await community.close(DAY_1)).sharedMicroKwh, 1_000_000n);
 });
@@ -118,6 +120,35 @@ test('an erased member still counts in the corrections of the others', async (t)
   const { faults, unchecked } = await community.audit();
   assert.deepEqual(faults, []);
   assert.match(unchecked.join(), /1-0003 are erased.*source files are not kept/);
+});
+
+test('a move that is entered after the close corrects both holders', async (t) => {
+  const tariff = `${FLAT_TARIFF}[[group.fees]]\nname = "Fee"\nper = "day"\namount = "0.10"\n`;
+  const community = await start(t, { tariff });
+  const { register } = community;
+  community.import(...[DAY_1, DAY_2, DAY_3].flatMap((day) => createDay(day, '10', '10', '10')));
+  await community.close(DAY_2);
+  const flat = listHolders(register, 'flatC')[0] ?? assert.fail();
+  const shop = listHolders(register, 'shopC')[0] ?? assert.fail();
+  savePoint(register, flat);
+  assert.deepEqual(listTouchedDays(register), [], 'saving a point unchanged');
+  savePoint(register, { ...flat, lastDay: parseDay(DAY_1) });
+  savePoint(register, { ...shop, lastDay: parseDay(DAY_1) });
+  const { id: member } = addMember(register, { name: 'Member 4' });
+  savePoint(register, { ...flat, row: undefined as never, member, firstDay: parseDay(DAY_2) });
+  // A point without a first day says nothing about closed days.
+  savePoint(register, { id: 'newC', direction: 'consumption', member });
+  community.import({ day: DAY_3, point: 'newC', kwh: {} });
+  const pending = [{ day: DAY_2, points: ['flatC', 'shopC'] }];
+  assert.deepEqual(readStatus(register).pendingCorrections, pending);
+  assert.deepEqual(listAmounts(await community.close(DAY_3)), [
+    ...['M1 invoice -90', 'M4 invoice 210'],
+    ...['M2 correction -110', 'M3 correction -110', 'M4 correction 210'],
+  ]);
+  assert.deepEqual(readStatus(register).pendingCorrections, []);
+  assert.equal((await community.verifyBills()).length, 5);
+  const { faults, unchecked } = await community.audit();
+  assert.deepEqual([faults, unchecked], [[], []]);
 });
 
 test("as-delivered books the DSO's shares and names those that differ", async (t) => {

@@ -1,0 +1,129 @@
+// Billing through the console of a real node: backups, a kill while a mail leaves, and restores.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { unzipSync } from 'fflate';
+import { SMTPServer } from 'smtp-server';
+import { findDirection, formatRows } from '../../cli/test/sharingCommunity.js';
+import { listBackups } from '../src/backups/backUp.js';
+import { listDocuments } from '../src/invoices/documents.js';
+import { loadOptions } from '../../node/src/config.js';
+import { listDocumentRows } from '../src/invoices/overview.js';
+import { formatLocalUrl } from '../src/office.js';
+import { importData } from '../src/register/importData.js';
+import { addMember } from '../src/register/members.js';
+import { savePoint } from '../src/register/points.js';
+import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
+import { startTestConsole, TestConsole } from './console.js';
+
+const [DAY_1, DAY_2] = ['2025-03-30', '2025-03-31'];
+const POINTS = ['roofG', 'flatC'];
+const QUARTER_HOUR_MS = 900_000;
+
+function addMembers(site: TestConsole): Promise<void> {
+  const file = join(site.dir, '..', 'values.csv');
+  const rows = [DAY_1, DAY_2].flatMap((day) =>
+    POINTS.map((point) => ({ day, point, kwh: { 48: '9' } })),
+  );
+  writeFileSync(file, formatRows(rows, QUARTER_HOUR_MS));
+  return site.useOffice(({ register }) => {
+    for (const [i, id] of POINTS.entries()) {
+      const details = { name: `Member ${i + 1}`, mail: `member${i + 1}@example.org` };
+      savePoint(register, {
+        id,
+        direction: findDirection(id),
+        member: addMember(register, details).id,
+      });
+    }
+    assert.deepEqual(importData(register, [file]).refused, []);
+  });
+}
+
+async function keepBackup(site: TestConsole, name: string): Promise<string> {
+  const { folder, backups } = await site.useOffice(listBackups);
+  const file = join(site.dir, '..', name);
+  copyFileSync(join(folder, backups[0]?.name ?? ''), file);
+  return file;
+}
+
+const readDocuments = (site: TestConsole) =>
+  site.useOffice(({ register }) => listDocuments(register).map(({ document }) => document));
+
+test('no mail leaves twice and no number is used twice, after a kill or a restore', async (t) => {
+  const site = await startTestConsole();
+  const sites = [site];
+  t.after(async () => {
+    for (const one of sites) await one.halt('SIGKILL');
+    await site.stop();
+  });
+  async function restore(file: string): Promise<TestConsole> {
+    await sites.at(-1)?.halt('SIGKILL');
+    const dir = join(site.dir, '..', `restored-${sites.length}`);
+    await restoreCommunity(file, dir);
+    await finishRestore(dir, true);
+    const restored = new TestConsole(dir, formatLocalUrl(loadOptions(join(dir, 'node.toml'))));
+    sites.push(restored);
+    return restored;
+  }
+  await addMembers(site);
+
+  // A file is in the place of the backups' folder.
+  const { folder } = await site.useOffice(listBackups);
+  rmSync(folder, { recursive: true, force: true });
+  writeFileSync(folder, '');
+  assert.notEqual((await site.call('billing_close', { to: DAY_1 })).backupError, undefined);
+  await assert.rejects(site.download('billing_zip', { run: 1 }), /wait for a backup/);
+  await assert.rejects(site.call('mail_send', { run: 1 }), /wait for a backup/);
+  rmSync(folder);
+  assert.equal((await site.call('billing_close', {})).stage, 'released');
+  const older = await keepBackup(site, 'older.backup');
+  await site.call('billing_close', { month: '2025-03' });
+  const newest = await keepBackup(site, 'newest.backup');
+  const zip = unzipSync(await site.download('billing_zip', { run: 2 }));
+  assert.deepEqual(Object.keys(zip), ['2-0001-M1.pdf', '2-0002-M2.pdf']);
+
+  const recipients: unknown[] = [];
+  const server = new SMTPServer({
+    ...{ authOptional: true, disableReverseLookup: true },
+    onData: (stream, { envelope }, done) =>
+      void stream.resume().on('end', async () => {
+        if (recipients.push(envelope.rcptTo[0]?.address) === 1) await site.halt('SIGKILL');
+        done();
+      }),
+  }).on('error', () => undefined);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close());
+  const { port } = server.server.address() as AddressInfo;
+  const smtp = { host: '127.0.0.1', port, security: 'none', from: 'billing@example.org' } as const;
+  await site.call('mail_setSettings', smtp);
+  await assert.rejects(site.call('mail_send', { run: 2 }));
+  await site.halt('SIGKILL');
+  await site.start();
+  await site.call('mail_send', { run: 2 });
+  assert.deepEqual(recipients, ['member1@example.org', 'member2@example.org']);
+  const rows = await site.call('billing_documents', { run: 2 });
+  assert.deepEqual(
+    rows.map(({ mail }) => mail),
+    ['uncertain', 'mailed'],
+  );
+  const issued = await readDocuments(site);
+
+  const same = await restore(newest);
+  assert.deepEqual(await readDocuments(same), issued);
+  const states = await same.useOffice(({ register }) => listDocumentRows(register, { run: 2 }));
+  assert.deepEqual(
+    states.map(({ mail }) => mail),
+    ['uncertain', 'uncertain'],
+  );
+
+  const behind = await restore(older);
+  await behind.start();
+  await behind.call('billing_close', { month: '2025-03' });
+  const numbers = (await behind.call('billing_documents', {})).map(({ number }) => number);
+  assert.match(numbers.join(), /^1-0001,1-0002,([A-Z]{6})-2-0001,\1-2-0002$/);
+  const pdf = await behind.download('billing_pdf', { number: numbers[3] ?? '' });
+  assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
+});

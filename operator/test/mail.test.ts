@@ -1,0 +1,90 @@
+// Mailing invoices through a real SMTP server: once each, whatever fails.
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import type { SMTPServerOptions } from 'smtp-server';
+import { mailServer } from '../../home/test/alertServers.js';
+import { findLink } from '../src/console/links.js';
+import { listDocumentRows } from '../src/invoices/overview.js';
+import { markSent, resendDocument, sendRun, sendTestMail } from '../src/mail/send.js';
+import { readMailSettings, showMailSettings, writeMailSettings } from '../src/mail/settings.js';
+import { createDay, MARKUP, startCommunity } from './billedCommunity.js';
+
+const RUN = { run: 1 };
+
+/** Member 3 has no mail address. */
+async function start(t: TestContext, options: SMTPServerOptions = {}) {
+  const { community, register, office, edit } = await startCommunity(t);
+  edit(1, { mail: 'one@example.org', name: `${MARKUP}\r\nBcc: x@example.org` });
+  edit(2, { mail: 'two@example.org', language: 'de' });
+  community.import(...createDay('2025-03-31'));
+  await community.close('2025-03-31');
+  const server = await mailServer({ authOptional: true, disableReverseLookup: true, ...options });
+  t.after(() => server.stop());
+  const settings = {
+    ...{ host: '127.0.0.1', port: Number(server.address.split(':')[1]), security: 'none' as const },
+    ...{ allowSelfSigned: false, user: '', from: 'billing@example.org' },
+  } as const;
+  writeMailSettings(register, settings);
+  const listStates = (): string =>
+    listDocumentRows(register)
+      .map(({ mail }) => mail)
+      .join();
+  return { register, office, edit, got: server.got, settings, listStates };
+}
+
+const unfold = (mail = ''): string => mail.replaceAll('=\r\n', '');
+
+test('each member gets one mail, also from two sendings at once', async (t) => {
+  const recipients: string[] = [];
+  const { register, office, got, listStates } = await start(t, {
+    onRcptTo: ({ address }, _, done) => void done(void recipients.push(address)),
+  });
+  await Promise.all([sendRun(office, RUN), sendRun(office, RUN)]);
+  assert.equal((await sendRun(office, RUN)).mailed, 0);
+  assert.deepEqual(recipients.sort(), ['one@example.org', 'two@example.org']);
+  const [one = '', two = ''] = ['one@', 'two@'].map((to) =>
+    unfold(got.find((m) => m.includes(to))),
+  );
+  assert.deepEqual(one.match(/(?<=filename=)\S+/g), ['1-0001-M1.pdf', '1-0001-C-M1.pdf']);
+  assert.doesNotMatch(one.split('\r\n\r\n')[0] ?? '', /^Bcc/m);
+  assert.doesNotMatch(one, /text\/html/);
+  assert.match(two, /Rechnung 1-0002: Bitte .*1,32 EUR bis zum 29\. Januar 2026/);
+  const [ownLink, otherLink] = [2, 1].map((id) => findLink(register, id)?.token ?? assert.fail());
+  assert.deepEqual([two.includes(`${ownLink}`), two.includes(`${otherLink}`)], [true, false]);
+  assert.equal(listStates(), 'mailed,mailed,mailed,print');
+  markSent(register, ['1-0003']);
+  assert.equal(listStates(), 'mailed,mailed,mailed,handedOver');
+  await resendDocument({ ...office, publicUrl: 'http://127.0.0.1:9300/' }, '1-0002');
+  assert.deepEqual([got.length, unfold(got[2]).includes('127.0.0.1:9300')], [3, false]);
+  assert.throws(() => resendDocument(office, '1-0003'), { code: 'NOT_FOUND' });
+});
+
+test('a refused address stops no other mail, and is tried again', async (t) => {
+  const refusal = Object.assign(new Error('no such user'), { responseCode: 550 });
+  const { register, office, edit, got, listStates } = await start(t, {
+    onRcptTo: ({ address }, _, done) => done(address === 'one@example.org' ? refusal : undefined),
+  });
+  const { mailed, failed, error } = await sendRun(office, RUN);
+  assert.deepEqual([mailed, failed, /no such user/.test(error)], [1, 1, true]);
+  assert.equal(listDocumentRows(register)[0]?.mailReason, '550');
+  edit(1, { mail: 'first@example.org' });
+  await sendRun(office, RUN);
+  assert.deepEqual([got.length, listStates()], [2, 'mailed,mailed,mailed,print']);
+});
+
+test('the password goes only to its own server, encrypted, and is never shown', async (t) => {
+  const { register, office, got, settings, listStates } = await start(t, {
+    onAuth: ({ password }, _, done) =>
+      done(password === 'secret' ? null : new Error('wrong'), { user: 'office' }),
+  });
+  const own = { ...settings, user: 'office', security: 'starttls' } as const;
+  assert.throws(() => writeMailSettings(register, { ...own, security: 'none' }), { code: 'USAGE' });
+  writeMailSettings(register, { ...own, password: 'secret' });
+  assert.doesNotMatch(JSON.stringify(showMailSettings(register)), /secret/);
+  await assert.rejects(sendRun(office, RUN), { code: 'NOT_READY', message: /certificate/ });
+  assert.equal(listStates(), 'waiting,waiting,waiting,print');
+  writeMailSettings(register, { ...own, allowSelfSigned: true });
+  assert.deepEqual([await sendTestMail(register), got.length], [settings.from, 1]);
+  writeMailSettings(register, { ...own, host: 'mail.example.org' });
+  assert.equal(readMailSettings(register).password, '');
+});
