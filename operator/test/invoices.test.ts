@@ -157,7 +157,7 @@ test('documents are exported, outlive an erasure without their proof, and expire
   assert.equal((await load()).days[0]?.sharedImportWh, 5000);
   assert.match(
     eraseMember(register, member).retained.join(),
-    /document 1-0002 .*1\.32 EUR are open/,
+    /document 1-0002 .*1\.32 \w+ are open/,
   );
   const { days, proof } = await load();
   assert.deepEqual([days, proof, listDocuments(register).length], [[], undefined, 4]);

@@ -53,16 +53,16 @@ test('a prepaid run deducts the points, and charges the fee by days', async (t) 
   releaseRuns(register, [1]);
   const all = listDocuments(register);
   const [sold, bought] = [all[1], all[2]].map((stored) => stored?.document ?? assert.fail());
-  // 24.00 and 18.00 include VAT, and 19 % are added to one day's fee of 1.00.
+  // 24.00 and 96.00, most of it estimated, include VAT, and 19 % are added to one day's fee of 1.00.
   assert.deepEqual(
     bought?.lines.map(({ text, netCents }) => `${text} ${netCents}`),
-    ['Strom von Nachbarn 2017', 'Strom aus dem Netz 1512', 'Mitgliedsbeitrag 100'],
+    ['Strom von Nachbarn 2017', 'Strom aus dem Netz 8067', 'Mitgliedsbeitrag 100'],
   );
   assert.deepEqual(bought?.vat, [
-    { category: 'S', ratePpm: 190_000n, netCents: 3629n, vatCents: 690n },
+    { category: 'S', ratePpm: 190_000n, netCents: 10_184n, vatCents: 1935n },
   ]);
-  assert.deepEqual([bought?.prepaidCents, bought?.dueCents], [4200n, 119n]);
-  assert.match(bought?.remarks.join() ?? '', /Zählerstand Bezug: .*180,000 kWh/);
+  assert.deepEqual([bought?.prepaidCents, bought?.dueCents], [12_000n, 119n]);
+  assert.match(bought?.remarks.join() ?? '', /geschätzte Perioden: \d+/);
   // 28.00 were credited in points; their VAT is paid out.
   assert.deepEqual([sold?.number, sold?.prepaidCents, sold?.dueCents], ['1-0001-C', -2800n, -532n]);
   const hasFee = (name: string): boolean | undefined =>

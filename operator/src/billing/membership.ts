@@ -76,7 +76,10 @@ async function readRegisters(node: Caller, home: Home, settled: Settled): Promis
     const carried = meter[direction === 'import' ? 'carriedImportWh' : 'carriedExportWh'];
     const read = (reading: typeof end): bigint =>
       BigInt(reading[`${direction}Wh`]) - BigInt(carried ?? 0);
-    const [startWh, endWh] = [start && read(start), read(end)];
+    const endWh = read(end);
+    // The chain keeps readings for about 30 days, so that of a month's start is usually gone.
+    const counted = home.quality.substituted === 0 ? endWh - home.sum[`${direction}Wh`] : undefined;
+    const startWh = start === undefined ? counted : read(start);
     return endWh <= 0n || (startWh ?? 0n) < 0n ? [] : [{ direction, startWh, endWh }];
   });
 }
