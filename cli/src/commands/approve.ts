@@ -2,20 +2,11 @@
 // change before it signs.
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { printAccount } from '../../../core/src/ids.js';
-import { idOf } from '../../../operator/src/arguments.js';
-import {
-  changesOf,
-  changeThatIs,
-  printChange,
-} from '../../../operator/src/governance/changeList.js';
+import { printChange } from '../../../operator/src/governance/changeList.js';
+import { createVote } from '../../../operator/src/governance/votes.js';
 import { confirmed } from '../../../operator/src/signing/keystore.js';
 import { openNode } from '../../../operator/src/governance/proposal.js';
-import {
-  type Actor,
-  submitAndPrint,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
+import { submitAndPrint, type SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
 
 interface ApproveOptions extends SubmitOptions {
@@ -44,27 +35,13 @@ export function register(program: Command): void {
 
 async function approve(id: string, options: ApproveOptions): Promise<void> {
   const actor = await openNode(options);
-  const change = changeThatIs(await changesOf(actor.client, { open: true }), id);
-  await checkVote(actor);
   const isFor = options.against !== true;
+  const { change, tx } = await createVote(actor, id, isFor);
   if (options.yes !== true) {
     printChange(change);
     const word = isFor ? 'approve this proposal' : 'vote against this proposal';
     if ((await confirmed(`Type yes to ${word}: `)) !== true)
       throw new ProtocolError('USAGE', 'no vote was sent: type yes to confirm, or use --yes');
   }
-  const body = { market: '', change: idOf(change.id), yes: isFor };
-  const about = { vote: isFor ? 'for' : 'against', change: change.id, about: change.about };
-  await submitAndPrint(actor, { kind: 'approve', body, about }, options);
-}
-
-/** Before anybody is asked. Throws NOT_ALLOWED. */
-async function checkVote({ client, account }: Actor): Promise<void> {
-  const { validators } = await client.call('chain_validators', {});
-  if (validators.some(({ id }) => id === printAccount(account))) return;
-  const names = validators.map(({ name }) => name).join(', ');
-  throw new ProtocolError(
-    'NOT_ALLOWED',
-    `this key does not belong to a validator; the validators are ${names}`,
-  );
+  await submitAndPrint(actor, tx, options);
 }

@@ -1,34 +1,15 @@
 // `busbar invite`: lets people join from home (joining 2). The one-time keys are made here; the
 // node gets their public halves, and each household a file, or a QR code on the screen.
-import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import encodeQr from 'qr';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { isPlainNumber } from '../../../core/src/meterNumber.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import {
-  type Invited,
-  invitationFile,
-  invitationName,
-  invite as inviteAll,
-} from '../../../rpc/src/client/inviting.js';
-import { DAY_MS } from '../../../core/src/time.js';
-import {
-  energyIn,
-  moneyIn,
-  moneyPointed,
-  pointed,
-  wholeOption,
-} from '../../../operator/src/arguments.js';
-import {
-  type NodeOptions,
-  openClient,
-  type Parameters,
-  scaleOf,
-} from '../../../operator/src/connection/client.js';
-import { requireHashedNumbers } from '../../../operator/src/members/chainNumber.js';
+import { type Invited, invitationFile, invitationName } from '../../../rpc/src/client/inviting.js';
+import { energyIn, moneyPointed, pointed, wholeOption } from '../../../operator/src/arguments.js';
+import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
+import { checkInvitee, inviteHomes } from '../../../operator/src/members/invitations.js';
 import { isName, type Member, readMembers } from '../../../operator/src/members/memberFile.js';
 import { normaliseName } from '../../../operator/src/register/members.js';
 import {
@@ -108,10 +89,10 @@ async function invite(name: string | undefined, options: InviteOptions): Promise
     return options.json === true ? printJson(done) : printLine(`withdrawn  ${done.number}`);
   }
   const parameters = await client.call('chain_parameters', {});
-  const members = membersOf(name, options).map((member) => sound(member, parameters));
+  const members = membersOf(name, options).map((member) => checkInvitee(member, parameters));
   const before = await invitedBefore(client, members, options);
   const wanted = members.filter(({ name }) => !before.has(normaliseName(name)));
-  const made = wanted.length === 0 ? [] : await invited(client, wanted, options);
+  const made = wanted.length === 0 ? [] : await inviteHomes(client, wanted, options.days);
   makeFolder(options.out);
   const files = made.map((one) => ({ ...one, file: fileOf(one, options) }));
   const leftOut = [...before.values()].map(({ number, name, state }) => ({ number, name, state }));
@@ -169,40 +150,6 @@ function membersOf(name: string | undefined, options: InviteOptions): readonly M
       ...(money !== undefined && { money: moneyPointed(money, 'money') }),
     },
   ];
-}
-
-/** What would be refused when the home is admitted is refused now. */
-function sound(member: Member, parameters: Parameters): Member {
-  const { name, market, money, number } = member;
-  if (number !== undefined && !isPlainNumber(number)) requireHashedNumbers(parameters, number);
-  if (money !== undefined) moneyIn(money, scaleOf(parameters), `${name}: money`);
-  if (market === undefined) return member;
-  const ids = parameters.markets.map(({ id }) => id);
-  const found = ids.find((id) => id.toLowerCase() === market.toLowerCase());
-  if (found !== undefined) return { ...member, market: found };
-  throw new ProtocolError(
-    'UNKNOWN_MARKET',
-    `${name}: there is no market ${market}; the markets are ${ids.join(', ')}`,
-  );
-}
-
-async function invited(
-  client: RpcClient,
-  members: readonly Member[],
-  { days }: InviteOptions,
-): Promise<readonly Invited[]> {
-  const invitees = members.map(({ name, maxImportW, maxExportW, ...plan }) => ({
-    name,
-    plan: {
-      ...plan,
-      ...(maxImportW !== undefined && { maxImportW: String(maxImportW) }),
-      ...(maxExportW !== undefined && { maxExportW: String(maxExportW) }),
-    },
-  }));
-  return inviteAll(client, invitees, {
-    expiresMs: Date.now() + days * DAY_MS,
-    secrets: members.map(() => new Uint8Array(randomBytes(32))),
-  });
 }
 
 /** Invitations of another chain may lie in the same folder. */

@@ -1,7 +1,6 @@
 // `busbar meter bind|describe|replace|end`: what the centre does with the meter of a home, from its
 // first day to its last.
 import type { Command } from 'commander';
-import type { WattHour } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
@@ -15,6 +14,7 @@ import {
   type FactOptions,
   isDescribed,
   makeIn,
+  chooseLastRegister,
   makeOf,
   type MakeOptions,
   meterNumberIn,
@@ -151,8 +151,8 @@ async function replace(text: string, options: ReplaceOptions): Promise<void> {
     ...{ market: '', participant },
     atMs:
       options.at === undefined ? await finalTime(actor.client) : momentIn(actor, options.at, 'at'),
-    finalImportWh: lastOf(options.oldImport, meter.importWh, 'old-import'),
-    finalExportWh: lastOf(options.oldExport, meter.exportWh, 'old-export'),
+    finalImportWh: chooseLastRegister(options.oldImport, meter.importWh, 'old-import'),
+    finalExportWh: chooseLastRegister(options.oldExport, meter.exportWh, 'old-export'),
     firstImportWh: energyIn(pointed(options.import), 'import'),
     firstExportWh: energyIn(pointed(options.export), 'export'),
     ...makeIn(options, make),
@@ -184,15 +184,8 @@ async function end(text: string, options: EndOptions): Promise<void> {
   const body = {
     market: '',
     participant,
-    importWh: lastOf(options.import, meter.importWh, 'import'),
-    exportWh: lastOf(options.export, meter.exportWh, 'export'),
+    importWh: chooseLastRegister(options.import, meter.importWh, 'import'),
+    exportWh: chooseLastRegister(options.export, meter.exportWh, 'export'),
   };
   await submitAndPrint(actor, { kind: 'unbindMeter', body, about }, options);
-}
-
-/** Many meters show whole kWh, and their readings are finer: a part of one is no step back. */
-function lastOf(typed: string | undefined, known: string | undefined, name: string): WattHour {
-  const newest = BigInt(known ?? 0) as WattHour;
-  const shown = typed === undefined ? newest : energyIn(pointed(typed), name);
-  return shown < newest && newest - shown < 1000n ? newest : shown;
 }

@@ -8,7 +8,7 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { pagesOf } from '../connection/allPages.js';
 import { accountAt } from '../signing/submit.js';
 
-const MARKET_CHANGES: readonly ChangeKind[] = ['terms', 'closeMarket', 'retry', 'unwind'];
+export const MARKET_CHANGES: readonly ChangeKind[] = ['terms', 'closeMarket', 'retry', 'unwind'];
 
 const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
   ...MARKET_CHANGES,

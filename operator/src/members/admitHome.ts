@@ -55,9 +55,9 @@ export interface AdmitHomeOptions extends SubmitOptions, FactOptions, NumberOpti
 }
 
 /** Registers that are older would be billed to the first periods. */
-const OLD_MS = 10 * 60_000;
+export const OLD_MS = 10 * 60_000;
 
-const digitsOf = (chainId: Uint8Array, { home, meter }: Asked): string =>
+export const digitsOf = (chainId: Uint8Array, { home, meter }: Asked): string =>
   joinDigits(chainId as never, bytesOf(home) as PublicKey, bytesOf(meter) as PublicKey);
 
 const readSalt = ({ salt }: Asked): Uint8Array | undefined =>
@@ -123,12 +123,38 @@ async function requestOf(actor: Actor, number: number): Promise<Waiting & { requ
   );
 }
 
-/** Admits a home, binds its meter, and gives it what it begins with. */
+/** The operator's part in an admission, at a terminal or in the console. */
+export interface AdmissionDialog {
+  readonly say: (text: string) => void;
+  /** Whether the household reads out these digits. */
+  readonly confirm: (digits: string) => Promise<boolean>;
+}
+
+const createTerminalDialog = ({ json }: SubmitOptions): AdmissionDialog => ({
+  say: json === true ? printDiagnostic : printLine,
+  confirm: async (digits) =>
+    (await confirmed(
+      `Does the household read out the digits ${digits}? Type yes to admit it: `,
+    )) !== false,
+});
+
 export async function admitHome(
   actor: Actor,
   number: number,
   options: AdmitHomeOptions,
 ): Promise<void> {
+  const dialog = createTerminalDialog(options);
+  const admitted = await admitRequest(actor, number, { ...options, dialog });
+  if (options.json === true) printJson(admitted);
+  else printLine(`account ${admitted.account}`);
+}
+
+/** Admits a home, binds its meter, and gives it what it begins with. */
+export async function admitRequest(
+  actor: Actor,
+  number: number,
+  { dialog, ...options }: AdmitHomeOptions & { readonly dialog: AdmissionDialog },
+) {
   const found = await requestOf(actor, number);
   const { request, plan, name } = found;
   checkNumber(found);
@@ -139,8 +165,8 @@ export async function admitHome(
   const home = accountIdOf(actor.chainId, bytesOf(request.home) as PublicKey);
   await checkFree(actor, home, { request, book: readMeterBook(options) });
   await warnOfNode(actor, facts.admission.node);
-  const say = options.json === true ? printDiagnostic : printLine;
-  const digits = await compareDigits(actor, found, say);
+  const { say } = dialog;
+  const digits = await compareDigits(actor, found, dialog);
   if ((await accountAt(actor.client, home)) === undefined) {
     const body = { ...facts.admission, publicKey: bytesOf(request.home) as PublicKey };
     await submitTx(actor, { kind: 'admit', body }, { ...options, wait: true });
@@ -152,25 +178,18 @@ export async function admitHome(
   if (await bind(actor, home, { number, market: facts.market, options }))
     say(facts.market === '' ? 'meter bound' : `meter bound in market ${facts.market}`);
   if (described !== undefined) await describe(actor, home, described);
-  const account = printAccount(home);
-  if (options.json === true) printJson({ account, number: String(number), name, digits });
-  else printLine(`account ${account}`);
+  return { account: printAccount(home), number: String(number), name, digits };
 }
 
 /** Gives them; throws USAGE where the operator says that the household reads others. */
 async function compareDigits(
   { chainId }: Actor,
   { name, request }: Waiting & { request: Asked },
-  say: (text: string) => void,
+  { say, confirm }: AdmissionDialog,
 ): Promise<string> {
   const digits = digitsOf(chainId, request);
   say(`${name}, meter ${request.number}, digits ${digits}`);
-  if (
-    (await confirmed(
-      `Does the household read out the digits ${digits}? Type yes to admit it: `,
-    )) !== false
-  )
-    return digits;
+  if (await confirm(digits)) return digits;
   throw new ProtocolError(
     'USAGE',
     'the household was not admitted: if it reads out other digits, somebody else sent this request',
@@ -195,8 +214,9 @@ export async function admitAgain(
         `${options.account}: find its owner with busbar meter show ${request.number}`,
     );
   const facts = { keyHolder: 'home' as const, ...makeIn(options, makeOf(meter)) };
-  const say = options.json === true ? printDiagnostic : printLine;
-  const digits = await compareDigits(actor, found, say);
+  const dialog = createTerminalDialog(options);
+  const { say } = dialog;
+  const digits = await compareDigits(actor, found, dialog);
   const isOfGateway = meter.keyHolder === 'operator';
   const keyOf = (hex: string): PublicKey => bytesOf(hex) as PublicKey;
   // The meter first: with its own key the home goes on, and looks for that of its meter.

@@ -126,3 +126,14 @@ async function meterBefore({ client }: Actor, home: AccountId) {
   const key = bytesOf(publicKey) as PublicKey;
   return { account: meter.id, publicKey: key, market: meter.previousMarket };
 }
+
+/** Many meters show whole kWh, and their readings are finer: a part of one is no step back. */
+export function chooseLastRegister(
+  typed: string | undefined,
+  known: string | undefined,
+  name: string,
+): WattHour {
+  const newest = BigInt(known ?? 0) as WattHour;
+  const shown = typed === undefined ? newest : energyIn(pointed(typed), name);
+  return shown < newest && newest - shown < 1000n ? newest : shown;
+}

@@ -124,7 +124,7 @@ function editPoint(register: Register, member: number, changes: Changes, remove:
 }
 
 /** Values that no hold leads to would escape the member's erasure. */
-function removeHold(register: Register, { row, id }: Point): void {
+export function removeHold(register: Register, { row, id }: Point): void {
   const sql = `SELECT 1 FROM points JOIN deliveries USING (point, direction) WHERE row = ?1
     AND (day BETWEEN coalesce(firstDay, day) AND coalesce(lastDay, day) OR NOT EXISTS (
       SELECT 1 FROM points AS other

@@ -23,6 +23,8 @@ export interface ImportOptions extends DataOptions {
   readonly keepUnknown?: boolean;
   /** The paths come from a watched folder; the operator has not named them. */
   readonly isWatched?: boolean;
+  /** Imports only the file of this name, such as one inside an archive. */
+  readonly only?: string | undefined;
   readonly onProgress?: (text: string) => void;
 }
 
@@ -69,29 +71,26 @@ function findMissing(register: Register, calendar: Calendar, days: readonly numb
 }
 
 /** A file that cannot be read is reported and does not stop the others. Throws NOT_READY. */
-export function importData(
-  register: Register,
-  paths: readonly string[],
-  options: ImportOptions = {},
-): ImportReport {
+export function importFiles(register: Register, paths: readonly string[], options: ImportOptions) {
   const settings = readSettings(register);
   const calendar = new Calendar(settings);
-  const { keepUnknown = false, onProgress } = options;
+  const { keepUnknown = false, onProgress, only } = options;
   const timezone = options.timezone ?? settings.zone;
   const readerOptions = formatReaderOptions({ ...options, timezone });
   const hasOptions = readerOptions !== formatReaderOptions({ timezone: settings.zone });
   const imports: FileImport[] = [];
   const refused: ImportReport['refused'][number][] = [];
   const onSkipped = (name: string, { code, message }: ProtocolError): void => {
-    refused.push({ name, code, message });
+    if ((only ?? name) === name) refused.push({ name, code, message });
   };
   sweepSourceFiles(register);
   const absolute = paths.map((path) => resolve(path));
   const named = new Set(absolute);
   for (const file of readIntervalFiles(absolute, { ...options, timezone, onSkipped })) {
+    if ((only ?? file.name) !== file.name) continue;
     onProgress?.(`importing file ${imports.length + 1}: ${file.name}`);
     try {
-      const isNamed = named.has(file.name);
+      const isNamed = named.has(file.name) || only !== undefined;
       const keepsReading = options.isWatched === true || !(isNamed || hasOptions);
       imports.push(
         importFile(register, file, { calendar, keepUnknown, readerOptions, keepsReading }),
@@ -102,6 +101,18 @@ export function importData(
       onSkipped(file.name, error);
     }
   }
+  return { imports, refused };
+}
+
+/** Imports as `importFiles` does, and also finds what is still missing. */
+export function importData(
+  register: Register,
+  paths: readonly string[],
+  options: ImportOptions = {},
+): ImportReport {
+  const { keepUnknown = false, onProgress } = options;
+  const { imports, refused } = importFiles(register, paths, options);
+  const calendar = new Calendar(readSettings(register));
   const values = createCounts();
   for (const name of Object.keys(values) as (keyof ValueCounts)[])
     values[name] = imports.reduce((sum, file) => sum + file.values[name], 0);

@@ -45,6 +45,8 @@ export interface Findings {
 export interface MemberList extends Findings {
   /** The field is null where the column is left out. */
   readonly columns: readonly { readonly title: string; readonly field: Field | null }[];
+  /** A cell of each of these columns. */
+  readonly samples: readonly string[];
   readonly entries: readonly ListEntry[];
 }
 
@@ -240,5 +242,9 @@ export function readMemberList(file: string, options: ListOptions = {}): MemberL
     ...reader.warnings,
   ];
   const shown = columns.filter(({ field }, i) => field !== null || isFilled(i));
-  return { columns: shown, entries, warnings, errors: reader.errors };
+  const samples = shown.map((column) => {
+    const i = columns.indexOf(column);
+    return people.find(({ cells }) => cells[i])?.cells[i] ?? '';
+  });
+  return { columns: shown, samples, entries, warnings, errors: reader.errors };
 }

@@ -129,10 +129,12 @@ export function subtractInvoices(
 }
 
 /** Keeps the prices of a member's own supplier, from which their bills show a saving. */
-export function saveSupplier(register: Register, member: number, tariff: SupplierTariff): void {
+export function saveSupplier(register: Register, member: number, tariff?: SupplierTariff): void {
   const data = JSON.stringify(tariff, (_, v) => (typeof v === 'bigint' ? { bigint: `${v}` } : v));
   register.transact(() =>
-    register.run('INSERT OR REPLACE INTO supplier_tariffs VALUES (?, ?)', member, data),
+    tariff === undefined
+      ? register.run('DELETE FROM supplier_tariffs WHERE member = ?', member)
+      : register.run('INSERT OR REPLACE INTO supplier_tariffs VALUES (?, ?)', member, data),
   );
 }
 

@@ -48,8 +48,8 @@ const decimal = (decimals: number, example: string, signed = true) =>
     /^-?\d{10}/.test(text) ? undefined : parseDecimal(text, { field: '', decimals, signed }),
   );
 
-const amount = decimal(SHARING_PRICE_DECIMALS, '0.0803');
-const percent = decimal(4, '20', false)
+export const amount = decimal(SHARING_PRICE_DECIMALS, '0.0803');
+export const percent = decimal(4, '20', false)
   .refine((ppm) => ppm === 0n || ppm >= PPM / 100n, 'expected a percentage, such as "20"')
   .default(0n);
 

@@ -1,0 +1,212 @@
+// Builds the proposals for new market parameters, a new market, or the end of one, from a delivery
+// period on (consensus 8.5).
+import { largest, type PeriodIndex } from '../../../core/src/amount.js';
+import { checkMarket } from '../../../core/src/checkMarket.js';
+import { printMinimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type MarketConfig, MARKET_PARAMS, PARAM_NAMES } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
+import { CHAIN_DAY_MS } from '../../../core/src/time.js';
+import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import { differencesOf } from '../../../state/src/changes/differences.js';
+import { firstFreeMs } from '../../../state/src/changes/markets.js';
+import { FormatRules } from '../../../state/src/genesis/formatRules.js';
+import { readMarket } from '../../../state/src/genesis/markets.js';
+import { configOf } from '../connection/marketConfig.js';
+import type { MarketView } from '../connection/marketNow.js';
+import { isDated } from '../data/stamp.js';
+import { createMarketJson, marketJson, type MarketOptions } from '../genesis/genesisMarket.js';
+import { type Actor, chainNow, type NewTx } from '../signing/submit.js';
+import { timeText } from './changeList.js';
+import { choosePrice, MIDDLE } from './neighbourPrice.js';
+
+/** Validators vote by hand, and people want to know before it happens. */
+const NOTICE_MS = 7n * CHAIN_DAY_MS;
+
+export interface TermsOptions extends MarketOptions {
+  readonly from?: string | undefined;
+}
+
+/** The proposal, and the parameters that it would replace. Throws USAGE, GENESIS. */
+export async function createTerms(actor: Actor, id: string, options: TermsOptions) {
+  const { markets } = await actor.client.call('market_list', {});
+  const before = newestOf(markets.find((one) => one.id === id));
+  checkParamsSupported(actor, options);
+  const config =
+    before === undefined ? opened(actor, id, options) : changed(actor, before, options);
+  const period = await firstPeriod(actor, config, { after: before?.newestMs, from: options.from });
+  const body = { market: id, period, config };
+  // The rules say no with a code alone; here is the text that says which parameter it is.
+  checkMarket(config);
+  const about = aboutOf(actor, { before, config, period });
+  if (about.changes === '')
+    throw new ProtocolError(
+      'USAGE',
+      `nothing would change: market ${id} already has these parameters`,
+    );
+  const tx: NewTx<'terms'> = { kind: 'terms', body, about };
+  return { tx, before: before && configOf(before) };
+}
+
+function checkParamsSupported({ parameters }: Actor, { param = [] }: TermsOptions): void {
+  for (const { file, broughtBy } of Object.values(MARKET_PARAMS))
+    if (broughtBy > Number(parameters.version) && param.some(([name]) => name === file))
+      throw new ProtocolError(
+        'GENESIS',
+        `${file} requires rules version ${broughtBy}, but the chain follows version ` +
+          `${parameters.version}: upgrade it first with busbar upgrade propose`,
+      );
+}
+
+/** Throws UNKNOWN_MARKET, USAGE, and in a dry run MARKET_NOT_EMPTY. */
+export async function createClosing(
+  actor: Actor,
+  id: string,
+  options: { readonly from?: string; readonly dryRun?: boolean },
+): Promise<NewTx<'closeMarket'>> {
+  const { markets } = await actor.client.call('market_list', {});
+  const found = newestOf(markets.find((one) => one.id === id));
+  if (found === undefined) throw new ProtocolError('UNKNOWN_MARKET', `unknown market ${id}`);
+  if (options.dryRun === true && found.homes !== '0')
+    throw new ProtocolError(
+      'MARKET_NOT_EMPTY',
+      `market ${id} still has households (${found.homes}): move them first with busbar meter enrol`,
+    );
+  const period = await firstPeriod(actor, configOf(found), {
+    after: found.newestMs,
+    from: options.from,
+  });
+  const about = { closes: timeText(String(period * BigInt(found.periodMs))) };
+  const body = { market: id, period };
+  return { kind: 'closeMarket', body, about };
+}
+
+type Listed = ResultOf<'market_list'>['markets'][number];
+
+interface Newest extends Listed {
+  /** When its newest terms begin, chain ms. */
+  readonly newestMs: bigint;
+}
+
+/**
+ * On the newest terms that are approved, also where they do not hold yet: what is not named stays
+ * as they have it. Prices by the clock are those of no time of day there.
+ */
+function newestOf(market: Listed | undefined): Newest | undefined {
+  const newest = market?.terms?.at(-1);
+  return (
+    market && {
+      ...market,
+      params: newest?.params ?? market.params,
+      newestMs: BigInt(newest?.from ?? 0),
+    }
+  );
+}
+
+const readAs = ({ parameters, scale }: Actor, json: object): MarketConfig => {
+  const version = Number(parameters.version);
+  const rules = new FormatRules(isVersion(version) ? version : NEWEST_VERSION);
+  return readMarket(json, '', { rules, priceDecimals: scale.price });
+};
+
+function opened(actor: Actor, id: string, options: TermsOptions): MarketConfig {
+  const { feedIn, retail } = options;
+  const needsPrices = !hasTrait(options.mechanism, 'publishesBooks');
+  if (needsPrices && (feedIn === undefined || retail === undefined))
+    throw new ProtocolError(
+      'USAGE',
+      `the chain has no market ${id}; a new one needs --feed-in and --retail`,
+    );
+  const version = Number(actor.parameters.version);
+  return readAs(actor, createMarketJson(id, options, version));
+}
+
+/** The market with the given parameters in place of its own. */
+function changed(actor: Actor, view: MarketView, options: TermsOptions): MarketConfig {
+  for (const name of ['mechanism', 'periodMs', 'module', 'offset'] as const)
+    if (options[name] !== undefined)
+      throw new ProtocolError(
+        'USAGE',
+        `market ${view.id} already exists, so only its parameters can be changed`,
+      );
+  const own = configOf(view);
+  const prices = [
+    ...(options.feedIn === undefined ? [] : [['feedIn', options.feedIn] as const]),
+    ...(options.retail === undefined ? [] : [['retail', options.retail] as const]),
+  ];
+  const given = [...(options.param ?? []), ...prices];
+  if (given.length === 0) throw new ProtocolError('USAGE', 'nothing to change: give --param');
+  const { mechanism } = own;
+  if (hasTrait(mechanism, 'publishesBooks'))
+    throw new ProtocolError('USAGE', `${own.id} has no parameters: use busbar sharing tariff`);
+  // Weekdays that new bands leave out keep these prices.
+  const print = (price: bigint): string => printMinimal(price, actor.scale.price);
+  const usual = { feedIn: print(own.params.feedIn), retail: print(own.params.retail), mechanism };
+  const isMiddle = ([file, value]: readonly [string, string]): boolean =>
+    hasTrait(mechanism, 'sharesByMeter') && file === 'price' && value === MIDDLE;
+  const values = given.filter((one) => !isMiddle(one));
+  const read = readAs(actor, marketJson(own.id, { ...usual, param: values }));
+  const named = PARAM_NAMES.filter((name) =>
+    values.some(([file]) => MARKET_PARAMS[name].file === file),
+  );
+  const params = { ...own.params, ...Object.fromEntries(named.map((n) => [n, read.params[n]])) };
+  if (!hasTrait(mechanism, 'sharesByMeter')) return { ...own, params };
+  const request = {
+    named,
+    wantsMiddle: given.some(isMiddle),
+    version: Number(actor.parameters.version),
+    priceDecimals: actor.scale.price,
+  };
+  return { ...own, params: { ...params, ...choosePrice(own.params, params, request) } };
+}
+
+async function firstPeriod(
+  actor: Actor,
+  market: MarketConfig,
+  { after = 0n, from }: { readonly after: bigint | undefined; readonly from: string | undefined },
+): Promise<PeriodIndex> {
+  const now = await chainNow(actor);
+  const { periodMs } = market;
+  const free = firstFreeMs(actor.parameters.markets.map(configOf), market, now);
+  const soonest = largest(largest(free, now), after) + periodMs;
+  const wanted = from === undefined ? largest(soonest, now + NOTICE_MS) : timeIn(from);
+  if (wanted < soonest && from !== undefined) {
+    const why =
+      after > free ? 'other parameters are already approved for' : 'trading is already open for';
+    const text = `--from is too early: ${why} periods before ${timeText(String(soonest))}`;
+    throw new ProtocolError('USAGE', text);
+  }
+  return ((wanted + periodMs - 1n) / periodMs) as PeriodIndex;
+}
+
+const ISO_TIME =
+  /^\d{4}-\d{2}-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2}(?:\.\d{1,3})?)?(?:Z|[+-]\d{2}:\d{2})?)?$/;
+
+/** Of a date, or a date with a time of day, by the time zone of this machine; chain ms. */
+function timeIn(text: string): bigint {
+  // The parser of the language takes 03.04. for the 4th of March, and 30 February for 2 March.
+  const isTime = ISO_TIME.test(text) && isDated(text);
+  const ms = isTime ? Date.parse(text.length === 10 ? `${text}T00:00` : text) : Number.NaN;
+  if (Number.isNaN(ms))
+    throw new ProtocolError(
+      'USAGE',
+      '--from: expected a date or time, such as 2027-01-31, 2027-01-31T06:00 or ' +
+        '2027-01-31T06:00+01:00',
+    );
+  return BigInt(ms);
+}
+
+/** What would change, from when on, and for how many homes. */
+function aboutOf(actor: Actor, { before, config, period }: Told): Readonly<Record<string, string>> {
+  const from = timeText(String(period * config.periodMs));
+  if (before === undefined) return { opens: from, mechanism: config.mechanism };
+  const changes = differencesOf(configOf(before), config, actor.scale.price).join('; ');
+  return { from, homes: before.homes, changes };
+}
+
+interface Told {
+  readonly before: Newest | undefined;
+  readonly config: MarketConfig;
+  readonly period: bigint;
+}

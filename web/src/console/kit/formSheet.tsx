@@ -1,0 +1,109 @@
+// A form in a dialog that closes once its request has succeeded, and numbers as people type them.
+import type { ComponentChildren, JSX } from 'preact';
+import { printFixed } from '../../../../core/src/decimal.js';
+import { Sheet } from '../../kit/sheet.js';
+import { wordsOf } from '../../show/language.js';
+import { readAmount } from '../../show/numbers.js';
+import { Failure, type Progress } from './api.js';
+import { Field, Form } from './controls.js';
+import { useAction } from './hooks.js';
+import { Notice } from './notice.js';
+
+const words = wordsOf({
+  en: {
+    cancel: 'Cancel',
+    noNumber: (text: string, decimals: number) =>
+      `“${text}”: write a number with at most ${decimals} decimals and no thousands separator.`,
+  },
+  de: {
+    cancel: 'Abbrechen',
+    noNumber: (text, decimals) =>
+      `„${text}“: Schreiben Sie eine Zahl mit höchstens ${decimals} Nachkommastellen und ohne Tausenderpunkt.`,
+  },
+  zh: {
+    cancel: '取消',
+    noNumber: (text, decimals) =>
+      `“${text}”：请输入最多 ${decimals} 位小数、不含千位分隔符的数字。`,
+  },
+});
+
+/** A typed number with a decimal point; undefined for an empty field. Throws Failure. */
+export function readDecimal(text: string | undefined, decimals: number): string | undefined {
+  const units = readAmount(text ?? '', decimals);
+  if (units === undefined) throw new Failure('USAGE', words().noNumber(text ?? '', decimals));
+  return units === null ? undefined : printFixed(BigInt(units), decimals);
+}
+
+interface InputProps {
+  readonly label: string;
+  readonly name: string;
+  readonly value?: string | undefined;
+  readonly hint?: string | undefined;
+  readonly type?: 'text' | 'email' | 'date' | 'decimal';
+  readonly isRequired?: boolean;
+}
+
+export function Input(props: InputProps): JSX.Element {
+  const { label, name, value = '', hint, type = 'text', isRequired = false } = props;
+  const kind: object = type === 'decimal' ? { inputMode: 'decimal' } : { type };
+  return (
+    <Field label={label} hint={hint}>
+      <input name={name} defaultValue={value} required={isRequired} autocomplete="off" {...kind} />
+    </Field>
+  );
+}
+
+interface SelectProps extends Pick<InputProps, 'label' | 'name' | 'value' | 'hint'> {
+  /** The text of each value. */
+  readonly options: Readonly<Record<string, string>>;
+}
+
+export const Select = ({ label, name, value, hint, options }: SelectProps): JSX.Element => (
+  <Field label={label} hint={hint}>
+    <select name={name}>
+      {Object.entries(options).map(([option, text]) => (
+        <option key={option} value={option} selected={option === value}>
+          {text}
+        </option>
+      ))}
+    </select>
+  </Field>
+);
+
+export type Values = Readonly<Record<string, string>>;
+
+interface FormSheetProps {
+  readonly title: string;
+  /** The text of the button. */
+  readonly verb: string;
+  readonly isDisabled?: boolean;
+  /** Resolving with false keeps the dialog open. */
+  readonly onSubmit: (values: Values, onProgress: (progress: Progress) => void) => Promise<unknown>;
+  readonly onClose: () => void;
+  readonly children: ComponentChildren;
+}
+
+export function FormSheet(props: FormSheetProps): JSX.Element {
+  const { title, verb, isDisabled = false, onSubmit, onClose, children } = props;
+  const action = useAction();
+  const submit = (values: Values): void =>
+    void action.run(async (onProgress) => {
+      if ((await onSubmit(values, onProgress)) !== false) onClose();
+    });
+  return (
+    <Sheet title={title} onClose={onClose}>
+      <Form onSubmit={submit}>
+        {children}
+        <Notice of={action} />
+        <div class="actions">
+          <button type="submit" disabled={isDisabled || action.isBusy}>
+            {verb}
+          </button>
+          <button type="button" class="soft" onClick={onClose}>
+            {words().cancel}
+          </button>
+        </div>
+      </Form>
+    </Sheet>
+  );
+}

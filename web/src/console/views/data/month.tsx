@@ -1,0 +1,258 @@
+// A month's calendar of completeness and quality, and the members who lack values.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Check, ChevronLeft, ChevronRight, EqualApproximately } from 'lucide-preact';
+import { Hourglass, Lock, X } from 'lucide-preact';
+import { Section } from '../../../kit/section.js';
+import { Sheet } from '../../../kit/sheet.js';
+import { language, wordsOf } from '../../../show/language.js';
+import { hrefOf, route } from '../../../source/route.js';
+import type { ResultOf } from '../../kit/api.js';
+import { formatDate, formatMonth } from '../../kit/format.js';
+import { useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { MemberLink } from '../members/standing.js';
+import { memberWords } from '../members/words.js';
+
+const countDays = (days: number): string => (days === 1 ? '1 day' : `${days} days`);
+
+const words = wordsOf({
+  en: {
+    grades: {
+      ...{ complete: 'Complete', substitute: 'Substitute values', provisional: 'Provisional' },
+      ...{ missing: 'Values missing', none: 'No values expected' },
+    },
+    ...{ closed: 'Closed', previous: 'Previous month', next: 'Next month' },
+    count: (good: number, all: number) => `${good} of ${all} days`,
+    ...{ areComplete: 'are complete.', idle: 'No values are expected in this month.' },
+    ...{ gaps: 'Who lacks values', bill: 'Go to invoices', allThere: 'All values are there.' },
+    missing: (days: number) => `${countDays(days)} missing`,
+    provisional: (days: number) => `${countDays(days)} provisional`,
+    intervals: (count: number, all: number) => `${count} of ${all} values`,
+    corrections: 'Pending corrections',
+    corrected:
+      'Values or meters of these members changed on closed days. The next invoices correct them.',
+    all: (count: number) => `Show all ${count}`,
+  },
+  de: {
+    grades: {
+      ...{ complete: 'Vollständig', substitute: 'Ersatzwerte', provisional: 'Vorläufig' },
+      ...{ missing: 'Werte fehlen', none: 'Keine Werte erwartet' },
+    },
+    ...{ closed: 'Abgeschlossen', previous: 'Voriger Monat', next: 'Nächster Monat' },
+    count: (good, all) => `${good} von ${all} Tagen`,
+    ...{ areComplete: 'sind vollständig.', idle: 'In diesem Monat werden keine Werte erwartet.' },
+    ...{ gaps: 'Bei wem Werte fehlen', bill: 'Zu den Rechnungen', allThere: 'Alle Werte sind da.' },
+    missing: (days) => (days === 1 ? '1 Tag fehlt' : `${days} Tage fehlen`),
+    provisional: (days) => `${days} ${days === 1 ? 'Tag' : 'Tage'} vorläufig`,
+    intervals: (count, all) => `${count} von ${all} Werten`,
+    corrections: 'Ausstehende Korrekturen',
+    corrected:
+      'Werte oder Zähler dieser Mitglieder haben sich nach dem Abschluss geändert. Die nächsten Rechnungen korrigieren das.',
+    all: (count) => `Alle ${count} anzeigen`,
+  },
+  zh: {
+    grades: {
+      ...{ complete: '完整', substitute: '替代值', provisional: '暂定值' },
+      ...{ missing: '数据缺失', none: '无需数据' },
+    },
+    ...{ closed: '已结算', previous: '上个月', next: '下个月' },
+    count: (good, all) => `${good} / ${all} 天`,
+    ...{ areComplete: '数据完整。', idle: '本月无需数据。' },
+    ...{ gaps: '缺少数据的成员', bill: '前往账单', allThere: '数据齐全。' },
+    missing: (days) => `缺 ${days} 天`,
+    provisional: (days) => `${days} 天为暂定值`,
+    intervals: (count, all) => `${all} 个数值中的 ${count} 个`,
+    corrections: '待更正',
+    corrected: '这些成员的数值或电表在结算之后有变动，将在下一期账单中更正。',
+    all: (count) => `显示全部 ${count} 条`,
+  },
+});
+
+type Summary = ResultOf<'data_summary'>;
+
+const ICONS = {
+  complete: Check,
+  substitute: EqualApproximately,
+  provisional: Hourglass,
+  missing: X,
+};
+const WEEK_DAYS = 7;
+const MAX_SHOWN_MEMBERS = 8;
+
+function shiftMonth(month: string, by: number): string {
+  const date = new Date(month);
+  date.setUTCMonth(date.getUTCMonth() + by);
+  return date.toISOString().slice(0, month.length);
+}
+
+function listWeekdays(): string[] {
+  const format = new Intl.DateTimeFormat(language.value, { weekday: 'short', timeZone: 'UTC' });
+  // The year 2024 began on a Monday.
+  return Array.from({ length: WEEK_DAYS }, (_, i) => format.format(Date.UTC(2024, 0, 1 + i)));
+}
+
+function Calendar({ summary, onOpen }: { summary: Summary; onOpen: (day: string) => void }) {
+  const { grades, closed } = words();
+  const firstColumn = new Date(summary.month).getUTCDay() || WEEK_DAYS;
+  return (
+    <>
+      <div class="calendar">
+        {listWeekdays().map((name) => (
+          <small key={name} class="quiet" aria-hidden="true">
+            {name}
+          </small>
+        ))}
+        {summary.days.map(({ day, grade, isClosed, members }, i) => {
+          const Icon = grade === 'none' ? undefined : ICONS[grade];
+          return (
+            <button
+              key={day}
+              type="button"
+              class={`grade-${grade}`}
+              style={i === 0 ? { gridColumnStart: firstColumn } : {}}
+              disabled={Icon === undefined}
+              title={grades[grade]}
+              onClick={() => onOpen(day)}
+            >
+              <span class="sr">{`${formatDate(day)}: ${grades[grade]} ${isClosed ? closed : ''}`}</span>
+              <span aria-hidden="true">
+                {i + 1}
+                {isClosed && <Lock />}
+              </span>
+              <span aria-hidden="true">
+                {Icon && <Icon />}
+                {members > 0 && members}
+              </span>
+            </button>
+          );
+        })}
+      </div>
+      <ul class="calendar-key">
+        {Object.entries(ICONS).map(([grade, Icon]) => (
+          <li key={grade}>
+            <Icon class={`grade-${grade}`} aria-hidden="true" />
+            {grades[grade as keyof typeof ICONS]}
+          </li>
+        ))}
+        <li>
+          <Lock aria-hidden="true" />
+          {closed}
+        </li>
+      </ul>
+    </>
+  );
+}
+
+function DaySheet({ day, onClose }: { day: string; onClose: () => void }): JSX.Element {
+  const query = useQuery('data_day', { day });
+  const { points, intervals: all = 0 } = query.data ?? {};
+  return (
+    <Sheet title={formatDate(day)} onClose={onClose}>
+      <Notice of={query} />
+      {points?.length === 0 && <p>{words().allThere}</p>}
+      <ul class="rows">
+        {points?.map(({ member, name, id, direction, grade, intervals }) => (
+          <li key={`${direction} ${id}`}>
+            <span>
+              <MemberLink id={member} name={name} />
+              <small class="quiet below">
+                {memberWords().directions[direction]} · {id}
+              </small>
+            </span>
+            <span class="figure">
+              {words().grades[grade]}
+              <small class="quiet below">{words().intervals(intervals, all)}</small>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Sheet>
+  );
+}
+
+function People({ rows }: { rows: readonly { member: number; name: string; text: string }[] }) {
+  const [isWhole, setWhole] = useState(false);
+  const shown = isWhole ? rows : rows.slice(0, MAX_SHOWN_MEMBERS);
+  return (
+    <>
+      <ul class="rows people">
+        {shown.map(({ member, name, text }) => (
+          <li key={member}>
+            <MemberLink id={member} name={name} />
+            <span class="quiet">{text}</span>
+          </li>
+        ))}
+      </ul>
+      {shown.length < rows.length && (
+        <button type="button" class="soft" onClick={() => setWhole(true)}>
+          {words().all(rows.length)}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Verdict({ summary }: { readonly summary: Summary }): JSX.Element {
+  const { dueDays, completeDays, days } = summary;
+  const gaps = summary.gaps.map(({ missingDays, provisionalDays, ...who }) => {
+    const missing = missingDays > 0 && words().missing(missingDays);
+    const provisional = provisionalDays > 0 && words().provisional(provisionalDays);
+    return { ...who, text: [missing, provisional].filter(Boolean).join(', ') };
+  });
+  const corrections = summary.corrections.map(({ from, to, ...who }) => ({
+    ...{ ...who, text: [...new Set([from, to])].map(formatDate).join(' – ') },
+  }));
+  const last = days.at(-1);
+  const isReady = gaps.length === 0 && last?.grade !== 'none' && last?.isClosed === false;
+  return (
+    <div class="verdict">
+      <p class="lead words">
+        {dueDays > 0 && <strong>{words().count(completeDays, dueDays)}</strong>}
+        {dueDays > 0 ? words().areComplete : words().idle}
+      </p>
+      {isReady && (
+        <a class="button" href={hrefOf('billing')}>
+          {words().bill}
+        </a>
+      )}
+      {gaps.length > 0 && (
+        <Section title={words().gaps}>
+          <People rows={gaps} />
+        </Section>
+      )}
+      {corrections.length > 0 && (
+        <Section title={words().corrections}>
+          <p class="quiet">{words().corrected}</p>
+          <People rows={corrections} />
+        </Section>
+      )}
+    </div>
+  );
+}
+
+export function Month(): JSX.Element {
+  const query = useQuery('data_summary', { month: route.value.query.get('month') ?? undefined });
+  const [day, setDay] = useState<string>();
+  const summary = query.data;
+  if (summary === undefined) return <Notice of={query} />;
+  const locate = (by: number) => hrefOf('data', [], { month: shiftMonth(summary.month, by) });
+  return (
+    <div class="columns data-month">
+      <div>
+        <header>
+          <h2>{formatMonth(summary.month)}</h2>
+          <a href={locate(-1)} aria-label={words().previous}>
+            <ChevronLeft aria-hidden="true" />
+          </a>
+          <a href={locate(1)} aria-label={words().next}>
+            <ChevronRight aria-hidden="true" />
+          </a>
+        </header>
+        <Calendar summary={summary} onOpen={setDay} />
+      </div>
+      <Verdict summary={summary} />
+      {day && <DaySheet day={day} onClose={() => setDay(undefined)} />}
+    </div>
+  );
+}

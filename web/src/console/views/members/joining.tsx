@@ -1,0 +1,222 @@
+// Inviting a home, and admitting it once its six digits match (docs/operators/members.md).
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { QrCode } from '../../../kit/qrCode.js';
+import { Section } from '../../../kit/section.js';
+import { Sheet } from '../../../kit/sheet.js';
+import { wordsOf } from '../../../show/language.js';
+import { amountText, unit, WH_DECIMALS, writeAmount } from '../../../show/numbers.js';
+import { saveFile } from '../../../source/save.js';
+import { call, type ResultOf } from '../../kit/api.js';
+import { formatTime } from '../../kit/format.js';
+import { FormSheet, Input, readDecimal, Select, type Values } from '../../kit/formSheet.js';
+import { useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { sheetWords } from './memberSheets.js';
+import { memberWords } from './words.js';
+
+const words = wordsOf({
+  en: {
+    ...{ invite: 'Invite a home', create: 'Create invitation', name: 'Name of the household' },
+    ...{ maxImport: 'Connection, import (kW)', maxExport: 'Connection, export (kW)' },
+    ...{ money: 'Opening balance', optional: 'Left empty, the household states it.' },
+    ready: (name: string) => `Invitation for ${name}`,
+    only: (until: string) =>
+      `Give the file or the code only to this household. Until ${until}, anybody who has it can ask to join in its name. It is shown only now.`,
+    ...{ save: 'Save the file', joining: 'Joining', admit: 'Admit', decline: 'Decline' },
+    ...{ withdraw: 'Withdraw', market: 'Market', asks: 'asks to join' },
+    invited: (until: string) => `invited until ${until}`,
+    compare: 'Ask the household to read out its six digits. If they differ, decline the request.',
+    same: 'The household read out these digits',
+    old: 'Its meter reading is too old. Ask what the meter shows now.',
+  },
+  de: {
+    ...{ invite: 'Haushalt einladen', create: 'Einladung erstellen', name: 'Name des Haushalts' },
+    ...{ maxImport: 'Anschluss, Bezug (kW)', maxExport: 'Anschluss, Einspeisung (kW)' },
+    ...{ money: 'Startguthaben', optional: 'Leer: Der Haushalt gibt es selbst an.' },
+    ready: (name) => `Einladung für ${name}`,
+    only: (until) =>
+      `Geben Sie Datei oder Code nur diesem Haushalt. Bis ${until} kann damit jeder in dessen Namen um Aufnahme bitten. Beides wird nur jetzt angezeigt.`,
+    ...{ save: 'Datei speichern', joining: 'Beitritte', admit: 'Aufnehmen', decline: 'Ablehnen' },
+    ...{ withdraw: 'Zurückziehen', market: 'Markt', asks: 'bittet um Aufnahme' },
+    invited: (until) => `eingeladen bis ${until}`,
+    compare:
+      'Lassen Sie sich die sechs Ziffern vorlesen. Weichen sie ab, lehnen Sie die Anfrage ab.',
+    same: 'Der Haushalt hat diese Ziffern vorgelesen',
+    old: 'Der Zählerstand ist zu alt. Fragen Sie, was der Zähler jetzt anzeigt.',
+  },
+  zh: {
+    ...{ invite: '邀请住户', create: '创建邀请', name: '住户名称' },
+    ...{ maxImport: '接入容量：用电（kW）', maxExport: '接入容量：上网（kW）' },
+    ...{ money: '起始余额', optional: '留空则由住户自行填写。' },
+    ready: (name) => `给${name}的邀请`,
+    only: (until) =>
+      `请只把文件或二维码交给该住户。在 ${until} 之前，任何持有者都能以其名义申请加入。邀请仅显示这一次。`,
+    ...{ save: '保存文件', joining: '加入申请', admit: '接纳', decline: '拒绝' },
+    ...{ withdraw: '撤回', market: '市场', asks: '申请加入' },
+    invited: (until) => `邀请有效至 ${until}`,
+    compare: '请住户读出其六位数字。如果不一致，请拒绝该申请。',
+    same: '住户读出的正是这些数字',
+    old: '其电表读数已过时，请询问电表当前的读数。',
+  },
+});
+
+type Invitations = ResultOf<'members_invitations'>;
+type Request = Invitations['requests'][number];
+
+/** The household is often on the phone while it asks to join. */
+const POLL_MS = 4000;
+/** Polling for ever would keep an unattended session from expiring. */
+const POLL_FOR_MS = 15 * 60_000;
+
+export function InviteSheet(props: { name?: string; onClose: () => void }): JSX.Element {
+  const { name, onClose } = props;
+  const [made, setMade] = useState<ResultOf<'members_invite'>>();
+  const invite = async (values: Values): Promise<false> => {
+    const [maxImport, maxExport] = [values.maxImport, values.maxExport].map((text) =>
+      readDecimal(text, WH_DECIMALS),
+    );
+    const given = { name: values.name ?? '', money: readDecimal(values.money, 2) };
+    setMade(await call('members_invite', { ...given, maxImport, maxExport }));
+    return false;
+  };
+  if (made !== undefined)
+    return (
+      <Sheet title={words().ready(made.name)} onClose={onClose}>
+        <p>{words().only(formatTime(made.expiresMs))}</p>
+        <div class="handover">
+          <QrCode text={made.text.toUpperCase()} label={words().ready(made.name)} />
+        </div>
+        <div class="actions">
+          <button type="button" onClick={() => saveFile(made.fileName, 'text/plain', made.file)}>
+            {words().save}
+          </button>
+        </div>
+      </Sheet>
+    );
+  return (
+    <FormSheet title={words().invite} verb={words().create} onSubmit={invite} onClose={onClose}>
+      <Input label={words().name} name="name" value={name} isRequired />
+      <div class="fields">
+        <Input label={words().maxImport} name="maxImport" type="decimal" hint={words().optional} />
+        <Input label={words().maxExport} name="maxExport" type="decimal" />
+        <Input label={`${words().money} (${unit.value.currency})`} name="money" type="decimal" />
+      </div>
+    </FormSheet>
+  );
+}
+
+function AdmitSheet({ request, onClose }: { request: Request; onClose: () => void }): JSX.Element {
+  const { number, digits, markets, isReadingOld } = request;
+  const admit = (values: Values) => {
+    const read = (name: string) => readDecimal(values[name], WH_DECIMALS);
+    return call('members_admit', {
+      ...{ number, digits, market: values.market },
+      ...{ maxImport: read('maxImport'), maxExport: read('maxExport') },
+      ...{ import: read('import'), export: read('export') },
+    });
+  };
+  const bind = (name: 'maxImport' | 'maxExport') => ({
+    ...{ name, label: words()[name], value: writeAmount(request[`${name}W`], WH_DECIMALS) },
+  });
+  const title = `${words().admit}: ${request.name}`;
+  return (
+    <FormSheet title={title} verb={words().admit} onSubmit={admit} onClose={onClose}>
+      <p>{words().compare}</p>
+      <p class="digits field">{digits}</p>
+      <label class="switch">
+        <input type="checkbox" required />
+        {words().same}
+      </label>
+      <p class="quiet field">
+        {memberWords().meter} {request.meter}
+        {request.money && ` · ${words().money} ${amountText(request.money)}`}
+      </p>
+      {isReadingOld && <p class="note">{words().old}</p>}
+      <div class="fields">
+        {isReadingOld && (
+          <Input label={sheetWords().import} name="import" type="decimal" isRequired />
+        )}
+        {isReadingOld && (
+          <Input label={sheetWords().export} name="export" type="decimal" isRequired />
+        )}
+        <Input {...bind('maxImport')} type="decimal" isRequired />
+        <Input {...bind('maxExport')} type="decimal" isRequired />
+        {markets.length > 1 && (
+          <Select
+            {...{ label: words().market, name: 'market' }}
+            options={Object.fromEntries(markets.map((id) => [id, id]))}
+          />
+        )}
+      </div>
+    </FormSheet>
+  );
+}
+
+function useInvitations(): Invitations {
+  const { data } = useQuery('members_invitations', {});
+  const [polled, setPolled] = useState<Invitations>();
+  useEffect(() => {
+    setPolled(undefined);
+    if (data === undefined || data.open.length + data.requests.length === 0) return;
+    // A failed look changes nothing, and the next one follows.
+    const look = () => call('members_invitations', {}).then(setPolled, () => {});
+    const timer = setInterval(() => document.hasFocus() && look(), POLL_MS);
+    const end = setTimeout(() => clearInterval(timer), POLL_FOR_MS);
+    return () => {
+      clearInterval(timer);
+      clearTimeout(end);
+    };
+  }, [data]);
+  return polled ?? data ?? { requests: [], open: [] };
+}
+
+export function Joining(): JSX.Element | null {
+  const { requests, open } = useInvitations();
+  const action = useAction();
+  const [chosen, setChosen] = useState<Request>();
+  if (requests.length + open.length === 0) return null;
+  const renderWithdrawal = (number: number, text: string): JSX.Element => (
+    <button
+      type="button"
+      class="soft"
+      onClick={() => action.run(() => call('members_withdrawInvitation', { number }))}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <div class="joining">
+      <Section title={words().joining}>
+        <ul class="rows">
+          {requests.map((request) => (
+            <li key={request.number}>
+              <span>
+                <b>{request.name}</b>
+                <small class="quiet below">{words().asks}</small>
+              </span>
+              <span class="digits">{request.digits}</span>
+              <span class="actions">
+                {renderWithdrawal(request.number, words().decline)}
+                <button type="button" onClick={() => setChosen(request)}>
+                  {words().admit}
+                </button>
+              </span>
+            </li>
+          ))}
+          {open.map(({ number, name, expiresMs }) => (
+            <li key={number}>
+              <span>
+                {name}
+                <small class="quiet below">{words().invited(formatTime(expiresMs))}</small>
+              </span>
+              {renderWithdrawal(number, words().withdraw)}
+            </li>
+          ))}
+        </ul>
+        <Notice of={action} />
+      </Section>
+      {chosen && <AdmitSheet request={chosen} onClose={() => setChosen(undefined)} />}
+    </div>
+  );
+}

@@ -1,0 +1,257 @@
+// Imports a dropped member list: how its columns are read, who is new or changed, then confirming.
+import { signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { Section } from '../../../kit/section.js';
+import { language, wordsOf } from '../../../show/language.js';
+import { hrefOf } from '../../../source/route.js';
+import { call, download, type ParamsOf, type ResultOf, uploadFile } from '../../kit/api.js';
+import { Badge, Field, FileDrop, Heading, Table } from '../../kit/controls.js';
+import { useAction } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { memberWords } from './words.js';
+
+const words = wordsOf({
+  en: {
+    ...{
+      title: 'Import a member list',
+      drop: 'Drop a member list here (CSV or XLSX), or choose it',
+    },
+    how: 'One row for each metering point. You see a preview before anything is saved.',
+    ...{ example: 'Download an example list', columns: 'How the columns are read' },
+    ...{ column: 'Column', readAs: 'Read as', leftOut: 'Leave out', changes: 'What changes' },
+    ...{ new: 'New', changed: 'Changed', unchanged: 'Unchanged', nothing: 'Nothing changes.' },
+    errors: 'Correct this in the list or in the columns below. Nothing was imported.',
+    ...{ warnings: 'Please check before you import:', confirm: 'Import', cancel: 'Cancel' },
+    more: (count: number) => `and ${count} more`,
+    dates: 'Order of dates',
+    orders: { '': 'Recognise', dmy: 'Day, month, year', mdy: 'Month, day, year' },
+  },
+  de: {
+    title: 'Mitgliederliste importieren',
+    drop: 'Mitgliederliste (CSV oder XLSX) hier ablegen oder auswählen',
+    how: 'Eine Zeile je Zählpunkt. Sie sehen eine Vorschau, bevor etwas gespeichert wird.',
+    ...{ example: 'Beispielliste herunterladen', columns: 'So werden die Spalten gelesen' },
+    ...{
+      column: 'Spalte',
+      readAs: 'Gelesen als',
+      leftOut: 'Auslassen',
+      changes: 'Das ändert sich',
+    },
+    ...{
+      new: 'Neu',
+      changed: 'Geändert',
+      unchanged: 'Unverändert',
+      nothing: 'Nichts ändert sich.',
+    },
+    errors:
+      'Korrigieren Sie dies in der Liste oder unten bei den Spalten. Nichts wurde importiert.',
+    ...{
+      warnings: 'Bitte prüfen Sie vor dem Import:',
+      confirm: 'Importieren',
+      cancel: 'Abbrechen',
+    },
+    more: (count) => `und ${count} weitere`,
+    dates: 'Reihenfolge im Datum',
+    orders: { '': 'Erkennen', dmy: 'Tag, Monat, Jahr', mdy: 'Monat, Tag, Jahr' },
+  },
+  zh: {
+    ...{ title: '导入成员名单', drop: '将成员名单（CSV 或 XLSX）拖到这里，或点击选择' },
+    how: '每个计量点一行。保存之前会先显示预览。',
+    ...{ example: '下载示例名单', columns: '各列的读取方式' },
+    ...{ column: '列', readAs: '读取为', leftOut: '忽略', changes: '将发生的变化' },
+    ...{ new: '新增', changed: '有变更', unchanged: '无变化', nothing: '没有任何变化。' },
+    errors: '请在名单中或在下方的列设置中更正。尚未导入任何内容。',
+    ...{ warnings: '导入前请核对：', confirm: '导入', cancel: '取消' },
+    more: (count) => `另有 ${count} 条`,
+    dates: '日期顺序',
+    orders: { '': '自动识别', dmy: '日、月、年', mdy: '月、日、年' },
+  },
+});
+
+type Preview = ResultOf<'members_previewList'>;
+type Choices = Required<Pick<ParamsOf<'members_previewList'>, 'upload' | 'columns'>> &
+  Pick<ParamsOf<'members_previewList'>, 'dates'>;
+type ListColumn = Preview['columns'][number];
+
+const MAX_SHOWN_FINDINGS = 12;
+const dropped = signal<File | undefined>(undefined);
+
+export function ListDrop(): JSX.Element {
+  const action = useAction();
+  const take = ([file]: readonly File[]): void => {
+    dropped.value = file;
+    location.hash = hrefOf('members', ['import']);
+  };
+  const saveExample = () => download('members_example', { language: language.value });
+  return (
+    <>
+      <FileDrop label={words().drop} onFiles={take} />
+      <p class="quiet small after-drop">
+        {words().how}{' '}
+        <button type="button" class="plain member-action" onClick={() => action.run(saveExample)}>
+          {words().example}
+        </button>
+      </p>
+      <Notice of={action} />
+    </>
+  );
+}
+
+function Findings(props: { title: string; texts: readonly string[]; isError?: boolean }) {
+  const { title, texts, isError } = props;
+  if (texts.length === 0) return null;
+  return (
+    <div class={isError ? 'note alarm' : 'note'} role={isError ? 'alert' : 'status'}>
+      <b>{title}</b>
+      <ul class="findings" lang="en">
+        {texts.slice(0, MAX_SHOWN_FINDINGS).map((text) => (
+          <li key={text}>{text.replace(/ \(see --\w+\)/, '')}</li>
+        ))}
+      </ul>
+      {texts.length > MAX_SHOWN_FINDINGS && words().more(texts.length - MAX_SHOWN_FINDINGS)}
+    </div>
+  );
+}
+
+interface ColumnsProps {
+  readonly preview: Preview;
+  readonly choices: Choices;
+  readonly onChoose: (choices: Choices) => void;
+}
+
+function Columns({ preview, choices, onChoose }: ColumnsProps): JSX.Element {
+  const { points: _, ...fields } = memberWords().fields;
+  const choose = (title: string, text: string): void => {
+    const field = (text || null) as ListColumn['field'];
+    const others = choices.columns.filter(
+      (one) => one.title !== title && (field === null || one.field !== field),
+    );
+    onChoose({ ...choices, columns: [...others, { title, field }] });
+  };
+  const rows = preview.columns.map((column, i) => ({ ...column, i }));
+  const renderTitle = ({ title, i }: (typeof rows)[number]): JSX.Element => (
+    <>
+      <bdi>{title}</bdi>
+      <small class="quiet below">
+        <bdi>{preview.samples[i]}</bdi>
+      </small>
+    </>
+  );
+  const renderChoice = ({ title, field }: ListColumn): JSX.Element => (
+    <select
+      aria-label={title}
+      value={field ?? ''}
+      onChange={({ currentTarget }) => choose(title, currentTarget.value)}
+    >
+      {Object.entries({ '': words().leftOut, ...fields }).map(([value, text]) => (
+        <option key={value} value={value}>
+          {text}
+        </option>
+      ))}
+    </select>
+  );
+  const chooseDates = (order: string): void =>
+    onChoose({ ...choices, dates: (order || undefined) as Choices['dates'] });
+  const columns = [
+    { title: words().column, render: renderTitle },
+    { title: words().readAs, render: renderChoice },
+  ];
+  return (
+    <Section title={words().columns}>
+      <Table label={words().columns} rows={rows} columns={columns} findKey={(c) => c.i} empty="" />
+      <Field label={words().dates}>
+        <select onChange={({ currentTarget }) => chooseDates(currentTarget.value)}>
+          {Object.entries(words().orders).map(([value, text]) => (
+            <option key={value} value={value}>
+              {text}
+            </option>
+          ))}
+        </select>
+      </Field>
+    </Section>
+  );
+}
+
+function Changes({ members }: Pick<Preview, 'members'>): JSX.Element {
+  const fields: Readonly<Record<string, string>> = memberWords().fields;
+  const renderChange = ({ status, changes }: Preview['members'][number]) =>
+    status === 'new' ? (
+      <Badge tone="good">{words().new}</Badge>
+    ) : (
+      <span class="wraps">{changes.map((name) => fields[name]).join(', ')}</span>
+    );
+  return (
+    <Section title={words().changes}>
+      <Table
+        label={words().changes}
+        rows={members.filter(({ status }) => status !== 'unchanged')}
+        columns={[
+          { title: memberWords().fields.name, render: ({ name }) => <bdi>{name}</bdi> },
+          { title: memberWords().fields.number, render: ({ number }) => number, isMinor: true },
+          { title: words().changed, render: renderChange },
+        ]}
+        findKey={({ number }) => number}
+        empty={words().nothing}
+      />
+    </Section>
+  );
+}
+
+export function ListImport(): JSX.Element {
+  const action = useAction();
+  const [shown, setShown] = useState<{ preview: Preview; choices: Choices }>();
+  const show = async (choices: Choices): Promise<void> =>
+    setShown({ choices, preview: await call('members_previewList', choices) });
+  const file = dropped.value;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new file starts a preview
+  useEffect(() => {
+    if (file === undefined) return;
+    dropped.value = undefined;
+    setShown(undefined);
+    void action.run(async () => show({ upload: await uploadFile(file), columns: [] }));
+  }, [file]);
+  const confirm = async ({ preview, choices }: NonNullable<typeof shown>): Promise<void> => {
+    await call('members_importList', { ...choices, mayChangePayment: preview.changesPayment });
+    location.hash = hrefOf('members');
+  };
+  const isBlocked = action.isBusy || shown?.preview.errors[0] !== undefined;
+  return (
+    <>
+      <Heading title={words().title}>
+        <a class="button soft" href={hrefOf('members')}>
+          {words().cancel}
+        </a>
+        {shown && (
+          <button
+            type="button"
+            disabled={isBlocked}
+            onClick={() => action.run(() => confirm(shown))}
+          >
+            {words().confirm}
+          </button>
+        )}
+      </Heading>
+      <ListDrop />
+      <Notice of={action} />
+      {shown && (
+        <>
+          <dl class="figures">
+            {(['new', 'changed', 'unchanged'] as const).map((status) => (
+              <div key={status}>
+                <dt>{words()[status]}</dt>
+                <dd>{shown.preview.members.filter((one) => one.status === status).length}</dd>
+              </div>
+            ))}
+          </dl>
+          <Findings title={words().errors} texts={shown.preview.errors} isError />
+          <Findings title={words().warnings} texts={shown.preview.warnings} />
+          <div class="columns">
+            <Columns {...shown} onChoose={(choices) => action.run(() => show(choices))} />
+            <Changes members={shown.preview.members} />
+          </div>
+        </>
+      )}
+    </>
+  );
+}
