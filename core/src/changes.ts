@@ -1,11 +1,12 @@
 // Transactions that change the chain itself, each with the approvals of a quorum of the validators
 // (consensus 8.5): `approve`, and what can be approved.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from './beaconBytes.js';
-import { bin, bool, encodeWire, optional, records, u32, u64 } from './codec/codec.js';
+import { bin, bool, encodeWire, list, optional, records, u32, u64 } from './codec/codec.js';
 import { label } from './codec/text.js';
 import { account, hash, market, period, publicKey, signature } from './fields.js';
 import type { Hash } from './hash.js';
 import type { AccountId } from './ids.js';
+import { MAX_PROMOTED } from './limits.js';
 import { marketField } from './markets.js';
 
 /** For the lot of the committees (consensus 4.5); both empty: none. */
@@ -64,6 +65,13 @@ export const CHANGE_BODIES = records({
     /** That account's signature over consentBytes('credit'); nil if it is the sender. */
     consent: optional(signature),
   },
+  /** Full nodes become validators, all in the same block (consensus 8.5i). */
+  promote: {
+    market,
+    accounts: list(account, MAX_PROMOTED),
+    /** The validators' names, in the order of `accounts`. */
+    names: list(label(64), MAX_PROMOTED),
+  },
   leave: {
     market,
     validator: account,
@@ -110,6 +118,6 @@ export const CHANGE_BODIES = records({
 /** What takes a quorum. */
 export const CHANGE_KINDS = [
   ...(['upgrade', 'join', 'leave', 'newKey', 'reinstate'] as const),
-  ...(['terms', 'closeMarket', 'retry', 'unwind'] as const),
+  ...(['terms', 'closeMarket', 'retry', 'unwind', 'promote'] as const),
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

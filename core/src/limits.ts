@@ -146,6 +146,8 @@ export const MAX_LIGHT_HOPS = 32;
 export const MAX_NICKNAME_BYTES = 32;
 /** Undecided governance proposals of one account. */
 export const MAX_OPEN_CHANGES = 8;
+/** Full nodes that one proposal makes validators. */
+export const MAX_PROMOTED = 8;
 /**
  * Chain ms after which a governance proposal without a quorum expires; it then stays in the state
  * for as long again.

@@ -78,7 +78,7 @@ const FEATURES = {
   6: {
     mechanisms: ['sharing'],
     kinds: [
-      ...(['withdrawProposal', 'retry', 'unwind', 'bindHashedMeter'] as const),
+      ...(['withdrawProposal', 'retry', 'unwind', 'bindHashedMeter', 'promote'] as const),
       ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
     ],

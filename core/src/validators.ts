@@ -16,6 +16,9 @@ export const quorumOf = (n: number): number => Math.floor((2 * n) / 3) + 1;
 /** f = floor((N - 1) / 3). */
 export const faultyOf = (n: number): number => Math.floor((n - 1) / 3);
 
+/** The smallest set in which one validator may fail (consensus 1.1b). */
+export const MIN_TOLERANT_SET = 4;
+
 const listed = record('validator', { id: account, publicKey });
 const beaconListed = record('beacon key', { id: account, beaconKey: bin({ maxLength: 48 }) });
 

@@ -102,6 +102,7 @@ const RULES: Rules = {
   join: proposing('join'),
   leave: proposing('leave'),
   newKey: proposing('newKey'),
+  promote: proposing('promote'),
   reinstate: proposing('reinstate'),
   evidence,
   reclaim,

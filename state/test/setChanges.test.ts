@@ -190,3 +190,42 @@ test('one that is silent goes, and a new key has the credit and the record of th
   assert.deepEqual(village.names(), ['v1', 'v2', 'v3']);
   assertRestores(chain);
 });
+
+test('consensus 8.5i: a sole validator promotes three full nodes in one block', () => {
+  const village = new Community(['v1'], ['ann']);
+  const { chain } = village;
+  const admit = (name: string): Tx =>
+    chain.tx(person('centre'), 'admit', {
+      ...{ market: '', publicKey: person(name).key, role: 'full', organisation: '', node: '' },
+      ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false },
+      ...{ expiresMs: 0n as never, commitment: undefined },
+    });
+  const promote = (who: readonly string[], names = who, by = 'v1'): Tx => {
+    const accounts = who.map((name) => chain.id(person(name)));
+    return chain.tx(person(by), 'promote', { market: '', accounts, names });
+  };
+  village.block(['a', 'b', 'c', 'd', 'e'].map(admit));
+  const three = ['a', 'b', 'c'];
+  village.refused(promote(['a', 'b']), 'SET_SMALL');
+  village.refused(promote(three, three, 'a'), 'NOT_ALLOWED');
+  village.refused(promote(['a', 'b', 'ann']), 'NOT_ALLOWED');
+  village.refused(promote(['a', 'b', 'nobody']), 'UNKNOWN_ACCOUNT');
+  village.refused(promote(['a', 'b', 'a'], three), 'ALREADY_VALIDATOR');
+  village.refused(promote(three, ['a', 'b', 'a']), 'NAME_TAKEN');
+  village.refused(promote(three, ['a', 'b', 'centre']), 'NAME_TAKEN');
+  village.refused(promote(three, ['a', 'b']), 'BAD_TEXT');
+  village.block([promote(three)]);
+  assert.deepEqual(village.names(), ['v1']);
+  village.refused(promote(['d']), 'SET_LIMIT');
+  village.block();
+  assert.deepEqual(village.names(), [...three, 'v1']);
+  assertRestores(chain);
+
+  // From four on, the daily limit and the validators' votes apply as they do to `join`.
+  village.validators = ['v1', ...three];
+  village.nextDay();
+  village.refused(promote(['d', 'e']), 'SET_LIMIT');
+  village.carryOut(promote(['d']));
+  village.block();
+  assert.deepEqual(village.names(), [...three, 'd', 'v1']);
+});

@@ -55,6 +55,10 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     const who = `${body.name} of ${body.organisation} (${printAccount(proposer)})`;
     return `${who} becomes a validator${credit ?? ''}`;
   },
+  promote({ body: { accounts, names } }) {
+    const who = accounts.map((id, index) => `${names[index]} (${printAccount(id)})`);
+    return `these full nodes become validators: ${who.join(', ')}`;
+  },
   leave({ body, name }) {
     const rest = body.allowSmall ? ', even if fewer than four validators remain' : '';
     return `${name(body.validator)} is removed from the validators${rest}: ${body.reason}`;

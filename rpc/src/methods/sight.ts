@@ -76,6 +76,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   join: 'public',
   leave: 'public',
   newKey: 'public',
+  promote: 'public',
   reinstate: 'public',
   evidence: 'public',
   reclaim: 'public',

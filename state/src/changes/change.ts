@@ -17,6 +17,7 @@ import { heightIn } from './height.js';
 import { join } from './join.js';
 import { leave } from './leave.js';
 import { newKey } from './newKey.js';
+import { promote } from './promote.js';
 import { reinstate } from './reinstate.js';
 import type { ChangeRule } from './rule.js';
 import { type Change, CHANGES, endOf } from './tables.js';
@@ -27,6 +28,7 @@ import { retry, unwind } from '../parking/votes.js';
 const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   upgrade,
   join,
+  promote,
   leave,
   newKey,
   reinstate,

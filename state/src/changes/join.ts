@@ -6,7 +6,7 @@ import type { Role, BodyOf } from '../../../core/src/tx.js';
 import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
 import { ACCOUNTS, type ValidatorRecord } from '../schema.js';
 import { networkOf } from '../draw.js';
-import { type CheckContext, isSuspended } from '../tx/context.js';
+import { type ApplyContext, type CheckContext, isSuspended } from '../tx/context.js';
 import { isPlainName } from '../tx/nickname.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { NO_KEY, refuseGivenKey, registerGivenKey } from '../beacon/keys.js';
@@ -70,26 +70,36 @@ export const join: ChangeRule<'join'> = {
     if (!isOwnCredit && !isConsentGood(context, tx)) return 'BAD_SIGNATURE';
     return refuseGivenKey(context, context.sender.publicKey, body);
   },
-  check(context, body, sender) {
-    const set = newestValidators(context.world);
-    const creditOf = creditedBy(body, sender);
-    if (validatorIn(set, sender) !== undefined) return 'ALREADY_VALIDATOR';
-    if (hasLaterKey(context, sender)) return 'KEY_FIXED';
-    if (set.some((one) => sharesAccount(one, [sender, creditOf]))) return 'CREDIT_TAKEN';
-    if (hasName(context, body.name, sender)) return 'NAME_TAKEN';
-    if (set.length >= context.chain.consensus.maxValidators) return 'SET_FULL';
-    return checkAccounts(context, [sender, creditOf]) ?? refuseToday(context, 'joined');
-  },
-  carryOut(context, body, sender) {
-    const { world } = context;
-    const { name, organisation } = body;
-    const account = world.get(ACCOUNTS, sender);
-    if (account === undefined) return;
-    const { publicKey } = account;
-    const creditOf = creditedBy(body, sender);
-    const one = { id: sender, publicKey, beaconKey: NO_KEY, name, organisation, creditOf };
-    countToday(context, 'joined');
-    replaceValidators(world, [...newestValidators(world), one]);
-    registerGivenKey(context, sender, body);
-  },
+  check: (context, body, sender) =>
+    checkCandidate(context, body, sender) ?? refuseToday(context, 'joined'),
+  carryOut: addValidator,
 };
+
+/** Why an account cannot become a validator, apart from the daily limit. */
+export function checkCandidate(
+  context: CheckContext,
+  body: BodyOf<'join'>,
+  id: AccountId,
+): ErrorCode | undefined {
+  const set = newestValidators(context.world);
+  const creditOf = creditedBy(body, id);
+  if (validatorIn(set, id) !== undefined) return 'ALREADY_VALIDATOR';
+  if (hasLaterKey(context, id)) return 'KEY_FIXED';
+  if (set.some((one) => sharesAccount(one, [id, creditOf]))) return 'CREDIT_TAKEN';
+  if (hasName(context, body.name, id)) return 'NAME_TAKEN';
+  if (set.length >= context.chain.consensus.maxValidators) return 'SET_FULL';
+  return checkAccounts(context, [id, creditOf]);
+}
+
+export function addValidator(context: ApplyContext, body: BodyOf<'join'>, id: AccountId): void {
+  const { world } = context;
+  const { name, organisation } = body;
+  const account = world.get(ACCOUNTS, id);
+  if (account === undefined) return;
+  const { publicKey } = account;
+  const creditOf = creditedBy(body, id);
+  const one = { id, publicKey, beaconKey: NO_KEY, name, organisation, creditOf };
+  countToday(context, 'joined');
+  replaceValidators(world, [...newestValidators(world), one]);
+  registerGivenKey(context, id, body);
+}

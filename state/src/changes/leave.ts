@@ -3,6 +3,7 @@
 import { isTextOf } from '../../../core/src/codec/text.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { RULES } from '../../../core/src/rules.js';
+import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
 import type { ChangeRule } from './rule.js';
 import {
   countToday,
@@ -11,9 +12,6 @@ import {
   replaceValidators,
   validatorIn,
 } from './set.js';
-
-/** With fewer validators none may fail (consensus 1.1b). */
-const LEAST = 4;
 
 export const leave: ChangeRule<'leave'> = {
   mayPropose: ({ world }, { validator }, sender) => {
@@ -28,7 +26,7 @@ export const leave: ChangeRule<'leave'> = {
     const set = newestValidators(context.world);
     if (validatorIn(set, validator) === undefined) return 'NO_VALIDATOR';
     const stay = set.length - 1;
-    if (stay === 0 || (stay < LEAST && !allowSmall)) return 'SET_SMALL';
+    if (stay === 0 || (stay < MIN_TOLERANT_SET && !allowSmall)) return 'SET_SMALL';
     return refuseToday(context, 'left');
   },
   carryOut(context, { validator }) {

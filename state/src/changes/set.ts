@@ -6,7 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
-import { sortById } from '../../../core/src/validators.js';
+import { MIN_TOLERANT_SET, sortById } from '../../../core/src/validators.js';
 import { noteSeats } from '../centres/seats.js';
 import type { Chain } from '../chain.js';
 import { NETWORK, type ValidatorRecord } from '../schema.js';
@@ -78,8 +78,16 @@ function todayOf({ world, timeMs }: Pick<CheckContext, 'world' | 'timeMs'>): Tod
  */
 export function refuseToday(context: CheckContext, what: 'joined' | 'left'): ErrorCode | undefined {
   const today = todayOf(context);
-  const most = Math.max(1, Math.floor(today.validators / MOST_OF));
-  return today[what] >= most ? 'SET_LIMIT' : undefined;
+  return today[what] >= computeDailyLimit(today) ? 'SET_LIMIT' : undefined;
+}
+
+const computeDailyLimit = ({ validators }: Today): number =>
+  Math.max(1, Math.floor(validators / MOST_OF));
+
+/** For `promote`, which may always fill a small set up to four (consensus 8.5i). */
+export function countJoinsLeft(context: CheckContext): number {
+  const today = todayOf(context);
+  return Math.max(computeDailyLimit(today), MIN_TOLERANT_SET - today.validators) - today.joined;
 }
 
 export function countToday(context: ApplyContext, what: 'joined' | 'left'): void {

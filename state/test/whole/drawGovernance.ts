@@ -117,6 +117,16 @@ const evidence: Generator<'evidence'> = {
 export const GOVERNANCE_GENERATORS = {
   upgrade,
   join,
+  promote: {
+    rate: 0.02,
+    draw(scene) {
+      const accounts = scene.random
+        .some(scene.listRole('full'), 0.7)
+        .slice(-scene.random.between(1, 3));
+      const names = accounts.map(() => `promoted ${scene.memory.serial++}`);
+      return [[pickProposer(scene), { market, accounts, names }]];
+    },
+  },
   evidence,
   approve: {
     rate: 0.6,

@@ -19,7 +19,8 @@ const ACCOUNT_FIELDS = new Set([
 ]);
 
 export const shownField = <T>(name: string, value: T): T | string => {
-  if (name === 'partners' && Array.isArray(value)) return value.map(printAccount) as T;
+  if ((name === 'partners' || name === 'accounts') && Array.isArray(value))
+    return value.map(printAccount) as T;
   if (!ACCOUNT_FIELDS.has(name) || !(value instanceof Uint8Array)) return value;
   return value.length === 0 ? '' : printAccount(value as Uint8Array as AccountId);
 };
