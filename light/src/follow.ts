@@ -8,6 +8,7 @@ import {
   type Disbelief,
   type GivenHeader,
   type GivenSet,
+  overlapsEnough,
   sameSet,
   trustedFrom,
   type TrustedHeader,
@@ -72,12 +73,28 @@ const isOfUnknownAge = ({ height, time }: TrustedHeader): boolean => height === 
  */
 export const lasting = (
   from: TrustedHeader,
-  sets: readonly Pick<GivenSet, 'set'>[],
+  sets: readonly Pick<Hop, 'set' | 'next'>[],
   options: BelieveOptions,
 ): BelieveOptions =>
-  isOfUnknownAge(from) || sets.every(({ set }) => sameSet(set, from.nextSet))
+  isOfUnknownAge(from) || keepsValidators(from, sets)
     ? { ...options, trustingPeriodMs: NEVER }
     : options;
+
+/**
+ * Whether the validators stay the same, except that others may join a sole validator. That one
+ * signs the larger set itself, whereas a third of a larger set could add keys of its own.
+ */
+export function keepsValidators(
+  from: TrustedHeader,
+  hops: readonly Pick<Hop, 'set' | 'next'>[],
+): boolean {
+  if (hops.every(({ set }) => sameSet(set, from.nextSet))) return true;
+  const sets = hops.flatMap(({ set, next }) => [set, next?.set ?? set]).slice(0, -1);
+  return sets.every((set, index) => {
+    const before = sets[index - 1] ?? from.nextSet;
+    return before.length === 1 ? overlapsEnough(set, before) : sameSet(set, before);
+  });
+}
 
 /** Evidence that more than f validators are faulty: both headers, to keep, to show and to send. */
 export interface Conflict {

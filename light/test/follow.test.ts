@@ -7,7 +7,14 @@ import { decodeCertificate } from '../../core/src/vote.js';
 import { openCrypto } from '../../node/src/crypto/backend.js';
 import { MadeChain } from '../../tools/sim/src/light/chain.js';
 import type { TrustedHeader } from '../src/believe.js';
-import { findConflict, follow, type Hop, isStale, lasting } from '../src/follow.js';
+import {
+  findConflict,
+  follow,
+  type Hop,
+  isStale,
+  keepsValidators,
+  lasting,
+} from '../src/follow.js';
 import { planHops } from '../src/plan.js';
 import { trustedCheckpoint, trustedGenesis } from '../src/start.js';
 
@@ -90,6 +97,18 @@ test('light-clients 4.4: a genesis file without a time is trusted after changes,
   };
   assert.equal(code({ ...chain.start, time: 0n }), 'ok');
   assert.equal(code({ ...chain.start, time: 1n }), 'TRUST_EXPIRED');
+});
+
+test('light-clients 4.4: trust lasts when others join a sole validator, and only then', () => {
+  const all = chain.setOf(1);
+  const [one, four, five] = [all.slice(0, 1), all.slice(0, 4), all.slice(0, 5)];
+  const from = { ...chain.start, nextSet: one };
+  const next = { set: four, beaconListRoot: new Uint8Array(32) };
+  assert.ok(keepsValidators(from, [{ set: four }]));
+  assert.ok(keepsValidators(from, [{ set: one, next }, { set: four }]));
+  assert.ok(!keepsValidators(from, [{ set: all.slice(1, 5) }]));
+  assert.ok(!keepsValidators(from, [{ set: one, next }, { set: five }]));
+  assert.ok(!keepsValidators({ ...from, nextSet: four }, [{ set: five }]));
 });
 
 test('light-clients 3.1: a client begins with genesis or with a checkpoint', () => {

@@ -6,9 +6,9 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { MAX_LIGHT_HOPS } from '../../../core/src/limits.js';
-import { sameSet, type TrustedHeader } from '../../../light/src/believe.js';
+import type { TrustedHeader } from '../../../light/src/believe.js';
 import { type ProvenEvent, verifyEventProof } from '../../../light/src/event.js';
-import { follow, type Hop, type SignedHeader } from '../../../light/src/follow.js';
+import { follow, type Hop, keepsValidators, type SignedHeader } from '../../../light/src/follow.js';
 import { type LeafKey, verifyTreeProof } from '../../../light/src/leaf.js';
 import type { GivenLeaf } from '../../../light/src/prove.js';
 import type { Chain } from '../../../state/src/chain.js';
@@ -60,8 +60,7 @@ export function lastHeader(
     const which = `header ${way.hop + 1} of ${hops.length}`;
     throw new ProtocolError(way.code, `${which} failed verification`);
   }
-  const isUnchanged = hops.every(({ set }) => sameSet(set, genesis.nextSet));
-  if (!isUnchanged && now - genesis.time >= BigInt(consensus.trustingPeriodMs))
+  if (!keepsValidators(genesis, hops) && now - genesis.time >= BigInt(consensus.trustingPeriodMs))
     throw new ProtocolError(
       'TRUST_EXPIRED',
       'validators have left the set since genesis, too long ago to trust it: start from a ' +
