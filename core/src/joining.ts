@@ -9,6 +9,7 @@ import {
   encodeWire,
   type Field,
   list,
+  oneOf,
   record,
   str,
   tryDecode,
@@ -18,6 +19,7 @@ import {
 import { energyWh, hash, publicKey } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
 import type { PublicKey } from './ids.js';
+import { MAX_DIRECT_MESSAGE_BYTES } from './limits.js';
 import { MAX_METER_NUMBER_CHARS } from './meterNumber.js';
 
 /** Nodes that an invitation names: its text has to fit a QR code in a terminal of 80 columns. */
@@ -75,6 +77,23 @@ function textForm<T>(prefix: string, field: Field<T>): TextForm<T> {
 
 export const INVITATION = textForm('busbar', invitationField);
 export const RECOVERY = textForm('busbarhome', recoveryField);
+
+/** With this text a neighbour's machine joins as a full node (joining 5.1). */
+const machineInvitationField = record('machine invitation', {
+  chainId: hash,
+  centre: record('node', { publicKey, address: str(200) }),
+  secret,
+});
+export type MachineInvitation = ValueOf<typeof machineInvitationField>;
+export const MACHINE_INVITATION = textForm('busbarnode', machineInvitationField);
+
+export const machineRequest = record('machine request', { publicKey });
+export const machineAnswer = record('machine answer', {
+  status: oneOf('waiting', 'admitted', 'used', 'expired', 'refused'),
+  /** The genesis file in UTF-8, once the machine is admitted. */
+  genesis: bin({ maxLength: MAX_DIRECT_MESSAGE_BYTES }),
+});
+export type MachineAnswer = ValueOf<typeof machineAnswer>;
 
 const statementField = record('join', {
   /** Public half of the one-time key. */

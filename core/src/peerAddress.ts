@@ -6,6 +6,9 @@ export const ADDRESS_LOOKS_LIKE =
 /** Characters of the longest address: a name of 253 would not fit the genesis file. */
 export const MAX_ADDRESS_CHARS = 128;
 
+/** In place of the address on which a node listens: it only dials out. */
+export const NO_LISTEN = 'none';
+
 const FORM = /^\/(ip4|ip6|dns4|dns6|dns)\/([^/]+)\/tcp\/([1-9][0-9]{0,4})$/;
 const OCTET = /^(0|[1-9][0-9]{0,2})$/;
 const LABEL = /^[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?$/i;

@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { CHANGE_KINDS } from '../../core/src/changes.js';
 import { PUBLIC_KEY_BYTES } from '../../core/src/ids.js';
 import { ProtocolError } from '../../core/src/errors.js';
+import { NO_LISTEN } from '../../core/src/peerAddress.js';
 import { readTextFile } from './textFile.js';
 
 const MAX_FILE_BYTES = 256 * 1024;
@@ -149,9 +150,13 @@ export const optionsSchema = z.strictObject({
       'this file.',
   ),
   genesis: text(4096).optional().describe('Genesis file; default genesis.json in dataDir.'),
-  listen: address
+  listen: z
+    .string()
+    .refine((value) => value === NO_LISTEN || address.safeParse(value).success, {
+      error: 'expected an address like /ip4/127.0.0.1/tcp/9000',
+    })
     .default('/ip4/0.0.0.0/tcp/9000')
-    .describe('Address on which the node listens for peers.'),
+    .describe('Address on which the node listens for peers, or "none" if it only dials out.'),
   gossip: z
     .enum(['direct', 'gossipsub'])
     .default('direct')

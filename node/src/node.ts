@@ -47,6 +47,7 @@ import { peerNames } from './health/peerNames.js';
 import { Pulse } from './sync/pulse.js';
 import { FirstBlocks } from './sync/firstBlocks.js';
 import { Reasons } from './engine/reasons.js';
+import { Relay } from './engine/relay.js';
 import { SignatureMemory } from './engine/signatures.js';
 import { ReviewDuty } from './engine/review.js';
 import { openSigner } from './signer/signer.js';
@@ -108,6 +109,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
 interface PeerParts {
   readonly outbound: Outbound;
   readonly inbound: Inbound;
+  readonly relay: Relay;
   readonly intake: Intake;
   readonly loop: Loop;
   readonly sync: Sync;
@@ -161,14 +163,17 @@ function makePeerParts(linked: LinkedParts): PeerParts {
     ...{ ...base, timers, log, links, outbound, loop, reasons, intake },
     chainId: genesis.chainId,
     set: (height) => setAt(loop.context, height),
+    dialsOutOnly: options.dialsOutOnly === true,
     isKeyElsewhere: async () => {
       const isElsewhere = (await options.isKeyElsewhere?.()) ?? false;
       if (isElsewhere) keyUse.proven();
       return isElsewhere;
     },
   });
+  const relay = new Relay({ ownKey: own, executor: base.executor, links });
   const inbound = new Inbound({
     ...base,
+    relay,
     clock: options.clock,
     counters: options.counters,
     links,
@@ -199,7 +204,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
     mayVote: () => !sync.running && base.executor.at.parent.height >= votingStart.signsFrom,
     submit: (bytes) => intake.submit(bytes),
   });
-  return { outbound, inbound, intake, loop, sync, reasons, votingStart, review };
+  return { outbound, inbound, relay, intake, loop, sync, reasons, votingStart, review };
 }
 
 /** Frames that may wait until the parts exist. */
@@ -227,6 +232,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
       links.send(peer, FRAMES.status, peerParts.outbound.status());
       peerParts.loop.push({ kind: 'peerConnected', peer: peerRef(peer) });
       peerParts.intake.greet(peer);
+      peerParts.relay.noteConnected(peer);
     },
   });
   const pulse = new Pulse({ ...base, ...options, links, peerClocks });

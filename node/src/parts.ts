@@ -62,6 +62,8 @@ export interface StartOptions {
   readonly pruneAfterDays?: number | undefined;
   /** Another process answers with this node's key; asked before anything is signed. */
   readonly isKeyElsewhere?: () => Promise<boolean>;
+  /** No peer can dial this node (consensus 3a.5). */
+  readonly dialsOutOnly?: boolean;
   /** Sees each write of the state machine; tests throw in it to play a bug. */
   readonly onWrite?: OnWrite | undefined;
   /** Opens the network once the node knows who is admitted. */

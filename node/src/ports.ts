@@ -25,6 +25,8 @@ export interface Links {
   publish(bytes: Uint8Array): Promise<number>;
   request(peer: PublicKey, bytes: Uint8Array): Promise<Uint8Array>;
   connected(): readonly PublicKey[];
+  /** Whom a peer says that it is connected to, by keys in hex; undefined if that is not known. */
+  findPeersOf(peer: string): ReadonlySet<string> | undefined;
 }
 
 export interface Log {

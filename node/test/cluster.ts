@@ -78,6 +78,8 @@ export interface ClusterOptions {
   readonly ahead?: Readonly<Record<string, number>>;
   /** Changes that nodes approve by themselves. */
   readonly approve?: Readonly<Record<string, readonly ApprovalRule[]>>;
+  /** Nodes that know that no peer can dial them. */
+  readonly dialOut?: readonly string[];
   /** Nodes with another genesis file. */
   readonly strays?: readonly string[];
   /** Nodes that say something else than they should, by what they send with. */
@@ -203,6 +205,7 @@ export class Cluster {
       timers,
       log: this.#options.log?.(name) ?? quietLog,
       counters: uncounted,
+      dialsOutOnly: this.#options.dialOut?.includes(name) ?? false,
       approve: this.#options.approve?.[name] ?? [],
       onWrite: (unit, write) => this.bugs.get(name)?.(unit, write),
       stop: (error) => {

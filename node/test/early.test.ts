@@ -25,6 +25,7 @@ test('what peers say before the node is complete is heard', async () => {
         publish: async () => 0,
         request: async () => new Uint8Array(0),
         isArriving: () => false,
+        findPeersOf: () => undefined,
         connected: () => [],
         close: async () => undefined,
       };

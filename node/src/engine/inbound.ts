@@ -26,6 +26,7 @@ import { type HeightContext, setAt } from './height.js';
 import type { KeyUse } from './keyUse.js';
 import type { Witness } from '../conduct/witness.js';
 import { peerRef } from './outbound.js';
+import type { Relay } from './relay.js';
 import type { Mempool } from '../mempool/mempool.js';
 import type { OtherChains } from '../health/otherChains.js';
 import type { Counters, Links, NodeClock } from '../ports.js';
@@ -70,6 +71,7 @@ export interface InboundNeeds {
   /** Where signatures of this node's own key are looked for (consensus 8.3). */
   readonly keyUse: Pick<KeyUse, 'vote' | 'certificate'>;
   readonly heralds: Pick<Heralds, 'take'>;
+  readonly relay: Pick<Relay, 'forward' | 'answerStatus'>;
   readonly ownKey: PublicKey;
   readonly otherChains: Pick<OtherChains, 'status' | 'chainOf'>;
   /** Where it is noticed that somebody says two things (consensus 6.2). */
@@ -89,15 +91,15 @@ export class Inbound {
     if (frame !== FRAMES.status && this.#needs.otherChains.chainOf(peer) !== undefined) return true;
     switch (frame) {
       case FRAMES.proposal:
-        return this.#read(proposalMessage, bytes, (m) => this.#proposal(m));
+        return this.#read(proposalMessage, bytes, (m) => this.#proposal(peer, m, bytes));
       case FRAMES.vote:
-        return this.#read(voteMessage, bytes, (m) => this.#vote(peer, m));
+        return this.#read(voteMessage, bytes, (m) => this.#vote(peer, m, bytes));
       case FRAMES.certificate:
         return this.#read(certificateMessage, bytes, (m) =>
           this.#certificate(peer, m.kind, m.certificate),
         );
       case FRAMES.open:
-        return this.#read(openMessage, bytes, (m) => this.#open(peer, m));
+        return this.#read(openMessage, bytes, (m) => this.#open(peer, m, bytes));
       case FRAMES.status:
         return this.#read(statusMessage, bytes, (m) => this.#status(peer, m));
       case FRAMES.pulse:
@@ -124,7 +126,7 @@ export class Inbound {
     return true;
   }
 
-  #proposal(m: ProposalWire): void {
+  #proposal(peer: PublicKey, m: ProposalWire, bytes: Uint8Array): void {
     const { machine, signatures, chainId, clock, push, witness } = this.#needs;
     const head = decodeHeader(m.header);
     if (head === undefined || head.height !== m.height) return;
@@ -139,6 +141,8 @@ export class Inbound {
     const proof = m.proofOfLock && this.#lockProof(m.proofOfLock, m, blockHash);
     if (m.proofOfLock !== undefined && proof === undefined) return;
     if (proposer !== undefined) witness.proposal(m, blockHash);
+    const frame = FRAMES.proposal;
+    this.#needs.relay.forward(peer, { signer: m.signer, frame, bytes, height, round, step: 0 });
     push({
       kind: 'proposal',
       height,
@@ -179,6 +183,7 @@ export class Inbound {
   #vote(
     peer: PublicKey,
     m: (typeof voteMessage extends Field<infer T> ? T : never) & object,
+    bytes: Uint8Array,
   ): void {
     const { machine, context, signatures, chainId, push, ownKey, keyUse } = this.#needs;
     if (m.step !== PREVOTE && m.step !== PRECOMMIT) return;
@@ -191,6 +196,9 @@ export class Inbound {
     if (!signatures.verify(member.publicKey, voteBytes(chainId, vote), m.signature)) return;
     if (isOwn) keyUse.vote(vote);
     this.#needs.witness.vote(peer, vote);
+    const { height, round, step } = m;
+    const signer = member.publicKey;
+    this.#needs.relay.forward(peer, { signer, frame: FRAMES.vote, bytes, height, round, step });
     push({ kind: 'vote', vote, peer: peerRef(peer) });
   }
 
@@ -208,6 +216,7 @@ export class Inbound {
   #open(
     peer: PublicKey,
     m: (typeof openMessage extends Field<infer T> ? T : never) & object,
+    bytes: Uint8Array,
   ): void {
     const { context, signatures, chainId, push } = this.#needs;
     const { height } = context();
@@ -216,6 +225,9 @@ export class Inbound {
     const signed = openBytes(chainId, m.height, m.ids);
     if (!signatures.verify(member.publicKey, signed, m.signature)) return;
     const { validatorIndex, ids } = m;
+    const place = { height: m.height, round: 0, step: 0 };
+    const signer = member.publicKey;
+    this.#needs.relay.forward(peer, { signer, frame: FRAMES.open, bytes, ...place });
     push({ kind: 'open', height: m.height, validatorIndex, ids });
     this.#askForTxs(peer, ids);
   }
@@ -242,6 +254,7 @@ export class Inbound {
     // signed on this one.
     otherChains.status(peer, m, () => {
       onStatus(peer, m);
+      this.#needs.relay.answerStatus(peer, m);
       push({ kind: 'status', peer: ref, tipHeight, height, round, step, lockRound });
     });
   }

@@ -19,6 +19,8 @@ export interface ListenNeeds {
   readonly timers: Timers;
   /** As far as the chain is known here. */
   readonly validators: () => readonly PublicKey[];
+  /** For a node that only dials out: whether a peer's word stands for that of f+1 validators. */
+  readonly isHub?: ((peer: string) => boolean) | undefined;
 }
 
 /**
@@ -41,6 +43,8 @@ export class Listener {
   /** The height and round in which each peer is. */
   readonly #rounds = new Map<string, { readonly height: bigint; readonly round: number }>();
   #hasBlocks = false;
+  /** Validators that this node can reach itself have had time to answer. */
+  #hasWaited = false;
   #for: ListensFor = 'a moment';
   #done: (() => void) | undefined;
 
@@ -53,7 +57,12 @@ export class Listener {
     this.#for = what;
     if (this.#enough()) return Promise.resolve();
     return new Promise((resolve) => {
-      const cancel = what === 'a moment' ? this.#needs.timers.after(LISTEN_MS, resolve) : undefined;
+      const hasTimer = what === 'a moment' || this.#needs.isHub !== undefined;
+      const onTime = (): void => {
+        this.#hasWaited = true;
+        if (what === 'a moment' || this.#enough()) resolve();
+      };
+      const cancel = hasTimer ? this.#needs.timers.after(LISTEN_MS, onTime) : undefined;
       this.#done = () => {
         cancel?.();
         resolve();
@@ -102,6 +111,7 @@ export class Listener {
   #enough(): boolean {
     if (this.#for === 'blocks' && this.#hasBlocks) return true;
     const told = this.#for === 'rounds' ? this.#rounds : this.#tips;
+    if (this.#hasWaited && [...told.keys()].some((peer) => this.#needs.isHub?.(peer))) return true;
     const validators = this.#needs.validators();
     return validators.filter((key) => told.has(toHex(key))).length > faultyOf(validators.length);
   }

@@ -3,6 +3,7 @@
 // sign-state it follows without voting until a height that it provably has not signed.
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
+import { faultyOf } from '../../../core/src/validators.js';
 import { allValidators } from '../../../state/src/changes/set.js';
 import { networkOf } from '../../../state/src/draw.js';
 import type { BlockCache } from './blocks.js';
@@ -17,6 +18,7 @@ import type { Signer } from '../signer/signer.js';
 import { type ShownTipNeeds, showsTip } from '../sync/shownTip.js';
 import type { BlockStore } from '../store/store.js';
 import type { FinalBlock, SubmitResult } from '../../../rpc/src/methods/view.js';
+import { membersOf } from '../net/admitted.js';
 import { FRAMES } from '../net/wire.js';
 
 export interface VotingStartNeeds extends ShownTipNeeds {
@@ -31,6 +33,8 @@ export interface VotingStartNeeds extends ShownTipNeeds {
   readonly loop: Loop;
   readonly reasons: Reasons;
   readonly intake: Intake;
+  /** No peer can dial this node (consensus 3a.5). */
+  readonly dialsOutOnly: boolean;
   /** Another process has this key; then this one has been told to stop. */
   readonly isKeyElsewhere: () => Promise<boolean>;
 }
@@ -65,7 +69,18 @@ export class VotingStart {
     this.#listener = new Listener({
       timers: needs.timers,
       validators: () => this.#validators(),
+      isHub: needs.dialsOutOnly ? (peer) => this.#isHub(peer) : undefined,
     });
+  }
+
+  /** A centre or validator that is connected to f+1 validators besides this one, counting itself. */
+  #isHub(peer: string): boolean {
+    const { executor, links, signer } = this.#needs;
+    if (!membersOf(executor.world()).some((key) => toHex(key) === peer)) return false;
+    const reached = new Set([peer, ...(links.findPeersOf(peer) ?? [])]);
+    reached.delete(toHex(signer.publicKey));
+    const validators = this.#validators();
+    return validators.filter((key) => reached.has(toHex(key))).length > faultyOf(validators.length);
   }
 
   #validators(): readonly PublicKey[] {

@@ -1,6 +1,6 @@
 // Whether blocks come to this node, and if not, in which of three ways: it is cut off, behind the
 // others, or the chain stands still. `why`, readiness, metrics and the log all take it from here.
-import { equalBytes } from '../../../core/src/bytes.js';
+import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { faultyOf, quorumOf } from '../../../core/src/validators.js';
 import type { ConsensusMachine } from '../../../consensus/src/port.js';
@@ -21,7 +21,7 @@ export interface StandingNeeds {
   readonly executor: Pick<Executor, 'at' | 'world'>;
   readonly committer: Pick<Committer, 'onFinal'>;
   readonly machine: Pick<ConsensusMachine, 'why'>;
-  readonly links: Pick<Links, 'connected'>;
+  readonly links: Pick<Links, 'connected' | 'findPeersOf'>;
   readonly clock: NodeClock;
   readonly timers: Timers;
   readonly log: Log;
@@ -70,13 +70,20 @@ export class Standing {
     return links.connected().filter((key) => otherChains.chainOf(key) === undefined);
   }
 
-  /** Validators that no link leads to, by name; none where this node keeps few links on purpose. */
+  /**
+   * The names of validators that are connected neither to this node nor to a peer that forwards
+   * their votes. A full node keeps few links on purpose, and misses nobody.
+   */
   away(): readonly string[] {
     const { centres, validators } = networkOf(this.#needs.executor.world());
     if (![...centres, ...validators].some((one) => this.#isOwn(one))) return [];
-    const here = this.peers();
+    const members = new Set([...centres, ...validators].map((one) => toHex(one.publicKey)));
+    const here = new Set(this.peers().map(toHex));
+    const forwarders = [...here].filter((key) => members.has(key));
+    const isReached = (key: string): boolean =>
+      here.has(key) || forwarders.some((peer) => this.#needs.links.findPeersOf(peer)?.has(key));
     return validators
-      .filter((v) => !this.#isOwn(v) && !here.some((key) => equalBytes(key, v.publicKey)))
+      .filter((v) => !this.#isOwn(v) && !isReached(toHex(v.publicKey)))
       .map(({ name }) => name);
   }
 

@@ -49,6 +49,7 @@ export async function openLinks(options: LinkOptions, events: PeerEvents): Promi
     request: (peer, bytes) =>
       transport.request(toHex(peer), bytes, { timeoutMs: REQUEST_TIMEOUT_MS }),
     connected: () => transport.peers().map((peer) => keyOf(peer.key)),
+    findPeersOf: (peer) => transport.findPeersOf(peer),
     close: () => transport.stop(),
   };
 }

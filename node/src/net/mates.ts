@@ -63,6 +63,8 @@ export async function besideMates(options: BesideOptions): Promise<Transport> {
     },
     seekNews: (isSeeking) => outside.seekNews(isSeeking),
     peers: () => [...inside.peers(), ...outside.peers()],
+    // Nodes that share a process are all connected, so none of them needs a message forwarded.
+    findPeersOf: (peer) => outside.findPeersOf(peer),
     send: (peer, type, bytes) => halfOf(peer).send(peer, type, bytes),
     isArriving: (type) => outside.isArriving(type),
     broadcast: (type, bytes, except) =>

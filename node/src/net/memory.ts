@@ -63,6 +63,8 @@ class MemoryTransport implements Transport {
   readonly #network: MemoryNetwork;
   readonly #handlers: TransportHandlers;
   readonly #links = new Map<PeerKey, PeerInfo>();
+  /** The keys of `#links`, once somebody has asked for them. */
+  #linked: ReadonlySet<PeerKey> | undefined;
   readonly #seen = new Seen();
   #admitted: ReadonlySet<PeerKey> = new Set();
   #dialled: ReadonlySet<PeerKey> = new Set();
@@ -102,6 +104,12 @@ class MemoryTransport implements Transport {
   peers(): readonly PeerInfo[] {
     return [...this.#links.values()];
   }
+  findPeersOf(peer: PeerKey): ReadonlySet<PeerKey> | undefined {
+    const other = this.#links.has(peer) ? this.#network.node(peer) : undefined;
+    if (other === undefined) return undefined;
+    other.#linked ??= new Set(other.#links.keys());
+    return other.#linked;
+  }
 
   wants(other: PeerKey): boolean {
     return this.#running && this.#admitted.has(other);
@@ -119,6 +127,7 @@ class MemoryTransport implements Transport {
     const connectedSinceMs = performance.now();
     const info = { key: other.self, address: other.address(), connectedSinceMs, direction };
     this.#links.set(other.self, info);
+    this.#linked = undefined;
     setImmediate(() => this.#handlers.onPeer('connected', info));
   }
 
@@ -130,6 +139,7 @@ class MemoryTransport implements Transport {
       const info = one.#links.get(gone.self);
       if (info === undefined) continue;
       one.#links.delete(gone.self);
+      one.#linked = undefined;
       setImmediate(() => one.#handlers.onPeer('disconnected', info));
     }
   }

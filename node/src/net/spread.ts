@@ -18,6 +18,8 @@ export const NEIGHBOURS_TYPE = 127;
 export interface SpreadOptions {
   readonly send: (peer: PeerKey, type: number, bytes: Uint8Array) => boolean;
   readonly peers: () => readonly PeerKey[];
+  /** Nodes that this one reaches inside its process; peers are told of them too. */
+  readonly mates?: Iterable<PeerKey> | undefined;
   readonly validate: (peer: PeerKey, bytes: Uint8Array) => GossipVerdict | Promise<GossipVerdict>;
   /** A peer sent something that is not of the agreed form, or too much that is invalid. */
   readonly onHostile: (peer: PeerKey, why: string) => void;
@@ -67,10 +69,14 @@ export class Spread {
       this.#telling = false;
       const peers = this.#options.peers();
       // No peer takes a longer list. Those left out get a batch more than once, and that is all.
-      const named = peers.slice(0, MAX_LINKS);
+      const named = [...peers, ...(this.#options.mates ?? [])].slice(0, MAX_LINKS);
       const list = concatBytes(...named.map((key) => fromHex(key) ?? new Uint8Array(0)));
       for (const key of peers) this.#options.send(key, NEIGHBOURS_TYPE, list);
     });
+  }
+
+  findPeersOf(peer: PeerKey): ReadonlySet<PeerKey> | undefined {
+    return this.#neighbours.get(peer);
   }
 
   /** True when the frame was the spread's own. */

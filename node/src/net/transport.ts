@@ -66,6 +66,8 @@ export interface Transport {
   seekNews(isSeeking: boolean): void;
   /** With a direct stream. */
   peers(): readonly PeerInfo[];
+  /** Whom a peer says that it is connected to; undefined if it is away or has not said. */
+  findPeersOf(peer: PeerKey): ReadonlySet<PeerKey> | undefined;
   /**
    * A frame of a type from 1 to 126 or (bulk) 128 to 254, at most
    * MAX_DIRECT_MESSAGE_BYTES with its type. Frames of a peer come in order, but small ones may
@@ -99,6 +101,12 @@ export type NetCounter =
   | 'gossipRejected'
   | 'requestsAnswered'
   | 'requestsRefused';
+
+/** Holders of an invitation, who are not admitted and may only ask to join (joining 5.2). */
+export interface Guests {
+  isInvited(guest: PeerKey): boolean;
+  answer(guest: PeerKey, bytes: Uint8Array): Promise<Uint8Array>;
+}
 
 export interface TransportOptions {
   readonly handlers: TransportHandlers;

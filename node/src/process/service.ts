@@ -3,6 +3,7 @@
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { watchAdmissions } from '../net/admitted.js';
 import { openBeaconKey } from '../beacon/ownKey.js';
 import { type Answering, openPorts, orElse, peersOf } from '../query/answering.js';
@@ -10,6 +11,7 @@ import { openCrypto } from '../crypto/backend.js';
 import { createVerifier, defaultWorkers } from '../crypto/verifier.js';
 import { OtherHomes } from '../homes/others.js';
 import { LinkLog } from '../health/linkLog.js';
+import { MachineAdmission } from '../machines/admission.js';
 import { type AddressedLinks, type LinkOptions, openLinks } from '../net/links.js';
 import { createLibp2pTransport } from '../net/libp2p/adapter.js';
 import { txTopic } from '../net/libp2p/gossip.js';
@@ -51,6 +53,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   const shared = new SharedSnapshot(options.dataDir, log);
   const named = peersOf(options);
   const met = new MetPeers(options.dataDir, named, log);
+  const guests = new MachineAdmission(options.dataDir, options.genesisText);
   let links: AddressedLinks | undefined;
   const twin = twinOf(options, () => void starting.then(heard, () => undefined));
   /** How the sockets to peers are opened, once it is known who listens to them. */
@@ -60,6 +63,8 @@ export async function startService(options: ServiceOptions): Promise<Service> {
       listen,
       members: [...genesis.centres, ...genesis.validators].map((m) => toHex(m.publicKey)),
       ...(gossip === 'gossipsub' ? { topic: txTopic(toHex(genesis.chainId)) } : {}),
+      mates: options.mates?.keys,
+      guests,
       handlers: {
         ...handlers,
         onPeer: (event, peer) => {
@@ -89,6 +94,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     log,
     counters,
     stop: once(options.onFatal),
+    dialsOutOnly: listen === NO_LISTEN,
     isKeyElsewhere: () => twin.isThere(),
     openLinks: async (admitted, events) => {
       const peers = [...named, ...met.all];
@@ -101,6 +107,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
   // Threads and sockets would keep the process of a start that was refused.
   const parts = await orElse(starting, () => verifier.close());
   shared.store = parts.store;
+  guests.attach(parts);
   const stopWatching = watchAdmissions(parts, links?.transport, options.peers);
   const stopSeeking = seekNews({
     timers: realTimers,

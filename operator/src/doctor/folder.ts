@@ -1,6 +1,7 @@
 // The files of a node before it starts: whether its user may read and write them, whether they
 // belong to the same chain, and whether its key and addresses fit the genesis file. No secret is
 // read, and the store stays shut: a running node has it.
+import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { toHex } from '../../../core/src/bytes.js';
@@ -152,6 +153,7 @@ function addressFindings({ options, genesis }: NodeFolder): readonly Finding[] {
       ),
     );
   const told = byKey.get(ownKey);
+  if (options.listen === NO_LISTEN) return found;
   const { port } = hostAndPort(options.listen);
   if (told !== undefined && isReachable(told) && hostAndPort(told).port !== port)
     found.push(

@@ -1,6 +1,7 @@
 // Whether a node that starts now would get its ports. Each is opened for a moment; a running node
 // has them already and is asked instead (running.ts).
 import { createServer, type Server } from 'node:net';
+import { NO_LISTEN } from '../../../core/src/peerAddress.js';
 import type { NodeOptions } from '../../../node/src/config.js';
 import { type Finding, fault } from './finding.js';
 
@@ -18,7 +19,7 @@ export function hostAndPort(address: string): { readonly host: string; readonly 
 
 function portsOf({ listen, rpc, homes }: NodeOptions): readonly Port[] {
   return [
-    { option: 'listen', ...hostAndPort(listen) },
+    ...(listen === NO_LISTEN ? [] : [{ option: 'listen', ...hostAndPort(listen) }]),
     { option: 'rpc', host: rpc.host, port: rpc.port },
     ...(homes.listen === undefined
       ? []

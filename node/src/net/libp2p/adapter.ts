@@ -9,6 +9,7 @@ import { toHex } from '../../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { MAX_DIRECT_MESSAGE_BYTES, MAX_GOSSIP_BYTES } from '../../../../core/src/limits.js';
+import { NO_LISTEN } from '../../../../core/src/peerAddress.js';
 import { Dialler } from '../dialler.js';
 import type { Frame } from '../frames.js';
 import {
@@ -23,6 +24,7 @@ import { Places } from '../places.js';
 import { Spread } from '../spread.js';
 import {
   type GossipVerdict,
+  type Guests,
   isFreeType,
   type NetCounter,
   type PeerAddress,
@@ -35,6 +37,7 @@ import {
 import { ADDRESSES_PROTOCOL, Addresses } from './addresses.js';
 import { Gate } from './gate.js';
 import { joinTopic } from './gossip.js';
+import { GUEST_PROTOCOL } from './guest.js';
 import { type Connection, createHost, type Host, type Stream } from './host.js';
 import { P2P_CODE, peerIdOf, peerKeyOf } from './keys.js';
 import {
@@ -59,6 +62,9 @@ export interface Libp2pOptions extends TransportOptions {
   readonly members?: Iterable<PeerKey>;
   /** `txTopic` of gossip.ts: batches go by gossipsub. Without it, over the direct streams. */
   readonly topic?: string;
+  /** Nodes in the same process (mates.ts). */
+  readonly mates?: Iterable<PeerKey> | undefined;
+  readonly guests?: Guests;
 }
 
 export async function createLibp2pTransport(options: Libp2pOptions): Promise<Transport> {
@@ -158,11 +164,23 @@ class Libp2pTransport implements Transport {
     });
     const addresses = this.#onRequestOf(this.#addressAnswerer);
     await this.#host.handle(ADDRESSES_PROTOCOL, addresses, inbound);
+    await this.#serveGuests();
     this.#host.addEventListener('connection:open', ({ detail }) => this.#expectLink(detail));
     await this.#host.start();
     this.#joinGossip();
     this.#watchdog = setInterval(() => this.#watch(), HEARTBEAT_MS);
     this.#dialler.start();
+  }
+
+  /** Gossipsub would pass transactions to every connection, so it rules out guests. */
+  async #serveGuests(): Promise<void> {
+    const { guests, topic } = this.#options;
+    if (guests === undefined || topic !== undefined) return;
+    this.#gate.isInvited = (key) => guests.isInvited(key);
+    const answerer = this.#makeAnswerer((guest, bytes) => guests.answer(guest, bytes));
+    const onStream = (stream: Stream, { remotePeer }: Connection): void =>
+      void answerer.handle(peerKeyOf(remotePeer) ?? '', stream);
+    await this.#host.handle(GUEST_PROTOCOL, onStream, { maxInboundStreams: 1 });
   }
 
   async stop(): Promise<void> {
@@ -175,6 +193,7 @@ class Libp2pTransport implements Transport {
   }
 
   address(): string {
+    if (this.#options.listen === NO_LISTEN) return NO_LISTEN;
     return present(this.#listening(), 'listening after start');
   }
 
@@ -208,6 +227,10 @@ class Libp2pTransport implements Transport {
 
   peers(): readonly PeerInfo[] {
     return [...this.#links.values()].map((link) => link.info);
+  }
+
+  findPeersOf(peer: PeerKey): ReadonlySet<PeerKey> | undefined {
+    return this.#spread?.findPeersOf(peer);
   }
 
   send(peer: PeerKey, type: number, bytes: Uint8Array): boolean {
@@ -271,6 +294,7 @@ class Libp2pTransport implements Transport {
     return new Spread({
       send: (peer, type, bytes) => this.#send(peer, type, bytes),
       peers: () => [...this.#links.keys()],
+      mates: this.#options.mates,
       validate: this.#validate,
       onHostile: (peer, why) => this.#links.get(peer)?.end(why),
     });

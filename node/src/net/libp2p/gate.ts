@@ -9,6 +9,8 @@ export class Gate {
   readonly heard = new Heard();
   /** Whether an admitted peer that dials finds a place. */
   hasRoomFor: (key: PeerKey) => boolean = () => true;
+  /** Whether a key that is not admitted may connect in order to ask to join. */
+  isInvited: (key: PeerKey) => boolean = () => false;
   #admitted: ReadonlySet<PeerKey> = new Set();
 
   /** The keys that lost their admission and those that gained it. */
@@ -30,7 +32,9 @@ export class Gate {
   readonly gater = {
     denyDialPeer: (peerId: PeerId): boolean => this.#denies(peerId),
     denyInboundEncryptedConnection: (peerId: PeerId, raw: RawConnection): boolean =>
-      this.#deniesOver(raw, peerId) || !this.hasRoomFor(peerKeyOf(peerId) ?? ''),
+      this.#deniesOver(raw, peerId)
+        ? !this.isInvited(peerKeyOf(peerId) ?? '')
+        : !this.hasRoomFor(peerKeyOf(peerId) ?? ''),
     denyOutboundEncryptedConnection: (peerId: PeerId, raw: RawConnection): boolean =>
       this.#deniesOver(raw, peerId),
     // libp2p refuses private addresses by default in some builds; ours are configured by hand.

@@ -6,6 +6,7 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { createLibp2p } from 'libp2p';
 import { MAX_PEERS } from '../../../../core/src/limits.js';
+import { NO_LISTEN } from '../../../../core/src/peerAddress.js';
 import { CONNECT_TIMEOUT_MS, MAX_CONNECTIONS, MAX_LINKS } from '../limits.js';
 import type { Gate } from './gate.js';
 import { gossipOptions } from './gossip.js';
@@ -14,7 +15,7 @@ import { watchedNoise } from './ownKey.js';
 export interface HostOptions {
   /** Ed25519 seed of the node's key. */
   readonly seed: Uint8Array;
-  /** Multiaddr to listen on. */
+  /** Multiaddr to listen on, or NO_LISTEN. */
   readonly listen: string;
   readonly gate: Gate;
   /** Gossip topic; without it neither gossipsub nor identify runs. */
@@ -73,7 +74,7 @@ export async function createHost(options: HostOptions) {
   return createLibp2p({
     start: false,
     privateKey: await generateKeyPairFromSeed('Ed25519', seed),
-    addresses: { listen: [listen] },
+    addresses: { listen: listen === NO_LISTEN ? [] : [listen] },
     transports: [tcp({ maxConnections: MAX_CONNECTIONS })],
     connectionEncrypters: [watchedNoise(seed, onOwnKey)],
     streamMuxers: [muxer()],
