@@ -98,6 +98,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
       from: /^operator\/src\/(setup|backups)\//,
       only: /^node\/src\/(backup|process|signer|store)\/|^node\/src\/(directory|start)\.ts$/,
     },
+    {
+      to: 'node',
+      from: /^operator\/src\/neighbours\//,
+      only: /^node\/src\/(directory|machines\/invitations|net\/libp2p\/guest)\.ts$/,
+    },
     { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
     {
       to: 'node',

@@ -12,6 +12,7 @@ Examples:
   $ busbar setup
   $ busbar setup --name "Energy Community" --country AT --market sharing --price 0.12 --service
   $ busbar setup --url https://energy.example.org/ --backups /mnt/usb/busbar
+  $ busbar setup --join busbarnode1...
   $ busbar setup --restore community.backup`;
 
 export function register(program: Command): void {
@@ -48,6 +49,7 @@ export function register(program: Command): void {
     )
     .option('--service', 'install and start a service of systemd or launchd')
     .option('--no-service', 'run in the foreground; the default without a terminal')
+    .option('--join <invitation>', "check the books of a neighbour's community, as a full node")
     .option('--restore <file>', 'bring a community back from its backup')
     .option('--old-machine-off', 'confirm for --restore that the old machine never runs again')
     .option('--erasures <file>', 'for --restore: the newest erasures.txt of the register')
@@ -55,7 +57,11 @@ export function register(program: Command): void {
     .option('--no-open', 'do not open a browser')
     .option('--json', 'one JSON document on stdout, once the community runs')
     .addHelpText('after', HELP)
-    .action(async (options: SetUpOptions) => {
+    .action(async (options: SetUpOptions & { readonly join?: string }) => {
+      if (options.join !== undefined) {
+        const { runJoin } = await import('../../../operator/src/neighbours/command.js');
+        return runJoin(options.join, options);
+      }
       const { runSetUp } = await import('../../../operator/src/setup/command.js');
       await runSetUp(options);
     });

@@ -26,6 +26,13 @@ Example, at home and then on the machine of the node:
   $ busbar validator consent oak.json --dir home
   $ busbar validator apply --organisation "Oak family" --credit bb1...:... --config node.toml`;
 
+const PROMOTE_HELP = `
+A community with one validator needs three full nodes, all online. Nothing has to be typed on those
+machines. Later promotions need the approval of the validators, like any other proposal.
+
+Example:
+  $ busbar validator promote --dir community`;
+
 const KEY_HELP = `
 Once the validators have approved the proposal, stop the node, set keys.file in node.toml to the new
 key, and start the node again. The old key is then no longer needed.
@@ -56,6 +63,15 @@ export function register(program: Command): void {
     )
     .addHelpText('after', APPLY_HELP)
     .action(apply);
+  withSubmit(validator.command('promote'))
+    .description("make neighbours' full nodes validators, all in one step; run it on the centre")
+    .argument('[machines...]', 'names of the machines; default: all full nodes')
+    .option('--yes', 'do not ask for confirmation')
+    .addHelpText('after', PROMOTE_HELP)
+    .action(async (names: string[], options: SubmitOptions) => {
+      const { promoteMachines } = await import('../../../operator/src/neighbours/promote.js');
+      await promoteMachines(names, options);
+    });
   withKey(withNode(validator.command('consent')))
     .description("allow a validator to use your household's credit")
     .argument('<account>', 'account of the node (bb1...), or its key file')

@@ -3,6 +3,7 @@
 import { toHex } from '../../../core/src/bytes.js';
 import type { ChangeKind } from '../../../core/src/changes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { printAccount } from '../../../core/src/ids.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { pagesOf } from '../connection/allPages.js';
@@ -24,6 +25,9 @@ async function isAllowed(client: RpcClient, tx: Tx): Promise<boolean> {
   if (tx.kind === 'admit') return MEMBER_ROLES.includes(tx.body.role);
   if (tx.kind === 'suspend' || tx.kind === 'readmit') {
     const roles = (await accountAt(client, tx.body.account))?.roles ?? [];
+    // A promoted machine keeps the role `full`.
+    const { validators } = await client.call('chain_validators', {});
+    if (validators.some(({ id }) => id === printAccount(tx.body.account))) return false;
     return roles.every((role) => MEMBER_ROLES.includes(role));
   }
   if (tx.kind !== 'approve' && tx.kind !== 'withdrawProposal') return ALWAYS_ALLOWED.has(tx.kind);

@@ -45,7 +45,7 @@ const POLL_MS = 100;
 /** Sockets of a library may linger after the node has stopped. */
 const EXIT_MS = 200;
 /** The options that only a new community takes. */
-const FOUNDING = [
+export const FOUNDING = [
   ...['name', 'country', 'zone', 'market', 'price', 'feedIn', 'retail'],
   ...['currency', 'language', 'interval', 'from', 'port', 'host'],
 ] as const as readonly (keyof SetUpOptions)[];
@@ -110,7 +110,10 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
   return 'restored';
 }
 
-async function wantsService(service: Service, { service: given }: SetUpOptions): Promise<boolean> {
+export async function wantsService(
+  service: Service,
+  { service: given }: SetUpOptions,
+): Promise<boolean> {
   if (given !== undefined) return given;
   if (!service.isAvailable()) return false;
   if (service.isInstalled()) return true;
@@ -118,7 +121,7 @@ async function wantsService(service: Service, { service: given }: SetUpOptions):
   return canAsk() && askYesOrNo('--service', question, 'yes');
 }
 
-async function waitUntilUp(isUp: () => Promise<boolean>, log: string): Promise<void> {
+export async function waitUntilUp(isUp: () => Promise<boolean>, log: string): Promise<void> {
   const endMs = performance.now() + START_MS;
   while (!(await isUp())) {
     if (performance.now() > endMs)
@@ -195,7 +198,7 @@ export async function runSetUp(options: SetUpOptions): Promise<void> {
   });
 }
 
-async function runInForeground(
+export async function runInForeground(
   config: string,
   { json }: SetUpOptions,
   whileRunning: () => Promise<void>,

@@ -67,7 +67,7 @@ export interface CreatedCommunity {
 }
 
 /** The password is 192 random bits, so a costly scrypt would add nothing but 256 MB of memory. */
-const SCRYPT_N = 2 ** 12;
+export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
 /** A transaction still gets its block at once. */
 const MAX_IDLE_MS = 120_000;
@@ -181,7 +181,7 @@ export function checkUnused(dir: string): void {
   throw new ProtocolError('CONFLICT', `${dir} is not empty: name a new folder with --dir`);
 }
 
-function prepareFolder(dir: string): void {
+export function prepareFolder(dir: string): void {
   checkUnused(dir);
   makeFolder(dir);
   writeText(join(dir, UNFINISHED), '', { flush: true });
@@ -189,6 +189,8 @@ function prepareFolder(dir: string): void {
     rmSync(join(dir, name), { recursive: true, force: true });
   for (const name of ['keys', 'data']) makeFolder(join(dir, name));
 }
+
+export const markFinished = (dir: string): void => rmSync(join(dir, UNFINISHED), { force: true });
 
 /** Nothing is written unless all answers are sound. Throws USAGE, CONFLICT, PARAM_RANGE, CONFIG. */
 export async function createCommunity(given: NewCommunity): Promise<CreatedCommunity> {
@@ -227,14 +229,14 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
   // The folder is a community from the moment that this file exists.
   const config = join(dir, 'node.toml');
   replaceFile(config, stringify(options));
-  rmSync(join(dir, UNFINISHED));
+  markFinished(dir);
   return { dir, config, chainId: toHex(chainId) };
 }
 
 /** Does what needs the running node. It can be repeated, and then changes nothing. */
 export async function finishSetUp(office: Office): Promise<void> {
   const { register, client, config } = office;
-  rmSync(join(dirname(config), UNFINISHED), { force: true });
+  markFinished(dirname(config));
   const first = register.readMeta<FirstTariff | null>(FIRST_TARIFF_META);
   if (!first) return;
   const { name, zone } = readCommunity(register);

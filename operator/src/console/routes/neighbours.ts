@@ -1,1 +1,47 @@
-export const neighboursRoutes = {};
+// The view Machines: neighbours' machines that check the books. Nothing here changes the validators.
+import { dirname, resolve } from 'node:path';
+import { z } from 'zod';
+import { inviteMachine, listOpenInvitations } from '../../neighbours/invitations.js';
+import { suggestAddress, withdrawInvitation } from '../../neighbours/invitations.js';
+import { listMachines, removeMachine } from '../../neighbours/machines.js';
+import { defineAction, defineQuery } from '../route.js';
+
+export const neighboursRoutes = {
+  neighbours_list: defineQuery({
+    params: z.strictObject({}),
+    run: async (office) => ({
+      machines: await listMachines(office),
+      invitations: listOpenInvitations(office),
+      address: suggestAddress(office),
+      /** For the command that promotes the machines. */
+      dir: resolve(dirname(office.config)),
+    }),
+  }),
+  neighbours_invite: defineAction({
+    params: z.strictObject({
+      name: z
+        .string()
+        .trim()
+        .min(1)
+        .max(64)
+        // The name is printed on a terminal before the machine is promoted.
+        .regex(/^\P{C}*$/u, 'a name cannot contain control characters'),
+      host: z.string().trim().min(1).max(100),
+      port: z.int().min(1).max(65_535),
+    }),
+    describe: () => '',
+    needsPassword: true,
+    run: inviteMachine,
+  }),
+  neighbours_withdraw: defineAction({
+    params: z.strictObject({ label: z.string().regex(/^machine-[0-9]{1,9}$/) }),
+    describe: ({ label }) => label,
+    run: (office, { label }) => withdrawInvitation(office, label),
+  }),
+  neighbours_remove: defineAction({
+    params: z.strictObject({ account: z.string().regex(/^bb1[0-9a-z]{1,90}$/) }),
+    describe: ({ account }) => account,
+    needsPassword: true,
+    run: (office, { account }) => removeMachine(office, account),
+  }),
+};

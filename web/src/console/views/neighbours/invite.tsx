@@ -1,0 +1,74 @@
+// Creates the invitation for a neighbour's machine, and shows the command that uses it.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Sheet } from '../../../kit/sheet.js';
+import { call, type ResultOf } from '../../kit/api.js';
+import { Field, Form } from '../../kit/controls.js';
+import { formatTime } from '../../kit/format.js';
+import { useAction } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { session } from '../../kit/session.js';
+import { words } from './words.js';
+
+const PRIVATE_HOST = /^(10\.|127\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|localhost$)|\.local$/;
+
+export function Command({ text }: { readonly text: string }): JSX.Element {
+  const [isCopied, setCopied] = useState(false);
+  const copy = () => navigator.clipboard.writeText(text).then(() => setCopied(true));
+  return (
+    <p class="command machine-command">
+      <code>{text}</code>
+      <button type="button" class="soft" onClick={copy}>
+        {isCopied ? words().copied : words().copyCommand}
+      </button>
+    </p>
+  );
+}
+
+interface InviteProps {
+  readonly address: ResultOf<'neighbours_list'>['address'];
+  readonly onClose: () => void;
+}
+
+export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
+  const action = useAction();
+  const [host, setHost] = useState(address.host);
+  const [made, setMade] = useState<ResultOf<'neighbours_invite'>>();
+  const text = words();
+  const submit = async ({ name = '', port }: Readonly<Record<string, string>>): Promise<void> =>
+    setMade(await action.run(() => call('neighbours_invite', { name, host, port: Number(port) })));
+  if (made !== undefined)
+    return (
+      <Sheet title={text.invite} onClose={onClose}>
+        <p>{text.send}</p>
+        <Command text={`busbar setup --join ${made.text}`} />
+        <p class="quiet small">{text.once(formatTime(made.expiresMs))}</p>
+        <p class="note">{text.open(address.port)}</p>
+      </Sheet>
+    );
+  return (
+    <Sheet title={text.invite} onClose={onClose}>
+      <p>{session.value?.isSharing ? text.seesSums : text.seesAll}</p>
+      <Form onSubmit={submit}>
+        <Field label={text.machineName} hint={text.machineHint}>
+          <input name="name" required maxLength={64} />
+        </Field>
+        <div class="machine-address">
+          <Field label={text.host} hint={PRIVATE_HOST.test(host) ? text.isPrivate : text.hostHint}>
+            <input required value={host} onInput={(event) => setHost(event.currentTarget.value)} />
+          </Field>
+          <Field label={text.port}>
+            <input name="port" type="number" required defaultValue={String(address.port)} />
+          </Field>
+        </div>
+        <p class="note">{text.open(address.port)}</p>
+        <Notice of={action} />
+        <div class="actions">
+          <button type="submit" disabled={action.isBusy}>
+            {text.create}
+          </button>
+        </div>
+      </Form>
+    </Sheet>
+  );
+}
