@@ -23,6 +23,7 @@ const { metafile } = await build({
   entryPoints: [
     `${DIST}cli/src/main.js`,
     `${DIST}node/src/crypto/verifyWorker.js`,
+    `${DIST}operator/src/invoicePdf/pdfReadWorker.js`,
     `${DIST}operator/src/console/server/consoleWorker.js`,
   ],
   entryNames: '[name]',

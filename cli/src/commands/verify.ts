@@ -12,11 +12,16 @@ import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { TABLES } from '../../../state/src/schema.js';
 import type { Table } from '../../../state/src/table.js';
 import { evidenceIn, printProved, provedAt } from '../../../operator/src/connection/evidence.js';
-import { type GenesisPlace, ownGenesisOf } from '../../../operator/src/connection/ownGenesis.js';
+import {
+  type GenesisPlace,
+  ownGenesisIfThere,
+  ownGenesisOf,
+} from '../../../operator/src/connection/ownGenesis.js';
 import { printJson, printLine, ReportedFailure } from '../../../operator/src/print.js';
 import {
   type BillOptions,
   findBillFile,
+  isPdfFile,
   reportBill,
 } from '../../../operator/src/files/billFile.js';
 import { addDataOptions } from '../options/data.js';
@@ -35,7 +40,11 @@ FILE can also be a member's bill of energy sharing. The command then recomputes 
 invoice, and says "valid" or what is wrong. --against compares the bill's values with your own
 download from the grid operator; the options from --columns on describe that download.
 
+FILE can also be an invoice as a PDF. The command verifies the proof inside it, and compares it with
+the embedded e-invoice. Without a genesis file or header, it says "self-consistent only".
+
 Examples:
+  $ busbar verify invoice.pdf --genesis genesis.json
   $ busbar verify bill.html --genesis genesis.json --against my-download.csv
   $ busbar verify december.html --genesis genesis.json
   $ busbar account show --key home.json --dir my-net --proof --out balance.json
@@ -45,7 +54,10 @@ export function register(program: Command): void {
   const command = program
     .command('verify')
     .description('verify the proofs in a statement, bill or other file, offline')
-    .argument('<file>', 'proofs (JSON), or a statement or sharing bill (JSON, HTML)')
+    .argument(
+      '<file>',
+      'proofs (JSON), a statement or sharing bill (JSON, HTML), or an invoice (PDF)',
+    )
     .option('--genesis <file>', 'genesis file of the chain')
     .option(
       '--header <hash>',
@@ -59,6 +71,12 @@ export function register(program: Command): void {
 }
 
 async function verify(file: string, options: VerifyOptions): Promise<void> {
+  if (isPdfFile(file)) {
+    const { reportPdf } = await import('../../../operator/src/invoicePdf/verify.js');
+    const isNamed = (options.header ?? options.dir ?? options.config) !== undefined;
+    const trust = isNamed ? findTrust(options) : ownGenesisIfThere(options)?.statement;
+    return reportPdf(file, trust, options);
+  }
   const bill = findBillFile(file);
   if (bill !== undefined) return reportBill(bill, findTrust(options), options);
   if (options.against !== undefined)

@@ -15,12 +15,15 @@ import type { KnownGenesis, KnownHeader } from '../../../rpc/src/statement/check
 import type { DataOptions } from '../data/options.js';
 import { readIntervalFiles } from '../intervals/read.js';
 import { printJson, printLine, ReportedFailure } from '../print.js';
-import { readText } from './read.js';
+import { readBytes, readText } from './read.js';
 import { MAX_STATEMENT_BYTES } from './statementFile.js';
 
 /** undefined: the file is something else. */
 export const findBillFile = (file: string): FoundBill | undefined =>
   findBill(readText(file, MAX_STATEMENT_BYTES));
+
+export const isPdfFile = (file: string): boolean =>
+  new TextDecoder().decode(readBytes(file, MAX_STATEMENT_BYTES).subarray(0, 5)) === '%PDF-';
 
 export interface BillOptions extends DataOptions {
   /** The member's own download from the DSO. */
@@ -28,14 +31,18 @@ export interface BillOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-interface Comparison {
+export interface Comparison {
   readonly series: readonly ComparedSeries[];
   /** What the reader of the download left out or assumed. */
   readonly notes: readonly string[];
 }
 
 /** Times without an offset are those of the community, unless the options say otherwise. */
-function compareFile({ books }: CheckedBill, path: string, options: DataOptions): Comparison {
+export function compareFile(
+  { books }: CheckedBill,
+  path: string,
+  options: DataOptions,
+): Comparison {
   const timezone = options.timezone ?? books.run.zone;
   const files = [...readIntervalFiles([path], { ...options, timezone })];
   const series = compareBill(
@@ -48,13 +55,13 @@ function compareFile({ books }: CheckedBill, path: string, options: DataOptions)
 /** `--json` lists all. */
 const MAX_LISTED = 20;
 
-function printSome(label: string, lines: readonly string[]): void {
+export function printSome(label: string, lines: readonly string[]): void {
   for (const line of lines.slice(0, MAX_LISTED)) printLine(`${label.padEnd(11)}${line}`);
   if (lines.length > MAX_LISTED)
     printLine(`${label.padEnd(11)}and ${lines.length - MAX_LISTED} more; --json lists all`);
 }
 
-function printComparison({ series, notes }: Comparison): void {
+export function printComparison({ series, notes }: Comparison): void {
   for (const {
     point,
     direction,

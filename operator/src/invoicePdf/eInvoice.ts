@@ -19,20 +19,23 @@ type Content = string | undefined | readonly Content[] | { readonly [name: strin
 export const cleanXmlText = (text: string): string =>
   text.replace(/[^\t\n\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd');
 
+function isEmpty(content: Content): boolean {
+  if (typeof content === 'object') return Object.values(content).every(isEmpty);
+  return (content ?? '').trim() === '';
+}
+
 /** Adds the prefix `ram`, and leaves out what is empty, which the standard forbids. */
-function qualify(content: Content): unknown {
-  // xmlbuilder2 would take "&lt;" in a name for an entity.
-  if (typeof content === 'string')
-    return content.trim() === '' ? undefined : cleanXmlText(content).replaceAll('&', '&amp;');
-  if (content === undefined) return undefined;
-  if (Array.isArray(content)) {
-    const items = content.map(qualify).filter((item) => item !== undefined);
-    return items.length === 0 ? undefined : items;
+function append(parent: ReturnType<typeof create>, name: string, content: Content): void {
+  if (content === undefined || isEmpty(content)) return;
+  if (Array.isArray(content)) for (const item of content) append(parent, name, item);
+  else if (name.startsWith('@')) parent.att(name.slice(1), String(content));
+  // xmlbuilder2 leaves an ampersand alone where it looks like an entity, as "&lt;" in a name does.
+  else if (name === '#') parent.txt(cleanXmlText(String(content)).replaceAll('&', '&amp;'));
+  else {
+    const element = parent.ele(name.includes(':') ? name : `ram:${name}`);
+    const fields = typeof content === 'string' ? { '#': content } : content;
+    for (const [field, inner] of Object.entries(fields)) append(element, field, inner);
   }
-  const fields = Object.entries(content)
-    .map(([name, inner]) => [/^[@#]|:/.test(name) ? name : `ram:${name}`, qualify(inner)])
-    .filter(([, inner]) => inner !== undefined);
-  return fields.length === 0 ? undefined : Object.fromEntries(fields);
 }
 
 const createDate = (day: string, prefix = 'udt'): Content => ({
@@ -157,33 +160,31 @@ function createSettlement(document: BillingDocument): Content {
 
 export function createEInvoice(document: BillingDocument): string {
   const sign = computeSign(document);
-  const invoice: Content = {
-    'rsm:CrossIndustryInvoice': {
-      '@xmlns:rsm': `${UNECE}:CrossIndustryInvoice:100`,
-      '@xmlns:ram': `${UNECE}:ReusableAggregateBusinessInformationEntity:100`,
-      '@xmlns:qdt': `${UNECE}:QualifiedDataType:100`,
-      '@xmlns:udt': `${UNECE}:UnqualifiedDataType:100`,
-      'rsm:ExchangedDocumentContext': {
-        GuidelineSpecifiedDocumentContextParameter: { ID: 'urn:cen.eu:en16931:2017' },
-      },
-      'rsm:ExchangedDocument': {
-        ID: document.number,
-        TypeCode: computeTypeCode(document),
-        IssueDateTime: createDate(document.date),
-        IncludedNote: document.remarks.map((remark) => ({ Content: remark })),
-      },
-      'rsm:SupplyChainTradeTransaction': {
-        IncludedSupplyChainTradeLineItem: document.lines.map((line, i) =>
-          createLine(line, i + 1, sign),
-        ),
-        ApplicableHeaderTradeAgreement: createParties(document),
-        ApplicableHeaderTradeDelivery: {
-          ActualDeliverySupplyChainEvent: { OccurrenceDateTime: createDate(document.to) },
-        },
-        ApplicableHeaderTradeSettlement: createSettlement(document),
-      },
+  const xml = create({ version: '1.0', encoding: 'UTF-8' });
+  append(xml, 'rsm:CrossIndustryInvoice', {
+    '@xmlns:rsm': `${UNECE}:CrossIndustryInvoice:100`,
+    '@xmlns:ram': `${UNECE}:ReusableAggregateBusinessInformationEntity:100`,
+    '@xmlns:qdt': `${UNECE}:QualifiedDataType:100`,
+    '@xmlns:udt': `${UNECE}:UnqualifiedDataType:100`,
+    'rsm:ExchangedDocumentContext': {
+      GuidelineSpecifiedDocumentContextParameter: { ID: 'urn:cen.eu:en16931:2017' },
     },
-  };
-  const xml = create({ version: '1.0', encoding: 'UTF-8' }, qualify(invoice) as object);
+    'rsm:ExchangedDocument': {
+      ID: document.number,
+      TypeCode: computeTypeCode(document),
+      IssueDateTime: createDate(document.date),
+      IncludedNote: document.remarks.map((remark) => ({ Content: remark })),
+    },
+    'rsm:SupplyChainTradeTransaction': {
+      IncludedSupplyChainTradeLineItem: document.lines.map((line, i) =>
+        createLine(line, i + 1, sign),
+      ),
+      ApplicableHeaderTradeAgreement: createParties(document),
+      ApplicableHeaderTradeDelivery: {
+        ActualDeliverySupplyChainEvent: { OccurrenceDateTime: createDate(document.to) },
+      },
+      ApplicableHeaderTradeSettlement: createSettlement(document),
+    },
+  });
   return xml.end({ prettyPrint: true });
 }

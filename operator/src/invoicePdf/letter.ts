@@ -12,6 +12,7 @@ import {
   BODY,
   COLOURS,
   computeLeading,
+  HEADING,
   PAGE,
   POINTS_PER_MM,
   type Sheet,
@@ -170,7 +171,11 @@ export function drawLetter(sheet: Sheet, printable: Printable): void {
   sheet.writeParagraph(notes, SMALL);
   const swissBill = createSwissBill(document);
   if (swissBill !== undefined) {
-    if (sheet.y > SWISS_BILL_TOP - 5) sheet.addPage();
+    if (sheet.y > SWISS_BILL_TOP - 5) {
+      sheet.addPage();
+      sheet.writeParagraph(`${findTitle(document)} ${document.number}`, HEADING);
+      sheet.writeParagraph(`${document.community.name} · ${document.member.name}`, SMALL);
+    }
     drawSwissBill(sheet, swissBill);
   }
   const { count } = sheet.pdf.bufferedPageRange();

@@ -25,12 +25,18 @@ function listCells(document: BillingDocument, line: DocumentLine): string[] {
   const { language } = document;
   const words = PDF_WORDS[language];
   const { microUnits, unit, price, netCents } = priceLine(line, computeSign(document));
+  // Unlike the e-invoice, the page can show a negative price.
+  const hasNegativePrice = microUnits < 0n && line.microUnits >= 0n;
   const decimals = unit === 'kWh' || microUnits % 1_000_000n !== 0n ? 3 : 0;
-  const count = written(printFixed(microUnits, 6), decimals, language);
+  const count = written(
+    printFixed(hasNegativePrice ? -microUnits : microUnits, 6),
+    decimals,
+    language,
+  );
   const unitName = unit === 'day' && count === '1' ? words.oneDay : words.units[unit];
   return [
     `${count} ${unitName}`.trim(),
-    price.replace('.', MARKS[language].decimal),
+    (hasNegativePrice ? '\u2212' : '') + price.replace('.', MARKS[language].decimal),
     line.vatCategory === 'S' ? formatRate(document, line.vatPpm) : '–',
     formatCents(document, netCents),
   ];

@@ -147,7 +147,7 @@ const zh: PdfWords = {
   preview: '预览',
   previewNote: '这是预览，不是正式账单。金额仍可能变化，请勿付款。',
   corrects: '更正 {date}的单据 {number}',
-  selfBilled: '买方开票（Self-billing）：本单据由社区就您供应的电量开具。',
+  selfBilled: '买方开票（Self-billing）：由社区就您的供电开具。',
   number: '编号',
   date: '日期',
   period: '计费周期',

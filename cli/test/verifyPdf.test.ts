@@ -1,0 +1,216 @@
+// `busbar verify` on invoices as PDF: valid ones, changed ones, and files that are no invoices.
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { after, test } from 'node:test';
+import { inflateSync } from 'node:zlib';
+import PDFDocument from 'pdfkit';
+import { headerHash } from '../../core/src/header.js';
+import { toHex } from '../../core/src/bytes.js';
+import { writeTerms } from '../../operator/src/billing/terms.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import type { Office } from '../../operator/src/console/route.js';
+import { MAX_STATEMENT_BYTES } from '../../operator/src/files/statementFile.js';
+import { E_INVOICE_FILE, PROOF_FILE } from '../../operator/src/invoicePdf/attachments.js';
+import { readClaims } from '../../operator/src/invoicePdf/claims.js';
+import { compareWithBill } from '../../operator/src/invoicePdf/compare.js';
+import { createEInvoice } from '../../operator/src/invoicePdf/eInvoice.js';
+import { renderPdf } from '../../operator/src/invoicePdf/render.js';
+import { listDocuments as listIssued } from '../../operator/src/invoices/documents.js';
+import { splitBill } from '../../operator/src/invoices/fromBill.js';
+import type { BillingDocument, DocumentProof } from '../../operator/src/invoices/model.js';
+import { openPrinter } from '../../operator/src/invoices/printable.js';
+import { closeBilling } from '../../operator/src/invoices/runs.js';
+import { releaseRuns } from '../../operator/src/invoices/runTable.js';
+import { writeRunFiles } from '../../operator/src/invoices/write.js';
+import { writeCommunity } from '../../operator/src/register/community.js';
+import { openRegister } from '../../operator/src/register/register.js';
+import { COMMUNITY, createDocument, MEMBER } from '../../operator/test/printables.js';
+import type { Bill } from '../../rpc/src/sharing/bill.js';
+import {
+  createCorrection,
+  createSecret,
+  type Draft,
+  GENESIS,
+  Operator,
+} from '../../rpc/test/sharing/operator.js';
+import * as verifyCommand from '../src/commands/verify.js';
+import { community as startPrepaid, moveIn, trade } from './community.js';
+import { runCommand } from './run.js';
+import { SharingCommunity } from './sharingCommunity.js';
+
+const dir = mkdtempSync(join(tmpdir(), 'busbar-pdf-'));
+after(() => rmSync(dir, { recursive: true }));
+
+const operator = new Operator().close({
+  invoices: (drafts) => drafts.push(createCorrection(drafts[0] as Draft, -150n)),
+});
+const [bill, , , , correction] = (await operator.issue(operator.drafts)) as Bill[] &
+  Record<0 | 4, Bill>;
+const WITH_GENESIS = ['--genesis', join(dir, 'genesis.json')] as const;
+writeFileSync(WITH_GENESIS[1], JSON.stringify(GENESIS));
+
+function verify(pdf: Uint8Array, options: readonly string[] = WITH_GENESIS) {
+  const file = join(dir, 'invoice.pdf');
+  writeFileSync(file, pdf);
+  return runCommand([verifyCommand], ['verify', file, ...options]);
+}
+
+const listDocuments = ({ invoice }: Bill): BillingDocument[] =>
+  splitBill(invoice).map((part) =>
+    createDocument({
+      ...{ ...part, date: invoice.date, from: invoice.from, to: invoice.to },
+      lines: part.lines.map((line) => ({ ...line, text: line.kind, detail: '' })),
+      community: { ...COMMUNITY, ...invoice.issuer },
+      member: { ...MEMBER, ...invoice.member, vat: 'private' },
+    }),
+  );
+const [invoice] = listDocuments(bill) as [BillingDocument];
+
+const print = (document: BillingDocument, proof: DocumentProof = { kind: 'bill', bill }) =>
+  renderPdf({ document, proof, days: [], footer: '' });
+
+function createForeignPdf(files: Record<string, string>): Promise<Buffer> {
+  const pdf = new PDFDocument().text(`${invoice.number} You pay 9.99 EUR Total 9.99 EUR`);
+  for (const [name, text] of Object.entries(files)) pdf.file(Buffer.from(text), { name });
+  pdf.end();
+  return buffer(pdf);
+}
+
+test('a valid invoice prints its proved total', async () => {
+  const { code, out } = await verify(await print(invoice));
+  assert.equal(code, undefined, out);
+  assert.match(out, /^document +2025-1, total 3\.06 EUR: you pay 3\.06 EUR$/m);
+  assert.match(out, /^page .* total 3\.06 EUR.*\nvalid .*\n$/m);
+});
+
+test('the PDFs of a real close hold: of a prosumer, and corrections of both signs', async (t) => {
+  const community = await SharingCommunity.start({ members: [['1C'], ['2C', '2G']] });
+  t.after(() => community.stop());
+  const { register, actor, node } = community;
+  const { address, country, vatId, iban } = COMMUNITY;
+  writeCommunity(register, { address, country, vatId, iban, language: 'zh' });
+  const importDay = (day: string, kwh: string, version: string): void =>
+    community.import(
+      { day, version, point: '1C', kwh: { 12: kwh } },
+      { day, version, point: '2C', kwh: { 12: '1' } },
+      { day, version, point: '2G', kwh: { 12: '9' } },
+    );
+  importDay('2025-04-01', '5', '2025-06-01T00:00:00Z');
+  await community.close('2025-04-01');
+  importDay('2025-04-01', '3', '2025-07-01T00:00:00Z');
+  importDay('2025-04-02', '4', '2025-07-01T00:00:00Z');
+  await community.close('2025-04-02');
+  const office = { register, client: actor.client };
+  const { files } = await writeRunFiles(office, { out: node.file('pdfs') });
+  const totals: string[] = [];
+  for (const { file } of files) {
+    const { out } = await verify(readFileSync(file), ['--json']);
+    const { selfConsistent, faults, document } = JSON.parse(out);
+    assert.deepEqual({ selfConsistent, faults }, { selfConsistent: true, faults: [] });
+    totals.push(document.grossCents);
+  }
+  assert.deepEqual(totals.sort(), ['-40', '-50', '20', '20', '80']);
+});
+
+test('without a genesis file or header, a PDF is self-consistent only', async () => {
+  const pdf = await print(invoice);
+  const { code, out } = await verify(pdf, []);
+  assert.equal(code, undefined);
+  assert.match(out, /^self-consistent only/m);
+  assert.doesNotMatch(out, /^valid|signed by/m);
+  const { valid, selfConsistent } = JSON.parse((await verify(pdf, ['--json'])).out);
+  assert.deepEqual({ valid, selfConsistent }, { valid: false, selfConsistent: true });
+  assert.equal((await verify(pdf, ['--header', '00'.repeat(32)])).code, 'NOT_FOUND');
+});
+
+test("a PDF has its own opening key, and nowhere the member's secret", async () => {
+  const raw = Buffer.from(await print(invoice)).toString('latin1');
+  const streams = [...raw.matchAll(/FlateDecode[^>]*>>\nstream\n(.*?)\nendstream/gs)];
+  const all =
+    raw +
+    streams.map(([, data = '']) => inflateSync(Buffer.from(data, 'latin1')).toString('latin1'));
+  assert.ok(all.includes(bill.openingKey));
+  const secret = Buffer.from(createSecret((operator.drafts[0] as Draft).to));
+  for (const form of ['hex', 'base64', 'latin1'] as const)
+    assert.ok(!all.includes(secret.toString(form)), form);
+  assert.notEqual(correction.openingKey, bill.openingKey);
+});
+
+test('an e-invoice that differs from the proof is refused, and the field is named', async () => {
+  const { code, out } = await verify(await print({ ...invoice, grossCents: 406n, dueCents: 406n }));
+  assert.equal(code, 'BAD_PROOF');
+  assert.match(out, /^wrong +total: the e-invoice has "4\.06", but the proof gives "3\.06"$/m);
+  const booked = { ...bill.invoice, issuer: { ...bill.invoice.issuer, iban: MEMBER.iban } };
+  const changes: Record<string, Partial<BillingDocument>> = {
+    number: { number: '2025-9' },
+    buyer: { member: { ...invoice.member, name: 'Member 9' } },
+    account: { community: { ...invoice.community, iban: COMMUNITY.iban } },
+    'amount due': { dueCents: 1n },
+  };
+  for (const [name, change] of Object.entries(changes)) {
+    const claims = readClaims(createEInvoice({ ...invoice, ...change }));
+    const { faults } = compareWithBill(claims, booked);
+    assert.deepEqual(
+      faults.map((fault) => fault.split(':')[0]),
+      [name],
+    );
+  }
+});
+
+test('a changed proof and an exchanged page are refused', async () => {
+  const renamed = { ...bill.invoice, member: { ...bill.invoice.member, name: 'Member 9' } };
+  const forged = { ...bill, invoice: renamed };
+  const [document] = listDocuments(forged) as [BillingDocument];
+  const changed = await verify(await print(document, { kind: 'bill', bill: forged }), []);
+  assert.equal(changed.code, 'BAD_PROOF');
+  assert.match(changed.out, /not the one whose hash is on the chain/);
+  const files = { [PROOF_FILE]: JSON.stringify(bill), [E_INVOICE_FILE]: createEInvoice(invoice) };
+  const exchanged = await verify(await createForeignPdf(files));
+  assert.equal(exchanged.code, 'BAD_PROOF');
+  assert.match(exchanged.out, /^wrong +the page does not show the total/m);
+});
+
+test('foreign, damaged and oversized PDFs get a clear error', async () => {
+  const cases = [
+    [await createForeignPdf({}), /^FILE_FORMAT .*contains no proof/],
+    [(await print(invoice)).subarray(0, 3000), /^FILE_FORMAT .*damaged, cut off/],
+    [await createForeignPdf({ [PROOF_FILE]: '{', [E_INVOICE_FILE]: ' ' }), /proof .* is damaged/],
+    [await createForeignPdf({ [PROOF_FILE]: ' '.repeat(MAX_STATEMENT_BYTES + 1) }), /^TOO_LARGE/],
+  ] as const;
+  for (const [pdf, expected] of cases) {
+    const { code, message } = await verify(pdf);
+    assert.match(`${code} ${message}`, expected);
+  }
+});
+
+test('a prepaid invoice proves what was settled, and names the added lines', async (t) => {
+  const { node, run } = await startPrepaid(t, []);
+  trade(run);
+  moveIn(run);
+  const register = openRegister(node.dir, { create: true, now: () => Date.UTC(2026, 0, 15) });
+  try {
+    const office = { register, client: openClient({ dir: node.dir }) } as Office;
+    writeTerms(register, { vatPercent: '19', creditVatPercent: '19', monthlyFee: '31' });
+    await closeBilling(office, { to: '1970-01-01' });
+    releaseRuns(register, [1]);
+    const printer = await openPrinter(office, 1);
+    const [charges, credits] = await Promise.all(
+      listIssued(register).slice(0, 2).map(printer.load),
+    );
+    assert.ok(charges?.proof?.kind === 'statement' && credits?.document.side === 'credits');
+    const header = Buffer.from(charges.proof.statement.proof.hops.at(-1)?.header ?? '', 'hex');
+    const trust = ['--header', toHex(headerHash(header))];
+    const { out } = await verify(await renderPdf(charges), trust);
+    assert.match(out, /^valid /m);
+    assert.deepEqual(out.match(/the line .*/g), ['the line "Membership fee" of 1.00']);
+    assert.match((await verify(await renderPdf(credits), trust)).out, /^valid /m);
+    const document = { ...charges.document, prepaidCents: 1n };
+    const changed = await verify(await renderPdf({ ...charges, document }), trust);
+    assert.match(changed.out, /^wrong +prepaid amount: the e-invoice has "0\.01"/m);
+  } finally {
+    register.close();
+  }
+});

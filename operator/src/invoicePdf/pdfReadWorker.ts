@@ -1,0 +1,33 @@
+// Reads a PDF's attachments and text with PDF.js, in a thread that read.ts can stop. It answers
+// undefined for a file that it cannot read. Versions of unpdf after 1.7 need Node.js 22.
+import { parentPort, workerData } from 'node:worker_threads';
+import { extractText, getDocumentProxy, getResolvedPDFJS } from 'unpdf';
+
+export interface PdfRequest {
+  readonly bytes: Uint8Array;
+  /** The attachments to unpack. */
+  readonly names: readonly string[];
+  readonly maxPages: number;
+}
+
+export interface PdfContent {
+  readonly attachments: readonly { readonly name: string; readonly bytes: Uint8Array }[];
+  /** Empty beyond `maxPages` pages. It includes text that is invisible or covered. */
+  readonly text: string;
+}
+
+type Attachments = Record<string, { readonly filename: string; readonly content?: Uint8Array }>;
+
+async function readContent({ bytes, names, maxPages }: PdfRequest): Promise<PdfContent> {
+  const pdf = await getDocumentProxy(bytes, { verbosity: 0 });
+  const all = ((await pdf.getAttachments()) ?? {}) as Attachments;
+  const attachments = Object.values(all)
+    .filter(({ filename }) => names.includes(filename))
+    .map(({ filename, content }) => ({ name: filename, bytes: content ?? new Uint8Array() }));
+  if (pdf.numPages > maxPages) return { attachments, text: '' };
+  return { attachments, text: (await extractText(pdf, { mergePages: true })).text };
+}
+
+// A library that does not load is our fault, and must not be reported as a damaged file.
+await getResolvedPDFJS();
+parentPort?.postMessage(await readContent(workerData as PdfRequest).catch(() => undefined));
