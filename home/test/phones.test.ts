@@ -11,6 +11,8 @@ import { addressesIn, isNear } from '../src/phones/address.js';
 import { PhoneBook } from '../src/phones/book.js';
 import { identityFor } from '../src/phones/certificate.js';
 import { Phones, type PhonesOptions } from '../src/phones/phones.js';
+import { Reception, type RunningHome } from '../src/run/reception.js';
+import { household, type HouseholdOptions } from '../src/serve/household.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 
 const LOCAL = '127.0.0.1';
@@ -68,6 +70,23 @@ function homeWithPhones(t: TestContext, { addresses, ...options }: Options = {})
   };
   return { start, post, pair, told, paths };
 }
+
+test('a paired phone may read, but may not set the home up', async (t) => {
+  const setup = { my_payee: () => ({ payee: null }), my_meter: () => ({ kind: 'post' }) };
+  const options = { account: new Uint8Array(20), keeper: {}, phones: {}, setup };
+  const rpc = household(options as unknown as HouseholdOptions, assert.ifError);
+  const reception = new Reception();
+  reception.open({ rpc } as unknown as RunningHome);
+  const { start, post, pair } = homeWithPhones(t, { answer: reception.answer });
+  const { code, address } = await start().keeper.my_phone_add({});
+  const { token = '' } = (await pair(address, code)).result ?? {};
+  const create = (method: string) => ({ jsonrpc: '2.0', id: 1, method, params: {} });
+  assert.match((await post(address, { token, body: create('my_payee') })).text, /"payee":null/);
+  for (const method of ['my_meter', 'my_meter_try', 'my_meter_save', 'my_payee_set'])
+    assert.match((await post(address, { token, body: create(method) })).text, /RPC_TOKEN/, method);
+  const asked = { path: '/', text: JSON.stringify(create('my_meter')), signature: undefined };
+  assert.match((await reception.answer(asked)).text ?? '', /"kind":"post"/);
+});
 
 test('a phone with the code gets in until it is removed; nobody else learns a thing', async (t) => {
   const { start, post, pair, told, paths } = homeWithPhones(t);

@@ -21,6 +21,7 @@ import type { FirstReading, House } from '../../../home/src/join/request.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { simulatedHome } from '../../../home/src/meters/simulated.js';
 import { meterNumberIn } from '../../../operator/src/members/meterBinding.js';
+import { askForMeter } from '../../../operator/src/meters/ask.js';
 import { energyIn, pointed } from '../../../operator/src/arguments.js';
 import { askLine } from '../../../operator/src/signing/askLine.js';
 import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
@@ -32,7 +33,8 @@ import { withPassword } from '../options/signing.js';
 const HELP = `
 FILE is the invitation from your operator, or the text of its QR code. The command shows six digits,
 which you read out to the operator, and waits until the operator has admitted your home. You can
-repeat the command at any time.
+repeat the command at any time. At a terminal it asks for the meter's number and registers, unless
+you give all three, and then how the meter is read.
 
 ${PRIVACY_NOTICE.join('\n')}
 
@@ -119,7 +121,7 @@ async function join(file: string, options: JoinOptions): Promise<void> {
   const name = options.name ?? whose ?? basename(dir);
   for (const line of PRIVACY_NOTICE) printDiagnostic(line);
   const { house, reading } = await houseOf(options);
-  const meter = meterOf(options, house);
+  const meter = await meterOf(options, house);
   const keys = await keysOf({ dir, name }, invitation, options);
   let trouble = '';
   const account = await joinChain({
@@ -152,8 +154,11 @@ const startOf = (dir: string): string =>
 
 const isAtWork = (dir: string): boolean => existsSync(homePaths(dir).settings);
 
-function meterOf({ simulated, roof }: JoinOptions, { number }: House): MeterSettings {
-  if (simulated !== true) return { kind: 'post' };
+async function meterOf(options: JoinOptions, { number }: House): Promise<MeterSettings> {
+  const { simulated, roof } = options;
+  // A command line that gives every answer asks nothing, also at a terminal.
+  const isScripted = [options.number, options.import, options.export].every((one) => one);
+  if (simulated !== true) return isScripted ? { kind: 'post' } : askForMeter();
   const roofKw = Number(energyIn(pointed(roof), 'roof')) / 1000;
   if (roofKw <= MOST_ROOF_KW) return simulatedHome(number, roofKw);
   throw new ProtocolError('USAGE', `--roof: expected at most ${MOST_ROOF_KW} kW`);

@@ -12,14 +12,14 @@ import { readJsonIfThere } from '../../../home/src/folder/durable.js';
 import { readKeys } from '../../../home/src/folder/keys.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import {
+  changeSettings,
   type HomeSettings,
   readSettings,
-  writeSettings,
 } from '../../../home/src/folder/settings.js';
 import { type Link, openLinks } from '../../../home/src/link/link.js';
 import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { printReference, referenceOf } from '../../../home/src/money/reference.js';
-import { ibanIn, transferCode } from '../../../home/src/money/transfer.js';
+import { parsePayee, transferCode } from '../../../home/src/money/transfer.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';
@@ -130,20 +130,21 @@ function topup(text: string, options: TopupOptions): void {
 function payeeOf(dir: string, { iban, payee }: TopupOptions): HomeSettings['payee'] {
   const settings = readSettings(dir);
   if (iban === undefined && payee === undefined) return settings.payee;
-  const sound = ibanIn(iban ?? settings.payee?.iban ?? '');
-  const name = (payee ?? settings.payee?.name ?? '').replace(/\p{Cc}/gu, ' ').trim();
-  if (sound === undefined)
+  const found = parsePayee({
+    iban: iban ?? settings.payee?.iban ?? '',
+    name: payee ?? settings.payee?.name ?? '',
+  });
+  if (found === 'iban')
     throw new ProtocolError(
       'USAGE',
       '--iban: this is not a valid IBAN; check it for typing errors',
     );
-  if (name === '' || name.length > 70)
+  if (found === 'name')
     throw new ProtocolError(
       'USAGE',
       '--payee: expected the name of the account holder, 1 to 70 characters',
     );
-  const found = { name, iban: sound };
-  writeSettings(dir, { ...settings, payee: found });
+  changeSettings(dir, { payee: found });
   return found;
 }
 

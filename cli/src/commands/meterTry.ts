@@ -4,8 +4,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type Meter, type MeterShows, meterFault } from '../../../home/src/meters/meter.js';
-import { openMeter } from '../../../home/src/meters/open.js';
+import { readFirstValue } from '../../../home/src/meters/firstValue.js';
 import { countIn } from '../../../operator/src/arguments.js';
 import { readMeterFile, type WrittenMeter } from '../../../operator/src/meters/file.js';
 import {
@@ -31,8 +30,6 @@ interface TryOptions extends WireFlags {
 
 const KINDS = ['dlt645', 'p1', 'sml', 'iec62056', 'modbus', 'mqtt'];
 const MOST_SECONDS = 3600;
-/** From then on a person wonders. */
-const SLOW_MS = 3000;
 
 const HELP = `
 Give either a kind of meter or a file. The file can be a home.json, or contain only the value of its
@@ -86,48 +83,16 @@ function byFile(file: string, options: TryOptions): WrittenMeter {
   return readMeterFile(file);
 }
 
-/** Throws METER_FAULT with the first trouble. */
-async function firstValue(
-  { settings, dir }: WrittenMeter,
-  seconds: number,
-  needs: 'import' | 'export',
-) {
-  let meter: Meter | undefined;
-  const timers: NodeJS.Timeout[] = [];
-  try {
-    const shown = await new Promise<MeterShows>((take, fail) => {
-      const trouble = (why: string): void => fail(meterFault(why));
-      const late =
-        `the meter sent no value in ${seconds} s: check the settings, or wait longer with ` +
-        '--seconds';
-      timers.push(
-        setTimeout(() => trouble(`${meter?.about}: ${late}`), seconds * 1000),
-        setTimeout(() => printDiagnostic(`Waiting for ${meter?.about} ...`), SLOW_MS),
-      );
-      const began = { atMs: Date.now(), importWh: 0n, exportWh: 0n };
-      const clock = { now: Date.now, chainAt: (wallMs: number) => wallMs, everyMs: SLOW_MS };
-      openMeter(settings, { dir, began, needs, take, trouble, ...clock }).then((opened) => {
-        meter = opened;
-      }, fail);
-    });
-    return { shown, about: meter?.about ?? settings.kind, counts: meter?.counts };
-  } finally {
-    for (const timer of timers) clearTimeout(timer);
-    // A value may come before the opening has returned.
-    setImmediate(() => meter?.close());
-  }
-}
-
 async function tryMeter(what: string, options: TryOptions): Promise<void> {
   const named = KINDS.includes(what) ? byFlags(what, options) : byFile(what, options);
   const seconds = countIn(options.seconds, 'seconds');
   if (seconds < 1 || seconds > MOST_SECONDS)
     throw new ProtocolError('USAGE', `--seconds: expected 1 to ${MOST_SECONDS}`);
-  const { shown, about, counts } = await firstValue(
-    named,
-    seconds,
-    options.roof ? 'export' : 'import',
-  );
+  const { shown, about, counts } = await readFirstValue(named.settings, {
+    ...{ dir: named.dir, seconds, needs: options.roof ? 'export' : 'import' },
+    advice: 'check the settings, or wait longer with --seconds',
+    onSlow: (meter) => printDiagnostic(`Waiting for ${meter} ...`),
+  });
   const { importWh, exportWh } = shown;
   // Addresses of devices may hold passwords, and this output gets pasted into questions.
   const meter = named.settings.kind === 'poll' ? undefined : named.written;

@@ -73,6 +73,17 @@ export function readSettings(dir: string): HomeSettings {
   );
 }
 
+/** Replaces some fields and leaves the others as they are written. Throws STORE_WRITE. */
+export function changeSettings(
+  dir: string,
+  changes: { readonly meter?: object; readonly payee?: HomeSettings['payee'] },
+): void {
+  // A file that somebody is editing must not be replaced by the changes alone.
+  readSettings(dir);
+  const path = homePaths(dir).settings;
+  writeJsonDurably(path, { ...(readJsonIfThere(path) as object), ...changes });
+}
+
 /** Throws STORE_WRITE. */
 export const writeSettings = (dir: string, settings: z.input<typeof form>): void =>
   writeJsonDurably(homePaths(dir).settings, settings);

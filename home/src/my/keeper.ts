@@ -6,15 +6,19 @@ import { present } from '../../../core/src/assert.js';
 import { CODES, ProtocolError } from '../../../core/src/errors.js';
 import { MY_MAX_NEWS } from '../../../core/src/limits.js';
 import type { MarketTerms } from '../../../core/src/marketTerms.js';
-import { HOUR_MS } from '../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { Agent } from '../agent/agent.js';
 import type { Bid } from '../agent/bid.js';
+import type { Steward } from '../agent/devices/steward.js';
+import { MemoryKeep } from '../agent/keep.js';
 import type { Outlook, Plan } from '../agent/outlook.js';
 import type { Past, Registers } from '../agent/past.js';
 import { listPricesAhead, remarksOn } from '../agent/remarks.js';
 import type { Terms } from '../agent/terms.js';
 import type { Billed } from '../run/bill.js';
+import { DayBook } from './dayBook.js';
+import { addBatteryPlan, describeDevices } from './devices.js';
 import type { Flows } from './flows.js';
 import { Hand, type HandOptions } from './hand.js';
 import type { MyFlow, MyHomeAnswer, MyKeeper, MyPlan, MyTerms } from './my.js';
@@ -32,6 +36,11 @@ export interface KeeperOptions
   readonly aside: () => ((startMs: number) => Aside) | undefined;
   /** Bills of the periods that began in a span of chain time. */
   readonly billed: (fromMs: number, toMs: number) => readonly Billed[] | Promise<readonly Billed[]>;
+  /** Absent: the keeper knows only the days of which it still has single periods. */
+  readonly days?: DayBook;
+  readonly steward?: Steward | undefined;
+  /** Whether the meter ever sent a value; undefined: not known yet. */
+  readonly hasReadings?: () => boolean | undefined;
   readonly terms: {
     readonly read: () => Terms;
     readonly change: (changes: Partial<Terms>) => void;
@@ -54,11 +63,16 @@ const NEWS = 50;
 export class Keeper implements MyKeeper {
   readonly #options: KeeperOptions;
   readonly #hand: Hand;
+  readonly #days: DayBook;
   #outlook: { readonly of: Agent; readonly outlook: Outlook } | undefined;
 
   constructor(options: KeeperOptions) {
     this.#options = options;
     this.#hand = new Hand(options);
+    const listPeriods = async (fromMs: number, toMs: number) =>
+      (await this.my_periods({ from: BigInt(fromMs), to: BigInt(Math.floor(toMs)) })).periods;
+    const { timeZone } = options.chain;
+    this.#days = options.days ?? new DayBook({ keep: new MemoryKeep(), timeZone, listPeriods });
   }
 
   readonly my_home: MyKeeper['my_home'] = () => {
@@ -71,13 +85,14 @@ export class Keeper implements MyKeeper {
       market: id && mechanism ? { id, mechanism, periodMs: String(periodMs) } : null,
       terms: shownTerms(terms.read()),
       flow: this.#flow(),
+      meterReported: this.#hasMeterReported(),
       attention: attention(),
       nodes: nodes(),
     };
   };
 
   readonly my_periods: MyKeeper['my_periods'] = async ({ from, to, by }) => {
-    const { market: find, clock, past, shown, billed, chain, aside } = this.#options;
+    const { market: find, clock, past, shown, billed, chain, aside, steward } = this.#options;
     const market = find();
     if (market === undefined) return { periods: [] };
     const [fromMs, toMs, nowMs] = [Number(from), Number(to), clock.now()];
@@ -85,9 +100,24 @@ export class Keeper implements MyKeeper {
     const span = { fromMs, toMs, nowMs, periodMs: Number(market.periodMs) };
     if (by === undefined) await outlook?.prepare(toMs, nowMs);
     const bills = await billed(fromMs, toMs);
-    const known = { past, shown: shown(), bills, outlook, aside: aside() };
+    const known = {
+      past,
+      shown: shown(),
+      bills,
+      outlook,
+      aside: addBatteryPlan(aside(), steward, nowMs),
+    };
     return { periods: periodsOf({ ...span, by, ...known }, chain) };
   };
+
+  readonly my_days: MyKeeper['my_days'] = async ({ from, to }) => {
+    const [fromMs, toMs] = [Number(from), Number(to)];
+    checkSpan({ fromMs, toMs }, DAY_MS);
+    return { days: await this.#days.list(fromMs, toMs, this.#options.clock.now()) };
+  };
+
+  readonly my_devices: MyKeeper['my_devices'] = () =>
+    describeDevices(this.#options.steward, this.#options.clock.now());
 
   readonly my_forecasts: MyKeeper['my_forecasts'] = async ({ from, to }) => {
     const { market, clock } = this.#options;
@@ -174,6 +204,11 @@ export class Keeper implements MyKeeper {
       price: String(bid?.price ?? 0),
       lasts: lasts === undefined ? null : String(lasts),
     };
+  }
+
+  #hasMeterReported(): boolean {
+    const { past, hasReadings } = this.#options;
+    return hasReadings?.() !== false || past.since(0).length > 0;
   }
 
   #look(): Outlook | undefined {

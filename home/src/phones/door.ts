@@ -75,7 +75,7 @@ function doorOf(options: PhoneDoorOptions): Door {
       // What a meter posts and commands say is for this machine alone.
       if (asked.path !== '/')
         return refusal(404, 'NOT_FOUND', 'phones must send their requests to /');
-      return answer(asked);
+      return answer({ ...asked, isPhone: true });
     },
   };
 }

@@ -1,6 +1,7 @@
 // A meter as the program of a home or a gateway has it: what it shows becomes registers at the
 // ends of periods, which are on the disk before anybody sends them, and somebody is told when it is
 // silent.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -12,7 +13,7 @@ import { describeFall, describeFinding, STALL_REMEDY } from '../meters/advice.js
 import { type ChainMeter, whyNotCarried } from '../meters/carried.js';
 import { Counter, type Finding } from '../meters/counter.js';
 import { openCounterStore } from '../meters/counterState.js';
-import type { Meter, MeterShows } from '../meters/meter.js';
+import type { Meter, MeterContext, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { Flows } from '../my/flows.js';
@@ -44,6 +45,8 @@ const DISCARD_LOG_MS = 3_600_000;
 const LOOKS_PER_PERIOD = 20;
 const MOST_MS = 1000;
 const LEAST_MS = 50;
+/** Closing a serial device returns before the system has released it. */
+const RELEASE_MS = 500;
 const BEGAN = 'simulated';
 const PERIOD = 'periodMs';
 const UNHEARD = 'no value has been received yet';
@@ -53,6 +56,8 @@ export class Gauge {
   readonly flows = new Flows();
   readonly behind: BehindMeters;
   readonly #options: GaugeOptions;
+  #settings: MeterSettings;
+  #context: MeterContext | undefined;
   #meter: Meter | undefined;
   #isClosed = false;
   #isFallen = false;
@@ -65,6 +70,7 @@ export class Gauge {
   constructor(options: GaugeOptions) {
     const { past, home, keep, events, behind = {}, onCounted } = options;
     this.#options = options;
+    this.#settings = options.settings;
     const kept = new Map(keep.entries()).get(PERIOD);
     this.#keptPeriodMs = kept === undefined ? undefined : Number(kept);
     const periodMs = (): number | undefined => this.#periodMs;
@@ -100,6 +106,10 @@ export class Gauge {
     });
   }
 
+  get settings(): MeterSettings {
+    return this.#settings;
+  }
+
   get about(): string {
     return this.#meter?.about ?? 'not connected yet';
   }
@@ -123,7 +133,7 @@ export class Gauge {
 
   /** `known`: what the chain has of the meter. Throws what is wrong with the settings. */
   async open(known: ChainRegisters): Promise<void> {
-    const { dir, settings, home, market, events } = this.#options;
+    const { dir, home, market, events } = this.#options;
     const { clock } = home;
     const periodMs = Number(market()?.periodMs ?? 900_000) / clock.rate;
     const context = {
@@ -133,7 +143,7 @@ export class Gauge {
       began: this.#began(known),
       everyMs: Math.max(LEAST_MS, Math.min(MOST_MS, periodMs / LOOKS_PER_PERIOD)),
     };
-    this.#meter = await openMeter(settings, {
+    this.#context = {
       ...{ ...context, take: this.#take },
       takeRoof: (shown) => this.behind.note('roof', shown),
       trouble: (why) => {
@@ -142,9 +152,48 @@ export class Gauge {
           events.tell('warning', 'meter', why);
         this.#trouble = why;
       },
-    });
+    };
+    this.#meter = await openMeter(this.#settings, this.#context);
     await this.behind.open(context);
     if (this.#isClosed) this.close();
+  }
+
+  /** Reads the meter in another way from now on. Throws what is wrong with the settings. */
+  switchTo(settings: MeterSettings): Promise<void> {
+    return this.pause(async () => {
+      this.#settings = settings;
+      this.#trouble = UNHEARD;
+    });
+  }
+
+  /** Leaves the meter's connection to `work`, and opens it again afterwards. */
+  async pause<T>(work: () => Promise<T>): Promise<T> {
+    const wasWired = this.#meter?.counts !== undefined;
+    this.#meter?.close();
+    this.#meter = undefined;
+    try {
+      if (wasWired) await sleep(RELEASE_MS);
+      return await work();
+    } finally {
+      await this.#reopen();
+    }
+  }
+
+  async #reopen(): Promise<void> {
+    if (this.#context === undefined || this.#isClosed) return;
+    const meter = await openMeter(this.#settings, this.#context);
+    // Two pauses may overlap, and the home may stop meanwhile.
+    this.#meter?.close();
+    this.#meter = meter;
+    if (this.#isClosed) meter.close();
+  }
+
+  /** Why the chain would refuse these registers now; undefined: it would take them. */
+  checkValue(registers: Omit<MeterShows, 'atMs'>): string | undefined {
+    const chain = this.#options.onChain();
+    const shown = { ...registers, atMs: this.#options.home.clock.now() };
+    if (chain === undefined) return undefined;
+    return this.#followsChain(shown) ? whyNotCarried(chain, shown) : describeFall(shown, chain);
   }
 
   get post(): Meter['post'] {
@@ -260,8 +309,7 @@ export class Gauge {
       const [atMs = 0n, ...rest] = value.split(' ').map(BigInt);
       return { atMs: Number(atMs), importWh: rest[0] ?? 0n, exportWh: rest[1] ?? 0n };
     }
-    if (this.#options.settings.kind === 'simulated')
-      keep.put(BEGAN, [endMs, importWh, exportWh].join(' '));
+    if (this.#settings.kind === 'simulated') keep.put(BEGAN, [endMs, importWh, exportWh].join(' '));
     return { atMs: Number(endMs), importWh, exportWh };
   }
 }

@@ -1,6 +1,7 @@
 // The keeper of a running home (my/keeper.ts): what it hands to it.
 import { toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE, printMinimal } from '../../../core/src/decimal.js';
+import type { Steward } from '../agent/devices/steward.js';
 import type { Past } from '../agent/past.js';
 import { parseTerms as termsIn, type Terms } from '../agent/terms.js';
 import type { Wallet } from '../agent/wallet.js';
@@ -8,6 +9,7 @@ import type { HomeChain } from '../chain.js';
 import type { HomeEvents } from '../events.js';
 import type { NewsFile } from '../folder/newsFile.js';
 import { changeTerms, readTerms, type WrittenTerms } from '../folder/terms.js';
+import type { DayBook } from '../my/dayBook.js';
 import { Keeper } from '../my/keeper.js';
 import type { MyHomeAnswer } from '../my/my.js';
 import type { Nodes, NodeStanding } from '../nodes.js';
@@ -21,11 +23,13 @@ export interface OwnerOptions {
   readonly wallet: Wallet;
   readonly home: HomeChain;
   readonly trading: Trading;
-  readonly gauge: Pick<Gauge, 'behind' | 'flows'>;
+  readonly gauge: Pick<Gauge, 'behind' | 'flows' | 'counter'>;
   readonly past: Past;
   readonly news: NewsFile;
   readonly events: HomeEvents;
   readonly nodes: Nodes;
+  readonly days: DayBook;
+  readonly steward: Steward | undefined;
 }
 
 export function keeperOf(options: OwnerOptions): Keeper {
@@ -50,6 +54,8 @@ export function keeperOf(options: OwnerOptions): Keeper {
     market: () => trading.market,
     marketTerms: () => home.chain.terms,
     aside: () => gauge.behind.aside,
+    ...{ days: options.days, steward: options.steward },
+    hasReadings: () => gauge.counter.newest !== undefined || trading.hasReadings,
     shown: () => gauge.flows.home.newest,
     billed: (fromMs, toMs) => trading.bill.between(fromMs, toMs),
     terms: {

@@ -36,11 +36,13 @@ import { type OwnFunctions, ownFunctions } from '../own.js';
 import { Phones } from '../phones/phones.js';
 import type { HouseholdOptions } from '../serve/household.js';
 import { type OpenDoor, openDoor } from '../serve/door.js';
+import type { SetupOptions } from '../setup/setup.js';
 import { Gauge } from './gauge.js';
+import { History } from './history.js';
 import { findLiveMarket, LiveSender } from './live.js';
 import type { OwnerOptions } from './owner.js';
 import { Outbound } from './outbound.js';
-import { Reception } from './reception.js';
+import { Reception, type RunningHome } from './reception.js';
 import { type HomeStatus, statusOf } from './status.js';
 import { Trading } from './trading.js';
 import { AccountWatch } from './watch.js';
@@ -128,6 +130,8 @@ export class Program {
   readonly #trading: Trading;
   readonly #watch: AccountWatch;
   readonly #gauge: Gauge;
+  readonly #history: History;
+  readonly #closing = new AbortController();
   readonly #live: LiveSender;
   readonly #alerts: RunningAlerts;
   readonly #news: NewsFile;
@@ -174,15 +178,17 @@ export class Program {
     // The page shows a battery by its meter: one that reports needs no other.
     if (loaded.devices !== undefined && settings.battery === undefined)
       loaded.devices.onBattery = (shown) => this.#gauge.behind.note('battery', shown);
+    this.#history = new History({ home, keep, past, gauge: this.#gauge, trading: this.#trading });
     this.#live = createLiveSender(loaded, past);
     this.#phones = phonesOf(loaded, reception);
     const asking = { account: wallet.id, state, nodes: this.#nodes, phones: this.#phones.keeper };
     const owner = {
       ...{ dir, home, past, events, name: settings.name, wallet },
       ...{ trading: this.#trading, gauge: this.#gauge, news: this.#news, nodes: this.#nodes },
+      ...{ days: this.#history.days, steward: loaded.devices?.steward },
     };
     reception.open({
-      rpc: answering(asking, owner),
+      rpc: answering(asking, owner, { dir, gauge: this.#gauge, signal: this.#closing.signal }),
       post: (behind) =>
         behind === undefined ? this.#gauge.post : this.#gauge.behind.postOf(behind),
       devices: loaded.devices,
@@ -243,6 +249,7 @@ export class Program {
 
   async close(): Promise<void> {
     clearTimeout(this.#timer);
+    this.#closing.abort();
     this.#watch.close();
     this.#loaded.devices?.close();
     await this.#alerts.close();
@@ -317,13 +324,13 @@ export class Program {
     this.#trading.turn().catch(this.#fail);
     this.#loaded.devices?.turn();
     if (this.#trading.known !== undefined) this.#watch.turn();
-    const { settings } = this.#loaded;
     // A real meter counts on while no node answers.
     const meter =
       this.#trading.known?.profile.meter ??
-      (settings.meter.kind === 'simulated' ? null : NEW_METER);
+      (this.#gauge.settings.kind === 'simulated' ? null : NEW_METER);
     if (meter != null) this.#opening ??= this.#gauge.open(meter).catch(this.#fail);
     this.#gauge.check(this.#trading.hasFallen);
+    this.#history.turn().catch(this.#fail);
     if (this.#liveMarket !== undefined) this.#live.turn().catch(this.#fail);
     this.#timer = setTimeout(this.#turn, this.#trading.turnMs);
   };
@@ -351,24 +358,26 @@ const phonesOf = ({ paths, events, settings }: Loaded, { answer }: Reception): P
 
 /** Most homes are never asked by other programs, and the schemas take memory. */
 function answering(
-  asking: Omit<HouseholdOptions, 'keeper'>,
+  asking: Omit<HouseholdOptions, 'keeper' | 'setup'>,
   owner: OwnerOptions,
-): (text: string) => Promise<string | undefined> {
-  let rpc: ((text: string) => Promise<string | undefined>) | undefined;
-  return async (text) => {
-    if (rpc !== undefined) return rpc(text);
-    const [{ household }, { keeperOf }] = await Promise.all([
+  setup: SetupOptions,
+): RunningHome['rpc'] {
+  let rpc: RunningHome['rpc'] | undefined;
+  return async (text, isPhone) => {
+    if (rpc !== undefined) return rpc(text, isPhone);
+    const [{ household }, { keeperOf }, { Setup }] = await Promise.all([
       import('../serve/household.js'),
       import('./owner.js'),
+      import('../setup/setup.js'),
     ]);
-    rpc ??= household({ ...asking, keeper: keeperOf(owner) }, (bug) =>
+    rpc ??= household({ ...asking, keeper: keeperOf(owner), setup: new Setup(setup) }, (bug) =>
       owner.events.tell(
         'warning',
         'program',
         `a request failed with an internal error: ${String(bug)}`,
       ),
     );
-    return rpc(text);
+    return rpc(text, isPhone);
   };
 }
 

@@ -10,7 +10,7 @@ import type { Meter } from '../meters/meter.js';
 import type { HomeStatus } from './status.js';
 
 export interface RunningHome {
-  readonly rpc: (text: string) => Promise<string | undefined>;
+  readonly rpc: (text: string, isPhone: boolean) => Promise<string | undefined>;
   /** undefined: the meter is not one that is told. */
   readonly post: (behind?: Behind) => Meter['post'];
   readonly devices: Pick<RunningDevices, 'hear' | 'plan'> | undefined;
@@ -69,7 +69,7 @@ export class Reception {
 async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
   switch (asked.path) {
     case '/':
-      return { status: 200, text: await home.rpc(asked.text) };
+      return { status: 200, text: await home.rpc(asked.text, asked.isPhone === true) };
     case '/meter':
       return postMeter(home, asked);
     case '/meter/roof':

@@ -96,6 +96,11 @@ export class Trading {
     return this.#known;
   }
 
+  /** Whether the chain has any reading of the meter; undefined: not known yet. */
+  get hasReadings(): boolean | undefined {
+    return this.#known && (this.#known.profile.meter?.sequence ?? 0n) > 0n;
+  }
+
   /** The meter shows less than the chain has of it. */
   get hasFallen(): boolean {
     return this.#hasFallen;

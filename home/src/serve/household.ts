@@ -20,6 +20,7 @@ import { methodsBy, myMethods } from '../my/methods.js';
 import { MY_METHODS, type MyKeeper } from '../my/my.js';
 import type { Nodes } from '../nodes.js';
 import { PHONE_METHODS, type PhoneKeeper } from '../phones/methods.js';
+import { SETUP_METHODS, type SetupKeeper } from '../setup/methods.js';
 
 export interface HouseholdOptions {
   readonly account: AccountId;
@@ -27,6 +28,7 @@ export interface HouseholdOptions {
   readonly nodes: Pick<Nodes, 'ask'>;
   readonly keeper: MyKeeper;
   readonly phones: PhoneKeeper;
+  readonly setup: SetupKeeper;
 }
 
 type Params = Readonly<Record<string, unknown>>;
@@ -106,7 +108,8 @@ const asked = Object.fromEntries(
 const discover: Method = {
   scope: 'read',
   params: z.strictObject({}),
-  call: () => new Verbatim(openRpc({ ...MY_METHODS, ...PHONE_METHODS, ...asked })),
+  call: () =>
+    new Verbatim(openRpc({ ...MY_METHODS, ...PHONE_METHODS, ...SETUP_METHODS, ...asked })),
 };
 
 export function householdMethods(options: HouseholdOptions): Methods {
@@ -118,6 +121,7 @@ export function householdMethods(options: HouseholdOptions): Methods {
     'rpc.discover': discover,
     ...myMethods(options.keeper),
     ...methodsBy(PHONE_METHODS, options.phones),
+    ...methodsBy(SETUP_METHODS, options.setup),
     ...Object.fromEntries(told),
   };
 }
@@ -126,15 +130,17 @@ export function householdMethods(options: HouseholdOptions): Methods {
 export function household(
   options: HouseholdOptions,
   onBug: (error: unknown) => void,
-): (text: string) => Promise<string | undefined> {
+): (text: string, isPhone?: boolean) => Promise<string | undefined> {
   const share = new Share();
-  const session: Session = {
+  const phone: Session = {
     scopes: new Set(['read', 'trade']),
     accounts: new Set([printAccount(options.account)]),
     reads: new Budget(share),
     vital: new Budget(share),
     sockets: new Set(),
   };
+  const owner: Session = { ...phone, scopes: new Set(['read', 'trade', 'operate']) };
   const dispatch = createDispatch({ methods: householdMethods(options), onBug });
-  return (text) => dispatch(text, { session, subscriber: undefined });
+  return (text, isPhone) =>
+    dispatch(text, { session: isPhone ? phone : owner, subscriber: undefined });
 }

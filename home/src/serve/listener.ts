@@ -16,6 +16,8 @@ export interface Asked {
   readonly text: string;
   /** Of a signed post. */
   readonly signature: string | undefined;
+  /** It came from a paired phone, which may not set the home up. */
+  readonly isPhone?: boolean;
 }
 
 export interface Answered {

@@ -83,6 +83,7 @@ export class Keepers {
       flows: { now: () => this.#flow(home) },
       aside: () =>
         profile.hasPv || profile.devices?.battery ? (ms) => this.#aside(home, ms) : undefined,
+      steward: home.devices?.steward,
       billed: bills.between,
       terms: {
         read: () => home.terms,

@@ -64,6 +64,10 @@ export class Steward implements Devices {
     });
   }
 
+  get equipment(): Equipment {
+    return this.#options;
+  }
+
   /** From now on; undefined: no device is heard. */
   get plan(): (DevicePlan & Pick<Planning, 'stay'>) | undefined {
     return this.#plan;

@@ -1,0 +1,57 @@
+// Reads a meter once, exactly as a running home reads it, so that what works here works there.
+import { type Meter, type MeterShows, meterFault } from './meter.js';
+import { openMeter } from './open.js';
+import type { BehindSettings, MeterSettings } from './settings.js';
+
+export interface FirstValueOptions {
+  /** Files in the settings are named from here. */
+  readonly dir: string;
+  readonly seconds: number;
+  /** What to do if no value comes in that time. */
+  readonly advice: string;
+  /** The register that the meter must report. */
+  readonly needs: 'import' | 'export';
+  /** Called once if the meter takes so long that a person would wonder. */
+  readonly onSlow?: (about: string | undefined) => void;
+  readonly signal?: AbortSignal;
+}
+
+export interface FirstValue extends Pick<Meter, 'about'> {
+  readonly shown: MeterShows;
+  readonly counts: Meter['counts'];
+}
+
+const SLOW_MS = 3000;
+
+/** Throws METER_FAULT with the first problem. */
+export async function readFirstValue(
+  settings: MeterSettings | BehindSettings,
+  { dir, seconds, advice, needs, onSlow, signal }: FirstValueOptions,
+): Promise<FirstValue> {
+  let meter: Meter | undefined;
+  let opening: Promise<unknown> | undefined;
+  const timers: NodeJS.Timeout[] = [];
+  try {
+    const shown = await new Promise<MeterShows>((take, fail) => {
+      const trouble = (why: string): void => fail(meterFault(why));
+      const late = `the meter sent no value in ${seconds} s: ${advice}`;
+      timers.push(
+        setTimeout(() => trouble(`${meter?.about}: ${late}`), seconds * 1000),
+        setTimeout(() => onSlow?.(meter?.about), SLOW_MS),
+      );
+      signal?.addEventListener('abort', () => trouble('the test was cancelled'));
+      const began = { atMs: Date.now(), importWh: 0n, exportWh: 0n };
+      const clock = { now: Date.now, chainAt: (wallMs: number) => wallMs, everyMs: SLOW_MS };
+      const context = { dir, began, needs, take, trouble, ...clock };
+      opening = openMeter(settings, context).then((opened) => {
+        meter = opened;
+      }, fail);
+    });
+    return { shown, about: meter?.about ?? settings.kind, counts: meter?.counts };
+  } finally {
+    for (const timer of timers) clearTimeout(timer);
+    // A value may come before the opening has returned.
+    await opening;
+    meter?.close();
+  }
+}

@@ -1,0 +1,50 @@
+// Where a home's energy came from and where it went, from what was measured. The roof serves the
+// home first, and neighbours come before the grid. These figures are shown, never billed.
+import type { MyPeriod } from './my.js';
+
+/** Wh, or W. */
+export interface Shares {
+  readonly used: Readonly<Record<'roof' | 'battery' | 'neighbours' | 'grid', number>>;
+  readonly given: Readonly<Record<'battery' | 'neighbours' | 'grid', number>>;
+}
+
+export interface Measured {
+  readonly imported: number;
+  readonly exported: number;
+  readonly roof: number;
+  /** Positive when it discharges. */
+  readonly battery: number;
+  /** With neighbours: what went out, and what came in. */
+  readonly sold: number;
+  readonly bought: number;
+}
+
+export function computeShares(measured: Measured): Shares {
+  const { imported, exported, roof, battery, sold, bought } = measured;
+  const charged = Math.max(0, -battery);
+  const own = roof + battery - exported;
+  const ownUse = Math.max(0, own);
+  const fromBattery = Math.max(0, Math.min(battery, ownUse));
+  // Imports that went into the battery count as used when they leave it, not twice.
+  const importedUse = imported - Math.min(imported, charged, Math.max(0, -own));
+  const [fromNeighbours, toNeighbours] = [Math.min(bought, importedUse), Math.min(sold, exported)];
+  return {
+    used: {
+      roof: ownUse - fromBattery,
+      battery: fromBattery,
+      neighbours: fromNeighbours,
+      grid: importedUse - fromNeighbours,
+    },
+    given: { battery: charged, neighbours: toNeighbours, grid: exported - toNeighbours },
+  };
+}
+
+export const computePeriodShares = (period: MyPeriod): Shares =>
+  computeShares({
+    imported: Number(period.importWh),
+    exported: Number(period.exportWh),
+    roof: Number(period.roofWh ?? 0),
+    battery: Number(period.batteryWh ?? 0),
+    sold: Number(period.soldWh),
+    bought: Number(period.boughtWh),
+  });

@@ -1,0 +1,58 @@
+// The day book of a running home (my/dayBook.ts), which is brought up to date in the background.
+import { ProtocolError } from '../../../core/src/errors.js';
+import { HOUR_MS } from '../../../core/src/time.js';
+import type { Keep } from '../agent/keep.js';
+import type { Past } from '../agent/past.js';
+import type { HomeChain } from '../chain.js';
+import { DayBook } from '../my/dayBook.js';
+import { periodsOf } from '../my/periods.js';
+import { getTimeZone } from '../timeZone.js';
+import type { Gauge } from './gauge.js';
+import type { Trading } from './trading.js';
+
+export interface HistoryOptions {
+  readonly home: HomeChain;
+  readonly keep: Keep;
+  readonly past: Past;
+  readonly gauge: Pick<Gauge, 'behind' | 'flows'>;
+  readonly trading: Pick<Trading, 'market' | 'bill'>;
+}
+
+/** Chain ms. */
+const RECORD_EVERY_MS = 6 * HOUR_MS;
+
+export class History {
+  readonly days: DayBook;
+  readonly #options: HistoryOptions;
+  #recordedMs = Number.NEGATIVE_INFINITY;
+
+  constructor(options: HistoryOptions) {
+    const { home, keep, past, gauge, trading } = options;
+    const timeZone = getTimeZone(home);
+    const listPeriods = async (fromMs: number, toMs: number) => {
+      if (trading.market === undefined) return [];
+      const periodMs = Number(trading.market.periodMs);
+      const span = { fromMs, toMs, periodMs, nowMs: home.clock.now(), by: undefined };
+      const meter = { past, shown: gauge.flows.home.newest, aside: gauge.behind.aside };
+      const bills = trading.bill.between(fromMs, toMs);
+      return periodsOf({ ...span, ...meter, bills, outlook: undefined }, { timeZone });
+    };
+    this.#options = options;
+    this.days = new DayBook({ keep, timeZone, listPeriods });
+  }
+
+  /** Call at every turn. */
+  async turn(): Promise<void> {
+    const { home, trading } = this.#options;
+    const nowMs = home.clock.now();
+    if (trading.market === undefined || Math.abs(nowMs - this.#recordedMs) < RECORD_EVERY_MS)
+      return;
+    this.#recordedMs = nowMs;
+    try {
+      await this.days.record(nowMs);
+    } catch (error) {
+      // A full disk must not stop the home: the days are written down next time.
+      if (!(error instanceof ProtocolError)) throw error;
+    }
+  }
+}

@@ -1,0 +1,91 @@
+// The methods by which the web UI sets a home up. Most have the scope `operate`, which only the
+// home's own token has: they open ports and addresses, or say where money goes.
+import { z } from 'zod';
+import { flag, integer, named, text } from '../../../rpc/src/methods/forms.js';
+
+const none = z.strictObject({});
+const registers = {
+  importWh: integer('import register; null: no value yet').nullable(),
+  exportWh: integer('export register; null: no value yet').nullable(),
+};
+
+const trial = z.object({
+  id: text('id of the test'),
+  state: z.enum(['running', 'passed', 'failed']).describe('state of the test'),
+  ...registers,
+  problem: text('in English: why it failed, or why its values are implausible').nullable(),
+});
+
+const payee = z.object({
+  name: text("holder of the community's bank account"),
+  iban: text("IBAN of the community's bank account"),
+});
+
+export const SETUP_METHODS = {
+  my_meter: {
+    scope: 'operate',
+    summary:
+      "Returns how the meter is read, its newest value and the latest test. Needs the home's " +
+      'own token.',
+    params: none,
+    result: z.object({
+      kind: text('kind of meter, as in home.json'),
+      ...registers,
+      at: integer('time of the newest value, chain ms; null: no value yet').nullable(),
+      trial: trial.nullable().describe('null: there was no test, or its settings were saved'),
+    }),
+  },
+  my_meter_try: {
+    scope: 'operate',
+    summary:
+      'Starts reading a meter once with the given settings, and cancels any earlier test; ' +
+      "my_meter returns the outcome. Needs the home's own token.",
+    params: z.strictObject({
+      meter: named('the value of "meter" in home.json, without any field that names a file'),
+      secret: z
+        .string()
+        .regex(/^[^\r\n]{1,2000}$/)
+        .describe('bearer token (poll) or password (mqtt)')
+        .optional(),
+    }),
+    result: z.object({ id: text('id of the test') }),
+  },
+  my_meter_save: {
+    scope: 'operate',
+    summary:
+      'Writes the settings of a passed test to home.json, and reads the meter that way from now ' +
+      "on. Needs the home's own token.",
+    params: z.strictObject({ id: text('id of the test') }),
+    result: z.object({ saved: flag('always true') }),
+  },
+  my_payee: {
+    scope: 'read',
+    summary: 'Returns the bank account to which the home sends top-ups.',
+    params: none,
+    result: z.object({ payee: payee.nullable().describe('null: not known') }),
+  },
+  my_payee_set: {
+    scope: 'operate',
+    summary: "Saves the bank account to which the home sends top-ups. Needs the home's own token.",
+    params: z.strictObject(payee.shape),
+    result: z.object({ payee }),
+  },
+} as const;
+
+type Table = typeof SETUP_METHODS;
+
+/** Parameters and results by the name of the method, as JSON. */
+export type SetupMethods = {
+  readonly [M in keyof Table]: {
+    readonly params: z.input<Table[M]['params']>;
+    readonly result: z.input<Table[M]['result']>;
+  };
+};
+
+export type SetupKeeper = {
+  readonly [M in keyof Table]: (
+    asked: z.output<Table[M]['params']>,
+  ) => SetupMethods[M]['result'] | Promise<SetupMethods[M]['result']>;
+};
+
+export type MeterTrial = z.input<typeof trial>;

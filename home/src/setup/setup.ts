@@ -1,0 +1,166 @@
+// Sets a running home up from its web UI: tests and changes how the meter is read, and keeps the
+// community's bank account. No parameter can name a file, or a token could send a key elsewhere.
+import { randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { writeDurably } from '../folder/durable.js';
+import { changeSettings, readSettings } from '../folder/settings.js';
+import { readFirstValue } from '../meters/firstValue.js';
+import { type MeterSettings, meterForm } from '../meters/settings.js';
+import { parsePayee } from '../money/transfer.js';
+import type { Gauge } from '../run/gauge.js';
+import type { MeterTrial, SetupKeeper } from './methods.js';
+
+export interface SetupOptions {
+  readonly dir: string;
+  readonly gauge: Pick<Gauge, 'counter' | 'settings' | 'switchTo' | 'pause' | 'checkValue'>;
+  /** Aborted when the home stops. */
+  readonly signal: AbortSignal;
+}
+
+/** As long as `busbar meter try` waits: some devices publish every five minutes. */
+const TRIAL_SECONDS = 330;
+/** In the home's folder. */
+const SECRET_FILE = 'state/meter-secret';
+const TRIAL_SECRET_FILE = 'state/meter-secret-test';
+const FILE_FIELDS = ['tokenFile', 'passwordFile', 'map', 'profile'];
+const DEVICE = /^(\/dev\/(tty|serial\/by-(id|path)\/|cu\.|rfcomm)[^/]+|COM[0-9]+|tcp:\/\/.+)$/;
+
+/** Throws USAGE, with the field in its data. */
+function parseMeter(written: object): MeterSettings {
+  const refuse = (field: string, why: string): ProtocolError =>
+    new ProtocolError('USAGE', `${field}: ${why}`, { field });
+  const file = FILE_FIELDS.find((field) => field in written);
+  if (file !== undefined) throw refuse(file, 'a file can only be named in home.json itself');
+  const parsed = meterForm.safeParse(written);
+  if (!parsed.success) {
+    const [issue] = parsed.error.issues;
+    throw refuse(issue?.path.join('.') || 'meter', issue?.message ?? 'invalid settings');
+  }
+  if (parsed.data.kind === 'simulated') throw refuse('kind', 'expected a real meter');
+  if ('port' in parsed.data && !DEVICE.test(parsed.data.port))
+    throw refuse('port', 'expected a serial device such as /dev/ttyUSB0, or tcp://HOST:PORT');
+  return parsed.data;
+}
+
+interface Tested {
+  readonly written: object;
+  readonly settings: MeterSettings;
+  readonly secret: string | undefined;
+}
+
+interface Trial extends Tested {
+  readonly abort: AbortController;
+  shown: MeterTrial;
+  ended?: Promise<void>;
+}
+
+/** The fields that make a meter read its secret from a file. */
+function nameSecret({ settings: { kind }, secret }: Tested, file: string): object {
+  if (secret === undefined) return {};
+  return kind === 'poll' ? { tokenFile: file } : { passwordFile: file };
+}
+
+const findPort = (settings: MeterSettings): string | undefined =>
+  'port' in settings ? settings.port : undefined;
+
+export class Setup implements SetupKeeper {
+  readonly #options: SetupOptions;
+  #trial: Trial | undefined;
+
+  constructor(options: SetupOptions) {
+    this.#options = options;
+    options.signal.addEventListener('abort', () => this.#trial?.abort.abort());
+  }
+
+  readonly my_meter: SetupKeeper['my_meter'] = () => {
+    const { counter, settings } = this.#options.gauge;
+    const { newest } = counter;
+    return {
+      kind: settings.kind,
+      importWh: newest?.importWh.toString() ?? null,
+      exportWh: newest?.exportWh.toString() ?? null,
+      at: newest === undefined ? null : String(Math.round(newest.atMs)),
+      trial: this.#trial?.shown ?? null,
+    };
+  };
+
+  readonly my_meter_try: SetupKeeper['my_meter_try'] = ({ meter: written, secret }) => {
+    const settings = parseMeter(written);
+    if (secret !== undefined && settings.kind !== 'poll' && settings.kind !== 'mqtt')
+      throw new ProtocolError('USAGE', 'secret: this kind of meter has none', { field: 'secret' });
+    const earlier = this.#trial;
+    earlier?.abort.abort();
+    const id = randomUUID();
+    // A meter that another program posts has nothing to read before it is saved.
+    const state = settings.kind === 'post' ? 'passed' : 'running';
+    const trial: Trial = {
+      ...{ written, settings, secret, abort: new AbortController() },
+      shown: { id, state, importWh: null, exportWh: null, problem: null },
+    };
+    this.#trial = trial;
+    trial.ended = Promise.resolve(earlier?.ended).then(() => this.#run(trial));
+    return { id };
+  };
+
+  readonly my_meter_save: SetupKeeper['my_meter_save'] = async ({ id }) => {
+    const { dir, gauge } = this.#options;
+    const trial = this.#trial;
+    if (trial?.shown.id !== id || trial.shown.state !== 'passed')
+      throw new ProtocolError('CHECK_FAILED', 'these settings have not passed a test: test them');
+    await trial.ended;
+    if (trial.secret !== undefined) writeDurably(join(dir, SECRET_FILE), `${trial.secret}\n`);
+    const files = nameSecret(trial, SECRET_FILE);
+    changeSettings(dir, { meter: { ...trial.written, ...files } });
+    if (this.#trial === trial) this.#trial = undefined;
+    await gauge.switchTo({ ...trial.settings, ...files });
+    return { saved: true };
+  };
+
+  readonly my_payee: SetupKeeper['my_payee'] = () => ({
+    payee: readSettings(this.#options.dir).payee ?? null,
+  });
+
+  readonly my_payee_set: SetupKeeper['my_payee_set'] = (given) => {
+    const payee = parsePayee(given);
+    if (typeof payee === 'string')
+      throw new ProtocolError('USAGE', `${payee}: check it for typing errors`, { field: payee });
+    changeSettings(this.#options.dir, { payee });
+    return { payee };
+  };
+
+  /** Never rejects: the outcome is in the trial. */
+  async #run(trial: Trial): Promise<void> {
+    if (trial.shown.state !== 'running' || trial.abort.signal.aborted) return;
+    const { gauge } = this.#options;
+    const port = findPort(trial.settings);
+    const read = () => this.#read(trial);
+    try {
+      // A serial device, and many converters, serve one reader at a time.
+      const isShared = port !== undefined && port === findPort(gauge.settings);
+      const { importWh, exportWh } = isShared ? await gauge.pause(read) : await read();
+      const problem = gauge.checkValue({ importWh, exportWh }) ?? null;
+      const registers = { importWh: String(importWh), exportWh: String(exportWh) };
+      trial.shown = { ...trial.shown, ...registers, state: 'passed', problem };
+    } catch (error) {
+      trial.shown = { ...trial.shown, state: 'failed', problem: (error as Error).message };
+    }
+  }
+
+  async #read(trial: Trial) {
+    const { dir } = this.#options;
+    const secretPath = join(dir, TRIAL_SECRET_FILE);
+    try {
+      if (trial.secret !== undefined) writeDurably(secretPath, `${trial.secret}\n`);
+      const settings = { ...trial.settings, ...nameSecret(trial, TRIAL_SECRET_FILE) };
+      const { shown } = await readFirstValue(settings, {
+        ...{ dir, seconds: TRIAL_SECONDS, needs: 'import', signal: trial.abort.signal },
+        advice: 'check the settings and the connection',
+      });
+      return shown;
+    } finally {
+      rmSync(secretPath, { force: true });
+    }
+  }
+}
