@@ -11,6 +11,8 @@ async function open(page: Page, path: string): Promise<void> {
   await page.goto(new URL(`/#/${path}`, page.url()).href);
   await page.reload();
   await page.getByRole('heading', { level: 1 }).waitFor();
+  // Its chart is loaded after its heading.
+  if (path === 'today') await page.locator('.energy-chart').waitFor();
 }
 
 export async function everyView(page: Page, look: (name: string) => Promise<void>): Promise<void> {

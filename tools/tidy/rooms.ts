@@ -80,7 +80,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'rpc', only: /^rpc\/src\/(?!server\/)/ },
     { to: 'home', types: true },
     { to: 'operator', from: /^web\/src\/(console|member)\//, types: true },
-    { to: 'home', only: /^home\/src\/(agent|my)\// },
+    { to: 'home', only: /^home\/src\/(agent|my|money)\// },
     // A key in the browser trades as a home does, and is kept in the same file.
     {
       to: 'home',

@@ -10,6 +10,7 @@ import { Away, Trouble } from './kit/trouble.js';
 import { Parked } from './kit/parked.js';
 import { KeyLink } from './keyLink.js';
 import { wordsOf } from './show/language.js';
+import { isMetered } from './show/withoutTrading.js';
 import { keptKey } from './source/ownKey.js';
 import { renew } from './source/renew.js';
 import { hrefOf, route } from './source/route.js';
@@ -23,6 +24,7 @@ const words = wordsOf({
     settings: 'Settings',
     today: 'Today',
     market: 'Market',
+    prices: 'Prices',
     bill: 'Bill',
     community: 'Community',
     operate: 'Operate',
@@ -32,6 +34,7 @@ const words = wordsOf({
     settings: '设置',
     today: '今天',
     market: '市场',
+    prices: '价格',
     bill: '账单',
     community: '社区',
     operate: '运营',
@@ -41,6 +44,7 @@ const words = wordsOf({
     settings: 'Einstellungen',
     today: 'Heute',
     market: 'Markt',
+    prices: 'Preise',
     bill: 'Rechnung',
     community: 'Nachbarn',
     operate: 'Betrieb',
@@ -66,6 +70,8 @@ const LOADED: Readonly<Record<string, Load>> = {
   market: async () => (await import('./views/market/market.js')).MarketView,
   map: async () => (await import('./views/map/map.js')).MapView,
   settings: async () => (await import('./views/settings/settings.js')).SettingsView,
+  meter: async () => (await import('./views/meter/meter.js')).MeterView,
+  topup: async () => (await import('./views/topup/topup.js')).TopUpView,
   keys: async () => (await import('./views/keys/keys.js')).KeysView,
   keyNotice: async () => (await import('./views/keys/notice.js')).KeyNotice,
   phone: async () => (await import('./views/settings/thisPhone.js')).ThisPhone,
@@ -114,18 +120,19 @@ export function App() {
           return (
             <a key={name} href={hrefOf(name)} aria-current={name === view ? 'page' : undefined}>
               <Icon aria-hidden="true" />
-              {words()[name]}
+              {words()[name === 'market' && isMetered.value ? 'prices' : name]}
             </a>
           );
         })}
       </nav>
-      <main class="page">
-        <div class="top">
-          {isOthers ? <HomeChoice of={known.home} /> : known === undefined ? <span /> : <KeyLink />}
-          <a class="icon" href={hrefOf('settings')} aria-label={words().settings}>
-            <Settings />
-          </a>
-        </div>
+      <header class="top masthead">
+        <bdi class="community">{known?.community}</bdi>
+        {isOthers ? <HomeChoice of={known.home} /> : known !== undefined && <KeyLink />}
+        <a class="icon" href={hrefOf('settings')} aria-label={words().settings}>
+          <Settings />
+        </a>
+      </header>
+      <main class="page household">
         <Away />
         {!isFirstKey && <Trouble of={whoTrouble.value} />}
         {known !== undefined && <Doubts />}

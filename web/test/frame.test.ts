@@ -6,10 +6,12 @@ import type { Browser, Page as Tab } from 'playwright-core';
 import { served } from '../../rpc/src/methods/serve.js';
 import { printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
+import { linkTo } from '../../operator/src/connection/showPage.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { stillTiming } from '../../rpc/test/server/fixture.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
+import { openProxy } from './proxy.js';
 
 const ends: (() => unknown)[] = [];
 let browser: Browser;
@@ -57,6 +59,18 @@ test('a link is taken where the page is open already', { skip: noBrowser }, asyn
   await tab.goto(`${url}/#code=123456`);
   assert.equal(await tab.getByLabel('Code').inputValue(), '123456');
   assert.equal(tab.url(), `${url}/`);
+});
+
+test('the page of a node works below a path of a reverse proxy', { skip: noBrowser }, async () => {
+  const proxy = await openProxy(url);
+  ends.unshift(proxy.close);
+  const tab = await browser.newPage({ locale: 'en' });
+  await tab.goto(linkTo({ url: proxy.url, token: 'first', view: 'bill' }));
+  // The worker that proves the bill has asked the node, too.
+  await tab.getByText('Nothing is settled for these dates yet').waitFor();
+  assert.equal(tab.url(), `${proxy.url}/#/bill`);
+  assert.deepEqual(proxy.strays, []);
+  await tab.close();
 });
 
 test('an address that names no view, or no time, shows the first one', {

@@ -130,7 +130,7 @@ test('where nobody bids, the chain keeps the terms', { skip: noBrowser }, async 
   await tab.getByLabel('Open a key file').setInputFiles(keyFile);
   await unlock(tab);
   await tab.getByRole('link', { name: 'Today' }).click();
-  await tab.getByRole('switch', { name: 'Trading' }).click();
+  await tab.getByRole('switch', { name: 'Share with neighbours' }).click();
   const terms = await until('the limits', () =>
     view.world().entries(LIMITS)[0]?.value.terms.at(-1),
   );

@@ -26,8 +26,11 @@ export interface PageAddress {
 }
 
 /** Behind the #, which browsers never send (web/src/source/session.ts). */
-export const linkTo = ({ url, ...session }: PageAddress): string =>
-  `${new URL(url).origin}/#${new URLSearchParams(session)}`;
+export function linkTo({ url, ...session }: PageAddress): string {
+  const { origin, pathname } = new URL(url);
+  // Below a path of a reverse proxy, the page finds its files only if the path ends with a slash.
+  return `${origin}${pathname.replace(/\/*$/, '/')}#${new URLSearchParams(session)}`;
+}
 
 export interface ShowOptions {
   /** Of the command line: --no-open says false. */

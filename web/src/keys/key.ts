@@ -63,10 +63,10 @@ function ask<T>(task: KeyTask): Promise<T> {
 /** Other nodes that this one names: a home goes to the next where one does not serve. */
 async function places(): Promise<readonly Place[]> {
   const { token } = session.value;
-  const others = (await fetch('/others.json')
+  const others = (await fetch('others.json')
     .then((answer) => answer.json())
     .catch(() => [])) as readonly string[];
-  const rest = others.filter((url) => new URL(url).origin !== askedPlace.value.url);
+  const rest = others.filter((url) => new URL(url).origin !== new URL(askedPlace.value.url).origin);
   return [
     { ...askedPlace.value, token },
     ...rest.map((url) => ({ url: new URL(url).origin, name: new URL(url).host, token })),

@@ -128,6 +128,7 @@ function keeperOf(options: OwnHomeOptions, { trading, news, terms }: Living): Ke
     market: () => trading.market,
     marketTerms: () => home.chain.terms,
     aside: () => undefined,
+    hasReadings: () => trading.hasReadings,
     shown: () => undefined,
     flows: { now: () => undefined },
     billed: (fromMs, toMs) => trading.bill.between(fromMs, toMs),

@@ -65,7 +65,7 @@ export function createBars(
 }
 
 /**
- * The change of use against the span before, as a fraction. Only bars that are over and known in
+ * The change of use against the span before, as a fraction. Only bars that are over and measured in
  * both spans count, so half a day is never compared with a whole one.
  */
 export function compareUse(
@@ -73,20 +73,20 @@ export function compareUse(
   previous: readonly Bar[],
   nowMs: number,
 ): number | undefined {
-  const before = new Map(previous.filter(isCounted).map((bar) => [bar.index, bar]));
+  const before = new Map(previous.filter(({ state }) => !state).map((bar) => [bar.index, bar]));
   let [nowWh, beforeWh] = [0, 0];
   for (const bar of bars) {
     const other = before.get(bar.index);
-    if (other === undefined || !isCounted(bar) || bar.endMs > nowMs) continue;
+    if (other === undefined || bar.state !== undefined || bar.endMs > nowMs) continue;
     nowWh += sumSources(bar.used);
     beforeWh += sumSources(other.used);
   }
   return beforeWh > 0 ? nowWh / beforeWh - 1 : undefined;
 }
 
-/** Round values that cover a range with about four steps; 0 is among them if it is in the range. */
+/** Round values that cover a range with about five steps; 0 is among them if it is in the range. */
 export function listTicks(low: number, high: number): readonly number[] {
-  const rough = (high - low || 1) / 5;
+  const rough = (high - low || 1) / 7;
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
   const first = Math.floor(low / step);

@@ -4,11 +4,13 @@ import type { ComponentChildren } from 'preact';
 interface SectionProps {
   readonly title: string;
   readonly aside?: ComponentChildren;
+  /** On a wide screen it takes both columns. */
+  readonly isWide?: boolean;
   readonly children: ComponentChildren;
 }
 
-export const Section = ({ title, aside, children }: SectionProps) => (
-  <section class="section">
+export const Section = ({ title, aside, isWide, children }: SectionProps) => (
+  <section class={isWide ? 'section wide' : 'section'}>
     <header>
       <h2>{title}</h2>
       {aside}

@@ -48,7 +48,7 @@ export const Patterns = () =>
     </defs>
   ) : null;
 
-export const paintOf = (source: Source, _isPlanned = false): string =>
+export const paintOf = (source: Source): string =>
   hasPatterns.value ? `url(#of-${source})` : `var(--${source})`;
 
 export const Swatch = ({ of }: { readonly of: Source }) => (

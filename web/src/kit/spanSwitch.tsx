@@ -17,10 +17,11 @@ const words = wordsOf({
   de: { day: 'Tag', week: 'Woche', month: 'Monat', year: 'Jahr', back: 'Früher', on: 'Später' },
 });
 
-export function describeSpan({ kind, fromMs, toMs }: Span): string {
+export function describeSpan({ kind, fromMs, toMs }: Span, isShort = false): string {
   if (kind === 'week') return `${shortDay(fromMs)} – ${shortDay(toMs - 1)}`;
   if (kind === 'year') return time(fromMs, { year: 'numeric' });
-  return kind === 'day' ? day(fromMs) : month(fromMs);
+  if (kind === 'day') return isShort ? shortDay(fromMs) : day(fromMs);
+  return isShort ? time(fromMs, { month: 'long' }) : month(fromMs);
 }
 
 interface SpanSwitchProps {

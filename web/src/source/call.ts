@@ -4,7 +4,7 @@ import { signal } from '@preact/signals';
 import type { ParamsOf, MethodName, ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { MyMethods } from '../../../home/src/my/my.js';
 import { ownHome } from './ownKey.js';
-import { askedPlace } from './place.js';
+import { askedPlace, HERE } from './place.js';
 import { session } from './session.js';
 import { NO_METHOD } from './wire.js';
 
@@ -60,7 +60,7 @@ async function post({ url, method, params }: Question): Promise<Envelope> {
 }
 
 /** A method of any name, of whoever served the page unless `url` says another. Throws Refused. */
-export async function ask<T>(method: string, params: object, url = '/'): Promise<T> {
+export async function ask<T>(method: string, params: object, url = HERE.href): Promise<T> {
   const { error, result } = await post({ url, method, params });
   if (error === undefined) return result as T;
   const { code = error.code === NO_METHOD ? 'NO_METHOD' : 'RPC_FAULT' } = error.data ?? {};

@@ -20,7 +20,7 @@ async function leaveAtHome(node: string, code: string): Promise<boolean> {
 }
 
 /** Origins that the one which served the page names. */
-const others = async (): Promise<readonly string[]> => (await fetch('/others.json')).json();
+const others = async (): Promise<readonly string[]> => (await fetch('others.json')).json();
 
 async function leaveHere(by: string): Promise<boolean> {
   if (askedPlace.value.name !== by) return true;

@@ -7,4 +7,7 @@ export interface AskedPlace {
   readonly name: string;
 }
 
-export const askedPlace = signal<AskedPlace>({ url: location.origin, name: location.host });
+/** Where the page came from, with a final slash: a reverse proxy may serve it below a path. */
+export const HERE = new URL('.', location.href);
+
+export const askedPlace = signal<AskedPlace>({ url: HERE.href, name: location.host });

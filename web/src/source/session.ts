@@ -3,6 +3,7 @@
 // address at once.
 import { signal } from '@preact/signals';
 import { keep, kept } from './kept.js';
+import { HERE } from './place.js';
 
 export interface Session {
   /** Of whoever serves the page; empty: the page was opened without one. */
@@ -13,9 +14,11 @@ export interface Session {
   readonly phone?: string;
 }
 
-const NAME = 'busbar';
+/** Pages below different paths of one host share the browser's storage, but not their tokens. */
+const BELOW = HERE.pathname === '/' ? '' : HERE.pathname;
+const NAME = `busbar${BELOW}`;
 /** What belief/belief.ts keeps between visits. */
-export const BELIEVED = 'busbar.believed';
+export const BELIEVED = `busbar.believed${BELOW}`;
 
 const given = (): URLSearchParams => new URLSearchParams(location.hash.replace(/^#\/?/, ''));
 

@@ -1,7 +1,9 @@
 // Whom the page speaks for: the home whose keys trade, if one answers, and what the token may see.
 import { signal } from '@preact/signals';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { MyHomeAnswer } from '../../../home/src/my/my.js';
 import { unit } from '../show/numbers.js';
+import { isMetered } from '../show/withoutTrading.js';
 import { call, my, Refused } from './call.js';
 import { changeSession, session } from './session.js';
 
@@ -11,11 +13,17 @@ export interface Who {
   /** Whose money and meter the page shows; undefined: nobody's. */
   readonly account: string | undefined;
   readonly mayOperate: boolean;
+  /** The community's name. */
+  readonly community: string;
 }
 
 /** undefined: not known yet. */
 export const who = signal<Who | undefined>(undefined);
 export const whoTrouble = signal<Refused | undefined>(undefined);
+
+/** Only a home program has settings, and a paired phone may not change them. */
+export const maySetUp = (): boolean =>
+  who.value?.home?.keeper === 'home' && session.value.phone === undefined;
 
 async function homeIfThere(): Promise<MyHomeAnswer | undefined> {
   try {
@@ -28,10 +36,11 @@ async function homeIfThere(): Promise<MyHomeAnswer | undefined> {
 }
 
 /** Days of a chain that runs faster than life are nobody's: they are those of UTC. */
-async function unitOfChain(): Promise<typeof unit.value> {
-  const { money, clock } = await call('chain_parameters', {});
+async function unitOfChain(): Promise<typeof unit.value & { readonly name: string }> {
+  const { name, money, clock } = await call('chain_parameters', {});
   const own = Intl.DateTimeFormat().resolvedOptions().timeZone;
   return {
+    name,
     currency: money.currency,
     priceDecimals: Number(money.priceDecimals),
     timeZone: clock.rate === '1' ? own : 'UTC',
@@ -52,11 +61,15 @@ export async function findOut(): Promise<void> {
     // A home that begins with its chain could not know its id when it printed the link.
     if (home !== undefined && session.value.chain === '') changeSession({ chain: home.chain.id });
     const found = home?.chain ?? (await unitOfChain());
+    const markets = home?.market ? [home.market] : (await call('market_list', {})).markets;
     if (number !== asked) return;
     unit.value = found;
+    const isShared = ({ mechanism }: { mechanism: string }) => hasTrait(mechanism, 'sharesByMeter');
+    isMetered.value = markets.length > 0 && markets.every(isShared);
     whoTrouble.value = undefined;
     who.value = {
       home,
+      community: found.name,
       account: home?.account ?? accounts[0],
       mayOperate: scopes.includes('operate'),
     };

@@ -1,5 +1,6 @@
 // The bill, in each language.
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 
 interface BillWords {
   readonly toPay: (time: string) => string;
@@ -50,7 +51,7 @@ interface BillWords {
   readonly notNow: string;
 }
 
-export const billWords = wordsOf<BillWords>({
+const tradingWords = wordsOf<BillWords>({
   en: {
     toPay: (time) => `{} to pay for ${time}`,
     toGet: (time) => `{} to receive for ${time}`,
@@ -204,5 +205,20 @@ export const billWords = wordsOf<BillWords>({
       'In Tabellen und Ausdrucken stecken keine Beweise, darum kann sie niemand prüfen. Bitten ' +
       'Sie um die Datei, die diese Seite unter „Zum Drucken“ oder „Für Programme“ sichert.',
     notNow: 'Das lässt sich gerade nicht prüfen. Versuchen Sie es gleich noch einmal.',
+  },
+});
+
+export const billWords = withoutTrading(tradingWords, {
+  en: {
+    boughtNeighbours: 'From neighbours',
+    soldNeighbours: 'To neighbours',
+  },
+  zh: {
+    boughtNeighbours: '来自邻居',
+    soldNeighbours: '给邻居',
+  },
+  de: {
+    boughtNeighbours: 'Von Nachbarn',
+    soldNeighbours: 'An Nachbarn',
   },
 });

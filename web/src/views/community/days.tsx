@@ -2,13 +2,14 @@
 import { useState } from 'preact/hooks';
 import { AsTable, type Row } from '../../kit/asTable.js';
 import { Drawing } from '../../kit/drawing.js';
+import { createScale, type Scale, SCALE_LEFT, ScaleLines } from '../../kit/scale.js';
 import { paintOf, sourceNames, Swatch } from '../../kit/sources.js';
 import { energy, shortDay } from '../../show/numbers.js';
 import type { DaySum } from './sums.js';
 import { communityWords } from './words.js';
 
 /** px */
-const HIGH = 140;
+const HIGH = 220;
 const FOOT = 22;
 const MOST_WIDE = 56;
 const BETWEEN = 3;
@@ -18,6 +19,10 @@ const LABEL = 56;
 export function Days({ days }: { readonly days: readonly DaySum[] }) {
   const [chosen, choose] = useState<number>();
   const most = Math.max(1, ...days.map(({ sharedWh, gridWh }) => sharedWh + gridWh));
+  const scale = createScale(0, most, HIGH);
+  let drawnWidth = 0;
+  const findDay = (part: number): number =>
+    Math.floor(((part * drawnWidth - SCALE_LEFT) / (drawnWidth - SCALE_LEFT)) * days.length);
   const of = chosen === undefined ? undefined : days[chosen];
   const names = sourceNames();
   const total = (source: 'sharedWh' | 'gridWh'): number =>
@@ -38,12 +43,16 @@ export function Days({ days }: { readonly days: readonly DaySum[] }) {
       <Drawing
         label={communityWords().perDay}
         height={HIGH + FOOT}
-        onPoint={(part) =>
-          choose(part === undefined ? undefined : Math.floor(Math.min(part, 0.999) * days.length))
-        }
-        draw={(width) => (
-          <Bars days={days} step={width / days.length} scale={HIGH / most} chosen={chosen} />
-        )}
+        onPoint={(part) => choose(part === undefined ? undefined : findDay(part))}
+        draw={(width) => {
+          drawnWidth = width;
+          return (
+            <>
+              <ScaleLines {...{ scale, width }} unit="kWh" per={1000} />
+              <Bars {...{ days, scale, chosen }} step={(width - SCALE_LEFT) / days.length} />
+            </>
+          );
+        }}
       />
       <Table days={days} />
     </figure>
@@ -63,8 +72,7 @@ function Table({ days }: { readonly days: readonly DaySum[] }) {
 interface BarsProps {
   readonly days: readonly DaySum[];
   readonly step: number;
-  /** px in a Wh. */
-  readonly scale: number;
+  readonly scale: Scale;
   readonly chosen: number | undefined;
 }
 
@@ -77,10 +85,10 @@ function Bars({ days, step, scale, chosen }: BarsProps) {
     return step < LABEL && i === days.length - 1 ? [1, 'end'] : [0.5, 'middle'];
   };
   return (
-    <g>
+    <g transform={`translate(${SCALE_LEFT})`}>
       {days.map(({ startMs, sharedWh, gridWh }, i) => {
         const x = i * step + (step - width) / 2;
-        const [shared, grid] = [sharedWh * scale, gridWh * scale];
+        const [shared, grid] = [HIGH - scale.findY(sharedWh), HIGH - scale.findY(gridWh)];
         const [part, anchor] = sideOf(i);
         return (
           <g key={startMs} opacity={chosen === undefined || chosen === i ? 1 : 0.5}>

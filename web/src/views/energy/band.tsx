@@ -21,9 +21,9 @@ const BELOW = 8;
 export function Band({ title, of, names, rest }: BandProps) {
   const whole = sumOfParts(of);
   const parts = [
-    { wh: of.promised, fill: paintOf('neighbours') },
-    { wh: of.open, fill: paintOf('neighbours', true) },
-    { wh: of.free, fill: paintOf(rest, true) },
+    { wh: of.promised, fill: paintOf('neighbours'), opacity: 1 },
+    { wh: of.open, fill: paintOf('neighbours'), opacity: 0.4 },
+    { wh: of.free, fill: paintOf(rest), opacity: 0.4 },
   ].map((part, i) => ({ ...part, name: names[i] as string }));
   const shown = parts.filter(({ wh }) => wh > 0);
   const label = parts.map(({ name, wh }) => `${name} ${energy(wh)}`).join(', ');
@@ -35,13 +35,13 @@ export function Band({ title, of, names, rest }: BandProps) {
         height={HIGH + BELOW}
         draw={(width) => {
           let x = 0;
-          return shown.map(({ name, wh, fill }) => {
+          return shown.map(({ name, wh, fill, opacity }) => {
             const wide = (wh / whole) * width;
             x += wide;
             return (
               <rect
                 key={name}
-                {...{ fill, height: HIGH, x: x - wide }}
+                {...{ fill, opacity, height: HIGH, x: x - wide }}
                 width={Math.max(1, wide - GAP)}
                 rx="3"
               />
@@ -50,10 +50,10 @@ export function Band({ title, of, names, rest }: BandProps) {
         }}
       />
       <p class="small readout">
-        {parts.map(({ name, wh, fill }) => (
+        {parts.map(({ name, wh, fill, opacity }) => (
           <span key={name} class={wh > 0 ? undefined : 'quiet'}>
             <svg class="swatch" aria-hidden="true">
-              <rect width="12" height="12" rx="3" fill={fill} />
+              <rect width="12" height="12" rx="3" {...{ fill, opacity }} />
             </svg>
             {name} <b>{energy(wh)}</b>
           </span>

@@ -5,6 +5,7 @@ import type { MyPlan } from '../../../../home/src/my/my.js';
 import { Lead } from '../../kit/lead.js';
 import { Trouble } from '../../kit/trouble.js';
 import { clock, energy, shortDay } from '../../show/numbers.js';
+import { isMetered } from '../../show/withoutTrading.js';
 import { useMy, useTold } from '../../source/live.js';
 import { who } from '../../source/who.js';
 import { useLast, useNow } from '../market/time.js';
@@ -60,7 +61,9 @@ function Rights({ plans, ...of }: RightsProps) {
   const open = openOrders({ plans, orders, contracts: ahead, lengths });
   const { keeper, market } = who.value?.home ?? {};
   // A key in a browser trades by hand: nobody makes forecasts for it.
-  const hasForecast = keeper !== 'browser' && market !== undefined && market !== null;
+  // Where nobody trades, no energy is sold or unsold.
+  const hasForecast =
+    keeper !== 'browser' && !isMetered.value && market !== undefined && market !== null;
   return (
     <>
       {!hasForecast && (

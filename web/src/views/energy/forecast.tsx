@@ -40,6 +40,9 @@ export function Forecast({ nowMs, periodMs }: ForecastProps) {
   );
 }
 
+/** Forecasts count export as positive; every chart has what the home takes above the line. */
+const flip = (wh: number | null): number | null => (wh === null ? null : -wh);
+
 interface ComparedProps {
   readonly points: readonly Guessed[];
   readonly periodMs: number;
@@ -49,17 +52,17 @@ interface ComparedProps {
 function Compared({ points, periodMs, sentence }: ComparedProps) {
   const data = useMemo((): UPlot.AlignedData => {
     const shown = toItsEnd(points, periodMs);
-    const of = (pick: (one: Guessed) => number | null) => shown.map(pick);
+    const of = (pick: (one: Guessed) => number | null) => shown.map((one) => flip(pick(one)));
     return [
       shown.map(({ startMs }) => startMs / 1000),
-      of(({ high }) => high),
       of(({ low }) => low),
+      of(({ high }) => high),
       of(({ likely }) => likely),
       of(({ counted }) => counted),
     ];
   }, [points, periodMs]);
   const { lines, expected, counted } = energyWords();
-  const shown = (wh: number | null): string => (wh === null ? '–' : energy(wh, 2));
+  const shown = (wh: number | null): string => (wh === null ? '–' : energy(-wh, 2));
   const tell = (i: number): readonly [string, string] => [
     `${counted} ${shown(points[i]?.counted ?? null)}`,
     `${expected} ${shown(points[i]?.likely ?? null)}`,
@@ -88,7 +91,7 @@ function Hours({ points }: { readonly points: readonly Guessed[] }) {
   const rows = (): readonly Row[] =>
     hoursOf(points).map(({ startMs, likely, counted: wh }) => ({
       head: `${shortDay(startMs)} ${clock(startMs)}`,
-      cells: [energy(likely, 2), energy(wh, 2)],
+      cells: [energy(-likely, 2), energy(-wh, 2)],
     }));
   return <AsTable heads={[hour, expected, counted]} rows={rows} />;
 }

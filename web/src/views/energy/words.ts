@@ -1,5 +1,6 @@
 // What the view of one's own energy says, in each language.
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 import type { Quality } from './quality.js';
 
 interface EnergyWords {
@@ -63,7 +64,7 @@ interface EnergyWords {
   readonly pointsAbout: string;
 }
 
-export const energyWords = wordsOf<EnergyWords>({
+const tradingWords = wordsOf<EnergyWords>({
   en: {
     title: 'Your contracts and your meter',
     free: '{} of your surplus is still unsold',
@@ -97,7 +98,7 @@ export const energyWords = wordsOf<EnergyWords>({
       `Your home’s forecast for each ${minutes} minutes is accurate to ${kWh}, on average.`,
     lines:
       'The solid line is your meter, the dashed line the forecast. Above zero your home ' +
-      'exported energy, below zero it imported energy.',
+      'imported energy, below zero it exported energy.',
     expected: 'Forecast',
     counted: 'Measured',
     hour: 'Hour',
@@ -169,7 +170,7 @@ export const energyWords = wordsOf<EnergyWords>({
     more: '显示更多',
     forecast: '预测与实际',
     offBy: (kWh, minutes) => `您家对每 ${minutes} 分钟的预测平均相差 ${kWh}。`,
-    lines: '实线是电表读数，虚线是您家的预测。零以上是送出的电，零以下是用入的电。',
+    lines: '实线是电表读数，虚线是您家的预测。零以上是用入的电，零以下是送出的电。',
     expected: '预测',
     counted: '实际',
     hour: '小时',
@@ -237,8 +238,8 @@ export const energyWords = wordsOf<EnergyWords>({
     forecast: 'Erwartet und gezählt',
     offBy: (kWh, minutes) => `Je ${minutes} Minuten liegt Ihr Haus im Schnitt ${kWh} daneben.`,
     lines:
-      'Durchgezogen Ihr Zähler, gestrichelt die Erwartung. Über null floss Strom aus dem Haus, ' +
-      'darunter hinein.',
+      'Durchgezogen Ihr Zähler, gestrichelt die Erwartung. Über null floss Strom ins Haus, ' +
+      'darunter hinaus.',
     expected: 'Erwartet',
     counted: 'Gezählt',
     hour: 'Stunde',
@@ -277,5 +278,20 @@ export const energyWords = wordsOf<EnergyWords>({
     offered: 'Gegen Geld angeboten',
     taken: 'reserviert',
     pointsAbout: 'Punkte sind das Geld Ihrer Gemeinschaft.',
+  },
+});
+
+export const energyWords = withoutTrading(tradingWords, {
+  en: {
+    title: 'Your meter and your energy',
+    locked: 'Held',
+  },
+  zh: {
+    title: '您的电表和电量',
+    locked: '已保留',
+  },
+  de: {
+    title: 'Ihr Zähler und Ihr Strom',
+    locked: 'Gebunden',
   },
 });

@@ -6,7 +6,7 @@ import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, energy, price } from '../../show/numbers.js';
 import { useMy } from '../../source/live.js';
-import { todayWords } from '../today/words.js';
+import { nextWords } from '../today/nextWords.js';
 import type { Period } from './props.js';
 import { Wish } from './wish.js';
 
@@ -139,7 +139,7 @@ function Row({ plan, onChange }: RowProps) {
       <span class="what">
         {planText(plan)}
         {plan.side === null && plan.why !== null && (
-          <span class="small quiet why">{todayWords().quiet[plan.why]}</span>
+          <span class="small quiet why">{nextWords().quiet[plan.why]}</span>
         )}
         <span class="small quiet why">
           {plan.by === 'owner' ? owner : home}

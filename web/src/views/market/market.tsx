@@ -15,6 +15,7 @@ import { Curve } from './curve.js';
 import { Metered } from './metered.js';
 import { Orders } from './orders.js';
 import { Path } from './path.js';
+import { PriceChanges } from './priceChanges.js';
 import { Prices } from './prices.js';
 import type { Market, OfMarket, OfPeriod } from './props.js';
 import { Reputed } from './reputation.js';
@@ -101,6 +102,7 @@ function One(of: OfMarket) {
       {account !== undefined && isBid && <Orders {...{ market, account, nowMs }} />}
       {period !== undefined &&
         OWN[market.mechanism]?.map((Part, i) => <Part key={i} {...{ ...of, period }} />)}
+      <PriceChanges market={market.id} />
       <MapLink market={market} />
       <Prices {...of} />
     </>

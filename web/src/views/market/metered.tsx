@@ -25,12 +25,10 @@ const words = wordsOf<MeteredWords>({
     shared: (kWh, part) => `Neighbours shared ${kWh}: ${part} of their total demand.`,
     over: (kWh) => `Another ${kWh} went to the grid.`,
     none: 'No home had a surplus to share.',
-    sold: (kWh) => `You sold ${kWh}.`,
-    bought: (kWh) => `You bought ${kWh}.`,
-    noPart: 'You neither sold nor bought.',
-    how:
-      'This market needs no bids. Energy is shared automatically, by meter readings, at a ' +
-      'fixed price.',
+    sold: (kWh) => `You gave ${kWh}.`,
+    bought: (kWh) => `You received ${kWh}.`,
+    noPart: 'You neither gave nor received.',
+    how: 'Energy is shared automatically, by meter readings, at a fixed price.',
   },
   zh: {
     title: (from, to) => `${from} 至 ${to} 的共享`,
@@ -40,7 +38,7 @@ const words = wordsOf<MeteredWords>({
     sold: (kWh) => `您送出 ${kWh}。`,
     bought: (kWh) => `您得到 ${kWh}。`,
     noPart: '您没有参与。',
-    how: '这里无需出价。电表计量，邻居按固定价格自动共享。',
+    how: '电表计量，邻居按固定价格自动共享。',
   },
   de: {
     title: (from, to) => `Geteilt von ${from} bis ${to}`,
@@ -50,7 +48,7 @@ const words = wordsOf<MeteredWords>({
     sold: (kWh) => `Sie gaben ${kWh}.`,
     bought: (kWh) => `Sie bekamen ${kWh}.`,
     noPart: 'Sie waren nicht dabei.',
-    how: 'Hier bietet niemand. Zähler zählen, und Nachbarn teilen von selbst, zu festem Preis.',
+    how: 'Zähler zählen, und Nachbarn teilen von selbst, zu festem Preis.',
   },
 });
 

@@ -7,6 +7,7 @@ import { AsTable, type Row } from '../../kit/asTable.js';
 import { type Lines, Plot, STEPPED, toItsEnd } from '../../kit/plot.js';
 import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 import { energy, price, shortDay } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import type { Market } from './props.js';
@@ -26,7 +27,7 @@ interface PriceWords {
 const SPANS = { day: 1, week: 7, month: 31 } as const;
 type Span = keyof typeof SPANS;
 
-const words = wordsOf<PriceWords>({
+const tradingWords = wordsOf<PriceWords>({
   en: {
     title: 'Prices',
     spans: { day: 'Day', week: 'Week', month: 'Month' },
@@ -56,6 +57,27 @@ const words = wordsOf<PriceWords>({
     range: (low, high) => `Zwischen ${low} und ${high} je kWh`,
     same: (at) => `Durchgehend ${at} je kWh`,
     columns: ['Tag', 'Tiefster', 'Schnitt', 'Höchster', 'Gehandelt'],
+  },
+});
+
+const words = withoutTrading(tradingWords, {
+  en: {
+    grid: 'grid charges',
+    gridPays: 'grid pays',
+    none: 'Nothing was shared in this time.',
+    columns: ['Day', 'Lowest', 'Average', 'Highest', 'Shared'],
+  },
+  zh: {
+    grid: '电网电价',
+    gridPays: '上网电价',
+    none: '这段时间没有共享电量。',
+    columns: ['日期', '最低', '平均', '最高', '共享电量'],
+  },
+  de: {
+    grid: 'Netz verlangt',
+    gridPays: 'Netz zahlt',
+    none: 'In dieser Zeit wurde nichts geteilt.',
+    columns: ['Tag', 'Tiefster', 'Schnitt', 'Höchster', 'Geteilt'],
   },
 });
 
@@ -114,6 +136,7 @@ export function Prices({ market }: { readonly market: Market }) {
   const sentence = known.length === 0 ? none : low === high ? same(low) : range(low, high);
   return (
     <Section
+      isWide
       title={title}
       aside={
         <div class="choice" role="group" aria-label={title}>

@@ -2,6 +2,7 @@
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import type { Side } from '../../../../core/src/tx.js';
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 
 export type Phase = ResultOf<'market_period'>['phase'];
 
@@ -28,7 +29,7 @@ interface MarketWords {
   readonly stop: string;
 }
 
-export const marketWords = wordsOf<MarketWords>({
+const tradingWords = wordsOf<MarketWords>({
   en: {
     until: (time) => `{} per kWh between neighbours until ${time}`,
     next: (from, to) => `Next, ${from} to ${to}`,
@@ -148,6 +149,18 @@ export const marketWords = wordsOf<MarketWords>({
     round: (number) => `Runde ${number}`,
     which: 'Markt',
     stop: '.',
+  },
+});
+
+export const marketWords = withoutTrading(tradingWords, {
+  en: {
+    grid: (buy, sell) => `The grid charges ${buy} and pays ${sell}.`,
+  },
+  zh: {
+    grid: (buy, sell) => `电网电价 ${buy}，上网电价 ${sell}。`,
+  },
+  de: {
+    grid: (buy, sell) => `Das Netz verlangt ${buy} und zahlt ${sell}.`,
   },
 });
 

@@ -24,6 +24,8 @@ interface OperateWords {
   readonly copy: string;
   readonly copied: string;
   readonly meters: string;
+  readonly neverReported: string;
+  readonly silentSince: (time: string) => string;
   readonly allRead: (count: string) => string;
   readonly notRead: (missing: string, count: string) => string;
   readonly nodes: string;
@@ -78,6 +80,8 @@ export const operateWords = wordsOf<OperateWords>({
     copy: 'Copy',
     copied: 'Copied',
     meters: 'Meters',
+    neverReported: 'has never reported',
+    silentSince: (time) => `silent since ${time}`,
     allRead: (count) => `All ${count} meters had a reading in the last settled period.`,
     notRead: (missing, count) =>
       `${missing} of ${count} meters had no reading in the last settled period and were estimated:`,
@@ -128,6 +132,8 @@ export const operateWords = wordsOf<OperateWords>({
     copy: '复制',
     copied: '已复制',
     meters: '电表',
+    neverReported: '从未上报',
+    silentSince: (time) => `自 ${time} 起无读数`,
     allRead: (count) => `最近结算的周期中，${count} 块电表全部读取。`,
     notRead: (missing, count) =>
       `最近结算的周期中，${count} 块中有 ${missing} 块没有信号，按估计计算：`,
@@ -180,6 +186,8 @@ export const operateWords = wordsOf<OperateWords>({
     copy: 'Kopieren',
     copied: 'Kopiert',
     meters: 'Zähler',
+    neverReported: 'hat sich nie gemeldet',
+    silentSince: (time) => `still seit ${time}`,
     allRead: (count) => `Alle ${count} wurden in der letzten abgerechneten Periode gelesen.`,
     notRead: (missing, count) =>
       `${missing} von ${count} schwiegen in der letzten abgerechneten Periode und sind geschätzt:`,

@@ -11,7 +11,7 @@ interface Answer {
 
 async function post(code: string, name: string): Promise<Answer> {
   try {
-    const response = await fetch('/pair', {
+    const response = await fetch('pair', {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ code, name }),

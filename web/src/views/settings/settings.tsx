@@ -1,12 +1,37 @@
-// What the reader sets once: the language. Phones and keys have parts of their own.
+// What the reader sets once: the language, and patterns in charts. Meter, phones and keys
+// have parts of their own.
 import { Section } from '../../kit/section.js';
+import { choosePatterns, hasPatterns } from '../../kit/sources.js';
 import { type Language, LANGUAGES, language, speak, wordsOf } from '../../show/language.js';
+import { hrefOf } from '../../source/route.js';
+import { maySetUp } from '../../source/who.js';
 import { Phones } from './phones.js';
 
 const words = wordsOf({
-  en: { title: 'Settings', language: 'Language' },
-  zh: { title: '设置', language: '语言' },
-  de: { title: 'Einstellungen', language: 'Sprache' },
+  en: {
+    title: 'Settings',
+    language: 'Language',
+    charts: 'Charts',
+    patterns: 'Patterns as well as colours',
+    meter: 'Your meter',
+    setUp: 'Set up and test the meter',
+  },
+  zh: {
+    title: '设置',
+    language: '语言',
+    charts: '图表',
+    patterns: '除颜色外还显示图案',
+    meter: '您的电表',
+    setUp: '设置并测试电表',
+  },
+  de: {
+    title: 'Einstellungen',
+    language: 'Sprache',
+    charts: 'Diagramme',
+    patterns: 'Muster zusätzlich zu den Farben',
+    meter: 'Ihr Zähler',
+    setUp: 'Zähler einrichten und testen',
+  },
 });
 
 export const SettingsView = () => (
@@ -25,6 +50,23 @@ export const SettingsView = () => (
         ))}
       </select>
     </Section>
+    <Section title={words().charts}>
+      <label class="switch">
+        <input
+          type="checkbox"
+          checked={hasPatterns.value}
+          onChange={({ currentTarget }) => choosePatterns(currentTarget.checked)}
+        />
+        {words().patterns}
+      </label>
+    </Section>
+    {maySetUp() && (
+      <Section title={words().meter}>
+        <a class="button soft" href={hrefOf('meter')}>
+          {words().setUp}
+        </a>
+      </Section>
+    )}
     <Phones />
   </>
 );

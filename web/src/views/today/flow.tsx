@@ -1,109 +1,60 @@
-// What flows now, as one band: on the left where power comes from, on the right where it goes, as
-// wide as it is strong. It moves only when the numbers do.
+// What flows now: the home in the middle, and a line with an arrow to everything that gives or
+// takes power. A line is as thick as its power; what is idle stays in its place, pale.
+import { BatteryMedium, House, Sun, UsersRound, UtilityPole } from 'lucide-preact';
 import type { MyFlow, MyPeriod } from '../../../../home/src/my/my.js';
 import { Drawing } from '../../kit/drawing.js';
-import { paintOf, type Source, sourceNames, SOURCES } from '../../kit/sources.js';
+import { type Source, sourceNames } from '../../kit/sources.js';
+import { wordsOf } from '../../show/language.js';
 import { power } from '../../show/numbers.js';
-import { estimateNeighboursW, sharesNow } from './shares.js';
-import { todayWords } from './words.js';
+import { estimateNeighboursW } from './shares.js';
 
-/** `undecided`: neighbours or the grid, which only the settlement of a metered period decides. */
-type Place = Source | 'home' | 'undecided';
+const words = wordsOf({
+  en: {
+    estimated: 'The neighbours’ share is estimated from the last settled period.',
+    undecided: 'Neighbours or grid',
+  },
+  zh: { estimated: '邻居的份额按最近结算的时段估算。', undecided: '邻居或电网' },
+  de: {
+    estimated: 'Der Anteil der Nachbarn ist nach der letzten Abrechnung geschätzt.',
+    undecided: 'Nachbarn / Netz',
+  },
+});
 
-const findName = (place: Place): string =>
-  place === 'undecided' ? todayWords().undecided : sourceNames()[place];
+const ICONS = { roof: Sun, battery: BatteryMedium, neighbours: UsersRound, grid: UtilityPole };
 
 interface End {
-  readonly place: Place;
+  readonly source: Source;
+  readonly name: string;
+  /** Positive towards the home. */
   readonly watts: number;
 }
 
-interface Ribbon {
-  readonly from: Place;
-  readonly to: Place;
-  readonly watts: number;
-}
-
-/** Less is not worth a line of its own, W. */
+/** Less is drawn as idle, W. */
 const LEAST_W = 15;
 
-/** Both lists are served in order, so that no two ribbons cross. */
-function ribbonsOf(from: readonly End[], to: readonly End[]): readonly Ribbon[] {
-  const ribbons: Ribbon[] = [];
-  const rest = to.map(({ watts }) => watts);
-  for (const { place, watts } of from) {
-    let left = watts;
-    for (const [i, end] of to.entries()) {
-      const part = Math.min(left, rest[i] as number);
-      if (part < 1) continue;
-      ribbons.push({ from: place, to: end.place, watts: part });
-      left -= part;
-      rest[i] = (rest[i] as number) - part;
-    }
-  }
-  return ribbons;
-}
-
-interface Ends {
-  readonly from: readonly End[];
-  readonly to: readonly End[];
-}
-
-function endsOf(flow: MyFlow, rest: Place): Ends {
-  const { used, left } = sharesNow(flow);
-  const roof = Math.max(Number(flow.roofW ?? 0), 0);
-  const battery = Number(flow.batteryW ?? 0);
-  const isMeasured = flow.roofW !== undefined;
-  const out = left.neighbours + left.grid;
-  // Without a meter on the roof all that is known of it is what leaves the home.
-  const own: End[] = isMeasured
-    ? [
-        { place: 'roof', watts: roof },
-        { place: 'battery', watts: Math.max(0, battery) },
-      ]
-    : [{ place: 'home', watts: out }];
-  const usedW = SOURCES.reduce((sum, source) => sum + used[source], 0);
-  const isReal = ({ watts }: End): boolean => watts >= LEAST_W;
-  return {
-    from: [
-      ...own,
-      { place: 'neighbours' as const, watts: used.neighbours },
-      { place: rest, watts: used.grid },
-    ].filter(isReal),
-    to: [
-      { place: 'home' as const, watts: usedW },
-      { place: 'battery' as const, watts: Math.max(0, -battery) },
-      { place: 'neighbours' as const, watts: left.neighbours },
-      { place: rest, watts: left.grid },
-    ].filter(isReal),
-  };
-}
-
-const SIDE = 10;
-/** Of the whole band, px. */
-const BAND = 128;
-/** Least room for a name and its figure. */
-const LABEL = 40;
-const BETWEEN = 8;
-
-interface Placed extends End {
-  readonly top: number;
-  readonly height: number;
-}
-
-function stack(ends: readonly End[], scale: number): readonly Placed[] {
-  let top = 0;
-  return ends.map((end) => {
-    const height = Math.max(3, end.watts * scale);
-    const room = Math.max(height, LABEL);
-    const placed = { ...end, top: top + (room - height) / 2, height };
-    top += room + BETWEEN;
-    return placed;
+/** `neighboursW` undefined: only the settlement will tell neighbours and grid apart. */
+function listEnds(flow: MyFlow, neighboursW: number | undefined): readonly (readonly End[])[] {
+  const create = (source: Source, watts: number, name = sourceNames()[source]): End => ({
+    ...{ source, name },
+    watts: Math.abs(watts) < LEAST_W ? 0 : watts,
   });
+  const netW = Number(flow.importW) - Number(flow.exportW);
+  const sharedW = Math.sign(netW) * Math.min(Math.abs(netW), neighboursW ?? 0);
+  const own = [
+    ...(flow.roofW === undefined ? [] : [create('roof', Number(flow.roofW))]),
+    ...(flow.batteryW === undefined ? [] : [create('battery', Number(flow.batteryW))]),
+  ];
+  const outside =
+    neighboursW === undefined && Math.abs(netW) >= LEAST_W
+      ? [create('grid', netW, words().undecided)]
+      : [create('neighbours', sharedW), create('grid', netW - sharedW)];
+  return own.length > 0 ? [own, outside] : [outside.slice(0, 1), outside.slice(1)];
 }
 
-const colourOf = (place: Place): string =>
-  place === 'home' || place === 'undecided' ? 'var(--quiet)' : paintOf(place);
+/** px */
+const RADIUS = 26;
+const ROW = 108;
+const EDGE = 64;
 
 interface FlowProps {
   readonly flow: MyFlow;
@@ -113,89 +64,85 @@ interface FlowProps {
 
 export function Flow({ flow, shared }: FlowProps) {
   const estimateW = shared && estimateNeighboursW(flow, shared);
-  const neighboursW = String(estimateW ?? flow.neighboursW);
-  const rest = shared !== undefined && estimateW === undefined ? 'undecided' : 'grid';
-  const { from, to } = endsOf({ ...flow, neighboursW }, rest);
-  if (from.length === 0) return <p class="quiet">{todayWords().nothingFlows}</p>;
-  const sumOf = (ends: readonly End[]): number => ends.reduce((sum, { watts }) => sum + watts, 0);
-  const scale = BAND / Math.max(sumOf(from), sumOf(to));
-  const [left, right] = [stack(from, scale), stack(to, scale)];
-  const footOf = ({ top, height }: Placed): number => top + Math.max(height, (LABEL + height) / 2);
-  const height = Math.max(...[...left, ...right].map(footOf));
-  const text = (ends: readonly End[]): string =>
-    ends.map(({ place, watts }) => `${findName(place)} ${power(watts)}`).join(', ');
-  return (
-    <>
-      <Drawing
-        label={`${text(from)} → ${text(to)}`}
-        height={height}
-        draw={(width) => (
-          <>
-            <Ribbons {...{ left, right, scale, width }} />
-            {left.map((end) => (
-              <Label key={end.place} end={end} edge={0} />
-            ))}
-            {right.map((end) => (
-              <Label key={end.place} end={end} edge={width} />
-            ))}
-          </>
+  const sides = listEnds(flow, shared ? estimateW : Number(flow.neighboursW));
+  const ends = sides.flat();
+  const rows = Math.max(...sides.map(({ length }) => length));
+  const usedW = ends.reduce((sum, { watts }) => sum + watts, 0);
+  const mostW = Math.max(2000, ...ends.map(({ watts }) => Math.abs(watts)));
+  const { home } = sourceNames();
+  // Without a meter on the roof, nobody knows what an exporting home uses.
+  const used = usedW < 0 ? '' : power(usedW);
+  const describe = ({ name, watts }: End): string =>
+    `${watts < 0 ? `${home} → ${name}` : `${name} → ${home}`} ${power(Math.abs(watts))}`;
+  const findY = (row: number, count: number): number =>
+    RADIUS + 2 + (row + (rows - count) / 2) * ROW;
+  const draw = (width: number) => {
+    const hub = { x: sides[1]?.length ? width / 2 : width - EDGE, y: findY(0, 1) };
+    return (
+      <>
+        {sides.map((side, i) =>
+          side.map((end, row) => {
+            const at = { x: i === 0 ? EDGE : width - EDGE, y: findY(row, side.length) };
+            return <Spoke key={end.source} {...{ end, at, hub, mostW }} />;
+          }),
         )}
-      />
-      {estimateW !== undefined && <p class="small quiet">{todayWords().estimated}</p>}
-    </>
-  );
-}
-
-/** `edge`: 0, or the width of the drawing. */
-function Label({ end, edge }: { readonly end: Placed; readonly edge: number }) {
-  const isLeft = edge === 0;
-  const { place, top, height, watts } = end;
-  const at = isLeft ? SIDE + 10 : edge - SIDE - 10;
-  const anchor = isLeft ? 'start' : 'end';
-  const middle = top + height / 2;
-  return (
-    <g>
-      <rect
-        {...{ x: isLeft ? 0 : edge - SIDE, y: top, width: SIDE, height }}
-        rx="3"
-        fill={colourOf(place)}
-      />
-      <text x={at} y={middle - 3} text-anchor={anchor}>
-        {findName(place)}
-      </text>
-      <text x={at} y={middle + 13} text-anchor={anchor} class="strong">
-        {power(watts)}
-      </text>
-    </g>
-  );
-}
-
-interface RibbonsProps {
-  readonly left: readonly Placed[];
-  readonly right: readonly Placed[];
-  readonly scale: number;
-  readonly width: number;
-}
-
-function Ribbons({ left, right, scale, width }: RibbonsProps) {
-  const [starts, ends] = [new Map<Place, number>(), new Map<Place, number>()];
-  const edge = (of: readonly Placed[], used: Map<Place, number>, place: Place, height: number) => {
-    const top = (of.find((end) => end.place === place)?.top ?? 0) + (used.get(place) ?? 0);
-    used.set(place, (used.get(place) ?? 0) + height);
-    return top;
+        <Place at={hub} Icon={House} name={home} figure={used} />
+      </>
+    );
   };
-  const middle = width / 2;
   return (
-    <g>
-      {ribbonsOf(left, right).map(({ from, to, watts }) => {
-        const height = watts * scale;
-        const [a, b] = [edge(left, starts, from, height), edge(right, ends, to, height)];
-        const [x, y] = [SIDE, width - SIDE];
-        const path =
-          `M${x} ${a}C${middle} ${a} ${middle} ${b} ${y} ${b}V${b + height}` +
-          `C${middle} ${b + height} ${middle} ${a + height} ${x} ${a + height}Z`;
-        return <path key={`${from}-${to}`} d={path} fill={colourOf(from)} class="ribbon" />;
-      })}
+    <div class="flow">
+      <Drawing label={ends.map(describe).join(', ')} height={rows * ROW - 8} draw={draw} />
+      {estimateW !== undefined && <p class="small quiet">{words().estimated}</p>}
+    </div>
+  );
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+interface SpokeProps {
+  readonly end: End;
+  readonly at: Point;
+  readonly hub: Point;
+  readonly mostW: number;
+}
+
+function Spoke({ end: { source, name, watts }, at, hub, mostW }: SpokeProps) {
+  const [x, y] = [(at.x + hub.x) / 2, (at.y + hub.y) / 2];
+  const width = watts === 0 ? 2 : 4 + (14 * Math.abs(watts)) / mostW;
+  // The direction of the curve at its middle.
+  const towardsHub = (Math.atan2(2 * (hub.y - at.y), hub.x - at.x) * 180) / Math.PI;
+  const turn = `translate(${x} ${y}) rotate(${towardsHub + (watts < 0 ? 180 : 0)})`;
+  return (
+    <g class={watts === 0 ? 'idle' : source}>
+      <path
+        class="spoke"
+        d={`M${at.x} ${at.y}C${x} ${at.y} ${x} ${hub.y} ${hub.x} ${hub.y}`}
+        stroke-width={width}
+      />
+      {watts !== 0 && <path class="arrow" d="M-10-10L13 0L-10 10L-4 0z" transform={turn} />}
+      <Place {...{ at, name }} Icon={ICONS[source]} figure={power(Math.abs(watts))} />
     </g>
   );
 }
+
+interface PlaceProps {
+  readonly at: Point;
+  readonly Icon: typeof House;
+  readonly name: string;
+  readonly figure: string;
+}
+
+const Place = ({ at: { x, y }, Icon, name, figure }: PlaceProps) => (
+  <g transform={`translate(${x} ${y})`} text-anchor="middle">
+    <circle r={RADIUS} />
+    <Icon x={-12} y={-12} />
+    <text y={RADIUS + 20} class="strong">
+      {figure}
+    </text>
+    <text y={RADIUS + (figure === '' ? 20 : 37)}>{name}</text>
+  </g>
+);

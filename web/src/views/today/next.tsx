@@ -4,16 +4,17 @@ import type { MyPlan, MyTerms } from '../../../../home/src/my/my.js';
 import { defer } from '../../kit/deferred.js';
 import { Section } from '../../kit/section.js';
 import { clock, energy, price } from '../../show/numbers.js';
+import { isMetered } from '../../show/withoutTrading.js';
 import { my } from '../../source/call.js';
+import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { findOut, who } from '../../source/who.js';
-import { todayWords } from './words.js';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { nextWords } from './nextWords.js';
 
 const TermsSheet = defer(async () => (await import('./terms.js')).TermsSheet);
 
 function sentenceOf({ side, state, energyWh, price: at }: MyPlan): string {
-  const say = todayWords();
+  const say = nextWords();
   const traded = state === 'traded';
   const words =
     side === 'sell' ? (traded ? say.soldFor : say.selling) : traded ? say.boughtFor : say.buying;
@@ -21,14 +22,14 @@ function sentenceOf({ side, state, energyWh, price: at }: MyPlan): string {
 }
 
 function reasonOf({ by, side, lasts }: MyPlan): string {
-  const { byOwner, over, needed } = todayWords();
+  const { byOwner, over, needed } = nextWords();
   const until = lasts === null ? undefined : clock(lasts);
   return by === 'owner' ? byOwner : side === 'sell' ? over(until) : needed(until);
 }
 
 function quietOf({ side, state, why }: MyPlan): string | undefined {
-  if (state === 'untraded') return todayWords().untraded;
-  return side === null ? todayWords().quiet[why ?? 'nothing'] : undefined;
+  if (state === 'untraded') return nextWords().untraded;
+  return side === null ? nextWords().quiet[why ?? 'nothing'] : undefined;
 }
 
 const Plan = ({ plan }: { readonly plan: MyPlan }) => (
@@ -60,18 +61,14 @@ const newsIn = (plans: readonly MyPlan[]): readonly MyPlan[] =>
     })
     .slice(0, MOST);
 
-interface NextProps {
-  readonly plans: readonly MyPlan[];
-  readonly terms: MyTerms;
-}
-
-export function Next({ plans, terms }: NextProps) {
+export function Next({ terms }: { readonly terms: MyTerms }) {
+  const { plans = [] } = useMy('my_plan', {}).value ?? {};
   const [isOpen, open] = useState(false);
   /** Until the home says the same; another phone may change it, too. */
   const [wanted, want] = useState<boolean>();
   useEffect(() => want(undefined), [terms.paused]);
   const paused = wanted ?? terms.paused;
-  const { next, trading, byHand, terms: ofTerms } = todayWords();
+  const { next, trading, byHand, terms: ofTerms } = nextWords();
   const change = async (isOn: boolean): Promise<void> => {
     want(!isOn);
     try {
@@ -83,8 +80,7 @@ export function Next({ plans, terms }: NextProps) {
   };
   // A key in this browser bids nothing by itself: there is nothing to pause. Without bids the chain
   // keeps its terms.
-  const { keeper, market } = who.value?.home ?? {};
-  const isByHand = keeper === 'browser' && !hasTrait(market?.mechanism, 'sharesByMeter');
+  const isByHand = who.value?.home?.keeper === 'browser' && !isMetered.value;
   return (
     <Section
       title={next}
@@ -110,7 +106,7 @@ export function Next({ plans, terms }: NextProps) {
         </label>
       )}
       <ul class="rows">
-        {newsIn(plans).map((plan) => (
+        {newsIn(isMetered.value ? [] : plans).map((plan) => (
           <Plan key={`${plan.market}${plan.start}`} plan={plan} />
         ))}
       </ul>

@@ -4,6 +4,7 @@ import type { MyRemark, MyTerms } from '../../../../home/src/my/my.js';
 import { Sheet } from '../../kit/sheet.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 import { readAmount, unit, writeAmount } from '../../show/numbers.js';
 import { my, type Refused } from '../../source/call.js';
 import { findOut } from '../../source/who.js';
@@ -21,7 +22,7 @@ interface TermsWords {
   readonly remarks: Readonly<Record<MyRemark, string>>;
 }
 
-const words = wordsOf<TermsWords>({
+const tradingWords = wordsOf<TermsWords>({
   en: {
     title: 'My preferences',
     sellFrom: 'Minimum selling price per kWh',
@@ -33,10 +34,10 @@ const words = wordsOf<TermsWords>({
     saved: 'Saved. The change applies from the next bid.',
     noAmount: 'This is not a valid amount. Enter a number such as 0.15.',
     remarks: {
-      nobodyBuys: 'Nobody will buy at this price: the grid charges less.',
+      nobodyBuys: 'No neighbour will pay this price: the grid charges less.',
       sellNeverLimits: 'This limit has no effect: the grid pays more.',
       buyNeverLimits: 'This limit has no effect: the grid charges less.',
-      nobodySells: 'Nobody will sell at this price: the grid pays more.',
+      nobodySells: 'No neighbour will accept this price: the grid pays more.',
     },
   },
   zh: {
@@ -50,10 +51,10 @@ const words = wordsOf<TermsWords>({
     saved: '已保存，从下一次出价起生效。',
     noAmount: '这不是金额。请写成 0.15 这样。',
     remarks: {
-      nobodyBuys: '没有人会以此价购买：电网更便宜。',
+      nobodyBuys: '没有邻居会付这个价格：电网更便宜。',
       sellNeverLimits: '此价格不起作用：电网付得更多。',
       buyNeverLimits: '此价格不起作用：电网更便宜。',
-      nobodySells: '没有人会以此价出售：电网付得更多。',
+      nobodySells: '没有邻居会接受这个价格：电网付得更多。',
     },
   },
   de: {
@@ -67,11 +68,32 @@ const words = wordsOf<TermsWords>({
     saved: 'Gespeichert. Es gilt ab dem nächsten Gebot.',
     noAmount: 'Das ist kein Betrag. Schreiben Sie zum Beispiel 0,15.',
     remarks: {
-      nobodyBuys: 'Zu diesem Preis kauft niemand: Das Netz verlangt weniger.',
+      nobodyBuys: 'Diesen Preis zahlt niemand: Das Netz verlangt weniger.',
       sellNeverLimits: 'Dieser Preis begrenzt nichts: Das Netz zahlt mehr.',
       buyNeverLimits: 'Dieser Preis begrenzt nichts: Das Netz verlangt weniger.',
-      nobodySells: 'Zu diesem Preis verkauft niemand: Das Netz zahlt mehr.',
+      nobodySells: 'Diesen Preis nimmt niemand an: Das Netz zahlt mehr.',
     },
+  },
+});
+
+const words = withoutTrading(tradingWords, {
+  en: {
+    sellFrom: 'Give to neighbours from this price per kWh',
+    buyUpTo: 'Take from neighbours up to this price per kWh',
+    onlyGreen: 'Green energy only',
+    saved: 'Saved. The change applies to coming periods.',
+  },
+  zh: {
+    sellFrom: '给邻居供电的最低价（每 kWh）',
+    buyUpTo: '从邻居取电的最高价（每 kWh）',
+    onlyGreen: '只用绿色电力',
+    saved: '已保存，对之后的时段生效。',
+  },
+  de: {
+    sellFrom: 'An Nachbarn abgeben ab, je kWh',
+    buyUpTo: 'Von Nachbarn beziehen bis, je kWh',
+    onlyGreen: 'Nur grünen Strom',
+    saved: 'Gespeichert. Es gilt für die kommenden Zeiträume.',
   },
 });
 

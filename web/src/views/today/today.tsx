@@ -1,31 +1,41 @@
-// Is my home doing well? One sentence with one figure, what flows now, the day, what comes next.
+// Is my home doing well? One sentence with one figure, what flows now, the energy of a day to a
+// year, and what comes next. Only the sentence is part of the first view.
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { MyHomeAnswer } from '../../../../home/src/my/my.js';
+import { defer } from '../../kit/deferred.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
 import { dayStart, money, monthStart } from '../../show/numbers.js';
+import { isMetered } from '../../show/withoutTrading.js';
 import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
-import { who } from '../../source/who.js';
-import { DayChart } from './dayChart.js';
-import { Flow } from './flow.js';
-import { Next } from './next.js';
+import { maySetUp, who } from '../../source/who.js';
 import { savedIn, savedInMonth } from './saved.js';
 import { todayWords } from './words.js';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+
+const loadParts = () => import('./parts.js');
+const Devices = defer(async () => (await loadParts()).Devices);
+const Flow = defer(async () => (await loadParts()).Flow);
+const History = defer(async () => (await loadParts()).History);
+const Next = defer(async () => (await loadParts()).Next);
+const PriceChanges = defer(async () => (await loadParts()).PriceChanges);
+const Spare = defer(async () => (await loadParts()).Spare);
+
+const MONTH_EVERY_MS = 60_000;
+const ACCOUNT_EVERY_MS = 5000;
 
 /** What the account has, as it is proved. */
 function Account({ account }: { readonly account: string }) {
   const { value } = useTold('account_get', { account }, ACCOUNT_EVERY_MS);
   if (value === undefined) return null;
-  const { onAccount, withHeld } = todayWords();
+  const { onAccount, withHeld, topUp } = todayWords();
   const { available, locked } = value.value;
   return (
     <p class="quiet">
       {locked === '0' ? onAccount(money(available)) : withHeld(money(available), money(locked))}
-      <Seal seal={value.seal} />
+      <Seal seal={value.seal} /> <a href={hrefOf('topup')}>{topUp}</a>
     </p>
   );
 }
@@ -35,19 +45,25 @@ export function Today() {
   return home === undefined ? null : <OwnDay first={home} />;
 }
 
-function Sentence({ saved }: { readonly saved: bigint | undefined }) {
-  const { better, worse, same, beginning, firstFigures } = todayWords();
-  if (saved === undefined)
-    return (
-      <>
-        <Lead text="{}" isWords>
-          {beginning}
-        </Lead>
-        <p class="quiet">{firstFigures}</p>
-      </>
-    );
-  const text = saved > 0n ? better : saved < 0n ? worse : same;
-  return <Lead text={text}>{money(saved < 0n ? -saved : saved)}</Lead>;
+interface SentenceProps {
+  readonly saved: bigint | undefined;
+  readonly hasMeter: boolean;
+}
+
+function Sentence({ saved, hasMeter }: SentenceProps) {
+  const say = todayWords();
+  if (saved !== undefined && hasMeter) {
+    const text = saved > 0n ? say.better : saved < 0n ? say.worse : say.same;
+    return <Lead text={text}>{money(saved < 0n ? -saved : saved)}</Lead>;
+  }
+  return (
+    <>
+      <Lead text="{}" isWords>
+        {hasMeter ? say.beginning : say.neverReported}
+      </Lead>
+      <p class="quiet">{hasMeter ? say.firstFigures : say.noFigures}</p>
+    </>
+  );
 }
 
 const describeMonth = (saved: bigint): string =>
@@ -55,38 +71,38 @@ const describeMonth = (saved: bigint): string =>
 
 function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const home = useMy('my_home', {}).value ?? first;
+  const { market, flow, meterReported } = home;
   const nowMs = Number(home.now);
   const fromMs = dayStart(nowMs);
   const toMs = dayStart(fromMs + 1.5 * DAY_MS);
   const day = useMy('my_periods', { from: String(fromMs), to: String(toMs) });
   const before = { from: String(monthStart(nowMs)), to: String(fromMs), by: 'day' } as const;
   const { periods: days = [] } = useMy('my_periods', before, MONTH_EVERY_MS).value ?? {};
-  const { plans = [] } = useMy('my_plan', {}).value ?? {};
   const { periods = [] } = day.value ?? {};
-  const { now, day: ofDay, ownEnergy, unsettled } = todayWords();
-  const isMetered = hasTrait(home.market?.mechanism, 'sharesByMeter');
   const savedThisMonth = savedInMonth({ days, today: periods, todayMs: fromMs });
   return (
     <>
-      <Trouble of={day.trouble} />
-      {day.value !== undefined && <Sentence saved={savedIn(periods)} />}
-      {savedThisMonth !== undefined && <p class="quiet">{describeMonth(savedThisMonth)}</p>}
-      <Account account={home.account} />
-      {home.flow !== null && (
-        <Section title={now}>
-          <Flow flow={home.flow} shared={isMetered ? periods : undefined} />
+      <div class={flow === null ? undefined : 'half'}>
+        <Trouble of={day.trouble} />
+        {day.value !== undefined && <Sentence saved={savedIn(periods)} hasMeter={meterReported} />}
+        {savedThisMonth !== undefined && <p class="quiet">{describeMonth(savedThisMonth)}</p>}
+        <Account account={home.account} />
+        {!meterReported && maySetUp() && (
+          <a class="button field" href={hrefOf('meter')}>
+            {todayWords().setUpMeter}
+          </a>
+        )}
+        <Spare nowMs={nowMs} />
+      </div>
+      {flow !== null && (
+        <Section title={todayWords().now}>
+          <Flow flow={flow} shared={isMetered.value ? periods : undefined} />
         </Section>
       )}
-      {periods.length > 0 && (
-        <Section title={ofDay} aside={<a href={hrefOf('energy')}>{ownEnergy}</a>}>
-          <DayChart {...{ periods, fromMs, toMs, nowMs }} />
-          {isMetered && <p class="small quiet">{unsettled}</p>}
-        </Section>
-      )}
-      <Next plans={plans} terms={home.terms} />
+      {market && meterReported && <History nowMs={nowMs} periodMs={Number(market.periodMs)} />}
+      <Next terms={home.terms} />
+      <Devices />
+      {market && <PriceChanges market={market.id} />}
     </>
   );
 }
-
-const MONTH_EVERY_MS = 60_000;
-const ACCOUNT_EVERY_MS = 5000;

@@ -1,5 +1,6 @@
 // The story of a delivery period, in each language.
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 import type { StepName } from './steps.js';
 
 interface TradeWords {
@@ -36,7 +37,7 @@ interface TradeWords {
   readonly corrected: string;
 }
 
-export const tradeWords = wordsOf<TradeWords>({
+const tradingWords = wordsOf<TradeWords>({
   en: {
     title: (day, from, to) => `${day}, ${from} to ${to}`,
     better: '{} better than with the grid alone',
@@ -197,5 +198,20 @@ export const tradeWords = wordsOf<TradeWords>({
     pricesUnknown: 'Abgerechnet. Dieser Knoten kennt die damaligen Netzpreise nicht mehr.',
     substitute: 'Der Zähler schwieg: Bis sein Stand kommt, zählt eine Schätzung.',
     corrected: 'Der Stand kam spät oder wurde berichtigt: Dies sind die berichtigten Zahlen.',
+  },
+});
+
+export const tradeWords = withoutTrading(tradingWords, {
+  en: {
+    soldTo: 'Given to',
+    boughtFrom: 'Received from',
+  },
+  zh: {
+    soldTo: '供给',
+    boughtFrom: '来自',
+  },
+  de: {
+    soldTo: 'Abgegeben an',
+    boughtFrom: 'Bezogen von',
   },
 });

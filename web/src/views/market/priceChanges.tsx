@@ -1,0 +1,86 @@
+// The price changes that the validators have approved and that are still to come.
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { Section } from '../../kit/section.js';
+import { wordsOf } from '../../show/language.js';
+import { price, time } from '../../show/numbers.js';
+import { useTold } from '../../source/live.js';
+import type { Market } from './props.js';
+
+const words = wordsOf({
+  en: {
+    title: 'Coming price changes',
+    from: (when: string) => `From ${when}`,
+    price: 'Between neighbours, per kWh',
+    retail: 'From the grid, per kWh',
+    feedIn: 'To the grid, per kWh',
+    tariffs: 'The prices by time of day change.',
+    closed: 'No more energy goes between neighbours. The grid supplies you.',
+  },
+  zh: {
+    title: '即将调整的价格',
+    from: (when) => `自 ${when} 起`,
+    price: '邻居之间，每 kWh',
+    retail: '从电网取电，每 kWh',
+    feedIn: '向电网送电，每 kWh',
+    tariffs: '分时电价将会调整。',
+    closed: '邻居之间不再互供电量，由电网供电。',
+  },
+  de: {
+    title: 'Kommende Preisänderungen',
+    from: (when) => `Ab ${when}`,
+    price: 'Unter Nachbarn, je kWh',
+    retail: 'Aus dem Netz, je kWh',
+    feedIn: 'Ins Netz, je kWh',
+    tariffs: 'Die Preise nach Tageszeit ändern sich.',
+    closed: 'Unter Nachbarn fließt kein Strom mehr. Das Netz versorgt Sie.',
+  },
+});
+
+const EVERY_MS = 60_000;
+
+type Terms = NonNullable<Market['terms']>[number];
+
+function describeChange(mechanism: string, before: Terms, { from, closed, params }: Terms) {
+  const differs = (name: string): boolean =>
+    JSON.stringify(params[name]) !== JSON.stringify(before.params[name]);
+  // Time-of-use prices replace the flat ones, which would then mislead.
+  const isFlat = !Array.isArray(params.tariffs) || params.tariffs.length === 0;
+  const hasPrice = hasTrait(mechanism, 'sharesByMeter') && (isFlat || params.fixedPrice === true);
+  const names = [
+    ...(hasPrice ? (['price'] as const) : []),
+    ...(isFlat ? (['retail', 'feedIn'] as const) : []),
+  ];
+  const prices = (closed ? [] : names.filter(differs)).map((name) => ({
+    name: words()[name],
+    text: `${price(String(before.params[name]))} → ${price(String(params[name]))}`,
+  }));
+  const note = closed ? words().closed : differs('tariffs') ? words().tariffs : undefined;
+  return note === undefined && prices.length === 0 ? [] : [{ from, prices, note }];
+}
+
+export function PriceChanges({ market: id }: { readonly market: string }) {
+  const { markets = [] } = useTold('market_list', {}, EVERY_MS).value?.value ?? {};
+  const { mechanism = '', terms = [] } = markets.find((market) => market.id === id) ?? {};
+  const changes = terms
+    .slice(1)
+    .flatMap((next, i) => describeChange(mechanism, terms[i] as Terms, next));
+  if (changes.length === 0) return null;
+  return (
+    <Section title={words().title}>
+      {changes.map(({ from, prices, note }) => (
+        <div key={from} class="field">
+          <b>{words().from(time(from, { dateStyle: 'long', timeStyle: 'short' }))}</b>
+          {note && <p>{note}</p>}
+          <ul class="rows">
+            {prices.map(({ name, text }) => (
+              <li key={name}>
+                <span>{name}</span>
+                <span class="figure">{text}</span>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </Section>
+  );
+}

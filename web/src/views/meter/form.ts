@@ -1,0 +1,46 @@
+// The fields of each kind of meter, and the settings of home.json that they make.
+import type { MyMethods } from '../../../../home/src/my/my.js';
+
+const WIRE = ['port', 'baud'] as const;
+
+/** Modbus is missing because it needs a file that lists its registers. */
+export const FIELDS = {
+  p1: WIRE,
+  sml: WIRE,
+  iec62056: [...WIRE, 'address'],
+  dlt645: [...WIRE, 'address'],
+  poll: ['url', 'importPath', 'exportPath', 'exportUrl', 'token'],
+  mqtt: ['server', 'topic', 'user', 'password'],
+  post: [],
+} as const;
+
+export type Kind = keyof typeof FIELDS;
+export type Field = (typeof FIELDS)[Kind][number];
+
+export const EXAMPLES: Partial<Record<Field, string>> = {
+  port: '/dev/ttyUSB0',
+  url: 'http://192.168.1.20/cm?cmnd=Status%2010',
+  importPath: 'StatusSNS.SML.Total_in',
+  exportPath: 'StatusSNS.SML.Total_out',
+  server: 'mqtt://192.168.1.10',
+};
+
+export const REQUIRED: ReadonlySet<Field> = new Set(['port', 'url', 'server', 'topic']);
+export const SECRET: ReadonlySet<Field> = new Set(['token', 'password']);
+
+/** Empty fields are left out, so that the home's defaults apply. */
+export function createTrial(kind: Kind, form: FormData): MyMethods['my_meter_try']['params'] {
+  const read = (name: Field): string | undefined => {
+    const text = String(form.get(name) ?? '');
+    return (SECRET.has(name) ? text : text.trim()) || undefined;
+  };
+  const [url, baud] = [read('url'), read('baud')];
+  const exported = { url: read('exportUrl') ?? url, path: read('exportPath') };
+  const meter = {
+    ...{ kind, port: read('port'), address: read('address'), baud: baud && Number(baud) },
+    ...{ server: read('server'), topic: read('topic'), user: read('user') },
+    import: url && { url, path: read('importPath') },
+    export: (read('exportUrl') ?? exported.path) && exported,
+  };
+  return { meter, secret: read('token') ?? read('password') };
+}

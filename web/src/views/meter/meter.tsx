@@ -1,0 +1,145 @@
+// How the meter is read: its newest value, and a form whose settings are tested before they are
+// saved.
+import { useState } from 'preact/hooks';
+import type { MeterTrial } from '../../../../home/src/setup/methods.js';
+import { sentenceOf } from '../../kit/refusalNote.js';
+import { Section } from '../../kit/section.js';
+import { Trouble } from '../../kit/trouble.js';
+import { energy, seconds } from '../../show/numbers.js';
+import { my, type Refused } from '../../source/call.js';
+import { useMy } from '../../source/live.js';
+import { maySetUp } from '../../source/who.js';
+import { createTrial, EXAMPLES, FIELDS, type Kind, REQUIRED, SECRET } from './form.js';
+import { meterWords } from './words.js';
+
+const EVERY_MS = 1000;
+
+export const MeterView = () => (
+  <>
+    <h1>{meterWords().title}</h1>
+    {maySetUp() ? <OwnMeter /> : <p class="note">{meterWords().elsewhere}</p>}
+  </>
+);
+
+function OwnMeter() {
+  const { value, trouble } = useMy('my_meter', {}, EVERY_MS);
+  const hasReported = useMy('my_home', {}).value?.meterReported;
+  const say = meterWords();
+  if (value === undefined) return <Trouble of={trouble} />;
+  const silence = hasReported === false ? say.never : say.silent;
+  return (
+    <>
+      <Section title={say.now}>
+        <p>{say.kinds[value.kind as Kind]}</p>
+        <p class="quiet">{value.at === null ? silence : say.at(seconds(value.at))}</p>
+        <Registers of={value} />
+      </Section>
+      <Section title={say.change}>
+        <MeterForm trial={value.trial} />
+      </Section>
+    </>
+  );
+}
+
+function Registers({ of }: { readonly of: Pick<MeterTrial, 'importWh' | 'exportWh'> }) {
+  if (of.importWh === null || of.exportWh === null) return null;
+  return (
+    <ul class="rows">
+      <li>
+        {meterWords().imported} <span class="figure">{energy(of.importWh, 3)}</span>
+      </li>
+      <li>
+        {meterWords().exported} <span class="figure">{energy(of.exportWh, 3)}</span>
+      </li>
+    </ul>
+  );
+}
+
+/** What became of the form as it is filled in now. */
+type Progress = { readonly id: string } | { readonly refused: Refused } | 'saved' | undefined;
+
+function MeterForm({ trial }: { readonly trial: MeterTrial | null }) {
+  const [kind, choose] = useState<Kind>('p1');
+  const [progress, advance] = useState<Progress>();
+  const say = meterWords();
+  const refuse = (refused: Refused): void => advance({ refused });
+  const test = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget as HTMLFormElement);
+    my('my_meter_try', createTrial(kind, form)).then(advance, refuse);
+  };
+  const save = (id: string): void =>
+    void my('my_meter_save', { id }).then(() => advance('saved'), refuse);
+  return (
+    <form onSubmit={test} onInput={() => advance(undefined)}>
+      <label class="field">
+        <span>{say.kind}</span>
+        <select onInput={({ currentTarget }) => choose(currentTarget.value as Kind)}>
+          {(Object.keys(FIELDS) as Kind[]).map((name) => (
+            <option key={name} value={name}>
+              {say.kinds[name]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {FIELDS[kind].map((name) => (
+        <label key={name} class="field">
+          <span>{say.fields[name]}</span>
+          <input
+            {...{ name, required: REQUIRED.has(name), placeholder: EXAMPLES[name] }}
+            {...(SECRET.has(name) ? { type: 'password' } : { type: 'text' })}
+            autocomplete="off"
+            spellcheck={false}
+          />
+        </label>
+      ))}
+      <div class="actions">
+        <button type="submit">{say.test}</button>
+      </div>
+      <div role="status">
+        <Outcome {...{ progress, trial, save }} />
+      </div>
+    </form>
+  );
+}
+
+interface OutcomeProps {
+  readonly progress: Progress;
+  readonly trial: MeterTrial | null;
+  readonly save: (id: string) => void;
+}
+
+/** The home explains a fault in English, as its log does. */
+const Fault = ({ what, why }: { readonly what: string; readonly why: string | null }) => (
+  <p class="note alarm">
+    <b>{what}</b>
+    <span class="small below" lang="en">
+      {why}
+    </span>
+  </p>
+);
+
+function Outcome({ progress, trial, save }: OutcomeProps) {
+  const say = meterWords();
+  if (progress === undefined) return null;
+  if (progress === 'saved') return <p class="note">{say.saved}</p>;
+  if ('refused' in progress) {
+    const { code, message } = progress.refused;
+    return <Fault what={code === 'USAGE' ? say.invalid : sentenceOf({ code })} why={message} />;
+  }
+  if (trial?.id !== progress.id || trial.state === 'running')
+    return <p class="note">{say.running}</p>;
+  if (trial.state === 'failed') return <Fault what={say.failed} why={trial.problem} />;
+  return (
+    <>
+      {trial.problem !== null && <Fault what={say.implausible} why={trial.problem} />}
+      <div class="note">
+        <b>{trial.importWh === null ? say.posted : say.passed}</b>
+        <Registers of={trial} />
+        <button type="button" class="field" onClick={() => save(trial.id)}>
+          {say.save}
+        </button>
+      </div>
+    </>
+  );
+}

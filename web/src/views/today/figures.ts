@@ -1,0 +1,78 @@
+// A home's periods and days as buckets of the energy chart, and the figures beside it.
+import { DAY_MS } from '../../../../core/src/time.js';
+import { dayStart, daysOf, monthStart } from '../../../../home/src/my/days.js';
+import type { MyDay, MyPeriod } from '../../../../home/src/my/my.js';
+import { computePeriodShares } from '../../../../home/src/my/shares.js';
+import type { BySource, EnergyBucket } from '../../kit/energyBars.js';
+import type { Span } from '../../kit/spans.js';
+
+const STATES: Partial<Record<MyPeriod['state'], EnergyBucket['state']>> = {
+  planned: 'planned',
+  missing: 'missing',
+  substitute: 'estimated',
+};
+
+export const convertPeriod = (period: MyPeriod): EnergyBucket => ({
+  startMs: Number(period.start),
+  state: STATES[period.state],
+  ...computePeriodShares(period),
+});
+
+const convertWh = (wh: Readonly<Record<string, string>>): BySource =>
+  Object.fromEntries(Object.entries(wh).map(([source, value]) => [source, Number(value)]));
+
+const convertDay = (day: MyDay): EnergyBucket => ({
+  startMs: Number(day.start),
+  state: day.hasGaps ? 'estimated' : undefined,
+  used: convertWh(day.usedWh),
+  given: convertWh(day.givenWh),
+});
+
+/** A day without any reading is a gap, and makes its month incomplete. */
+export function convertDays(days: readonly MyDay[], span: Span, nowMs: number): EnergyBucket[] {
+  const { kind, toMs, timeZone } = span;
+  const known = new Map(days.map((day) => [Number(day.start), convertDay(day)]));
+  const [firstMs] = known.keys();
+  if (firstMs === undefined) return [];
+  const fromMs = kind === 'year' ? monthStart(firstMs, timeZone) : firstMs;
+  // Days that were recorded in another time zone begin at another hour.
+  const seen = new Set([...known.keys()].map((ms) => dayStart(ms + DAY_MS / 2, timeZone)));
+  const gaps = daysOf(fromMs, Math.min(toMs, dayStart(nowMs, timeZone)), timeZone)
+    .slice(0, -1)
+    .filter((startMs) => !seen.has(startMs))
+    .map((startMs): EnergyBucket => ({ startMs, state: 'missing', used: {}, given: {} }));
+  return [...known.values(), ...gaps];
+}
+
+export interface Figures {
+  /** Undefined where the roof is not measured. */
+  readonly madeWh: number | undefined;
+  readonly usedWh: number;
+  readonly receivedWh: number;
+  readonly sharedWh: number;
+  /** The parts of the use that came from roof and battery, and from anywhere but the grid. */
+  readonly selfSufficiency: number | undefined;
+  readonly local: number | undefined;
+  /** The home exports, but its roof has no meter: what it uses of the roof is unknown. */
+  readonly isRoofUnknown: boolean;
+  readonly saved: bigint | undefined;
+}
+
+export function computeFigures(days: readonly MyDay[]): Figures {
+  const sum = (pick: (day: MyDay) => string | null): number =>
+    days.reduce((total, day) => total + Number(pick(day)), 0);
+  const ownWh = sum(({ usedWh }) => usedWh.roof) + sum(({ usedWh }) => usedWh.battery);
+  const receivedWh = sum(({ usedWh }) => usedWh.neighbours);
+  const usedWh = ownWh + receivedWh + sum(({ usedWh: wh }) => wh.grid);
+  const sharedWh = sum(({ givenWh }) => givenWh.neighbours);
+  const hasRoof = days.some(({ madeWh }) => madeWh !== null);
+  const isRoofUnknown = !hasRoof && sharedWh + sum(({ givenWh }) => givenWh.grid) > 0;
+  const saved = days.flatMap((day) => (day.saved === null ? [] : BigInt(day.saved)));
+  return {
+    ...{ usedWh, receivedWh, sharedWh, isRoofUnknown },
+    madeWh: hasRoof ? sum(({ madeWh }) => madeWh) : undefined,
+    selfSufficiency: hasRoof && usedWh > 0 ? ownWh / usedWh : undefined,
+    local: usedWh > 0 && !isRoofUnknown ? (ownWh + receivedWh) / usedWh : undefined,
+    saved: saved.length === 0 ? undefined : saved.reduce((a, b) => a + b),
+  };
+}

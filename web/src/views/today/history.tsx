@@ -1,0 +1,181 @@
+// The home's energy over a day, week, month or year: the figures beside the chart.
+import { useMemo, useState } from 'preact/hooks';
+import { DAY_MS } from '../../../../core/src/time.js';
+import { PAST_DAYS } from '../../../../home/src/agent/past.js';
+import { sumDay } from '../../../../home/src/my/dayBook.js';
+import type { MyDay } from '../../../../home/src/my/my.js';
+import { EnergyChart } from '../../kit/energyChart.js';
+import { Section } from '../../kit/section.js';
+import { findPreviousSpan, findSpan, type Span } from '../../kit/spans.js';
+import { describeSpan, SpanSwitch } from '../../kit/spanSwitch.js';
+import { Trouble } from '../../kit/trouble.js';
+import { wordsOf } from '../../show/language.js';
+import { energy, money, percent, unit } from '../../show/numbers.js';
+import { isMetered } from '../../show/withoutTrading.js';
+import { useMy } from '../../source/live.js';
+import { hrefOf } from '../../source/route.js';
+import { storyOf } from '../trade/story.js';
+import { computeFigures, convertDays, convertPeriod, type Figures } from './figures.js';
+
+const words = wordsOf({
+  en: {
+    title: 'Your energy',
+    more: 'My energy',
+    made: 'Made',
+    used: 'Used',
+    shared: 'Shared',
+    received: 'From neighbours',
+    selfSufficiency: 'Self-sufficiency',
+    local: 'Not from the grid',
+    better: 'Better off',
+    worse: 'Worse off',
+    unsettled: 'Until a period is settled, the neighbours’ share is drawn as the grid’s.',
+    totalOnly: 'After four weeks, only the totals of a day are kept.',
+    noRoof: 'Your roof has no meter, so what you use of its energy is not shown.',
+  },
+  zh: {
+    title: '您的电量',
+    more: '我的电',
+    made: '发电',
+    used: '用电',
+    shared: '分享给邻居',
+    received: '来自邻居',
+    selfSufficiency: '自给率',
+    local: '非电网供电',
+    better: '节省',
+    worse: '多花',
+    unsettled: '时段结算之前，邻居的份额计入电网显示。',
+    totalOnly: '四周之后，只保留每天的合计。',
+    noRoof: '屋顶没有单独的电表，因此不显示自发自用的电量。',
+  },
+  de: {
+    title: 'Ihre Energie',
+    more: 'Mein Strom',
+    made: 'Erzeugt',
+    used: 'Verbraucht',
+    shared: 'Geteilt',
+    received: 'Von Nachbarn',
+    selfSufficiency: 'Autarkie',
+    local: 'Nicht aus dem Netz',
+    better: 'Gespart',
+    worse: 'Mehrkosten',
+    unsettled: 'Bis zur Abrechnung ist der Anteil der Nachbarn als Netz gezeichnet.',
+    totalOnly: 'Nach vier Wochen bleiben von einem Tag nur die Summen.',
+    noRoof: 'Ihr Dach hat keinen Zähler; was Sie von seinem Strom selbst nutzen, fehlt hier.',
+  },
+});
+
+const LIVE_MS = 5000;
+const PAST_MS = 60_000;
+const NOTHING = { from: '0', to: '0' };
+
+/** Of older days the home keeps only the totals. */
+const hasPeriods = (dayMs: number, nowMs: number): boolean => dayMs > nowMs - PAST_DAYS * DAY_MS;
+
+function useEnergy(span: Span, nowMs: number) {
+  const { kind, fromMs, toMs } = span;
+  const range = { from: String(fromMs), to: String(toMs) };
+  const isDay = kind === 'day' && hasPeriods(fromMs, nowMs);
+  const everyMs = isDay && toMs > nowMs ? LIVE_MS : PAST_MS;
+  const { value, trouble } = useMy('my_days', isDay ? NOTHING : range, isDay ? 0 : everyMs);
+  const single = useMy('my_periods', isDay ? range : NOTHING, isDay ? everyMs : 0);
+  const { periods } = single.value ?? {};
+  const buckets = useMemo(
+    () => (isDay ? periods?.map(convertPeriod) : value && convertDays(value.days, span, nowMs)),
+    [isDay, value, periods],
+  );
+  // Figures and chart come from one answer, so that they agree while the day runs.
+  const days = isDay ? [sumDay(fromMs, periods ?? []) ?? []].flat() : (value?.days ?? []);
+  return { days, buckets, trouble: trouble ?? single.trouble };
+}
+
+interface HistoryProps {
+  readonly nowMs: number;
+  readonly periodMs: number;
+}
+
+export function History({ nowMs, periodMs }: HistoryProps) {
+  // The present span moves on at midnight; an earlier one stays.
+  const [chosen, choose] = useState<{ kind: Span['kind']; atMs?: number }>({ kind: 'day' });
+  const span = findSpan(chosen.kind, chosen.atMs ?? nowMs, unit.value.timeZone);
+  const before = findPreviousSpan(span);
+  const shown = useEnergy(span, nowMs);
+  const earlier = useEnergy(before, nowMs);
+  const isTotalOnly = span.kind === 'day' && !hasPeriods(span.fromMs, nowMs);
+  const change = ({ kind, fromMs, toMs }: Span): void =>
+    choose(toMs > nowMs ? { kind } : { kind, atMs: fromMs });
+  const { title, more, unsettled, noRoof } = words();
+  return (
+    <Section title={title} isWide aside={<a href={hrefOf('energy')}>{more}</a>}>
+      <SpanSwitch span={span} lastMs={nowMs} onChange={change} />
+      <Trouble of={shown.trouble} />
+      <div class="beside">
+        <Totals days={shown.days} earlier={earlier.days} before={before} />
+        <div>
+          {isTotalOnly && <p class="note">{words().totalOnly}</p>}
+          {!isTotalOnly && shown.buckets !== undefined && (
+            <EnergyChart
+              {...{ span, periodMs, nowMs }}
+              label={`${title}: ${describeSpan(span)}`}
+              buckets={shown.buckets}
+              previous={
+                span.kind !== 'day' || hasPeriods(before.fromMs, nowMs)
+                  ? earlier.buckets
+                  : undefined
+              }
+              findLink={({ startMs, state }) =>
+                span.kind === 'day' && state !== 'planned' ? storyOf(String(startMs)) : undefined
+              }
+            />
+          )}
+          {isMetered.value && span.toMs > nowMs && <p class="small quiet">{unsettled}</p>}
+          {computeFigures(shown.days).isRoofUnknown && <p class="small quiet">{noRoof}</p>}
+        </div>
+      </div>
+    </Section>
+  );
+}
+
+function printFigures(figures: Figures) {
+  const { madeWh, usedWh, sharedWh, receivedWh, selfSufficiency, local, saved = 0n } = figures;
+  return {
+    made: madeWh !== undefined && energy(madeWh),
+    used: energy(usedWh),
+    shared: (madeWh !== undefined || figures.isRoofUnknown) && energy(sharedWh),
+    received: energy(receivedWh),
+    selfSufficiency: selfSufficiency !== undefined && percent(selfSufficiency),
+    local: selfSufficiency === undefined && local !== undefined && percent(local),
+    better: figures.saved !== undefined && saved >= 0n && money(saved),
+    worse: saved < 0n && money(-saved),
+  };
+}
+
+interface TotalsProps {
+  readonly days: readonly MyDay[];
+  readonly earlier: readonly MyDay[];
+  readonly before: Span;
+}
+
+function Totals({ days, earlier, before }: TotalsProps) {
+  if (days.length === 0) return null;
+  const now = printFigures(computeFigures(days));
+  const then = earlier.length === 0 ? undefined : printFigures(computeFigures(earlier));
+  const names = (Object.keys(now) as (keyof typeof now)[]).filter((name) => now[name]);
+  return (
+    <dl class="totals">
+      {names.map((name) => (
+        <div key={name}>
+          <dt>{words()[name]}</dt>
+          <dd>
+            {now[name]}
+            {then?.[name] && (
+              <small>
+                {describeSpan(before, true)}: {then[name]}
+              </small>
+            )}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

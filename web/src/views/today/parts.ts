@@ -1,0 +1,7 @@
+// The parts of Today that are loaded after its sentence, as one file.
+export { PriceChanges } from '../market/priceChanges.js';
+export { Devices } from './devices.js';
+export { Flow } from './flow.js';
+export { History } from './history.js';
+export { Next } from './next.js';
+export { Spare } from './spare.js';
