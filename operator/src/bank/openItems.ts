@@ -2,7 +2,7 @@
 // each with the reason, if any, why it cannot go into a bank file.
 import { isSEPACountry } from 'ibantools';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
-import { computeState, findDocument, type StoredDocument } from '../invoices/documents.js';
+import { computeState, findDocument, OPEN_CENTS, type StoredDocument } from '../invoices/documents.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
@@ -29,6 +29,8 @@ export interface OpenItem {
   readonly date: string;
   readonly dueDate: string;
   readonly ageDays: number;
+  /** False while the member has not been given the document. */
+  readonly isSent: boolean;
   readonly state: 'open' | 'overdue' | 'inFile' | 'returned';
   /** The bank's reason for a return, such as AM04; may be empty. */
   readonly returnCode: string;
@@ -56,11 +58,8 @@ function findHindrance(
 
 /** Decides in SQL which documents to parse, because most of a community's documents are paid. */
 function listOpenDocuments(register: Register): StoredDocument[] {
-  const rows = register.all<{ number: string }>(
-    `SELECT number FROM documents
-     WHERE CAST(json_extract(data, '$.dueCents."$n"') AS INTEGER) !=
-       (SELECT coalesce(sum(cents), 0) FROM payments WHERE document = number) ORDER BY id`,
-  );
+  const sql = `SELECT number FROM documents WHERE ${OPEN_CENTS} != 0 ORDER BY id`;
+  const rows = register.all<{ number: string }>(sql);
   return rows.flatMap(({ number }) => findDocument(register, number) ?? []);
 }
 
@@ -75,7 +74,7 @@ function listDocumentDebts(register: Register, members: Members, today: string):
     const isTransfer = cents > 0n && payment.means !== 'debit';
     return {
       ...{ number, run, member: stored.member, memberNumber, name, cents, currency },
-      ...{ reference: payment.reference, date, dueDate },
+      ...{ reference: payment.reference, date, dueDate, isSent: stored.sentMs !== undefined },
       state: cents > 0n && computeState(stored, today) === 'overdue' ? 'overdue' : 'open',
       hindrance:
         findHindrance({ cents, currency }, member, today) ?? (isTransfer ? 'transfer' : undefined),
@@ -97,7 +96,7 @@ function listPayoutDebts(register: Register, members: Members, today: string): D
     const debt = { ...row, cents: BigInt(row.cents), run: undefined, reference: row.number };
     return {
       ...{ ...debt, memberNumber: member?.number ?? '', name: member?.name ?? '' },
-      ...{ date: formatDay(day), dueDate: formatDay(day), state: 'open' },
+      ...{ date: formatDay(day), dueDate: formatDay(day), state: 'open', isSent: true },
       hindrance: findHindrance(debt, member, today),
     };
   });

@@ -56,7 +56,8 @@ export const bankRoutes = {
     run({ register }, { kind, ...options }) {
       const { items, ...plan } = planFile(register, kind, options);
       const retries = items.filter(({ state }) => state === 'returned').length;
-      return { ...plan, ...tally(items), retries };
+      const unsent = items.filter(({ isSent }) => !isSent).length;
+      return { ...plan, ...tally(items), retries, unsent };
     },
   }),
   bank_files: defineQuery({

@@ -1,0 +1,179 @@
+// The open items by member, those that need attention first, and settling one outside the bank.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Sheet } from '../../../kit/sheet.js';
+import { wordsOf } from '../../../show/language.js';
+import { call, type ResultOf } from '../../kit/api.js';
+import { Badge, type Column, Field, Form, Table } from '../../kit/controls.js';
+import { formatCents, formatDate } from '../../kit/format.js';
+import { useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { describeReturn, hindranceWords } from './reasons.js';
+
+const words = wordsOf({
+  en: {
+    ...{ items: 'Open items', search: 'Search by name or number', member: 'Member' },
+    ...{ number: 'Invoice', due: 'Due', age: 'Age', state: 'State', amount: 'Open', byHand: 'By hand' },
+    ...{ open: 'open', overdue: 'overdue', inFile: 'in a file', returned: 'returned' },
+    ...{ payable: 'to pay out', settle: 'Settle', how: 'How', sum: 'Amount', book: 'Book' },
+    ...{ cash: 'Paid in cash', writeOff: 'Written off', all: 'Show all' },
+    ...{ empty: 'Nothing is open. Invoices appear here once a month is closed.' },
+    ...{ none: 'Nothing open fits this search.', total: 'in all' },
+    undo: 'You can undo this under Payments. A write-off does not change the invoice or its VAT.',
+    days: (n: number) => `${n} ${n === 1 ? 'day' : 'days'}`,
+  },
+  de: {
+    ...{ items: 'Offene Posten', search: 'Nach Name oder Nummer suchen', member: 'Mitglied' },
+    ...{ number: 'Rechnung', due: 'Fällig', age: 'Alter', state: 'Stand', amount: 'Offen' },
+    ...{ byHand: 'Von Hand', open: 'offen', overdue: 'überfällig', inFile: 'in Datei' },
+    ...{ returned: 'zurückgebucht', payable: 'auszuzahlen', settle: 'Begleichen', how: 'Wie' },
+    ...{ sum: 'Betrag', book: 'Buchen', cash: 'Bar bezahlt', writeOff: 'Ausgebucht' },
+    ...{ all: 'Alle anzeigen', none: 'Nichts Offenes passt zu dieser Suche.', total: 'insgesamt' },
+    empty: 'Nichts ist offen. Rechnungen erscheinen hier, sobald ein Monat abgeschlossen ist.',
+    undo: 'Unter Zahlungen lässt sich das zurücknehmen. Ausbuchen ändert weder Rechnung noch USt.',
+    days: (n: number) => `${n} ${n === 1 ? 'Tag' : 'Tage'}`,
+  },
+  zh: {
+    ...{ items: '未结款项', search: '按姓名或编号搜索', member: '成员', number: '账单', due: '到期日' },
+    ...{ age: '账龄', state: '状态', amount: '未结', byHand: '手动', open: '未结', overdue: '逾期' },
+    ...{ inFile: '已入文件', returned: '已退回', payable: '待付款', settle: '结清', how: '方式' },
+    ...{ sum: '金额', book: '入账', cash: '现金支付', writeOff: '核销', all: '显示全部' },
+    ...{ empty: '没有未结款项。月度结算后，账单会显示在这里。', none: '没有符合条件的未结款项。' },
+    ...{ total: '合计', undo: '可在“收付款”中撤销。核销不会改变账单及其增值税。' },
+    days: (n: number) => `${n} 天`,
+  },
+});
+
+type Item = ResultOf<'bank_items'>[number];
+/** The first row of a member has the sum of all their items, if there are several. */
+type Row = Item & { readonly isFirst: boolean; readonly totalCents: bigint | undefined };
+
+const needsAttention = ({ state }: Item): boolean => state === 'returned' || state === 'overdue';
+
+function groupByMember(items: readonly Item[]): Row[] {
+  const groups = new Map<number, Item[]>();
+  for (const item of items) groups.set(item.member, [...(groups.get(item.member) ?? []), item]);
+  const { compare } = new Intl.Collator(undefined, { numeric: true });
+  const rank = (group: readonly Item[]): number => (group.some(needsAttention) ? 0 : 1);
+  return [...groups.values()]
+    .sort((a, b) => rank(a) - rank(b) || compare(a[0]?.name ?? '', b[0]?.name ?? ''))
+    .flatMap((group) => {
+      const totalCents = group[1] && group.reduce((sum, { cents }) => sum + cents, 0n);
+      return group.map((item, place) => ({ ...item, isFirst: place === 0, totalCents }));
+    });
+}
+
+function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () => void }) {
+  const action = useAction();
+  const digits = String(item.cents < 0n ? -item.cents : item.cents).padStart(3, '0');
+  const open = `${digits.slice(0, -2)}.${digits.slice(-2)}`;
+  const book = ({ kind, amount = '' }: Readonly<Record<string, string>>): void =>
+    void action.run(async () => {
+      const [whole = '', fraction = ''] = amount.split(/[.,]/);
+      const cents = BigInt(whole + fraction.padEnd(2, '0'));
+      await call('bank_settle', { number: item.number, kind: kind as 'cash' | 'writeOff', cents });
+      onClose();
+    });
+  return (
+    <Sheet title={`${item.name} · ${item.number}`} onClose={onClose}>
+      <Form onSubmit={book}>
+        <Field label={words().how}>
+          <select name="kind">
+            <option value="cash">{words().cash}</option>
+            <option value="writeOff">{words().writeOff}</option>
+          </select>
+        </Field>
+        <Field label={words().sum} hint={words().undo}>
+          <input name="amount" required inputMode="decimal" pattern="\d+([.,]\d{1,2})?" defaultValue={open} />
+        </Field>
+        <div class="actions">
+          <button type="submit" disabled={action.isBusy}>
+            {words().book}
+          </button>
+        </div>
+      </Form>
+      <Notice of={action} />
+    </Sheet>
+  );
+}
+
+function State(item: Item): JSX.Element {
+  const { state, cents, hindrance, returnCode } = item;
+  const why = state === 'returned' ? describeReturn(returnCode) : '';
+  return (
+    <>
+      <Badge tone={needsAttention(item) ? 'alarm' : 'open'}>
+        {words()[state === 'open' && cents < 0n ? 'payable' : state]}
+      </Badge>{' '}
+      <small class="quiet bank-why">
+        {why || (state !== 'inFile' && hindrance && hindranceWords()[hindrance])}
+      </small>
+    </>
+  );
+}
+
+const Name = ({ name, isFirst, totalCents }: Row): JSX.Element => (
+  <span class={isFirst ? '' : 'sr'}>
+    <bdi>{name}</bdi>
+    {isFirst && totalCents !== undefined && (
+      <small class="quiet bank-why"> {`${formatCents(totalCents)} ${words().total}`}</small>
+    )}
+  </span>
+);
+
+function listColumns(onSettle: (item: Item) => void): Column<Row>[] {
+  const w = words();
+  const offerSettling = (item: Row): JSX.Element | false =>
+    item.state !== 'inFile' &&
+    item.run !== undefined && (
+      <button type="button" class="soft" onClick={() => onSettle(item)}>
+        {w.settle}
+      </button>
+    );
+  return [
+    { title: w.member, render: Name },
+    { title: w.number, render: ({ number }) => number, isMinor: true },
+    { title: w.due, render: ({ dueDate }) => formatDate(dueDate), isMinor: true },
+    { title: w.age, render: ({ ageDays }) => w.days(Math.max(0, ageDays)), isMinor: true },
+    { title: w.state, render: State },
+    { title: w.amount, render: ({ cents }) => formatCents(cents), isNumber: true },
+    { title: w.byHand, render: offerSettling, isNumber: true },
+  ];
+}
+
+const FIRST_ROWS = 50;
+
+export function OpenItems(): JSX.Element {
+  const query = useQuery('bank_items', {});
+  const [search, setSearch] = useState('');
+  const [limit, setLimit] = useState(FIRST_ROWS);
+  const [settling, setSettling] = useState<Item>();
+  if (query.data === undefined) return <Notice of={query} />;
+  if (query.data.length === 0) return <p class="quiet">{words().empty}</p>;
+  const isFound = ({ name, number, memberNumber, reference }: Item): boolean =>
+    `${name} ${number} ${memberNumber} ${reference}`.toLowerCase().includes(search.trim().toLowerCase());
+  const rows = groupByMember(query.data.filter(isFound));
+  return (
+    <>
+      <input
+        type="search"
+        aria-label={words().search}
+        placeholder={words().search}
+        onInput={({ currentTarget }) => setSearch(currentTarget.value)}
+      />
+      <Table
+        label={words().items}
+        rows={rows.slice(0, limit)}
+        columns={listColumns(setSettling)}
+        findKey={({ number }) => number}
+        empty={words().none}
+      />
+      {rows.length > limit && (
+        <button type="button" class="soft" onClick={() => setLimit(Infinity)}>
+          {words().all} ({rows.length})
+        </button>
+      )}
+      {settling && <Settle item={settling} onClose={() => setSettling(undefined)} />}
+    </>
+  );
+}
