@@ -2,7 +2,12 @@
 // each with the reason, if any, why it cannot go into a bank file.
 import { isSEPACountry } from 'ibantools';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
-import { computeState, findDocument, OPEN_CENTS, type StoredDocument } from '../invoices/documents.js';
+import {
+  computeState,
+  findDocument,
+  OPEN_CENTS,
+  type StoredDocument,
+} from '../invoices/documents.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';

@@ -75,7 +75,12 @@ export function BankView(): JSX.Element {
       <section class="section">
         <div class="choice">
           {(Object.keys(TABS) as Tab[]).map((name) => (
-            <button key={name} type="button" aria-pressed={name === tab} onClick={() => setTab(name)}>
+            <button
+              key={name}
+              type="button"
+              aria-pressed={name === tab}
+              onClick={() => setTab(name)}
+            >
               {words()[name]}
             </button>
           ))}

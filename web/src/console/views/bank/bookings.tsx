@@ -14,11 +14,20 @@ const words = wordsOf({
     ...{ numbers: 'Invoice', state: 'State', amount: 'Amount', mistake: 'Mistake', undo: 'Undo' },
     ...{ booked: 'booked', returned: 'returned', duplicate: 'reported twice', due: 'to credit' },
     ...{ issued: 'top-up', ignored: 'ignored', cash: 'cash', writeOff: 'written off' },
-    ...{ batch: 'whole file', empty: 'No payment found. They appear here once you drop a statement.' },
+    ...{
+      batch: 'whole file',
+      empty: 'No payment found. They appear here once you drop a statement.',
+    },
   },
   de: {
     ...{ title: 'Zahlungen', search: 'Nach Name oder Nummer suchen', date: 'Datum', name: 'Name' },
-    ...{ numbers: 'Rechnung', state: 'Stand', amount: 'Betrag', mistake: 'Irrtum', undo: 'Rückgängig' },
+    ...{
+      numbers: 'Rechnung',
+      state: 'Stand',
+      amount: 'Betrag',
+      mistake: 'Irrtum',
+      undo: 'Rückgängig',
+    },
     ...{ booked: 'gebucht', returned: 'zurückgebucht', duplicate: 'doppelt gemeldet' },
     ...{ due: 'gutzuschreiben', issued: 'Aufladung', ignored: 'ignoriert', cash: 'bar' },
     ...{ writeOff: 'ausgebucht', batch: 'ganze Datei' },
@@ -27,7 +36,13 @@ const words = wordsOf({
   zh: {
     ...{ title: '收付款', search: '按姓名或编号搜索', date: '日期', name: '姓名', numbers: '账单' },
     ...{ state: '状态', amount: '金额', mistake: '更正', undo: '撤销', booked: '已入账' },
-    ...{ returned: '已退回', duplicate: '重复报告', due: '待计入', issued: '充值', ignored: '已忽略' },
+    ...{
+      returned: '已退回',
+      duplicate: '重复报告',
+      due: '待计入',
+      issued: '充值',
+      ignored: '已忽略',
+    },
     ...{ cash: '现金', writeOff: '已核销', batch: '整个文件' },
     empty: '未找到款项。导入对账单后，款项会显示在这里。',
   },

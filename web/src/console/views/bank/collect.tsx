@@ -116,13 +116,21 @@ function NewFile({ kind, run }: RunProps & { readonly kind: Kind }): JSX.Element
         </p>
       )}
       {plan.retries > 0 && <p class="small quiet">{words().retries(plan.retries)}</p>}
-      {kind === 'debit' && plan.unsent > 0 && <p class="small quiet">{words().unsent(plan.unsent)}</p>}
+      {kind === 'debit' && plan.unsent > 0 && (
+        <p class="small quiet">{words().unsent(plan.unsent)}</p>
+      )}
       {plan.count > 0 && plan.missing.length > 0 && <Missing plan={plan} />}
       {plan.count > 0 && plan.missing.length === 0 && (
         <Form key={plan.date} onSubmit={create}>
           <div class="bank-form">
             <Field label={words().date[kind]}>
-              <input type="date" name="date" required min={plan.earliestDate} defaultValue={plan.date} />
+              <input
+                type="date"
+                name="date"
+                required
+                min={plan.earliestDate}
+                defaultValue={plan.date}
+              />
             </Field>
             <button type="submit" disabled={action.isBusy}>
               {words().create[kind]}

@@ -13,7 +13,14 @@ import { describeReturn, hindranceWords } from './reasons.js';
 const words = wordsOf({
   en: {
     ...{ items: 'Open items', search: 'Search by name or number', member: 'Member' },
-    ...{ number: 'Invoice', due: 'Due', age: 'Age', state: 'State', amount: 'Open', byHand: 'By hand' },
+    ...{
+      number: 'Invoice',
+      due: 'Due',
+      age: 'Age',
+      state: 'State',
+      amount: 'Open',
+      byHand: 'By hand',
+    },
     ...{ open: 'open', overdue: 'overdue', inFile: 'in a file', returned: 'returned' },
     ...{ payable: 'to pay out', settle: 'Settle', how: 'How', sum: 'Amount', book: 'Book' },
     ...{ cash: 'Paid in cash', writeOff: 'Written off', all: 'Show all' },
@@ -34,8 +41,21 @@ const words = wordsOf({
     days: (n: number) => `${n} ${n === 1 ? 'Tag' : 'Tage'}`,
   },
   zh: {
-    ...{ items: '未结款项', search: '按姓名或编号搜索', member: '成员', number: '账单', due: '到期日' },
-    ...{ age: '账龄', state: '状态', amount: '未结', byHand: '手动', open: '未结', overdue: '逾期' },
+    ...{
+      items: '未结款项',
+      search: '按姓名或编号搜索',
+      member: '成员',
+      number: '账单',
+      due: '到期日',
+    },
+    ...{
+      age: '账龄',
+      state: '状态',
+      amount: '未结',
+      byHand: '手动',
+      open: '未结',
+      overdue: '逾期',
+    },
     ...{ inFile: '已入文件', returned: '已退回', payable: '待付款', settle: '结清', how: '方式' },
     ...{ sum: '金额', book: '入账', cash: '现金支付', writeOff: '核销', all: '显示全部' },
     ...{ empty: '没有未结款项。月度结算后，账单会显示在这里。', none: '没有符合条件的未结款项。' },
@@ -84,7 +104,13 @@ function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () =
           </select>
         </Field>
         <Field label={words().sum} hint={words().undo}>
-          <input name="amount" required inputMode="decimal" pattern="\d+([.,]\d{1,2})?" defaultValue={open} />
+          <input
+            name="amount"
+            required
+            inputMode="decimal"
+            pattern="\d+([.,]\d{1,2})?"
+            defaultValue={open}
+          />
         </Field>
         <div class="actions">
           <button type="submit" disabled={action.isBusy}>
@@ -151,7 +177,9 @@ export function OpenItems(): JSX.Element {
   if (query.data === undefined) return <Notice of={query} />;
   if (query.data.length === 0) return <p class="quiet">{words().empty}</p>;
   const isFound = ({ name, number, memberNumber, reference }: Item): boolean =>
-    `${name} ${number} ${memberNumber} ${reference}`.toLowerCase().includes(search.trim().toLowerCase());
+    `${name} ${number} ${memberNumber} ${reference}`
+      .toLowerCase()
+      .includes(search.trim().toLowerCase());
   const rows = groupByMember(query.data.filter(isFound));
   return (
     <>

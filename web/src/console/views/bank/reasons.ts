@@ -4,7 +4,11 @@ import { wordsOf } from '../../../show/language.js';
 export const hindranceWords = wordsOf({
   en: {
     ...{ currency: 'not in euros', erased: 'member erased', iban: 'no IBAN' },
-    ...{ notSepa: 'account outside SEPA', mandate: 'no valid mandate', transfer: 'pays by transfer' },
+    ...{
+      notSepa: 'account outside SEPA',
+      mandate: 'no valid mandate',
+      transfer: 'pays by transfer',
+    },
   },
   de: {
     ...{ currency: 'nicht in Euro', erased: 'Mitglied gelöscht', iban: 'keine IBAN' },

@@ -22,7 +22,11 @@ const words = wordsOf({
     issue: 'Credit the top-ups',
     counts: {
       ...{ booked: 'Matched and booked', returned: 'Returned, so open again', topups: 'Top-ups' },
-      ...{ unmatched: 'For you to assign', known: 'Read before', notBooked: 'Not yet booked by the bank' },
+      ...{
+        unmatched: 'For you to assign',
+        known: 'Read before',
+        notBooked: 'Not yet booked by the bank',
+      },
       otherCurrency: 'In another currency, not booked',
       otherAccount: 'Of another account than in the settings, not booked',
       outgoing: 'Outgoing, not read from CSV: returned debits need camt',

@@ -12,7 +12,12 @@ import { Notice } from '../../kit/notice.js';
 
 const words = wordsOf({
   en: {
-    ...{ title: 'Payments to assign', other: 'Assign…', ignore: 'Ignore', search: 'Name or number' },
+    ...{
+      title: 'Payments to assign',
+      other: 'Assign…',
+      ignore: 'Ignore',
+      search: 'Name or number',
+    },
     ...{ ignoreOutgoing: 'Ignore all other expenses', none: 'Nothing open fits this search.' },
     ...{ topup: 'Top-up', batch: 'The file with this sum', noName: 'No name' },
     reasons: {
@@ -29,7 +34,8 @@ const words = wordsOf({
     reasons: {
       ...{ amount: 'Der Betrag passt nicht.', paid: 'Das ist schon bezahlt.' },
       several: 'Die Zahlung nennt mehrere Referenzen.',
-      reversal: 'Die Bank hat eine Zahlung zurückgebucht. Schon erteiltes Guthaben bleibt bestehen.',
+      reversal:
+        'Die Bank hat eine Zahlung zurückgebucht. Schon erteiltes Guthaben bleibt bestehen.',
     },
   },
   zh: {
@@ -89,12 +95,21 @@ function TargetSearch({ entry, onClose, ...props }: SearchProps): JSX.Element {
   const all: Suggestion[] = [
     ...items
       .filter(({ run }) => run !== undefined)
-      .map(({ number, name, cents }) => ({ target: { kind: 'document', number } as const, name, cents })),
+      .map(({ number, name, cents }) => ({
+        target: { kind: 'document', number } as const,
+        name,
+        cents,
+      })),
     ...accounts.map(({ id, name }) => ({ target: { kind: 'topup', member: id } as const, name })),
   ];
-  const found = all.filter((one) => describe(one).toLowerCase().includes(search.trim().toLowerCase()));
+  const found = all.filter((one) =>
+    describe(one).toLowerCase().includes(search.trim().toLowerCase()),
+  );
   return (
-    <Sheet title={`${formatCents(entry.cents)} · ${entry.name || words().noName}`} onClose={onClose}>
+    <Sheet
+      title={`${formatCents(entry.cents)} · ${entry.name || words().noName}`}
+      onClose={onClose}
+    >
       <Field label={words().search}>
         <input type="search" onInput={({ currentTarget }) => setSearch(currentTarget.value)} />
       </Field>
@@ -130,12 +145,21 @@ function Row({ entry }: { readonly entry: Entry }): JSX.Element {
         <button type="button" class="soft" disabled={isBusy} onClick={() => setSearching(true)}>
           {words().other}
         </button>
-        <button type="button" class="soft" disabled={isBusy} onClick={() => assign({ kind: 'ignore' })}>
+        <button
+          type="button"
+          class="soft"
+          disabled={isBusy}
+          onClick={() => assign({ kind: 'ignore' })}
+        >
           {words().ignore}
         </button>
       </div>
       {isSearching && (
-        <TargetSearch {...{ entry, isBusy }} onChoose={assign} onClose={() => setSearching(false)} />
+        <TargetSearch
+          {...{ entry, isBusy }}
+          onChoose={assign}
+          onClose={() => setSearching(false)}
+        />
       )}
     </li>
   );
@@ -147,7 +171,9 @@ export function Unmatched(): JSX.Element | null {
   const { data } = query;
   if (!data?.length) return query.failure ? <Notice of={query} /> : null;
   const entries = data
-    .filter(({ cents, reason, suggestions }) => cents < 0n && reason === 'unknown' && !suggestions[0])
+    .filter(
+      ({ cents, reason, suggestions }) => cents < 0n && reason === 'unknown' && !suggestions[0],
+    )
     .map(({ id }) => id);
   const ignore = (): void =>
     void action.run(() => call('bank_assign', { entries, target: { kind: 'ignore' } }));
