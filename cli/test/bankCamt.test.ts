@@ -63,7 +63,10 @@ test('a top-up is issued once by the console and the command, from camt and CSV'
   assert.deepEqual(bank.read([first], '054'), { topups: 1 });
   assert.deepEqual(bank.read([second], '054'), { topups: 1 });
   assert.equal(await issueDueTopups(office), 1);
-  assert.deepEqual(await runCommand(`Date,Text,Amount\n${row}${row}`), ['issued before', 'issued before']);
+  assert.deepEqual(await runCommand(`Date,Text,Amount\n${row}${row}`), [
+    'issued before',
+    'issued before',
+  ]);
 
   bank.read([{ amount: '20.00', name: 'Member 1', id: 'BANK-00000003' }]);
   const [entry] = listUnmatched(bank.register);
@@ -78,7 +81,10 @@ test('a top-up is issued once by the console and the command, from camt and CSV'
   assert.equal(await readGain(), 60);
 
   const third = { ...first, id: 'BANK-00000004' };
-  const others = [{ ...third, status: 'PDNG' }, { ...third, amount: '-20.00' }];
+  const others = [
+    { ...third, status: 'PDNG' },
+    { ...third, amount: '-20.00' },
+  ];
   const zip = zipSync({
     'a.xml': strToU8(writeCamt([third], '054')),
     'b.xml': strToU8(writeCamt([first, second, third, ...others])),

@@ -40,7 +40,9 @@ export interface BankEntry extends Detail {
 }
 
 const wrap = (path: string, content: string | undefined): string =>
-  content ? path.split('/').reduceRight((inner, name) => `<${name}>${inner}</${name}>`, content) : '';
+  content
+    ? path.split('/').reduceRight((inner, name) => `<${name}>${inner}</${name}>`, content)
+    : '';
 
 function writeAmount(amount: string | undefined, currency = 'EUR'): string {
   if (amount === undefined) return '';
@@ -68,11 +70,18 @@ function writeEntry({ amount, details, ...entry }: BankEntry): string {
       wrap('Sts/Cd', entry.status ?? 'BOOK') +
       wrap('BookgDt/Dt', entry.date ?? '2025-05-19') +
       wrap('AcctSvcrRef', entry.id) +
-      wrap('NtryDtls', wrap('Btch/PmtInfId', entry.batchId) + (details ?? [entry]).map(writeDetail).join('')),
+      wrap(
+        'NtryDtls',
+        wrap('Btch/PmtInfId', entry.batchId) + (details ?? [entry]).map(writeDetail).join(''),
+      ),
   );
 }
 
-export function writeCamt(entries: readonly BankEntry[], kind = '053', iban = COMMUNITY.iban): string {
+export function writeCamt(
+  entries: readonly BankEntry[],
+  kind = '053',
+  iban = COMMUNITY.iban,
+): string {
   const path = kind === '053' ? 'BkToCstmrStmt/Stmt' : 'BkToCstmrDbtCdtNtfctn/Ntfctn';
   const body = wrap(path, wrap('Acct/Id/IBAN', iban) + entries.map(writeEntry).join('\n'));
   return `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.${kind}.001.08">${body}</Document>`;

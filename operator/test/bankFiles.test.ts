@@ -21,7 +21,9 @@ const MARKUP = '=1+1 <b>&"Müller';
 test('every document number has a valid reference of its own', () => {
   assert.equal(createReference('539007547034'), 'RF18539007547034');
   const numbers = ['1-0012', '10-012', '1X0012', '10012', '1-0012-C', 'X', '0X', '-X'];
-  const references = [...numbers, 'X'.repeat(20), 'Z'.repeat(20), `${'Z'.repeat(19)}X`].map(createReference);
+  const references = [...numbers, 'X'.repeat(20), 'Z'.repeat(20), `${'Z'.repeat(19)}X`].map(
+    createReference,
+  );
   assert.equal(new Set(references).size, references.length);
   for (const reference of references) {
     assert.match(reference, /^RF\d\d[0-9A-Z]{1,21}$/);
@@ -64,14 +66,22 @@ test('a document is in one file, until that file is cancelled', (t) => {
   assert.deepEqual(listTexts(file.xml, 'InstdAmt'), ['10.10', '0.20']);
   assert.deepEqual(listTexts(file.xml, 'Nm').slice(2), ['1+1 b + Mueller', 'Member M2']);
   assert.deepEqual(listTexts(file.xml, 'ReqdColltnDt'), ['2025-05-19']);
-  assert.deepEqual(file.leftOut.map(({ hindrance }) => hindrance), ['iban', 'mandate']);
+  assert.deepEqual(
+    file.leftOut.map(({ hindrance }) => hindrance),
+    ['iban', 'mandate'],
+  );
   assert.throws(() => createDebitFile(register), { code: 'NOT_FOUND' });
-  assert.throws(() => bookByHand(register, { number: '1-0001', kind: 'cash' }), { code: 'CONFLICT' });
+  assert.throws(() => bookByHand(register, { number: '1-0001', kind: 'cash' }), {
+    code: 'CONFLICT',
+  });
   writeCommunity(register, { name: 'Another name' });
   bank.nowMs += 60_000;
   assert.equal(loadBankFile(register, file.id).xml, file.xml);
   const { inFile, toCollect, toPayOut, byTransfer } = summariseBank(register, 1);
-  assert.deepEqual([inFile.cents, toCollect.count, toPayOut.cents, byTransfer.count], [1030n, 0, 1281n, 3]);
+  assert.deepEqual(
+    [inFile.cents, toCollect.count, toPayOut.cents, byTransfer.count],
+    [1030n, 0, 1281n, 3],
+  );
 
   cancelBatch(register, file.id);
   assert.throws(() => loadBankFile(register, file.id), { code: 'CONFLICT' });
@@ -82,7 +92,10 @@ test('a document is in one file, until that file is cancelled', (t) => {
   assert.deepEqual(bank.listOpen('1-0001', '1-0002'), [0n, 0n]);
   assert.throws(() => cancelBatch(register, again.id), { code: 'CONFLICT' });
   confirmBatch(register, again.id, false);
-  assert.deepEqual(listBatches(register, 1).map(({ state }) => state), ['pending', 'cancelled']);
+  assert.deepEqual(
+    listBatches(register, 1).map(({ state }) => state),
+    ['pending', 'cancelled'],
+  );
 });
 
 test('debits need euros, a creditor identifier, and an invoice that announced them', (t) => {
@@ -121,21 +134,33 @@ test('the files pass the official schemas and equal the documents', { skip: !PYT
     execFileSync(PYTHON as string, ['-c', VALIDATE, schema], { input, encoding: 'utf8' }).trim();
   const debits = validate('pain.008.001.08', createDebitFile(bank.register).xml);
   assert.equal(debits, '12277.80 12277.80 12277.80');
-  assert.equal(validate('pain.001.001.09', createPayoutFile(bank.register).xml), '12.81 12.81 12.81');
+  assert.equal(
+    validate('pain.001.001.09', createPayoutFile(bank.register).xml),
+    '12.81 12.81 12.81',
+  );
 });
 
 test('the journal has VAT by rate and the payments, and names stay text', async (t) => {
   const bank = new BankAccount(t);
   const { register } = bank;
   const lines = [createLine({ netCents: 1000n }), createLine({ netCents: 500n, vatPpm: 100_000n })];
-  addDocument(register, addPayer(register, 1, { name: MARKUP }), { number: '1-0001', cents: 1n, lines });
+  addDocument(register, addPayer(register, 1, { name: MARKUP }), {
+    number: '1-0001',
+    cents: 1n,
+    lines,
+  });
   createDebitFile(register);
   bank.read([
     { amount: '17.50', endToEndId: '1-0001.1' },
     { amount: '-20.50', endToEndId: '1-0001.1', returnCode: 'AM04', date: '2025-05-21' },
   ]);
   bookByHand(register, { number: '1-0001', kind: 'writeOff' });
-  const options = { from: '2025-01-01', to: '2025-12-31', language: 'en', currency: 'EUR' } as const;
+  const options = {
+    from: '2025-01-01',
+    to: '2025-12-31',
+    language: 'en',
+    currency: 'EUR',
+  } as const;
   const rows = createJournal(register, options);
   const who = `1-0001,M1,"'=1+1 <b>&""Müller",,,EUR`;
   assert.deepEqual(Buffer.from(writeJournalCsv(rows, 'en')).toString().trim().split('\r\n'), [
@@ -147,7 +172,9 @@ test('the journal has VAT by rate and the payments, and names stay text', async 
     `2025-05-21,Bank charge,${who},,,,,,,,-3.00`,
     `2025-06-20,Write-off,${who},,,,,,,,17.50`,
   ]);
-  const parts = Object.values(unzipSync(await writeJournalXlsx(rows))).map((part) => strFromU8(part));
+  const parts = Object.values(unzipSync(await writeJournalXlsx(rows))).map((part) =>
+    strFromU8(part),
+  );
   assert.ok(parts.some((part) => /<t[^>]*>=1\+1 &lt;b&gt;&amp;/.test(part)));
   assert.ok(parts.every((part) => !/<f[ >]/.test(part)));
   assert.ok(parts.some((part) => part.includes('<v>-17.5</v>')));

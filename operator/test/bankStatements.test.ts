@@ -12,7 +12,14 @@ import { listBookings, listUnmatched } from '../src/bank/suggestions.js';
 import { summariseBank } from '../src/bank/summary.js';
 import { eraseMember } from '../src/register/erase.js';
 import { exportMember } from '../src/register/exportMember.js';
-import { addDocument, BankAccount, type BankEntry, createIban, listTexts, writeCamt } from './bankAccount.js';
+import {
+  addDocument,
+  BankAccount,
+  type BankEntry,
+  createIban,
+  listTexts,
+  writeCamt,
+} from './bankAccount.js';
 
 const SAMPLES = '../shared/data/camt053';
 
@@ -24,7 +31,10 @@ test("another project's samples are read", { skip: !existsSync(SAMPLES) }, () =>
       .map(({ cents, day, text, exclusion }) => `${cents} ${day} ${exclusion ?? text}`);
   assert.deepEqual(read('v8'), ['885 16435 4654654654654654']);
   assert.deepEqual(read('v2.minimal'), read('v8'));
-  assert.deepEqual(read('v2.multi.statement').map((one) => one.split(' ')[0]), ['885', '-700']);
+  assert.deepEqual(
+    read('v2.multi.statement').map((one) => one.split(' ')[0]),
+    ['885', '-700'],
+  );
 });
 
 for (const id of ['BANK-000000001', undefined])
@@ -48,7 +58,8 @@ for (const id of ['BANK-000000001', undefined])
 test('equal payments are told apart by id, day or payer', (t) => {
   const bank = new BankAccount(t);
   const [a, b] = [bank.bill(1, 5000n), bank.bill(2, 5000n)];
-  const pay = (entry: Partial<BankEntry>) => bank.read([{ amount: '1', text: a.reference, ...entry }], '054');
+  const pay = (entry: Partial<BankEntry>) =>
+    bank.read([{ amount: '1', text: a.reference, ...entry }], '054');
   assert.deepEqual(pay({ id: '1' }), { booked: 1 });
   assert.deepEqual(pay({ id: '2' }), { booked: 1 });
   assert.deepEqual(pay({ id: '1', date: '2025-05-20' }), { booked: 1 });
@@ -63,11 +74,22 @@ test('what is pending, foreign, of another account or damaged books nothing', (t
   const { number, reference: text } = bank.bill(1, 1000n);
   const entry = { amount: '10.00', text };
   const others = [{ status: 'PDNG' }, { date: '2026-01-01' }, { currency: 'CHF' }];
-  assert.deepEqual(bank.read(others.map((one) => ({ ...entry, ...one }))), { notBooked: 2, otherCurrency: 1 });
+  assert.deepEqual(bank.read(others.map((one) => ({ ...entry, ...one }))), {
+    notBooked: 2,
+    otherCurrency: 1,
+  });
   assert.deepEqual(bank.readFile(writeCamt([entry], '053', createIban(9))), { otherAccount: 1 });
   const damaged = [
-    ...[{ amount: '1,00' }, { amount: '1.005' }, { amount: '1', date: '2025-02-30' }].map((one) => writeCamt([entry, one])),
-    ...[writeCamt([entry]).slice(0, -9), '<Document/>', `<!DOCTYPE a>${writeCamt([entry])}`, zipSync({}), ''],
+    ...[{ amount: '1,00' }, { amount: '1.005' }, { amount: '1', date: '2025-02-30' }].map((one) =>
+      writeCamt([entry, one]),
+    ),
+    ...[
+      writeCamt([entry]).slice(0, -9),
+      '<Document/>',
+      `<!DOCTYPE a>${writeCamt([entry])}`,
+      zipSync({}),
+      '',
+    ],
   ];
   for (const file of damaged) assert.throws(() => bank.readFile(file), { code: 'FILE_FORMAT' });
   assert.deepEqual(bank.listOpen(number), [1000n]);
@@ -112,7 +134,10 @@ test('a sum settles its batch by the id, after a confirmation, or by a click', (
   const first = collectThree(t);
   confirmBatch(first.bank.register, first.id, true);
   const [sum] = first.reports['a sum with the id'] as [BankEntry];
-  assert.deepEqual(first.bank.read([{ ...sum, amount: '49.00' }, sum]), { booked: 1, unmatched: 1 });
+  assert.deepEqual(first.bank.read([{ ...sum, amount: '49.00' }, sum]), {
+    booked: 1,
+    unmatched: 1,
+  });
   assert.deepEqual(first.bank.listOpen(...first.numbers), [0n, 0n, 0n]);
 
   const { bank, numbers, reports, id } = collectThree(t);
@@ -128,7 +153,12 @@ test('a sum settles its batch by the id, after a confirmation, or by a click', (
 for (const isReturnFirst of [false, true])
   test(`a return that is read ${isReturnFirst ? 'first' : 'last'} reopens its invoice once`, (t) => {
     const { bank, numbers, reports } = collectThree(t);
-    const back = { amount: '-33.00', endToEndId: '1-0003.1', returnCode: 'AM04', date: '2025-05-22' };
+    const back = {
+      amount: '-33.00',
+      endToEndId: '1-0003.1',
+      returnCode: 'AM04',
+      date: '2025-05-22',
+    };
     if (!isReturnFirst) bank.read(reports['a sum with the id'] ?? []);
     assert.deepEqual(bank.read([back]), { returned: 1 });
     assert.deepEqual(bank.listOpen('1-0003'), [3000n]);
@@ -158,15 +188,24 @@ test('a file that the bank executed twice leaves overpayments, which are paid ou
 test('transfers: in part, with arrears, for two documents, too much, and reversed', (t) => {
   const bank = new BankAccount(t);
   const { member, reference } = bank.bill(1, 1000n, { mandate: '' });
-  const add = (number: string, cents: bigint) => addDocument(bank.register, member, { number, cents });
+  const add = (number: string, cents: bigint) =>
+    addDocument(bank.register, member, { number, cents });
   const second = add('2-0001', 2000n);
-  bank.read([{ amount: '4', text: reference }, { amount: '27', text: second }]);
+  bank.read([
+    { amount: '4', text: reference },
+    { amount: '27', text: second },
+  ]);
   assert.deepEqual(bank.listOpen('1-0001', '2-0001'), [0n, -100n]);
   const both = `${add('3-0001', 500n)} ${add('3-0001-C', -200n)}`;
-  const entries = [{ amount: '3', text: both }, { amount: '9', text: reference }];
+  const entries = [
+    { amount: '3', text: both },
+    { amount: '9', text: reference },
+  ];
   assert.deepEqual(bank.read(entries), { booked: 1, unmatched: 1 });
   assert.equal(listUnmatched(bank.register)[0]?.reason, 'paid');
-  assert.deepEqual(bank.read([{ amount: '-4', text: reference, isReversal: true }]), { returned: 1 });
+  assert.deepEqual(bank.read([{ amount: '-4', text: reference, isReversal: true }]), {
+    returned: 1,
+  });
   assert.deepEqual(bank.listOpen('1-0001', '3-0001', '3-0001-C'), [400n, 0n, 0n]);
 });
 
@@ -183,7 +222,10 @@ test('the operator assigns, ignores, books cash, and undoes each', (t) => {
   const entries = listUnmatched(register);
   for (const { id, suggestions } of entries)
     assignEntries(register, [id], suggestions[0]?.target ?? { kind: 'ignore' });
-  assert.deepEqual(listBookings(register, '').map((one) => one.numbers), ['', '1-0001', '1-0003', '1-0002']);
+  assert.deepEqual(
+    listBookings(register, '').map((one) => one.numbers),
+    ['', '1-0001', '1-0003', '1-0002'],
+  );
   assert.throws(() => assignEntries(register, [1], { kind: 'ignore' }), { code: 'CONFLICT' });
   for (const { id } of entries) undoEntry(register, id);
   assert.equal(listUnmatched(register).length, 4);

@@ -87,7 +87,8 @@ export async function issueDueTopups(office: Office): Promise<number> {
   let done = 0;
   const onFinal = (change: PointChange): void => {
     markIssued(office, open.get(change) as Entry);
-    office.onProgress?.('issue', ++done, open.size);
+    done++;
+    office.onProgress?.('issue', done, open.size);
   };
   await submitChanges(actor, [...open.keys()], { audit, options: {}, onFinal });
   // Another process may have issued some of them meanwhile.
