@@ -96,7 +96,7 @@ test('a top-up is issued once by the console and the command, from camt and CSV'
   assert.equal(await readGain(), 80);
 });
 
-test('a requested payout is redeemed once, and stays owed until the bank has paid it', async (t) => {
+test('a requested payout is redeemed once, and is owed until the bank has paid it', async (t) => {
   const { desk, bank, office } = await openMarket(t);
   const request = (amount: string) =>
     desk.does('ann', 'points', 'transfer', desk.node.idOf('centre'), amount, '--memo', 'payout');

@@ -164,8 +164,8 @@ test('the journal has VAT by rate and the payments, and names stay text', async 
   const rows = createJournal(register, options);
   const who = `1-0001,M1,"'=1+1 <b>&""Müller",,,EUR`;
   assert.deepEqual(Buffer.from(writeJournalCsv(rows, 'en')).toString().trim().split('\r\n'), [
-    'Date,Kind,Number,Member,Name,VAT ID,Corrects,Currency,Net,Net 10 %,VAT 10 %,Net 20 %,VAT 20 %,' +
-      'Gross,Prepaid,Payment',
+    'Date,Kind,Number,Member,Name,VAT ID,Corrects,Currency,Net,Net 10 %,VAT 10 %,Net 20 %,' +
+      'VAT 20 %,Gross,Prepaid,Payment',
     `2025-05-05,Invoice,${who},15.00,5.00,0.50,10.00,2.00,17.50,0.00,`,
     `2025-05-19,Debit or payout,${who},,,,,,,,17.50`,
     `2025-05-21,Return,${who},,,,,,,,-17.50`,

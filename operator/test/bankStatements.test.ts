@@ -151,7 +151,7 @@ test('a sum settles its batch by the id, after a confirmation, or by a click', (
 });
 
 for (const isReturnFirst of [false, true])
-  test(`a return that is read ${isReturnFirst ? 'first' : 'last'} reopens its invoice once`, (t) => {
+  test(`a return read ${isReturnFirst ? 'first' : 'last'} reopens its invoice once`, (t) => {
     const { bank, numbers, reports } = collectThree(t);
     const back = {
       amount: '-33.00',

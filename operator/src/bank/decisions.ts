@@ -1,4 +1,4 @@
-// What the operator decides by hand: where an unmatched entry belongs, and payments outside the bank.
+// What the operator decides by hand: where an entry belongs, and payments outside the bank.
 import { randomUUID } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';

@@ -78,7 +78,7 @@ function matchSeveral(register: Register, entry: Entry, named: readonly StoredDo
 /** Counts as `busbar points topups` does, so that each finds what the other issued. */
 export function planTopup(register: Register, entry: Entry, account: string, isByHand: 0 | 1) {
   const taken = register.all<{ position: number }>(
-    'SELECT position FROM bank_entries WHERE day = ? AND cents = ? AND account = ? AND isByHand = ?',
+    'SELECT position FROM bank_entries WHERE (day, cents, account, isByHand) = (?, ?, ?, ?)',
     ...[entry.day, entry.cents, account, isByHand],
   );
   let position = 1;

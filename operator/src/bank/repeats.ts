@@ -47,14 +47,16 @@ const hasId = (field: 'entryId' | 'detailId', a: Transaction, b: Transaction): b
   agree(a[field], b[field]) &&
   Math.abs(a.day - b.day) <= (a[field].length < MIN_LASTING_ID_CHARS ? 0 : MAX_SHIFT_DAYS);
 
+const isDescribed = ({ name, iban, text }: Transaction): boolean => name + iban + text !== '';
+
 const TESTS: readonly Test[] = [
   (a, b) => hasId('detailId', a, b),
   (a, b) => hasId('entryId', a, b) && a.text === b.text && a.name === b.name,
   (a, b) => hasId('entryId', a, b),
   (a, b) => a.day === b.day && a.text === b.text && a.name === b.name,
   (a, b) => a.day === b.day && (shareReference(a, b) || agree(a.endToEndId, b.endToEndId)),
-  (a, b) => a.day === b.day && agree(a.iban, b.iban),
-  (a, b) => a.day === b.day,
+  (a, b) => a.day === b.day && (agree(a.iban, b.iban) || agree(a.name, b.name)),
+  (a, b) => a.day === b.day && !(differ(a.entryId, b.entryId) && isDescribed(a) && isDescribed(b)),
 ];
 
 function pairUp<New extends Transaction, Known extends Transaction>(

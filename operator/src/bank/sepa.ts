@@ -133,7 +133,8 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
     const random = randomBytes(4).toString('hex').toUpperCase();
     const messageId = `BB${formatDay(findToday(register)).replaceAll('-', '')}${random}`;
     const { id } = register.run(
-      'INSERT INTO bank_batches (messageId, kind, createdMs, day, community) VALUES (?, ?, ?, ?, ?)',
+      `INSERT INTO bank_batches (messageId, kind, createdMs, day, community)
+       VALUES (?, ?, ?, ?, ?)`,
       ...[messageId, kind, register.now(), day, JSON.stringify(readAccountHolder(register))],
     );
     for (const item of plan.items) addOrder(register, id, item);
