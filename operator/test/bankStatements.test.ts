@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import { confirmBatch } from '../src/bank/batches.js';
+import { cancelBatch, confirmBatch } from '../src/bank/batches.js';
 import { readCamt } from '../src/bank/camt.js';
 import { assignEntries, bookByHand, undoByHand, undoEntry } from '../src/bank/decisions.js';
 import { listOpenItems } from '../src/bank/openItems.js';
@@ -148,6 +148,17 @@ test('a sum settles its batch by the id, after a confirmation, or by a click', (
   assert.deepEqual(bank.listOpen(...numbers), [0n, 0n, 0n]);
   undoEntry(bank.register, entry.id);
   assert.equal(summariseBank(bank.register).inFile.cents, 5000n);
+});
+
+test('debits that the bank never executed can be cancelled, and the others stay', (t) => {
+  const { bank, numbers, reports, id } = collectThree(t);
+  const entries = reports['single entries'] ?? [];
+  bank.read(entries.slice(1));
+  cancelBatch(bank.register, id);
+  assert.deepEqual(listTexts(createDebitFile(bank.register).xml, 'EndToEndId'), ['1-0001.2']);
+  bank.read([{ ...entries[2], amount: '-30.00', returnCode: 'MD06', date: '2025-06-02' }]);
+  assert.deepEqual(bank.listOpen(...numbers), [1000n, 0n, 3000n]);
+  assert.equal(summariseBank(bank.register).returned.count, 1);
 });
 
 for (const isReturnFirst of [false, true])

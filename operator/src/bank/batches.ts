@@ -30,6 +30,7 @@ interface Row extends Omit<Batch, 'date' | 'state'> {
   readonly day: number;
   readonly isCancelled: number;
   readonly confirmed: number;
+  readonly settled: number;
 }
 
 /** Newest first. With `run`, those that hold a document of that run. */
@@ -37,18 +38,17 @@ export function listBatches(register: Register, run?: number): Batch[] {
   const rows = register.all<Row>(
     `SELECT id, kind, day, isCancelled, count(*) AS count, sum(cents) AS cents,
        sum(settledBy IS NULL AND returnedBy IS NULL) AS pending, count(returnedBy) AS returned,
-       sum(settledBy IS ${BY_HAND}) AS confirmed
+       sum(settledBy IS ${BY_HAND}) AS confirmed, count(settledBy) AS settled
      FROM bank_batches JOIN bank_orders ON batch = id
      WHERE ?1 IS NULL OR id IN
        (SELECT batch FROM documents JOIN bank_orders ON item = number WHERE run = ?1)
      GROUP BY id ORDER BY id DESC`,
     run,
   );
-  return rows.map(({ day, isCancelled, confirmed, ...row }) => {
+  return rows.map(({ day, isCancelled, confirmed, settled, ...row }) => {
     const done = confirmed > 0 ? 'confirmed' : 'booked';
-    const live = row.pending > 0 ? 'pending' : done;
-    const state =
-      isCancelled === 1 && row.pending + row.returned === row.count ? 'cancelled' : live;
+    const isSettled = isCancelled === 1 ? settled > 0 : row.pending === 0;
+    const state = isSettled ? done : isCancelled === 1 ? 'cancelled' : 'pending';
     return { ...row, cents: absCents(BigInt(row.cents)), date: formatDay(day), state };
   });
 }
@@ -73,11 +73,10 @@ export function loadBankFile(register: Register, id: number): BankFile {
   return { ...batch, name: `${kind}s-${date}-${id}.xml`, xml };
 }
 
-/** Frees the items of a file that the bank has not executed. Throws NOT_FOUND, CONFLICT. */
+/** Frees the items that no statement has shown. Throws NOT_FOUND, CONFLICT. */
 export function cancelBatch(register: Register, id: number): void {
   register.transact(() => {
-    requireBatch(register, id);
-    if (listOrders(register, 'batch = ? AND settledBy IS NOT NULL', id).length > 0)
+    if (requireBatch(register, id).state !== 'pending')
       throw new ProtocolError('CONFLICT', `the bank has executed file ${id}; it stays`);
     register.run('UPDATE bank_batches SET isCancelled = 1 WHERE id = ?', id);
   });

@@ -24,6 +24,7 @@ export interface Order {
   readonly returnedBy: number | undefined;
   /** The day of its batch. */
   readonly day: number;
+  /** Its batch was cancelled, and no statement has shown this order. */
   readonly isCancelled: 0 | 1;
 }
 
@@ -34,8 +35,11 @@ export const BY_HAND = 0;
 export const listOrders = (register: Register, where: string, ...values: SqlValue[]): Order[] =>
   register
     .all<Order>(
-      `SELECT bank_orders.*, day, isCancelled FROM bank_orders JOIN bank_batches ON id = batch
-       WHERE ${where} ORDER BY bank_orders.rowid`,
+      `SELECT * FROM (
+         SELECT bank_orders.*, bank_orders.rowid AS place, day,
+           isCancelled AND settledBy IS NULL AND returnedBy IS NULL AS isCancelled
+         FROM bank_orders JOIN bank_batches ON id = batch
+       ) WHERE ${where} ORDER BY place`,
       ...values,
     )
     .map((order) => ({ ...order, cents: BigInt(order.cents) }));

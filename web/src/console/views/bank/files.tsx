@@ -17,6 +17,7 @@ const words = wordsOf({
     ...{ download: 'Download again', cancel: 'Cancel the file', confirm: 'Mark as executed' },
     ...{ unconfirm: 'Undo the confirmation', empty: 'You have not created a file yet.' },
     returned: (n: number) => `${n} returned`,
+    rest: (n: number) => `Cancel what is still waiting (${n})`,
     waiting: 'Upload each file once in your online banking. The statement then settles it.',
     whenCancel:
       'Cancel only if the bank never got the file, or has rejected it. Its invoices then go into ' +
@@ -31,6 +32,7 @@ const words = wordsOf({
     ...{ confirm: 'Als ausgeführt markieren', unconfirm: 'Bestätigung zurücknehmen' },
     empty: 'Sie haben noch keine Datei erstellt.',
     returned: (n: number) => `${n} zurückgebucht`,
+    rest: (n: number) => `Noch Wartendes verwerfen (${n})`,
     waiting: 'Laden Sie jede Datei einmal im Online-Banking hoch. Der Kontoauszug schließt sie ab.',
     whenCancel:
       'Verwerfen Sie die Datei nur, wenn die Bank sie nie erhalten oder abgelehnt hat. Ihre ' +
@@ -44,6 +46,7 @@ const words = wordsOf({
     ...{ cancel: '作废此文件', confirm: '标记为已执行', unconfirm: '撤销确认' },
     empty: '尚未生成任何文件。',
     returned: (n: number) => `${n} 笔退回`,
+    rest: (n: number) => `作废仍在等待的 ${n} 笔`,
     waiting: '请在网上银行上传每个文件一次，之后导入对账单即可结清。',
     whenCancel: '仅当银行从未收到或已拒绝此文件时才作废。其中的账单将进入下一个文件。',
     whenConfirm: '如果银行不提供对账单文件，请在此确认银行已执行。',
@@ -75,9 +78,11 @@ function FileSheet({ file, onClose }: { readonly file: File; readonly onClose: (
       {state === 'confirmed' && offer(words().unconfirm, confirm(false))}
       {state === 'pending' && offer(words().confirm, confirm(true))}
       {state === 'pending' && <p class="bank-hint">{words().whenConfirm}</p>}
-      {file.pending + file.returned === file.count && state === 'pending' && (
+      {state === 'pending' && (
         <>
-          {offer(words().cancel, () => call('bank_file_cancel', { id }))}
+          {offer(file.pending < file.count ? words().rest(file.pending) : words().cancel, () =>
+            call('bank_file_cancel', { id }),
+          )}
           <p class="bank-hint">{words().whenCancel}</p>
         </>
       )}
