@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import { findLocalDay, formatDay } from '../../../../rpc/src/sharing/calendar.js';
 import { readCommunity } from '../../register/community.js';
+import { listMembers } from '../../register/members.js';
+import { listAttention } from '../attention.js';
 import { defineQuery } from '../route.js';
 
 export const overviewRoutes = {
@@ -14,10 +16,12 @@ export const overviewRoutes = {
       return {
         ...{ operator, publicUrl, chainId, zone, community: name || chain.name },
         ...{ currency: money.currency, priceDecimals: Number(money.priceDecimals) },
+        members: listMembers(register).length,
         today: formatDay(findLocalDay(zone, register.now())),
         /** Whether it bills afterwards from the DSO's files; otherwise members prepay. */
         isSharing: markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks')),
       };
     },
   }),
+  attention: defineQuery({ params: z.strictObject({}), run: listAttention }),
 };

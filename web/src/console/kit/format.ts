@@ -27,3 +27,16 @@ export const formatMonth = (month: string): string =>
 /** In the community's time zone. */
 export const formatTime = (ms: number): string =>
   format(ms, { dateStyle: 'medium', timeStyle: 'short', timeZone: unit.value.timeZone });
+
+const AGE_UNITS = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+] as const;
+
+/** As "3 hours ago". */
+export function formatAge(ageMs: number): string {
+  const [name, unitMs] = AGE_UNITS.find(([, ms]) => ageMs >= ms) ?? ['second', Infinity];
+  const formatter = new Intl.RelativeTimeFormat(language.value, { numeric: 'auto' });
+  return formatter.format(-Math.floor(ageMs / unitMs), name);
+}

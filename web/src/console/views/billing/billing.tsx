@@ -1,1 +1,161 @@
-export const BillingView = (): null => null;
+// The billing run as a checklist: the open month up to its close, or a closed month up to payment.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { hrefOf, route } from '../../../source/route.js';
+import { call } from '../../kit/api.js';
+import { Form, Heading } from '../../kit/controls.js';
+import { useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { CollectStep, MatchStep } from '../bank/steps.js';
+import { Checklist, nameMonth, type Run, type Status, selectCurrentRun, useSteps } from './checklist.js';
+import { Documents, SendPart } from './documents.js';
+import { type Preview, PreviewPart } from './preview.js';
+import { words } from './words.js';
+
+const OPEN = 'open';
+
+function ClosePart(props: { readonly preview: Preview; readonly status: Status }): JSX.Element {
+  const { preview, status } = props;
+  const action = useAction();
+  const { obstacles } = preview;
+  const close = (values: Readonly<Record<string, string>>) =>
+    action.run(async (onProgress) => {
+      const allowed = { allowGaps: 'gap' in values, allowProvisional: 'provisional' in values };
+      const closed = await call('billing_close', { month: status.next?.month, ...allowed }, onProgress);
+      location.hash = hrefOf('billing', [String(closed.run)]);
+    });
+  const consents = { gap: words().allowGaps, provisional: words().allowProvisional };
+  return (
+    <Form onSubmit={close}>
+      {Object.entries(consents)
+        .filter(([kind]) => obstacles.some((one) => one === kind))
+        .map(([kind, text]) => (
+          <label class="switch" key={kind}>
+            <input type="checkbox" name={kind} required />
+            {text}
+          </label>
+        ))}
+      <div class="actions">
+        <button type="submit" disabled={action.isBusy || obstacles.some((kind) => !(kind in consents))}>
+          {words().close(nameMonth(status, undefined))}
+        </button>
+      </div>
+      <Notice of={action} />
+    </Form>
+  );
+}
+
+function OpenMonth({ status }: { readonly status: Status }): JSX.Element {
+  const steps = useSteps(status, undefined);
+  const action = useAction();
+  const [preview, setPreview] = useState<Preview>();
+  const { next } = status;
+  const load = () =>
+    action.run(async (onProgress) =>
+      setPreview(await call('billing_preview', { month: next?.month }, onProgress)),
+    );
+  const previewed = {
+    preview: { ...steps.preview, state: 'done' },
+    close: { ...steps.close, state: next?.isOver ? 'now' : 'later' },
+  } as const;
+  const parts = {
+    data: steps.data.state === 'now' && <a href={hrefOf('data')}>{words().toData}</a>,
+    preview:
+      next && preview ? (
+        <PreviewPart preview={preview} month={next.month} />
+      ) : (
+        next && (
+          <>
+            <div class="actions">
+              <button type="button" disabled={action.isBusy} onClick={load}>
+                {words().showPreview}
+              </button>
+            </div>
+            <Notice of={action} />
+          </>
+        )
+      ),
+    close: next?.isOver && preview && <ClosePart preview={preview} status={status} />,
+  };
+  return <Checklist steps={preview ? { ...steps, ...previewed } : steps} parts={parts} />;
+}
+
+function ResumePart(): JSX.Element {
+  const action = useAction();
+  const [error, setError] = useState<string>();
+  const resume = () =>
+    action.run(async (onProgress) =>
+      setError((await call('billing_close', {}, onProgress)).backupError),
+    );
+  return (
+    <>
+      <div class="actions">
+        <button type="button" disabled={action.isBusy} onClick={resume}>
+          {words().resume}
+        </button>
+      </div>
+      <Notice of={action} />
+      {error && (
+        <p class="note alarm" role="alert" lang="en">
+          {error}
+        </p>
+      )}
+    </>
+  );
+}
+
+function ClosedMonth({ status, run }: { readonly status: Status; readonly run: Run }): JSX.Element {
+  const steps = useSteps(status, run);
+  if (run.stage !== 'released') return <Checklist steps={steps} parts={{ close: <ResumePart /> }} />;
+  const parts = {
+    send: <SendPart run={run} />,
+    collect: <CollectStep run={run.run} />,
+    match: <MatchStep run={run.run} />,
+  };
+  return (
+    <>
+      <Checklist steps={steps} parts={parts} />
+      <Documents run={run.run} />
+    </>
+  );
+}
+
+function Month({ status }: { readonly status: Status }): JSX.Element {
+  // The month that the view opened with stays, also when its last step is done.
+  const [first] = useState(() => String(selectCurrentRun(status)?.run ?? OPEN));
+  const [asked = first] = route.value.rest;
+  const unfinished = status.runs.find(({ stage }) => stage === 'frozen');
+  const run = status.runs.find((one) => String(one.run) === asked) ?? unfinished;
+  return (
+    <>
+      <Heading title={`${words().title} · ${nameMonth(status, run)}`}>
+        {status.runs.length > 0 && (
+          <select
+            aria-label={words().month}
+            value={run?.run ?? OPEN}
+            onChange={({ currentTarget }) => {
+              location.hash = hrefOf('billing', [currentTarget.value]);
+            }}
+          >
+            <option value={OPEN}>{words().openMonth(nameMonth(status, undefined))}</option>
+            {status.runs.map((one) => (
+              <option key={one.run} value={one.run}>
+                {nameMonth(status, one)}
+              </option>
+            ))}
+          </select>
+        )}
+      </Heading>
+      {run === undefined ? (
+        <OpenMonth key={status.next?.month} status={status} />
+      ) : (
+        <ClosedMonth key={run.run} status={status} run={run} />
+      )}
+    </>
+  );
+}
+
+export function BillingView(): JSX.Element {
+  const query = useQuery('billing_runs', {});
+  return query.data === undefined ? <Notice of={query} /> : <Month status={query.data} />;
+}

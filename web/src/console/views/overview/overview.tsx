@@ -1,1 +1,99 @@
-export const OverviewView = (): null => null;
+// The console's first view: where this month stands, and whether anything needs the operator.
+import type { JSX } from 'preact';
+import type { AttentionKind } from '../../../../../operator/src/console/attention.js';
+import { Section } from '../../../kit/section.js';
+import { whole } from '../../../show/numbers.js';
+import { hrefOf } from '../../../source/route.js';
+import { Heading } from '../../kit/controls.js';
+import { formatAge, formatCents } from '../../kit/format.js';
+import { useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { Checklist, nameMonth, type Status, selectCurrentRun, useSteps } from '../billing/checklist.js';
+import { joinNames } from '../billing/preview.js';
+import { words } from './words.js';
+
+const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
+  ...{ halted: 'neighbours', degraded: 'neighbours', offline: 'neighbours' },
+  ...{ parked: 'tariffs', votes: 'tariffs', mails: 'billing' },
+  ...{ oldBackup: 'settings', sameDisk: 'settings', noDetails: 'settings' },
+  ...{ returned: 'bank', unmatched: 'bank', toIssue: 'bank', overdue: 'bank' },
+  ...{ noMembers: 'members', joinRequests: 'members' },
+  ...{ silent: 'data', gaps: 'data', corrections: 'data' },
+};
+const URGENT: readonly AttentionKind[] = ['halted', 'degraded', 'parked', 'oldBackup', 'returned'];
+
+function AttentionList(): JSX.Element {
+  const query = useQuery('attention', {});
+  const { data } = query;
+  return (
+    <Section title={data?.length ? words().needs(data.length) : words().attention}>
+      <Notice of={query} />
+      {data?.length === 0 && <p class="quiet">{words().calm}</p>}
+      <ul class="rows attention">
+        {data?.map(({ kind, count, names }) => (
+          <li key={kind}>
+            <span id={kind}>
+              <span class={URGENT.includes(kind) ? 'urgent' : undefined}>{words().kinds[kind](count)}</span>
+              {names.length > 0 && <small class="quiet below">{joinNames(names, count)}</small>}
+            </span>
+            <a class="button soft" href={hrefOf(VIEW_BY_KIND[kind])} aria-describedby={kind}>
+              {words().open}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function Figures(): JSX.Element {
+  const bank = useQuery('bank_summary', {}).data;
+  const backups = useQuery('backups_list', {}).data?.backups;
+  const members = useQuery('session', {}).data?.members;
+  const figures = [
+    [words().members, members !== undefined && whole(members)],
+    [words().receivable, bank && formatCents(bank.receivable.cents)],
+    [words().payable, bank && formatCents(bank.payable.cents)],
+    [words().backup, backups && (backups[0] ? formatAge(backups[0].ageMs) : words().noBackup)],
+  ] as const;
+  return (
+    <dl class="figures">
+      {figures.map(([label, figure]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{figure || '–'}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Month({ status }: { readonly status: Status }): JSX.Element {
+  const run = selectCurrentRun(status);
+  const steps = useSteps(status, run);
+  const [next] = Object.entries(steps).find(([, { state }]) => state === 'now') ?? [];
+  const link = (
+    <div class="actions">
+      <a class="button" href={hrefOf(next === 'data' ? 'data' : 'billing')}>
+        {words().next}
+      </a>
+    </div>
+  );
+  return (
+    <>
+      <Heading title={nameMonth(status, run)} />
+      <Figures />
+      <div class="columns">
+        <div class="section">
+          <Checklist steps={steps} parts={next === undefined ? {} : { [next]: link }} />
+        </div>
+        <AttentionList />
+      </div>
+    </>
+  );
+}
+
+export function OverviewView(): JSX.Element {
+  const query = useQuery('billing_runs', {});
+  return query.data === undefined ? <Notice of={query} /> : <Month status={query.data} />;
+}

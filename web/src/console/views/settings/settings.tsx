@@ -1,1 +1,166 @@
-export const SettingsView = (): null => null;
+// The console's settings: the community's details, email, backups, operators and the audit log.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Section } from '../../../kit/section.js';
+import { LANGUAGES, type Language, language, speak } from '../../../show/language.js';
+import { call, callServer, connection, type ResultOf } from '../../kit/api.js';
+import { Badge, type Column, Heading, Table } from '../../kit/controls.js';
+import { formatAge, formatTime } from '../../kit/format.js';
+import { useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { session } from '../../kit/session.js';
+import { Details, Logo, Terms } from './details.js';
+import { MailServer } from './mail.js';
+import { words } from './words.js';
+
+function Backups(): JSX.Element {
+  const { data } = useQuery('backups_list', {});
+  const action = useAction();
+  const last = data?.backups[0];
+  const backUp = () => action.run((onProgress) => call('backups_create', {}, onProgress));
+  return (
+    <Section title={words().backups}>
+      {data && (
+        <>
+          <p>{last ? words().lastBackup(formatAge(last.ageMs), formatTime(last.madeMs)) : words().noBackup}</p>
+          <p class="small quiet">
+            {words().backupHint} <code>{data.folder}</code>
+          </p>
+          {data.isOnSameDisk && <p class="note small">{words().sameDisk}</p>}
+        </>
+      )}
+      <div class="actions">
+        <button type="button" class="soft" disabled={action.isBusy} onClick={backUp}>
+          {words().backUp}
+        </button>
+      </div>
+      <Notice of={action} />
+    </Section>
+  );
+}
+
+function Reach(): JSX.Element {
+  const query = useQuery('backups_reach', {});
+  const { kind, url, reason } = query.data ?? {};
+  return (
+    <Section title={words().pages}>
+      <Notice of={query} />
+      {kind && (
+        <p class={kind === 'local' || kind === 'reachable' ? undefined : 'note alarm'}>
+          {words().reach[kind]} {kind !== 'local' && <code>{url}</code>} {reason && `(${reason})`}
+        </p>
+      )}
+    </Section>
+  );
+}
+
+function Operators({ operators }: Pick<ResultOf<'settings_get'>, 'operators'>): JSX.Element {
+  const action = useAction();
+  const remove = (name: string) => action.run(() => call('settings_removeOperator', { name }));
+  return (
+    <Section title={words().operators}>
+      <ul class="rows attention">
+        {operators.map((name) => (
+          <li key={name}>
+            <bdi>{name}</bdi>
+            {name === session.value?.operator ? (
+              <span class="quiet">{words().you}</span>
+            ) : (
+              <button type="button" class="button soft" onClick={() => remove(name)}>
+                {words().remove}
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <p class="small quiet">
+        {words().addOperator} <code>busbar console</code>
+      </p>
+      <Notice of={action} />
+    </Section>
+  );
+}
+
+function AuditLog(): JSX.Element {
+  const [beforeId, setBeforeId] = useState<number>();
+  const { data: rows = [] } = useQuery('settings_auditLog', { beforeId });
+  const titles = words().auditColumns;
+  const outcomes: Readonly<Record<string, string>> = words().outcomes;
+  const columns: Column<(typeof rows)[number]>[] = [
+    { title: titles.time, render: ({ timeMs }) => formatTime(timeMs) },
+    { title: titles.operator, render: ({ operator }) => <bdi>{operator}</bdi> },
+    {
+      title: titles.action,
+      render: ({ action, details }) => (
+        <>
+          {action} <span class="quiet">{details}</span>
+        </>
+      ),
+    },
+    {
+      title: titles.outcome,
+      render: ({ outcome }) => (
+        <Badge tone={outcome in outcomes ? 'open' : 'alarm'}>{outcomes[outcome] ?? outcome}</Badge>
+      ),
+    },
+  ];
+  const oldestId = rows.at(-1)?.id ?? 1;
+  const turn = (beforeId !== undefined || oldestId > 1) && (
+    <button type="button" class="soft" onClick={() => setBeforeId(oldestId > 1 ? oldestId : undefined)}>
+      {oldestId > 1 ? words().older : words().newest}
+    </button>
+  );
+  return (
+    <Section title={words().audit} aside={turn}>
+      <div class="long-table">
+        <Table label={words().audit} {...{ rows, columns }} findKey={({ id }) => id} empty={words().nothing} />
+      </div>
+    </Section>
+  );
+}
+
+async function signOut(): Promise<void> {
+  await callServer('signOut').catch(() => undefined);
+  connection.token.value = '';
+}
+
+export function SettingsView(): JSX.Element {
+  const query = useQuery('settings_get', {});
+  const { data } = query;
+  return (
+    <>
+      <Heading title={words().title}>
+        <select
+          aria-label={words().language}
+          value={language.value}
+          onChange={({ currentTarget }) => speak(currentTarget.value as Language)}
+        >
+          {Object.entries(LANGUAGES).map(([name, label]) => (
+            <option key={name} value={name} lang={name}>
+              {label}
+            </option>
+          ))}
+        </select>
+        <button type="button" class="soft" onClick={signOut}>
+          {words().signOut}
+        </button>
+      </Heading>
+      {data === undefined ? (
+        <Notice of={query} />
+      ) : (
+        <>
+          <Details details={data.details} />
+          {session.value?.isSharing === false && <Terms />}
+          <MailServer />
+          <div class="columns">
+            <Backups />
+            <Logo logoUrl={data.logoUrl} />
+            <Reach />
+            <Operators operators={data.operators} />
+          </div>
+          <AuditLog />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+// Where a month stands: six steps from meter data to matched payments. The overview shows them
+// short, and the billing view with their controls.
+import type { ComponentChildren, JSX } from 'preact';
+import { Check } from 'lucide-preact';
+import type { ResultOf } from '../../kit/api.js';
+import { formatCents, formatDate, formatMonth } from '../../kit/format.js';
+import { useQuery } from '../../kit/hooks.js';
+import { session } from '../../kit/session.js';
+import { words } from './words.js';
+
+export type Status = ResultOf<'billing_runs'>;
+export type Run = Status['runs'][number];
+
+const STEP_NAMES = ['data', 'preview', 'close', 'send', 'collect', 'match'] as const;
+export type StepName = (typeof STEP_NAMES)[number];
+
+export interface Step {
+  readonly state: 'done' | 'now' | 'later';
+  readonly text: string;
+}
+export type Steps = Readonly<Record<StepName, Step>>;
+
+const LATER: Step = { state: 'later', text: '' };
+const createStep = (isDone: boolean, text: string): Step => ({ state: isDone ? 'done' : 'now', text });
+
+export const countUnsent = ({ documents, mails }: Run): number =>
+  documents - mails.mailed - mails.handedOver;
+
+/** The newest run until the next month can be closed; undefined stands for the open month. */
+export function selectCurrentRun({ runs, next }: Status): Run | undefined {
+  const [last] = runs;
+  if (last === undefined || last.stage !== 'released' || countUnsent(last) > 0) return last;
+  const isPaid = last.toCollectCents + last.toPayOutCents === 0n;
+  return next?.isOver || (next !== undefined && isPaid) ? undefined : last;
+}
+
+export function nameMonth(status: Status, run: Run | undefined): string {
+  if (run === undefined) return status.next ? formatMonth(status.next.month) : words().firstMonth;
+  const isOneMonth = run.from.slice(0, -3) === run.to.slice(0, -3);
+  return isOneMonth
+    ? formatMonth(run.to)
+    : words().previewSpan(formatDate(run.from), formatDate(run.to));
+}
+
+function describeRun(run: Run, bank: ResultOf<'bank_summary'> | undefined): Steps {
+  const totals = words().totals(formatCents(run.chargesCents), formatCents(-run.creditsCents));
+  const before = { data: createStep(true, words().dataClosed), preview: createStep(true, totals) };
+  if (run.stage !== 'released') {
+    const close = createStep(false, run.stage === 'frozen' ? words().interrupted : words().held);
+    return { ...before, close, send: LATER, collect: LATER, match: LATER };
+  }
+  const unsent = countUnsent(run);
+  const after = {
+    close: createStep(true, words().closed(run.documents, formatDate(run.date))),
+    send: createStep(unsent === 0, words().sent(run.documents - unsent, run.documents)),
+  };
+  if (bank === undefined) return { ...before, ...after, collect: LATER, match: LATER };
+  const { toCollect, toPayOut, receivable, payable } = bank;
+  const isCollected = toCollect.count + toPayOut.count === 0;
+  const waiting = words().toCollect(formatCents(toCollect.cents), formatCents(toPayOut.cents));
+  const open = receivable.count + payable.count;
+  return {
+    ...{ ...before, ...after },
+    collect: createStep(isCollected, isCollected ? words().collected : waiting),
+    match: createStep(open === 0, open === 0 ? words().settled : words().stillOpen(open)),
+  };
+}
+
+function useDataStep({ next }: Status, isWanted: boolean): Step {
+  const isSharing = session.value?.isSharing === true;
+  const days = useQuery('data_summary', isWanted && isSharing && next ? { month: next.month } : undefined);
+  const meters = useQuery('data_meters', isWanted && !isSharing ? {} : undefined);
+  if (meters.data !== undefined) {
+    const count = meters.data.filter(({ state }) => state === 'silent' || state === 'neverReported').length;
+    return createStep(count === 0, count === 0 ? words().liveMeters : words().silent(count));
+  }
+  if (next === undefined) return createStep(false, words().noData);
+  if (days.data === undefined) return LATER;
+  const { completeDays, dueDays } = days.data;
+  const isComplete = next.isOver && dueDays > 0 && completeDays === dueDays;
+  return createStep(isComplete, words().days(completeDays, dueDays));
+}
+
+/** `run` undefined stands for the open month. */
+export function useSteps(status: Status, run: Run | undefined): Steps {
+  const bank = useQuery('bank_summary', run && { run: run.run });
+  const data = useDataStep(status, run === undefined);
+  if (run !== undefined) return describeRun(run, bank.data);
+  const { next } = status;
+  const isWaiting = next !== undefined && !next.isOver;
+  return {
+    data,
+    preview: { state: data.state === 'done' && !isWaiting ? 'now' : 'later', text: words().previewHint },
+    close: { ...LATER, text: isWaiting ? words().notOver(formatDate(next.to)) : words().closeHint },
+    ...{ send: LATER, collect: LATER, match: LATER },
+  };
+}
+
+interface ChecklistProps {
+  readonly steps: Steps;
+  /** What stands below each step's sentence. */
+  readonly parts: Partial<Readonly<Record<StepName, ComponentChildren>>>;
+}
+
+export const Checklist = ({ steps, parts }: ChecklistProps): JSX.Element => (
+  <ol class="checklist">
+    {STEP_NAMES.map((name, i) => (
+      <li key={name} class={steps[name].state} data-step={name}>
+        <span class="mark" aria-hidden="true">
+          {steps[name].state === 'done' ? <Check /> : i + 1}
+        </span>
+        <div>
+          <h2>
+            {words().steps[name]} <span class="sr">({words().stepStates[steps[name].state]})</span>
+          </h2>
+          {steps[name].text !== '' && <p class="quiet">{steps[name].text}</p>}
+          {parts[name]}
+        </div>
+      </li>
+    ))}
+  </ol>
+);

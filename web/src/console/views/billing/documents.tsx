@@ -1,0 +1,156 @@
+// The documents of a closed month, and sending them.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Section } from '../../../kit/section.js';
+import { hrefOf } from '../../../source/route.js';
+import { call, download, type ResultOf } from '../../kit/api.js';
+import { Badge, type Column, Table, type Tone } from '../../kit/controls.js';
+import { formatCents } from '../../kit/format.js';
+import { type Action, useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import type { Run } from './checklist.js';
+import { useSearch } from './search.js';
+import { words } from './words.js';
+
+type Row = ResultOf<'billing_documents'>[number];
+type Report = ResultOf<'mail_send'>;
+
+function SendReport({ report }: { readonly report: Report | undefined }): JSX.Element | null {
+  if (report === undefined) return null;
+  const missed = report.failed + report.uncertain + report.left;
+  return (
+    <p class={missed > 0 ? 'note alarm' : 'note'} role="status">
+      {words().mailed(report.mailed)} {missed > 0 && `${words().notMailed(missed)} ${report.error}`}
+    </p>
+  );
+}
+
+async function markRest(run: number): Promise<void> {
+  const unsent = (await call('billing_documents', { run })).filter((row) => !row.sentMs);
+  if (unsent.length > 0) await call('billing_markSent', { numbers: unsent.map((row) => row.number) });
+}
+
+export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.Element {
+  const action = useAction();
+  const [report, setReport] = useState<Report>();
+  const server = useQuery('mail_settings', {}).data;
+  const canMail = server?.settings !== undefined;
+  const toMail = mails.waiting + mails.failed;
+  const send: (includesUncertain: boolean) => Parameters<Action['run']>[0] =
+    (includesUncertain) => async (onProgress) =>
+      setReport(await call('mail_send', { run, includesUncertain }, onProgress));
+  const renderButton = (text: string, work: Parameters<Action['run']>[0], isMain = false) => (
+    <button
+      type="button"
+      class={isMain ? undefined : 'soft'}
+      disabled={action.isBusy}
+      onClick={() => action.run(work)}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <>
+      <div class="actions">
+        {canMail && toMail > 0 && renderButton(words().sendMails(toMail), send(false), true)}
+        {canMail && mails.uncertain > 0 && renderButton(words().sendUncertain(mails.uncertain), send(true))}
+        {renderButton(words().downloadAll, (report) => download('billing_zip', { run }, report))}
+        {canMail &&
+          mails.print > 0 &&
+          renderButton(words().downloadPrint(mails.print), (onProgress) =>
+            download('billing_zip', { run, toPrint: true }, onProgress),
+          )}
+        {mails.print + mails.uncertain + toMail > 0 &&
+          (!canMail || mails.waiting === 0) &&
+          renderButton(words().markAll, () => markRest(run))}
+      </div>
+      {mails.uncertain > 0 && <p class="note">{words().uncertainHint}</p>}
+      {server && !canMail && toMail > 0 && (
+        <p class="note">
+          {words().noMailServer} <a href={hrefOf('settings')}>{words().toSettings}</a>
+        </p>
+      )}
+      <Notice of={action} />
+      <SendReport report={report} />
+    </>
+  );
+}
+
+const TONES: Partial<Readonly<Record<Row['state'] | Row['mail'], Tone>>> = {
+  ...{ paid: 'good', mailed: 'good', handedOver: 'good' },
+  ...{ overdue: 'alarm', failed: 'alarm', uncertain: 'alarm' },
+};
+
+const listColumns = (): Column<Row>[] => [
+  { title: words().number, render: ({ number }) => number, isMinor: true },
+  {
+    title: words().member,
+    render: ({ member, name }) => (
+      <a href={hrefOf('members', [String(member)])}>
+        <bdi>{name}</bdi>
+      </a>
+    ),
+  },
+  {
+    title: words().kind,
+    isMinor: true,
+    render: ({ side, corrects }) =>
+      corrects.length > 0 ? words().corrects(corrects.join(', ')) : words().kinds[side],
+  },
+  { title: words().total, render: (row) => formatCents(row.grossCents), isNumber: true },
+  {
+    title: words().state,
+    render: ({ state }) => <Badge tone={TONES[state] ?? 'open'}>{words().states[state]}</Badge>,
+  },
+  {
+    title: words().delivery,
+    isMinor: true,
+    render: ({ mail }) => <Badge tone={TONES[mail] ?? 'open'}>{words().mails[mail]}</Badge>,
+  },
+];
+
+export function Documents({ run }: { readonly run: number }): JSX.Element {
+  const query = useQuery('billing_documents', { run });
+  const action = useAction();
+  const [report, setReport] = useState<Report>();
+  const [rows, search] = useSearch(query.data ?? [], (row) => `${row.name} ${row.number}`);
+  const resend = async (number: string) => setReport(await call('mail_resend', { number }));
+  const renderButtons = ({ number, mail }: Row): JSX.Element => (
+    <>
+      <button
+        type="button"
+        class="soft"
+        aria-label={`${words().pdf} ${number}`}
+        disabled={action.isBusy}
+        onClick={() => action.run(() => download('billing_pdf', { number }))}
+      >
+        {words().pdf}
+      </button>
+      {['mailed', 'failed', 'uncertain'].includes(mail) && (
+        <button
+          type="button"
+          class="soft"
+          disabled={action.isBusy}
+          onClick={() => action.run(() => resend(number))}
+        >
+          {words().again}
+        </button>
+      )}
+    </>
+  );
+  return (
+    <Section title={words().documents} aside={search}>
+      <Notice of={query.data === undefined ? query : action} />
+      <SendReport report={report} />
+      {query.data && (
+        <Table
+          label={words().documents}
+          rows={rows}
+          columns={[...listColumns(), { title: words().pdf, render: renderButtons }]}
+          findKey={({ number }) => number}
+          empty={words().nobody}
+        />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,93 @@
+// What invoices say about the community: its details, its logo, and a prepaid market's VAT and fee.
+import type { JSX } from 'preact';
+import { Section } from '../../../kit/section.js';
+import { LANGUAGES } from '../../../show/language.js';
+import { call, type ResultOf, uploadFile } from '../../kit/api.js';
+import { Field, FileDrop } from '../../kit/controls.js';
+import { useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
+import { SaveForm } from './saveForm.js';
+import { words } from './words.js';
+
+type Settings = ResultOf<'settings_get'>;
+
+export function Details({ details }: Pick<Settings, 'details'>): JSX.Element {
+  const { fields, optional, creditorHint } = words();
+  const renderInput = (name: keyof typeof fields, hint?: string, type = 'text'): JSX.Element => (
+    <Field label={fields[name]} hint={hint}>
+      <input name={name} type={type as 'text'} defaultValue={String(details[name])} />
+    </Field>
+  );
+  // Only what has changed is sent, so that the audit log names it.
+  const save = (values: Readonly<Record<string, string>>) => {
+    const all = Object.entries({ ...values, dueDays: Number(values.dueDays) });
+    const changed = all.filter(([name, value]) => details[name as keyof typeof fields] !== value);
+    return call('settings_save', Object.fromEntries(changed));
+  };
+  return (
+    <Section title={words().community}>
+      <p class="quiet">{words().communityHint}</p>
+      <SaveForm save={save}>
+        {renderInput('name')}
+        {renderInput('mail', undefined, 'email')}
+        {renderInput('vatId', optional)}
+        {renderInput('iban')}
+        {renderInput('creditorId', creditorHint)}
+        {renderInput('bic', optional)}
+        {renderInput('country')}
+        <Field label={fields.language}>
+          <select name="language">
+            {Object.entries(LANGUAGES).map(([name, label]) => (
+              <option key={name} value={name} lang={name} selected={name === details.language}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </Field>
+        {renderInput('dueDays', undefined, 'number')}
+        <Field label={fields.address}>
+          <textarea name="address" rows={3} defaultValue={details.address} />
+        </Field>
+        <Field label={fields.footer} hint={optional}>
+          <textarea name="footer" rows={3} defaultValue={details.footer} />
+        </Field>
+      </SaveForm>
+    </Section>
+  );
+}
+
+export function Logo({ logoUrl }: Pick<Settings, 'logoUrl'>): JSX.Element {
+  const action = useAction();
+  const setLogo = (file?: File) =>
+    action.run(async () => call('settings_setLogo', { upload: file && (await uploadFile(file)) }));
+  return (
+    <Section title={words().logo}>
+      {logoUrl !== undefined && (
+        <div class="actions save logo">
+          <img src={logoUrl} alt={words().logo} />
+          <button type="button" class="soft" disabled={action.isBusy} onClick={() => setLogo()}>
+            {words().remove}
+          </button>
+        </div>
+      )}
+      <FileDrop label={words().dropLogo} isDisabled={action.isBusy} onFiles={([file]) => setLogo(file)} />
+      <Notice of={action} />
+    </Section>
+  );
+}
+
+export function Terms(): JSX.Element | null {
+  const { data } = useQuery('billing_terms', {});
+  if (data === undefined) return null;
+  return (
+    <Section title={words().terms}>
+      <SaveForm save={(values) => call('billing_setTerms', { ...data, ...values })}>
+        {(['vatPercent', 'creditVatPercent', 'monthlyFee'] as const).map((name) => (
+          <Field key={name} label={words().termFields[name]}>
+            <input name={name} inputMode="decimal" required defaultValue={data[name]} />
+          </Field>
+        ))}
+      </SaveForm>
+    </Section>
+  );
+}
