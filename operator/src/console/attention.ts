@@ -48,9 +48,9 @@ async function inspectChain(office: Office): Promise<Findings> {
   return {
     halted: status.trouble !== undefined,
     degraded: status.degraded.map((name) => ({ name })),
-    parked: parked.parked.length,
+    parked: parked.periods.length,
     offline: machines.filter(({ isOnline }) => !isOnline),
-    votes: Math.min(votes.length, Number(status.votes)),
+    votes: votes.filter(({ ownVote, place }) => !ownVote && place !== 'nowhere').length,
     joinRequests,
     silent: silent.map(({ name, number }) => ({ name: name || number })),
   };
