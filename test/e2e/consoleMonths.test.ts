@@ -1,0 +1,252 @@
+// Two months of a volunteer with 20 members (docs/operators/README.md): the installed package, one
+// command, and then only a browser. Where Caddy is installed, all of it goes through the manual's
+// TLS proxy, below a path.
+import assert from 'node:assert/strict';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { unzipSync } from 'fflate';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { SMTPServer } from 'smtp-server';
+import { ANY_PORTS, findFreePorts } from '../../operator/src/setup/ports.js';
+import * as files from '../../operator/test/monthFiles.js';
+import { noBrowser, openBrowser } from '../browser.js';
+import { findBarriers } from './everyView.js';
+import { Installed } from './installed.js';
+import { hasCaddy, startProxy } from './tlsProxy.js';
+
+const PASSWORD = 'a long test password';
+const WAIT_MS = 120_000;
+const [CORRECTED, LEAVER, RETURNED] = [7, 8, 9];
+
+const installed = new Installed();
+const processes: ChildProcess[] = [];
+const recipients: string[] = [];
+const faults: string[] = [];
+const smtp = new SMTPServer({
+  disabledCommands: ['AUTH', 'STARTTLS'],
+  onData(stream, { envelope }, done) {
+    recipients.push(...envelope.rcptTo.map(({ address }) => address));
+    stream.on('end', () => done()).resume();
+  },
+});
+let browser: Browser;
+let page: Page;
+let april: Record<'debit' | 'payout', files.Transfer[]>;
+
+async function openPage(url: string): Promise<Page> {
+  const opened = await browser.newPage({ locale: 'en', ignoreHTTPSErrors: true });
+  opened.setDefaultTimeout(WAIT_MS);
+  opened.on('pageerror', (error) => faults.push(String(error)));
+  // On a slow machine the console asks for the password again.
+  const dialog = opened.getByRole('dialog', { name: 'Confirm with your password' });
+  await opened.addLocatorHandler(dialog, async () => {
+    await dialog.getByLabel('Password').fill(PASSWORD);
+    await dialog.getByRole('button', { name: 'Continue' }).click();
+  });
+  await opened.goto(url);
+  return opened;
+}
+
+/** Returns the one-time link that `busbar setup` prints. */
+async function runSetUp(): Promise<string> {
+  const { console: proxyPort } = await findFreePorts(ANY_PORTS);
+  const url = `https://localhost:${proxyPort}/busbar/`;
+  const answers = ['--name', 'Linden & <Co>', '--country', 'AT', '--market', 'sharing'];
+  const local = ['--port', '0', '--host', '127.0.0.1', '--no-service', '--json'];
+  const flags = [...answers, '--price', '0.12', ...local, ...(hasCaddy ? ['--url', url] : [])];
+  const env = { PATH: process.env.PATH, HOME: installed.dir };
+  const node = spawn(process.execPath, [installed.program, 'setup', ...flags], { env });
+  processes.push(node);
+  node.stderr.resume();
+  const [printed] = await Promise.race([once(node.stdout, 'data'), once(node, 'exit')]);
+  node.stdout.resume();
+  const link = new URL(JSON.parse(String(printed)).console);
+  if (!hasCaddy) return link.href;
+  processes.push(await startProxy(installed.dir, proxyPort, link.port));
+  return `${url}console/${link.hash}`;
+}
+
+const press = (name: string | RegExp, within: Page | Locator = page) =>
+  within.getByRole('button', { name, exact: true }).click();
+const see = (text: string | RegExp, within: Page | Locator = page) =>
+  within.getByText(text).first().waitFor();
+const goTo = (name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
+const findRow = (n: number) => page.getByRole('row').filter({ hasText: files.nameMember(n) });
+
+async function drop(label: RegExp, name: string, text: string): Promise<void> {
+  const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
+  await page.getByLabel(label).setInputFiles(file);
+}
+
+async function save(name: string, within: Page | Locator = page, on = page): Promise<Buffer> {
+  const [download] = await Promise.all([on.waitForEvent('download'), press(name, within)]);
+  return readFileSync(await download.path());
+}
+
+async function fillForm(values: Readonly<Record<string, string>>): Promise<void> {
+  for (const [name, value] of Object.entries(values)) await page.fill(`[name=${name}]`, value);
+  const form = page.locator('form', { has: page.locator(`[name=${Object.keys(values)[0]}]`) });
+  await press('Save', form);
+  await see('Saved.', form);
+}
+
+async function importReport(name: string, text: string): Promise<void> {
+  await goTo('Meter data');
+  await drop(/grid operator’s files/, name, text);
+  await see('Imported', page.getByRole('listitem').filter({ hasText: name }));
+}
+
+/** From the preview to the debit file. */
+async function billMonth(month: string): Promise<files.Transfer[]> {
+  await press('Show the preview');
+  await findRow(1).waitFor();
+  await findBarriers(page, 'the preview');
+  await press(`Close ${month} ${files.YEAR}`);
+  await press(/^Send \d+ by email$/);
+  await see(/Emails sent: \d+/);
+  return files.listTransfers(String(await save('Create debit file')));
+}
+
+const sumCents = (transfers: readonly files.Transfer[], n: number): number =>
+  transfers
+    .filter(({ iban }) => iban === files.createIban(n))
+    .reduce((sum, { amount }) => sum + Math.round(Number(amount) * 100), 0);
+
+/** Each view must fit the window and pass axe. */
+async function checkLooks(on: Page, hashes: readonly string[]): Promise<void> {
+  for (const [language, width] of [['de', 390], ['zh', 390], ['en', 1280]] as const) {
+    await on.setViewportSize({ width, height: 900 });
+    await on.evaluate(`localStorage.setItem('busbar.language', '${language}')`);
+    for (const hash of hashes) {
+      await on.evaluate(`location.hash = '#/${hash}'`);
+      await on.reload({ waitUntil: 'networkidle' });
+      await on.getByRole('heading', { level: 1 }).waitFor();
+      const where = `${hash}, ${language}`;
+      assert.equal(await on.evaluate('document.documentElement.scrollWidth'), width, where);
+      assert.equal(await on.locator('b:text-is(\'&"Member 20"\')').count(), 0, where);
+      if (language !== 'zh') await findBarriers(on, where);
+    }
+  }
+}
+
+describe('a community in the browser', { skip: noBrowser }, () => {
+  before(async () => {
+    await new Promise<void>((resolve) => smtp.listen(0, '127.0.0.1', resolve));
+    [browser] = await Promise.all([openBrowser(), installed.install()]);
+    page = await openPage(await runSetUp());
+  });
+  after(async () => {
+    await browser?.close();
+    for (const child of processes) if (child.kill('SIGKILL')) await once(child, 'exit');
+    smtp.close();
+    installed.remove();
+  });
+
+  test('the first month: from the one-time link to invoices and a debit file', async () => {
+    await page.getByLabel('Your name').fill('Operator 1');
+    await page.getByLabel('Password').fill(PASSWORD);
+    await press('Continue');
+    await see("Enter your community's address and bank account");
+    await goTo('Settings');
+    await fillForm(files.COMMUNITY);
+    await page.getByLabel('Encryption').selectOption('none');
+    const port = String((smtp.server.address() as AddressInfo).port);
+    await fillForm({ host: '127.0.0.1', port, from: 'office@example.org' });
+
+    await goTo('Members');
+    await drop(/member list/, 'members.csv', files.formatMemberList());
+    await press('Import');
+    await see(`All ${files.MEMBERS}`);
+    await importReport('april.csv', files.formatReport(`${files.YEAR}-04-01`, 30));
+    await goTo('Invoices');
+    await see('30 of 30 days are complete.');
+    const debit = await billMonth('April');
+    april = { debit, payout: files.listTransfers(String(await save('Create payout file'))) };
+
+    assert.equal(debit.length, files.MEMBERS);
+    for (let n = 1; n <= files.MEMBERS; n++)
+      assert.equal(sumCents(debit, n), files.computeCents(n, 30), `member ${n}`);
+    assert.equal(april.payout.length, files.PRODUCERS);
+    assert.equal(new Set(recipients).size, files.MEMBERS);
+    assert.equal(recipients.length, files.MEMBERS);
+
+    const pdfs = Object.values(unzipSync(await save('Download all PDFs')));
+    assert.equal(pdfs.length, files.MEMBERS + files.PRODUCERS);
+    writeFileSync(join(installed.dir, 'invoice.pdf'), pdfs.at(-1) ?? '');
+    const genesis = ['--genesis', join('busbar-community', 'genesis.json')];
+    assert.doesNotMatch(await installed.busbar('verify', 'invoice.pdf', ...genesis), /self-consistent/);
+    assert.match(await installed.busbar('verify', 'invoice.pdf'), /self-consistent only/);
+  });
+
+  test('a statement pays the invoices once, and a returned debit reopens one', async () => {
+    const returned = april.debit.filter(({ iban }) => iban === files.createIban(RETURNED));
+    const statement = files.formatStatement([
+      ...april.debit.map((one) => ({ ...one, kind: 'debit' as const })),
+      ...april.payout.map((one) => ({ ...one, kind: 'payout' as const })),
+      ...returned.map((one) => ({ ...one, kind: 'return' as const })),
+    ]);
+    await drop(/bank statement/, 'statement.xml', statement);
+    await see('Returned, so open again');
+    await see('Documents not yet paid: 1.');
+    await drop(/bank statement/, 'again.xml', statement);
+    await see('Read before');
+    await see('open', findRow(RETURNED));
+    await see('paid', findRow(CORRECTED));
+    await goTo('Overview');
+    await see('Payments that the bank returned: 1');
+  });
+
+  test('the second month: a late correction, and a member who moves out', async () => {
+    await goTo('Members');
+    await page.getByRole('link', { name: files.nameMember(LEAVER) }).click();
+    await press('Moves out');
+    await page.getByLabel('Last day').fill(`${files.YEAR}-05-10`);
+    await page.getByLabel('Who takes over').selectOption('new');
+    await page.getByLabel('Name of the new member').fill('Member 21');
+    await press('Save');
+    await see('Moved out');
+    await importReport('late.csv', files.formatReport(`${files.YEAR}-04-10`, 1, CORRECTED));
+    await importReport('may.csv', files.formatReport(`${files.YEAR}-05-01`, 31));
+    await goTo('Invoices');
+    await see('31 of 31 days are complete.');
+    const debit = await billMonth('May');
+
+    const added = files.computeCents(CORRECTED, 31) - files.computeCents(CORRECTED, 30);
+    assert.equal(sumCents(debit, CORRECTED), files.computeCents(CORRECTED, 31) + added);
+    assert.equal(sumCents(debit, LEAVER), files.computeCents(LEAVER, 10));
+    await see(/corrects 1-\d+/, findRow(CORRECTED));
+    const successor = page.getByRole('row').filter({ hasText: 'Member 21' });
+    await see(`€${(files.computeCents(LEAVER, 21) / 100).toFixed(2)}`, successor);
+
+    await goTo('Bank');
+    await see('Returned before and now tried again: 1.');
+    const retry = files.listTransfers(String(await save('Create debit file')));
+    assert.equal(sumCents(retry, RETURNED), files.computeCents(RETURNED, 30));
+  });
+
+  test("a member's link opens their page, until it is revoked", async () => {
+    await goTo('Members');
+    await page.getByRole('link', { name: files.MARKUP_NAME }).click();
+    await press(/^(Show|Create) link$/);
+    const own = await openPage(await page.getByRole('textbox', { name: 'Personal link' }).inputValue());
+    await see('Linden & <Co>', own);
+    await own.locator('.seal.proved').first().waitFor();
+    await checkLooks(own, ['']);
+    await press('Revoke');
+    await page.getByRole('button', { name: 'Create link' }).waitFor();
+    await own.reload();
+    await see(/link/i, own);
+    assert.equal(await own.getByText('Member 20').count(), 0);
+    await own.close();
+  });
+
+  test('every view fits a phone and a wide screen, and axe finds nothing', async () => {
+    const views = readdirSync('web/src/console/views');
+    await checkLooks(page, [...views, 'billing/2', `members/${files.MEMBERS}`, 'explorer/block/2']);
+    assert.deepEqual(faults, []);
+  });
+});
