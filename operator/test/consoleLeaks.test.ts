@@ -81,11 +81,16 @@ test('no route tells a member anything of a neighbour', async () => {
   const members = await site.useOffice(({ register }) => listMembers(register));
   const secrets = members.flatMap(({ id, name, address, mail, iban, secret }) => [
     toHex(secret),
-    ...(id === READER ? [] : [name, address, mail, iban, files.namePoint(id), files.namePoint(id, true)]),
+    ...(id === READER
+      ? []
+      : [name, address, mail, iban, files.namePoint(id), files.namePoint(id, true)]),
   ]);
   const tried = [
     ...[{}, { member: NEIGHBOUR }, { number: numbers.own }, { number: numbers.other }],
-    ...[{ from: `${files.YEAR}-04-01`, to: `${files.YEAR}-04-30` }, { height: 1n, under: 2n }],
+    ...[
+      { from: `${files.YEAR}-04-01`, to: `${files.YEAR}-04-30` },
+      { height: 1n, under: 2n },
+    ],
   ];
   let all = '';
   for (const name of listNames('member')) {
@@ -120,7 +125,13 @@ test("neither the operator's queries nor the log hold the key; the log names nob
 test('what redirects money or cannot be undone asks for the password, and is audited', () => {
   const guarded = [
     ...['settings_save', 'mail_setSettings', 'billing_close', 'tariffs_publish', 'tariffs_propose'],
-    ...['members_save', 'members_importList', 'members_erase', 'members_topUp', 'neighbours_invite'],
+    ...[
+      'members_save',
+      'members_importList',
+      'members_erase',
+      'members_topUp',
+      'neighbours_invite',
+    ],
   ];
   for (const [name, route] of ALL.filter(([one]) => guarded.includes(one)))
     assert.ok(route.needsPassword && route.describe, name);

@@ -118,7 +118,11 @@ const sumCents = (transfers: readonly files.Transfer[], n: number): number =>
 
 /** Each view must fit the window and pass axe. */
 async function checkLooks(on: Page, hashes: readonly string[]): Promise<void> {
-  for (const [language, width] of [['de', 390], ['zh', 390], ['en', 1280]] as const) {
+  for (const [language, width] of [
+    ['de', 390],
+    ['zh', 390],
+    ['en', 1280],
+  ] as const) {
     await on.setViewportSize({ width, height: 900 });
     await on.evaluate(`localStorage.setItem('busbar.language', '${language}')`);
     for (const hash of hashes) {
@@ -178,7 +182,10 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     assert.equal(pdfs.length, files.MEMBERS + files.PRODUCERS);
     writeFileSync(join(installed.dir, 'invoice.pdf'), pdfs.at(-1) ?? '');
     const genesis = ['--genesis', join('busbar-community', 'genesis.json')];
-    assert.doesNotMatch(await installed.busbar('verify', 'invoice.pdf', ...genesis), /self-consistent/);
+    assert.doesNotMatch(
+      await installed.busbar('verify', 'invoice.pdf', ...genesis),
+      /self-consistent/,
+    );
     assert.match(await installed.busbar('verify', 'invoice.pdf'), /self-consistent only/);
   });
 
@@ -232,7 +239,9 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     await goTo('Members');
     await page.getByRole('link', { name: files.MARKUP_NAME }).click();
     await press(/^(Show|Create) link$/);
-    const own = await openPage(await page.getByRole('textbox', { name: 'Personal link' }).inputValue());
+    const own = await openPage(
+      await page.getByRole('textbox', { name: 'Personal link' }).inputValue(),
+    );
     await see('Linden & <Co>', own);
     await own.locator('.seal.proved').first().waitFor();
     await checkLooks(own, ['']);

@@ -24,13 +24,19 @@ const line = lines(MAX_FIELD_CHARS).refine((text) => !text.includes('\n'), 'expe
 const identifier = (isValid: (text: string) => boolean, what: string) =>
   line
     .transform(compactIdentifier)
-    .refine((text) => text === '' || isValid(text), `this is not a valid ${what}: check for a typo`);
+    .refine(
+      (text) => text === '' || isValid(text),
+      `this is not a valid ${what}: check for a typo`,
+    );
 
 const details = z.strictObject({
   name: line.refine((text) => text !== '', 'the community needs a name'),
   address: lines(MAX_FIELD_CHARS),
   country: identifier((text) => /^[A-Z]{2}$/.test(text), 'two-letter country code'),
-  vatId: identifier((text) => /^[A-Z]{2}[A-Z0-9.+*-]{2,24}$/.test(text), 'VAT number with its country code'),
+  vatId: identifier(
+    (text) => /^[A-Z]{2}[A-Z0-9.+*-]{2,24}$/.test(text),
+    'VAT number with its country code',
+  ),
   iban: identifier((text) => readIban(text) !== undefined, 'IBAN'),
   bic: identifier(isBic, 'BIC'),
   creditorId: identifier(isCreditorId, 'creditor identifier'),
@@ -82,7 +88,8 @@ export const settingsRoutes = {
     needsPassword: true,
     describe: ({ name }) => name,
     run({ register, operator }, { name }) {
-      if (name === operator) throw new ProtocolError('USAGE', 'only another operator can remove you');
+      if (name === operator)
+        throw new ProtocolError('USAGE', 'only another operator can remove you');
       removeOperator(register, name);
     },
   }),

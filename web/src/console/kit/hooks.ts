@@ -30,7 +30,6 @@ export function useQuery<Name extends RouteName>(
   const key = params === undefined ? '' : `${name} ${writeTaggedJson(params)}`;
   const [state, setState] = useState<Query<ResultOf<Name>> & { key: string }>();
   const version = changes.value;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for name and params
   useEffect(() => {
     if (params === undefined) return;
     let isWanted = true;

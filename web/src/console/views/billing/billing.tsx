@@ -7,7 +7,14 @@ import { Form, Heading } from '../../kit/controls.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import { CollectStep, MatchStep } from '../bank/steps.js';
-import { Checklist, nameMonth, type Run, type Status, selectCurrentRun, useSteps } from './checklist.js';
+import {
+  Checklist,
+  nameMonth,
+  type Run,
+  type Status,
+  selectCurrentRun,
+  useSteps,
+} from './checklist.js';
 import { Documents, SendPart } from './documents.js';
 import { type Preview, PreviewPart } from './preview.js';
 import { words } from './words.js';
@@ -21,7 +28,11 @@ function ClosePart(props: { readonly preview: Preview; readonly status: Status }
   const close = (values: Readonly<Record<string, string>>) =>
     action.run(async (onProgress) => {
       const allowed = { allowGaps: 'gap' in values, allowProvisional: 'provisional' in values };
-      const closed = await call('billing_close', { month: status.next?.month, ...allowed }, onProgress);
+      const closed = await call(
+        'billing_close',
+        { month: status.next?.month, ...allowed },
+        onProgress,
+      );
       location.hash = hrefOf('billing', [String(closed.run)]);
     });
   const consents = { gap: words().allowGaps, provisional: words().allowProvisional };
@@ -36,7 +47,10 @@ function ClosePart(props: { readonly preview: Preview; readonly status: Status }
           </label>
         ))}
       <div class="actions">
-        <button type="submit" disabled={action.isBusy || obstacles.some((kind) => !(kind in consents))}>
+        <button
+          type="submit"
+          disabled={action.isBusy || obstacles.some((kind) => !(kind in consents))}
+        >
           {words().close(nameMonth(status, undefined))}
         </button>
       </div>
@@ -106,7 +120,8 @@ function ResumePart(): JSX.Element {
 
 function ClosedMonth({ status, run }: { readonly status: Status; readonly run: Run }): JSX.Element {
   const steps = useSteps(status, run);
-  if (run.stage !== 'released') return <Checklist steps={steps} parts={{ close: <ResumePart /> }} />;
+  if (run.stage !== 'released')
+    return <Checklist steps={steps} parts={{ close: <ResumePart /> }} />;
   const parts = {
     send: <SendPart run={run} />,
     collect: <CollectStep run={run.run} />,

@@ -21,7 +21,10 @@ export interface Step {
 export type Steps = Readonly<Record<StepName, Step>>;
 
 const LATER: Step = { state: 'later', text: '' };
-const createStep = (isDone: boolean, text: string): Step => ({ state: isDone ? 'done' : 'now', text });
+const createStep = (isDone: boolean, text: string): Step => ({
+  state: isDone ? 'done' : 'now',
+  text,
+});
 
 export const countUnsent = ({ documents, mails }: Run): number =>
   documents - mails.mailed - mails.handedOver;
@@ -68,10 +71,15 @@ function describeRun(run: Run, bank: ResultOf<'bank_summary'> | undefined): Step
 
 function useDataStep({ next }: Status, isWanted: boolean): Step {
   const isSharing = session.value?.isSharing === true;
-  const days = useQuery('data_summary', isWanted && isSharing && next ? { month: next.month } : undefined);
+  const days = useQuery(
+    'data_summary',
+    isWanted && isSharing && next ? { month: next.month } : undefined,
+  );
   const meters = useQuery('data_meters', isWanted && !isSharing ? {} : undefined);
   if (meters.data !== undefined) {
-    const count = meters.data.filter(({ state }) => state === 'silent' || state === 'neverReported').length;
+    const count = meters.data.filter(
+      ({ state }) => state === 'silent' || state === 'neverReported',
+    ).length;
     return createStep(count === 0, count === 0 ? words().liveMeters : words().silent(count));
   }
   if (next === undefined) return createStep(false, words().noData);
@@ -90,7 +98,10 @@ export function useSteps(status: Status, run: Run | undefined): Steps {
   const isWaiting = next !== undefined && !next.isOver;
   return {
     data,
-    preview: { state: data.state === 'done' && !isWaiting ? 'now' : 'later', text: words().previewHint },
+    preview: {
+      state: data.state === 'done' && !isWaiting ? 'now' : 'later',
+      text: words().previewHint,
+    },
     close: { ...LATER, text: isWaiting ? words().notOver(formatDate(next.to)) : words().closeHint },
     ...{ send: LATER, collect: LATER, match: LATER },
   };

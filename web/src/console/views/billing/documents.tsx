@@ -27,7 +27,8 @@ function SendReport({ report }: { readonly report: Report | undefined }): JSX.El
 
 async function markRest(run: number): Promise<void> {
   const unsent = (await call('billing_documents', { run })).filter((row) => !row.sentMs);
-  if (unsent.length > 0) await call('billing_markSent', { numbers: unsent.map((row) => row.number) });
+  if (unsent.length > 0)
+    await call('billing_markSent', { numbers: unsent.map((row) => row.number) });
 }
 
 export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.Element {
@@ -53,7 +54,9 @@ export function SendPart({ run: { run, mails } }: { readonly run: Run }): JSX.El
     <>
       <div class="actions">
         {canMail && toMail > 0 && renderButton(words().sendMails(toMail), send(false), true)}
-        {canMail && mails.uncertain > 0 && renderButton(words().sendUncertain(mails.uncertain), send(true))}
+        {canMail &&
+          mails.uncertain > 0 &&
+          renderButton(words().sendUncertain(mails.uncertain), send(true))}
         {renderButton(words().downloadAll, (report) => download('billing_zip', { run }, report))}
         {canMail &&
           mails.print > 0 &&

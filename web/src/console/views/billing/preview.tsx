@@ -57,7 +57,9 @@ function Sums({ sums }: Pick<Preview, 'sums'>): JSX.Element {
     [words().shared, energy(sums.boughtWh, 0)],
     [words().charges, formatCents(sums.chargesCents)],
     [words().credits, formatCents(-sums.creditsCents)],
-    ...(sums.correctionCents === 0n ? [] : [[words().corrections, formatCents(sums.correctionCents)]]),
+    ...(sums.correctionCents === 0n
+      ? []
+      : [[words().corrections, formatCents(sums.correctionCents)]]),
   ];
   return (
     <dl class="figures">
@@ -71,7 +73,10 @@ function Sums({ sums }: Pick<Preview, 'sums'>): JSX.Element {
   );
 }
 
-export function PreviewPart(props: { readonly preview: Preview; readonly month: string }): JSX.Element {
+export function PreviewPart(props: {
+  readonly preview: Preview;
+  readonly month: string;
+}): JSX.Element {
   const { preview, month } = props;
   const action = useAction();
   const [rows, search] = useSearch(preview.rows, ({ name, number }) => `${name} ${number}`);

@@ -148,8 +148,10 @@ export const words = wordsOf<typeof en>({
     resume: 'Jetzt fertigstellen',
     sendMails: (count) => `${count} per E-Mail senden`,
     sendUncertain: (count) => `${count} ungewisse erneut senden`,
-    uncertainHint: 'Der Versand wurde unterbrochen; diese E-Mails sind vielleicht schon angekommen.',
-    noMailServer: 'Für den Versand per E-Mail tragen Sie in den Einstellungen Ihren Mailserver ein.',
+    uncertainHint:
+      'Der Versand wurde unterbrochen; diese E-Mails sind vielleicht schon angekommen.',
+    noMailServer:
+      'Für den Versand per E-Mail tragen Sie in den Einstellungen Ihren Mailserver ein.',
     downloadAll: 'Alle PDFs herunterladen',
     downloadPrint: (count) => `${count} zum Drucken herunterladen`,
     markAll: 'Die übrigen als übergeben markieren',

@@ -8,7 +8,13 @@ import { Heading } from '../../kit/controls.js';
 import { formatAge, formatCents } from '../../kit/format.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
-import { Checklist, nameMonth, type Status, selectCurrentRun, useSteps } from '../billing/checklist.js';
+import {
+  Checklist,
+  nameMonth,
+  type Status,
+  selectCurrentRun,
+  useSteps,
+} from '../billing/checklist.js';
 import { joinNames } from '../billing/preview.js';
 import { words } from './words.js';
 
@@ -33,7 +39,9 @@ function AttentionList(): JSX.Element {
         {data?.map(({ kind, count, names }) => (
           <li key={kind}>
             <span id={kind}>
-              <span class={URGENT.includes(kind) ? 'urgent' : undefined}>{words().kinds[kind](count)}</span>
+              <span class={URGENT.includes(kind) ? 'urgent' : undefined}>
+                {words().kinds[kind](count)}
+              </span>
               {names.length > 0 && <small class="quiet below">{joinNames(names, count)}</small>}
             </span>
             <a class="button soft" href={hrefOf(VIEW_BY_KIND[kind])} aria-describedby={kind}>

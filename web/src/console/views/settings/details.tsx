@@ -70,7 +70,11 @@ export function Logo({ logoUrl }: Pick<Settings, 'logoUrl'>): JSX.Element {
           </button>
         </div>
       )}
-      <FileDrop label={words().dropLogo} isDisabled={action.isBusy} onFiles={([file]) => setLogo(file)} />
+      <FileDrop
+        label={words().dropLogo}
+        isDisabled={action.isBusy}
+        onFiles={([file]) => setLogo(file)}
+      />
       <Notice of={action} />
     </Section>
   );

@@ -47,7 +47,12 @@ export function MailServer(): JSX.Element | null {
           <input name="host" required defaultValue={settings?.host} />
         </Field>
         <Field label={fields.port}>
-          <input name="port" type="number" required defaultValue={String(settings?.port ?? SUBMISSION_PORT)} />
+          <input
+            name="port"
+            type="number"
+            required
+            defaultValue={String(settings?.port ?? SUBMISSION_PORT)}
+          />
         </Field>
         <Field label={fields.security}>
           <select name="security">
@@ -64,11 +69,18 @@ export function MailServer(): JSX.Element | null {
         <Field label={fields.user}>
           <input name="user" autocomplete="off" defaultValue={settings?.user} />
         </Field>
-        <Field label={fields.password} hint={settings?.hasPassword ? words().passwordKept : undefined}>
+        <Field
+          label={fields.password}
+          hint={settings?.hasPassword ? words().passwordKept : undefined}
+        >
           <input name="password" type="password" autocomplete="new-password" />
         </Field>
         <label class="switch field">
-          <input type="checkbox" name="allowSelfSigned" defaultChecked={settings?.allowSelfSigned} />
+          <input
+            type="checkbox"
+            name="allowSelfSigned"
+            defaultChecked={settings?.allowSelfSigned}
+          />
           {fields.allowSelfSigned}
         </label>
       </SaveForm>

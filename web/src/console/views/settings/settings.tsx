@@ -22,7 +22,11 @@ function Backups(): JSX.Element {
     <Section title={words().backups}>
       {data && (
         <>
-          <p>{last ? words().lastBackup(formatAge(last.ageMs), formatTime(last.madeMs)) : words().noBackup}</p>
+          <p>
+            {last
+              ? words().lastBackup(formatAge(last.ageMs), formatTime(last.madeMs))
+              : words().noBackup}
+          </p>
           <p class="small quiet">
             {words().backupHint} <code>{data.folder}</code>
           </p>
@@ -106,14 +110,23 @@ function AuditLog(): JSX.Element {
   ];
   const oldestId = rows.at(-1)?.id ?? 1;
   const turn = (beforeId !== undefined || oldestId > 1) && (
-    <button type="button" class="soft" onClick={() => setBeforeId(oldestId > 1 ? oldestId : undefined)}>
+    <button
+      type="button"
+      class="soft"
+      onClick={() => setBeforeId(oldestId > 1 ? oldestId : undefined)}
+    >
       {oldestId > 1 ? words().older : words().newest}
     </button>
   );
   return (
     <Section title={words().audit} aside={turn}>
       <div class="long-table">
-        <Table label={words().audit} {...{ rows, columns }} findKey={({ id }) => id} empty={words().nothing} />
+        <Table
+          label={words().audit}
+          {...{ rows, columns }}
+          findKey={({ id }) => id}
+          empty={words().nothing}
+        />
       </div>
     </Section>
   );

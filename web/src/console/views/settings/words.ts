@@ -2,7 +2,13 @@
 import { wordsOf } from '../../../show/language.js';
 
 const en = {
-  ...{ title: 'Settings', language: 'Language', signOut: 'Sign out', save: 'Save', saved: 'Saved.' },
+  ...{
+    title: 'Settings',
+    language: 'Language',
+    signOut: 'Sign out',
+    save: 'Save',
+    saved: 'Saved.',
+  },
   ...{ community: 'Your community', remove: 'Remove' },
   communityHint: 'These details appear on invoices that you close from now on.',
   fields: {
@@ -146,7 +152,8 @@ export const words = wordsOf<typeof en>({
     backUp: '立即备份',
     pages: '成员页面',
     reach: {
-      local: '只有这台电脑能打开成员页面，账单不受影响。手册的“The console”一页说明了如何对外发布。',
+      local:
+        '只有这台电脑能打开成员页面，账单不受影响。手册的“The console”一页说明了如何对外发布。',
       reachable: '成员可通过以下地址访问自己的页面：',
       unencrypted: '页面未加密，同一网络中的其他人可以看到内容：',
       other: '以下地址上响应的不是本社区：',
