@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { unzipSync } from 'fflate';
 import { SMTPServer } from 'smtp-server';
 import { findDirection, formatRows } from '../../cli/test/sharingCommunity.js';
@@ -52,6 +52,25 @@ async function keepBackup(site: TestConsole, name: string): Promise<string> {
 const readDocuments = (site: TestConsole) =>
   site.useOffice(({ register }) => listDocuments(register).map(({ document }) => document));
 
+/** Kills the node when its first mail has arrived, and before it learns that. */
+async function serveMail(t: TestContext, site: TestConsole): Promise<unknown[]> {
+  const recipients: unknown[] = [];
+  const server = new SMTPServer({
+    ...{ authOptional: true, disableReverseLookup: true },
+    onData: (stream, { envelope }, done) =>
+      void stream.resume().on('end', async () => {
+        if (recipients.push(envelope.rcptTo[0]?.address) === 1) await site.halt('SIGKILL');
+        done();
+      }),
+  }).on('error', () => undefined);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close());
+  const { port } = server.server.address() as AddressInfo;
+  const smtp = { host: '127.0.0.1', port, security: 'none', from: 'billing@example.org' } as const;
+  await site.call('mail_setSettings', smtp);
+  return recipients;
+}
+
 test('no mail leaves twice and no number is used twice, after a kill or a restore', async (t) => {
   const site = await startTestConsole();
   const sites = [site];
@@ -85,20 +104,7 @@ test('no mail leaves twice and no number is used twice, after a kill or a restor
   const zip = unzipSync(await site.download('billing_zip', { run: 2 }));
   assert.deepEqual(Object.keys(zip), ['2-0001-M1.pdf', '2-0002-M2.pdf']);
 
-  const recipients: unknown[] = [];
-  const server = new SMTPServer({
-    ...{ authOptional: true, disableReverseLookup: true },
-    onData: (stream, { envelope }, done) =>
-      void stream.resume().on('end', async () => {
-        if (recipients.push(envelope.rcptTo[0]?.address) === 1) await site.halt('SIGKILL');
-        done();
-      }),
-  }).on('error', () => undefined);
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => server.close());
-  const { port } = server.server.address() as AddressInfo;
-  const smtp = { host: '127.0.0.1', port, security: 'none', from: 'billing@example.org' } as const;
-  await site.call('mail_setSettings', smtp);
+  const recipients = await serveMail(t, site);
   await assert.rejects(site.call('mail_send', { run: 2 }));
   await site.halt('SIGKILL');
   await site.start();

@@ -53,7 +53,7 @@ test('a prepaid run deducts the points, and charges the fee by days', async (t) 
   releaseRuns(register, [1]);
   const all = listDocuments(register);
   const [sold, bought] = [all[1], all[2]].map((stored) => stored?.document ?? assert.fail());
-  // 24.00 and 96.00, most of it estimated, include VAT, and 19 % are added to one day's fee of 1.00.
+  // 24.00 and a partly estimated 96.00 include VAT, and 19 % are added to one day's fee of 1.00.
   assert.deepEqual(
     bought?.lines.map(({ text, netCents }) => `${text} ${netCents}`),
     ['Strom von Nachbarn 2017', 'Strom aus dem Netz 8067', 'Mitgliedsbeitrag 100'],

@@ -66,7 +66,7 @@ interface Settled {
   readonly endMs: bigint;
 }
 
-/** As the meter displayed them; the chain continues its registers across exchanges and rollovers. */
+/** As displayed, whereas the chain continues its registers across exchanges and rollovers. */
 async function readRegisters(node: Caller, home: Home, settled: Settled): Promise<RegisterSpan[]> {
   const { meter } = await node.call('account_get', { account: home.account });
   const end = meter && (await findReading(node, meter.id, settled.endMs));

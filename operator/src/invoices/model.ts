@@ -48,7 +48,7 @@ export interface BillingDocument {
   /** At most 20 characters of A-Z, 0-9 and `-`. A preview has the empty string. */
   readonly number: string;
   readonly run: number;
-  /** `charges`: the community sells. `credits`: the member sells, and the community bills itself. */
+  /** `charges`: the community sells. `credits`: the member sells; the community bills itself. */
   readonly side: 'charges' | 'credits';
   /** The documents that this one corrects; empty for an original. */
   readonly corrects: readonly { readonly number: string; readonly date: string }[];

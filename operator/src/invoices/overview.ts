@@ -61,8 +61,10 @@ interface Row extends Pick<DocumentRow, 'number' | 'run' | 'member' | 'sentMs'> 
 const SELECT = `SELECT number, run, member, day, dueDay, grossCents, dueCents, sentMs, reason,
   ${OPEN_CENTS} AS openCents, document_mails.state AS mailState,
   json_extract(data, '$.member.number', '$.member.name', '$.side', '$.payment.means') AS texts,
-  (SELECT group_concat(corrected) FROM document_corrections AS c WHERE c.document = number) AS corrects,
-  (SELECT group_concat(c.document) FROM document_corrections AS c WHERE corrected = number) AS correctedBy,
+  (SELECT group_concat(corrected) FROM document_corrections AS c
+    WHERE c.document = number) AS corrects,
+  (SELECT group_concat(c.document) FROM document_corrections AS c
+    WHERE corrected = number) AS correctedBy,
   (SELECT mail != '' FROM members WHERE members.id = member) AS hasAddress
   FROM documents LEFT JOIN document_mails ON document_mails.document = number`;
 

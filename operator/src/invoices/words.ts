@@ -38,7 +38,7 @@ const de: typeof en = {
   point: (id) => `Zählpunkt ${id}`,
   meter: (number) => `Zähler ${number}`,
   tariffFrom: (day) => `Preise ab ${day}`,
-  gap: 'Einige Ihrer Messwerte fehlten und zählen als 0. Nachgelieferte Werte führen zu einer Korrektur.',
+  gap: 'Einige Ihrer Messwerte fehlten und zählen als 0. Spätere Werte führen zur Korrektur.',
   provisional:
     'Einige Ihrer Messwerte waren vorläufig. Endgültige Werte führen zu einer Korrektur.',
   corrects: (number, days) =>

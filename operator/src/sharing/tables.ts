@@ -10,8 +10,8 @@ import { findUnfinishedRun, listRuns, readMemberPoints } from './frozen.js';
 import { findSupplier, listInvoices } from './invoices.js';
 
 /**
- * Marks the closed days on which a point's row and the billed holder disagree. It spares the others,
- * because a member list is imported again and again.
+ * Marks the closed days on which a point's row and the billed holder disagree. It spares the
+ * others, because a member list is imported again and again.
  */
 function markHolderChanges(row: 'NEW' | 'OLD'): string {
   const billed = `SELECT member FROM run_points WHERE day = run_days.day AND run = run_days.run
