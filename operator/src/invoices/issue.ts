@@ -62,21 +62,26 @@ export function completeDrafts(
     ...{ run, currency, date: formatDay(day), dueDate: formatDay(day + community.dueDays) },
     language: selectLanguage(community, member),
     community: { name, address, country, vatId, iban, mail, creditorId },
-    // Neighbours share their country.
-    member: {
-      ...{ number: member.number, name: member.name, address: member.address, country },
-      ...{ vat: member.vat, vatId: member.vatId, iban: member.iban, mail: member.mail },
-    },
   };
-  return drafts.map((draft, place) => {
+  // Neighbours share their country. A document outlives an erasure, so it holds no mail address,
+  // and only the bank details that its payment uses.
+  const party = {
+    ...{ number: member.number, name: member.name, address: member.address, country },
+    ...{ vat: member.vat, vatId: member.vatId, mail: '' },
+  };
+  return drafts.map((draft, place): BillingDocument => {
     const dueCents = draft.grossCents - draft.prepaidCents;
+    const means = selectMeans(issuing, member, dueCents);
+    const { mandate = '', mandateDate = '' } = means === 'debit' ? member : {};
     const payment = {
-      means: selectMeans(issuing, member, dueCents),
+      means,
       reference: createReference(draft.number),
-      ...{ mandate: member.mandate, mandateDate: member.mandateDate },
+      mandate,
+      mandateDate,
     } as const;
+    const own = { ...party, iban: means === 'debit' || means === 'payout' ? member.iban : '' };
     const arrearsCents = place === 0 && !isCorrection ? computeArrears(issuing, member) : 0n;
-    return { ...draft, ...common, dueCents, arrearsCents, payment };
+    return { ...draft, ...common, member: own, dueCents, arrearsCents, payment };
   });
 }
 

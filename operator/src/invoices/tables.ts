@@ -60,7 +60,7 @@ const listRetained = (register: Register, { id: member }: Member): string[] =>
   listDocuments(register, { member, includesHeld: true }).map(({ document, openCents }) => {
     const { number, date, currency } = document;
     const open = openCents === 0n ? '' : `; ${printFixed(openCents, 2)} ${currency} are open`;
-    return `document ${number} of ${date}, with name, addresses and bank details${open}`;
+    return `document ${number} of ${date}, with name, address and any bank details${open}`;
   });
 
 export const DOCUMENT_TABLES: RegisterExtension = {
