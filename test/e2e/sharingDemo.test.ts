@@ -12,17 +12,20 @@ const runDemo = (...args: string[]) =>
     encoding: 'utf8',
   });
 
-test("a month goes from the DSO's files to verified bills", (t) => {
+test("a month goes from the DSO's files to verified invoices and a debit file", (t) => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-sharing-demo-'));
   t.after(() => rmSync(dir, { recursive: true, force: true }));
   const { status, stdout, stderr } = runDemo('--homes', '5', '--dir', join(dir, 'net'), '--json');
   assert.equal(status, 0, stderr);
-  const { members, verifiedBills } = JSON.parse(stdout);
+  const { members, verifiedInvoices, debitFile, ...links } = JSON.parse(stdout);
   assert.equal(members, 5);
-  assert.equal(verifiedBills.length, 5);
+  assert.ok(verifiedInvoices.length > 5, 'producers also get a credit note');
   assert.match(stderr, /4 nodes/);
   assert.match(stderr, /Shared [1-9][0-9.]* kWh/);
-  assert.match(readFileSync(verifiedBills[0], 'utf8'), /Member 1/);
+  assert.match(readFileSync(verifiedInvoices[0], 'latin1'), /^%PDF-/);
+  assert.match(readFileSync(debitFile, 'utf8'), /pain\.008\.001\.08.*<MndtId>M-\d/s);
+  assert.match(links.console, /^http:\/\/127\.0\.0\.1:\d+\/console\/#signUp=/);
+  assert.match(links.memberPage, /^http:\/\/127\.0\.0\.1:\d+\/#link=/);
 });
 
 test('options of the trading demo are refused by name', () => {

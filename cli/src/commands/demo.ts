@@ -232,12 +232,7 @@ async function demoSharing(command: Command, say: Note, stop: AbortSignal): Prom
         `${option.long} does not apply to --market sharing: omit it`,
       );
   }
-  const summary = await runSharingDemo({ ...options, dir: await dirOf(options, say), say, stop });
-  if (summary === undefined) return;
-  if (options.json === true) return printJson(summary);
-  const { verifiedBills, seconds } = summary;
-  printLine(`${verifiedBills.length} bills written and verified in ${seconds} s.`);
-  printLine(`Open one in a browser: ${verifiedBills[0]}`);
+  await runSharingDemo({ ...options, dir: await dirOf(options, say), say, stop });
 }
 
 async function run(setting: Setting): Promise<void> {

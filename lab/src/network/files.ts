@@ -107,7 +107,12 @@ export const centreSecret = (dir: string): Secret =>
   secretOf(readKeyFile(nodePaths(dir, 'centre').key, { allowPlain: true }).secret);
 
 /** Options of every node, for `busbar start --config`. */
-export function writeNodeFiles(dir: string, plan: NetworkPlan, logLevel: string): void {
+export function writeNodeFiles(
+  dir: string,
+  plan: NetworkPlan,
+  logLevel: string,
+  consolePort?: number,
+): void {
   const peers = plan.nodes.map((node) => ({
     publicKey: toHex(publicKeyIn(dir, node.name)),
     address: listenAddress(node),
@@ -122,7 +127,8 @@ export function writeNodeFiles(dir: string, plan: NetworkPlan, logLevel: string)
     );
     const others = plan.nodes.filter((other) => other !== node).map(rpcUrl);
     const options = optionsOf(node, { dir, kind: plan.kind, peers, logLevel, others });
-    writeFileSync(paths.config, stringify(options), { mode: PRIVATE });
+    const web = node.role === 'centre' && consolePort && { console: { port: consolePort } };
+    writeFileSync(paths.config, stringify({ ...options, ...web }), { mode: PRIVATE });
   }
 }
 

@@ -104,6 +104,8 @@ export interface RunOptions {
   readonly note: (text: string) => void;
   /** Wall ms until all must answer. */
   readonly readyMs: number;
+  /** The centre serves the console there. */
+  readonly consolePort?: number;
 }
 
 export interface RunningNetwork {
@@ -128,7 +130,7 @@ export async function runNetwork(opened: Network, options: RunOptions): Promise<
   const plan = { pageToken: newToken(), ...(await withFreePorts(opened.plan)) };
   const network = { ...opened, plan };
   writeJson(networkPaths(dir).plan, plan);
-  writeNodeFiles(dir, plan, options.logLevel);
+  writeNodeFiles(dir, plan, options.logLevel, options.consolePort);
   const state = { isReady: false, stopped: false };
   const processes = processesOf(plan);
   const supervisor: Supervisor = new Supervisor({

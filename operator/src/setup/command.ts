@@ -54,7 +54,7 @@ async function create(dir: string, options: SetUpOptions): Promise<void> {
   checkUnused(dir);
   const answers = await askAnswers(options);
   const { port } = options;
-  // With port 0 the system chooses all ports, so that several setups can run at once.
+  // With port 0 all ports are chosen at random, so that several setups can run at once.
   const wanted = port === 0 ? ANY_PORTS : { ...USUAL_PORTS, console: port ?? USUAL_PORTS.console };
   const ports = await findFreePorts(wanted, parseHost(options.host));
   if (port && ports.console !== port)

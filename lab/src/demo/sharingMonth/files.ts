@@ -1,6 +1,7 @@
 // The input files of the sharing demo, as an operator gets them: a list of members, a tariff, and
 // the DSO's reports for one June. The reports have the layout of the Austrian EDA portal.
 import { join } from 'node:path';
+import { composeIBAN } from 'ibantools';
 import { printFixed } from '../../../../core/src/decimal.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { Direction } from '../../../../market/src/sharing/model.js';
@@ -16,6 +17,8 @@ const DAYS_PER_REPORT = 10;
 const INTERVALS_TO_MIDNIGHT = 72;
 
 const TARIFF = `from = ${MONTH}-01
+vat = "20"
+creditVat = "20"
 
 [[group]]
 name = "standard"
@@ -76,15 +79,50 @@ function formatReport(points: readonly Point[], firstDay: number, isProvisional 
   return `${[...header, ...values].join('\r\n')}\r\n`;
 }
 
+/** No bank has the code 00000. */
+const createIban = (account: number): string =>
+  composeIBAN({ countryCode: 'AT', bban: String(account).padStart(16, '0') }) ?? '';
+
+export const COMMUNITY = {
+  ...{ name: 'Linden Energy Community', address: 'Linden Road 1\n1234 Lindenhof', country: 'AT' },
+  ...{ vatId: 'ATU00000000', iban: createIban(1000), creditorId: 'AT61ZZZ01234567890' },
+  mail: 'office@community.example',
+};
+
+/** Producers take these in turn, because only a producer's VAT status changes a document. */
+const PRODUCERS = [
+  { vat: 'private', names: ['Garden House', 'Corner House', 'Old Mill', 'Hill House'] },
+  { vat: 'liable', names: ['Bakery', 'Dairy Farm', 'Joinery', 'Village Inn'] },
+  { vat: 'exempt', names: ['Bicycle Workshop', 'Sports Club', 'Pottery', 'Music School'] },
+] as const;
+/** Every so many members have no mandate, so that their invoices show a payment code. */
+const TRANSFER_EVERY = 5;
+
+function formatMembers(points: readonly Point[]): string {
+  const producers = points.filter(({ direction }) => direction === 'generation');
+  const rows = points.map(({ member, id, direction }) => {
+    const place = producers.findIndex((point) => point.member === member);
+    const kind = place < 0 ? undefined : PRODUCERS[place % PRODUCERS.length];
+    const name = kind?.names[Math.floor(place / PRODUCERS.length)] ?? `Household ${member}`;
+    const vat = kind?.vat ?? 'private';
+    const vatId = vat === 'private' ? '' : `ATU${String(member).padStart(8, '0')}`;
+    const mandate = member % TRANSFER_EVERY === 0 ? ['', ''] : [`M-${member}`, `${MONTH}-01`];
+    const address = [`Linden Road ${member + 1}`, '1234', 'Lindenhof'];
+    const contact = [member, name, ...address, `member${member}@community.example`];
+    const bank = [createIban(1000 + member), ...mandate];
+    return [...contact, ...bank, vat, vatId, id, direction, `${MONTH}-01`].join();
+  });
+  const contact = 'member number,name,street,postcode,city,mail';
+  const head = `${contact},iban,mandate,mandate date,vat,vat id,point,direction,from`;
+  return `${[head, ...rows].join('\n')}\n`;
+}
+
 /** Writes members.csv, tariff.toml, and the DSO's reports in the folders `first` and `late`. */
 export function writeMonthFiles(dir: string, members: number, seed: number): void {
   const points = generatePoints(members, seed);
-  const rows = points.map(
-    ({ member, id, direction }) => `${member},Member ${member},${id},${direction},${MONTH}-01\n`,
-  );
   const lastDays = DAYS - DAYS_PER_REPORT;
   const files: Readonly<Record<string, string>> = {
-    'members.csv': `member number,name,point,direction,from\n${rows.join('')}`,
+    'members.csv': formatMembers(points),
     'tariff.toml': TARIFF,
     'first/days-01-10.csv': formatReport(points, 0),
     'first/days-11-20.csv': formatReport(points, DAYS_PER_REPORT),

@@ -1,15 +1,29 @@
 // `busbar demo --market sharing`: starts a local network and runs an operator's commands for one
-// month, from the DSO's files to bills that each member verifies. It prints each command before it
-// runs it.
+// month, from the DSO's files to verified invoices and a direct debit file. It prints each command
+// before it runs it.
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { present } from '../../../../core/src/assert.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
+import { DEFAULT_PERIOD_MS } from '../../../../core/src/markets.js';
+import { listBatches, loadBankFile } from '../../../../operator/src/bank/batches.js';
+import { createDebitFile } from '../../../../operator/src/bank/sepa.js';
+import { isAtTerminal, showPage } from '../../../../operator/src/connection/showPage.js';
+import { formatLink, issueLink } from '../../../../operator/src/console/links.js';
+import { createSignUpLink } from '../../../../operator/src/console/operators.js';
+import type { Office } from '../../../../operator/src/console/route.js';
+import { writeText } from '../../../../operator/src/files/write.js';
 import { PROGRAM } from '../../../../operator/src/installation.js';
+import { openOffice } from '../../../../operator/src/office.js';
+import { printJson, printLine } from '../../../../operator/src/print.js';
+import { writeCommunity } from '../../../../operator/src/register/community.js';
+import { listMembers } from '../../../../operator/src/register/members.js';
 import { DEFAULT_HOMES, findNetwork, makeNetwork } from '../../network/local.js';
 import { type Network, runNetwork } from '../../network/network.js';
-import { MONTH, writeMonthFiles, ZONE } from './files.js';
-import { DEFAULT_PERIOD_MS } from '../../../../core/src/markets.js';
+import { freePorts } from '../../network/ports.js';
+import { COMMUNITY, MONTH, writeMonthFiles, ZONE } from './files.js';
 
 export interface SharingDemo {
   readonly dir: string;
@@ -17,15 +31,22 @@ export interface SharingDemo {
   readonly validators?: number | undefined;
   readonly seed: number;
   readonly restart: boolean;
+  readonly open: boolean;
+  readonly json?: boolean | undefined;
   readonly say: (text: string) => void;
   readonly stop: AbortSignal;
 }
 
-export interface SharingSummary {
+interface SharingSummary {
   readonly month: string;
   readonly members: number;
-  /** The HTML bills, each of which passed `busbar verify`. */
-  readonly verifiedBills: readonly string[];
+  /** The PDFs, each of which passed `busbar verify`. */
+  readonly verifiedInvoices: readonly string[];
+  /** The direct debits, as pain.008. */
+  readonly debitFile: string;
+  /** These two links work while the demo runs. */
+  readonly console: string;
+  readonly memberPage: string;
   readonly seconds: number;
 }
 
@@ -38,13 +59,12 @@ const READY_MS = 60_000;
 const MAX_OUTPUT_BYTES = 16 << 20;
 
 const OPERATOR_STEPS: readonly (readonly [explanation: string, command: string])[] = [
-  ['Set up the community.', `sharing init --zone ${ZONE}`],
   ['Enter the members; the register stays off the chain.', 'members import input/members.csv'],
   ['Publish the tariff.', 'sharing tariff input/tariff.toml'],
   ["Import the grid operator's reports; the last days are estimates.", 'import input/first'],
   ['Import the measured values that replace the estimates.', 'import input/late'],
   ['Close the month; validators see only sums and commitments.', `sharing close --month ${MONTH}`],
-  ['Write a bill for each member.', 'sharing bills --out bills --language en'],
+  ['Write the invoices and credit notes.', 'sharing bills --out invoices --language en'],
   ['Recompute everything from the register.', 'audit'],
 ];
 
@@ -67,17 +87,67 @@ async function showCommand(demo: SharingDemo, explanation: string, command: stri
   for (const line of (await runCommand(demo, command)).trimEnd().split('\n')) demo.say(line);
 }
 
-/** Verifies each bill in a process of its own, and shows the output for the first. */
-async function verifyBills(demo: SharingDemo): Promise<readonly string[]> {
-  const folder = join(demo.dir, 'bills');
-  const names = readdirSync(folder).filter((name) => name.endsWith('.html'));
+/** Verifies each PDF in a process of its own, and shows the output for the first. */
+async function verifyInvoices(demo: SharingDemo): Promise<readonly string[]> {
+  const folder = join(demo.dir, 'invoices');
+  const names = readdirSync(folder).filter((name) => name.endsWith('.pdf'));
   for (const [index, name] of names.entries()) {
-    const command = `verify bills/${name} --genesis genesis.json`;
-    if (index === 0) await showCommand(demo, 'Each member verifies their bill, offline.', command);
+    const command = `verify invoices/${name} --genesis genesis.json`;
+    if (index === 0) await showCommand(demo, 'Each member verifies their PDF, offline.', command);
     else await runCommand(demo, command);
-    if ((index + 1) % 5 === 0) demo.say(`${index + 1} of ${names.length} bills verified`);
+    if ((index + 1) % 5 === 0) demo.say(`${index + 1} of ${names.length} PDFs verified`);
   }
   return names.map((name) => join(folder, name));
+}
+
+/** A repeated demo writes the same file again, because nothing is collected twice. */
+function writeDebitFile({ register }: Office, dir: string): string {
+  const made = listBatches(register).find(
+    ({ kind, state }) => kind === 'debit' && state !== 'cancelled',
+  );
+  const { name, xml } =
+    made === undefined ? createDebitFile(register) : loadBankFile(register, made.id);
+  writeText(join(dir, name), xml, { mode: 0o600 });
+  return join(dir, name);
+}
+
+async function createLinks({ register, client, publicUrl }: Office) {
+  const { chainId } = await client.call('node_status', {});
+  const member = present(listMembers(register)[0], 'the demo has imported its members');
+  return {
+    console: createSignUpLink(register, publicUrl),
+    memberPage: formatLink(publicUrl, issueLink(register, member.id), chainId),
+  };
+}
+
+async function billMonth(demo: SharingDemo): Promise<Omit<SharingSummary, 'members' | 'seconds'>> {
+  const { dir } = demo;
+  await showCommand(demo, 'Set up the community.', `sharing init --zone ${ZONE} --dir .`);
+  await openOffice({ dir }, ({ register }) => writeCommunity(register, COMMUNITY));
+  for (const [explanation, command] of OPERATOR_STEPS)
+    await showCommand(demo, explanation, `${command} --dir .`);
+  const verifiedInvoices = await verifyInvoices(demo);
+  return openOffice({ dir }, async (office) => ({
+    ...{ month: MONTH, verifiedInvoices, debitFile: writeDebitFile(office, dir) },
+    ...(await createLinks(office)),
+  }));
+}
+
+async function showSummary(demo: SharingDemo, summary: SharingSummary): Promise<void> {
+  if (demo.json === true) return printJson(summary);
+  const { verifiedInvoices, seconds } = summary;
+  printLine();
+  printLine(
+    `${verifiedInvoices.length} invoices and credit notes written and verified in ${seconds} s.`,
+  );
+  printLine(`  PDFs             ${join(demo.dir, 'invoices')}`);
+  printLine(`  direct debits    ${summary.debitFile}`);
+  printLine(`  console          ${summary.console}`);
+  printLine(`  a member's page  ${summary.memberPage}`);
+  if (!isAtTerminal()) return printLine('The links work only while the demo runs at a terminal.');
+  printLine('The community keeps running until you press Ctrl-C.');
+  await showPage(summary.console, { open: demo.open, file: join(demo.dir, 'console.html') });
+  if (!demo.stop.aborted) await once(demo.stop, 'abort');
 }
 
 async function openOrMakeNetwork({ dir, homes, validators }: SharingDemo): Promise<Network> {
@@ -90,30 +160,29 @@ async function openOrMakeNetwork({ dir, homes, validators }: SharingDemo): Promi
   return findNetwork(dir, wanted) ?? makeNetwork(dir, { ...wanted, centresValidate: true }, fresh);
 }
 
-/** Returns undefined if the user stopped the demo. Every step can be repeated with `--dir`. */
-export async function runSharingDemo(demo: SharingDemo): Promise<SharingSummary | undefined> {
+/** Every step can be repeated with `--dir`. */
+export async function runSharingDemo(demo: SharingDemo): Promise<void> {
   const { dir, seed, restart, say, stop } = demo;
   const startMs = performance.now();
   const network = await openOrMakeNetwork(demo);
   const members = network.plan.homes;
   say(`${members} members, ${MONTH}, ${network.plan.nodes.length} nodes; commands run in ${dir}`);
+  const [consolePort = 0] = await freePorts(1);
   const running = await runNetwork(network, {
     restart,
     logLevel: 'info',
     note: say,
     readyMs: READY_MS,
+    consolePort,
   });
   try {
     writeMonthFiles(join(dir, 'input'), members, seed);
     await running.ready;
-    for (const [explanation, command] of OPERATOR_STEPS)
-      await showCommand(demo, explanation, `${command} --dir .`);
-    const verifiedBills = await verifyBills(demo);
+    const billed = await billMonth(demo);
     const seconds = Math.round((performance.now() - startMs) / 1000);
-    return { month: MONTH, members, verifiedBills, seconds };
+    await showSummary(demo, { ...billed, members, seconds });
   } catch (error) {
-    if (stop.aborted) return undefined;
-    throw error;
+    if (!stop.aborted) throw error;
   } finally {
     await running.stop();
   }
