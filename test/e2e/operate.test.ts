@@ -1,4 +1,4 @@
-// docs/operators/README.md, command by command as the page has them, on six machines of their own
+// docs/operators/several-machines.md, command by command, on six machines of their own
 // (machines.sh). What the page leaves to people, carrying files, is done here.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 
-const PAGE = readFileSync(join('docs', 'operators', 'README.md'), 'utf8');
+const PAGE = readFileSync(join('docs', 'operators', 'several-machines.md'), 'utf8');
 const MACHINES = /^\| `(centre|standby)` \| ([0-9.]+) \|/gm;
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-operate-'));
@@ -39,7 +39,7 @@ const OWN_ENV = Object.fromEntries(
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 const on = (name: string, commands: string): string => `on ${name} bash -euc ${quoted(commands)}`;
 
-test('the first page for operators makes a community', {
+test('the page for several machines makes a community', {
   skip: isAble ? false : 'only root on Linux can make machines',
 }, () => {
   const own = commandsOf(1)

@@ -21,7 +21,7 @@ export function programFindings(version = process.versions.node): readonly Findi
 
 const GB = 1e9;
 const gb = (bytes: number): string => `${(bytes / GB).toFixed(1)} GB`;
-/** A node, and the last 30 days of each home (docs/operators/README.md). */
+/** A node, and the last 30 days of each home (docs/operators/several-machines.md). */
 const NODE_BYTES = 1 * GB;
 const HOME_BYTES = 0.003 * GB;
 /** A machine of 1 GB has a little less. */

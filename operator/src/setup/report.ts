@@ -1,6 +1,8 @@
 // What `busbar setup` says once the community runs.
+import { hostname, userInfo } from 'node:os';
 import { shipped } from '../installation.js';
 import { printLine } from '../print.js';
+import { findDefaultDir } from './defaultDir.js';
 import type { Reach } from './reach.js';
 import type { Service } from './service.js';
 
@@ -26,6 +28,8 @@ export interface SetUpReport {
 
 const ORIGINS = { created: 'is set up and running', restored: 'is restored and running' } as const;
 
+const TLS_PAGE = 'docs/operators/ports.md';
+
 const ONE_MACHINE = [
   'What one machine does not give:',
   '  - Nobody else keeps the books. Members can check their own invoices, but whoever controls',
@@ -50,10 +54,19 @@ function describeReach({ kind, url, reason }: Reach): readonly string[] {
   }
 }
 
-const TLS_PAGE = 'docs/operators/console.md';
+/** The console's own address works only on this machine. */
+function describeRemoteAccess({ console: link, reach }: SetUpReport): readonly string[] {
+  const { port, origin } = new URL(link);
+  if (reach.kind === 'reachable')
+    return [`  or, from another computer: ${link.replace(`${origin}/`, () => reach.url)}`];
+  if (!process.env.SSH_CONNECTION) return [];
+  const tunnel = `ssh -L ${port}:127.0.0.1:${port} ${userInfo().username}@${hostname()}`;
+  return [`On your own computer, first run: ${tunnel}`];
+}
 
 export function printReport(report: SetUpReport): void {
   const { origin, name, market, currency, zone, intervalMinutes, backups, service } = report;
+  const command = `busbar setup${report.dir === findDefaultDir() ? '' : ` --dir ${report.dir}`}`;
   const paragraphs = [
     [
       `${name} ${origin === 'existing' ? 'is running' : ORIGINS[origin]}.`,
@@ -61,7 +74,7 @@ export function printReport(report: SetUpReport): void {
       `  folder   ${report.dir}`,
       `  backups  ${backups.folder}`,
       ...(backups.isOnSameDisk
-        ? ['           This is the same disk. Name another with: busbar setup --backups DIR']
+        ? [`           This is the same disk. Name another: ${command} --backups DIR`]
         : []),
       ...(service === null ? [] : [`  log      ${service.log}`, `  stop     ${service.removal}`]),
     ],
@@ -72,9 +85,10 @@ export function printReport(report: SetUpReport): void {
         ? 'Open the console and choose your password. This link works once:'
         : 'Open the console:',
       `  ${report.console}`,
+      ...describeRemoteAccess(report),
     ],
     report.runs === 'foreground'
-      ? ['The community runs until you press Ctrl-C. Repeat busbar setup to start it again.']
+      ? [`The community runs until you press Ctrl-C. To start it again: ${command}`]
       : [],
   ];
   for (const line of paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])))

@@ -45,7 +45,7 @@ function prepareCommand(command: Command, isComplete: boolean): void {
       PLACEHOLDER.test(value) ? previous : parseValue(value, previous),
     );
   }
-  // The operators' pages set BUSBAR_DIR once (docs/operators/README.md).
+  // The operators' pages set BUSBAR_DIR once (docs/operators/several-machines.md).
   for (const option of command.options)
     if (option.envVar === 'BUSBAR_DIR') option.makeOptionMandatory(false);
   if (!isComplete) {
