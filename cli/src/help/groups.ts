@@ -46,7 +46,7 @@ export const TOPICS: readonly HelpTopic[] = [
   },
   {
     name: 'maintenance',
-    summary: 'diagnose, restore and prune a node; keys, genesis file',
+    summary: 'diagnose, restore and prune a node; keys, genesis',
     heading: 'Node maintenance:',
     commands: [
       'why',
