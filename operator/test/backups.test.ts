@@ -19,6 +19,7 @@ import { backUpCommunity, backUpIfDue, listBackups } from '../src/backups/backUp
 import { selectSurplus } from '../src/backups/rotation.js';
 import { openClient } from '../src/connection/client.js';
 import type { Office } from '../src/console/route.js';
+import { listOpenInvitations } from '../src/neighbours/invitations.js';
 import { openOffice } from '../src/office.js';
 import { locateRegister } from '../src/register/database.js';
 import { importData } from '../src/register/importData.js';
@@ -133,6 +134,8 @@ test('a restore on a new machine has the same books and blocks, and goes on bill
     enterData(office);
     return close(office, DAYS[0]);
   });
+  const { address } = await site.call('neighbours_list', {});
+  await site.call('neighbours_invite', { name: 'Machine 2', ...address });
   const { name } = await site.call('backups_create', {});
   const { folder, backups, isOnSameDisk } = await site.call('backups_list', {});
   assert.ok(isOnSameDisk && backups.some((one) => one.name === name));
@@ -155,6 +158,7 @@ test('a restore on a new machine has the same books and blocks, and goes on bill
   assert.deepEqual([run.report.origin, run.report.isSignUp], ['restored', false]);
   await openOffice({ dir }, async (office) => {
     assert.deepEqual(await readBlock(office), block);
+    assert.equal(listOpenInvitations(office).length, 1);
     const again = await close(office, DAYS[0]);
     assert.deepEqual([again.outcome, again.invoices], ['unchanged', first.invoices]);
     assert.equal((await close(office, DAYS[1])).run, 2);

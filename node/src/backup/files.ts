@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { parse, stringify } from 'smol-toml';
 import { keyFileOf, loadOptions } from '../config.js';
 import { INVITATIONS_FILE } from '../homes/invitations.js';
+import { MACHINE_INVITATIONS } from '../machines/invitations.js';
 import { readTextFile } from '../textFile.js';
 import { UPGRADES } from '../upgrades/folder.js';
 import type { PackedFile } from './pack.js';
@@ -32,9 +33,11 @@ const OF_NODE = [
   `${DATA}/${INVITATIONS_FILE}`,
 ];
 const OF_UPGRADE = new RegExp(`^${DATA}/${UPGRADES}/[0-9]{1,20}\\.json$`);
+const OF_MACHINE = new RegExp(`^${DATA}/${MACHINE_INVITATIONS}/[0-9a-f]{64}\\.json$`);
 
 /** Whether a file of this name belongs into the folder of a node. */
-export const isOfNode = (name: string): boolean => OF_NODE.includes(name) || OF_UPGRADE.test(name);
+export const isOfNode = (name: string): boolean =>
+  OF_NODE.includes(name) || OF_UPGRADE.test(name) || OF_MACHINE.test(name);
 
 const OF_STORE = new RegExp(`^${STORE}/(CURRENT|MANIFEST-[0-9]{1,20}|[0-9]{1,20}\\.(ldb|log))$`);
 
@@ -71,8 +74,9 @@ function optionsText(config: string, beaconFile: string | undefined): string {
 export function filesOfNode(config: string): readonly PackedFile[] {
   const options = loadOptions(config);
   const { dataDir, genesis = join(dataDir, GENESIS), keys, rpc } = options;
-  const upgrades = join(dataDir, UPGRADES);
-  const beside = existsSync(upgrades) ? readdirSync(upgrades) : [];
+  const beside = [UPGRADES, MACHINE_INVITATIONS]
+    .filter((folder) => existsSync(join(dataDir, folder)))
+    .flatMap((folder) => readdirSync(join(dataDir, folder)).map((name) => `${folder}/${name}`));
   const places: readonly (readonly [name: string, path: string | undefined])[] = [
     [GENESIS, genesis],
     [KEY, keyFileOf(options)],
@@ -80,7 +84,7 @@ export function filesOfNode(config: string): readonly PackedFile[] {
     [GRID_KEY, join(dirname(config), GRID_KEY)],
     [TOKENS, rpc.tokens],
     [`${DATA}/${INVITATIONS_FILE}`, join(dataDir, INVITATIONS_FILE)],
-    ...beside.map((name) => [`${DATA}/${UPGRADES}/${name}`, join(upgrades, name)] as const),
+    ...beside.map((name) => [`${DATA}/${name}`, join(dataDir, name)] as const),
   ];
   // All at once: a node that runs may write a new one meanwhile.
   const found = places.flatMap(([name, path]) =>

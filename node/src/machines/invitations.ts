@@ -6,6 +6,8 @@ import { z } from 'zod';
 import { makeDirectory, replaceFile } from '../directory.js';
 import { readTextFile } from '../textFile.js';
 
+export const MACHINE_INVITATIONS = 'machine-invitations';
+
 const form = z.strictObject({
   /** The machine's name on the chain. */
   label: z.string().max(64),
@@ -19,7 +21,7 @@ export class MachineInvitations {
   readonly #folder: string;
 
   constructor(dataDir: string) {
-    this.#folder = join(dataDir, 'machine-invitations');
+    this.#folder = join(dataDir, MACHINE_INVITATIONS);
   }
 
   /** `key` is the public half of the one-time key, in hex. A damaged file admits nobody. */

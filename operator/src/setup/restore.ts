@@ -50,6 +50,11 @@ async function adaptToMachine(config: string): Promise<void> {
   const readPort = (address = ''): number => Number(address.split('/')[4] ?? 0);
   const wanted = { peers: readPort(listen), homes: readPort(homes.listen) };
   const ports = await findFreePorts({ ...wanted, rpc: rpc.port, console: web?.port ?? 0 });
+  for (const purpose of ['peers', 'homes'] as const)
+    if (wanted[purpose] !== 0 && ports[purpose] !== wanted[purpose])
+      printDiagnostic(
+        `Port ${wanted[purpose]} is in use, so ${purpose} must connect to ${ports[purpose]}.`,
+      );
   editNodeFile(config, (file) => {
     file.listen = listen.replace(/\d+$/, String(ports.peers));
     file.rpc = { ...file.rpc, port: ports.rpc };
