@@ -28,7 +28,7 @@ export interface SetUpReport {
 
 const ORIGINS = { created: 'is set up and running', restored: 'is restored and running' } as const;
 
-const TLS_PAGE = 'docs/operators/ports.md';
+const TLS_PAGE = 'docs/operators/console.md';
 
 const ONE_MACHINE = [
   'What one machine does not give:',
