@@ -113,7 +113,7 @@ test('joining 5.2: an invitation admits one machine to its own chain, until it e
   assert.equal((await listMachines()).length, 1);
 });
 
-test('consensus 8.5i: growing from one validator to four that dial out keeps every bill', async () => {
+test('consensus 8.5i: growing to four validators that dial out keeps every bill', async () => {
   await site.useOffice(({ register }) =>
     register.transact(() => {
       for (const [index, id] of POINTS.entries()) {

@@ -73,7 +73,7 @@ export class VotingStart {
     });
   }
 
-  /** A centre or validator that is connected to f+1 validators besides this one, counting itself. */
+  /** A centre or validator whose peers, with itself, include f+1 validators besides this one. */
   #isHub(peer: string): boolean {
     const { executor, links, signer } = this.#needs;
     if (!membersOf(executor.world()).some((key) => toHex(key) === peer)) return false;

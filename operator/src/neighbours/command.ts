@@ -43,7 +43,10 @@ export async function runJoin(text: string, options: SetUpOptions): Promise<void
   const isUp = async (): Promise<boolean> =>
     (await client.call('node_status', {}).catch(() => undefined))?.chainId === chainId;
   const report = (runs: 'service' | 'foreground' | 'elsewhere'): void => {
-    if (options.json === true) return printJson({ dir, chainId, name, runs });
+    if (options.json === true) {
+      printJson({ dir, chainId, name, runs });
+      return;
+    }
     printLine(`This machine now keeps a copy of the books of ${name}, in ${dir}.`);
     for (const line of NOTES) printLine(line);
     if (runs === 'service') printLine(`To stop it: ${service.removal}`);

@@ -69,7 +69,7 @@ function formatAddress({ host, port }: NewMachine): string {
   if (isPeerAddress(address) && (family !== 0 || !/^[\d.]+$/.test(host))) return address;
   throw new ProtocolError(
     'USAGE',
-    'the address must be a name such as energy.example or an IP address, without https:// or a port',
+    'give a name such as energy.example or an IP address, without https:// or a port',
   );
 }
 

@@ -60,7 +60,7 @@ async function askCentre({ centre, secret }: MachineInvitation, publicKey: Publi
     const [, , host, , port] = centre.address.split('/');
     throw new ProtocolError(
       'RPC_UNREACHABLE',
-      `the centre at ${host}, TCP port ${port}, did not accept the connection (${cause.message}). ` +
+      `the centre at ${host}, TCP port ${port}, refused or did not answer (${cause.message}). ` +
         'Ask the operator whether it is running, whether that port is open in the router, and ' +
         'whether the invitation was withdrawn; then run this command again',
     );

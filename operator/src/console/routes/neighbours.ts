@@ -1,4 +1,4 @@
-// The view Machines: neighbours' machines that check the books. Nothing here changes the validators.
+// The view Machines: inviting and removing full nodes. Nothing here changes the validators.
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { inviteMachine, listOpenInvitations } from '../../neighbours/invitations.js';

@@ -1,4 +1,4 @@
-// The explorer: one search box, the latest blocks, and a page for each block, transaction and account.
+// The explorer: search, the latest blocks, and a page for each block, transaction and account.
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { Section } from '../../../kit/section.js';

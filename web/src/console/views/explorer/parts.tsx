@@ -71,9 +71,10 @@ function listFacts({ fields }: Summary): string[] {
 
 export function Facts({ of }: { readonly of: Summary }): JSX.Element {
   const links = of.subjects.map((party) => <PartyLink key={party.account} party={party} />);
+  const facts = [...links, ...listFacts(of)];
   return (
     <span class="chain-text">
-      {[...links, ...listFacts(of)].flatMap((fact, index) => (index > 0 ? [' · ', fact] : [fact]))}{' '}
+      {facts.flatMap((fact, index) => (index > 0 ? [' · ', fact] : [fact]))}{' '}
       {of.code !== 'OK' && <Badge tone="alarm">{`${words().noEffect}: ${of.code}`}</Badge>}
     </span>
   );

@@ -28,7 +28,7 @@ const en = {
   lacks: 'Not yet',
   stages: 'What your community has',
   promote:
-    'Make them validators with this command on this computer. It cannot be done in the browser, ' +
+    'Make them validators with this command on the community’s computer. A browser cannot, ' +
     'so that a stolen password never changes who decides.',
   seesAll:
     'Every machine sees all households’ meter readings, trades and balances, and keeps them. ' +
@@ -89,8 +89,8 @@ export const words = wordsOf<typeof en>({
     lacks: 'Noch nicht',
     stages: 'Was Ihre Gemeinschaft hat',
     promote:
-      'Machen Sie sie mit diesem Befehl auf diesem Computer zu Validatoren. Im Browser geht das ' +
-      'nicht, damit ein gestohlenes Passwort nie ändert, wer entscheidet.',
+      'Machen Sie sie mit diesem Befehl am Computer der Gemeinschaft zu Validatoren. Im ' +
+      'Browser geht das nicht, damit ein gestohlenes Passwort nie ändert, wer entscheidet.',
     seesAll:
       'Jeder Rechner sieht und speichert Zählerstände, Handel und Guthaben aller Haushalte. ' +
       'Laden Sie nur Personen ein, denen die Mitglieder vertrauen.',
@@ -144,7 +144,7 @@ export const words = wordsOf<typeof en>({
     lacks: '尚未具备',
     stages: '社区现有的保障',
     promote:
-      '请在这台电脑上运行以下命令，将它们设为验证节点。此操作不能在浏览器中完成，因此即使密码被盗，也无法改变由谁决策。',
+      '请在社区的电脑上运行以下命令，将它们设为验证节点。此操作不能在浏览器中完成，因此即使密码被盗，也无法改变由谁决策。',
     seesAll: '每台机器都能看到并保存所有家庭的电表读数、交易和余额。请只邀请成员们信任的人。',
     seesSums: '其他机器能看到价格和总量，但看不到姓名或任何成员的电表数据。',
     list: '全部机器',
