@@ -99,6 +99,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['parked retry', 'parked unwind', 'parked export', 'parked replay'],
   'sim market',
   'account replace-key',
+  'validator promote',
 ]);
 
 /** As printed: a hash may begin alike, and is longer. */
