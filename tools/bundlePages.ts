@@ -14,7 +14,11 @@ export async function bundlePage(name: 'console' | 'member'): Promise<Metafile> 
   const out = `${DIST}bundle/${name}`;
   const { metafile } = await build({
     ...FOR_BROWSERS,
-    entryPoints: { main: `${DIST}web/src/${name}/main.js`, style: `${SOURCES}${name}/style.css` },
+    entryPoints: {
+      main: `${DIST}web/src/${name}/main.js`,
+      style: `${SOURCES}${name}/style.css`,
+      ...(name === 'member' && { worker: `${DIST}web/src/member/check/worker.js` }),
+    },
     alias: { msgpackr: `${DIST}web/src/belief/unpack.js` },
     entryNames: '[name]-[hash]',
     chunkNames: 'part-[hash]',
@@ -27,6 +31,7 @@ export async function bundlePage(name: 'console' | 'member'): Promise<Metafile> 
       files.find((file) => pattern.test(file)),
       'a page has a script and a style',
     );
+  const worker = files.find((file) => file.startsWith('worker-'));
   writeFileSync(
     `${out}/index.html`,
     `<!doctype html>
@@ -34,7 +39,7 @@ export async function bundlePage(name: 'console' | 'member'): Promise<Metafile> 
   <head>
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover">
-    <title>Busbar</title>
+    <title>Busbar</title>${worker ? `\n    <meta name="worker" content="${worker}">` : ''}
     <link rel="icon" href="icon.svg">
     <link rel="stylesheet" href="${findFile(/^style-.*css$/)}">
     <script type="module" src="${findFile(/^main-.*js$/)}"></script>

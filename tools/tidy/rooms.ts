@@ -81,6 +81,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'home', types: true },
     { to: 'operator', from: /^web\/src\/(console|member)\//, types: true },
     { to: 'home', only: /^home\/src\/(agent|my|money)\// },
+    {
+      to: 'operator',
+      from: /^web\/src\/member\/check\//,
+      only: /^operator\/src\/invoices\/fromBill\.ts$/,
+    },
     // A key in the browser trades as a home does, and is kept in the same file.
     {
       to: 'home',

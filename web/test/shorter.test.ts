@@ -35,4 +35,5 @@ test('a shorter chain is reported, but not a node that is catching up with anoth
   assert.equal(await isChainShorter(newest, behind, [AWAY, whole]), false);
   assert.equal(await isChainShorter(newest, behind, [AWAY]), false);
   assert.equal(await isChainShorter(newest, restored, [AWAY]), true);
+  assert.equal(await isChainShorter(newest, behind, undefined), false);
 });

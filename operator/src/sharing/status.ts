@@ -99,6 +99,9 @@ const DAY_STEP_MICRO_KWH = 100_000n;
 const FORECAST_STEP_MICRO_KWH = 1_000_000n;
 const roundTo = (step: bigint, value: bigint): bigint => divHalfAway(value, step) * step;
 
+/** What a member may see of a point's share on an open day. */
+export const roundDayShare = (microKwh: bigint): bigint => roundTo(DAY_STEP_MICRO_KWH, microKwh);
+
 /**
  * Never a share of an interval, and no exact total: from two such previews a member could work out
  * the values of a neighbour whose data arrived in between.
@@ -116,10 +119,7 @@ export function previewMember(
       const shares = allocateShares(key, points);
       for (const [i, { id, direction, metered, member: holder }] of points.entries()) {
         if (holder !== member.id) continue;
-        const sharedMicroKwh = roundTo(
-          DAY_STEP_MICRO_KWH,
-          sumOf((shares[i] as PointShares).shared),
-        );
+        const sharedMicroKwh = roundDayShare(sumOf((shares[i] as PointShares).shared));
         days.push({ day: formatDay(day), id, direction, meteredMicroKwh: metered, sharedMicroKwh });
       }
     });

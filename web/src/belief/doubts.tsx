@@ -16,8 +16,9 @@ const words = wordsOf({
       `${by} has a different chain history from the one this page has verified. Nothing was ` +
       'lost. Ask your operator which is valid, and for a new link.',
     shorter:
-      'The community’s chain is shorter than when this page last verified it. Blocks are missing, ' +
-      'perhaps after a restore from a backup, so figures may have changed. Ask your operator.',
+      'The community’s chain is shorter than when this page last verified it. Blocks are ' +
+      'missing, perhaps after a restore from a backup, so figures may have changed. Ask ' +
+      'your operator.',
     left: 'The page has switched to another node.',
     stays: 'This page cannot reach another node: tell your operator.',
     stale: (time: string) =>

@@ -70,7 +70,7 @@ async function verdictOf(task: Task, node: Node): Promise<Verdict> {
     isClockWrong = code === 'FROM_FUTURE';
     // One that is behind has not lied.
     if (code !== 'NOT_FOUND') throw error;
-    isShorter = await isChainShorter(headers.newest, node, await listOtherNodes(place));
+    isShorter = await isChainShorter(headers.newest, node, await listOtherNodes(place, node));
   } finally {
     tell(checking, isClockWrong);
   }

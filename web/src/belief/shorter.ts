@@ -6,8 +6,12 @@ import { type Asked, askWay, hasLaterTip } from '../../../rpc/src/client/given.j
 import type { Place } from './messages.js';
 import { nodeAt } from './node.js';
 
-/** The nodes that the page may ask besides. A home program names none: it asks them itself. */
-export async function listOtherNodes(place: Place): Promise<Asked[]> {
+/**
+ * The nodes that the page may ask besides `node`. Undefined behind a home program, which passes on
+ * the responses of one node, and itself reports when all of them are behind.
+ */
+export async function listOtherNodes(place: Place, node: Asked): Promise<Asked[] | undefined> {
+  if (node.name !== place.name) return undefined;
   try {
     const urls = ((await (await fetch('/others.json')).json()) as string[]).map((u) => new URL(u));
     return urls
@@ -22,10 +26,10 @@ export async function listOtherNodes(place: Place): Promise<Asked[]> {
 export async function isChainShorter(
   trusted: TrustedHeader,
   node: Asked,
-  others: readonly Asked[],
+  others: readonly Asked[] | undefined,
 ): Promise<boolean> {
   const codes = await Promise.all(
-    others.map((other) =>
+    (others ?? []).map((other) =>
       askWay(other, trusted).then(
         () => 'ok',
         ({ code }: ProtocolError) => code,
@@ -33,5 +37,6 @@ export async function isChainShorter(
     ),
   );
   if (codes.includes('ok')) return false;
-  return codes.every((code) => code === 'NOT_FOUND') || hasLaterTip(node, trusted);
+  if (others !== undefined && codes.every((code) => code === 'NOT_FOUND')) return true;
+  return hasLaterTip(node, trusted).catch(() => false);
 }

@@ -1,1 +1,61 @@
-export const memberRoutes = {};
+// The requests of a member's personal page. No parameter names a member: the link alone does.
+import { z } from 'zod';
+import { DAY_MS } from '../../../../core/src/time.js';
+import { renderPdf } from '../../invoicePdf/render.js';
+import { fetchAncestor, fetchGenesisText, fetchHops } from '../../memberPage/headers.js';
+import { createPaymentCode, loadOwnInvoice } from '../../memberPage/invoices.js';
+import { findHint, readEnergy, readHome } from '../../memberPage/page.js';
+import { defineMemberQuery, Download } from '../route.js';
+
+const MAX_SPAN_DAYS = 366;
+
+const NOTHING = z.strictObject({});
+const INVOICE = z.strictObject({ number: z.string().min(1).max(40) });
+const HEIGHT = z.bigint().min(1n).max(BigInt(Number.MAX_SAFE_INTEGER));
+const SPAN = z
+  .strictObject({
+    from: z.iso.date(),
+    to: z.iso.date(),
+    /** Makes a repeated request a new one for the page. */
+    attempt: z.number().optional(),
+  })
+  .refine(({ from, to }) => {
+    const days = (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
+    return days >= 1 && days <= MAX_SPAN_DAYS;
+  }, `expected 1 to ${MAX_SPAN_DAYS} days`);
+
+export const memberRoutes = {
+  member_home: defineMemberQuery({ params: NOTHING, run: readHome }),
+  member_energy: defineMemberQuery({ params: SPAN, run: readEnergy }),
+  member_spare: defineMemberQuery({
+    params: NOTHING,
+    run: async (context) => ({ hint: await findHint(context) }),
+  }),
+  member_invoice: defineMemberQuery({
+    params: INVOICE,
+    async run(context, { number }) {
+      const pdf = await renderPdf(await loadOwnInvoice(context, number));
+      return new Download(`${number}.pdf`, 'application/pdf', pdf);
+    },
+  }),
+  member_payment: defineMemberQuery({
+    params: INVOICE,
+    run: async (context, { number }) => ({ code: await createPaymentCode(context, number) }),
+  }),
+  member_proof: defineMemberQuery({
+    params: INVOICE,
+    run: async (context, { number }) => ({ proof: (await loadOwnInvoice(context, number)).proof }),
+  }),
+  member_genesis: defineMemberQuery({
+    params: NOTHING,
+    run: async ({ client }) => ({ text: await fetchGenesisText(client) }),
+  }),
+  member_headers: defineMemberQuery({
+    params: NOTHING,
+    run: async ({ client }) => ({ hops: await fetchHops(client) }),
+  }),
+  member_ancestor: defineMemberQuery({
+    params: z.strictObject({ height: HEIGHT, under: HEIGHT }),
+    run: ({ client }, heights) => fetchAncestor(client, heights),
+  }),
+};

@@ -1,0 +1,204 @@
+// A member's personal page on a real node: what it gets, and what its check of the books reports
+// after the node is restored from an older copy and closes the month differently.
+import assert from 'node:assert/strict';
+import { cpSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import {
+  type DayRows,
+  findDirection,
+  formatRows,
+  HOUR_MS,
+} from '../../cli/test/sharingCommunity.js';
+import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
+import { formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
+import type { Call } from '../../web/src/member/check/chain.js';
+import { checkBooks, type Report, type Visit } from '../../web/src/member/check/check.js';
+import {
+  describeInvoice,
+  dismissFindings,
+  listOpenFindings,
+  type Memory,
+  NO_MEMORY,
+} from '../../web/src/member/check/memory.js';
+import { issueLink, revokeLink } from '../src/console/links.js';
+import { closeBilling } from '../src/invoices/runs.js';
+import { importData } from '../src/register/importData.js';
+import { addMember } from '../src/register/members.js';
+import { savePoint } from '../src/register/points.js';
+import { publishTariff } from '../src/sharing/publishPrices.js';
+import { readTariffFile } from '../src/sharing/tariffFile.js';
+import { startTestConsole, type TestConsole } from './console.js';
+
+/** The points of members 1 to 4. The last one joins later, and never reports. */
+const POINTS = ['ONE', 'TWO', 'ROOFG', 'SILENT'];
+const MARCH = ['2025-03-25', '2025-03-31'] as const;
+const APRIL = ['2025-04-01', '2025-04-02'] as const;
+
+let site: TestConsole;
+let chain: string;
+let token: string;
+
+const call: Call = (name, params) => site.call(name, params, token);
+
+function writeFile(name: string, text: string): string {
+  const file = join(site.dir, '..', name);
+  writeFileSync(file, text);
+  return file;
+}
+
+/** At 8:00 the roof covers a third of the use; from 11:00 to 15:00 it has power to spare. */
+async function importDays([from, to]: readonly [string, string], morningKwh = '1'): Promise<void> {
+  const rows: DayRows[] = [];
+  for (let day = parseDay(from); day <= parseDay(to); day++)
+    rows.push(
+      { day: formatDay(day), point: 'ONE', kwh: { 8: morningKwh, 12: '2', 20: '1' } },
+      { day: formatDay(day), point: 'TWO', kwh: { 8: '2' } },
+      { day: formatDay(day), point: 'ROOFG', kwh: { 8: '1', 11: '5', 12: '5', 13: '5', 14: '5' } },
+    );
+  const file = writeFile(`${from}-${morningKwh}.csv`, formatRows(rows, HOUR_MS));
+  await site.useOffice(({ register }) =>
+    assert.deepEqual(importData(register, [file]).refused, []),
+  );
+}
+
+const close = (to: string) => site.useOffice((office) => closeBilling(office, { to }));
+
+async function visit(memory: Memory, changes: Partial<Visit> = {}, ask = call): Promise<Report> {
+  const { member, invoices } = await call('member_home', {});
+  const own = { chain, memory, member: member.id, invoices: invoices.map(describeInvoice) };
+  // Through JSON, as a browser stores it.
+  const report = await checkBooks(ask, { ...own, nowMs: Date.now(), ...changes });
+  return JSON.parse(JSON.stringify(report));
+}
+
+const listFindings = ({ memory }: Pick<Report, 'memory'>): string[] =>
+  listOpenFindings(memory).map(({ kind, invoice }) => `${kind} ${invoice?.to ?? ''}`.trim());
+
+before(async () => {
+  // No block comes by itself, so the test decides how long the chain is.
+  site = await startTestConsole({ intervalMinutes: 60, consensus: { maxIdleMs: HOUR_MS } });
+  await site.useOffice(async ({ register, client }) => {
+    for (const [i, id] of POINTS.entries()) {
+      const member = addMember(register, { name: `Member ${i + 1}` }).id;
+      const firstDay = id === 'SILENT' ? parseDay('2025-05-01') : undefined;
+      savePoint(register, { id, member, firstDay, direction: findDirection(id) });
+    }
+    token = issueLink(register, 1).token;
+    chain = (await client.call('chain_parameters', {})).chainId;
+  });
+  await importDays(MARCH);
+  await close(MARCH[1]);
+  await importDays(APRIL);
+});
+after(() => site.stop());
+
+test('billed days have exact shares, and open days one rounded share for the day', async () => {
+  const billed = await call('member_energy', { from: MARCH[1], to: MARCH[1] });
+  assert.equal(billed.buckets.length, 24);
+  assert.equal(Math.round(billed.buckets[8]?.shared?.importWh ?? 0), 333);
+  assert.equal(Math.round(billed.total?.shared?.importWh ?? 0), 2333);
+  const open = await call('member_energy', { from: APRIL[0], to: APRIL[0] });
+  assert.ok(open.isOpen && open.buckets.every(({ shared }) => shared === undefined));
+  assert.deepEqual([open.total?.importWh, open.total?.shared?.importWh], [4000, 2300]);
+  const year = await call('member_energy', { from: '2025-01-01', to: '2025-12-31' });
+  assert.deepEqual([year.buckets.length, year.total?.importWh], [9, 36_000]);
+  const tooLong = call('member_energy', { from: '2024-01-01', to: '2025-12-31' });
+  await assert.rejects(tooLong, { code: 'USAGE' });
+});
+
+test("a link opens the member's own invoices, prices and hint, and nobody else's", async () => {
+  const home = await call('member_home', {});
+  const [own = assert.fail()] = home.invoices;
+  assert.deepEqual([home.invoices.length, own.grossCents, own.state], [1, 163n, 'open']);
+  assert.deepEqual(home.meters, [{ number: 'ONE', direction: 'consumption', lastDay: APRIL[1] }]);
+  const prices = home.prices.flatMap((list) => list.prices.map((one) => one.bands[0]?.base));
+  assert.deepEqual(prices, [10_000n]);
+  const { hint } = await call('member_spare', {});
+  assert.deepEqual(hint, { fromHour: 11, untilHour: 15, lastDay: MARCH[1] });
+  const { number } = own;
+  const pdf = await site.download('member_invoice', { number }, token);
+  assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
+  const given = writeTaggedJson([home, await call('member_proof', { number })]);
+  assert.doesNotMatch(given, /Member [234]|TWO|ROOFG|SILENT/);
+
+  const other = await site.useOffice(({ register }) => issueLink(register, 4).token);
+  const { meters, range, invoices } = await site.call('member_home', {}, other);
+  assert.deepEqual([meters[0]?.lastDay, range, invoices], [undefined, undefined, []]);
+  for (const name of ['member_proof', 'member_invoice', 'member_payment'])
+    await assert.rejects(site.request(name, { number }, other), { code: 'NOT_FOUND' });
+  await site.useOffice(({ register }) => revokeLink(register, 4));
+  await assert.rejects(site.call('member_home', {}, other), { code: 'RPC_TOKEN' });
+});
+
+test('another amount, another chain or a withheld proof gets no seal', async () => {
+  const first = await visit(NO_MEMORY);
+  assert.deepEqual([first.state, Object.values(first.seals)], ['done', ['proved']]);
+  const invoices = first.memory.invoices.map((one) => ({ ...one, grossCents: '164' }));
+  const dearer = await visit(NO_MEMORY, { invoices });
+  assert.deepEqual(Object.values(dearer.seals), ['broken']);
+  assert.deepEqual(listFindings(dearer), [`invalid ${MARCH[1]}`]);
+  assert.deepEqual(listFindings(await visit(first.memory, { invoices })), [`changed ${MARCH[1]}`]);
+
+  const moved = await visit({ ...first.memory, chain: 'ab'.repeat(32) });
+  assert.deepEqual([listFindings(moved), moved.seals], [['otherChain'], {}]);
+  assert.deepEqual(moved.memory.invoices, first.memory.invoices);
+  const misnamed = await visit(NO_MEMORY, { chain: 'ab'.repeat(32) });
+  assert.deepEqual(listFindings(misnamed), ['otherChain']);
+
+  const withhold: Call = (name, params) =>
+    name === 'member_headers' ? Promise.reject(new Error('refused')) : call(name, params);
+  const refused = await visit(first.memory, {}, withhold);
+  assert.deepEqual(refused, { state: 'failed', memory: first.memory, seals: {} });
+});
+
+test('a restored and altered history is reported, also once it is longer again', async () => {
+  const older = `${site.dir}-older`;
+  const headers = await call('member_headers', {});
+  const march = await visit(NO_MEMORY);
+  await site.halt();
+  cpSync(site.dir, older, { recursive: true });
+  await site.start();
+  await close(APRIL[1]);
+  const april = await visit(march.memory);
+  assert.deepEqual([listFindings(april), Object.values(april.seals)], [[], ['proved', 'proved']]);
+
+  // A node that was only behind ends the report by catching up.
+  const lag = ((name, params) =>
+    name === 'member_headers' ? headers : call(name, params)) as Call;
+  const behind = await visit(april.memory, { invoices: [], member: 0 }, lag);
+  assert.deepEqual(listFindings(behind), ['shorter']);
+  assert.deepEqual(listFindings(await visit(behind.memory)), []);
+
+  await site.halt();
+  rmSync(site.dir, { recursive: true });
+  renameSync(older, site.dir);
+  await site.start();
+  const shorter = await visit(april.memory);
+  assert.deepEqual(listFindings(shorter), [`vanished ${APRIL[1]}`, 'shorter']);
+  assert.deepEqual(shorter.memory.header, april.memory.header);
+
+  // The new value of 31 March also brings a correction.
+  await importDays([MARCH[1], APRIL[1]], '9');
+  const { total } = await call('member_energy', { from: APRIL[0], to: APRIL[0] });
+  assert.equal(total?.shared?.importWh, 2800, 'a new value replaces the cached shares');
+  await close(APRIL[1]);
+  await site.useOffice(async ({ register, client, openCentre }) => {
+    const centre = await openCentre();
+    const remembered = Number(april.memory.header?.height);
+    const readHeight = async () => Number((await client.call('chain_parameters', {})).at.height);
+    for (let year = 2200; (await readHeight()) <= remembered; year++) {
+      const text = `from = ${year}-01-01\n[[group]]\nname = "Standard"\nbuy = "0.2"\nsell = "0.1"`;
+      await publishTariff(register, centre, readTariffFile(writeFile('tariff.toml', text)));
+    }
+  });
+  // This browser never saw the shorter chain.
+  const altered = await visit(april.memory);
+  assert.deepEqual(listFindings(altered), [`changed ${APRIL[1]}`, 'altered']);
+  assert.deepEqual(Object.values(altered.seals).sort(), ['broken', 'proved', 'proved']);
+  assert.deepEqual(listFindings(await visit(altered.memory)), listFindings(altered));
+  assert.deepEqual(listFindings(await visit(march.memory)), [], 'March is in both histories');
+  const accepted = await visit(dismissFindings(altered.memory));
+  assert.deepEqual([listFindings(accepted), accepted.memory.findings.length], [[], 2]);
+  assert.deepEqual(Object.values(accepted.seals), ['proved', 'proved', 'proved']);
+});

@@ -1,0 +1,61 @@
+// The page's side of the check of the books: it keeps the memory, and starts the worker.
+import { signal } from '@preact/signals';
+import { connection, type ResultOf } from '../console/kit/api.js';
+import { keep, kept } from '../source/kept.js';
+import { saveFile } from '../source/save.js';
+import type { Report } from './check/check.js';
+import { describeInvoice, dismissFindings, type Memory, NO_MEMORY } from './check/memory.js';
+import type { Task } from './check/worker.js';
+import { linkedChain, nameKept } from './link.js';
+
+export type Home = ResultOf<'member_home'>;
+export type Invoice = Home['invoices'][number];
+
+const MEMORY = nameKept('books');
+
+function readMemory(): Memory {
+  try {
+    return { ...NO_MEMORY, ...JSON.parse(kept(MEMORY) ?? '{}') };
+  } catch {
+    return NO_MEMORY;
+  }
+}
+
+export const report = signal<Report>({ state: 'running', memory: readMemory(), seals: {} });
+/** False where the browser stores nothing, so that the next visit has nothing to compare with. */
+export const canRemember = signal(true);
+
+let worker: Worker | undefined;
+
+export function stopCheck(): void {
+  worker?.terminate();
+}
+
+export function startCheck(home: Home): void {
+  stopCheck();
+  const memory = readMemory();
+  report.value = { state: 'running', memory, seals: {} };
+  const path = document.querySelector<HTMLMetaElement>('meta[name=worker]')?.content ?? '';
+  worker = new Worker(path, { type: 'module' });
+  worker.onmessage = ({ data }: MessageEvent<Report>) => {
+    canRemember.value = keep(MEMORY, JSON.stringify(data.memory));
+    report.value = data;
+    if (data.state !== 'running') stopCheck();
+  };
+  worker.onerror = () => {
+    report.value = { ...report.value, state: 'failed' };
+  };
+  const invoices = home.invoices.map(describeInvoice);
+  const visit = { chain: linkedChain.value, member: home.member.id, invoices, memory };
+  const task: Task = { token: connection.token.value, visit: { ...visit, nowMs: Date.now() } };
+  worker.postMessage(task);
+}
+
+export function acceptBooks(home: Home): void {
+  stopCheck();
+  keep(MEMORY, JSON.stringify(dismissFindings(report.value.memory)));
+  startCheck(home);
+}
+
+export const saveEvidence = (): void =>
+  saveFile('evidence.json', 'application/json', JSON.stringify(report.value.memory, null, 2));

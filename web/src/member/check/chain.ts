@@ -1,0 +1,67 @@
+// The chain as a personal page verifies it: from the genesis file that the link names to the newest
+// header, and from there back to any older one (light-clients 1.4, 3.5).
+import { toHex } from '../../../../core/src/bytes.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import type { Hash } from '../../../../core/src/hash.js';
+import { headerHash } from '../../../../core/src/header.js';
+import { verifyInclusion } from '../../../../core/src/merkle.js';
+import { follow, type SignedHeader } from '../../../../light/src/follow.js';
+import type { KnownGenesis } from '../../../../rpc/src/statement/check.js';
+import { bytesOf, hopsOf } from '../../../../rpc/src/statement/form.js';
+import { knownGenesis } from '../../../../rpc/src/statement/known.js';
+import { readGenesis } from '../../../../state/src/genesis/genesis.js';
+import type { ParamsOf, ResultOf, RouteName } from '../../console/kit/api.js';
+import type { KnownHeader } from './memory.js';
+
+export type Call = <Name extends RouteName>(
+  name: Name,
+  params: ParamsOf<Name>,
+) => Promise<ResultOf<Name>>;
+
+/**
+ * Members come once a month, so no trusting period would hold across a change of validators. The
+ * history proof takes its place: whoever signs, the remembered header must be among the ancestors.
+ * Without a period the page needs no clock either.
+ */
+const FAR_FUTURE = 1n << 60n;
+const NO_LIMIT_MS = 2 ** 62;
+
+export async function fetchGenesis(call: Call): Promise<KnownGenesis> {
+  const { text } = await call('member_genesis', {});
+  const known = knownGenesis(readGenesis(JSON.parse(text)), FAR_FUTURE);
+  return { ...known, trustingPeriodMs: NO_LIMIT_MS };
+}
+
+/** Undefined before the first block. Throws the codes of light-clients 3.4. */
+export async function fetchTip(call: Call, known: KnownGenesis): Promise<SignedHeader | undefined> {
+  const { hops } = await call('member_headers', {});
+  const options = { chainId: known.chainId, trustingPeriodMs: BigInt(known.trustingPeriodMs) };
+  const way = follow(known.genesis, hopsOf(hops), known.now, options);
+  if (way.code !== 'ok') throw new ProtocolError(way.code, 'a header failed verification');
+  return way.believed.at(-1);
+}
+
+export const describeHeader = (tip: SignedHeader): KnownHeader => ({
+  ...{ height: String(tip.header.height), hash: toHex(tip.hash) },
+  ...{ header: toHex(tip.headerBytes), certificate: toHex(tip.certificateBytes) },
+});
+
+export type Relation = 'contained' | 'shorter' | 'altered';
+
+/** How the chain that ends in `tip` stands to an older header. */
+export async function compareHistory(
+  call: Call,
+  tip: SignedHeader | undefined,
+  older: Pick<KnownHeader, 'height' | 'hash'>,
+): Promise<Relation> {
+  const height = BigInt(older.height);
+  if (tip === undefined || tip.header.height < height) return 'shorter';
+  const under = tip.header.height;
+  if (under === height) return toHex(tip.hash) === older.hash ? 'contained' : 'altered';
+  const { header, path } = await call('member_ancestor', { height, under });
+  const hash = headerHash(bytesOf(header, 'header'));
+  const place = { index: Number(height - 1n), count: Number(under - 1n) };
+  const siblings = path.map((hex) => bytesOf<Hash>(hex, 'path'));
+  const isProved = verifyInclusion(tip.header.historyRoot, hash, place, siblings);
+  return isProved && toHex(hash) === older.hash ? 'contained' : 'altered';
+}

@@ -1,0 +1,166 @@
+// One visit's check of the books (docs/households/personal-page.md): the chain must still contain
+// what the browser remembers, and each invoice must follow from a proof under that chain.
+import { toHex } from '../../../../core/src/bytes.js';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { DAY_MS } from '../../../../core/src/time.js';
+import type { SignedHeader } from '../../../../light/src/follow.js';
+import type { KnownGenesis } from '../../../../rpc/src/statement/check.js';
+import { type Call, compareHistory, describeHeader, fetchGenesis, fetchTip } from './chain.js';
+import {
+  addFinding,
+  type Finding,
+  type InvoiceFacts,
+  type KnownInvoice,
+  type Memory,
+} from './memory.js';
+import { verifyInvoice } from './invoice.js';
+
+export interface Visit {
+  /** The chain id that the link names; empty if the link was cut short. */
+  readonly chain: string;
+  readonly member: number;
+  /** As the page shows them. */
+  readonly invoices: readonly InvoiceFacts[];
+  readonly memory: Memory;
+  readonly nowMs: number;
+}
+
+/** `unproved`: the server gave no proof, as after the values behind an old invoice are deleted. */
+export type SealKind = 'proved' | 'unproved' | 'broken';
+
+export interface Report {
+  /** `failed`: the server did not give what the check needs. */
+  readonly state: 'running' | 'done' | 'failed';
+  readonly memory: Memory;
+  readonly seals: Readonly<Record<string, SealKind>>;
+}
+
+/** The shortest time for which the law has invoices kept; an operator may delete older ones. */
+const KEPT_MS = 5 * 365 * DAY_MS;
+const FACTS = ['date', 'from', 'to', 'side', 'grossCents', 'prepaidCents'] as const;
+
+const isSame = (a: InvoiceFacts, b: InvoiceFacts): boolean =>
+  a.number === b.number && FACTS.every((name) => a[name] === b[name]);
+
+class Check {
+  memory: Memory;
+  readonly seals: Record<string, SealKind> = {};
+  readonly #call: Call;
+  readonly #visit: Visit;
+  #tip: SignedHeader | undefined;
+  /** Whether the chain contains all that was remembered; only then does the memory move on. */
+  #isIntact = true;
+
+  constructor(call: Call, visit: Visit) {
+    this.#call = call;
+    this.#visit = visit;
+    this.memory = visit.memory;
+  }
+
+  async run(onProgress: () => void): Promise<void> {
+    const { chain, invoices } = this.#visit;
+    // This needs nothing from the server, which therefore cannot hold it up.
+    this.#compareInvoices();
+    const known = await fetchGenesis(this.#call);
+    const own = toHex(known.chainId);
+    if ([chain, this.memory.chain].some((id) => id !== '' && id !== own)) {
+      this.#record({ kind: 'otherChain', chain: this.memory.chain || chain });
+      return;
+    }
+    this.memory = { ...this.memory, chain: own };
+    await this.#advance(known);
+    for (const invoice of invoices) {
+      onProgress();
+      this.seals[invoice.number] = await this.#checkInvoice(invoice, known);
+    }
+  }
+
+  #record(finding: Pick<Finding, 'kind' | 'invoice' | 'chain'>): void {
+    const { header } = this.memory;
+    this.memory = addFinding(this.memory, { ...finding, header, foundMs: this.#visit.nowMs });
+  }
+
+  #compareInvoices(): void {
+    const { invoices, member, nowMs } = this.#visit;
+    for (const invoice of this.memory.invoices.filter((one) => one.member === member)) {
+      const shown = invoices.find(({ number }) => number === invoice.number);
+      if (shown === undefined) {
+        if (nowMs - Date.parse(invoice.date) < KEPT_MS) this.#record({ kind: 'vanished', invoice });
+      } else if (!isSame(shown, invoice)) this.#record({ kind: 'changed', invoice });
+    }
+  }
+
+  /** Moves on to the newest header, which must have the last one among its ancestors. */
+  async #advance(known: KnownGenesis): Promise<void> {
+    const last = this.#tip === undefined ? this.memory.header : describeHeader(this.#tip);
+    const tip = await fetchTip(this.#call, known);
+    const relation = last === undefined ? 'contained' : await compareHistory(this.#call, tip, last);
+    this.#tip = tip;
+    if (relation !== 'contained') {
+      this.#isIntact = false;
+      this.#record({ kind: relation });
+    }
+    if (!this.#isIntact || tip === undefined) return;
+    // A node that was catching up has proved that it lost nothing.
+    const findings = this.memory.findings.map(
+      (one): Finding => (one.kind === 'shorter' ? { end: 'recovered', ...one } : one),
+    );
+    this.memory = { ...this.memory, header: describeHeader(tip), findings };
+  }
+
+  async #checkInvoice(facts: InvoiceFacts, known: KnownGenesis): Promise<SealKind> {
+    const { member } = this.#visit;
+    const isThis = (one: KnownInvoice): boolean =>
+      one.member === member && one.number === facts.number;
+    const before = this.memory.invoices.find(isThis);
+    const isChanged = before !== undefined && !isSame(before, facts);
+    if (isChanged) return 'broken';
+    // A closed run never changes on the chain, so an intact history proves the invoice again.
+    if (before?.isVerified && this.#isIntact) return 'proved';
+    const seal = await this.#verify(facts, known);
+    const invoice = { ...facts, member, isVerified: seal === 'proved' && this.#isIntact };
+    if (seal === 'broken') this.#record({ kind: 'invalid', invoice });
+    if (before === undefined || invoice.isVerified) {
+      const others = this.memory.invoices.filter((one) => !isThis(one));
+      this.memory = { ...this.memory, invoices: [...others, invoice] };
+    }
+    return seal;
+  }
+
+  async #verify(facts: InvoiceFacts, known: KnownGenesis): Promise<SealKind> {
+    const given = await this.#call('member_proof', { number: facts.number }).catch(() => undefined);
+    if (given?.proof === undefined) return 'unproved';
+    let under: ReturnType<typeof verifyInvoice>;
+    try {
+      under = verifyInvoice(facts, given.proof, known);
+    } catch (error) {
+      if (error instanceof ProtocolError) return 'broken';
+      throw error;
+    }
+    if (under === 'unproved' || under === 'broken') return under;
+    // Signatures alone would also fit a proof from another version of the chain.
+    if (BigInt(under.height) > (this.#tip?.header.height ?? 0n)) await this.#advance(known);
+    const relation = await compareHistory(this.#call, this.#tip, under);
+    return relation === 'contained' ? 'proved' : 'broken';
+  }
+}
+
+/** Reports after each step, because a first visit verifies every invoice. Never rejects. */
+export async function checkBooks(
+  call: Call,
+  visit: Visit,
+  onProgress: (report: Report) => void = () => {},
+): Promise<Report> {
+  const check = new Check(call, visit);
+  const report = (state: Report['state']): Report => ({
+    state,
+    memory: check.memory,
+    seals: { ...check.seals },
+  });
+  try {
+    await check.run(() => onProgress(report('running')));
+    return report('done');
+  } catch {
+    return report('failed');
+  }
+}

@@ -1,0 +1,69 @@
+// Whether an invoice, as the page shows it, follows from its proof.
+import { divHalfAway, sumOf } from '../../../../core/src/amount.js';
+import { toHex } from '../../../../core/src/bytes.js';
+import { splitBill } from '../../../../operator/src/invoices/fromBill.js';
+import type { DocumentProof } from '../../../../operator/src/invoices/model.js';
+import type { Bill } from '../../../../rpc/src/sharing/bill.js';
+import { verifyBill } from '../../../../rpc/src/sharing/verify.js';
+import {
+  checkStatement,
+  type KnownGenesis,
+  type Way,
+} from '../../../../rpc/src/statement/check.js';
+import type { FigureName } from '../../../../rpc/src/statement/figures.js';
+import type { Statement } from '../../../../rpc/src/statement/form.js';
+import { digitsOf } from '../../../../rpc/src/statement/numbers.js';
+import type { InvoiceFacts, KnownHeader } from './memory.js';
+
+function checkBill(facts: InvoiceFacts, bill: Bill, known: KnownGenesis): Way | undefined {
+  const checked = verifyBill({ json: bill }, known);
+  const { invoice } = checked.books.bill;
+  const part = splitBill(invoice).find(({ number }) => number === facts.number);
+  // A correction names the days that it corrects, which lie before those of its run.
+  const isInRun = invoice.kind === 'correction' || facts.from >= invoice.from;
+  const fits =
+    String(part?.grossCents) === facts.grossCents &&
+    facts.date === invoice.date &&
+    isInRun &&
+    facts.to <= invoice.to;
+  return fits && checked.faults.length === 0 ? checked : undefined;
+}
+
+/** The figures of a statement that each side settles, with the sign of what the member pays. */
+const SETTLED = {
+  charges: { boughtMoney: 1n, gridCharge: 1n, fees: 1n, penalties: 1n, rewards: -1n },
+  credits: { soldMoney: -1n, gridCredit: -1n },
+} as const;
+
+/** Only what was paid from the balance is on the chain, and not the fees that the operator adds. */
+function checkPrepaid(facts: InvoiceFacts, given: Statement, known: KnownGenesis): Way | undefined {
+  const checked = checkStatement(given, known);
+  const { sum, span, community } = checked.proved;
+  const scale = 10n ** BigInt(community.moneyDecimals);
+  const cents = Object.entries(SETTLED[facts.side]).map(([name, sign]) =>
+    divHalfAway(sign * digitsOf(sum[name as FigureName]) * 100n, scale),
+  );
+  const fits =
+    String(sumOf(cents)) === facts.prepaidCents && span.from <= facts.from && facts.to <= span.to;
+  return fits && checked.faults.length === 0 ? checked : undefined;
+}
+
+/**
+ * Returns the header under which the proof holds. Throws ProtocolError where the proof is damaged
+ * or is not signed by this chain's validators.
+ */
+export function verifyInvoice(
+  facts: InvoiceFacts,
+  proof: DocumentProof,
+  known: KnownGenesis,
+): Pick<KnownHeader, 'height' | 'hash'> | 'unproved' | 'broken' {
+  // A chain of older rules keeps no totals, so its statements have no proofs.
+  if (proof.kind === 'statement' && proof.statement.proof.marks.length === 0) return 'unproved';
+  const way =
+    proof.kind === 'bill'
+      ? checkBill(facts, proof.bill, known)
+      : checkPrepaid(facts, proof.statement, known);
+  return way === undefined
+    ? 'broken'
+    : { height: String(way.header.height), hash: toHex(way.hash) };
+}

@@ -1,0 +1,185 @@
+// The member's invoices with their state and seal, how to pay them, and a prepaid balance.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { BadgeCheck, CircleDashed, FileDown, ShieldAlert } from 'lucide-preact';
+import { download } from '../console/kit/api.js';
+import { formatCents, formatDate, formatMonth } from '../console/kit/format.js';
+import { useAction, useQuery } from '../console/kit/hooks.js';
+import { Notice } from '../console/kit/notice.js';
+import { defer } from '../kit/deferred.js';
+import { Sheet } from '../kit/sheet.js';
+import { money } from '../show/numbers.js';
+import { type Home, type Invoice, report } from './books.js';
+import { words } from './invoiceWords.js';
+
+const QrCode = defer(async () => (await import('../kit/qrCode.js')).QrCode);
+
+const ICONS = {
+  proved: BadgeCheck,
+  unproved: CircleDashed,
+  waiting: CircleDashed,
+  broken: ShieldAlert,
+};
+const FIRST_ROWS = 6;
+
+function Seal({ invoice: { number }, home }: RowProps): JSX.Element {
+  const [isOpen, open] = useState(false);
+  const { seals, state } = report.value;
+  const kind = seals[number] ?? (state === 'running' ? 'waiting' : 'unproved');
+  const Icon = ICONS[kind];
+  const [title, text] = words().seals[kind];
+  return (
+    <>
+      <button
+        type="button"
+        class={`plain seal ${kind}`}
+        aria-label={title}
+        onClick={() => open(true)}
+      >
+        <Icon />
+      </button>
+      {isOpen && (
+        <Sheet title={title} onClose={() => open(false)}>
+          <p>{kind === 'proved' && !home.isSharing ? words().prepaidSeal : text}</p>
+        </Sheet>
+      )}
+    </>
+  );
+}
+
+interface TransferProps {
+  readonly payee: Pick<Home['community'], 'name' | 'iban'>;
+  readonly reference: string;
+}
+
+const group = (text: string): string => text.replace(/\s/g, '').replace(/.{4}(?=.)/g, '$& ');
+
+function Transfer({ payee, reference }: TransferProps): JSX.Element {
+  const rows = [
+    [words().payee, payee.name],
+    ['IBAN', group(payee.iban) || words().askIban],
+    [words().reference, group(reference)],
+  ];
+  return (
+    <dl class="transfer">
+      {rows.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Payment({ invoice, home }: RowProps): JSX.Element | null {
+  const [isOpen, open] = useState(false);
+  const { number, openCents, means, dueDate } = invoice;
+  const code = useQuery('member_payment', isOpen ? { number } : undefined).data?.code;
+  if (openCents === 0n) return null;
+  const [amount, due] = [formatCents(openCents < 0n ? -openCents : openCents), formatDate(dueDate)];
+  if (openCents < 0n) return <p class="small quiet">{words().payout(amount)}</p>;
+  if (invoice.isReturned) return <p class="small alarm">{words().returned(amount)}</p>;
+  if (means === 'debit') return <p class="small quiet">{words().debit(amount)}</p>;
+  return (
+    <div class="pay">
+      <button type="button" onClick={() => open(true)}>
+        {words().pay(amount)}
+      </button>
+      <span class="small quiet">{words().due(due)}</span>
+      {isOpen && (
+        <Sheet title={`${words().pay(amount)} · ${number}`} onClose={() => open(false)}>
+          <Transfer payee={home.community} reference={invoice.reference} />
+          {code && <QrCode text={code} label={words().scan} />}
+          {code && <p class="small quiet">{words().scan}</p>}
+        </Sheet>
+      )}
+    </div>
+  );
+}
+
+function describeDays({ from, to }: Invoice): string {
+  if (from === to) return formatDate(from);
+  const isLast = new Date(Date.parse(to) + 86_400_000).getUTCDate() === 1;
+  const isMonth = isLast && from === `${to.slice(0, 8)}01`;
+  return isMonth ? formatMonth(from) : `${formatDate(from)} – ${formatDate(to)}`;
+}
+
+interface RowProps {
+  readonly invoice: Invoice;
+  readonly home: Home;
+}
+
+function Row({ invoice, home }: RowProps): JSX.Element {
+  const { number, grossCents, isCorrection, state } = invoice;
+  const action = useAction();
+  const isCredit = grossCents < 0n;
+  const kind = isCorrection ? 'correction' : isCredit ? 'credit' : 'invoice';
+  return (
+    <li class="invoice">
+      <div>
+        <b>{describeDays(invoice)}</b>
+        <small class="quiet below">
+          {words()[kind]} {number} · <span class={`state ${state}`}>{words().states[state]}</span>
+        </small>
+      </div>
+      <div class="figure">
+        {formatCents(isCredit ? -grossCents : grossCents)}
+        <Seal invoice={invoice} home={home} />
+        {isCredit && <small class="below credit">{words().forYou}</small>}
+      </div>
+      <button
+        type="button"
+        class="icon"
+        aria-label={words().pdf(number)}
+        title={words().pdf(number)}
+        disabled={action.isBusy}
+        onClick={() => action.run(() => download('member_invoice', { number }))}
+      >
+        <FileDown />
+      </button>
+      <div class="more">
+        <Payment invoice={invoice} home={home} />
+        <Notice of={action} />
+      </div>
+    </li>
+  );
+}
+
+export function Invoices({ home }: { readonly home: Home }): JSX.Element {
+  const [showsAll, showAll] = useState(false);
+  const shown = home.invoices.filter(
+    ({ openCents }, i) => showsAll || i < FIRST_ROWS || openCents !== 0n,
+  );
+  return (
+    <section class="section invoices">
+      <header>
+        <h2>{words().title}</h2>
+      </header>
+      {shown.length === 0 && <p class="quiet">{words().none}</p>}
+      <ul>
+        {shown.map((invoice) => (
+          <Row key={invoice.number} invoice={invoice} home={home} />
+        ))}
+      </ul>
+      {shown.length < home.invoices.length && (
+        <button type="button" class="soft" onClick={() => showAll(true)}>
+          {words().all}
+        </button>
+      )}
+    </section>
+  );
+}
+
+export function Balance({ home }: { readonly home: Home }): JSX.Element | null {
+  const { balance, community } = home;
+  if (balance === undefined) return null;
+  return (
+    <section class="section balance">
+      <h2>{words().balance}</h2>
+      <p class={`amount ${balance.units < 0n ? 'alarm' : ''}`}>{money(balance.units)}</p>
+      <p class="small quiet">{words().topUp}</p>
+      <Transfer payee={community} reference={balance.reference} />
+    </section>
+  );
+}
