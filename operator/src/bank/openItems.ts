@@ -2,19 +2,13 @@
 // each with the reason, if any, why it cannot go into a bank file.
 import { isSEPACountry } from 'ibantools';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
-import {
-  computeState,
-  findDocument,
-  OPEN_CENTS,
-  type StoredDocument,
-} from '../invoices/documents.js';
+import { computeState, IS_RELEASED, OPEN_CENTS } from '../invoices/documents.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { haveSameSign } from './cents.js';
 import { findEntry } from './entries.js';
-import { readIban } from './iban.js';
-import { isPending, listOrders } from './orders.js';
+import { isPending, listOrders, type Order } from './orders.js';
 
 /** `transfer`: the invoice asked for a transfer, so a debit may come on top of one. */
 export type Hindrance = 'currency' | 'erased' | 'iban' | 'notSepa' | 'mandate' | 'transfer';
@@ -54,33 +48,50 @@ function findHindrance(
 ): Hindrance | undefined {
   if (currency !== 'EUR') return 'currency';
   if (member === undefined) return 'erased';
-  if (readIban(member.iban) === undefined) return 'iban';
+  if (member.iban === '') return 'iban';
   if (!isSEPACountry(member.iban.slice(0, 2))) return 'notSepa';
   const { mandate, mandateDate } = member;
   const hasMandate = MANDATE.test(mandate) && mandateDate !== '' && mandateDate <= today;
   return cents > 0n && !hasMandate ? 'mandate' : undefined;
 }
 
-/** Decides in SQL which documents to parse, because most of a community's documents are paid. */
-function listOpenDocuments(register: Register): StoredDocument[] {
-  const sql = `SELECT number FROM documents WHERE ${OPEN_CENTS} != 0 ORDER BY id`;
-  const rows = register.all<{ number: string }>(sql);
-  return rows.flatMap(({ number }) => findDocument(register, number) ?? []);
-}
-
 type Debt = Omit<OpenItem, 'ageDays' | 'returnCode'>;
 
+interface DocumentRow extends Pick<Debt, 'number' | 'run' | 'member' | 'cents' | 'reference'> {
+  readonly day: number;
+  readonly dueDay: number;
+  readonly sentMs: number | undefined;
+  /** A JSON array. */
+  readonly texts: string;
+}
+
+/** A view makes several requests for this, and parsing whole documents would take too long. */
+const OPEN_DOCUMENTS = `SELECT number, run, member, reference, day, dueDay, sentMs,
+  ${OPEN_CENTS} AS cents,
+  json_extract(data, '$.currency', '$.payment.means', '$.member.number', '$.member.name') AS texts
+  FROM documents WHERE cents != 0 AND ${IS_RELEASED} ORDER BY id`;
+
 function listDocumentDebts(register: Register, members: Members, today: string): Debt[] {
-  return listOpenDocuments(register).map((stored) => {
-    const { document, openCents: cents } = stored;
-    const { number, run, currency, date, dueDate, payment } = document;
-    const member = members.get(stored.member);
-    const { name, number: memberNumber } = member ?? document.member;
-    const isTransfer = cents > 0n && payment.means !== 'debit';
+  return register.all<DocumentRow>(OPEN_DOCUMENTS).map((row) => {
+    const { number, run, reference, sentMs } = row;
+    const [currency, means, billedNumber, billedName] = JSON.parse(row.texts);
+    const [cents, dueDate] = [BigInt(row.cents), formatDay(row.dueDay)];
+    const member = members.get(row.member);
+    const state = computeState({ document: { dueDate }, sentMs, openCents: cents }, today);
+    const isTransfer = cents > 0n && means !== 'debit';
     return {
-      ...{ number, run, member: stored.member, memberNumber, name, cents, currency },
-      ...{ reference: payment.reference, date, dueDate, isSent: stored.sentMs !== undefined },
-      state: cents > 0n && computeState(stored, today) === 'overdue' ? 'overdue' : 'open',
+      number,
+      run,
+      member: row.member,
+      memberNumber: member?.number ?? billedNumber,
+      name: member?.name ?? billedName,
+      cents,
+      currency,
+      reference,
+      date: formatDay(row.day),
+      dueDate,
+      isSent: sentMs !== undefined,
+      state: cents > 0n && state === 'overdue' ? 'overdue' : 'open',
       hindrance:
         findHindrance({ cents, currency }, member, today) ?? (isTransfer ? 'transfer' : undefined),
     };
@@ -116,8 +127,12 @@ export function listOpenItems(register: Register, run?: number): OpenItem[] {
     ...listDocumentDebts(register, members, today),
     ...listPayoutDebts(register, members, today),
   ].filter((debt) => run === undefined || debt.run === run);
+  const ofDebts = 'item IN (SELECT value FROM json_each(?)) AND NOT isCancelled';
+  const byItem = new Map<string, Order[]>(debts.map(({ number }) => [number, []]));
+  for (const order of listOrders(register, ofDebts, JSON.stringify([...byItem.keys()])))
+    byItem.get(order.item)?.push(order);
   return debts.map((debt) => {
-    const orders = listOrders(register, 'item = ? AND NOT isCancelled', debt.number);
+    const orders = byItem.get(debt.number) ?? [];
     const last = orders.at(-1);
     const returnedBy = last && haveSameSign(last.cents, debt.cents) ? last.returnedBy : undefined;
     const entry = returnedBy === undefined ? undefined : findEntry(register, returnedBy);

@@ -41,7 +41,7 @@ export interface DocumentFilter {
 export const OPEN_CENTS =
   '(dueCents - (SELECT COALESCE(SUM(cents), 0) FROM payments WHERE payments.document = number))';
 
-const IS_RELEASED = "run NOT IN (SELECT run FROM document_runs WHERE stage != 'released')";
+export const IS_RELEASED = "run NOT IN (SELECT run FROM document_runs WHERE stage != 'released')";
 
 interface Row extends Pick<StoredDocument, 'member' | 'sentMs'> {
   readonly data: string;

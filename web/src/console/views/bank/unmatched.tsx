@@ -20,6 +20,7 @@ const words = wordsOf({
     },
     ...{ ignoreOutgoing: 'Ignore all other expenses', none: 'Nothing open fits this search.' },
     ...{ topup: 'Top-up', batch: 'The file with this sum', noName: 'No name' },
+    more: 'More follow as you deal with these.',
     reasons: {
       ...{ amount: 'The amount does not fit.', paid: 'This is paid already.' },
       several: 'It names several references.',
@@ -31,6 +32,7 @@ const words = wordsOf({
     ...{ search: 'Name oder Nummer', ignoreOutgoing: 'Alle sonstigen Ausgaben ignorieren' },
     ...{ none: 'Nichts Offenes passt zu dieser Suche.', topup: 'Aufladung' },
     ...{ batch: 'Die Datei mit dieser Summe', noName: 'Ohne Namen' },
+    more: 'Weitere folgen, sobald diese erledigt sind.',
     reasons: {
       ...{ amount: 'Der Betrag passt nicht.', paid: 'Das ist schon bezahlt.' },
       several: 'Die Zahlung nennt mehrere Referenzen.',
@@ -42,6 +44,7 @@ const words = wordsOf({
     ...{ title: '待指定的款项', other: '指定…', ignore: '忽略', search: '姓名或编号' },
     ...{ ignoreOutgoing: '忽略所有其他支出', none: '没有符合条件的未结款项。', topup: '充值' },
     ...{ batch: '合计与此相同的文件', noName: '无姓名' },
+    more: '处理完这些后会显示更多。',
     reasons: {
       ...{ amount: '金额不符。', paid: '该款项已付清。', several: '附言中有多个参考号。' },
       reversal: '银行撤回了一笔款项。已计入的余额不会自动扣回。',
@@ -165,6 +168,9 @@ function Row({ entry }: { readonly entry: Entry }): JSX.Element {
   );
 }
 
+/** The next ones move up as these are dealt with. */
+const MAX_SHOWN = 20;
+
 export function Unmatched(): JSX.Element | null {
   const query = useQuery('bank_unmatched', {});
   const action = useAction();
@@ -186,10 +192,11 @@ export function Unmatched(): JSX.Element | null {
     <Section title={words().title} aside={aside}>
       <Notice of={action} />
       <ul class="rows bank-unmatched">
-        {data.map((entry) => (
+        {data.slice(0, MAX_SHOWN).map((entry) => (
           <Row key={entry.id} entry={entry} />
         ))}
       </ul>
+      {data.length > MAX_SHOWN && <p class="bank-hint">{words().more}</p>}
     </Section>
   );
 }
