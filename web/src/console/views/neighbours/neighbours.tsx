@@ -85,6 +85,17 @@ function RemoveSheet(props: { readonly machine: Machine; readonly onClose: () =>
   );
 }
 
+/** Every action loads the list again. A timer would keep the session from expiring. */
+function RefreshButton(): JSX.Element {
+  const { run } = useAction();
+  const refresh = () => run(async () => undefined);
+  return (
+    <button type="button" class="icon" aria-label={words().refresh} onClick={refresh}>
+      <RefreshCw aria-hidden="true" />
+    </button>
+  );
+}
+
 function Machines({ machines }: Listing): JSX.Element {
   const [removed, setRemoved] = useState<Machine>();
   const text = words();
@@ -109,7 +120,7 @@ function Machines({ machines }: Listing): JSX.Element {
     );
   const actions = { title: text.actions, render: renderActions, isNumber: true };
   return (
-    <Section title={text.list}>
+    <Section title={text.list} aside={<RefreshButton />}>
       <Table
         {...{ label: text.title, rows: machines, empty: '' }}
         findKey={({ account }) => account}
@@ -155,16 +166,10 @@ function Invitations({ invitations }: Listing): JSX.Element | null {
 export function NeighboursView(): JSX.Element {
   const query = useQuery('neighbours_list', {});
   const [isInviting, setInviting] = useState(false);
-  const { run } = useAction();
   const { data } = query;
-  // Every action loads the list again. A timer would keep the session from expiring.
-  const refresh = () => run(async () => undefined);
   return (
     <>
       <Heading title={words().title}>
-        <button type="button" class="icon" aria-label={words().refresh} onClick={refresh}>
-          <RefreshCw aria-hidden="true" />
-        </button>
         <button type="button" disabled={data === undefined} onClick={() => setInviting(true)}>
           {words().invite}
         </button>
