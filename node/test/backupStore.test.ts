@@ -24,7 +24,7 @@ async function listKeys(file: string): Promise<Uint8Array[]> {
   return keys;
 }
 
-test('a backup has all that was written before it, though its files are replaced meanwhile', async () => {
+test('a backup has all earlier writes, though the files are replaced meanwhile', async () => {
   const kv = await openLevel(join(root, 'store'));
   let count = 0;
   const write = async (): Promise<void> => {

@@ -97,7 +97,7 @@ test('the newest backups are kept, and the last of recent days and months', () =
   );
 });
 
-test('a backup is due after a day with changes, or after a week; others are not touched', async () => {
+test('a backup is due after a day with changes, or after a week', async () => {
   // The running console makes its own backups, so this one works on a copy of the options.
   const config = join(site.dir, 'copy.toml');
   writeFileSync(config, readFileSync(join(site.dir, 'node.toml')));
@@ -180,7 +180,7 @@ function startNeighbour(centreDir: string) {
   return startBusbar(['start', '--dir', neighbour]);
 }
 
-test("a restore takes a neighbour's newer blocks, and never vouches beside a validator", async () => {
+test("a restore takes a neighbour's blocks, and never vouches beside a validator", async () => {
   await site.start();
   // The folder of a second community gives the neighbour a key, a token and free ports.
   await createCommunity({

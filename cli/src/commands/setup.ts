@@ -11,7 +11,7 @@ until you press Ctrl-C.
 Examples:
   $ busbar setup
   $ busbar setup --name "Energy Community" --country AT --market sharing --price 0.12 --service
-  $ busbar setup --url https://energy.example.org/ --backups /mnt/usb/busbar
+  $ busbar setup --url https://energy.example.org/ --backups usb-disk/busbar
   $ busbar setup --join busbarnode1...
   $ busbar setup --restore community.backup`;
 

@@ -129,8 +129,10 @@ function createSystemdService(dir: string, name: string, { uid, servicesDir }: M
   };
 }
 
-const formatString = (text: string): string =>
-  `<string>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}</string>`;
+function formatString(text: string): string {
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  return `<string>${escaped}</string>`;
+}
 
 function formatPropertyList(dir: string, name: string, log: string): string {
   return `<?xml version="1.0" encoding="UTF-8"?>

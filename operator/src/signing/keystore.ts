@@ -35,7 +35,7 @@ export function passwordGiven({ passwordFile }: KeyOptions): string | undefined 
   return kept === undefined ? undefined : firstLineOf(kept);
 }
 
-/** The file `password` beside node.toml, which `setup` and `restore` write for the keys in keys/. */
+/** Reads the file `password`, which `setup` and `restore` write beside node.toml. */
 export function findKeptPassword(keyFile: string): string | undefined {
   const dir = join(dirname(keyFile), '..');
   const file = join(dir, 'password');
