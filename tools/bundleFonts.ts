@@ -1,5 +1,6 @@
-// Copies the fonts and the colour profile of invoice PDFs to where the bundled code reads them.
+// Copies the fonts and tables that invoice PDFs need to where the bundled code reads them.
 import { cpSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { ASSET_FOLDER, listAssets, resolvePackageFile } from '../operator/src/invoicePdf/assets.js';
 
@@ -7,9 +8,10 @@ import { ASSET_FOLDER, listAssets, resolvePackageFile } from '../operator/src/in
 export function copyPdfAssets(out: string): string[] {
   const files = listAssets().map(resolvePackageFile);
   for (const file of files) cpSync(file, join(out, ASSET_FOLDER, basename(file)));
-  // PDFKit looks for its sRGB profile beside its own code.
-  cpSync(join(dirname(resolvePackageFile('pdfkit')), 'data'), join(out, 'data'), {
-    recursive: true,
-  });
+  // Two libraries read a file beside their own code: an sRGB profile, and a table of Unicode.
+  const unicode = createRequire(resolvePackageFile('fontkit')).resolve('unicode-properties');
+  cpSync(join(dirname(unicode), 'data.trie'), join(out, 'data.trie'));
+  const pdfkit = dirname(resolvePackageFile('pdfkit'));
+  cpSync(join(pdfkit, 'data'), join(out, 'data'), { recursive: true });
   return files;
 }
