@@ -4,6 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
+import { CASES, createPrintable } from '../../operator/test/printables.js';
+import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { fastestBackend } from '../../node/src/crypto/backend.js';
 import { DevNetwork, reporting } from './devNetwork.js';
@@ -47,6 +49,22 @@ test('the licence of every package inside the program comes with it', () => {
     [...new Set(names)].filter((name) => !licences.includes(`\n${name} `)),
     [],
   );
+});
+
+test('the installed program finds its fonts, and reads the PDF that it printed', async () => {
+  const cli = join(installed.package, 'dist', 'bundle', 'cli');
+  const chunks = readdirSync(cli).filter((name) => /^render-.*\.js$/.test(name));
+  const printable = writeTaggedJson(createPrintable({ ...CASES.swiss, language: 'zh' }));
+  const reader = new URL('../../rpc/src/protocol/taggedJson.js', import.meta.url);
+  const program = `
+    const [printable, ...chunks] = process.argv.slice(1);
+    const { readTaggedJson } = await import(${JSON.stringify(reader)});
+    const { writeFileSync } = await import('node:fs');
+    for (const { renderPdf } of await Promise.all(chunks.map((chunk) => import(chunk))))
+      if (renderPdf) writeFileSync('invoice.pdf', await renderPdf(readTaggedJson(printable)));`;
+  const args = ['-e', program, printable, ...chunks.map((name) => join(cli, name))];
+  await installed.run(process.execPath, '--input-type=module', ...args);
+  await assert.rejects(installed.busbar('verify', 'invoice.pdf'), /contains no proof/);
 });
 
 test('the modules for other programs need nothing that browsers lack', async () => {
