@@ -26,7 +26,7 @@ const words = wordsOf({
       state: 'Stand',
       amount: 'Betrag',
       mistake: 'Irrtum',
-      undo: 'Rückgängig',
+      undo: 'Storno',
     },
     ...{ booked: 'gebucht', returned: 'zurückgebucht', duplicate: 'doppelt gemeldet' },
     ...{ due: 'gutzuschreiben', issued: 'Aufladung', ignored: 'ignoriert', cash: 'bar' },
