@@ -45,7 +45,7 @@ async function startCluster(watcher: Watcher, isStar: boolean): Promise<Cluster>
   return cluster;
 }
 
-test('consensus 3a.5: a star goes on without one validator, and misses only that one', async (t) => {
+test('consensus 3a.5: a star goes on without one validator, and misses only it', async (t) => {
   const watcher = new Watcher();
   const cluster = await startCluster(watcher, true);
   t.after(keepBusy(cluster));

@@ -56,6 +56,18 @@ function wayOut({ signer, executor, pulse, standing }: NodeParts): string | unde
   );
 }
 
+/** Behind a hub, a node never hears the quorum that says when to vote again (consensus 8.4). */
+function explainBehindHub({ options, executor, standing }: NodeParts): string | undefined {
+  const { validators } = networkOf(executor.world());
+  if (!options.dialsOutOnly || standing.peers().length >= quorumOf(validators.length))
+    return undefined;
+  return (
+    'the sign-state is lost or damaged, and this node reaches too few validators to resume ' +
+    'voting by itself: stop the node, make sure that no other process uses its key, then run ' +
+    "busbar keys assert-unused --config FILE --height H, where H is the centre's newest block"
+  );
+}
+
 /** consensus 8.6: what a node lacks to go on where the others do. */
 function rulesText({ upgrades }: NodeParts): string {
   const { what, upgrade } = present(upgrades.fault, 'told of where there is one');
@@ -147,7 +159,8 @@ function meaningOf(parts: NodeParts, code: ErrorCode): string {
   if (code === 'OWN_FAULT') return explainOwnFault(parts);
   if (code === 'UNKNOWN_VERSION') return rulesText(parts);
   const way = code === 'SIGN_STATE' && standing.isSilent() ? wayOut(parts) : undefined;
-  return way ?? MEANS[code] ?? 'see docs/reference/errors.md';
+  const behindHub = code === 'SIGN_STATE' ? explainBehindHub(parts) : undefined;
+  return way ?? behindHub ?? MEANS[code] ?? 'see docs/reference/errors.md';
 }
 
 /** Peers by the chain that they are on, where it is not this one. */
