@@ -139,7 +139,7 @@ export interface WrittenBills {
   readonly withoutSaving: readonly string[];
 }
 
-/** A bill holds its member's secret. */
+/** A bill holds its member's meter values. */
 const PRIVATE = { mode: 0o600 } as const;
 
 /** Writes each bill as a page that embeds its proof. Throws NOT_FOUND, FILE_FORMAT. */

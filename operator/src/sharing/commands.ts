@@ -243,7 +243,7 @@ export async function runBills(options: BillsOptions): Promise<void> {
       printLine(
         `No saving, because the supplier's index lacks prices: ${withoutSaving.join(', ')}.`,
       );
-    printLine("A bill holds its member's values and secret: send it to that member only.");
+    printLine("A bill holds its member's meter values: send it to that member only.");
   });
 }
 
