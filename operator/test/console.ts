@@ -118,11 +118,11 @@ export class TestConsole {
 export async function startTestConsole(given: Partial<NewCommunity> = {}): Promise<TestConsole> {
   const dir = join(mkdtempSync(join(tmpdir(), 'busbar-console-')), 'community');
   const { market = 'sharing' } = given;
-  const prices = market === 'sharing' ? { price: '0.10' } : { feedIn: '0.08', retail: '0.30' };
+  const prices = market === 'sharing' ? { price: '0.10', from: '2020-01-01' } : { feedIn: '0.08', retail: '0.30' };
   const ports = await findFreePorts(ANY_PORTS);
   await createCommunity({
     ...{ dir, name: 'Test Community', country: 'AT', zone: 'Europe/Vienna', market, ...prices },
-    ...{ language: 'en', from: '2020-01-01', ports, host: '127.0.0.1', ...given },
+    ...{ language: 'en', ports, host: '127.0.0.1', ...given },
   });
   const site = new TestConsole(dir, `http://127.0.0.1:${ports.console}/`);
   await site.start().catch(async (error) => {

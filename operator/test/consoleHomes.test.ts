@@ -10,7 +10,7 @@ import { listSilentMeters } from '../src/meterChecks/silent.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
 const NAME = 'Member 1';
-const EURO = 1_000_000_000n;
+const EURO = 10_000_000n;
 
 let site: TestConsole;
 before(async () => {
@@ -23,7 +23,11 @@ const readMember = async () => (await site.call('members_list', {}))[0] ?? asser
 test('an invited home is admitted by its digits, and is the member of that name', async (t) => {
   await site.call('members_save', { details: { name: NAME } });
   assert.equal((await readMember()).state, 'notJoined');
-  const invitation = await site.call('members_invite', { name: NAME, maxImport: '17', money: '20' });
+  const invitation = await site.call('members_invite', {
+    name: NAME,
+    maxImport: '17',
+    money: '20',
+  });
   const file = join(site.dir, '..', invitation.fileName);
   writeFileSync(file, invitation.file);
   const meter = ['--number', '1ABC0012345678', '--import', '234.5', '--export', '0'];
@@ -40,7 +44,10 @@ test('an invited home is admitted by its digits, and is the member of that name'
   assert.deepEqual(await site.call('members_admit', { number, digits }), { id: 1 });
   const { state, points, meters } = await readMember();
   assert.deepEqual([state, points, meters], ['neverReported', 20n * EURO, ['1ABC0012345678']]);
-  assert.deepEqual((await site.useOffice(listSilentMeters)).map(({ name }) => name), [NAME]);
+  assert.deepEqual(
+    (await site.useOffice(listSilentMeters)).map(({ name }) => name),
+    [NAME],
+  );
   assert.ok(!site.log.includes(NAME));
 });
 
@@ -67,9 +74,14 @@ test('new prices are previewed, and the only validator accepts its own proposal'
     { name: 'retail', before: '0.3', after: '0.34' },
     { name: 'price', before: '0.19', after: '0.21' },
   ]);
-  await assert.rejects(site.call('tariffs_propose', { ...proposal, from: '2020-01-01' }), { code: 'USAGE' });
+  await assert.rejects(site.call('tariffs_propose', { ...proposal, from: '2020-01-01' }), {
+    code: 'USAGE',
+  });
   await site.call('tariffs_propose', proposal);
   const { markets } = await site.call('tariffs_list', {});
-  assert.deepEqual(markets[0]?.terms.map(({ price }) => price), [190_000n, 210_000n]);
+  assert.deepEqual(
+    markets[0]?.terms.map(({ price }) => price),
+    [1900n, 2100n],
+  );
   assert.deepEqual(await site.call('votes_list', {}), []);
 });

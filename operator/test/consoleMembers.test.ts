@@ -12,7 +12,14 @@ import { startTestConsole, type TestConsole } from './console.js';
 const ODD_NAME = '<b>&"=1+1';
 const IBAN = 'AT611904300234573201';
 const HOUR_MS = 3_600_000;
-const POINT = { direction: 'consumption', from: '', to: '', factor: '', fraction: '', rank: '' } as const;
+const POINT = {
+  direction: 'consumption',
+  from: '',
+  to: '',
+  factor: '',
+  fraction: '',
+  rank: '',
+} as const;
 
 let site: TestConsole;
 before(async () => {
@@ -38,7 +45,10 @@ async function drop(rows: readonly DayRows[]) {
 
 test('the example list is read without a warning in every language', async () => {
   for (const language of LANGUAGES) {
-    const upload = await site.upload('list.csv', await site.download('members_example', { language }));
+    const upload = await site.upload(
+      'list.csv',
+      await site.download('members_example', { language }),
+    );
     const { members, warnings, errors } = await site.call('members_previewList', { upload });
     assert.deepEqual([members.length, warnings, errors], [2, [], []], language);
   }
@@ -55,7 +65,10 @@ test('a list with unknown titles is mapped, previewed and then imported', async 
   assert.deepEqual([first.errors.length, first.columns[0]?.title], [1, 'Wer']);
   const choices = { upload, columns: [{ title: 'Wer', field: 'name' as const }] };
   const preview = await site.call('members_previewList', choices);
-  assert.deepEqual([preview.errors, preview.changesPayment, preview.samples[0]], [[], true, ODD_NAME]);
+  assert.deepEqual(
+    [preview.errors, preview.changesPayment, preview.samples[0]],
+    [[], true, ODD_NAME],
+  );
   // Leaving out the flag would avoid the question for the password.
   await assert.rejects(site.call('members_importList', choices), { code: 'CONFLICT' });
   assert.deepEqual(await listStates(), []);
@@ -91,7 +104,9 @@ test('a form that is refused changes nothing', async () => {
     [{ details, removed: [held?.row ?? 0] }, 'CONFLICT'],
   ] as const;
   for (const [form, code] of refusals)
-    await assert.rejects(site.call('members_save', { id: 2, ...structuredClone<object>(form) }), { code });
+    await assert.rejects(site.call('members_save', { id: 2, ...structuredClone<object>(form) }), {
+      code,
+    });
   assert.equal((await site.call('members_get', { id: 2 })).details.name, 'Member 2');
 });
 
@@ -105,7 +120,10 @@ test('the calendar grades each day and names the members with gaps', async () =>
   const rows = createApril().map((row) => ({ ...row, ...flaws[`${row.day} ${row.point}`] }));
   const result = await drop([...rows, { day: '2025-04-01', point: 'X', kwh: {} }]);
   assert.deepEqual([result.name, result.values.new], ['values.csv', 3 * 30 * 24 - 2]);
-  assert.deepEqual(result.unknown.map(({ id }) => id), ['X']);
+  assert.deepEqual(
+    result.unknown.map(({ id }) => id),
+    ['X'],
+  );
   const summary = await site.call('data_summary', {});
   assert.deepEqual([summary.month, summary.dueDays, summary.completeDays], ['2025-04', 30, 28]);
   assert.deepEqual(
@@ -114,10 +132,16 @@ test('the calendar grades each day and names the members with gaps', async () =>
   );
   assert.deepEqual(
     summary.gaps.map((gap) => [gap.name, gap.missingDays, gap.provisionalDays]),
-    [[ODD_NAME, 1, 0], ['Member 2', 0, 2]],
+    [
+      [ODD_NAME, 1, 0],
+      ['Member 2', 0, 2],
+    ],
   );
   const { points } = await site.call('data_day', { day: '2025-04-03' });
-  assert.deepEqual(points.map(({ id, intervals }) => `${id} ${intervals}`), ['A 2', 'B 24']);
+  assert.deepEqual(
+    points.map(({ id, intervals }) => `${id} ${intervals}`),
+    ['A 2', 'B 24'],
+  );
   await drop(createApril());
   assert.deepEqual((await site.call('data_summary', {})).gaps, []);
   assert.deepEqual(await listStates(), ['M1 active', 'M2 active', 'M3 active']);
@@ -127,16 +151,22 @@ test('a choice for one file of an archive leaves the others alone', async () => 
   const createTable = (title: string, day: string): Buffer =>
     Buffer.from(`time,${title}\n${[10, 11, 12].map((hour) => `${day} ${hour}:00,2\n`).join('')}`);
   const archive = zipSync({
-    'CG.csv': createTable('generation or consumption', '2025-05-01'),
+    'CG.csv': createTable('Lieferung', '2025-05-01'),
     'A.csv': createTable('consumption', '2025-05-01'),
   });
   const uploads = [await site.upload('may.zip', archive)];
   const [refused, read] = await site.call('data_import', { uploads });
-  assert.deepEqual([refused?.name, refused?.isRefused, read?.values.new], ['may.zip/CG.csv', true, 3]);
+  assert.deepEqual(
+    [refused?.name, refused?.isRefused, read?.values.new],
+    ['may.zip/CG.csv', true, 3],
+  );
   assert.ok(!JSON.stringify(refused).includes(site.dir));
   const reading = { unit: 'Wh' as const, columns: { pv: refused?.column ?? '' } };
   const again = await site.call('data_import', { uploads, only: 'may.zip/CG.csv', reading });
-  assert.deepEqual(again.map(({ name, values }) => [name, values.new]), [['may.zip/CG.csv', 3]]);
+  assert.deepEqual(
+    again.map(({ name, values }) => [name, values.new]),
+    [['may.zip/CG.csv', 3]],
+  );
 });
 
 test('the preview of new prices is what the invoices then say', async () => {
@@ -146,22 +176,38 @@ test('the preview of new prices is what the invoices then say', async () => {
   assert.ok(typeof effect === 'object');
   assert.deepEqual([effect.from, effect.to], ['2025-04-01', '2025-04-30']);
   const expected = [900n, 1620n, -1170n];
-  assert.deepEqual(effect.members.map(({ cents }) => cents[1]), expected);
-  assert.deepEqual(effect.members.map(({ cents }) => cents[0]), [300n, 600n, -900n]);
+  assert.deepEqual(
+    effect.members.map(({ cents }) => cents[1]),
+    expected,
+  );
+  assert.deepEqual(
+    effect.members.map(({ cents }) => cents[0]),
+    [300n, 600n, -900n],
+  );
   const fixed = await site.call('tariffs_previewKey', { key: 'static' });
   assert.deepEqual(typeof fixed === 'object' && fixed.sharedMicroKwh, [90_000_000n, 0n]);
   await site.call('tariffs_publish', given);
   const { sharing } = await site.call('tariffs_list', {});
-  assert.deepEqual(sharing?.versions.map(({ state }) => state), ['past', 'current']);
+  assert.deepEqual(
+    sharing?.versions.map(({ state }) => state),
+    ['past', 'current'],
+  );
   await site.useOffice((office) => closeBilling(office, { month: '2025-04' }));
   const members = await site.call('members_list', {});
-  assert.deepEqual(members.map(({ lastBill }) => lastBill?.cents), expected);
-  assert.deepEqual(members.map(({ openCents }) => openCents), expected);
+  assert.deepEqual(
+    members.map(({ lastBill }) => lastBill?.cents),
+    expected,
+  );
+  assert.deepEqual(
+    members.map(({ openCents }) => openCents),
+    expected,
+  );
 });
 
 test('a tariff file with an index says what it lacks, and takes its prices by file', async () => {
   await site.call('members_save', { id: 2, details: { group: 'reduced' } });
-  const text = 'from = 2025-06-01\n[[group]]\nname = "all"\nbuy = { index = "spot" }\nsell = "0.1"\n';
+  const text =
+    'from = 2025-06-01\n[[group]]\nname = "all"\nbuy = { index = "spot" }\nsell = "0.1"\n';
   const upload = await site.upload('tariff.toml', text);
   const { effect, ungrouped } = await site.call('tariffs_preview', { upload });
   assert.deepEqual([effect, ungrouped], ['noIndex', ['Member 2']]);
@@ -176,7 +222,9 @@ test('a tariff file with an index says what it lacks, and takes its prices by fi
 });
 
 test('a late value and a move in a closed month are pending corrections', async () => {
-  await drop([{ day: '2025-04-10', point: 'A', kwh: { 12: '4' }, version: '2025-07-01T00:00:00Z' }]);
+  await drop([
+    { day: '2025-04-10', point: 'A', kwh: { 12: '4' }, version: '2025-07-01T00:00:00Z' },
+  ]);
   const move = { id: 2, day: '2025-04-28' };
   await assert.rejects(site.call('members_moveOut', { ...move, successor: 2 }), { code: 'USAGE' });
   await site.call('members_moveOut', { ...move, successor: 'Member 4' });

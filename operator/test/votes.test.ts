@@ -31,22 +31,37 @@ test('the console votes on prices, and sends an upgrade to the terminal', async 
   await submitTx(other, { kind: 'upgrade', body: { market: '', version: 7, height: 100n } }, {});
 
   const [upgrade = assert.fail(), terms = assert.fail()] = await listOpenVotes(office);
-  assert.deepEqual([upgrade.place, terms.place, terms.fromMs], ['terminal', 'console', Date.parse(from)]);
-  assert.deepEqual(terms.differences.map(({ name, after }) => [name, after]), [['retail', '0.99']]);
+  assert.deepEqual(
+    [upgrade.place, terms.place, terms.fromMs],
+    ['terminal', 'console', Date.parse(from)],
+  );
+  assert.deepEqual(
+    terms.differences.map(({ name, after }) => [name, after]),
+    [['retail', '0.99']],
+  );
   await assert.rejects(castVote(centre, upgrade.id, true), { code: 'NOT_ALLOWED' });
   await castVote(centre, terms.id, true);
   assert.deepEqual(
     (await listOpenVotes(office)).map(({ ownVote, missing }) => [ownVote, missing]),
-    [[undefined, 2], ['for', 1]],
+    [
+      [undefined, 2],
+      ['for', 1],
+    ],
   );
 });
 
 test('a household of the genesis file is listed although the register lacks it', async (t) => {
-  const node = await TestNode.start({ genesis: testGenesis(['home']), modules: [], keys: ['centre'] });
+  const node = await TestNode.start({
+    genesis: testGenesis(['home']),
+    modules: [],
+    keys: ['centre'],
+  });
   t.after(() => node.stop());
   node.view.block(BigInt(HOUR_MS));
   const { client } = await openActor({ dir: node.dir, key: node.file('centre.json') });
-  const roster = await useRegister(node.dir, (register) => listRoster({ register, client }), { create: true });
+  const roster = await useRegister(node.dir, (register) => listRoster({ register, client }), {
+    create: true,
+  });
   assert.deepEqual(
     roster.map(({ id, account, state }) => [id, account, state]),
     [[undefined, node.idOf('home'), 'neverReported']],

@@ -73,6 +73,7 @@ async function describePage(office: Office, memberId: number) {
   return {
     ...{ id: memberId, details, entry, supplier: findSupplier(register, memberId) },
     points: points.map((point, i) => ({ ...point, row: rows[i] as number })),
+    hasExcessFractions: checkRegister(register).warnings.length > 0,
     linkExpiresMs: findLink(register, memberId)?.expiresMs,
     closedUntil: lastClosedDay === undefined ? undefined : formatDay(lastClosedDay),
   };
@@ -103,10 +104,7 @@ const registerRoutes = {
     needsPassword: ({ details }) => PAYMENT_DETAILS.some((name) => details[name] !== undefined),
     describe: ({ id: member = 'new', details, points, removed }) =>
       `member ${member}: ${[...Object.keys(details), `${points.length + removed.length} points`].join(', ')}`,
-    run: ({ register }, form) => ({
-      id: saveMemberForm(register, form).id,
-      warnings: checkRegister(register).warnings,
-    }),
+    run: ({ register }, form) => ({ id: saveMemberForm(register, form).id }),
   }),
   members_moveOut: defineAction({
     params: one.extend({ day: z.iso.date(), successor: z.union([id, text]).optional() }),

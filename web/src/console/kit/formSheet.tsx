@@ -94,14 +94,16 @@ export function FormSheet(props: FormSheetProps): JSX.Element {
     <Sheet title={title} onClose={onClose}>
       <Form onSubmit={submit}>
         {children}
-        <Notice of={action} />
-        <div class="actions">
-          <button type="submit" disabled={isDisabled || action.isBusy}>
-            {verb}
-          </button>
-          <button type="button" class="soft" onClick={onClose}>
-            {words().cancel}
-          </button>
+        <div class="sheet-foot">
+          <Notice of={action} />
+          <div class="actions">
+            <button type="submit" disabled={isDisabled || action.isBusy}>
+              {verb}
+            </button>
+            <button type="button" class="soft" onClick={onClose}>
+              {words().cancel}
+            </button>
+          </div>
         </div>
       </Form>
     </Sheet>

@@ -122,6 +122,7 @@ function FileOutcome({ outcome }: { readonly outcome: Outcome }): JSX.Element {
     .map((kind) => `${whole(values[kind])} ${words()[kind]}`)
     .join(', ');
   const kind = grade(outcome);
+  const hasFix = isRefused && outcome.choices.length > 0;
   return (
     <li>
       <div>
@@ -137,8 +138,8 @@ function FileOutcome({ outcome }: { readonly outcome: Outcome }): JSX.Element {
         {notes.length > MAX_SHOWN && <small>{words().more(notes.length - MAX_SHOWN)}</small>}
         {outcome.unknown.length > 0 && <UnknownPoints outcome={outcome} />}
       </div>
-      <button type="button" class={isRefused ? '' : 'soft'} onClick={() => setOpen(true)}>
-        {isRefused ? words().fix : words().reread}
+      <button type="button" class={hasFix ? '' : 'soft'} onClick={() => setOpen(true)}>
+        {hasFix ? words().fix : words().reread}
       </button>
       {isOpen && (
         <ReadingSheet

@@ -22,6 +22,7 @@ const words = wordsOf({
       net: 'Column of import minus export',
     },
     assign: 'Assign and import',
+    adds: 'The member gets this as a further metering point. If they have it under another number, rename the file to that number and drop it again, or the energy counts twice.',
   },
   de: {
     ...{ read: 'Erneut lesen', usual: 'Wie in der Datei', other: 'Weitere Angaben' },
@@ -37,6 +38,7 @@ const words = wordsOf({
       net: 'Spalte Bezug minus Einspeisung',
     },
     assign: 'Zuordnen und importieren',
+    adds: 'Das Mitglied erhält damit einen weiteren Zählpunkt. Hat es ihn schon unter anderer Nummer, benennen Sie die Datei nach dieser Nummer und legen Sie sie erneut ab. Sonst zählt die Energie doppelt.',
   },
   zh: {
     ...{ read: '重新读取', usual: '以文件为准', other: '其他选项', member: '成员' },
@@ -51,6 +53,7 @@ const words = wordsOf({
       net: '用电减上网列',
     },
     assign: '分配并导入',
+    adds: '这会为该成员新增一个计量点。如果该计量点已用其他编号登记，请把文件改名为该编号后重新拖入，否则电量会重复计算。',
   },
 });
 
@@ -163,6 +166,7 @@ export function AssignSheet({ point, onAssigned, onClose }: AssignSheetProps): J
     >
       <Select name="member" label={words().member} options={Object.fromEntries(options)} />
       <Input name="from" label={memberWords().fields.from} type="date" />
+      <p class="note">{words().adds}</p>
     </FormSheet>
   );
 }

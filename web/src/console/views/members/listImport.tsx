@@ -187,8 +187,10 @@ function Changes({ members }: Pick<Preview, 'members'>): JSX.Element {
         label={words().changes}
         rows={members.filter(({ status }) => status !== 'unchanged')}
         columns={[
-          { title: memberWords().fields.name, render: ({ name }) => <bdi>{name}</bdi> },
-          { title: memberWords().fields.number, render: ({ number }) => number, isMinor: true },
+          {
+            title: memberWords().fields.name,
+            render: ({ name }) => <span class="wraps">{name}</span>,
+          },
           { title: words().changed, render: renderChange },
         ]}
         findKey={({ number }) => number}

@@ -40,6 +40,7 @@ const words = wordsOf({
       revoke: 'Revoke',
     },
     enter: 'Enter prices',
+    excess: 'The fixed shares of all members add up to more than 100 %.',
     valid: (time: string) => `Valid until ${time}.`,
     ...{ privacy: 'Data protection', export: 'Export all data' },
     exportHint: 'The export holds all that Busbar knows of this member. Give it only to them.',
@@ -52,6 +53,7 @@ const words = wordsOf({
     ...{ create: 'Link erstellen', show: 'Link anzeigen', copy: 'Kopieren', copied: 'Kopiert' },
     revoke: 'Widerrufen',
     enter: 'Preise eintragen',
+    excess: 'Die festen Anteile aller Mitglieder ergeben mehr als 100 %.',
     valid: (time) => `Gültig bis ${time}.`,
     ...{ privacy: 'Datenschutz', export: 'Alle Daten exportieren' },
     exportHint:
@@ -63,6 +65,7 @@ const words = wordsOf({
     linkHint: '此链接无需密码即可打开该成员的个人页面，请勿交给他人。',
     ...{ create: '创建链接', show: '显示链接', copy: '复制', copied: '已复制', revoke: '撤销' },
     enter: '填写价格',
+    excess: '所有成员的固定份额之和超过了 100%。',
     valid: (time) => `有效期至 ${time}。`,
     ...{ privacy: '数据保护', export: '导出全部数据' },
     exportHint: '导出文件包含 Busbar 保存的该成员全部数据，请只交给本人。',
@@ -289,6 +292,7 @@ export function MemberPage({ id }: { readonly id: number }): JSX.Element {
             <div>
               <Details page={page} open={open} />
               {session.value?.isSharing && <Points points={page.points} />}
+              {page.hasExcessFractions && <p class="note alarm">{words().excess}</p>}
             </div>
             <div>
               <MemberDocuments member={id} />

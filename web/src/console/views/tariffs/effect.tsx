@@ -9,8 +9,8 @@ import { formatBill } from '../members/standing.js';
 export const effectWords = wordsOf({
   en: {
     title: (from: string, to: string) => `What it would have meant from ${from} to ${to}`,
-    ...{ before: 'Before', after: 'After', shared: 'Shared energy', charged: 'Invoices' },
-    ...{ credited: 'Credits', kept: 'Left over, including VAT', member: 'Largest changes' },
+    ...{ before: 'Before', after: 'After', shared: 'Shared energy', charged: 'Members pay' },
+    ...{ credited: 'Members get', kept: 'Left over, including VAT', member: 'Largest changes' },
     total: 'In total',
     about: 'With VAT, and to within a few cents. Missing values count as 0.',
     noValues: 'There are no meter data yet with which to compare.',
@@ -18,9 +18,14 @@ export const effectWords = wordsOf({
   },
   de: {
     title: (from, to) => `Was das von ${from} bis ${to} bedeutet hätte`,
-    ...{ before: 'Vorher', after: 'Nachher', shared: 'Geteilte Energie', charged: 'Rechnungen' },
     ...{
-      credited: 'Gutschriften',
+      before: 'Vorher',
+      after: 'Nachher',
+      shared: 'Geteilte Energie',
+      charged: 'Mitglieder zahlen',
+    },
+    ...{
+      credited: 'Mitglieder erhalten',
       kept: 'Überschuss mit Umsatzsteuer',
       member: 'Größte Änderungen',
     },
@@ -31,8 +36,8 @@ export const effectWords = wordsOf({
   },
   zh: {
     title: (from, to) => `若在 ${from} 至 ${to} 适用`,
-    ...{ before: '调整前', after: '调整后', shared: '共享电量', charged: '应收账单' },
-    ...{ credited: '应付款项', kept: '结余（含税）', member: '变化最大的成员' },
+    ...{ before: '调整前', after: '调整后', shared: '共享电量', charged: '成员支付' },
+    ...{ credited: '成员获得', kept: '结余（含税）', member: '变化最大的成员' },
     total: '合计',
     about: '含增值税，误差在几分以内。缺失的数据按 0 计。',
     noValues: '还没有可供比较的电表数据。',

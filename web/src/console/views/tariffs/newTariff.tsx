@@ -92,7 +92,11 @@ function readForm(values: Values): Source {
   };
 }
 
-function PreviewSheet(props: { source: Source; preview: Preview; onClose: () => void }): JSX.Element {
+function PreviewSheet(props: {
+  source: Source;
+  preview: Preview;
+  onClose: () => void;
+}): JSX.Element {
   const { source, preview, onClose } = props;
   const words = tariffWords();
   const title = words.pricesFrom(formatDate(preview.from));
