@@ -14,7 +14,7 @@ import { session } from './kit/session.js';
 const VIEWS = {
   overview: [House, async () => (await import('./views/overview/overview.js')).OverviewView],
   members: [UsersRound, async () => (await import('./views/members/members.js')).MembersView],
-  data: [CalendarDays, async () => (await import('./views/data/data.js')).DataView],
+  data: [CalendarDays, async () => (await import('./views/data/data.js')).MeterDataView],
   tariffs: [Tag, async () => (await import('./views/tariffs/tariffs.js')).TariffsView],
   billing: [ReceiptText, async () => (await import('./views/billing/billing.js')).BillingView],
   bank: [Landmark, async () => (await import('./views/bank/bank.js')).BankView],

@@ -24,7 +24,7 @@ const words = wordsOf({
     empty: 'There are no meters yet. A meter appears here when you admit its household.',
   },
   de: {
-    ...{ title: 'Messdaten', meters: 'Zähler', state: 'Status', last: 'Letzter Stand' },
+    ...{ title: 'Messdaten', meters: 'Zähler', state: 'Status', last: 'Zuletzt' },
     ...{ import: 'Bezug', export: 'Einspeisung', reporting: 'Meldet', invite: 'Haushalt einladen' },
     count: (good, all) => `${good} von ${all} Zählern melden ihre Stände.`,
     silent: 'Bitten Sie diese Haushalte, Lesekopf und Internetverbindung zu prüfen.',
@@ -99,7 +99,7 @@ function Meters(): JSX.Element {
   );
 }
 
-export const DataView = (): JSX.Element => (
+export const MeterDataView = (): JSX.Element => (
   <>
     <Heading title={words().title} />
     {session.value?.isSharing ? (

@@ -206,7 +206,6 @@ export function ListImport(): JSX.Element {
   const show = async (choices: Choices): Promise<void> =>
     setShown({ choices, preview: await call('members_previewList', choices) });
   const file = dropped.value;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new file starts a preview
   useEffect(() => {
     if (file === undefined) return;
     dropped.value = undefined;
