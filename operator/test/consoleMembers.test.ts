@@ -58,7 +58,8 @@ test('the example list is read without a warning in every language', async () =>
 test('a list with unknown titles is mapped, previewed and then imported', async () => {
   const upload = await site.upload(
     'list.csv',
-    `Wer;Zählpunkt;Richtung;IBAN;Sprache\n"${ODD_NAME.replace('"', '""')}";A;Bezug;${IBAN};Deutsch\n` +
+    `Wer;Zählpunkt;Richtung;IBAN;Sprache\n` +
+      `"${ODD_NAME.replace('"', '""')}";A;Bezug;${IBAN};Deutsch\n` +
       'Member 2;B;Bezug;;\nMember 3;CG;Erzeugung;;\n',
   );
   const first = await site.call('members_previewList', { upload });

@@ -103,8 +103,12 @@ export function importList(
 }
 
 const EXAMPLE_TITLES: Readonly<Record<Language, string>> = {
-  en: 'Member number,Name,Street,Postcode,City,Email,IBAN,Mandate,Mandate date,Metering point,Direction,From',
-  de: 'Mitgliedsnummer,Name,Straße,PLZ,Ort,E-Mail,IBAN,Mandatsreferenz,Mandatsdatum,Zählpunkt,Richtung,Ab',
+  en:
+    'Member number,Name,Street,Postcode,City,Email,IBAN,' +
+    'Mandate,Mandate date,Metering point,Direction,From',
+  de:
+    'Mitgliedsnummer,Name,Straße,PLZ,Ort,E-Mail,IBAN,' +
+    'Mandatsreferenz,Mandatsdatum,Zählpunkt,Richtung,Ab',
   zh: '户号,姓名,地址,邮编,City,邮箱,IBAN,Mandate,Mandate date,电表号,Direction,From',
 };
 const EXAMPLE_WORDS: Readonly<Record<Language, readonly string[]>> = {

@@ -102,8 +102,10 @@ const registerRoutes = {
       removed: z.array(id).max(MAX_FORM_ROWS).default([]),
     }),
     needsPassword: ({ details }) => PAYMENT_DETAILS.some((name) => details[name] !== undefined),
-    describe: ({ id: member = 'new', details, points, removed }) =>
-      `member ${member}: ${[...Object.keys(details), `${points.length + removed.length} points`].join(', ')}`,
+    describe({ id: member = 'new', details, points, removed }) {
+      const changes = [...Object.keys(details), `${points.length + removed.length} points`];
+      return `member ${member}: ${changes.join(', ')}`;
+    },
     run: ({ register }, form) => ({ id: saveMemberForm(register, form).id }),
   }),
   members_moveOut: defineAction({

@@ -18,7 +18,8 @@ const words = wordsOf({
   de: {
     cancel: 'Abbrechen',
     noNumber: (text, decimals) =>
-      `„${text}“: Schreiben Sie eine Zahl mit höchstens ${decimals} Nachkommastellen und ohne Tausenderpunkt.`,
+      `„${text}“: Schreiben Sie eine Zahl mit höchstens ${decimals} Nachkommastellen und ` +
+      'ohne Tausenderpunkt.',
   },
   zh: {
     cancel: '取消',

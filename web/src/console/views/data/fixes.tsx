@@ -22,7 +22,10 @@ const words = wordsOf({
       net: 'Column of import minus export',
     },
     assign: 'Assign and import',
-    adds: 'The member gets this as a further metering point. If they have it under another number, rename the file to that number and drop it again, or the energy counts twice.',
+    adds:
+      'The member gets this as a further metering point. If they have it under another ' +
+      'number, rename the file to that number and drop it again, or the energy counts ' +
+      'twice.',
   },
   de: {
     ...{ read: 'Erneut lesen', usual: 'Wie in der Datei', other: 'Weitere Angaben' },
@@ -38,7 +41,10 @@ const words = wordsOf({
       net: 'Spalte Bezug minus Einspeisung',
     },
     assign: 'Zuordnen und importieren',
-    adds: 'Das Mitglied erhält damit einen weiteren Zählpunkt. Hat es ihn schon unter anderer Nummer, benennen Sie die Datei nach dieser Nummer und legen Sie sie erneut ab. Sonst zählt die Energie doppelt.',
+    adds:
+      'Das Mitglied erhält damit einen weiteren Zählpunkt. Hat es ihn schon unter anderer ' +
+      'Nummer, benennen Sie die Datei nach dieser Nummer und legen Sie sie erneut ab. ' +
+      'Sonst zählt die Energie doppelt.',
   },
   zh: {
     ...{ read: '重新读取', usual: '以文件为准', other: '其他选项', member: '成员' },

@@ -48,7 +48,8 @@ const words = wordsOf({
     intervals: (count, all) => `${count} von ${all} Werten`,
     corrections: 'Ausstehende Korrekturen',
     corrected:
-      'Werte oder Zähler dieser Mitglieder haben sich nach dem Abschluss geändert. Die nächsten Rechnungen korrigieren das.',
+      'Werte oder Zähler dieser Mitglieder haben sich nach dem Abschluss geändert. Die ' +
+      'nächsten Rechnungen korrigieren das.',
     all: (count) => `Alle ${count} anzeigen`,
   },
   zh: {
@@ -105,6 +106,7 @@ function Calendar({ summary, onOpen }: { summary: Summary; onOpen: (day: string)
         ))}
         {summary.days.map(({ day, grade, isClosed, members }, i) => {
           const Icon = grade === 'none' ? undefined : ICONS[grade];
+          const label = `${formatDate(day)}: ${grades[grade]} ${isClosed ? closed : ''}`;
           return (
             <button
               key={day}
@@ -115,7 +117,7 @@ function Calendar({ summary, onOpen }: { summary: Summary; onOpen: (day: string)
               title={grades[grade]}
               onClick={() => onOpen(day)}
             >
-              <span class="sr">{`${formatDate(day)}: ${grades[grade]} ${isClosed ? closed : ''}`}</span>
+              <span class="sr">{label}</span>
               <span aria-hidden="true">
                 {i + 1}
                 {isClosed && <Lock />}

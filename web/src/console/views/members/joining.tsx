@@ -22,7 +22,8 @@ const words = wordsOf({
     ...{ money: 'Opening balance', optional: 'Left empty, the household states it.' },
     ready: (name: string) => `Invitation for ${name}`,
     only: (until: string) =>
-      `Give the file or the code only to this household. Until ${until}, anybody who has it can ask to join in its name. It is shown only now.`,
+      `Give the file or the code only to this household. Until ${until}, anybody who has ` +
+      'it can ask to join in its name. It is shown only now.',
     ...{ save: 'Save the file', joining: 'Joining', admit: 'Admit', decline: 'Decline' },
     ...{ withdraw: 'Withdraw', market: 'Market', asks: 'asks to join' },
     invited: (until: string) => `invited until ${until}`,
@@ -36,7 +37,8 @@ const words = wordsOf({
     ...{ money: 'Startguthaben', optional: 'Leer: Der Haushalt gibt es selbst an.' },
     ready: (name) => `Einladung für ${name}`,
     only: (until) =>
-      `Geben Sie Datei oder Code nur diesem Haushalt. Bis ${until} kann damit jeder in dessen Namen um Aufnahme bitten. Beides wird nur jetzt angezeigt.`,
+      `Geben Sie Datei oder Code nur diesem Haushalt. Bis ${until} kann damit jeder in ` +
+      'dessen Namen um Aufnahme bitten. Beides wird nur jetzt angezeigt.',
     ...{ save: 'Datei speichern', joining: 'Beitritte', admit: 'Aufnehmen', decline: 'Ablehnen' },
     ...{ withdraw: 'Zurückziehen', market: 'Markt', asks: 'bittet um Aufnahme' },
     invited: (until) => `eingeladen bis ${until}`,

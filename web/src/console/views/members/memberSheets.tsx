@@ -30,9 +30,11 @@ export const sheetWords = wordsOf({
     topUpHint: 'For money that you received outside the bank statements, such as cash.',
     ...{ erase: 'Erase', eraseNow: 'Erase for good', force: 'Erase anyway' },
     deleted: (days: number, files: number) =>
-      `This deletes the member’s details, meters and personal link, ${days} days of values and ${files} source files. It cannot be undone.`,
+      `This deletes the member’s details, meters and personal link, ${days} days of values ` +
+      `and ${files} source files. It cannot be undone.`,
     remains:
-      'Invoices stay as long as the law requires, and so does all that is on the chain. Delete your own lists and files yourself.',
+      'Invoices stay as long as the law requires, and so does all that is on the chain. ' +
+      'Delete your own lists and files yourself.',
     backups: (count: number) =>
       `Backups that still hold the member until you delete them: ${count}.`,
   },
@@ -41,7 +43,8 @@ export const sheetWords = wordsOf({
     ...{ nobody: 'Niemand', newMember: 'Ein neues Mitglied', newName: 'Name des neuen Mitglieds' },
     moveHint: 'Das Mitglied wird bis einschließlich zu diesem Tag abgerechnet.',
     closed: (day) =>
-      `Die Tage bis ${day} sind abgeschlossen. Liegt der Auszug davor, korrigieren die nächsten Rechnungen das.`,
+      `Die Tage bis ${day} sind abgeschlossen. Liegt der Auszug davor, korrigieren die ` +
+      'nächsten Rechnungen das.',
     endHint: 'Der Haushalt wird bis zu diesen Ständen abgerechnet. Leer gelten die neuesten.',
     ...{ import: 'Zählerstand Bezug (kWh)', export: 'Zählerstand Einspeisung (kWh)' },
     supplier: 'Eigener Stromlieferant',
@@ -51,9 +54,11 @@ export const sheetWords = wordsOf({
     topUpHint: 'Für Geld, das Sie außerhalb der Kontoauszüge erhalten haben, etwa in bar.',
     ...{ erase: 'Löschen', eraseNow: 'Endgültig löschen', force: 'Trotzdem löschen' },
     deleted: (days, files) =>
-      `Gelöscht werden Angaben, Zähler und persönlicher Link, Messwerte von ${days} Tagen und ${files} Quelldateien. Das lässt sich nicht rückgängig machen.`,
+      `Gelöscht werden Angaben, Zähler und persönlicher Link, Messwerte von ${days} Tagen ` +
+      `und ${files} Quelldateien. Das lässt sich nicht rückgängig machen.`,
     remains:
-      'Rechnungen bleiben so lange, wie das Gesetz es verlangt; was auf der Blockchain steht, bleibt ebenfalls. Eigene Listen und Dateien löschen Sie bitte selbst.',
+      'Rechnungen bleiben so lange, wie das Gesetz es verlangt; was auf der Blockchain ' +
+      'steht, bleibt ebenfalls. Eigene Listen und Dateien löschen Sie bitte selbst.',
     backups: (count) => `Sicherungen, die das Mitglied enthalten, bis Sie sie löschen: ${count}.`,
   },
   zh: {

@@ -1,4 +1,4 @@
-// New prices of a sharing community, from a form or a file, with a preview before they are published.
+// New prices of a sharing community, from a form or a file, with a preview before publishing.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import {

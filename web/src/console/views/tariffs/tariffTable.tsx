@@ -22,7 +22,8 @@ export const priceWords = wordsOf({
       month: 'per month',
     },
     vat: (rate: string, credit: string) =>
-      `Before VAT: ${rate} % on charges, and ${credit} % on credits to members who are liable for it.`,
+      `Before VAT: ${rate} % on charges, and ${credit} % on credits to members who are ` +
+      'liable for it.',
     ...{ noVat: 'No VAT is charged.', floor: 'at least', cap: 'at most' },
   },
   de: {
@@ -35,7 +36,8 @@ export const priceWords = wordsOf({
       month: 'je Monat',
     },
     vat: (rate, credit) =>
-      `Zuzüglich Umsatzsteuer: ${rate} % auf Rechnungen, ${credit} % auf Gutschriften an steuerpflichtige Mitglieder.`,
+      `Zuzüglich Umsatzsteuer: ${rate} % auf Rechnungen, ${credit} % auf Gutschriften an ` +
+      'steuerpflichtige Mitglieder.',
     ...{ noVat: 'Es fällt keine Umsatzsteuer an.', floor: 'mindestens', cap: 'höchstens' },
   },
   zh: {

@@ -30,7 +30,8 @@ const words = wordsOf({
     fromHint: 'Leer: in sieben Tagen, damit sich die Mitglieder darauf einstellen können.',
     middleHint: 'Unverändert bleibt ein Preis in der Mitte der beiden anderen auch in der Mitte.',
     decided:
-      'Die Validatoren entscheiden. Ist dieser Rechner der einzige, gilt das sofort als angenommen.',
+      'Die Validatoren entscheiden. Ist dieser Rechner der einzige, gilt das sofort als ' +
+      'angenommen.',
     bands: 'Diese Preise nach Tageszeit haben Vorrang (aus dem Netz / ins Netz):',
   },
   zh: {

@@ -33,7 +33,8 @@ export const voteWords = wordsOf({
       `Proposed by ${who}. Approvals still needed by ${until}: ${missing}.`,
     ...{ for: 'For', against: 'Against', nowhere: 'This machine is no validator and has no vote.' },
     terminal:
-      'This decides who keeps the books, or by which rules. So that a stolen sign-in cannot decide it, you vote in the terminal of this machine:',
+      'This decides who keeps the books, or by which rules. So that a stolen sign-in ' +
+      'cannot decide it, you vote in the terminal of this machine:',
   },
   de: {
     ...{ title: 'Offene Abstimmungen', approve: 'Zustimmen', reject: 'Ablehnen', perKwh: 'Je kWh' },
@@ -59,7 +60,9 @@ export const voteWords = wordsOf({
     ...{ for: 'Dafür', against: 'Dagegen' },
     nowhere: 'Dieser Rechner ist kein Validator und hat keine Stimme.',
     terminal:
-      'Hier geht es darum, wer die Bücher führt oder nach welchen Regeln. Damit eine gestohlene Anmeldung das nicht entscheiden kann, stimmen Sie im Terminal dieses Rechners ab:',
+      'Hier geht es darum, wer die Bücher führt oder nach welchen Regeln. Damit eine ' +
+      'gestohlene Anmeldung das nicht entscheiden kann, stimmen Sie im Terminal dieses ' +
+      'Rechners ab:',
   },
   zh: {
     ...{ title: '进行中的表决', approve: '赞成', reject: '反对', perKwh: '每 kWh' },
