@@ -48,15 +48,11 @@ test('the log and the page show the terms of each period', { skip: noBrowser }, 
   const token = readFileSync(homePaths(dir).token, 'utf8').trim();
   const chain = toHex(community.view.chain.chainId);
   await page.goto(linkTo({ url: present(bob.url, 'a home has a page'), token, chain }));
-  await page.getByRole('img', { name: /^Neighbours [\d.,]+\sk?W, Grid .* → Home/ }).waitFor();
-  assert.match(
-    await page
-      .getByText(/buys about/)
-      .first()
-      .innerText(),
-    /at \D*0\.24\d* or less/,
-  );
-  await page.getByRole('link', { name: 'Market' }).click();
+  await page.getByRole('img', { name: /Neighbours → Home [0.]*[1-9].*, Grid → Home/ }).waitFor();
+  const coming = page.locator('section', { hasText: 'Coming price changes' });
+  assert.match(await coming.innerText(), /Between neighbours, per kWh\s+\D*0\.290/);
+  await page.getByRole('link', { name: 'Prices' }).click();
+  await page.getByRole('heading', { name: /0\.240.* per kWh between neighbours/ }).waitFor();
   assert.match(
     await page
       .getByText(/per kWh all the time/)

@@ -40,20 +40,26 @@ const EVERY_MS = 60_000;
 
 type Terms = NonNullable<Market['terms']>[number];
 
+/** Time-of-use prices replace the flat ones, which would then mislead. */
+const hasFlatPrices = ({ tariffs }: Terms['params']): boolean =>
+  !Array.isArray(tariffs) || tariffs.length === 0;
+
 function describeChange(mechanism: string, before: Terms, { from, closed, params }: Terms) {
   const differs = (name: string): boolean =>
     JSON.stringify(params[name]) !== JSON.stringify(before.params[name]);
-  // Time-of-use prices replace the flat ones, which would then mislead.
-  const isFlat = !Array.isArray(params.tariffs) || params.tariffs.length === 0;
+  const isFlat = hasFlatPrices(params);
   const hasPrice = hasTrait(mechanism, 'sharesByMeter') && (isFlat || params.fixedPrice === true);
   const names = [
     ...(hasPrice ? (['price'] as const) : []),
     ...(isFlat ? (['retail', 'feedIn'] as const) : []),
   ];
-  const prices = (closed ? [] : names.filter(differs)).map((name) => ({
-    name: words()[name],
-    text: `${price(String(before.params[name]))} → ${price(String(params[name]))}`,
-  }));
+  const wasFlat = hasFlatPrices(before.params);
+  const prices = (closed ? [] : names.filter((name) => differs(name) || wasFlat !== isFlat)).map(
+    (name) => {
+      const old = wasFlat ? `${price(String(before.params[name]))} → ` : '';
+      return { name: words()[name], text: old + price(String(params[name])) };
+    },
+  );
   const note = closed ? words().closed : differs('tariffs') ? words().tariffs : undefined;
   return note === undefined && prices.length === 0 ? [] : [{ from, prices, note }];
 }
