@@ -91,6 +91,7 @@ test('what is pending, foreign, of another account or damaged books nothing', (t
       '',
     ],
   ];
+  assert.throws(() => bank.readFile('a,b'), { message: /^statement: no header row[^-]*$/ });
   for (const file of damaged) assert.throws(() => bank.readFile(file), { code: 'FILE_FORMAT' });
   assert.deepEqual(bank.listOpen(number), [1000n]);
 });

@@ -1,5 +1,6 @@
 // Reads a bank statement into the register: each payment once, matched where it can be.
 import { basename } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { readBytes } from '../files/read.js';
@@ -12,7 +13,7 @@ import { compactIdentifier, readIban } from './iban.js';
 import { type Homes, matchEntry } from './match.js';
 import { findRepeats, MAX_SHIFT_DAYS } from './repeats.js';
 import { readStatement } from './statement.js';
-import { findColumn, readBankTable } from './table.js';
+import { type BankTable, findColumn, readBankTable } from './table.js';
 import { cleanText, type Transaction } from './transaction.js';
 import { PAYER_IBAN_COLUMNS, PAYER_NAME_COLUMNS } from './vocabulary.js';
 
@@ -45,8 +46,19 @@ const SKIPS = {
   'not understood': 'unclear',
 } as const;
 
+/** The reader's message names the temporary file, and options that only the command has. */
+function openTable(file: string): BankTable {
+  try {
+    return readBankTable(file, {});
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    const why = error.message.replace(file, basename(file)).replace(/: name them with .*/, '');
+    throw new ProtocolError(error.code, why);
+  }
+}
+
 function readCsv({ file, currency }: ImportOptions, nowMs: number): Contents {
-  const table = readBankTable(file, {});
+  const table = openTable(file);
   const { payments, skipped } = readStatement(table, {}, { currency, decimals: 2, nowMs });
   const nameIndex = findColumn(table.names, PAYER_NAME_COLUMNS);
   const ibanIndex = table.names.findIndex((name) => PAYER_IBAN_COLUMNS.has(name));
