@@ -19,7 +19,7 @@ import { Installed } from './installed.js';
 import { hasCaddy, startProxy } from './tlsProxy.js';
 
 const PASSWORD = 'a long test password';
-const WAIT_MS = 120_000;
+const WAIT_MS = 90_000;
 const [CORRECTED, LEAVER, RETURNED] = [7, 8, 9];
 
 const installed = new Installed();
@@ -33,6 +33,7 @@ const smtp = new SMTPServer({
     stream.on('end', () => done()).resume();
   },
 });
+let nodeLog = '';
 let browser: Browser;
 let page: Page;
 let april: Record<'debit' | 'payout', files.Transfer[]>;
@@ -61,7 +62,9 @@ async function runSetUp(): Promise<string> {
   const env = { PATH: process.env.PATH, HOME: installed.dir };
   const node = spawn(process.execPath, [installed.program, 'setup', ...flags], { env });
   processes.push(node);
-  node.stderr.resume();
+  node.stderr.on('data', (text) => {
+    nodeLog += text;
+  });
   const [printed] = await Promise.race([once(node.stdout, 'data'), once(node, 'exit')]);
   node.stdout.resume();
   const link = new URL(JSON.parse(String(printed)).console);
@@ -137,6 +140,20 @@ async function checkLooks(on: Page, hashes: readonly string[]): Promise<void> {
   }
 }
 
+let hasFailed = false;
+
+/** Each step builds on the last. A failure reports what the page and the node said. */
+function step(name: string, work: () => Promise<void>): void {
+  test(name, async () => {
+    assert.ok(!hasFailed, 'an earlier step has failed');
+    await work().catch(async (cause) => {
+      hasFailed = true;
+      const shown = await page.locator('body').innerText();
+      throw new Error(`${shown.slice(0, 3000)}\n${nodeLog.slice(-3000)}`, { cause });
+    });
+  });
+}
+
 describe('a community in the browser', { skip: noBrowser }, () => {
   before(async () => {
     await new Promise<void>((resolve) => smtp.listen(0, '127.0.0.1', resolve));
@@ -150,7 +167,7 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     installed.remove();
   });
 
-  test('the first month: from the one-time link to invoices and a debit file', async () => {
+  step('the first month: from the one-time link to invoices and a debit file', async () => {
     await page.getByLabel('Your name').fill('Operator 1');
     await page.getByLabel('Password').fill(PASSWORD);
     await press('Continue');
@@ -189,7 +206,7 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     assert.match(await installed.busbar('verify', 'invoice.pdf'), /self-consistent only/);
   });
 
-  test('a statement pays the invoices once, and a returned debit reopens one', async () => {
+  step('a statement pays the invoices once, and a returned debit reopens one', async () => {
     const returned = april.debit.filter(({ iban }) => iban === files.createIban(RETURNED));
     const statement = files.formatStatement([
       ...april.debit.map((one) => ({ ...one, kind: 'debit' as const })),
@@ -207,7 +224,7 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     await see('Payments that the bank returned: 1');
   });
 
-  test('the second month: a late correction, and a member who moves out', async () => {
+  step('the second month: a late correction, and a member who moves out', async () => {
     await goTo('Members');
     await page.getByRole('link', { name: files.nameMember(LEAVER) }).click();
     await press('Moves out');
@@ -235,7 +252,7 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     assert.equal(sumCents(retry, RETURNED), files.computeCents(RETURNED, 30));
   });
 
-  test("a member's link opens their page, until it is revoked", async () => {
+  step("a member's link opens their page, until it is revoked", async () => {
     await goTo('Members');
     await page.getByRole('link', { name: files.MARKUP_NAME }).click();
     await press(/^(Show|Create) link$/);
@@ -253,7 +270,7 @@ describe('a community in the browser', { skip: noBrowser }, () => {
     await own.close();
   });
 
-  test('every view fits a phone and a wide screen, and axe finds nothing', async () => {
+  step('every view fits a phone and a wide screen, and axe finds nothing', async () => {
     const views = readdirSync('web/src/console/views');
     await checkLooks(page, [...views, 'billing/2', `members/${files.MEMBERS}`, 'explorer/block/2']);
     assert.deepEqual(faults, []);
