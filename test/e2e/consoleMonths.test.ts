@@ -62,11 +62,12 @@ async function runSetUp(): Promise<string> {
   const env = { PATH: process.env.PATH, HOME: installed.dir };
   const node = spawn(process.execPath, [installed.program, 'setup', ...flags], { env });
   processes.push(node);
-  node.stderr.on('data', (text) => {
+  const addToLog = (text: Buffer): void => {
     nodeLog += text;
-  });
+  };
+  node.stderr.on('data', addToLog);
   const [printed] = await Promise.race([once(node.stdout, 'data'), once(node, 'exit')]);
-  node.stdout.resume();
+  node.stdout.on('data', addToLog);
   const link = new URL(JSON.parse(String(printed)).console);
   if (!hasCaddy) return link.href;
   processes.push(await startProxy(installed.dir, proxyPort, link.port));
@@ -260,6 +261,7 @@ describe('a community in the browser', { skip: noBrowser }, () => {
       await page.getByRole('textbox', { name: 'Personal link' }).inputValue(),
     );
     await see('Linden & <Co>', own);
+    await own.locator('.checks[data-state=done]').waitFor();
     await own.locator('.seal.proved').first().waitFor();
     await checkLooks(own, ['']);
     await press('Revoke');
