@@ -80,10 +80,11 @@ export class Standing {
     const members = new Set([...centres, ...validators].map((one) => toHex(one.publicKey)));
     const here = new Set(this.peers().map(toHex));
     const forwarders = [...here].filter((key) => members.has(key));
+    const isStray = (key: PublicKey): boolean => this.#needs.otherChains.chainOf(key) !== undefined;
     const isReached = (key: string): boolean =>
       here.has(key) || forwarders.some((peer) => this.#needs.links.findPeersOf(peer)?.has(key));
     return validators
-      .filter((v) => !this.#isOwn(v) && !isReached(toHex(v.publicKey)))
+      .filter((v) => !this.#isOwn(v) && (isStray(v.publicKey) || !isReached(toHex(v.publicKey))))
       .map(({ name }) => name);
   }
 
