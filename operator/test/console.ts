@@ -118,7 +118,10 @@ export class TestConsole {
 export async function startTestConsole(given: Partial<NewCommunity> = {}): Promise<TestConsole> {
   const dir = join(mkdtempSync(join(tmpdir(), 'busbar-console-')), 'community');
   const { market = 'sharing' } = given;
-  const prices = market === 'sharing' ? { price: '0.10', from: '2020-01-01' } : { feedIn: '0.08', retail: '0.30' };
+  const prices =
+    market === 'sharing'
+      ? { price: '0.10', from: '2020-01-01' }
+      : { feedIn: '0.08', retail: '0.30' };
   const ports = await findFreePorts(ANY_PORTS);
   await createCommunity({
     ...{ dir, name: 'Test Community', country: 'AT', zone: 'Europe/Vienna', market, ...prices },

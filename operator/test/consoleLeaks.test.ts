@@ -1,4 +1,4 @@
-// Asks every route of the console's server as a stranger, with a link that has ended, and as another
+// Asks every route of the console as a stranger, with a link that has ended, and as another
 // member, in a community that has billed a month.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

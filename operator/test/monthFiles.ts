@@ -44,7 +44,7 @@ export function formatMemberList(): string {
   return `${[head, ...rows.map((row) => row.join())].join('\n')}\n`;
 }
 
-/** In the layout of the Austrian EDA portal. `doubled` is a member whose demand was twice as high. */
+/** In the layout of the Austrian EDA portal. The member `doubled` used twice as much. */
 export function formatReport(firstDay: string, days: number, doubled?: number): string {
   const formatRow = (label: string, format: (point: (typeof POINTS)[number]) => string): string =>
     [label, ...POINTS.map(format)].join(';');
@@ -92,11 +92,13 @@ export interface Booking extends Transfer {
 export function formatStatement(bookings: readonly Booking[]): string {
   const day = new Date().toISOString().slice(0, 10);
   const entries = bookings.map(({ kind, endToEndId, amount }) => {
-    const money = `<Amt Ccy="EUR">${amount}</Amt><CdtDbtInd>${kind === 'debit' ? 'CRDT' : 'DBIT'}</CdtDbtInd>`;
+    const direction = kind === 'debit' ? 'CRDT' : 'DBIT';
+    const money = `<Amt Ccy="EUR">${amount}</Amt><CdtDbtInd>${direction}</CdtDbtInd>`;
     const reason = kind === 'return' ? '<RtrInf><Rsn><Cd>AM04</Cd></Rsn></RtrInf>' : '';
     return `<Ntry>${money}<Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>${day}</Dt></BookgDt>
       <AcctSvcrRef>${kind}-${endToEndId}</AcctSvcrRef><BkTxCd/><NtryDtls><TxDtls>
-      <Refs><EndToEndId>${endToEndId}</EndToEndId></Refs>${money}${reason}</TxDtls></NtryDtls></Ntry>`;
+      <Refs><EndToEndId>${endToEndId}</EndToEndId></Refs>${money}${reason}
+      </TxDtls></NtryDtls></Ntry>`;
   });
   return `<?xml version="1.0" encoding="UTF-8"?>
 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
+import { after, before, test } from 'node:test';
 import { unzipSync } from 'fflate';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { SMTPServer } from 'smtp-server';
@@ -145,7 +145,7 @@ let hasFailed = false;
 
 /** Each step builds on the last. A failure reports what the page and the node said. */
 function step(name: string, work: () => Promise<void>): void {
-  test(name, async () => {
+  test(name, { skip: noBrowser }, async () => {
     assert.ok(!hasFailed, 'an earlier step has failed');
     await work().catch(async (cause) => {
       hasFailed = true;
@@ -155,126 +155,125 @@ function step(name: string, work: () => Promise<void>): void {
   });
 }
 
-describe('a community in the browser', { skip: noBrowser }, () => {
-  before(async () => {
-    await new Promise<void>((resolve) => smtp.listen(0, '127.0.0.1', resolve));
-    [browser] = await Promise.all([openBrowser(), installed.install()]);
-    page = await openPage(await runSetUp());
-  });
-  after(async () => {
-    await browser?.close();
-    for (const child of processes) if (child.kill('SIGKILL')) await once(child, 'exit');
-    smtp.close();
-    installed.remove();
-  });
+before(async () => {
+  if (noBrowser) return;
+  await new Promise<void>((resolve) => smtp.listen(0, '127.0.0.1', resolve));
+  [browser] = await Promise.all([openBrowser(), installed.install()]);
+  page = await openPage(await runSetUp());
+});
+after(async () => {
+  await browser?.close();
+  for (const child of processes) if (child.kill('SIGKILL')) await once(child, 'exit');
+  smtp.close();
+  installed.remove();
+});
 
-  step('the first month: from the one-time link to invoices and a debit file', async () => {
-    await page.getByLabel('Your name').fill('Operator 1');
-    await page.getByLabel('Password').fill(PASSWORD);
-    await press('Continue');
-    await see("Enter your community's address and bank account");
-    await goTo('Settings');
-    await fillForm(files.COMMUNITY);
-    await page.getByLabel('Encryption').selectOption('none');
-    const port = String((smtp.server.address() as AddressInfo).port);
-    await fillForm({ host: '127.0.0.1', port, from: 'office@example.org' });
+step('the first month: from the one-time link to invoices and a debit file', async () => {
+  await page.getByLabel('Your name').fill('Operator 1');
+  await page.getByLabel('Password').fill(PASSWORD);
+  await press('Continue');
+  await see("Enter your community's address and bank account");
+  await goTo('Settings');
+  await fillForm(files.COMMUNITY);
+  await page.getByLabel('Encryption').selectOption('none');
+  const port = String((smtp.server.address() as AddressInfo).port);
+  await fillForm({ host: '127.0.0.1', port, from: 'office@example.org' });
 
-    await goTo('Members');
-    await drop(/member list/, 'members.csv', files.formatMemberList());
-    await press('Import');
-    await see(`All ${files.MEMBERS}`);
-    await importReport('april.csv', files.formatReport(`${files.YEAR}-04-01`, 30));
-    await goTo('Invoices');
-    await see('30 of 30 days are complete.');
-    const debit = await billMonth('April');
-    april = { debit, payout: files.listTransfers(String(await save('Create payout file'))) };
+  await goTo('Members');
+  await drop(/member list/, 'members.csv', files.formatMemberList());
+  await press('Import');
+  await see(`All ${files.MEMBERS}`);
+  await importReport('april.csv', files.formatReport(`${files.YEAR}-04-01`, 30));
+  await goTo('Invoices');
+  await see('30 of 30 days are complete.');
+  const debit = await billMonth('April');
+  april = { debit, payout: files.listTransfers(String(await save('Create payout file'))) };
 
-    assert.equal(debit.length, files.MEMBERS);
-    for (let n = 1; n <= files.MEMBERS; n++)
-      assert.equal(sumCents(debit, n), files.computeCents(n, 30), `member ${n}`);
-    assert.equal(april.payout.length, files.PRODUCERS);
-    assert.equal(new Set(recipients).size, files.MEMBERS);
-    assert.equal(recipients.length, files.MEMBERS);
+  assert.equal(debit.length, files.MEMBERS);
+  for (let n = 1; n <= files.MEMBERS; n++)
+    assert.equal(sumCents(debit, n), files.computeCents(n, 30), `member ${n}`);
+  assert.equal(april.payout.length, files.PRODUCERS);
+  assert.equal(new Set(recipients).size, files.MEMBERS);
+  assert.equal(recipients.length, files.MEMBERS);
 
-    const pdfs = Object.values(unzipSync(await save('Download all PDFs')));
-    assert.equal(pdfs.length, files.MEMBERS + files.PRODUCERS);
-    writeFileSync(join(installed.dir, 'invoice.pdf'), pdfs.at(-1) ?? '');
-    const genesis = ['--genesis', join('busbar-community', 'genesis.json')];
-    assert.doesNotMatch(
-      await installed.busbar('verify', 'invoice.pdf', ...genesis),
-      /self-consistent/,
-    );
-    assert.match(await installed.busbar('verify', 'invoice.pdf'), /self-consistent only/);
-  });
+  const pdfs = Object.values(unzipSync(await save('Download all PDFs')));
+  assert.equal(pdfs.length, files.MEMBERS + files.PRODUCERS);
+  writeFileSync(join(installed.dir, 'invoice.pdf'), pdfs.at(-1) ?? '');
+  const genesis = ['--genesis', join('busbar-community', 'genesis.json')];
+  assert.doesNotMatch(
+    await installed.busbar('verify', 'invoice.pdf', ...genesis),
+    /self-consistent/,
+  );
+  assert.match(await installed.busbar('verify', 'invoice.pdf'), /self-consistent only/);
+});
 
-  step('a statement pays the invoices once, and a returned debit reopens one', async () => {
-    const returned = april.debit.filter(({ iban }) => iban === files.createIban(RETURNED));
-    const statement = files.formatStatement([
-      ...april.debit.map((one) => ({ ...one, kind: 'debit' as const })),
-      ...april.payout.map((one) => ({ ...one, kind: 'payout' as const })),
-      ...returned.map((one) => ({ ...one, kind: 'return' as const })),
-    ]);
-    await drop(/bank statement/, 'statement.xml', statement);
-    await see('Returned, so open again');
-    await see('Documents not yet paid: 1.');
-    await drop(/bank statement/, 'again.xml', statement);
-    await see('Read before');
-    await see('open', findRow(RETURNED));
-    await see('paid', findRow(CORRECTED));
-    await goTo('Overview');
-    await see('Payments that the bank returned: 1');
-  });
+step('a statement pays the invoices once, and a returned debit reopens one', async () => {
+  const returned = april.debit.filter(({ iban }) => iban === files.createIban(RETURNED));
+  const statement = files.formatStatement([
+    ...april.debit.map((one) => ({ ...one, kind: 'debit' as const })),
+    ...april.payout.map((one) => ({ ...one, kind: 'payout' as const })),
+    ...returned.map((one) => ({ ...one, kind: 'return' as const })),
+  ]);
+  await drop(/bank statement/, 'statement.xml', statement);
+  await see('Returned, so open again');
+  await see('Documents not yet paid: 1.');
+  await drop(/bank statement/, 'again.xml', statement);
+  await see('Read before');
+  await see('open', findRow(RETURNED));
+  await see('paid', findRow(CORRECTED));
+  await goTo('Overview');
+  await see('Payments that the bank returned: 1');
+});
 
-  step('the second month: a late correction, and a member who moves out', async () => {
-    await goTo('Members');
-    await page.getByRole('link', { name: files.nameMember(LEAVER) }).click();
-    await press('Moves out');
-    await page.getByLabel('Last day').fill(`${files.YEAR}-05-10`);
-    await page.getByLabel('Who takes over').selectOption('new');
-    await page.getByLabel('Name of the new member').fill('Member 21');
-    await press('Save');
-    await see('Moved out');
-    await importReport('late.csv', files.formatReport(`${files.YEAR}-04-10`, 1, CORRECTED));
-    await importReport('may.csv', files.formatReport(`${files.YEAR}-05-01`, 31));
-    await goTo('Invoices');
-    await see('31 of 31 days are complete.');
-    const debit = await billMonth('May');
+step('the second month: a late correction, and a member who moves out', async () => {
+  await goTo('Members');
+  await page.getByRole('link', { name: files.nameMember(LEAVER) }).click();
+  await press('Moves out');
+  await page.getByLabel('Last day').fill(`${files.YEAR}-05-10`);
+  await page.getByLabel('Who takes over').selectOption('new');
+  await page.getByLabel('Name of the new member').fill('Member 21');
+  await press('Save');
+  await see('Moved out');
+  await importReport('late.csv', files.formatReport(`${files.YEAR}-04-10`, 1, CORRECTED));
+  await importReport('may.csv', files.formatReport(`${files.YEAR}-05-01`, 31));
+  await goTo('Invoices');
+  await see('31 of 31 days are complete.');
+  const debit = await billMonth('May');
 
-    const added = files.computeCents(CORRECTED, 31) - files.computeCents(CORRECTED, 30);
-    assert.equal(sumCents(debit, CORRECTED), files.computeCents(CORRECTED, 31) + added);
-    assert.equal(sumCents(debit, LEAVER), files.computeCents(LEAVER, 10));
-    await see(/corrects 1-\d+/, findRow(CORRECTED));
-    const successor = page.getByRole('row').filter({ hasText: 'Member 21' });
-    await see(`€${(files.computeCents(LEAVER, 21) / 100).toFixed(2)}`, successor);
+  const added = files.computeCents(CORRECTED, 31) - files.computeCents(CORRECTED, 30);
+  assert.equal(sumCents(debit, CORRECTED), files.computeCents(CORRECTED, 31) + added);
+  assert.equal(sumCents(debit, LEAVER), files.computeCents(LEAVER, 10));
+  await see(/corrects 1-\d+/, findRow(CORRECTED));
+  const successor = page.getByRole('row').filter({ hasText: 'Member 21' });
+  await see(`€${(files.computeCents(LEAVER, 21) / 100).toFixed(2)}`, successor);
 
-    await goTo('Bank');
-    await see('Returned before and now tried again: 1.');
-    const retry = files.listTransfers(String(await save('Create debit file')));
-    assert.equal(sumCents(retry, RETURNED), files.computeCents(RETURNED, 30));
-  });
+  await goTo('Bank');
+  await see('Returned before and now tried again: 1.');
+  const retry = files.listTransfers(String(await save('Create debit file')));
+  assert.equal(sumCents(retry, RETURNED), files.computeCents(RETURNED, 30));
+});
 
-  step("a member's link opens their page, until it is revoked", async () => {
-    await goTo('Members');
-    await page.getByRole('link', { name: files.MARKUP_NAME }).click();
-    await press(/^(Show|Create) link$/);
-    const own = await openPage(
-      await page.getByRole('textbox', { name: 'Personal link' }).inputValue(),
-    );
-    await see('Linden & <Co>', own);
-    await own.locator('.checks[data-state=done]').waitFor();
-    await own.locator('.seal.proved').first().waitFor();
-    await checkLooks(own, ['']);
-    await press('Revoke');
-    await page.getByRole('button', { name: 'Create link' }).waitFor();
-    await own.reload();
-    await see(/link/i, own);
-    assert.equal(await own.getByText('Member 20').count(), 0);
-    await own.close();
-  });
+step("a member's link opens their page, until it is revoked", async () => {
+  await goTo('Members');
+  await page.getByRole('link', { name: files.MARKUP_NAME }).click();
+  await press(/^(Show|Create) link$/);
+  const own = await openPage(
+    await page.getByRole('textbox', { name: 'Personal link' }).inputValue(),
+  );
+  await see('Linden & <Co>', own);
+  await own.locator('.checks[data-state=done]').waitFor();
+  await own.locator('.seal.proved').first().waitFor();
+  await checkLooks(own, ['']);
+  await press('Revoke');
+  await page.getByRole('button', { name: 'Create link' }).waitFor();
+  await own.reload();
+  await see(/link/i, own);
+  assert.equal(await own.getByText('Member 20').count(), 0);
+  await own.close();
+});
 
-  step('every view fits a phone and a wide screen, and axe finds nothing', async () => {
-    const views = readdirSync('web/src/console/views');
-    await checkLooks(page, [...views, 'billing/2', `members/${files.MEMBERS}`, 'explorer/block/2']);
-    assert.deepEqual(faults, []);
-  });
+step('every view fits a phone and a wide screen, and axe finds nothing', async () => {
+  const views = readdirSync('web/src/console/views');
+  await checkLooks(page, [...views, 'billing/2', `members/${files.MEMBERS}`, 'explorer/block/2']);
+  assert.deepEqual(faults, []);
 });

@@ -4,8 +4,7 @@ import { importsOf } from './imports.js';
 import { roomOf } from './path.js';
 import type { Source } from './source.js';
 
-const ENTRY =
-  /\/(main\.tsx?|consoleWorker\.ts)$|\.d\.ts$|^rpc\/src\/client\/(client|transactions|proofs)\.ts$/;
+const ENTRY = /\/main\.tsx?$|\.d\.ts$|^rpc\/src\/client\/(client|transactions|proofs)\.ts$/;
 const TEST = /(^|\/)test\//;
 
 export function dead(sources: readonly Source[]): readonly Finding[] {

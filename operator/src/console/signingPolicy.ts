@@ -46,6 +46,6 @@ export async function checkConsoleTx(
   if (await isAllowed(client, tx as Tx)) return;
   throw new ProtocolError(
     'NOT_ALLOWED',
-    "the console cannot change validators, keys or rules: use the terminal of the centre's computer",
+    'the console cannot change validators, keys or rules: use a terminal on the centre',
   );
 }

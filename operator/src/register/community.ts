@@ -42,7 +42,7 @@ export function readCommunity(register: Register): Community {
   };
 }
 
-/** The caller has checked the values. Throws CONFLICT for a new zone once there are meter values. */
+/** The caller has checked the values. Throws CONFLICT for a new zone once values are stored. */
 export function writeCommunity(register: Register, changes: Partial<Community>): void {
   register.transact(() => {
     const community = { ...readCommunity(register), ...changes };

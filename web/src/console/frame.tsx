@@ -1,4 +1,4 @@
-// The console's frame: the community's name, the list of views, and the view that the address names.
+// The console's frame: the community's name, the list of views, and the chosen view.
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Blocks, CalendarDays, House, Landmark, Network, ReceiptText } from 'lucide-preact';

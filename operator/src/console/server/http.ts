@@ -1,4 +1,4 @@
-// The console's HTTP server: a member's page at /, the console at /console/, and their API at /api/.
+// The HTTP server of a member's page at /, of the console at /console/, and of their API at /api/.
 // Every address in the pages is relative, so a proxy may serve them below any path. Tokens travel
 // in a header and never in a cookie, so another site cannot act with them.
 import type { Readable } from 'node:stream';
@@ -9,11 +9,11 @@ import { loadOptions } from '../../../../node/src/config.js';
 import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { Page } from '../../../../rpc/src/server/page.js';
 import type { Office } from '../route.js';
-import { Jobs, UPKEEP } from './jobs.js';
+import { Jobs } from './jobs.js';
 import * as limits from './limits.js';
-import { type ConsoleSetup, describeFailure, openConsoleOffice, perform } from './perform.js';
+import { type ConsoleSetup, type LogEntry, UPKEEP } from './messages.js';
+import { describeFailure, openConsoleOffice, perform } from './perform.js';
 import { type Answer, type Caller, type Handler, Requests } from './requests.js';
-import type { LogEntry } from './thread.js';
 import { checkUploadSize, clearUploads, saveUpload } from './uploads.js';
 
 export interface ServerOptions {

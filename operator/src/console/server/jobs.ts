@@ -1,27 +1,11 @@
 // Runs long work, one job at a time, in a thread of its own, so that the console keeps answering.
-import type { Worker } from 'node:worker_threads';
+import { Worker } from 'node:worker_threads';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { createToken } from '../links.js';
 import { JOB_POLL_MS, JOB_RESULT_LIFE_MS, JOB_THREAD_IDLE_MS, MAX_WAITING_JOBS } from './limits.js';
-import { type ConsoleSetup, describeFailure, type Outcome } from './perform.js';
-import { startThread } from './thread.js';
-
-/** The console's own periodic work, which no request can name. */
-export const UPKEEP = 'console upkeep';
-
-export interface JobRequest {
-  readonly name: string;
-  readonly params: unknown;
-  readonly operator: string;
-}
-
-export interface Progress {
-  readonly step: string;
-  readonly done: number;
-  readonly total: number;
-}
-
-export type JobMessage = { readonly progress: Progress } | { readonly outcome: Outcome };
+import type { ConsoleSetup, JobMessage, JobRequest, Outcome, Progress } from './messages.js';
+import { RESOURCE_LIMITS } from './messages.js';
+import { describeFailure } from './perform.js';
 
 export interface Job {
   readonly id: string;
@@ -92,7 +76,8 @@ export class Jobs {
   }
 
   #startThread(): Worker {
-    const thread = startThread('jobs', this.#setup);
+    const options = { workerData: this.#setup, resourceLimits: RESOURCE_LIMITS };
+    const thread = new Worker(new URL('./jobWorker.js', import.meta.url), options);
     const forget = (): void => {
       if (this.#thread === thread) this.#thread = undefined;
     };

@@ -12,31 +12,8 @@ import { createActor } from '../../signing/submit.js';
 import { Download, type Office, type OperatorContext, type Route } from '../route.js';
 import { ROUTES } from '../routeTable.js';
 import { checkConsoleTx } from '../signingPolicy.js';
+import type { ConsoleSetup, Outcome } from './messages.js';
 import { findUpload } from './uploads.js';
-
-/** What a thread of the console starts with. */
-export interface ConsoleSetup {
-  /** The path of the centre's node.toml. */
-  readonly config: string;
-  /** The secret of the centre's key. No route gets it. */
-  readonly seed: Uint8Array;
-}
-
-export type Outcome =
-  | { readonly kind: 'json'; readonly text: string }
-  | {
-      readonly kind: 'file';
-      readonly name: string;
-      readonly type: string;
-      readonly bytes: Uint8Array;
-    }
-  /** `stack` is set for a bug. It goes to the log and never to the page. */
-  | {
-      readonly kind: 'failure';
-      readonly code: string;
-      readonly message: string;
-      readonly stack?: string;
-    };
 
 export const findRoute = (name: string): Route | undefined =>
   Object.hasOwn(ROUTES, name) ? (ROUTES as Readonly<Record<string, Route>>)[name] : undefined;

@@ -1,4 +1,4 @@
-// Decides who may make a request of the console's API, and carries it out (docs/operators/console.md).
+// Decides who may make a request of the console, and carries it out (docs/operators/console.md).
 import { z } from 'zod';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Member } from '../../register/members.js';
@@ -8,13 +8,8 @@ import { isPassword, listOperators, normaliseOperator, signUp } from '../operato
 import type { MemberContext, Office, Route } from '../route.js';
 import type { Job, Jobs } from './jobs.js';
 import { ATTEMPTS_IN_ALL, ATTEMPTS_PER_ADDRESS, REQUESTS_PER_MEMBER } from './limits.js';
-import {
-  createOperatorContext,
-  describeFailure,
-  findRoute,
-  type Outcome,
-  perform,
-} from './perform.js';
+import type { Outcome } from './messages.js';
+import { createOperatorContext, describeFailure, findRoute, perform } from './perform.js';
 import { Counter, type Session, Sessions } from './sessions.js';
 
 export interface Caller {

@@ -1,33 +1,16 @@
-// Starts the threads of the console. The node's own thread imports only this file, so a fault or a
+// Starts the console in a thread. The node's own thread imports only this file, so a fault or a
 // long computation in the console cannot stop or delay the chain.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { ConsoleSetup } from './perform.js';
+import { type ConsoleSetup, type LogEntry, RESOURCE_LIMITS } from './messages.js';
 
-export interface ThreadData extends ConsoleSetup {
-  readonly role: 'server' | 'jobs';
-}
-
-export interface LogEntry {
-  readonly level: 'info' | 'error';
-  readonly fields: Readonly<Record<string, string>>;
-  readonly message: string;
-}
-
-/** A small nursery keeps an idle thread small. */
-const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 8 } as const;
 const RESTART_MS = 10_000;
-
-export function startThread(role: ThreadData['role'], { config, seed }: ConsoleSetup): Worker {
-  const workerData: ThreadData = { role, config, seed };
-  const options = { workerData, resourceLimits: RESOURCE_LIMITS };
-  return new Worker(new URL('./consoleWorker.js', import.meta.url), options);
-}
 
 /** Keeps the console's server running until the process ends. */
 function superviseConsole(setup: ConsoleSetup, log: (entry: LogEntry) => void): void {
-  startThread('server', setup)
+  const options = { workerData: setup, resourceLimits: RESOURCE_LIMITS };
+  new Worker(new URL('./serverWorker.js', import.meta.url), options)
     .on('message', log)
     .on('error', ({ message: error }) =>
       log({

@@ -55,7 +55,7 @@ export async function saveUpload(
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     if (readdirSync(locateUploads(register)).length > MAX_UPLOADS) {
-      const why = `more than ${MAX_UPLOADS} files in an hour (MAX_UPLOADS): put them into a ZIP file`;
+      const why = `more than ${MAX_UPLOADS} files in an hour (MAX_UPLOADS): use a ZIP file`;
       throw new ProtocolError('TOO_LARGE', why);
     }
     const file = createWriteStream(join(folder, cleanName(name)), { mode: 0o600 });

@@ -34,12 +34,12 @@ function Remarks({ preview }: { readonly preview: Preview }): JSX.Element | null
   for (const { warnings, name, number } of rows)
     for (const kind of warnings) add(words().warnings[kind], name || number);
   if (byText.size + communityWarnings.length === 0) return null;
+  const lacking = joinWords(communityWarnings.map((kind) => words().lacks[kind]));
   return (
     <ul class="note remarks">
       {communityWarnings.length > 0 && (
         <li>
-          {words().communityLacks(joinWords(communityWarnings.map((kind) => words().lacks[kind])))}{' '}
-          <a href={hrefOf('settings')}>{words().toSettings}</a>
+          {words().communityLacks(lacking)} <a href={hrefOf('settings')}>{words().toSettings}</a>
         </li>
       )}
       {[...byText].map(([text, names]) => (

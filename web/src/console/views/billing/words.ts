@@ -104,7 +104,8 @@ export const words = wordsOf<typeof en>({
     totals: (charges, credits) => `Mitglieder zahlen ${charges}; Erzeuger erhalten ${credits}.`,
     notOver: (day) => `Der Monat lässt sich nach dem ${day} abschließen.`,
     closeHint:
-      'Abgeschlossene Rechnungen ändern sich nie. Spätere Werte führen im Folgemonat zu einer Korrektur.',
+      'Abgeschlossene Rechnungen ändern sich nie. Spätere Werte führen im Folgemonat zu einer ' +
+      'Korrektur.',
     closed: (count, date) => `${count} Belege am ${date} ausgestellt.`,
     sent: (done, all) => `${done} von ${all} versandt oder übergeben.`,
     toCollect: (debits, payouts) => `${debits} einzuziehen, ${payouts} auszuzahlen.`,
@@ -124,7 +125,8 @@ export const words = wordsOf<typeof en>({
       gap: 'Werte fehlen',
       provisional: 'Werte sind vorläufig',
       exposed:
-        'Zeitweise nahmen weniger als drei Mitglieder teil; die öffentlichen Summen zeigen ihre Werte',
+        'Zeitweise nahmen weniger als drei Mitglieder teil; die öffentlichen Summen zeigen ihre' +
+        ' Werte',
       unreconciled: 'Die Anteile des Netzbetreibers gehen nicht auf und wurden angepasst',
       recomputed: 'Die Anteile des Netzbetreibers weichen von unserer Berechnung ab',
       estimated: 'Einige Werte sind geschätzt',
@@ -144,7 +146,9 @@ export const words = wordsOf<typeof en>({
     allowProvisional: 'Vorläufige Werte abrechnen und später korrigieren',
     close: (month) => `${month} abschließen`,
     interrupted: 'Der Abschluss wurde unterbrochen. Nichts ging verloren.',
-    held: 'Der Monat ist abgeschlossen, aber die Sicherung schlug fehl. Bis eine gelingt, wird nichts versandt.',
+    held:
+      'Der Monat ist abgeschlossen, aber die Sicherung schlug fehl. Bis eine gelingt, wird ' +
+      'nichts versandt.',
     resume: 'Jetzt fertigstellen',
     sendMails: (count) => `${count} per E-Mail senden`,
     sendUncertain: (count) => `${count} ungewisse erneut senden`,

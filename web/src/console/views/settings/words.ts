@@ -42,12 +42,15 @@ const en = {
   noBackup: 'There is no backup yet.',
   backupHint: 'Busbar makes one when you close a month, and daily after changes, in this folder:',
   sameDisk:
-    'This folder is on the same disk as the data. Copy it elsewhere after each month, or set console.backups in node.toml to another disk. A backup holds the key, so it cannot be downloaded here.',
+    'This folder is on the same disk as the data. Copy it elsewhere after each month, or set ' +
+    'console.backups in node.toml to another disk. A backup holds the key, so it cannot be ' +
+    'downloaded here.',
   backUp: 'Back up now',
   pages: "Members' pages",
   reach: {
     local:
-      'Only this computer can open the pages of members. Invoices work all the same. The manual\'s page "The console" shows how to publish them.',
+      'Only this computer can open the pages of members. Invoices work all the same. The ' +
+      'manual\'s page "The console" shows how to publish them.',
     reachable: 'Members can reach their pages at:',
     unencrypted: 'The pages answer without encryption, so others in the network can read them:',
     other: 'Something other than this community answers at:',
@@ -97,12 +100,15 @@ export const words = wordsOf<typeof en>({
     noBackup: 'Es gibt noch keine Sicherung.',
     backupHint: 'Busbar sichert bei jedem Abschluss und täglich nach Änderungen in diesen Ordner:',
     sameDisk:
-      'Der Ordner liegt auf derselben Festplatte wie die Daten. Kopieren Sie ihn nach jedem Monat, oder stellen Sie console.backups in node.toml auf eine andere Platte. Eine Sicherung enthält den Schlüssel und lässt sich deshalb hier nicht herunterladen.',
+      'Der Ordner liegt auf derselben Festplatte wie die Daten. Kopieren Sie ihn nach jedem ' +
+      'Monat, oder stellen Sie console.backups in node.toml auf eine andere Platte. Eine ' +
+      'Sicherung enthält den Schlüssel und lässt sich deshalb hier nicht herunterladen.',
     backUp: 'Jetzt sichern',
     pages: 'Seiten der Mitglieder',
     reach: {
       local:
-        'Nur dieser Rechner kann die Seiten der Mitglieder öffnen. Rechnungen funktionieren trotzdem. Die Seite „The console“ im Handbuch zeigt, wie Sie sie veröffentlichen.',
+        'Nur dieser Rechner kann die Seiten der Mitglieder öffnen. Rechnungen funktionieren ' +
+        'trotzdem. Die Seite „The console“ im Handbuch zeigt, wie Sie sie veröffentlichen.',
       reachable: 'Mitglieder erreichen ihre Seiten unter:',
       unencrypted: 'Die Seiten antworten unverschlüsselt; andere im Netz können mitlesen:',
       other: 'Unter dieser Adresse antwortet nicht diese Gemeinschaft:',

@@ -1,15 +1,14 @@
-// The entry point of the console's two threads: the server, and the thread for long work.
+// The entry point of the thread for the console's long work.
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../node/src/crypto/backend.js';
 import { backUpIfDue } from '../../backups/backUp.js';
-import { type JobMessage, type JobRequest, UPKEEP } from './jobs.js';
+import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';
 import { createOperatorContext, findRoute, openConsoleOffice, perform } from './perform.js';
-import type { ThreadData } from './thread.js';
 
 const PROGRESS_EVERY_MS = 100;
 
-function serveJobs(port: MessagePort, data: ThreadData): void {
+function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
   const send = (message: JobMessage): void => port.postMessage(message);
   let reportedMs = 0;
   const onProgress = (step: string, done: number, total: number): void => {
@@ -17,7 +16,7 @@ function serveJobs(port: MessagePort, data: ThreadData): void {
     reportedMs = performance.now();
     send({ progress: { step, done, total } });
   };
-  const office = { ...openConsoleOffice(data), onProgress };
+  const office = { ...openConsoleOffice(setup), onProgress };
   const run = ({ name, params, operator }: JobRequest): unknown => {
     if (name === UPKEEP) return backUpIfDue(office);
     const route = present(findRoute(name), 'the server has found this route');
@@ -30,12 +29,6 @@ function serveJobs(port: MessagePort, data: ThreadData): void {
   });
 }
 
-const port = present(parentPort, 'this file runs in a worker thread');
-const data = workerData as ThreadData;
 // Commitments are many times faster with the native module.
 openCrypto(() => undefined);
-if (data.role === 'jobs') serveJobs(port, data);
-else {
-  const { startConsoleServer } = await import('./http.js');
-  await startConsoleServer(data, { log: (entry) => port.postMessage(entry) });
-}
+serveJobs(present(parentPort, 'this file runs in a worker thread'), workerData as ConsoleSetup);

@@ -1,0 +1,51 @@
+// What passes between the node's thread, the console's server and the thread for long work.
+
+/** What a thread of the console starts with. */
+export interface ConsoleSetup {
+  /** The path of the centre's node.toml. */
+  readonly config: string;
+  /** The secret of the centre's key. No route gets it. */
+  readonly seed: Uint8Array;
+}
+
+/** A small nursery keeps an idle thread small. */
+export const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 8 } as const;
+
+export interface LogEntry {
+  readonly level: 'info' | 'error';
+  readonly fields: Readonly<Record<string, string>>;
+  readonly message: string;
+}
+
+/** The console's own periodic work, which no request can name. */
+export const UPKEEP = 'console upkeep';
+
+export interface JobRequest {
+  readonly name: string;
+  readonly params: unknown;
+  readonly operator: string;
+}
+
+export interface Progress {
+  readonly step: string;
+  readonly done: number;
+  readonly total: number;
+}
+
+export type JobMessage = { readonly progress: Progress } | { readonly outcome: Outcome };
+
+export type Outcome =
+  | { readonly kind: 'json'; readonly text: string }
+  | {
+      readonly kind: 'file';
+      readonly name: string;
+      readonly type: string;
+      readonly bytes: Uint8Array;
+    }
+  /** `stack` is set for a bug. It goes to the log and never to the page. */
+  | {
+      readonly kind: 'failure';
+      readonly code: string;
+      readonly message: string;
+      readonly stack?: string;
+    };
