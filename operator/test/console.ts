@@ -38,6 +38,10 @@ export class TestConsole {
     this.url = url;
   }
 
+  get pid(): number | undefined {
+    return this.#node?.pid;
+  }
+
   get signInScript(): string {
     return `localStorage.setItem('busbar.console ' + location.pathname, '${this.token}')`;
   }
