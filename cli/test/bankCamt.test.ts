@@ -1,10 +1,16 @@
 // A prepaid market's bank account: the console's logic and `busbar points` issue and pay once.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
 import { referenceOf } from '../../home/src/money/reference.js';
-import { assignEntries, undoEntry } from '../../operator/src/bank/decisions.js';
+import {
+  assignEntries,
+  bookByHand,
+  undoByHand,
+  undoEntry,
+} from '../../operator/src/bank/decisions.js';
 import { listOpenItems } from '../../operator/src/bank/openItems.js';
 import {
   acceptPayoutRequests,
@@ -13,16 +19,19 @@ import {
   readChainFacts,
 } from '../../operator/src/bank/prepaid.js';
 import { createPayoutFile } from '../../operator/src/bank/sepa.js';
-import { listUnmatched } from '../../operator/src/bank/suggestions.js';
+import { listBookings, listUnmatched } from '../../operator/src/bank/suggestions.js';
 import { summariseBank } from '../../operator/src/bank/summary.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import type { Office } from '../../operator/src/console/route.js';
+import { locateRegister } from '../../operator/src/register/database.js';
 import { openCentre } from '../../operator/src/signing/submit.js';
 import { addPayer, BankAccount, listTexts, writeCamt } from '../../operator/test/bankAccount.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import * as account from '../src/commands/account.js';
 import * as points from '../src/commands/points.js';
 import { Desk } from './desk.js';
+
+const skipBackup = async (): Promise<void> => undefined;
 
 async function openMarket(t: TestContext) {
   const desk = await Desk.open(t, {
@@ -104,9 +113,9 @@ test('a requested payout is redeemed once, and is owed until the bank has paid i
   await desk.does('centre', 'points', 'payouts');
   await request('12.5');
   assert.deepEqual(await countPayoutRequests(office), { count: 1, cents: 1250n });
-  await acceptPayoutRequests(office);
+  await acceptPayoutRequests(office, skipBackup);
   bank.register.run('UPDATE bank_payouts SET isRedeemed = 0');
-  await acceptPayoutRequests(office);
+  await acceptPayoutRequests(office, skipBackup);
   assert.equal((await countPayoutRequests(office)).count, 0);
   assert.deepEqual((await desk.does('centre', 'points', 'payouts')).payouts, []);
   const { xml } = createPayoutFile(bank.register);
@@ -116,4 +125,36 @@ test('a requested payout is redeemed once, and is owed until the bank has paid i
   assert.deepEqual(listOpenItems(bank.register), []);
   assert.deepEqual(bank.read([{ amount: '12.50', text, date: '2025-05-21' }]), { returned: 1 });
   assert.equal(summariseBank(bank.register).toPayOut.cents, 1250n);
+});
+
+test('a payout that the console began is left to it, and can be paid without a file', async (t) => {
+  const { desk, bank, office } = await openMarket(t);
+  await desk.does('ann', 'points', 'transfer', desk.node.idOf('centre'), '3', '--memo', 'payout');
+  const { register } = bank;
+  await assert.rejects(acceptPayoutRequests(office, () => Promise.reject(new Error('killed'))));
+  const { folder, database } = locateRegister(desk.node.dir);
+  mkdirSync(folder);
+  register.run('VACUUM INTO ?', database);
+  assert.deepEqual((await desk.does('centre', 'points', 'payouts')).payouts, []);
+  await acceptPayoutRequests(office, skipBackup);
+  const number = listOpenItems(register)[0]?.number ?? '';
+  assert.deepEqual(bank.read([{ amount: '-3.00', text: number }]), { booked: 1 });
+  assert.deepEqual(listOpenItems(register), []);
+  undoEntry(register, 1);
+  assert.throws(() => bookByHand(register, { number, kind: 'cash', cents: 1n }), { code: 'USAGE' });
+  bookByHand(register, { number, kind: 'cash', cents: 300n });
+  assert.deepEqual(listOpenItems(register), []);
+  undoByHand(register, String(listBookings(register, number)[0]?.id));
+  assert.equal(summariseBank(register).toPayOut.cents, 300n);
+});
+
+test('a statement may come through a pipe', { skip: process.platform === 'win32' }, async (t) => {
+  const { desk, text, readGain } = await openMarket(t);
+  const [file, pipe] = [desk.node.file('statement'), desk.node.file('pipe')];
+  writeFileSync(file, `Date,Text,Amount\n2025-05-19,${text},20.00\n`);
+  execFileSync('mkfifo', [pipe]);
+  const writer = spawn('cp', [file, pipe]);
+  t.after(() => writer.kill());
+  await desk.does('centre', 'points', 'topups', pipe);
+  assert.equal(await readGain(), 20);
 });

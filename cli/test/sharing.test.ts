@@ -111,7 +111,7 @@ test('an erased member still counts in the corrections of the others', async (t)
   const shop = selectMember(register, 'M3');
   assert.throws(() => eraseMember(register, shop), /2025-03-29 on are not billed/);
   await community.close(DAY_1);
-  assert.match(eraseMember(register, shop).retained.join(), /invoice 1-0003/);
+  assert.match(eraseMember(register, shop, true).retained.join(), /invoice 1-0003/);
   assert.deepEqual(readStatus(register).pendingCorrections, []);
   community.import(...createDay(DAY_2).slice(0, 2));
   community.import({ day: DAY_1, point: 'flatC', kwh: { 12: '30' }, version: LATER });

@@ -53,7 +53,7 @@ test('after erasures, a correction leaves the intervals alone that did not chang
   const { register } = community;
   community.import(...createNoon(DAY_1, { roofG: '10', flatC: '3', shopC: '10', barnC: '0' }));
   await community.close(DAY_1);
-  for (const number of ['M3', 'M4']) eraseMember(register, selectMember(register, number));
+  for (const number of ['M3', 'M4']) eraseMember(register, selectMember(register, number), true);
   community.import(...createNoon(DAY_2, { roofG: '0', flatC: '0' }));
   // More use at night, when nothing is shared.
   const version = '2025-07-01T00:00:00Z';

@@ -6,15 +6,17 @@ import { strFromU8, unzipSync } from 'fflate';
 import { formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
 import { findBankDay } from '../src/bank/bankDays.js';
 import { cancelBatch, confirmBatch, listBatches, loadBankFile } from '../src/bank/batches.js';
-import { bookByHand } from '../src/bank/decisions.js';
+import { bookByHand, undoByHand } from '../src/bank/decisions.js';
 import { isBic, isCreditorId, readIban } from '../src/bank/iban.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../src/bank/journal.js';
 import { createReference, findReferences } from '../src/bank/reference.js';
 import { createDebitFile, createPayoutFile } from '../src/bank/sepa.js';
+import { listBookings } from '../src/bank/suggestions.js';
 import { summariseBank } from '../src/bank/summary.js';
-import { writeCommunity } from '../src/register/community.js';
+import { completeDrafts } from '../src/invoices/issue.js';
+import { readCommunity, writeCommunity } from '../src/register/community.js';
 import { addDocument, addPayer, BankAccount, listTexts } from './bankAccount.js';
-import { createLine } from './printables.js';
+import { createDocument, createLine } from './printables.js';
 
 const MARKUP = '=1+1 <b>&"Müller';
 
@@ -61,7 +63,7 @@ test('a document is in one file, until that file is cancelled', (t) => {
   const bank = new BankAccount(t);
   const { register } = bank;
   billMembers(bank);
-  assert.throws(() => createDebitFile(register, { date: '2025-05-06' }), { code: 'USAGE' });
+  assert.throws(() => createDebitFile(register, { date: '2025-05-16' }), /from 2025-05-19 on/);
   const file = createDebitFile(register, { run: 1 });
   assert.deepEqual(listTexts(file.xml, 'InstdAmt'), ['10.10', '0.20']);
   assert.deepEqual(listTexts(file.xml, 'Nm').slice(2), ['1+1 b + Mueller', 'Member M2']);
@@ -85,9 +87,9 @@ test('a document is in one file, until that file is cancelled', (t) => {
 
   cancelBatch(register, file.id);
   assert.throws(() => loadBankFile(register, file.id), { code: 'CONFLICT' });
-  const again = createDebitFile(register, { date: '2025-05-10' });
+  const again = createDebitFile(register, { date: '2025-05-24' });
   assert.deepEqual(listTexts(again.xml, 'EndToEndId'), ['1-0001.2', '1-0002.2']);
-  assert.equal(again.date, '2025-05-12');
+  assert.equal(again.date, '2025-05-26');
   confirmBatch(register, again.id, true);
   assert.deepEqual(bank.listOpen('1-0001', '1-0002'), [0n, 0n]);
   assert.throws(() => cancelBatch(register, again.id), { code: 'CONFLICT' });
@@ -111,6 +113,36 @@ test('debits need euros, a creditor identifier, and an invoice that announced th
   assert.throws(() => createDebitFile(register, options), { code: 'NOT_READY' });
   writeCommunity(register, { creditorId: 'DE98ZZZ09999999999' });
   assert.equal(createDebitFile(register, options).count, 1);
+});
+
+test('an invoice announces only a debit that a file can hold', (t) => {
+  const { register } = new BankAccount(t);
+  const day = parseDay('2025-05-05');
+  const issuing = { register, community: readCommunity(register), run: 1, day, currency: 'EUR' };
+  const others = [{ mandate: 'M_2' }, { iban: 'TR330006100519786457841326' }];
+  const means = [{}, ...others].map((details, n) => {
+    const who = { member: addPayer(register, n, details), isCorrection: false };
+    return completeDrafts(issuing, who, [createDocument({})])[0]?.payment.means;
+  });
+  assert.deepEqual(means, ['debit', 'transfer', 'transfer']);
+});
+
+test('a credit note for an unpaid invoice is set off, and not paid out', (t) => {
+  const bank = new BankAccount(t);
+  const { register } = bank;
+  const { member, number } = bank.bill(1, 500n, { mandate: '' });
+  const corrects = [{ number, date: '2025-05-05' }];
+  addDocument(register, member, { number: '2-0001', run: 2, cents: -800n, corrects });
+  assert.throws(() => createPayoutFile(register, { run: 2 }), { code: 'NOT_FOUND' });
+  const offset = { number: '2-0001', kind: 'offset' } as const;
+  assert.throws(() => bookByHand(register, offset), /cover only 5\.00/);
+  bookByHand(register, { ...offset, cents: 500n });
+  assert.deepEqual(bank.listOpen(number, '2-0001'), [0n, -300n]);
+  assert.equal(summariseBank(register).toPayOut.cents, 300n);
+  const [booking, other] = listBookings(register, '');
+  assert.deepEqual([booking?.cents, other], [500n, undefined]);
+  undoByHand(register, String(booking?.id));
+  assert.deepEqual(bank.listOpen(number, '2-0001'), [500n, -800n]);
 });
 
 const PYTHON = process.env.BUSBAR_INVOICE_PYTHON;

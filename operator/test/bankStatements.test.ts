@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import { cancelBatch, confirmBatch } from '../src/bank/batches.js';
+import { cancelBatch, confirmBatch, listBatches } from '../src/bank/batches.js';
 import { readCamt } from '../src/bank/camt.js';
 import { assignEntries, bookByHand, undoByHand, undoEntry } from '../src/bank/decisions.js';
 import { listOpenItems } from '../src/bank/openItems.js';
@@ -149,6 +149,21 @@ test('a sum settles its batch by the id, after a confirmation, or by a click', (
   assert.deepEqual(bank.listOpen(...numbers), [0n, 0n, 0n]);
   undoEntry(bank.register, entry.id);
   assert.equal(summariseBank(bank.register).inFile.cents, 5000n);
+});
+
+test("a transfer that was taken for the member's debit is not lost in the batch's sum", (t) => {
+  const { bank, numbers, reports } = collectThree(t);
+  bank.read([{ amount: '30.00', name: 'Member 3' }]);
+  assignEntries(bank.register, [1], { kind: 'document', number: '1-0003' });
+  bank.read(reports['a sum with the id'] ?? []);
+  assert.deepEqual(bank.listOpen(...numbers), [0n, 0n, -3000n]);
+});
+
+test('a debit is known by its text, wherever the bank breaks it', (t) => {
+  const { bank, reports } = collectThree(t);
+  const text = reports['single entries']?.[2]?.text?.replace('X', 'X ') ?? '';
+  bank.read([{ amount: '30.00', text }]);
+  assert.equal(listBatches(bank.register)[0]?.pending, 2);
 });
 
 test('debits that the bank never executed can be cancelled, and the others stay', (t) => {

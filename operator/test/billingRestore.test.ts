@@ -9,14 +9,17 @@ import { unzipSync } from 'fflate';
 import { SMTPServer } from 'smtp-server';
 import { findDirection, formatRows } from '../../cli/test/sharingCommunity.js';
 import { listBackups } from '../src/backups/backUp.js';
+import { listBatches } from '../src/bank/batches.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { loadOptions } from '../../node/src/config.js';
 import { listDocumentRows } from '../src/invoices/overview.js';
 import { formatLocalUrl } from '../src/office.js';
 import { importData } from '../src/register/importData.js';
+import { writeCommunity } from '../src/register/community.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
 import { finishRestore, restoreCommunity } from '../src/setup/restore.js';
+import { createIban } from './bankAccount.js';
 import { startTestConsole, TestConsole } from './console.js';
 
 const [DAY_1, DAY_2] = ['2025-03-30', '2025-03-31'];
@@ -30,8 +33,13 @@ function addMembers(site: TestConsole): Promise<void> {
   );
   writeFileSync(file, formatRows(rows, QUARTER_HOUR_MS));
   return site.useOffice(({ register }) => {
+    writeCommunity(register, { iban: createIban(9) });
     for (const [i, id] of POINTS.entries()) {
-      const details = { name: `Member ${i + 1}`, mail: `member${i + 1}@example.org` };
+      const details = {
+        name: `Member ${i + 1}`,
+        mail: `member${i + 1}@example.org`,
+        iban: createIban(i + 1),
+      };
       savePoint(register, {
         id,
         direction: findDirection(id),
@@ -71,7 +79,7 @@ async function serveMail(t: TestContext, site: TestConsole): Promise<unknown[]> 
   return recipients;
 }
 
-test('no mail leaves twice and no number is used twice, after a kill or a restore', async (t) => {
+test('no mail, number or payout is repeated after a kill or a restore', async (t) => {
   const site = await startTestConsole();
   const sites = [site];
   t.after(async () => {
@@ -100,6 +108,8 @@ test('no mail leaves twice and no number is used twice, after a kill or a restor
   assert.equal((await site.call('billing_close', {})).stage, 'released');
   const older = await keepBackup(site, 'older.backup');
   await site.call('billing_close', { month: '2025-03' });
+  const { id } = await site.call('bank_file_create', { kind: 'payout' });
+  await site.download('bank_file_download', { id });
   const newest = await keepBackup(site, 'newest.backup');
   const zip = unzipSync(await site.download('billing_zip', { run: 2 }));
   assert.deepEqual(Object.keys(zip), ['2-0001-M1.pdf', '2-0002-M2.pdf']);
@@ -119,6 +129,7 @@ test('no mail leaves twice and no number is used twice, after a kill or a restor
 
   const same = await restore(newest);
   assert.deepEqual(await readDocuments(same), issued);
+  assert.equal((await same.useOffice(({ register }) => listBatches(register))).length, 1);
   const states = await same.useOffice(({ register }) => listDocumentRows(register, { run: 2 }));
   assert.deepEqual(
     states.map(({ mail }) => mail),
@@ -127,7 +138,12 @@ test('no mail leaves twice and no number is used twice, after a kill or a restor
 
   const behind = await restore(older);
   await behind.start();
+  const payOut = () => behind.call('bank_file_create', { kind: 'payout' });
+  await assert.rejects(payOut(), /was restored/);
+  await behind.call('bank_hold_lift', {});
+  assert.equal((await payOut()).count, 1);
   await behind.call('billing_close', { month: '2025-03' });
+  await assert.rejects(payOut(), /was restored/);
   const numbers = (await behind.call('billing_documents', {})).map(({ number }) => number);
   assert.match(numbers.join(), /^1-0001,1-0002,([A-Z]{6})-2-0001,\1-2-0002$/);
   const pdf = await behind.download('billing_pdf', { number: numbers[3] ?? '' });

@@ -155,8 +155,9 @@ test('documents are exported, outlive an erasure without their proof, and expire
   const stored = listDocuments(register, { member: 2 })[0] ?? assert.fail();
   const load = async () => (await openPrinter(office, 1)).load(stored);
   assert.equal((await load()).days[0]?.sharedImportWh, 5000);
+  assert.throws(() => eraseMember(register, member), /document 1-0002 is open/);
   assert.match(
-    eraseMember(register, member).retained.join(),
+    eraseMember(register, member, true).retained.join(),
     /document 1-0002 .*1\.32 \w+ are open/,
   );
   const { days, proof } = await load();

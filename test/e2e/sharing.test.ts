@@ -127,7 +127,7 @@ test(
     const erasable = [...listForms(VALUE), Buffer.from(secret), MARKED.mail];
     await searchValidator([...erasable, MARKED.name, MARKED.point]);
     assert.ok(contains(readTree(locate('register')), listForms(VALUE)));
-    await run(['members', 'erase', MARKED.point, '--yes']);
+    await run(['members', 'erase', MARKED.point, '--yes', '--force']);
     assert.ok(!contains(readTree(locate('register')), erasable));
     assert.equal(await verifyBills('bills-after'), 3);
     assert.match(String((await run(['audit'])).unchecked), /1-0001 are erased/);

@@ -1,12 +1,20 @@
 // What the operator decides by hand: where an entry belongs, and payments outside the bank.
 import { randomUUID } from 'node:crypto';
+import { printFixed } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { referenceOf, referencesIn } from '../../../home/src/money/reference.js';
-import { bookPayment, findDocument, type StoredDocument } from '../invoices/documents.js';
+import {
+  bookPayment,
+  findDocument,
+  listDocuments,
+  type Payment,
+  type StoredDocument,
+} from '../invoices/documents.js';
+import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
-import { absCents } from './cents.js';
+import { absCents, haveSameSign } from './cents.js';
 import {
   type Entry,
   formatEntrySource,
@@ -14,10 +22,10 @@ import {
   requireEntry,
   saveOutcome,
 } from './entries.js';
-import { bookOnDocuments, planTopup } from './match.js';
+import { bookOnDocuments, payRequest, planTopup } from './match.js';
 import { matchBatch, matchOrder } from './matchOrders.js';
-import { findToday } from './openItems.js';
 import { isPending, listOrders, updateOrder } from './orders.js';
+import { hasPayoutReference } from './payoutReference.js';
 
 export type Target =
   | { readonly kind: 'document'; readonly number: string }
@@ -71,12 +79,19 @@ export function assignEntries(register: Register, ids: readonly number[], target
   });
 }
 
+/** Returns how many there were. */
+function removePayments(register: Register, source: string): number {
+  const reopen = 'UPDATE bank_payouts SET paidBy = NULL, paidDay = NULL WHERE paidBy = ?';
+  const remove = 'DELETE FROM payments WHERE source = ?';
+  return register.run(reopen, source).changes + register.run(remove, source).changes;
+}
+
 /** Before a top-up is undone, `markIssuedTopups` must have run. Throws NOT_FOUND, CONFLICT. */
 export function undoEntry(register: Register, id: number): void {
   register.transact(() => {
     if (requireEntry(register, id).state === 'issued')
       throw new ProtocolError('CONFLICT', 'the points for this top-up are issued; it stays');
-    register.run('DELETE FROM payments WHERE source = ?', formatEntrySource(id));
+    removePayments(register, formatEntrySource(id));
     for (const order of listOrders(register, 'settledBy = ?1 OR returnedBy = ?1', id)) {
       const field = order.settledBy === id ? 'settledBy' : 'returnedBy';
       updateOrder(register, order, { [field]: undefined });
@@ -85,38 +100,67 @@ export function undoEntry(register: Register, id: number): void {
   });
 }
 
-export const MANUAL_KINDS = ['cash', 'writeOff'] as const;
+export const MANUAL_KINDS = ['cash', 'writeOff', 'offset'] as const;
 export type ManualKind = (typeof MANUAL_KINDS)[number];
 
 export interface ManualPayment {
   readonly number: string;
   readonly kind: ManualKind;
-  /** Without a sign; everything that is open unless given. */
+  /** Without a sign; for a document, everything that is open unless given. */
   readonly cents?: bigint | undefined;
 }
 
-/** Throws NOT_FOUND, USAGE, and CONFLICT for a document that is settled or in a file. */
+const isInFile = (register: Register, number: string): boolean =>
+  listOrders(register, 'item = ?', number).some(isPending);
+
+/** The other side of a set-off: first what the document corrects, then the member's oldest. */
+function bookCounterparts(register: Register, stored: StoredDocument, payment: Payment): void {
+  const isCorrected = ({ document }: StoredDocument): boolean =>
+    stored.document.corrects.some(({ number }) => number === document.number);
+  const others = listDocuments(register, { member: stored.member })
+    .filter(({ openCents }) => haveSameSign(openCents, -payment.cents))
+    .filter(({ document }) => !isInFile(register, document.number))
+    .sort((a, b) => +isCorrected(b) - +isCorrected(a));
+  let rest = -payment.cents;
+  for (const { document, openCents } of others) {
+    const cents = absCents(rest) < absCents(openCents) ? rest : openCents;
+    if (cents !== 0n) bookPayment(register, { ...payment, document: document.number, cents });
+    rest -= cents;
+  }
+  if (rest === 0n) return;
+  const most = printFixed(absCents(payment.cents + rest), 2);
+  throw new ProtocolError('USAGE', `the member's other open documents cover only ${most}`);
+}
+
+/** Throws NOT_FOUND, USAGE, and CONFLICT for an item that is settled or in a file. */
 export function bookByHand(register: Register, { number, kind, cents }: ManualPayment): void {
   register.transact(() => {
-    const { openCents } = requireDocument(register, number);
-    if (openCents === 0n) throw new ProtocolError('CONFLICT', `${number} is settled already`);
-    if (listOrders(register, 'item = ?', number).some(isPending))
+    if (isInFile(register, number))
       throw new ProtocolError('CONFLICT', `${number} is in a bank file: cancel that file first`);
+    const booking = {
+      document: number,
+      day: findToday(register),
+      source: `${kind} ${randomUUID()}`,
+    };
+    if (hasPayoutReference(number)) {
+      if (kind === 'cash' && payRequest(register, { ...booking, cents: -(cents ?? 0n) })) return;
+      throw new ProtocolError('USAGE', 'a requested payout is paid once and in full');
+    }
+    const stored = requireDocument(register, number);
+    const { openCents } = stored;
+    if (openCents === 0n) throw new ProtocolError('CONFLICT', `${number} is settled already`);
     const amount = cents ?? absCents(openCents);
     if (amount <= 0n || amount > absCents(openCents))
       throw new ProtocolError('USAGE', `enter an amount up to what is open on ${number}`);
-    bookPayment(register, {
-      ...{ document: number, cents: openCents < 0n ? -amount : amount },
-      ...{ day: findToday(register), source: `${kind} ${randomUUID()}` },
-    });
+    const payment = { ...booking, cents: openCents < 0n ? -amount : amount };
+    bookPayment(register, payment);
+    if (kind === 'offset') bookCounterparts(register, stored, payment);
   });
 }
 
 /** Throws NOT_FOUND. */
 export function undoByHand(register: Register, source: string): void {
   const isManual = MANUAL_KINDS.some((kind) => source.startsWith(`${kind} `));
-  const remove = (): number =>
-    register.run('DELETE FROM payments WHERE source = ?', source).changes;
-  if (!isManual || register.transact(remove) === 0)
+  if (!isManual || register.transact(() => removePayments(register, source)) === 0)
     throw new ProtocolError('NOT_FOUND', 'there is no such manual booking');
 }

@@ -44,6 +44,7 @@ const PAYMENTS = `SELECT * FROM (
     FROM bank_orders AS o JOIN bank_batches AS b ON b.id = batch
     LEFT JOIN bank_entries AS entry ON entry.id = settledBy
     WHERE item GLOB 'PAYOUT *' AND settledBy IS NOT NULL
+  UNION ALL SELECT paidDay, cents, number, member, NULL, 'payout' FROM bank_payouts
   UNION ALL SELECT day, -o.cents, item, o.member, NULL, 'return'
     FROM bank_orders AS o JOIN bank_entries ON id = returnedBy
     WHERE item GLOB 'PAYOUT *' AND settledBy IS NOT NULL

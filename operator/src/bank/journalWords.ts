@@ -9,7 +9,7 @@ const en = {
     ...{ invoice: 'Invoice', selfBilling: 'Self-billing note', correction: 'Correction' },
     ...{ bank: 'Transfer', order: 'Debit or payout', return: 'Return', charge: 'Bank charge' },
     ...{ cash: 'Cash', writeOff: 'Write-off', topup: 'Top-up', payout: 'Payout of points' },
-    ...{ unmatched: 'Not matched', ignored: 'Other bank entry' },
+    ...{ unmatched: 'Not matched', ignored: 'Other bank entry', offset: 'Set-off' },
   },
 };
 
@@ -27,6 +27,7 @@ export const JOURNAL_WORDS: Readonly<Record<Language, typeof en>> = {
       ...{ charge: 'Bankspesen', cash: 'Barzahlung', writeOff: 'Ausbuchung', topup: 'Aufladung' },
       ...{ payout: 'Auszahlung von Guthaben', unmatched: 'Nicht zugeordnet' },
       ignored: 'Sonstiger Umsatz',
+      offset: 'Verrechnung',
     },
   },
   zh: {
@@ -38,6 +39,7 @@ export const JOURNAL_WORDS: Readonly<Record<Language, typeof en>> = {
       ...{ order: '扣款或付款', return: '退回', charge: '银行手续费', cash: '现金' },
       ...{ writeOff: '核销', topup: '充值', payout: '余额提现', unmatched: '未匹配' },
       ignored: '其他银行流水',
+      offset: '抵销',
     },
   },
 };

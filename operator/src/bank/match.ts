@@ -5,6 +5,7 @@ import {
   bookPayment,
   findDocument,
   listDocuments,
+  type Payment,
   type StoredDocument,
 } from '../invoices/documents.js';
 import type { Register } from '../register/database.js';
@@ -12,8 +13,9 @@ import { absCents, haveSameSign } from './cents.js';
 import { type Entry, type EntryReason, formatEntrySource, type Outcome } from './entries.js';
 import { findBatch, findOrder, matchBatch, matchOrder, matchOrderOfItem } from './matchOrders.js';
 import { isPending, listOrders } from './orders.js';
-import { hasPayoutReference } from './payoutReference.js';
+import { findPayoutReference, hasPayoutReference } from './payoutReference.js';
 import { findReferences } from './reference.js';
+import { IS_UNPAID_PAYOUT } from './tables.js';
 
 /** The accounts of a prepaid market's homes, as printed, by their top-up references. */
 export type Homes = ReadonlyMap<string, string>;
@@ -87,6 +89,28 @@ export function planTopup(register: Register, entry: Entry, account: string, isB
   return { state: 'due', member: member?.id, account, position, isByHand } satisfies Outcome;
 }
 
+/** Settles a requested payout that was paid without a file. Returns its member, if it was open. */
+export function payRequest(
+  register: Register,
+  { document, cents, day, source }: Payment,
+): number | undefined {
+  const where = `number = ? AND cents = ? AND isRedeemed AND ${IS_UNPAID_PAYOUT}`;
+  const sql = `SELECT member FROM bank_payouts WHERE ${where}`;
+  const member = register.get<{ member: number }>(sql, document, cents)?.member;
+  register.run(
+    `UPDATE bank_payouts SET paidBy = ?, paidDay = ? WHERE ${where}`,
+    ...[source, day, document, cents],
+  );
+  return member;
+}
+
+function matchRequest(register: Register, { id, cents, day, text }: Entry): Outcome | undefined {
+  const document = findPayoutReference(text);
+  if (document === undefined) return undefined;
+  const member = payRequest(register, { document, cents, day, source: formatEntrySource(id) });
+  return member === undefined ? undefined : { state: 'booked', member };
+}
+
 export function matchEntry(register: Register, entry: Entry, homes: Homes): Outcome {
   const order = findOrder(register, entry);
   const batch = findBatch(register, entry);
@@ -103,7 +127,8 @@ export function matchEntry(register: Register, entry: Entry, homes: Homes): Outc
   }
   const [stored, second] = named;
   const ofBatch = batch === undefined ? undefined : matchBatch(register, entry, batch);
-  if (ofBatch !== undefined) return ofBatch;
+  const ofOwn = ofBatch ?? matchRequest(register, entry);
+  if (ofOwn !== undefined) return ofOwn;
   const [account, other] = referencesIn(entry.text).flatMap((one) => homes.get(one) ?? []);
   if (other !== undefined || (account !== undefined && stored !== undefined))
     return leaveUnmatched('several');

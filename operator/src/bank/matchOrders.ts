@@ -1,13 +1,14 @@
 // Matches a bank entry with the direct debits and payouts that the community itself ordered.
+import { bookPayment, findDocument } from '../invoices/documents.js';
 import type { Register } from '../register/database.js';
 import { haveSameSign, sumCents } from './cents.js';
-import { type Entry, findEntry, type Outcome } from './entries.js';
+import { type Entry, findEntry, formatEntrySource, type Outcome } from './entries.js';
 import { BY_HAND, listOrders, type Order, updateOrder } from './orders.js';
+import { findPayoutReference } from './payoutReference.js';
 
 /** The most that a bank is believed to charge for one return. */
 const MAX_CHARGE_CENTS = 5000n;
 const END_TO_END_ID = /[A-Z0-9-]+\.\d+/g;
-const PAYOUT_NUMBER = /PAYOUT([0-9A-F]{16})/;
 
 const isUnsettled = ({ settledBy }: Order): boolean => (settledBy ?? BY_HAND) === BY_HAND;
 
@@ -19,9 +20,9 @@ export function findOrder(register: Register, entry: Entry): Order | undefined {
     const [order] = listOrders(register, 'endToEndId = ?', id);
     if (order !== undefined) return order;
   }
-  const [, payout] = PAYOUT_NUMBER.exec(text.replace(/\s+/g, '')) ?? [];
+  const payout = findPayoutReference(text);
   if (payout === undefined) return undefined;
-  return listOrders(register, 'item = ? AND NOT isCancelled', `PAYOUT ${payout}`).at(-1);
+  return listOrders(register, 'item = ? AND NOT isCancelled', payout).at(-1);
 }
 
 /** Two entries of one format that were not found to be repeats are two payments. */
@@ -53,13 +54,18 @@ export function matchOrder(register: Register, entry: Entry, order: Order): Outc
   return { state: 'returned', member };
 }
 
+/** Banks break lines anywhere. */
+const condense = (text: string): string => text.toUpperCase().replace(/\s+/g, '');
+
 /** For an entry that names only the document: the order that it executes or returns, if any. */
 export function matchOrderOfItem(register: Register, entry: Entry, item: string) {
   const where = 'item = ? AND day <= ? AND NOT isCancelled AND returnedBy IS NULL';
   const order = listOrders(register, where, item, entry.day).at(-1);
   if (order === undefined) return undefined;
   // Banks repeat an order's text, or at least the id of its file; a member's transfer has neither.
-  const isOrdered = entry.text.includes(order.text) || findBatch(register, entry) === order.batch;
+  const isOrdered =
+    condense(entry.text).includes(condense(order.text)) ||
+    findBatch(register, entry) === order.batch;
   const fits = haveSameSign(entry.cents, order.cents) ? isOrdered : entry.isReturn;
   return fits ? matchOrder(register, entry, order) : undefined;
 }
@@ -72,10 +78,23 @@ export function findBatch(register: Register, { batchId, endToEndId, text }: Ent
 }
 
 /** The orders that an entry of this amount stands for: all, or all that the bank did not reject. */
-export function findOrdersOfSum(register: Register, batch: number, cents: bigint) {
+function findOrdersOfSum(register: Register, batch: number, cents: bigint) {
   const all = listOrders(register, 'batch = ?', batch);
   const accepted = all.filter(({ returnedBy }) => returnedBy === undefined);
   return [all, accepted, accepted.filter(isUnsettled)].find((some) => sumCents(some) === cents);
+}
+
+/**
+ * A statement shows an order singly or in a sum, never both. So an entry of the same format that
+ * was taken for this order was a transfer of the member, who has now paid twice.
+ */
+function separateTransfer(register: Register, sum: Entry, order: Order): void {
+  const other = findEntry(register, order.settledBy ?? BY_HAND);
+  if (other?.format !== sum.format || other.reason === 'batch') return;
+  if (other.endToEndId === order.endToEndId || !findDocument(register, order.item)) return;
+  updateOrder(register, order, { settledBy: sum.id });
+  const { id, cents, day } = other;
+  bookPayment(register, { document: order.item, cents, day, source: formatEntrySource(id) });
 }
 
 /** Undefined if the entry's amount is not that of the batch. */
@@ -84,7 +103,10 @@ export function matchBatch(register: Register, entry: Entry, batch: number): Out
   if (orders === undefined) return undefined;
   const unsettled = orders.filter(isUnsettled);
   for (const order of unsettled) updateOrder(register, order, { settledBy: entry.id });
-  if (unsettled.length > 0) return { state: 'booked', reason: 'batch' };
+  if (unsettled.length > 0) {
+    for (const order of orders) separateTransfer(register, entry, order);
+    return { state: 'booked', reason: 'batch' };
+  }
   const first = findEntry(register, orders[0]?.settledBy ?? BY_HAND);
   return first?.format === entry.format
     ? { state: 'unmatched', reason: 'paid' }

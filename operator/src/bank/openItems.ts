@@ -1,17 +1,15 @@
 // What members owe and are owed: documents that are not settled and payouts that homes requested,
 // each with the reason, if any, why it cannot go into a bank file.
-import { isSEPACountry } from 'ibantools';
-import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
+import { formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { computeState, IS_RELEASED, OPEN_CENTS } from '../invoices/documents.js';
-import { readCommunity } from '../register/community.js';
+import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { haveSameSign } from './cents.js';
 import { findEntry } from './entries.js';
+import { findHindrance, type Hindrance } from './hindrance.js';
 import { isPending, listOrders, type Order } from './orders.js';
-
-/** `transfer`: the invoice asked for a transfer, so a debit may come on top of one. */
-export type Hindrance = 'currency' | 'erased' | 'iban' | 'notSepa' | 'mandate' | 'transfer';
+import { IS_UNPAID_PAYOUT } from './tables.js';
 
 export interface OpenItem {
   /** Of the document, or PAYOUT and 16 characters. */
@@ -34,25 +32,6 @@ export interface OpenItem {
   /** The bank's reason for a return, such as AM04; may be empty. */
   readonly returnCode: string;
   readonly hindrance: Hindrance | undefined;
-}
-
-export const findToday = (register: Register): number =>
-  findLocalDay(readCommunity(register).zone, register.now());
-
-const MANDATE = /^(?!\/)(?!.*\/\/)[A-Za-z0-9+?/:().,' -]{1,35}(?<!\/)$/;
-
-function findHindrance(
-  { cents, currency }: Pick<OpenItem, 'cents' | 'currency'>,
-  member: Member | undefined,
-  today: string,
-): Hindrance | undefined {
-  if (currency !== 'EUR') return 'currency';
-  if (member === undefined) return 'erased';
-  if (member.iban === '') return 'iban';
-  if (!isSEPACountry(member.iban.slice(0, 2))) return 'notSepa';
-  const { mandate, mandateDate } = member;
-  const hasMandate = MANDATE.test(mandate) && mandateDate !== '' && mandateDate <= today;
-  return cents > 0n && !hasMandate ? 'mandate' : undefined;
 }
 
 type Debt = Omit<OpenItem, 'ageDays' | 'returnCode'>;
@@ -104,8 +83,8 @@ function listPayoutDebts(register: Register, members: Members, today: string): D
   const rows = register.all<
     Pick<Debt, 'number' | 'member' | 'cents' | 'currency'> & { day: number }
   >(
-    `SELECT number, member, cents, currency, day FROM bank_payouts WHERE isRedeemed AND number
-     NOT IN (SELECT item FROM bank_orders WHERE settledBy IS NOT NULL AND returnedBy IS NULL)`,
+    `SELECT number, member, cents, currency, day FROM bank_payouts
+     WHERE isRedeemed AND ${IS_UNPAID_PAYOUT}`,
   );
   return rows.map(({ day, ...row }) => {
     const member = members.get(row.member);
@@ -118,6 +97,18 @@ function listPayoutDebts(register: Register, members: Members, today: string): D
   });
 }
 
+function holdUnpaidCredits(register: Register, items: readonly OpenItem[]): OpenItem[] {
+  const unpaid = items.filter(({ cents, state }) => cents > 0n && state !== 'inFile');
+  const rows = register.all<{ document: string }>(
+    'SELECT document FROM document_corrections WHERE corrected IN (SELECT value FROM json_each(?))',
+    JSON.stringify(unpaid.map(({ number }) => number)),
+  );
+  const held = new Set(rows.map(({ document }) => document));
+  return items.map((item) =>
+    item.cents < 0n && held.has(item.number) ? { ...item, hindrance: 'unpaid' } : item,
+  );
+}
+
 /** Oldest first. */
 export function listOpenItems(register: Register, run?: number): OpenItem[] {
   const todayDay = findToday(register);
@@ -126,12 +117,12 @@ export function listOpenItems(register: Register, run?: number): OpenItem[] {
   const debts = [
     ...listDocumentDebts(register, members, today),
     ...listPayoutDebts(register, members, today),
-  ].filter((debt) => run === undefined || debt.run === run);
+  ];
   const ofDebts = 'item IN (SELECT value FROM json_each(?)) AND NOT isCancelled';
   const byItem = new Map<string, Order[]>(debts.map(({ number }) => [number, []]));
   for (const order of listOrders(register, ofDebts, JSON.stringify([...byItem.keys()])))
     byItem.get(order.item)?.push(order);
-  return debts.map((debt) => {
+  const items = debts.map((debt): OpenItem => {
     const orders = byItem.get(debt.number) ?? [];
     const last = orders.at(-1);
     const returnedBy = last && haveSameSign(last.cents, debt.cents) ? last.returnedBy : undefined;
@@ -144,4 +135,5 @@ export function listOpenItems(register: Register, run?: number): OpenItem[] {
       ageDays: todayDay - parseDay(debt.date),
     };
   });
+  return holdUnpaidCredits(register, items).filter((item) => run === undefined || item.run === run);
 }

@@ -8,5 +8,10 @@ export const formatPayoutReference = (requestId: Uint8Array): string =>
   `PAYOUT ${toHex(requestId.subarray(0, ID_BYTES)).toUpperCase()}`;
 
 /** Banks break lines anywhere, so white space is ignored. */
+export function findPayoutReference(text: string): string | undefined {
+  const [, id] = /PAYOUT([0-9A-F]{16})/.exec(text.toUpperCase().replace(/\s+/g, '')) ?? [];
+  return id && `PAYOUT ${id}`;
+}
+
 export const hasPayoutReference = (text: string): boolean =>
-  /PAYOUT[0-9A-F]{16}/i.test(text.replace(/\s+/g, ''));
+  findPayoutReference(text) !== undefined;

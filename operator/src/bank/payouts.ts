@@ -11,7 +11,9 @@ import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { referenceOf } from '../../../home/src/money/reference.js';
 import { type Account, accountsOf, pagesOf } from '../connection/allPages.js';
 import { asText } from '../files/csvOut.js';
+import { findRegisterDir } from '../members/meterBook.js';
 import { printFound, printJson, printLine } from '../print.js';
+import { hasRegister, useRegister } from '../register/register.js';
 import { type Actor, bytesOf, openCentre, type SubmitOptions } from '../signing/submit.js';
 import { writeText } from '../files/write.js';
 import { findPayers, type Payer, type PayerOptions } from './payers.js';
@@ -61,7 +63,10 @@ export async function redeemPayouts(options: PayoutOptions): Promise<void> {
   const requests = await findRequests(actor.client, sinceMs);
   const audit = await readAudit(actor.client, sinceMs);
   const rows = new Map<PointChange, ListedPayout>();
-  for (const { change, home } of requests)
+  const accepted = await listAcceptedPayouts(options);
+  for (const { change, home } of requests) {
+    const reference = formatPayoutReference(bytesOf(change.reference));
+    if (accepted.has(reference)) continue;
     rows.set(change, {
       account: home.account,
       ...choosePayee(
@@ -69,9 +74,10 @@ export async function redeemPayouts(options: PayoutOptions): Promise<void> {
         members.get(home.account) ?? home.organisation,
       ),
       amount: printMinimal(change.amount, actor.scale.money),
-      reference: formatPayoutReference(bytesOf(change.reference)),
+      reference,
       state: audit.times.has(formatKey(change)) ? 'redeemed before' : 'open',
     });
+  }
   if (options.dryRun === true) return printPayouts(actor, [...rows.values()], options);
   // Redeem nothing unless the list can be written.
   if (out !== undefined) writeText(out, 'name,iban,amount,reference,account\n', { flag: 'wx' });
@@ -89,6 +95,16 @@ export async function redeemPayouts(options: PayoutOptions): Promise<void> {
     const redeemed = [...rows.values()].filter(({ state }) => state === 'redeemed');
     printPayouts(actor, redeemed, options);
   }
+}
+
+/** The console pays these, even if it was interrupted before it redeemed their points. */
+async function listAcceptedPayouts(options: SubmitOptions): Promise<ReadonlySet<string>> {
+  const dir = findRegisterDir(options);
+  if (dir === undefined || !hasRegister(dir)) return new Set();
+  const rows = await useRegister(dir, (register) =>
+    register.all<{ number: string }>('SELECT number FROM bank_payouts'),
+  );
+  return new Set(rows.map(({ number }) => number));
 }
 
 function choosePayee(

@@ -10,12 +10,12 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import { accountsOf } from '../connection/allPages.js';
 import type { Office } from '../console/route.js';
+import { findToday } from '../register/community.js';
 import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../signing/submit.js';
 import { type Entry, listEntries } from './entries.js';
 import { identifyPayments } from './identity.js';
 import type { ImportOptions } from './importStatement.js';
-import { findToday } from './openItems.js';
 import { formatPayoutReference } from './payoutReference.js';
 import { findRequests } from './payouts.js';
 import {
@@ -124,16 +124,24 @@ async function findOpenRequests(office: Office) {
 export const countPayoutRequests = async (office: Office): Promise<Tally> =>
   tally((await findOpenRequests(office)).open);
 
-/** Redeems the points of requested payouts, which makes them open items for a payout file. */
-export async function acceptPayoutRequests(office: Office): Promise<Tally> {
+/**
+ * Redeems the points of requested payouts, which makes them open items for a payout file. `backUp`
+ * runs before that: a restored register would take a redemption that it lacks as paid.
+ */
+export async function acceptPayoutRequests(
+  office: Office,
+  backUp: () => Promise<unknown>,
+): Promise<Tally> {
   const { register } = office;
   const { actor, audit, open } = await findOpenRequests(office);
   const [day, { currency }] = [findToday(register), actor.parameters.money];
   register.transact(() => {
-    const sql = 'INSERT OR IGNORE INTO bank_payouts VALUES (?, ?, ?, ?, ?, 0)';
+    const sql = `INSERT OR IGNORE INTO bank_payouts (number, member, cents, day, currency)
+      VALUES (?, ?, ?, ?, ?)`;
     for (const { number, member, cents } of open)
       register.run(sql, number, member, cents, day, currency);
   });
+  await backUp();
   const markRedeemed = ({ reference }: PointChange): void => {
     const sql = 'UPDATE bank_payouts SET isRedeemed = 1 WHERE number = ?';
     register.transact(() => register.run(sql, formatPayoutReference(bytesOf(reference))));

@@ -3,15 +3,16 @@
 import { randomBytes } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
-import { readCommunity } from '../register/community.js';
+import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 import { findBankDay } from './bankDays.js';
 import { type BankFile, loadBankFile } from './batches.js';
 import { compactIdentifier, isBic, isCreditorId, readIban } from './iban.js';
-import { findToday, listOpenItems, type OpenItem } from './openItems.js';
+import { listOpenItems, type OpenItem } from './openItems.js';
 import { listOrders } from './orders.js';
 import { type AccountHolder, type BatchKind, toSepaName, toSepaText } from './pain.js';
+import { areFilesHeld } from './restoreHold.js';
 
 export interface FileOptions {
   /** Only the documents of this run; otherwise everything that is open. */
@@ -28,9 +29,10 @@ export interface FilePlan {
   readonly leftOut: readonly OpenItem[];
   /** What the community's settings lack. */
   readonly missing: readonly ('iban' | 'creditorId')[];
+  /** The register was restored, and the operator has not yet compared it with the bank account. */
+  readonly isHeld: boolean;
+  /** No debit comes before the due date, which its invoice has announced. */
   readonly earliestDate: string;
-  /** For debits the latest due date, which is the date that the invoices announce. */
-  readonly date: string;
 }
 
 /** Guards against a mistyped year. Many banks accept less. */
@@ -59,12 +61,18 @@ export function planFile(register: Register, kind: BatchKind, options: FileOptio
       ...(readIban(iban) === undefined ? (['iban'] as const) : []),
       ...(isDebit && !isCreditorId(creditorId) ? (['creditorId'] as const) : []),
     ],
-    earliestDate: formatDay(earliest),
-    date: formatDay(findBankDay(dueDays.reduce((a, b) => Math.max(a, b), earliest))),
+    isHeld: areFilesHeld(register),
+    earliestDate: formatDay(findBankDay(dueDays.reduce((a, b) => Math.max(a, b), earliest))),
   };
 }
 
-function checkPlan({ items, leftOut, missing }: FilePlan, kind: BatchKind): void {
+function checkPlan({ items, leftOut, missing, isHeld }: FilePlan, kind: BatchKind): void {
+  if (isHeld)
+    throw new ProtocolError(
+      'NOT_READY',
+      'the community was restored from a backup, which may lack payments and bank files: compare ' +
+        'the open items with the bank account, and confirm that in the Bank view',
+    );
   const foreign = leftOut.find(({ hindrance }) => hindrance === 'currency');
   if (items.length === 0 && foreign !== undefined)
     throw new ProtocolError(
@@ -82,14 +90,14 @@ function checkPlan({ items, leftOut, missing }: FilePlan, kind: BatchKind): void
     throw new ProtocolError(
       'NOT_FOUND',
       `there is nothing to ${kind === 'debit' ? 'collect' : 'pay out'}: every open item is in a ` +
-        'file already, or its member lacks bank details',
+        'file already, or is left out',
     );
   const large = items.find(({ cents }) => cents > MAX_CENTS || -cents > MAX_CENTS);
   if (large !== undefined)
     throw new ProtocolError('TOO_LARGE', `${large.number} is above the largest SEPA amount`);
 }
 
-function chooseDay(plan: FilePlan, date = plan.date): number {
+function chooseDay(plan: FilePlan, date = plan.earliestDate): number {
   const [day, earliest] = [parseDay(date), parseDay(plan.earliestDate)];
   if (day >= earliest && day <= earliest + MAX_DAYS_AHEAD) return findBankDay(day);
   throw new ProtocolError('USAGE', `choose a date within a year from ${plan.earliestDate} on`);

@@ -106,16 +106,21 @@ export function listBookings(register: Register, search: string): Booking[] {
          iif(reason = 'batch', 'batch', state) AS state,
          iif(reason = 'batch', '', coalesce(
            (SELECT group_concat(document, ', ') FROM payments WHERE source = 'bank ' || entries.id),
+           (SELECT number FROM bank_payouts WHERE paidBy = 'bank ' || entries.id),
            (SELECT item FROM bank_orders WHERE settledBy = entries.id),
            (SELECT item FROM bank_orders WHERE returnedBy = entries.id), '')) AS numbers
        FROM bank_entries AS entries LEFT JOIN members ON members.id = member
        WHERE state != 'unmatched'
        UNION ALL
-       SELECT source, payments.day, cents, coalesce(members.name, ''),
-         substr(source, 1, instr(source, ' ') - 1), document
+       SELECT source, payments.day, max(cents), coalesce(members.name, ''),
+         substr(source, 1, instr(source, ' ') - 1), group_concat(document, ', ')
        FROM payments JOIN documents ON documents.number = document
          LEFT JOIN members ON members.id = member
-       WHERE source GLOB 'cash *' OR source GLOB 'writeOff *'
+       WHERE source GLOB 'cash *' OR source GLOB 'writeOff *' OR source GLOB 'offset *'
+       GROUP BY source
+       UNION ALL
+       SELECT paidBy, paidDay, cents, members.name, 'cash', bank_payouts.number
+       FROM bank_payouts JOIN members ON members.id = member WHERE paidBy GLOB 'cash *'
      ) WHERE ?1 = '' OR instr(lower(name || ' ' || numbers), lower(?1)) > 0
      ORDER BY day DESC, id DESC LIMIT ?2`,
     ...[search, MAX_BOOKINGS],

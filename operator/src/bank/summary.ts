@@ -3,6 +3,7 @@ import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
 import { absCents, sumCents } from './cents.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
+import { areFilesHeld } from './restoreHold.js';
 
 export interface Tally {
   readonly count: number;
@@ -23,12 +24,14 @@ export interface BankSummary {
   readonly inFile: Tally;
   readonly returned: Tally;
   readonly overdue: Tally;
-  /** The last three are of the whole community, also when a run is given. */
+  /** This and the following are of the whole community, also when a run is given. */
   readonly unmatched: number;
   /** Top-ups whose points are not yet issued. */
   readonly toIssue: Tally;
   /** The day of the latest entry of any statement. */
   readonly lastEntryDate: string | undefined;
+  /** After a restore, no file is created until the operator has checked the open items. */
+  readonly isHeld: boolean;
 }
 
 export const tally = (rows: readonly { readonly cents: bigint }[]): Tally => ({
@@ -55,5 +58,6 @@ export function summariseBank(register: Register, run?: number): BankSummary {
     unmatched: entries?.unmatched ?? 0,
     toIssue: tally(register.all("SELECT cents FROM bank_entries WHERE state = 'due'")),
     lastEntryDate: entries?.day === undefined ? undefined : formatDay(entries.day),
+    isHeld: areFilesHeld(register),
   };
 }

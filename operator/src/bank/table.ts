@@ -66,9 +66,13 @@ const createRefusal = (file: string, why: string, line?: number): ProtocolError 
     ? new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file })
     : new ProtocolError('FILE_FORMAT', `${file}:${line}: ${why}`, { file, line });
 
-/** Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */
-export function readBankTable(file: string, options: ColumnOptions): BankTable {
-  const { text } = decodeText(readBytes(file, MAX_BANK_STATEMENT_BYTES), file);
+/** A pipe can be read only once, hence `bytes`. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */
+export function readBankTable(
+  file: string,
+  options: ColumnOptions,
+  bytes = readBytes(file, MAX_BANK_STATEMENT_BYTES),
+): BankTable {
+  const { text } = decodeText(bytes, file);
   if (/^\s*(<|OFXHEADER|:20:|\{1:)/.test(text))
     throw createRefusal(file, 'this is XML (camt), OFX or MT940: export the statement as CSV');
   for (const separator of SEPARATORS) {

@@ -5,12 +5,13 @@ import type { Register } from '../register/database.js';
 import type { Obstacle, RegisterExtension } from '../register/extension.js';
 import type { Member } from '../register/members.js';
 
-// Ids are never used again, because `payments` and the orders name entries by them.
+// Ids are never used again, because `payments` and the orders name entries by them. `paidBy` is
+// the source, as in `payments`, of a requested payout that was paid without a file.
 const FIRST_SCHEMA = `
 CREATE TABLE bank_batches (
   id INTEGER PRIMARY KEY AUTOINCREMENT, messageId TEXT NOT NULL UNIQUE, kind TEXT NOT NULL,
   createdMs INTEGER NOT NULL, day INTEGER NOT NULL, community TEXT NOT NULL,
-  isCancelled INTEGER NOT NULL DEFAULT 0
+  isCancelled INTEGER NOT NULL DEFAULT 0, isBackedUp INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 CREATE TABLE bank_orders (
   endToEndId TEXT PRIMARY KEY, batch INTEGER NOT NULL REFERENCES bank_batches ON DELETE CASCADE,
@@ -34,10 +35,14 @@ CREATE INDEX bank_entries_by_day ON bank_entries (day);
 CREATE INDEX bank_entries_by_state ON bank_entries (state);
 CREATE TABLE bank_payouts (
   number TEXT PRIMARY KEY, member INTEGER NOT NULL, cents INTEGER NOT NULL, day INTEGER NOT NULL,
-  currency TEXT NOT NULL, isRedeemed INTEGER NOT NULL DEFAULT 0
+  currency TEXT NOT NULL, isRedeemed INTEGER NOT NULL DEFAULT 0, paidBy TEXT, paidDay INTEGER
 ) STRICT;
 CREATE INDEX payments_by_source ON payments (source);
 `;
+
+/** SQL for a row of `bank_payouts`. */
+export const IS_UNPAID_PAYOUT = `paidBy IS NULL AND number NOT IN
+  (SELECT item FROM bank_orders WHERE settledBy IS NOT NULL AND returnedBy IS NULL)`;
 
 /** Unmatched entries have no member yet. The parameters are the member's id, IBAN and name. */
 const OF_MEMBER = `member = ?1 OR (member IS NULL AND
@@ -50,8 +55,7 @@ function listObstacles(register: Register, { id }: Member): Obstacle[] {
       JOIN bank_batches ON id = batch
       WHERE member = ? AND NOT isCancelled AND settledBy IS NULL AND returnedBy IS NULL`,
     'the points for a top-up are not yet issued': "bank_entries WHERE member = ? AND state = 'due'",
-    'a requested payout is not yet paid': `bank_payouts WHERE member = ? AND number NOT IN
-      (SELECT item FROM bank_orders WHERE settledBy IS NOT NULL AND returnedBy IS NULL)`,
+    'a requested payout is not yet paid': `bank_payouts WHERE member = ? AND ${IS_UNPAID_PAYOUT}`,
   };
   return Object.entries(checks)
     .filter(([, rows]) => register.get(`SELECT 1 FROM ${rows}`, id) !== undefined)

@@ -24,7 +24,7 @@ import {
   type SpanWish,
 } from '../invoices/span.js';
 import { readMeterBook } from '../members/meterBook.js';
-import { readCommunity } from '../register/community.js';
+import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { addMember, listMembers } from '../register/members.js';
 import { type Books, collectBooks } from './collect.js';
@@ -119,9 +119,6 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
   }
   return { ...collected, currency, issued, findings, newMembers };
 }
-
-const findToday = (register: Register): number =>
-  findLocalDay(readCommunity(register).zone, register.now());
 
 /** Stores nothing. Throws USAGE, NOT_SUPPORTED. */
 export async function rehearsePrepaidRun(office: Reader, wish: SpanWish): Promise<Rehearsal> {

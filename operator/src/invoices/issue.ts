@@ -3,7 +3,9 @@ import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
+import { findHindrance } from '../bank/hindrance.js';
 import { createReference } from '../bank/reference.js';
+import { renewHold } from '../bank/restoreHold.js';
 import { type Community, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import type { Member } from '../register/members.js';
@@ -44,10 +46,11 @@ function computeArrears({ register, run }: Issuing, member: Member): bigint {
   return largest(BigInt(register.get<{ cents?: number }>(sql, member.id, run)?.cents ?? 0), 0n);
 }
 
-function selectMeans({ community, currency }: Issuing, member: Member, dueCents: bigint) {
+/** A debit is announced only if a debit file can take it. */
+function selectMeans({ community, currency, day }: Issuing, member: Member, dueCents: bigint) {
   if (dueCents <= 0n) return dueCents === 0n ? 'none' : 'payout';
-  const needed = [member.iban, member.mandate, member.mandateDate, community.creditorId];
-  return currency === 'EUR' && !needed.includes('') ? 'debit' : 'transfer';
+  const hindrance = findHindrance({ cents: dueCents, currency }, member, formatDay(day));
+  return hindrance === undefined && community.creditorId !== '' ? 'debit' : 'transfer';
 }
 
 /** Arrears appear on the first document only, and not on a correction. */
@@ -102,6 +105,7 @@ export function saveRunDocuments(
   }
   const { zone, footer } = readCommunity(register);
   saveDocumentRun(register, { ...run, zone, footer });
+  renewHold(register, run.lastDay);
   for (const { member, documents } of issued)
     for (const document of documents) saveDocument(register, member.id, document);
 }

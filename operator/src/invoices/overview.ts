@@ -1,7 +1,7 @@
 // Issued documents and their runs as lists for the console. They read no document in full.
 import { sumOf } from '../../../core/src/amount.js';
-import { findLocalDay, formatDay } from '../../../rpc/src/sharing/calendar.js';
-import { readCommunity } from '../register/community.js';
+import { formatDay } from '../../../rpc/src/sharing/calendar.js';
+import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { computeState, type DocumentState, OPEN_CENTS } from './documents.js';
 import type { BillingDocument } from './model.js';
@@ -99,7 +99,7 @@ export function listDocumentRows(register: Register, filter: RowFilter = {}): Do
   const fields = (['run', 'member'] as const).filter((field) => filter[field] !== undefined);
   const open = filter.isOpen === true ? `${OPEN_CENTS} != 0` : '1';
   const where = [open, ...fields.map((field) => `${field} = ?`)].join(' AND ');
-  const today = formatDay(findLocalDay(readCommunity(register).zone, register.now()));
+  const today = formatDay(findToday(register));
   return register
     .all<Row>(`${SELECT} WHERE ${where} ORDER BY id`, ...fields.map((field) => filter[field]))
     .map((row) => convertRow(row, today));

@@ -1,6 +1,7 @@
 // Billing runs of any market, and the series of their numbers (docs/operators/invoices.md).
 import { randomInt } from 'node:crypto';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { holdFiles } from '../bank/restoreHold.js';
 import type { Register } from '../register/database.js';
 
 /**
@@ -85,6 +86,7 @@ export function recordRestore(register: Register): void {
     );
     releaseRuns(register, listHeldRuns(register));
     markMailsUncertain(register);
+    holdFiles(register);
   });
 }
 

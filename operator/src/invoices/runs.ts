@@ -1,12 +1,12 @@
 // Previews and closes billing runs in either kind of community (docs/operators/invoices.md).
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import { findLocalDay, formatDay } from '../../../rpc/src/sharing/calendar.js';
+import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import { backUpCommunity } from '../backups/backUp.js';
 import { closePrepaidRun, findFirstUnbilledDay, rehearsePrepaidRun } from '../billing/run.js';
 import type { Parameters } from '../connection/client.js';
 import type { Office } from '../console/route.js';
-import { findLogo, readCommunity } from '../register/community.js';
+import { findLogo, findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { openBooks } from '../sharing/books.js';
 import { type CloseOptions, closeRun } from '../sharing/close.js';
@@ -41,7 +41,7 @@ const findInterrupted = (register: Register): number | undefined =>
 
 export async function readBillingStatus({ register, client }: Reader): Promise<BillingStatus> {
   const parameters = await client.call('chain_parameters', {});
-  const today = findLocalDay(readCommunity(register).zone, register.now());
+  const today = findToday(register);
   const describeMonth = (firstDay: number): BillingStatus['next'] => {
     const [from, lastDay] = [formatDay(firstDay), findMonthEnd(firstDay)];
     return { month: from.slice(0, -3), from, to: formatDay(lastDay), isOver: lastDay < today };

@@ -2,7 +2,7 @@
 import { printFixed } from '../../../core/src/decimal.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
-import type { RegisterExtension } from '../register/extension.js';
+import type { Obstacle, RegisterExtension } from '../register/extension.js';
 import type { Member } from '../register/members.js';
 import { listDocuments } from './documents.js';
 
@@ -63,9 +63,16 @@ const listRetained = (register: Register, { id: member }: Member): string[] =>
     return `document ${number} of ${date}, with name, address and any bank details${open}`;
   });
 
+/** An erasure deletes the bank details and the mail address that an open document needs. */
+const listObstacles = (register: Register, { id: member }: Member): Obstacle[] =>
+  listDocuments(register, { member, includesHeld: true })
+    .filter(({ openCents }) => openCents !== 0n)
+    .map(({ document }) => ({ reason: `document ${document.number} is open`, canForce: true }));
+
 export const DOCUMENT_TABLES: RegisterExtension = {
   name: 'documents',
   migrations: [FIRST_SCHEMA],
+  listObstacles,
   exportMember,
   eraseMember: listRetained,
   applyRetention(register, { invoicesBeforeDay }) {

@@ -1,4 +1,5 @@
 // Who the community is on its invoices, bank files and pages, in any market.
+import { findLocalDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
 import type { Register } from './database.js';
 import { findSettings, writeSettings } from './settings.js';
@@ -41,6 +42,10 @@ export function readCommunity(register: Register): Community {
     ...(settings && { name: settings.community, zone: settings.zone }),
   };
 }
+
+/** In the community's time zone, as days since 1970-01-01. */
+export const findToday = (register: Register): number =>
+  findLocalDay(readCommunity(register).zone, register.now());
 
 /** The caller has checked the values. Throws CONFLICT for a new zone once values are stored. */
 export function writeCommunity(register: Register, changes: Partial<Community>): void {

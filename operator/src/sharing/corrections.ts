@@ -252,13 +252,15 @@ export function prepareCorrections(
       const { lines } = subtractInvoices([pair]);
       return lines.some(({ cents }) => cents !== 0n) ? [{ ...pair, run, invoice }] : [];
     });
-    if (pairs.length === 0) return undefined;
+    const amounts = subtractInvoices(pairs);
+    // Changes to two runs can cancel, and a bill without a document would skip a number.
+    if (amounts.lines.length + amounts.vatLines.length === 0) return undefined;
     const remarks = pairs.map(({ run, invoice }) => {
       const days = `${formatDay(run.firstDay)} to ${formatDay(run.lastDay)}`;
       const what =
         invoice === undefined ? `the days ${days}` : `invoice ${invoice.number} (${days})`;
       return `Corrects ${what}, because meter values or a point's holder changed afterwards.`;
     });
-    return { amounts: subtractInvoices(pairs), remarks, corrected: pairs };
+    return { amounts, remarks, corrected: pairs };
   };
 }

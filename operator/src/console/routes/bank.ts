@@ -1,6 +1,7 @@
 // The Bank view: open items, files for the bank, statements and the journal.
 import { z } from 'zod';
-import { cancelBatch, confirmBatch, listBatches, loadBankFile } from '../../bank/batches.js';
+import { backUpCommunity } from '../../backups/backUp.js';
+import { cancelBatch, confirmBatch, listBatches } from '../../bank/batches.js';
 import {
   assignEntries,
   bookByHand,
@@ -9,6 +10,7 @@ import {
   undoEntry,
 } from '../../bank/decisions.js';
 import { requireEntry } from '../../bank/entries.js';
+import { handOutBankFile } from '../../bank/handOut.js';
 import { importStatement } from '../../bank/importStatement.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
 import { listOpenItems } from '../../bank/openItems.js';
@@ -19,6 +21,7 @@ import {
   markIssuedTopups,
   readChainFacts,
 } from '../../bank/prepaid.js';
+import { liftHold } from '../../bank/restoreHold.js';
 import { createDebitFile, createPayoutFile, planFile } from '../../bank/sepa.js';
 import { listBookings, listUnmatched } from '../../bank/suggestions.js';
 import { summariseBank, tally } from '../../bank/summary.js';
@@ -28,6 +31,7 @@ import { Download, defineAction, defineQuery } from '../route.js';
 const id = z.int().min(0);
 const day = z.iso.date();
 const number = z.string().regex(/^[A-Z0-9-]{1,20}$/);
+const item = z.union([number, z.string().regex(/^PAYOUT [0-9A-F]{16}$/)]);
 const noParams = z.strictObject({});
 const ofRun = z.strictObject({ run: id.optional() });
 const ofFile = ofRun.extend({
@@ -77,8 +81,9 @@ export const bankRoutes = {
   bank_file_download: defineAction({
     params: z.strictObject({ id }),
     describe: (params) => `file ${params.id}`,
-    run({ register }, params) {
-      const { name, xml } = loadBankFile(register, params.id);
+    isLong: true,
+    async run(office, params) {
+      const { name, xml } = await handOutBankFile(office, params.id);
       return new Download(name, 'application/xml', Buffer.from(xml));
     },
   }),
@@ -91,6 +96,12 @@ export const bankRoutes = {
     params: z.strictObject({ id, isExecuted: z.boolean() }),
     describe: (params) => `file ${params.id}, executed: ${params.isExecuted}`,
     run: ({ register }, params) => confirmBatch(register, params.id, params.isExecuted),
+  }),
+  bank_hold_lift: defineAction({
+    params: noParams,
+    describe: () => '',
+    needsPassword: true,
+    run: ({ register }) => liftHold(register),
   }),
   bank_import: defineAction({
     params: z.strictObject({ upload: z.string().max(100) }),
@@ -115,7 +126,11 @@ export const bankRoutes = {
     run: ({ register }, params) => assignEntries(register, params.entries, params.target),
   }),
   bank_settle: defineAction({
-    params: z.strictObject({ number, kind: z.enum(MANUAL_KINDS), cents: z.bigint().optional() }),
+    params: z.strictObject({
+      number: item,
+      kind: z.enum(MANUAL_KINDS),
+      cents: z.bigint().optional(),
+    }),
     describe: (params) => `${params.number}, ${params.kind}, ${params.cents ?? 'all'}`,
     run: ({ register }, params) => bookByHand(register, params),
   }),
@@ -153,7 +168,7 @@ export const bankRoutes = {
     describe: () => '',
     needsPassword: true,
     isLong: true,
-    run: acceptPayoutRequests,
+    run: (office) => acceptPayoutRequests(office, () => backUpCommunity(office)),
   }),
   bank_journal: defineAction({
     params: z.strictObject({

@@ -14,6 +14,7 @@ const words = wordsOf({
     ...{ numbers: 'Invoice', state: 'State', amount: 'Amount', mistake: 'Mistake', undo: 'Undo' },
     ...{ booked: 'booked', returned: 'returned', duplicate: 'reported twice', due: 'to credit' },
     ...{ issued: 'top-up', ignored: 'ignored', cash: 'cash', writeOff: 'written off' },
+    offset: 'set off',
     ...{
       batch: 'whole file',
       empty: 'No payment found. They appear here once you drop a statement.',
@@ -30,7 +31,7 @@ const words = wordsOf({
     },
     ...{ booked: 'gebucht', returned: 'zurückgebucht', duplicate: 'doppelt gemeldet' },
     ...{ due: 'gutzuschreiben', issued: 'Aufladung', ignored: 'ignoriert', cash: 'bar' },
-    ...{ writeOff: 'ausgebucht', batch: 'ganze Datei' },
+    ...{ writeOff: 'ausgebucht', batch: 'ganze Datei', offset: 'verrechnet' },
     empty: 'Keine Zahlung gefunden. Zahlungen erscheinen hier, sobald Sie einen Auszug ablegen.',
   },
   zh: {
@@ -43,7 +44,7 @@ const words = wordsOf({
       issued: '充值',
       ignored: '已忽略',
     },
-    ...{ cash: '现金', writeOff: '已核销', batch: '整个文件' },
+    ...{ cash: '现金', writeOff: '已核销', batch: '整个文件', offset: '已抵销' },
     empty: '未找到款项。导入对账单后，款项会显示在这里。',
   },
 });
@@ -51,7 +52,7 @@ const words = wordsOf({
 type Booking = ResultOf<'bank_bookings'>[number];
 
 function State({ state }: Booking): JSX.Element {
-  const calm = ['booked', 'issued', 'cash', 'batch'].includes(state) ? 'good' : 'open';
+  const calm = ['booked', 'issued', 'cash', 'offset', 'batch'].includes(state) ? 'good' : 'open';
   return <Badge tone={state === 'returned' ? 'alarm' : calm}>{words()[state]}</Badge>;
 }
 

@@ -28,6 +28,11 @@ const words = wordsOf({
     nothing: 'There is nothing to collect or pay out.',
     requests: (n: number) => `requested by members as payouts (${n})`,
     accept: 'Accept the requests',
+    restored:
+      'The community was restored from a backup, which may lack later payments and bank files. ' +
+      'Drop all statements since the backup, assign what did not match, and look for waiting ' +
+      'orders in your online banking. Otherwise money could be collected or paid twice.',
+    checked: 'The open items are correct',
   },
   de: {
     debit: (n: number) => `mit ${n} ${n === 1 ? 'Lastschrift' : 'Lastschriften'} einzuziehen`,
@@ -44,6 +49,12 @@ const words = wordsOf({
     nothing: 'Es gibt nichts einzuziehen oder auszuzahlen.',
     requests: (n: number) => `von Mitgliedern zur Auszahlung angefordert (${n})`,
     accept: 'Anforderungen annehmen',
+    restored:
+      'Die Gemeinschaft wurde aus einer Sicherung wiederhergestellt. Spätere Zahlungen und ' +
+      'Bankdateien können fehlen. Legen Sie alle Auszüge seit der Sicherung ab, ordnen Sie den ' +
+      'Rest zu und prüfen Sie wartende Aufträge im Online-Banking. Sonst könnte Geld doppelt ' +
+      'eingezogen oder ausgezahlt werden.',
+    checked: 'Die offenen Posten stimmen',
   },
   zh: {
     debit: (n: number) => `待扣款，共 ${n} 笔`,
@@ -60,6 +71,10 @@ const words = wordsOf({
     nothing: '目前没有需要扣款或付款的款项。',
     requests: (n: number) => `成员申请提现，共 ${n} 笔`,
     accept: '接受申请',
+    restored:
+      '社区已从备份恢复，可能缺少之后的收付款和银行文件。请导入备份之后的所有对账单，' +
+      '指定未匹配的款项，并在网上银行查看待执行的指令，以免重复扣款或付款。',
+    checked: '未结款项已核对无误',
   },
 });
 
@@ -104,9 +119,9 @@ function NewFile({ kind, run }: RunProps & { readonly kind: Kind }): JSX.Element
   if (plan === undefined) return query.failure ? <Notice of={query} /> : <div />;
   if (plan.count + plan.leftOut.length === 0) return <Notice of={action} />;
   const create = ({ date }: Readonly<Record<string, string>>): void =>
-    void action.run(async () => {
+    void action.run(async (show) => {
       const { id } = await call('bank_file_create', { ...params, date });
-      await download('bank_file_download', { id });
+      await download('bank_file_download', { id }, show);
     });
   return (
     <div class="bank-block">
@@ -116,12 +131,10 @@ function NewFile({ kind, run }: RunProps & { readonly kind: Kind }): JSX.Element
         </p>
       )}
       {plan.retries > 0 && <p class="small quiet">{words().retries(plan.retries)}</p>}
-      {kind === 'debit' && plan.unsent > 0 && (
-        <p class="small quiet">{words().unsent(plan.unsent)}</p>
-      )}
+      {kind === 'debit' && plan.unsent > 0 && <p class="note">{words().unsent(plan.unsent)}</p>}
       {plan.count > 0 && plan.missing.length > 0 && <Missing plan={plan} />}
-      {plan.count > 0 && plan.missing.length === 0 && (
-        <Form key={plan.date} onSubmit={create}>
+      {plan.count > 0 && plan.missing.length === 0 && !plan.isHeld && (
+        <Form key={plan.earliestDate} onSubmit={create}>
           <div class="bank-form">
             <Field label={words().date[kind]}>
               <input
@@ -129,7 +142,7 @@ function NewFile({ kind, run }: RunProps & { readonly kind: Kind }): JSX.Element
                 name="date"
                 required
                 min={plan.earliestDate}
-                defaultValue={plan.date}
+                defaultValue={plan.earliestDate}
               />
             </Field>
             <button type="submit" disabled={action.isBusy}>
@@ -175,10 +188,29 @@ function Requests(): JSX.Element | null {
   );
 }
 
+function RestoreHold({ run }: RunProps): JSX.Element | null {
+  const { data } = useQuery('bank_summary', { run });
+  const action = useAction();
+  if (!data?.isHeld || data.receivable.count + data.payable.count === 0) return null;
+  const lift = (): void => void action.run(() => call('bank_hold_lift', {}));
+  return (
+    <div class="bank-block">
+      <p class="note">{words().restored}</p>
+      <div class="actions">
+        <button type="button" disabled={action.isBusy} onClick={lift}>
+          {words().checked}
+        </button>
+      </div>
+      <Notice of={action} />
+    </div>
+  );
+}
+
 export function Collect({ run }: RunProps): JSX.Element {
   return (
     <>
       <div class="bank-blocks">
+        <RestoreHold run={run} />
         {run === undefined && session.value?.isSharing === false && <Requests />}
         <NewFile kind="debit" run={run} />
         <NewFile kind="payout" run={run} />

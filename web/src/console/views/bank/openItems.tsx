@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Sheet } from '../../../kit/sheet.js';
 import { wordsOf } from '../../../show/language.js';
-import { call, type ResultOf } from '../../kit/api.js';
+import { call, type ParamsOf, type ResultOf } from '../../kit/api.js';
 import { Badge, type Column, Field, Form, Table } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
@@ -24,6 +24,7 @@ const words = wordsOf({
     ...{ open: 'open', overdue: 'overdue', inFile: 'in a file', returned: 'returned' },
     ...{ payable: 'to pay out', settle: 'Settle', how: 'How', sum: 'Amount', book: 'Book' },
     ...{ cash: 'Paid in cash', writeOff: 'Written off', all: 'Show all' },
+    offset: "Set off against the member's other documents",
     ...{ empty: 'Nothing is open. Invoices appear here once a month is closed.' },
     ...{ none: 'Nothing open fits this search.', total: 'in all' },
     undo: 'You can undo this under Payments. A write-off does not change the invoice or its VAT.',
@@ -36,6 +37,7 @@ const words = wordsOf({
     ...{ returned: 'zurückgebucht', payable: 'auszuzahlen', settle: 'Begleichen', how: 'Wie' },
     ...{ sum: 'Betrag', book: 'Buchen', cash: 'Bar bezahlt', writeOff: 'Ausgebucht' },
     ...{ all: 'Alle anzeigen', none: 'Nichts Offenes passt zu dieser Suche.', total: 'insgesamt' },
+    offset: 'Mit anderen Belegen des Mitglieds verrechnet',
     empty: 'Nichts ist offen. Rechnungen erscheinen hier, sobald ein Monat abgeschlossen ist.',
     undo: 'Unter Zahlungen lässt sich das zurücknehmen. Ausbuchen ändert weder Rechnung noch USt.',
     days: (n: number) => `${n} ${n === 1 ? 'Tag' : 'Tage'}`,
@@ -60,6 +62,7 @@ const words = wordsOf({
     ...{ sum: '金额', book: '入账', cash: '现金支付', writeOff: '核销', all: '显示全部' },
     ...{ empty: '没有未结款项。月度结算后，账单会显示在这里。', none: '没有符合条件的未结款项。' },
     ...{ total: '合计', undo: '可在“收付款”中撤销。核销不会改变账单及其增值税。' },
+    offset: '与该成员的其他单据抵销',
     days: (n: number) => `${n} 天`,
   },
 });
@@ -83,6 +86,14 @@ function groupByMember(items: readonly Item[]): Row[] {
     });
 }
 
+type Kind = ParamsOf<'bank_settle'>['kind'];
+
+/** The first is proposed. */
+function listKinds({ run, hindrance }: Item): Kind[] {
+  if (run === undefined) return ['cash'];
+  return hindrance === 'unpaid' ? ['offset', 'cash', 'writeOff'] : ['cash', 'writeOff', 'offset'];
+}
+
 function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () => void }) {
   const action = useAction();
   const digits = String(item.cents < 0n ? -item.cents : item.cents).padStart(3, '0');
@@ -91,7 +102,7 @@ function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () =
     void action.run(async () => {
       const [whole = '', fraction = ''] = amount.split(/[.,]/);
       const cents = BigInt(whole + fraction.padEnd(2, '0'));
-      await call('bank_settle', { number: item.number, kind: kind as 'cash' | 'writeOff', cents });
+      await call('bank_settle', { number: item.number, kind: kind as Kind, cents });
       onClose();
     });
   return (
@@ -99,8 +110,11 @@ function Settle({ item, onClose }: { readonly item: Item; readonly onClose: () =
       <Form onSubmit={book}>
         <Field label={words().how}>
           <select name="kind">
-            <option value="cash">{words().cash}</option>
-            <option value="writeOff">{words().writeOff}</option>
+            {listKinds(item).map((kind) => (
+              <option key={kind} value={kind}>
+                {words()[kind]}
+              </option>
+            ))}
           </select>
         </Field>
         <Field label={words().sum} hint={words().undo}>
@@ -150,8 +164,7 @@ const Name = ({ name, isFirst, totalCents }: Row): JSX.Element => (
 function listColumns(onSettle: (item: Item) => void): Column<Row>[] {
   const w = words();
   const offerSettling = (item: Row): JSX.Element | false =>
-    item.state !== 'inFile' &&
-    item.run !== undefined && (
+    item.state !== 'inFile' && (
       <button type="button" class="soft" onClick={() => onSettle(item)}>
         {w.settle}
       </button>

@@ -9,15 +9,18 @@ export const hindranceWords = wordsOf({
       mandate: 'no valid mandate',
       transfer: 'pays by transfer',
     },
+    unpaid: 'corrects an unpaid invoice',
   },
   de: {
     ...{ currency: 'nicht in Euro', erased: 'Mitglied gelöscht', iban: 'keine IBAN' },
     ...{ notSepa: 'Konto außerhalb von SEPA', mandate: 'kein gültiges Mandat' },
     transfer: 'zahlt per Überweisung',
+    unpaid: 'korrigiert eine unbezahlte Rechnung',
   },
   zh: {
     ...{ currency: '非欧元', erased: '成员已删除', iban: '没有 IBAN' },
     ...{ notSepa: '账户不在 SEPA 区', mandate: '没有有效的扣款授权', transfer: '自行转账' },
+    unpaid: '所更正的账单尚未支付',
   },
 });
 
