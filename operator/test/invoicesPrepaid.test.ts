@@ -12,6 +12,7 @@ import { listDocuments } from '../src/invoices/documents.js';
 import { openPrinter } from '../src/invoices/printable.js';
 import { closeBilling, previewBilling, readBillingStatus } from '../src/invoices/runs.js';
 import { releaseRuns } from '../src/invoices/runTable.js';
+import { eraseMember } from '../src/register/erase.js';
 import { addMember, listMembers } from '../src/register/members.js';
 import { openRegister } from '../src/register/register.js';
 
@@ -72,6 +73,8 @@ test('a prepaid run deducts the points, and charges the fee by days', async (t) 
   assert.deepEqual([hasFee(NAMES[3] ?? ''), hasFee('Heir')], [false, true], 'the day of a move');
   const { proof, days } = await (await openPrinter(office, 1)).load(all[2] ?? assert.fail());
   assert.deepEqual([proof?.kind, days[0]?.sharedImportWh], ['statement', 120_000]);
+  const member = listMembers(register)[0] ?? assert.fail();
+  assert.throws(() => eraseMember(register, member), /from 1970-01-02 on are not billed/);
 });
 
 test("fee-for-part-of-month: books invoices names and charges a member's own days", async (t) => {

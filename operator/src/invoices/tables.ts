@@ -4,7 +4,9 @@ import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
 import type { Obstacle, RegisterExtension } from '../register/extension.js';
 import type { Member } from '../register/members.js';
+import { findSettings } from '../register/settings.js';
 import { listDocuments } from './documents.js';
+import { listDocumentRuns } from './runTable.js';
 
 // Documents have no foreign key: the law has them kept after their member is erased. The columns
 // between `reference` and `data` repeat what sums over all runs need of `data`.
@@ -63,11 +65,25 @@ const listRetained = (register: Register, { id: member }: Member): string[] =>
     return `document ${number} of ${date}, with name, address and any bank details${open}`;
   });
 
+/** A close of a prepaid market needs the name of every home that had energy on its days. */
+function findUnbilledDay(register: Register, { id: member, account }: Member): string | undefined {
+  const last = listDocumentRuns(register).at(-1);
+  if (account === '' || last === undefined || findSettings(register) !== undefined)
+    return undefined;
+  const billedTo = listDocuments(register, { member, includesHeld: true }).at(-1)?.document.to;
+  const hasLeft = billedTo !== undefined && billedTo < formatDay(last.lastDay);
+  return hasLeft ? undefined : formatDay(last.lastDay + 1);
+}
+
 /** An erasure deletes the bank details and the mail address that an open document needs. */
-const listObstacles = (register: Register, { id: member }: Member): Obstacle[] =>
-  listDocuments(register, { member, includesHeld: true })
+function listObstacles(register: Register, member: Member): Obstacle[] {
+  const day = findUnbilledDay(register, member);
+  const reasons = listDocuments(register, { member: member.id, includesHeld: true })
     .filter(({ openCents }) => openCents !== 0n)
-    .map(({ document }) => ({ reason: `document ${document.number} is open`, canForce: true }));
+    .map(({ document }) => `document ${document.number} is open`);
+  if (day !== undefined) reasons.push(`the days from ${day} on are not billed yet`);
+  return reasons.map((reason) => ({ reason, canForce: true }));
+}
 
 export const DOCUMENT_TABLES: RegisterExtension = {
   name: 'documents',
