@@ -60,6 +60,7 @@ for (const [names, cells, homes] of [
   ['Berg HT;Berg NT;Max;Berg gas;Total load', '1;2;4;8;7', ['Berg 2 6 0', 'Max 2 8 0']],
   ['Grandeur;Unité;Valeur', 'PROD;W;1000', ['a 2 0 0.5']],
   ['Einspeisung;Qualität EG;Eigendeckung erneuerbare Energie', '1;;1', ['a 2 0 2']],
+  ['Solar and Sons load', '1', ['Solar and Sons 2 2 0']],
   ['T4;T5', '1;2', ['T4 2 2 0', 'T5 2 4 0']],
 ] as const)
   test(`columns: ${names}`, () =>
@@ -68,6 +69,10 @@ for (const [names, cells, homes] of [
 for (const [names, cells, message] of [
   ['Lieferung kWh', '1', /could be load or generation.*--columns "pv=Lieferung kWh"/],
   ['Einspeisung kWh;Leistung kW', '1;4', /"Leistung kW" could be load or generation/],
+  ['generation or consumption', '1', /could be load or generation/],
+  ['Bezug bzw. Einspeisung (kWh)', '1', /could be load or generation/],
+  ['Roof 7 PV generation & grid import', '1', /could be load or generation/],
+  ['发电量或用电量', '1', /could be load or generation/],
   ['PV;Unknown', '1;1', /"PV" found, but no load column.*--columns/],
   ['Low load;Berg load', '1;1', /could be one home or two.*--columns/],
   ['Dach Einspeisung Nord', '1', /could be a home or generation.*--columns/],

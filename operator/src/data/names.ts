@@ -1,7 +1,7 @@
 // What the name of a column says: what it holds, in which unit, and of which home. Knows the
 // common names in English, German, French, Dutch and Chinese; what it does not know it leaves to
 // the reader.
-import { findMeaning, type Part } from './vocabulary.js';
+import { findMeaning, joinsDirections, type Part } from './vocabulary.js';
 
 /** `date`, `time`: halves of a stamp, or a whole one. `value`: an energy, taken as load. */
 export type Role =
@@ -126,11 +126,18 @@ export function readName(cell: string): ColumnName {
   if (role !== undefined) return { text, role, unit, rest: '', part: tariff };
   const meaning = findMeaning(plain(bare.replace(INNER_UNIT, '')).split(' '));
   if (meaning !== undefined) return { text, unit, rest: '', ...meaning };
+  if (namesBothDirections(bare)) return { text, role: 'unclear', unit, rest: '' };
   const part = partOf(bare);
   // "Haus W" is a home, "load W" a power.
   if (part.role === undefined && / w$/i.test(text))
     return { text, unit: undefined, ...partOf(text) };
   return { text, unit, ...part };
+}
+
+function namesBothDirections(name: string): boolean {
+  const chinese = name.split(/或者?|[和与及]/).map((part) => ROLE_OF.get(plain(part)));
+  if (chinese.includes('load') && chinese.includes('pv')) return true;
+  return joinsDirections(plain(name.replace(/[&+|,]/g, ' $& ')).split(' '));
 }
 
 /** "H01 load", "PV Haus Süd": the first or last words say what of the home it is. */

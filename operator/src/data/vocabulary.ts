@@ -84,6 +84,23 @@ export function findMeaning(words: readonly string[]): Meaning | undefined {
   return { role, part, isTotal: hasAny(words, TOTAL), isRegister: hasAny(words, REGISTER) };
 }
 
+const CONJUNCTIONS = createSet('or and oder und bzw ou et en o y e vs versus minus plus & + | ,');
+
+/** As in "generation or consumption". "Solar and Sons load" is the load of a home. */
+export function joinsDirections(words: readonly string[]): boolean {
+  const listKnown = (some: readonly string[]): readonly string[] => {
+    const end = some.findIndex((word) => !hasAny([word], ...KNOWN));
+    return end < 0 ? some : some.slice(0, end);
+  };
+  const areOpposite = (a: readonly string[], b: readonly string[]): boolean =>
+    hasAny(a, IMPORTED, CONSUMED) && hasAny(b, EXPORTED, PRODUCED);
+  return words.some((word, i) => {
+    if (!CONJUNCTIONS.has(word)) return false;
+    const [left, right] = [listKnown(words.slice(0, i).reverse()), listKnown(words.slice(i + 1))];
+    return areOpposite(left, right) || areOpposite(right, left);
+  });
+}
+
 const SAYS_LOAD = /verbrauch|bezug|consum|consomm|soutirage|afname|verbruik|offtake/;
 const SAYS_PV = /einspeis|erzeug|rucklief|feed ?in|injecti|teruglever|generation|production/;
 
