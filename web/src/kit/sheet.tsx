@@ -14,10 +14,12 @@ const words = wordsOf({
 interface SheetProps {
   readonly title: string;
   readonly onClose: () => void;
+  /** A click beside it, such as the end of selecting text, then does not close it. */
+  readonly staysOpen?: boolean;
   readonly children: ComponentChildren;
 }
 
-export function Sheet({ title, onClose, children }: SheetProps) {
+export function Sheet({ title, onClose, staysOpen, children }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -25,7 +27,7 @@ export function Sheet({ title, onClose, children }: SheetProps) {
       ref={dialog}
       aria-label={title}
       onClose={onClose}
-      onClick={({ target }) => target === dialog.current && dialog.current?.close()}
+      onClick={({ target }) => !staysOpen && target === dialog.current && dialog.current?.close()}
     >
       <div class="top">
         <h2>{title}</h2>

@@ -54,14 +54,23 @@ export function Input(props: InputProps): JSX.Element {
   );
 }
 
-interface SelectProps extends Pick<InputProps, 'label' | 'name' | 'value' | 'hint'> {
+interface SelectProps extends Pick<InputProps, 'label' | 'name' | 'value' | 'hint' | 'isRequired'> {
   /** The text of each value. */
   readonly options: Readonly<Record<string, string>>;
 }
 
-export const Select = ({ label, name, value, hint, options }: SelectProps): JSX.Element => (
+/** A required one begins empty, so that nobody submits its first option by mistake. */
+export const Select = ({
+  label,
+  name,
+  value,
+  hint,
+  options,
+  isRequired = false,
+}: SelectProps): JSX.Element => (
   <Field label={label} hint={hint}>
-    <select name={name}>
+    <select name={name} required={isRequired}>
+      {isRequired && <option value="">–</option>}
       {Object.entries(options).map(([option, text]) => (
         <option key={option} value={option} selected={option === value}>
           {text}
@@ -92,7 +101,7 @@ export function FormSheet(props: FormSheetProps): JSX.Element {
       if ((await onSubmit(values, onProgress)) !== false) onClose();
     });
   return (
-    <Sheet title={title} onClose={onClose}>
+    <Sheet title={title} onClose={onClose} staysOpen>
       <Form onSubmit={submit}>
         {children}
         <div class="sheet-foot">

@@ -39,7 +39,12 @@ export function useQuery<Name extends RouteName>(
     };
     call(name, params, (progress) => update({ isBusy: true, progress })).then(
       (data) => update({ isBusy: false, data }),
-      (error) => update({ isBusy: false, data: undefined, failure: toFailure(error) }),
+      (error) => {
+        const failure = toFailure(error);
+        // A form whose save did not reach the server must stay, with all that was typed.
+        const isKept = failure.code === 'RPC_UNREACHABLE';
+        update({ isBusy: false, failure, ...(!isKept && { data: undefined }) });
+      },
     );
     return () => {
       isWanted = false;

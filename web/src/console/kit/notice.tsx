@@ -17,6 +17,7 @@ const words = wordsOf({
     PASSWORD_NEEDED: 'This step needs your password. Nothing was changed.',
     RPC_LIMIT: 'There were too many attempts. Please wait and try again.',
     RPC_UNREACHABLE: 'Busbar does not respond. Check that it is running, then try again.',
+    STORE_WRITE: 'Busbar could not save this. Check that its disk has free space.',
     other: 'This step failed.',
   },
   de: {
@@ -33,6 +34,7 @@ const words = wordsOf({
     RPC_LIMIT: 'Zu viele Versuche. Bitte warten Sie und versuchen Sie es dann erneut.',
     RPC_UNREACHABLE:
       'Busbar antwortet nicht. Prüfen Sie, ob es läuft, und versuchen Sie es erneut.',
+    STORE_WRITE: 'Busbar konnte nicht speichern. Prüfen Sie den freien Speicherplatz.',
     other: 'Dieser Schritt ist fehlgeschlagen.',
   },
   zh: {
@@ -48,6 +50,7 @@ const words = wordsOf({
     PASSWORD_NEEDED: '此步骤需要您的密码。未作任何更改。',
     RPC_LIMIT: '尝试次数过多，请稍后再试。',
     RPC_UNREACHABLE: 'Busbar 没有响应。请确认它正在运行，然后重试。',
+    STORE_WRITE: 'Busbar 无法保存。请检查磁盘是否还有可用空间。',
     other: '此步骤未能完成。',
   },
 });

@@ -94,6 +94,7 @@ function createControls({ reading, column }: Outcome) {
         <Select
           name="kind"
           label={text.holds(column)}
+          isRequired
           options={{ load: consumption, pv: generation }}
         />
       ),
@@ -170,7 +171,12 @@ export function AssignSheet({ point, onAssigned, onClose }: AssignSheetProps): J
       isDisabled={members.length === 0}
       onSubmit={assign}
     >
-      <Select name="member" label={words().member} options={Object.fromEntries(options)} />
+      <Select
+        name="member"
+        label={words().member}
+        options={Object.fromEntries(options)}
+        isRequired
+      />
       <Input name="from" label={memberWords().fields.from} type="date" />
       <p class="note">{words().adds}</p>
     </FormSheet>

@@ -84,7 +84,7 @@ export function InviteSheet(props: { name?: string; onClose: () => void }): JSX.
   };
   if (made !== undefined)
     return (
-      <Sheet title={words().ready(made.name)} onClose={onClose}>
+      <Sheet title={words().ready(made.name)} onClose={onClose} staysOpen>
         <p>{words().only(formatTime(made.expiresMs))}</p>
         <div class="handover">
           <QrCode text={made.text.toUpperCase()} label={words().ready(made.name)} />

@@ -1,5 +1,5 @@
 // Adds or edits a member and their metering points. Only what has changed is sent, so that the
-// password is asked for only when bank details or the mail address change.
+// password is asked for only for what decides about money.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { LANGUAGES, wordsOf } from '../../../show/language.js';
@@ -133,6 +133,8 @@ export function MemberForm({ page, home, onClose }: MemberFormProps): JSX.Elemen
   const [drafts, setDrafts] = useState<readonly Draft[]>(
     page?.points.map(createDraft) ?? (isSharing ? [{ ...NEW_POINT, slot: 0 }] : []),
   );
+  // The page may load again meanwhile, with a point that another operator has added.
+  const [rows] = useState(page?.points.map(({ row }) => row) ?? []);
   const addDraft = (): void =>
     setDrafts([...drafts, { ...NEW_POINT, slot: (drafts.at(-1)?.slot ?? 0) + 1 }]);
   const save = async (values: Values): Promise<void> => {
@@ -140,7 +142,6 @@ export function MemberForm({ page, home, onClose }: MemberFormProps): JSX.Elemen
     const changed = Object.entries(values)
       .map(([name, value]) => [name, value.replaceAll('\r\n', '\n').trim()] as const)
       .filter(([name, value]) => !name.includes('.') && value !== (old[name] ?? ''));
-    const rows = page?.points.map(({ row }) => row) ?? [];
     const { id } = await call('members_save', {
       id: page?.id,
       details: { ...Object.fromEntries(changed), ...(home && { account: home.account }) },

@@ -39,7 +39,7 @@ export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
     setMade(await action.run(() => call('neighbours_invite', { name, host, port: Number(port) })));
   if (made !== undefined)
     return (
-      <Sheet title={text.invite} onClose={onClose}>
+      <Sheet title={text.invite} onClose={onClose} staysOpen>
         <p>{text.send}</p>
         <Command text={`busbar setup --join ${made.text}`} />
         <p class="quiet small">{text.once(formatTime(made.expiresMs))}</p>
@@ -47,7 +47,7 @@ export function InviteSheet({ address, onClose }: InviteProps): JSX.Element {
       </Sheet>
     );
   return (
-    <Sheet title={text.invite} onClose={onClose}>
+    <Sheet title={text.invite} onClose={onClose} staysOpen>
       <p>{session.value?.isSharing ? text.seesSums : text.seesAll}</p>
       <Form onSubmit={submit}>
         <Field label={text.machineName} hint={text.machineHint}>
