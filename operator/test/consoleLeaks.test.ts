@@ -122,18 +122,25 @@ test("neither the operator's queries nor the log hold the key; the log names nob
   assert.doesNotMatch(site.log, /Member \d|Side Road|AT009999|hit a bug/);
 });
 
-test('what redirects money or cannot be undone asks for the password, and is audited', () => {
-  const guarded = [
-    ...['settings_save', 'mail_setSettings', 'billing_close', 'tariffs_publish', 'tariffs_propose'],
-    ...[
-      'members_save',
-      'members_importList',
-      'members_erase',
-      'members_topUp',
-      'neighbours_invite',
-    ],
-  ];
-  for (const [name, route] of ALL.filter(([one]) => guarded.includes(one)))
-    assert.ok(route.needsPassword && route.describe, name);
-  assert.ok(guarded.every((name) => name in ROUTES));
+// A change here belongs in "If a session is stolen" in docs/operators/console.md as well.
+test('only the listed actions work without the password', () => {
+  const free = `backups_create bank_assign bank_file_cancel bank_file_confirm bank_file_download
+    bank_import bank_journal bank_settle bank_undo billing_markSent billing_pdf billing_previewPdf
+    billing_zip data_import mail_resend mail_send mail_test members_invite members_issueLink
+    members_revokeLink members_setSupplier members_withdrawInvitation neighbours_withdraw`;
+  const unguarded = ALL.filter(([, route]) => route.describe && !route.needsPassword);
+  assert.deepEqual(unguarded.map(([name]) => name).sort(), free.split(/\s+/));
+  const asks = (name: keyof typeof ROUTES, params: object): boolean => {
+    const rule = ROUTES[name].needsPassword;
+    return typeof rule === 'function' ? rule(params as never) : rule === true;
+  };
+  const form = { details: { name: 'Member 9' }, points: [], removed: [] };
+  assert.ok(!asks('members_save', form));
+  for (const field of ['iban', 'mandate', 'mail', 'account', 'vat', 'group'])
+    assert.ok(asks('members_save', { ...form, details: { [field]: '' } }), field);
+  for (const points of [{ points: [{}] }, { removed: [1] }])
+    assert.ok(asks('members_save', { ...form, ...points }));
+  assert.ok(asks('members_importList', { mayChangePayment: true }));
+  assert.ok(asks('bank_file_create', { kind: 'payout' }));
+  for (const span of [{ month: '' }, { to: '' }]) assert.ok(asks('billing_close', span));
 });

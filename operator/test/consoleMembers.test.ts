@@ -1,12 +1,13 @@
 // The console's members, meter data and prices in a sharing community, over HTTP.
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { zipSync } from 'fflate';
 import { type DayRows, formatRows } from '../../cli/test/sharingCommunity.js';
 import { formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
 import { LANGUAGES } from '../../rpc/src/statement/words.js';
 import { closeBilling } from '../src/invoices/runs.js';
-import { ROUTES } from '../src/console/routeTable.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
 const ODD_NAME = '<b>&"=1+1';
@@ -80,19 +81,16 @@ test('a list with unknown titles is mapped, previewed and then imported', async 
   assert.equal((await site.call('members_previewList', choices)).changesPayment, false);
 });
 
-test('what redirects money or cannot be undone needs the password', () => {
-  const asks = (name: keyof typeof ROUTES, params: object): boolean => {
-    const rule = ROUTES[name].needsPassword;
-    return typeof rule === 'function' ? rule(params as never) : rule === true;
-  };
-  for (const field of ['iban', 'mandate', 'mail', 'account'])
-    assert.ok(asks('members_save', { details: { [field]: '' } }), field);
-  assert.ok(!asks('members_save', { details: { name: 'Member 9' } }));
-  assert.ok(asks('members_importList', { mayChangePayment: true }));
-  const always = ['members_erase', 'members_export', 'members_topUp', 'members_admit'] as const;
-  const prices = ['tariffs_publish', 'tariffs_publishIndex', 'tariffs_setKey'] as const;
-  for (const name of [...always, ...prices, 'tariffs_propose', 'votes_cast'] as const)
-    assert.ok(asks(name, {}), name);
+test('a list that changes who pays what needs the password', async () => {
+  for (const [titles, cells, changesPayment] of [
+    ['Address', 'Road 2', false],
+    ['Group', 'reduced', true],
+    ['Metering point;Direction', 'G;generation', true],
+  ] as const) {
+    const upload = await site.upload('list.csv', `Name;${titles}\nMember 2;${cells}\n`);
+    const preview = await site.call('members_previewList', { upload });
+    assert.deepEqual([preview.errors, preview.changesPayment], [[], changesPayment], titles);
+  }
 });
 
 test('a form that is refused changes nothing', async () => {
@@ -146,6 +144,13 @@ test('the calendar grades each day and names the members with gaps', async () =>
   await drop(createApril());
   assert.deepEqual((await site.call('data_summary', {})).gaps, []);
   assert.deepEqual(await listStates(), ['M1 active', 'M2 active', 'M3 active']);
+});
+
+test('a refusal names what the form offers, not an option of a command', async () => {
+  const removed = (await site.call('members_get', { id: 1 })).points.map(({ row }) => row);
+  await assert.rejects(site.call('members_save', { id: 1, removed }), /give it a last day instead/);
+  // Without a month, a close needs no password, so it must not begin a run.
+  await assert.rejects(site.call('billing_close', { allowGaps: true }), { code: 'USAGE' });
 });
 
 test('a choice for one file of an archive leaves the others alone', async () => {
@@ -254,6 +259,7 @@ test("a member's link, supplier, export and erasure", async () => {
   assert.equal((await site.call('members_previewErasure', { id })).days, 31);
   await assert.rejects(site.call('members_erase', { id }), { code: 'NOT_READY' });
   await site.call('members_erase', { id, force: true });
+  assert.ok(!existsSync(join(site.dir, 'register', 'uploads')), 'dropped files name the member');
   await assert.rejects(site.call('members_get', { id }), { code: 'NOT_FOUND' });
   assert.ok(!site.log.includes('Member 2') && !site.log.includes(IBAN));
 });

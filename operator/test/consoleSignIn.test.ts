@@ -8,8 +8,9 @@ import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { listAuditEntries } from '../src/console/auditLog.js';
 import { createSignUpLink, SIGN_UP_LIFE_MS, signUp } from '../src/console/operators.js';
+import { Jobs } from '../src/console/server/jobs.js';
 import * as limits from '../src/console/server/limits.js';
-import { openConsoleOffice } from '../src/console/server/perform.js';
+import { openConsoleOffice, perform } from '../src/console/server/perform.js';
 import { Counter, Sessions } from '../src/console/server/sessions.js';
 import { checkConsoleTx } from '../src/console/signingPolicy.js';
 import { useRegister } from '../src/register/register.js';
@@ -27,14 +28,17 @@ const createCode = async () =>
   (await site.useOffice(({ register }) => createSignUpLink(register, site.url))).split('=')[1];
 
 /** As it arrives through a proxy on the same machine. */
-function signInFrom(address: string, credentials: object, protocol = 'https') {
+function postFrom(address: string, name: string, params: object, protocol = 'https') {
   const headers = {
-    'content-type': 'application/json',
+    ...{ 'content-type': 'application/json', authorization: `Bearer ${site.token}` },
     ...{ 'x-forwarded-for': address, 'x-forwarded-proto': protocol },
   };
-  const body = JSON.stringify(credentials);
-  return fetch(`${site.url}api/signIn`, { method: 'POST', headers, body });
+  const body = JSON.stringify(params);
+  return fetch(`${site.url}api/${name}`, { method: 'POST', headers, body });
 }
+
+const signInFrom = (address: string, credentials: object, protocol?: string) =>
+  postFrom(address, 'signIn', credentials, protocol);
 
 async function signIn(credentials: object): Promise<string> {
   return ((await (await site.post('signIn', credentials)).json()) as { token: string }).token;
@@ -65,6 +69,8 @@ test('simultaneous guesses are limited by address, and are logged without their 
   assert.equal(answers.filter(({ status }) => status === 403).length, count);
   assert.equal((await signInFrom('192.0.2.1', OPERATOR)).status, 429);
   assert.equal((await signInFrom('192.0.2.2', OPERATOR)).status, 200);
+  const confirmed = await postFrom('192.0.2.1', 'confirm', { password: OPERATOR.password });
+  assert.equal(confirmed.status, 200, 'failed sign-ins do not stop an operator who is at work');
   const entries = await site.useOffice(({ register }) => listAuditEntries(register));
   assert.equal(entries.filter(({ details }) => details === '192.0.2.1').length, count);
   assert.doesNotMatch(JSON.stringify(entries), /secret|guess/);
@@ -111,6 +117,27 @@ test("an upload stays in the register's folder, whatever its name", async () => 
     assert.deepEqual(others, []);
     assert.equal(stored.endsWith('.csv'), name.endsWith('.csv'), stored);
   }
+});
+
+test('while the register is locked, a change waits and everything else is answered', async () => {
+  await site.useOffice(async ({ register }) => {
+    register.exec('BEGIN IMMEDIATE');
+    const change = site.post('members_revokeLink', { id: 1 });
+    for (let i = 0; i < 5; i++) await site.call('session', {});
+    register.exec('ROLLBACK');
+    assert.equal((await change).status, 200);
+  });
+});
+
+test('neither a full disk nor a job that cannot start is reported as a bug', async () => {
+  const full = await perform(() => {
+    throw Object.assign(new Error('write failed'), { code: 'ENOSPC' });
+  });
+  const jobs = new Jobs({ config: join(site.dir, 'gone', 'node.toml'), seed: new Uint8Array(32) });
+  const job = await jobs.start({ name: 'backups_create', params: {}, operator: '' }).outcome;
+  await jobs.close();
+  assert.equal(full.kind === 'failure' && full.code, 'STORE_WRITE');
+  assert.ok(job.kind === 'failure' && job.code !== 'OWN_FAULT', JSON.stringify(job));
 });
 
 test('the console signs nothing that changes validators, keys or rules', async () => {

@@ -29,7 +29,9 @@ export async function runConsole(options: Options): Promise<void> {
   printLine('Open this link once, within a day, and choose a name and a password:');
   printLine(`  ${url}`);
   if (remoteUrl !== undefined) printLine(`  or, from another computer: ${remoteUrl}`);
-  if (!(await fetch(`${localUrl}api/ping`).catch(() => undefined))?.ok)
-    return printLine(`The node is not running. Start it: busbar start --dir ${dirname(config)}`);
+  if (!(await fetch(`${localUrl}api/ping`).catch(() => undefined))?.ok) {
+    printLine(`The node is not running. Start it: busbar start --dir ${dirname(config)}`);
+    return printLine('If it is, its log says why the console is not, such as a port in use.');
+  }
   await showPage(url, { open: options.open, file: join(dirname(config), 'console.html') });
 }

@@ -149,10 +149,10 @@ export function markSent(register: Register, numbers: readonly string[]): void {
   });
 }
 
-/** By default to the sender's own address, which it returns. Throws NOT_READY. */
-export async function sendTestMail(register: Register, to?: string): Promise<string> {
+/** Goes to the sender's own address, which it returns. Throws NOT_READY. */
+export async function sendTestMail(register: Register): Promise<string> {
   const [settings, community] = [readMailSettings(register), readCommunity(register)];
-  const address = to ?? settings.from;
+  const address = settings.from;
   const mailer = await openMailer(settings, community);
   const letter = composeTest(community.language, community.name);
   const { state, message } = await mailer.send({ to: { name: '', address }, pdfs: [], ...letter });

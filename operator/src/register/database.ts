@@ -2,10 +2,13 @@
 // float, returns blobs in two types, rounds large integers, and cuts text at a NUL character.
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import type Libsql from 'libsql';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import { REGISTER_BUSY_MS } from './limits.js';
+
+const FREE_AGAIN_MS = 25;
 
 /** `undefined` is stored as NULL. */
 export type SqlValue = string | number | bigint | Uint8Array | null | undefined;
@@ -14,6 +17,7 @@ export const locateRegister = (dir: string) => ({
   folder: join(dir, 'register'),
   database: join(dir, 'register', 'register.db'),
   sources: join(dir, 'register', 'sources'),
+  uploads: join(dir, 'register', 'uploads'),
   erasures: join(dir, 'register', 'erasures.txt'),
   backupCopy: join(dir, 'register', 'backup.part'),
 });
@@ -111,6 +115,20 @@ export class Register {
     const result = this.#enclose('BEGIN IMMEDIATE', work);
     if (this.#depth === 0) this.afterWrite();
     return result;
+  }
+
+  /** Waits as `transact` would for other writers, but lets this thread go on. Throws NOT_READY. */
+  async waitUntilFree(): Promise<void> {
+    for (const endMs = performance.now() + REGISTER_BUSY_MS; ; await setTimeout(FREE_AGAIN_MS)) {
+      try {
+        return this.exec('PRAGMA busy_timeout = 0; BEGIN IMMEDIATE; ROLLBACK');
+      } catch (error) {
+        const isHeld = error instanceof ProtocolError && error.code === 'NOT_READY';
+        if (!isHeld || performance.now() > endMs) throw error;
+      } finally {
+        this.exec(`PRAGMA busy_timeout = ${REGISTER_BUSY_MS}`);
+      }
+    }
   }
 
   /** Runs `work`, which only reads, on one consistent state while other processes write. */

@@ -165,6 +165,8 @@ export function eraseMember(register: Register, member: Member, force = false): 
     recordErasures(register, [member]);
     return deleted;
   });
+  // Files that were dropped on the console in the last hour may name the member.
+  rmSync(locateRegister(register.dir).uploads, { recursive: true, force: true });
   if (!scrubRegister(register))
     throw new ProtocolError(
       'NOT_READY',

@@ -8,8 +8,11 @@ import { createPartReader, type FieldReader, POINT, RANK } from './memberFields.
 import { findMember, type Member, type MemberDetails } from './members.js';
 import { listMemberPoints, type Point, savePoint } from './points.js';
 
-/** Whoever changes one of these can redirect a member's money, invoices or personal link. */
-export const PAYMENT_DETAILS = ['iban', 'mandate', 'mandateDate', 'mail', 'account'] as const;
+/** Like the metering points, these decide what a member pays, or where money and invoices go. */
+export const PAYMENT_DETAILS = [
+  ...(['iban', 'mandate', 'mandateDate', 'mail', 'account'] as const),
+  ...(['vat', 'group'] as const),
+];
 
 /** As people type it. Days are written as 2026-04-30 or are empty, and parts are percentages. */
 export interface PointForm {

@@ -38,7 +38,7 @@ export interface Member extends MemberDetails {
 }
 
 const SECRET_BYTES = 32;
-const NO_DETAILS: MemberDetails = {
+export const NO_DETAILS: MemberDetails = {
   ...{ number: '', name: '', address: '', mail: '', iban: '', mandate: '', mandateDate: '' },
   ...{ vat: 'private', vatId: '', group: '', account: '', language: '' },
 };

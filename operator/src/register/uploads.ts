@@ -1,5 +1,6 @@
 // Imports the member lists and meter data that an operator drops on the console.
 import { dirname, sep } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
 import type { DateOrder } from '../bank/date.js';
@@ -15,7 +16,8 @@ import { MAX_MEMBER_FILE_BYTES } from './limits.js';
 import type { Field } from './memberFields.js';
 import { PAYMENT_DETAILS } from './memberForm.js';
 import { type MemberList, readMemberList } from './memberList.js';
-import { listMembers } from './members.js';
+import { listMembers, NO_DETAILS } from './members.js';
+import { listPoints } from './points.js';
 
 /** Messages name the file as the operator knows it, not the folder in which it waits. */
 const hideFolder = ({ path }: Upload, text: string): string =>
@@ -38,7 +40,7 @@ export interface ListChoices {
 }
 
 export interface ListPreview extends MemberImport, Pick<MemberList, 'columns' | 'samples'> {
-  /** Whether it sets or changes any of `PAYMENT_DETAILS`. */
+  /** Whether it sets or changes a metering point or any of `PAYMENT_DETAILS`. */
   readonly changesPayment: boolean;
 }
 
@@ -69,10 +71,13 @@ function readList(path: string, { columns, dates }: ListChoices): MemberList {
 
 function mergeList(register: Register, list: MemberList): ListPreview {
   const before = new Map(listMembers(register).map((member) => [member.id, member]));
+  const pointsBefore = listPoints(register);
   const result = mergeMembers(register, list);
-  const changesPayment = listMembers(register).some((member) =>
-    PAYMENT_DETAILS.some((name) => member[name] !== (before.get(member.id)?.[name] ?? '')),
-  );
+  const changesPayment =
+    !isDeepStrictEqual(listPoints(register), pointsBefore) ||
+    listMembers(register).some((member) =>
+      PAYMENT_DETAILS.some((name) => member[name] !== (before.get(member.id) ?? NO_DETAILS)[name]),
+    );
   return { ...result, columns: list.columns, samples: list.samples, changesPayment };
 }
 
@@ -95,7 +100,7 @@ export function importList(
     if (error !== undefined)
       throw new ProtocolError('FILE_FORMAT', `nothing was imported: ${error}`);
     if (result.changesPayment && !choices.mayChangePayment) {
-      const why = 'the list changes bank details or mail addresses, which needs the password';
+      const why = 'the list now changes who pays what, which needs the password';
       throw new ProtocolError('CONFLICT', `nothing was imported: ${why}; drop it again`);
     }
     return result;

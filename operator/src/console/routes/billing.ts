@@ -105,6 +105,7 @@ export const billingRoutes = {
   }),
   billing_setTerms: defineAction({
     params: z.strictObject({ vatPercent: decimal, creditVatPercent: decimal, monthlyFee: decimal }),
+    needsPassword: true,
     describe: ({ vatPercent, creditVatPercent, monthlyFee }) =>
       `VAT ${vatPercent}, on credits ${creditVatPercent}, fee ${monthlyFee}`,
     run: ({ register }, terms) => writeTerms(register, terms),

@@ -39,10 +39,10 @@ export const mailRoutes = {
     },
   }),
   mail_test: defineAction({
-    params: z.strictObject({ to: address.optional() }),
+    params: z.strictObject({}),
     isLong: true,
     describe: () => '',
-    run: async ({ register }, { to }) => ({ to: await sendTestMail(register, to) }),
+    run: async ({ register }) => ({ to: await sendTestMail(register) }),
   }),
   mail_send: defineAction({
     params: z.strictObject({ run: z.int().positive(), includesUncertain: z.boolean().optional() }),

@@ -101,7 +101,9 @@ const registerRoutes = {
       points: z.array(pointForm).max(MAX_FORM_ROWS).default([]),
       removed: z.array(id).max(MAX_FORM_ROWS).default([]),
     }),
-    needsPassword: ({ details }) => PAYMENT_DETAILS.some((name) => details[name] !== undefined),
+    needsPassword: ({ details, points, removed }) =>
+      points.length + removed.length > 0 ||
+      PAYMENT_DETAILS.some((name) => details[name] !== undefined),
     describe({ id: member = 'new', details, points, removed }) {
       const changes = [...Object.keys(details), `${points.length + removed.length} points`];
       return `member ${member}: ${changes.join(', ')}`;
@@ -110,6 +112,7 @@ const registerRoutes = {
   }),
   members_moveOut: defineAction({
     params: one.extend({ day: z.iso.date(), successor: z.union([id, text]).optional() }),
+    needsPassword: true,
     describe: (move) => `${describeOne(move)} until ${move.day}`,
     run: ({ register }, move) => ({ successor: moveOut(register, move)?.id }),
   }),
@@ -188,8 +191,12 @@ const registerRoutes = {
     describe: describeOne,
     async run(office, params) {
       const member = requireMember(office.register, params.id);
-      eraseMember(office.register, member, params.force);
-      await withdrawInvitations(office, member.name);
+      try {
+        eraseMember(office.register, member, params.force);
+      } finally {
+        // An erasure can fail after the member is gone, and cannot be repeated then.
+        await withdrawInvitations(office, member.name);
+      }
     },
   }),
 };
@@ -253,6 +260,7 @@ const homeRoutes = {
   }),
   members_suspend: defineAction({
     params: one.extend({ isSuspended: z.boolean() }),
+    needsPassword: true,
     describe: (params) =>
       `${describeOne(params)} ${params.isSuspended ? 'suspended' : 'readmitted'}`,
     run: async ({ register, openCentre }, params) =>

@@ -3,6 +3,7 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../node/src/crypto/backend.js';
 import { backUpIfDue } from '../../backups/backUp.js';
+import type { Office } from '../route.js';
 import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';
 import { createOperatorContext, findRoute, openConsoleOffice, perform } from './perform.js';
 
@@ -16,15 +17,17 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     reportedMs = performance.now();
     send({ progress: { step, done, total } });
   };
-  const office = { ...openConsoleOffice(setup), onProgress };
+  let office: Office | undefined;
   const run = ({ name, params, operator }: JobRequest): unknown => {
+    // Opened here, a locked or damaged register is the job's coded failure and not a crash.
+    office ??= { ...openConsoleOffice(setup), onProgress };
     if (name === UPKEEP) return backUpIfDue(office);
     const route = present(findRoute(name), 'the server has found this route');
     return route.run(createOperatorContext(office, operator) as never, params);
   };
   port.on('message', async (request: JobRequest | null) => {
     if (request !== null) return send({ outcome: await perform(() => run(request)) });
-    office.register.close();
+    office?.register.close();
     port.close();
   });
 }

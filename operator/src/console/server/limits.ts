@@ -15,6 +15,7 @@ export interface Quota {
 export const ATTEMPTS_PER_ADDRESS: Quota = { count: 5, windowMs: 15 * MINUTE_MS };
 /** Against guessing from many addresses. A one-time link still lets an operator in. */
 export const ATTEMPTS_IN_ALL: Quota = { count: 50, windowMs: 60 * MINUTE_MS };
+export const CONFIRMATIONS_PER_OPERATOR: Quota = { count: 5, windowMs: 15 * MINUTE_MS };
 export const REQUESTS_PER_MEMBER: Quota = { count: 240, windowMs: MINUTE_MS };
 
 export const MAX_REQUEST_BYTES = 1 << 20;

@@ -12,6 +12,7 @@ import { createActor } from '../../signing/submit.js';
 import { Download, type Office, type OperatorContext, type Route } from '../route.js';
 import { ROUTES } from '../routeTable.js';
 import { checkConsoleTx } from '../signingPolicy.js';
+import { rewordAdvice } from './advice.js';
 import type { ConsoleSetup, Outcome } from './messages.js';
 import { findUpload } from './uploads.js';
 
@@ -40,7 +41,10 @@ export const createOperatorContext = (office: Office, operator: string): Operato
 
 export function describeFailure(error: unknown): Outcome {
   if (error instanceof ProtocolError)
-    return { kind: 'failure', code: error.code, message: error.message };
+    return { kind: 'failure', code: error.code, message: rewordAdvice(error.message) };
+  const { code } = (error ?? {}) as NodeJS.ErrnoException;
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return { kind: 'failure', code: 'STORE_WRITE', message: 'the disk is full' };
   const message = "Busbar has hit a bug. The node's log has the details: please report them.";
   const { name = 'Error', stack = '' } = error instanceof Error ? error : {};
   // The first line of a stack can quote personal data.

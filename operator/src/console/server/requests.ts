@@ -4,10 +4,21 @@ import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Member } from '../../register/members.js';
 import { addAuditEntry, setAuditOutcome } from '../auditLog.js';
 import { findLinkHolder } from '../links.js';
-import { isPassword, listOperators, normaliseOperator, signUp } from '../operators.js';
+import {
+  type Credentials,
+  isPassword,
+  listOperators,
+  normaliseOperator,
+  signUp,
+} from '../operators.js';
 import type { MemberContext, Office, Route } from '../route.js';
 import type { Job, Jobs } from './jobs.js';
-import { ATTEMPTS_IN_ALL, ATTEMPTS_PER_ADDRESS, REQUESTS_PER_MEMBER } from './limits.js';
+import {
+  ATTEMPTS_IN_ALL,
+  ATTEMPTS_PER_ADDRESS,
+  CONFIRMATIONS_PER_OPERATOR,
+  REQUESTS_PER_MEMBER,
+} from './limits.js';
 import type { Outcome } from './messages.js';
 import { createOperatorContext, describeFailure, findRoute, perform } from './perform.js';
 import { Counter, type Session, Sessions } from './sessions.js';
@@ -54,6 +65,7 @@ export class Requests {
   readonly #sessions: Sessions;
   readonly #attempts: Counter;
   readonly #allAttempts: Counter;
+  readonly #confirmations: Counter;
   readonly #memberRequests: Counter;
 
   constructor(office: Office, jobs: Jobs) {
@@ -63,6 +75,7 @@ export class Requests {
     this.#sessions = new Sessions(register);
     this.#attempts = new Counter(ATTEMPTS_PER_ADDRESS, register.now);
     this.#allAttempts = new Counter(ATTEMPTS_IN_ALL, register.now);
+    this.#confirmations = new Counter(CONFIRMATIONS_PER_OPERATOR, register.now);
     this.#memberRequests = new Counter(REQUESTS_PER_MEMBER, register.now);
   }
 
@@ -111,49 +124,49 @@ export class Requests {
   }
 
   /** A full disk must not keep out the operator who could find that out. */
-  #tryToLog(operator: string, action: string, details: string, outcome: string): void {
+  async #tryToLog(operator: string, action: string, details: string, outcome: string) {
     try {
+      await this.#office.register.waitUntilFree();
       addAuditEntry(this.#office.register, { operator, action, details, outcome });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
     }
   }
 
-  /** The attempt counts before the slow check, so that simultaneous guesses count too. */
-  async #checkPassword({ address }: Caller, name: string, password: string): Promise<void> {
+  /** The attempt has been counted before this slow check, so that simultaneous guesses count too. */
+  async #checkPassword(given: Credentials, action: string, { address }: Caller): Promise<void> {
     const { register } = this.#office;
-    this.#allAttempts.check('');
-    const refunds = [this.#attempts.use(address), this.#allAttempts.use('')];
-    if (await isPassword(register, { name, password })) {
-      for (const refund of refunds) refund();
-      return;
-    }
+    if (await isPassword(register, given)) return;
     // People type their password into the field for the name.
-    this.#tryToLog(
-      listOperators(register).includes(name) ? name : '?',
-      'signIn',
-      address,
-      'NOT_ALLOWED',
-    );
+    const name = listOperators(register).includes(given.name) ? given.name : '?';
+    await this.#tryToLog(name, action, address, 'NOT_ALLOWED');
     throw new ProtocolError('NOT_ALLOWED', 'the name or the password is wrong');
   }
 
   async #signIn(caller: Caller, params: unknown): Promise<{ token: string }> {
-    const { name, password } = parse(SIGN_IN, params);
-    await this.#checkPassword(caller, name, password);
-    this.#tryToLog(name, 'signIn', caller.address, 'done');
-    return { token: this.#sessions.open(name) };
+    const given = parse(SIGN_IN, params);
+    this.#allAttempts.check('');
+    const refunds = [this.#attempts.use(caller.address), this.#allAttempts.use('')];
+    await this.#checkPassword(given, 'signIn', caller);
+    for (const refund of refunds) refund();
+    const token = this.#sessions.open(given.name);
+    await this.#tryToLog(given.name, 'signIn', caller.address, 'done');
+    return { token };
   }
 
   async #signUp(params: unknown): Promise<{ token: string }> {
     const { code, name, password } = parse(SIGN_UP, params);
     await signUp(this.#office.register, code, { name, password });
-    this.#tryToLog(name, 'signUp', '', 'done');
+    await this.#tryToLog(name, 'signUp', '', 'done');
     return { token: this.#sessions.open(name) };
   }
 
+  /** It has its own count, so that strangers' guesses cannot stop an operator who is at work. */
   async #confirm(session: Session, caller: Caller, params: unknown): Promise<void> {
-    await this.#checkPassword(caller, session.operator, parse(CONFIRM, params).password);
+    const given = { name: session.operator, ...parse(CONFIRM, params) };
+    const refund = this.#confirmations.use(session.operator);
+    await this.#checkPassword(given, 'confirm', caller);
+    refund();
     session.confirmedMs = this.#office.register.now();
   }
 
@@ -174,23 +187,33 @@ export class Requests {
     const isGuarded = typeof needsPassword === 'function' ? needsPassword(params) : needsPassword;
     if (isGuarded && !this.#sessions.isConfirmed(session)) return PASSWORD_NEEDED;
     const { operator } = session;
-    const finish = this.#beginAudit(name, operator, route.describe?.(params));
+    const finish = await this.#beginAudit(name, operator, route.describe?.(params));
     if (route.isLong !== true) {
       const context = createOperatorContext(this.#office, operator);
       return finish(await perform(() => route.run(context as never, params)));
     }
-    const job = this.#jobs.start({ name, params, operator });
+    let job: Job;
+    try {
+      job = this.#jobs.start({ name, params, operator });
+    } catch (error) {
+      return finish(describeFailure(error));
+    }
     void job.outcome.then(finish);
     return this.#await(job);
   }
 
-  /** An action that cannot be logged does not begin. */
-  #beginAudit(action: string, operator: string, details?: string): (outcome: Outcome) => Outcome {
-    if (details === undefined) return (outcome) => outcome;
+  /**
+   * An action that cannot be logged does not begin. SQLite's own wait for a job's transaction would
+   * stop this thread, and with it every page and the job's progress.
+   */
+  async #beginAudit(action: string, operator: string, details?: string) {
+    if (details === undefined) return async (outcome: Outcome): Promise<Outcome> => outcome;
     const { register } = this.#office;
+    await register.waitUntilFree();
     const id = addAuditEntry(register, { operator, action, details, outcome: 'started' });
-    return (outcome) => {
+    return async (outcome: Outcome): Promise<Outcome> => {
       try {
+        await register.waitUntilFree();
         setAuditOutcome(register, id, outcome.kind === 'failure' ? outcome.code : 'done');
       } catch (error) {
         // The action has happened, and its entry stays `started`.

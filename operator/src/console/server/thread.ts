@@ -7,20 +7,26 @@ import { type ConsoleSetup, type LogEntry, RESOURCE_LIMITS } from './messages.js
 
 const RESTART_MS = 10_000;
 
-/** Keeps the console's server running until the process ends. */
+/** Keeps the console's server running until the process ends. A lasting fault is logged once. */
 function superviseConsole(setup: ConsoleSetup, log: (entry: LogEntry) => void): void {
+  let lastError: string | undefined;
+  const onMessage = (entry: LogEntry): void => {
+    lastError = undefined;
+    log(entry);
+  };
+  const onError = ({ message: error }: Error): void => {
+    const message = 'the console has stopped and will restart';
+    if (error !== lastError) log({ level: 'error', fields: { error }, message });
+    lastError = error;
+  };
   const options = { workerData: setup, resourceLimits: RESOURCE_LIMITS };
-  new Worker(new URL('./serverWorker.js', import.meta.url), options)
-    .on('message', log)
-    .on('error', ({ message: error }) =>
-      log({
-        level: 'error',
-        fields: { error },
-        message: 'the console has stopped and will restart',
-      }),
-    )
-    .on('exit', () => setTimeout(() => superviseConsole(setup, log), RESTART_MS).unref())
-    .unref();
+  const start = (): void =>
+    new Worker(new URL('./serverWorker.js', import.meta.url), options)
+      .on('message', onMessage)
+      .on('error', onError)
+      .on('exit', () => setTimeout(start, RESTART_MS).unref())
+      .unref();
+  start();
 }
 
 type Log = Readonly<Record<LogEntry['level'], (fields: LogEntry['fields'], text: string) => void>>;

@@ -1,5 +1,5 @@
 // Files that an operator has dropped on the console. They hold personal data, so they wait inside
-// the register's folder and are deleted within the hour.
+// the register's folder and are deleted within the hour, or by an erasure.
 import { createWriteStream, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -14,7 +14,7 @@ import { MAX_UPLOAD_BYTES, MAX_UPLOADS, UPLOAD_LIFE_MS } from './limits.js';
 const MAX_STEM_CHARS = 50;
 const MAX_EXTENSION_CHARS = 10;
 
-const locateUploads = ({ dir }: Register): string => join(locateRegister(dir).folder, 'uploads');
+const locateUploads = ({ dir }: Register): string => locateRegister(dir).uploads;
 
 function cleanName(given: string): string {
   const name = given.replace(/^.*[/\\]/s, '').replace(/\p{C}|^\.+/gu, '_') || 'file';
