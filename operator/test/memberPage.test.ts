@@ -17,6 +17,7 @@ import { checkBooks, type Report, type Visit } from '../../web/src/member/check/
 import {
   describeInvoice,
   dismissFindings,
+  keepFindings,
   listOpenFindings,
   type Memory,
   NO_MEMORY,
@@ -65,15 +66,43 @@ async function importDays([from, to]: readonly [string, string], morningKwh = '1
 const close = (to: string) => site.useOffice((office) => closeBilling(office, { to }));
 
 async function visit(memory: Memory, changes: Partial<Visit> = {}, ask = call): Promise<Report> {
-  const { member, invoices } = await call('member_home', {});
+  const { member, invoices, isSharing } = await call('member_home', {});
   const own = { chain, memory, member: member.id, invoices: invoices.map(describeInvoice) };
   // Through JSON, as a browser stores it.
-  const report = await checkBooks(ask, { ...own, nowMs: Date.now(), ...changes });
+  const report = await checkBooks(ask, { ...own, isSharing, nowMs: Date.now(), ...changes });
   return JSON.parse(JSON.stringify(report));
 }
 
 const listFindings = ({ memory }: Pick<Report, 'memory'>): string[] =>
   listOpenFindings(memory).map(({ kind, invoice }) => `${kind} ${invoice?.to ?? ''}`.trim());
+
+let tariffYear = 2200;
+
+/** Tariffs for a distant future make blocks that concern no invoice. */
+const growBeyond = ({ header }: Memory) =>
+  site.useOffice(async ({ register, client, openCentre }) => {
+    const centre = await openCentre();
+    const readHeight = async () => Number((await client.call('chain_parameters', {})).at.height);
+    while ((await readHeight()) <= Number(header?.height)) {
+      const group = '[[group]]\nname = "Standard"\nbuy = "0.2"\nsell = "0.1"';
+      const file = writeFile('tariff.toml', `from = ${tariffYear++}-01-01\n${group}`);
+      await publishTariff(register, centre, readTariffFile(file));
+    }
+  });
+
+/** Returns a function that puts the copy back. */
+async function copySite(): Promise<() => Promise<void>> {
+  const copy = `${site.dir}-older`;
+  await site.halt();
+  cpSync(site.dir, copy, { recursive: true });
+  await site.start();
+  return async () => {
+    await site.halt();
+    rmSync(site.dir, { recursive: true });
+    renameSync(copy, site.dir);
+    await site.start();
+  };
+}
 
 before(async () => {
   // No block comes by itself, so the test decides how long the chain is.
@@ -152,13 +181,47 @@ test('another amount, another chain or a withheld proof gets no seal', async () 
   assert.deepEqual(refused, { state: 'failed', memory: first.memory, seals: {} });
 });
 
+test('an invoice may disappear only after the shortest retention, the oldest first', async () => {
+  const { memory } = await visit(NO_MEMORY);
+  const [own = assert.fail()] = memory.invoices;
+  const year = Number(own.date.slice(0, 4));
+  const listAt = async (nowMs: number, known = memory, invoices = memory.invoices.slice(1)) =>
+    listFindings(await visit(known, { invoices, nowMs }));
+  assert.deepEqual(await listAt(Date.UTC(year + 1, 11, 1)), [`vanished ${MARCH[1]}`]);
+  assert.deepEqual(await listAt(Date.UTC(year + 2, 0, 1)), []);
+  const later = { ...own, number: 'LATER', date: `${year + 1}-01-01` };
+  const both = { ...memory, invoices: [own, later] };
+  assert.deepEqual(await listAt(Date.UTC(year + 9, 0), both, [own]), [`vanished ${MARCH[1]}`]);
+});
+
+test('what another tab has found is kept', async () => {
+  const { memory } = await visit({ ...NO_MEMORY, chain: 'ab'.repeat(32) });
+  assert.deepEqual(listFindings({ memory: keepFindings(NO_MEMORY, memory) }), ['otherChain']);
+  assert.deepEqual(listFindings({ memory: keepFindings(dismissFindings(memory), memory) }), []);
+});
+
+test('a restore that leaves every invoice proved is noted, and raises no alarm', async () => {
+  const restore = await copySite();
+  await growBeyond((await visit(NO_MEMORY)).memory);
+  const { memory } = await visit(NO_MEMORY);
+  await restore();
+  const listEnds = (report: Report) => report.memory.findings.map(({ end }) => end);
+  const shorter = await visit(memory);
+  assert.deepEqual(listEnds(shorter), ['harmless']);
+  await growBeyond(memory);
+  assert.deepEqual(listEnds(await visit(shorter.memory)), ['harmless']);
+  assert.deepEqual(listEnds(await visit(memory)), ['harmless']);
+
+  const withhold: Call = (name, params) =>
+    name === 'member_proof' ? Promise.reject(new Error('refused')) : call(name, params);
+  assert.deepEqual(listFindings(await visit(memory, {}, withhold)), ['altered']);
+  assert.deepEqual(listFindings(await visit(memory, { isSharing: false })), ['altered']);
+});
+
 test('a restored and altered history is reported, also once it is longer again', async () => {
-  const older = `${site.dir}-older`;
   const headers = await call('member_headers', {});
   const march = await visit(NO_MEMORY);
-  await site.halt();
-  cpSync(site.dir, older, { recursive: true });
-  await site.start();
+  const restore = await copySite();
   await close(APRIL[1]);
   const april = await visit(march.memory);
   assert.deepEqual([listFindings(april), Object.values(april.seals)], [[], ['proved', 'proved']]);
@@ -170,10 +233,7 @@ test('a restored and altered history is reported, also once it is longer again',
   assert.deepEqual(listFindings(behind), ['shorter']);
   assert.deepEqual(listFindings(await visit(behind.memory)), []);
 
-  await site.halt();
-  rmSync(site.dir, { recursive: true });
-  renameSync(older, site.dir);
-  await site.start();
+  await restore();
   const shorter = await visit(april.memory);
   assert.deepEqual(listFindings(shorter), [`vanished ${APRIL[1]}`, 'shorter']);
   assert.deepEqual(shorter.memory.header, april.memory.header);
@@ -183,15 +243,7 @@ test('a restored and altered history is reported, also once it is longer again',
   const { total } = await call('member_energy', { from: APRIL[0], to: APRIL[0] });
   assert.equal(total?.shared?.importWh, 2800, 'a new value replaces the cached shares');
   await close(APRIL[1]);
-  await site.useOffice(async ({ register, client, openCentre }) => {
-    const centre = await openCentre();
-    const remembered = Number(april.memory.header?.height);
-    const readHeight = async () => Number((await client.call('chain_parameters', {})).at.height);
-    for (let year = 2200; (await readHeight()) <= remembered; year++) {
-      const text = `from = ${year}-01-01\n[[group]]\nname = "Standard"\nbuy = "0.2"\nsell = "0.1"`;
-      await publishTariff(register, centre, readTariffFile(writeFile('tariff.toml', text)));
-    }
-  });
+  await growBeyond(april.memory);
   // This browser never saw the shorter chain.
   const altered = await visit(april.memory);
   assert.deepEqual(listFindings(altered), [`changed ${APRIL[1]}`, 'altered']);
@@ -201,4 +253,16 @@ test('a restored and altered history is reported, also once it is longer again',
   const accepted = await visit(dismissFindings(altered.memory));
   assert.deepEqual([listFindings(accepted), accepted.memory.findings.length], [[], 2]);
   assert.deepEqual(Object.values(accepted.seals), ['proved', 'proved', 'proved']);
+});
+
+test("an open day shows no share until everybody's values are there", async () => {
+  const day = '2025-04-03';
+  const readShare = async (point: string, kwh: string) => {
+    const file = writeFile(`${point}.csv`, formatRows([{ day, point, kwh: { 8: kwh } }], HOUR_MS));
+    await site.useOffice(({ register }) => importData(register, [file]));
+    return (await call('member_energy', { from: day, to: day })).total?.shared?.importWh;
+  };
+  assert.equal(await readShare('ONE', '1'), undefined);
+  assert.equal(await readShare('ROOFG', '1'), undefined);
+  assert.equal(await readShare('TWO', '3'), 300);
 });

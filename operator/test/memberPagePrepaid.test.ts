@@ -69,7 +69,13 @@ test('a prepaid member sees their energy, balance and prices, and a sealed invoi
 
   const listSeals = async (shown: InvoiceFacts[]): Promise<string[]> => {
     const visit = { chain: toHex(view.chain.chainId), member: member.id, memory: NO_MEMORY };
-    return Object.values((await checkBooks(call, { ...visit, invoices: shown, nowMs: 0 })).seals);
+    const report = await checkBooks(call, {
+      ...visit,
+      invoices: shown,
+      isSharing: false,
+      nowMs: 0,
+    });
+    return Object.values(report.seals);
   };
   const facts = invoices.map(describeInvoice);
   assert.deepEqual([facts[0]?.prepaidCents, await listSeals(facts)], ['70', ['proved']]);

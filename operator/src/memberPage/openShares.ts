@@ -11,7 +11,7 @@ import type { Register } from '../register/database.js';
 import { coversDay, listPoints, type Point } from '../register/points.js';
 import { readSettings } from '../register/settings.js';
 import { readDay } from '../register/values.js';
-import { collectPoint } from '../sharing/days.js';
+import { collectPoint, Findings, MIN_HIDING_MEMBERS } from '../sharing/days.js';
 import { roundDayShare } from '../sharing/status.js';
 import { Cache } from './cache.js';
 import type { Energy } from './model.js';
@@ -25,12 +25,19 @@ const MAX_POINT_DAYS = 4000;
 
 const cache = new Cache<DayShares>(MAX_CACHED_DAYS);
 
+/**
+ * Empty while values are missing: a share would then depend on the few neighbours whose values have
+ * arrived, and its next change on the one whose values follow.
+ */
 function allocateDay(register: Register, day: number, all: readonly Point[]): DayShares {
   const { zone, intervalMs, key } = readSettings(register);
   const calendar = createLocalDay(zone, day, intervalMs);
-  const source = { calendar, key, lookUp: readDay(register, day) };
+  const findings = new Findings();
+  const source = { calendar, key, findings, lookUp: readDay(register, day) };
   const points = all.flatMap((point) => (coversDay(point, day) ? collectPoint(point, source) : []));
   const byMember = new Map<number, { importWh: number; exportWh: number }>();
+  const isTooSmall = new Set(points.map(({ member }) => member)).size < MIN_HIDING_MEMBERS;
+  if (isTooSmall || findings.list().some(({ kind }) => kind === 'gap')) return byMember;
   try {
     for (const [i, { direction, shared }] of allocateShares(key, points).entries()) {
       const member = points[i]?.member ?? 0;

@@ -4,7 +4,13 @@ import { connection, type ResultOf } from '../console/kit/api.js';
 import { keep, kept } from '../source/kept.js';
 import { saveFile } from '../source/save.js';
 import type { Report } from './check/check.js';
-import { describeInvoice, dismissFindings, type Memory, NO_MEMORY } from './check/memory.js';
+import {
+  describeInvoice,
+  dismissFindings,
+  keepFindings,
+  type Memory,
+  NO_MEMORY,
+} from './check/memory.js';
 import type { Task } from './check/worker.js';
 import { linkedChain, nameKept } from './link.js';
 
@@ -25,6 +31,12 @@ export const report = signal<Report>({ state: 'running', memory: readMemory(), s
 /** False where the browser stores nothing, so that the next visit has nothing to compare with. */
 export const canRemember = signal(true);
 
+function saveMemory(own: Memory): Memory {
+  const memory = keepFindings(own, readMemory());
+  canRemember.value = keep(MEMORY, JSON.stringify(memory));
+  return memory;
+}
+
 let worker: Worker | undefined;
 
 export function stopCheck(): void {
@@ -38,8 +50,7 @@ export function startCheck(home: Home): void {
   const path = document.querySelector<HTMLMetaElement>('meta[name=worker]')?.content ?? '';
   worker = new Worker(path, { type: 'module' });
   worker.onmessage = ({ data }: MessageEvent<Report>) => {
-    canRemember.value = keep(MEMORY, JSON.stringify(data.memory));
-    report.value = data;
+    report.value = { ...data, memory: saveMemory(data.memory) };
     if (data.state !== 'running') stopCheck();
   };
   worker.onerror = () => {
@@ -47,13 +58,16 @@ export function startCheck(home: Home): void {
   };
   const invoices = home.invoices.map(describeInvoice);
   const visit = { chain: linkedChain.value, member: home.member.id, invoices, memory };
-  const task: Task = { token: connection.token.value, visit: { ...visit, nowMs: Date.now() } };
+  const task: Task = {
+    token: connection.token.value,
+    visit: { ...visit, isSharing: home.isSharing, nowMs: Date.now() },
+  };
   worker.postMessage(task);
 }
 
 export function acceptBooks(home: Home): void {
   stopCheck();
-  keep(MEMORY, JSON.stringify(dismissFindings(report.value.memory)));
+  saveMemory(dismissFindings(report.value.memory));
   startCheck(home);
 }
 

@@ -1,6 +1,7 @@
 // Says what this browser has checked, what a page cannot check, and how to check without it.
 import type { JSX } from 'preact';
 import { call } from '../console/kit/api.js';
+import { formatTime } from '../console/kit/format.js';
 import { useAction } from '../console/kit/hooks.js';
 import { Notice } from '../console/kit/notice.js';
 import { wordsOf } from '../show/language.js';
@@ -36,6 +37,10 @@ const words = wordsOf({
     chain: 'Its chain id must be:',
     past: 'Earlier findings',
     recovered: 'Resolved: the record has caught up, and nothing was lost.',
+    harmless: 'Your invoices were proved again, and are unchanged.',
+    restored: (date: string) =>
+      `On ${date} your browser noticed that the record had lost entries, as it does when a ` +
+      'backup is restored. The invoices that it had seen are unchanged.',
     dismissed: 'You accepted this.',
     save: 'Save the evidence',
   },
@@ -66,6 +71,10 @@ const words = wordsOf({
     chain: 'Ihre Ketten-ID muss lauten:',
     past: 'Frühere Befunde',
     recovered: 'Erledigt: Die Aufzeichnung hat aufgeholt, nichts ging verloren.',
+    harmless: 'Ihre Rechnungen wurden erneut geprüft und sind unverändert.',
+    restored: (date) =>
+      `Am ${date} fehlten in der Aufzeichnung Einträge, wie es nach dem Einspielen einer ` +
+      'Sicherung vorkommt. Die Rechnungen, die Ihr Browser kannte, sind unverändert.',
     dismissed: 'Von Ihnen übernommen.',
     save: 'Belege speichern',
   },
@@ -87,6 +96,10 @@ const words = wordsOf({
     chain: '它的链 ID 必须是：',
     past: '以往发现的问题',
     recovered: '已解决：记录已补齐，没有任何损失。',
+    harmless: '您的账单已重新核验，没有变化。',
+    restored: (date) =>
+      `${date}，浏览器发现记录丢失了部分条目，从备份恢复时会出现这种情况。` +
+      '它之前看到的账单没有变化。',
     dismissed: '您已接受。',
     save: '保存证据',
   },
@@ -127,13 +140,16 @@ function OwnCheck({ home }: { readonly home: Home }): JSX.Element {
 export function Checks({ home }: { readonly home: Home }): JSX.Element {
   const { state, memory } = report.value;
   const past = memory.findings.filter(({ end }) => end !== undefined);
+  const restore = past.filter(({ end }) => end === 'harmless').at(-1);
+  const isFound = listOpenFindings(memory).length > 0 && state !== 'running';
   const hasOthers = memory.invoices.some(({ member }) => member !== home.member.id);
   return (
     <section class="section checks" data-state={state}>
       <header>
         <h2>{words().title}</h2>
       </header>
-      <p role="status">{words()[listOpenFindings(memory).length > 0 ? 'found' : state]}</p>
+      <p role="status">{words()[isFound ? 'found' : state]}</p>
+      {restore && !isFound && <p>{words().restored(formatTime(restore.foundMs))}</p>}
       {!canRemember.value && <p class="note">{words().forgetful}</p>}
       {hasOthers && <p class="note">{words().others}</p>}
       <p class="small quiet">{words().limit}</p>

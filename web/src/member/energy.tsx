@@ -24,7 +24,7 @@ const words = wordsOf({
     chart: 'Your electricity',
     open:
       'Days that are not billed yet are provisional. To protect your neighbours’ data, they ' +
-      'show your share only for the whole day, rounded to 0.1 kWh.',
+      'show your share only for the whole day, rounded to 0.1 kWh, once all values are in.',
     behind: 'Your meter does not see what you use straight from your own roof.',
   },
   de: {
@@ -38,7 +38,7 @@ const words = wordsOf({
     chart: 'Ihr Strom',
     open:
       'Noch nicht abgerechnete Tage sind vorläufig. Zum Schutz Ihrer Nachbarn zeigen sie Ihren ' +
-      'Anteil nur für den ganzen Tag, auf 0,1 kWh gerundet.',
+      'Anteil nur für den ganzen Tag, auf 0,1 kWh gerundet, sobald alle Werte vorliegen.',
     behind: 'Was Sie direkt vom eigenen Dach verbrauchen, sieht Ihr Zähler nicht.',
   },
   zh: {
@@ -50,7 +50,9 @@ const words = wordsOf({
     fedIn: '上网电量',
     toNeighbours: '送给邻居',
     chart: '您的电量',
-    open: '尚未结算的日期为暂定数据。为保护邻居的数据，您的份额只按整天显示，并取整到 0.1 kWh。',
+    open:
+      '尚未结算的日期为暂定数据。为保护邻居的数据，' +
+      '所有人的数据到齐后，您的份额才按整天显示，并取整到 0.1 kWh。',
     behind: '电表看不到您直接使用的自家屋顶发电。',
   },
 });

@@ -1,12 +1,12 @@
 // What the check of the books has found, at the top of the page until the member dismisses it.
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { ShieldAlert } from 'lucide-preact';
 import { formatCents, formatDate, formatTime } from '../console/kit/format.js';
 import { Sheet } from '../kit/sheet.js';
 import { wordsOf } from '../show/language.js';
 import { acceptBooks, type Home, report, saveEvidence } from './books.js';
-import { type Finding, listOpenFindings } from './check/memory.js';
+import { type Finding, isLostHistory, listOpenFindings } from './check/memory.js';
 
 const words = wordsOf({
   en: {
@@ -75,11 +75,21 @@ export function FindingText({ finding }: { readonly finding: Finding }): JSX.Ele
   );
 }
 
+const PATIENCE_MS = 30_000;
+
 /** Without `home`, the link does not work, and the findings are shown all the same. */
 export function Findings({ home }: { readonly home?: Home | undefined }): JSX.Element | null {
   const [isAsking, ask] = useState(false);
+  const [isPatient, setPatient] = useState(home?.isSharing === true);
+  useEffect(() => {
+    const timer = setTimeout(() => setPatient(false), PATIENCE_MS);
+    return () => clearTimeout(timer);
+  }, []);
   const findings = listOpenFindings(report.value.memory);
-  if (findings.length === 0) return null;
+  // Lost blocks may yet prove harmless. A check that never ends must not hide them.
+  const isUndecided =
+    isPatient && report.value.state === 'running' && findings.every(isLostHistory);
+  if (findings.length === 0 || isUndecided) return null;
   const accept = (): void => {
     ask(false);
     if (home) acceptBooks(home);

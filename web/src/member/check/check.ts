@@ -10,7 +10,9 @@ import {
   addFinding,
   type Finding,
   type InvoiceFacts,
+  isLostHistory,
   type KnownInvoice,
+  listOpenFindings,
   type Memory,
 } from './memory.js';
 import { verifyInvoice } from './invoice.js';
@@ -19,6 +21,7 @@ export interface Visit {
   /** The chain id that the link names; empty if the link was cut short. */
   readonly chain: string;
   readonly member: number;
+  readonly isSharing: boolean;
   /** As the page shows them. */
   readonly invoices: readonly InvoiceFacts[];
   readonly memory: Memory;
@@ -35,12 +38,17 @@ export interface Report {
   readonly seals: Readonly<Record<string, SealKind>>;
 }
 
-/** The shortest time for which the law has invoices kept; an operator may delete older ones. */
-const KEPT_MS = 5 * 365 * DAY_MS;
 const FACTS = ['date', 'from', 'to', 'side', 'grossCents', 'prepaidCents'] as const;
 
 const isSame = (a: InvoiceFacts, b: InvoiceFacts): boolean =>
   a.number === b.number && FACTS.every((name) => a[name] === b[name]);
+
+/** Retention deletes the oldest first, and at the earliest a year after the end of their year. */
+function mayHaveExpired({ date }: InvoiceFacts, { invoices, nowMs }: Visit): boolean {
+  // A day allows for clocks that differ.
+  const expiryMs = Date.UTC(Number(date.slice(0, 4)) + 2, 0) - DAY_MS;
+  return nowMs >= expiryMs && invoices.every((shown) => shown.date > date);
+}
 
 class Check {
   memory: Memory;
@@ -50,6 +58,8 @@ class Check {
   #tip: SignedHeader | undefined;
   /** Whether the chain contains all that was remembered; only then does the memory move on. */
   #isIntact = true;
+  /** The history changed within this visit, so the seals do not all speak of one chain. */
+  #hasSwitched = false;
 
   constructor(call: Call, visit: Visit) {
     this.#call = call;
@@ -73,6 +83,40 @@ class Check {
       onProgress();
       this.seals[invoice.number] = await this.#checkInvoice(invoice, known);
     }
+    if (!this.#isIntact && this.#isLossHarmless()) this.#acceptLoss();
+  }
+
+  /**
+   * Even the newest backup lacks the idle blocks after it. In a `sharing` market the member has
+   * nothing on the chain but invoices, whereas a prepaid balance changes with any block.
+   */
+  #isLossHarmless(): boolean {
+    const { isSharing, member, invoices } = this.#visit;
+    const proved = invoices.filter(({ number }) => this.seals[number] === 'proved');
+    // Retention takes the proofs of the oldest invoices.
+    const isSafe = ({ member: owner, number, date, isVerified }: KnownInvoice): boolean =>
+      owner === member &&
+      (!isVerified || proved.some((one) => one.number === number || one.date > date));
+    return (
+      isSharing &&
+      !this.#hasSwitched &&
+      listOpenFindings(this.memory).every(isLostHistory) &&
+      !Object.values(this.seals).includes('broken') &&
+      this.memory.invoices.every(isSafe)
+    );
+  }
+
+  #acceptLoss(): void {
+    const { invoices, findings } = this.memory;
+    this.memory = {
+      ...this.memory,
+      header: this.#tip && describeHeader(this.#tip),
+      invoices: invoices.map((one) => ({
+        ...one,
+        isVerified: this.seals[one.number] === 'proved',
+      })),
+      findings: findings.map((one): Finding => ({ end: 'harmless', ...one })),
+    };
   }
 
   #record(finding: Pick<Finding, 'kind' | 'invoice' | 'chain'>): void {
@@ -81,11 +125,11 @@ class Check {
   }
 
   #compareInvoices(): void {
-    const { invoices, member, nowMs } = this.#visit;
+    const { invoices, member } = this.#visit;
     for (const invoice of this.memory.invoices.filter((one) => one.member === member)) {
       const shown = invoices.find(({ number }) => number === invoice.number);
       if (shown === undefined) {
-        if (nowMs - Date.parse(invoice.date) < KEPT_MS) this.#record({ kind: 'vanished', invoice });
+        if (!mayHaveExpired(invoice, this.#visit)) this.#record({ kind: 'vanished', invoice });
       } else if (!isSame(shown, invoice)) this.#record({ kind: 'changed', invoice });
     }
   }
@@ -95,6 +139,7 @@ class Check {
     const last = this.#tip === undefined ? this.memory.header : describeHeader(this.#tip);
     const tip = await fetchTip(this.#call, known);
     const relation = last === undefined ? 'contained' : await compareHistory(this.#call, tip, last);
+    this.#hasSwitched ||= this.#tip !== undefined && relation !== 'contained';
     this.#tip = tip;
     if (relation !== 'contained') {
       this.#isIntact = false;

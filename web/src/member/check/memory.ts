@@ -45,8 +45,11 @@ export interface Finding {
   readonly invoice?: KnownInvoice | undefined;
   readonly header?: KnownHeader | undefined;
   readonly chain?: string | undefined;
-  /** `recovered`: a shorter chain has caught up. `dismissed`: the member has accepted it. */
-  readonly end?: 'recovered' | 'dismissed' | undefined;
+  /**
+   * `recovered`: a shorter chain has caught up. `harmless`: blocks are lost, but the invoices are
+   * proved again. `dismissed`: the member has accepted it.
+   */
+  readonly end?: 'recovered' | 'harmless' | 'dismissed' | undefined;
 }
 
 export interface Memory {
@@ -72,12 +75,23 @@ export function addFinding(memory: Memory, finding: Finding): Memory {
   return { ...memory, findings: [...memory.findings, finding] };
 }
 
+export const isLostHistory = ({ kind }: Finding): boolean =>
+  kind === 'shorter' || kind === 'altered';
+
+/** Adds the findings that another tab has stored since `memory` was read. */
+export function keepFindings(memory: Memory, stored: Memory): Memory {
+  const identify = ({ kind, foundMs, invoice }: Finding): string =>
+    `${kind} ${foundMs} ${invoice?.number}`;
+  const known = new Set(memory.findings.map(identify));
+  return stored.findings.filter((one) => !known.has(identify(one))).reduce(addFinding, memory);
+}
+
 /** Accepts the books as they are now. The findings stay on record with their evidence. */
 export function dismissFindings(memory: Memory): Memory {
   const open = listOpenFindings(memory);
   const findings = memory.findings.map((one): Finding => ({ end: 'dismissed', ...one }));
   if (open.some(({ kind }) => kind === 'otherChain')) return { ...NO_MEMORY, findings };
-  const isHistoryLost = open.some(({ kind }) => kind === 'shorter' || kind === 'altered');
+  const isHistoryLost = open.some(isLostHistory);
   const invoices = memory.invoices
     .filter(({ number }) => !open.some(({ invoice }) => invoice?.number === number))
     .map((one) => ({ ...one, isVerified: one.isVerified && !isHistoryLost }));
