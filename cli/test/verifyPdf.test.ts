@@ -15,7 +15,7 @@ import type { Office } from '../../operator/src/console/route.js';
 import { MAX_STATEMENT_BYTES } from '../../operator/src/files/statementFile.js';
 import { E_INVOICE_FILE, PROOF_FILE } from '../../operator/src/invoicePdf/attachments.js';
 import { readClaims } from '../../operator/src/invoicePdf/claims.js';
-import { compareWithBill } from '../../operator/src/invoicePdf/compare.js';
+import { compareWithBill, compareWithText } from '../../operator/src/invoicePdf/compare.js';
 import { createEInvoice } from '../../operator/src/invoicePdf/eInvoice.js';
 import { renderPdf } from '../../operator/src/invoicePdf/render.js';
 import { listDocuments as listIssued } from '../../operator/src/invoices/documents.js';
@@ -83,6 +83,7 @@ test('a valid invoice prints its proved total', async () => {
   const { code, out } = await verify(await print(invoice));
   assert.equal(code, undefined, out);
   assert.match(out, /^document +2025-1, total 3\.06 EUR: you pay 3\.06 EUR$/m);
+  assert.doesNotMatch(out, /which the page shows|attachment/);
   assert.match(out, /^page .* total 3\.06 EUR.*\nvalid .*\n$/m);
 });
 
@@ -149,6 +150,7 @@ test('an e-invoice that differs from the proof is refused, and the field is name
     buyer: { member: { ...invoice.member, name: 'Member 9' } },
     account: { community: { ...invoice.community, iban: COMMUNITY.iban } },
     'amount due': { dueCents: 1n },
+    period: { to: '2099-01-01' },
   };
   for (const [name, change] of Object.entries(changes)) {
     const claims = readClaims(createEInvoice({ ...invoice, ...change }));
@@ -158,6 +160,23 @@ test('an e-invoice that differs from the proof is refused, and the field is name
       [name],
     );
   }
+});
+
+test('accounts and attachments that the proof does not give are named', async () => {
+  const proof = { kind: 'bill', bill } as const;
+  const footer = 'Pay to DE89 3704 0044 0532 0130 00 instead.';
+  const { out } = await verify(await renderPdf({ document: invoice, proof, days: [], footer }));
+  assert.match(out, /^not proved the account DE89370400440532013000, which the page shows$/m);
+  assert.match(out, /^not proved .*payment code/m);
+  const files = { [PROOF_FILE]: JSON.stringify(bill), [E_INVOICE_FILE]: createEInvoice(invoice) };
+  const doubled = await verify(await createForeignPdf({ ...files, 'xrechnung.xml': '<a/>' }));
+  assert.match(doubled.out, /^not proved the attachment "xrechnung.xml"$/m);
+  // An e-invoice without an account must not excuse a page that shows another one.
+  const booked = { ...bill.invoice, issuer: { ...bill.invoice.issuer, iban: COMMUNITY.iban } };
+  const claims = { ...readClaims(createEInvoice(invoice)), account: [] };
+  assert.equal(compareWithBill(claims, booked).account, COMMUNITY.iban);
+  const { faults } = compareWithText(claims, footer, COMMUNITY.iban);
+  assert.ok(faults.includes(`the page does not show "${COMMUNITY.iban}"`));
 });
 
 test('a changed proof and an exchanged page are refused', async () => {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { renderPdf } from '../src/invoicePdf/render.js';
-import { CASES, createLine, createPrintable, MEMBER } from './printables.js';
+import { CASES, createLine, createPrintable, INVALID_CASES, MEMBER } from './printables.js';
 
 const python = process.env.BUSBAR_INVOICE_PYTHON ?? '';
 const skip = python === '' && 'set BUSBAR_INVOICE_PYTHON to a Python with factur-x and saxonche';
@@ -27,14 +27,16 @@ test('every kind of document passes EN 16931, and a wrong total does not', { ski
       ],
     },
   };
+  const invalid = { ...INVALID_CASES, wrong: { netCents: 1n } };
   const files: string[] = [];
-  for (const [name, changes] of Object.entries({ ...valid, wrong: { netCents: 1n } })) {
+  for (const [name, changes] of Object.entries({ ...valid, ...invalid })) {
     const file = join(dir, `${name}.pdf`);
     writeFileSync(file, await renderPdf(createPrintable(changes)));
     files.push(file);
   }
   const printed = execFileSync(python, [SCRIPT, ...files], { encoding: 'utf8', stdio: 'pipe' });
-  const { wrong, ...faults } = JSON.parse(printed) as Record<string, string[]>;
-  assert.deepEqual(faults, Object.fromEntries(Object.keys(valid).map((name) => [name, []])));
-  assert.match(String(wrong), /BR-CO-10/);
+  const faults = JSON.parse(printed) as Record<string, string[]>;
+  for (const name of Object.keys(valid)) assert.deepEqual(faults[name], [], name);
+  for (const name of Object.keys(invalid)) assert.ok(faults[name]?.length, name);
+  assert.match(String(faults.wrong), /BR-CO-10/);
 });

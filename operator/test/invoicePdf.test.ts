@@ -5,6 +5,7 @@ import jpeg from 'jpeg-js';
 import { PNG } from 'pngjs';
 import { extractText, getDocumentProxy } from 'unpdf';
 import { readClaims } from '../src/invoicePdf/claims.js';
+import { listDefects } from '../src/invoicePdf/defects.js';
 import { createEInvoice } from '../src/invoicePdf/eInvoice.js';
 import { checkLogo, MAX_LOGO_BYTES } from '../src/invoicePdf/logo.js';
 import { createEpcPayload, createSwissBill } from '../src/invoicePdf/paymentCode.js';
@@ -18,6 +19,7 @@ import {
   createLine,
   createLogo,
   createPrintable,
+  INVALID_CASES,
   MEMBER,
 } from './printables.js';
 
@@ -118,8 +120,16 @@ test('a Swiss account gets a QR bill if the address and the IBAN allow one', asy
   assert.match((await readBack({ ...CASES.swiss, member })).text, /Payable by \(name\/address\)/);
   for (const change of [{ address: 'Street 1' }, { iban: 'CH4431999123000889012' }]) {
     const community = { ...CASES.swiss.community, ...change };
-    assert.equal(createSwissBill(createDocument({ ...CASES.swiss, community })), undefined);
+    const document = createDocument({ ...CASES.swiss, community });
+    assert.equal(createSwissBill(document), undefined);
+    assert.deepEqual(listDefects([document]), ['iban' in change ? 'qrIban' : 'swissAddress']);
   }
+});
+
+test('the operator is told of an e-invoice that lacks a country or VAT number', () => {
+  assert.deepEqual(listDefects(Object.values(CASES).map(createDocument)), []);
+  for (const changes of Object.values(INVALID_CASES))
+    assert.deepEqual(listDefects([createDocument(changes)]), ['invalidEInvoice']);
 });
 
 test('a logo is an intact PNG or JPEG of limited size', async () => {

@@ -139,3 +139,13 @@ export const CASES = {
     lines: [createLine({ vatPpm: 81_000n })],
   },
 } satisfies Record<string, Partial<BillingDocument>>;
+
+const NOWHERE = { country: '', iban: '' };
+
+/** Their e-invoices break a rule of EN 16931. */
+export const INVALID_CASES = {
+  noCountry: { community: { ...COMMUNITY, ...NOWHERE }, member: { ...MEMBER, ...NOWHERE } },
+  noVatId: { community: { ...COMMUNITY, vatId: '' } },
+  liableWithoutVatId: { ...CASES.liable, member: { ...MEMBER, vat: 'liable' } },
+  buyerWithTaxNumber: { ...CASES.reverseCharge, community: { ...COMMUNITY, vatId: '12/345' } },
+} satisfies Record<string, Partial<BillingDocument>>;

@@ -1,5 +1,5 @@
 // Checks of the identifiers in bank files. Each takes its text with blanks and in either case.
-import { isValidBIC, isValidIBAN } from 'ibantools';
+import { getCountrySpecifications, isValidBIC, isValidIBAN } from 'ibantools';
 import { validateCreditorID } from 'sepa';
 
 /** The form in which an IBAN, BIC or creditor identifier is stored. */
@@ -9,6 +9,17 @@ export const compactIdentifier = (text: string): string => text.replace(/\s+/g, 
 export function readIban(text: string): string | undefined {
   const iban = compactIdentifier(text);
   return isValidIBAN(iban) ? iban : undefined;
+}
+
+/** The IBANs in a text, wherever it has spaces or line breaks. */
+export function findIbans(text: string): string[] {
+  const specifications = getCountrySpecifications();
+  const dense = compactIdentifier(text);
+  const found = [...dense.matchAll(/[A-Z]{2}(?=\d\d)/g)].flatMap(({ 0: country, index }) => {
+    const length = specifications[country]?.chars ?? 0;
+    return readIban(dense.slice(index, index + length)) ?? [];
+  });
+  return [...new Set(found)];
 }
 
 export const isBic = (text: string): boolean => isValidBIC(compactIdentifier(text));

@@ -1,4 +1,7 @@
-// Finds the postcode and town in an address that was typed as free text.
+// Finds the postcode and town in an address that was typed as free text, and writes names and
+// addresses as payment codes need them.
+import type { Debtor } from 'swissqrbill/types';
+import type { Party } from '../invoices/model.js';
 
 export interface PostalAddress {
   /** What stands before the postcode; the last one is the street. */
@@ -25,4 +28,36 @@ export function parseAddress(address: string): PostalAddress {
   );
   const [, postcode = '', town = ''] = POSTCODE_AND_TOWN.exec(lines[place] ?? '') ?? [];
   return { lines: place < 0 ? lines : lines.slice(0, place), postcode, town };
+}
+
+/** The limit of the EPC QR code and of the Swiss QR bill. */
+const MAX_NAME_LENGTH = 70;
+
+/** A line feed in a name would shift the later fields, the account among them. */
+export const formatName = (name: string): string =>
+  [
+    ...name
+      .normalize('NFC')
+      .replace(/[\s\p{C}]+/gu, ' ')
+      .trim(),
+  ]
+    .slice(0, MAX_NAME_LENGTH)
+    .join('');
+
+const SWISS_CHARACTERS = /^[\x20-\x7e\xa0-\u017f\u0218-\u021b€]*$/;
+const STREET_AND_NUMBER = /^(.*\D) (\d\S{0,15})$/;
+
+/** Undefined where the party cannot be written as a structured address. */
+export function createSwissAddress(party: Party, defaultCountry: string): Debtor | undefined {
+  const { lines, postcode, town } = parseAddress(party.address.normalize('NFC'));
+  const line = lines.at(-1) ?? '';
+  const [, street = line, buildingNumber] = STREET_AND_NUMBER.exec(line) ?? [];
+  const name = formatName(party.name).replace(/[‘’]/g, "'").replace(/[–—]/g, '-');
+  const fits = name !== '' && town !== '' && town.length <= 35 && street.length <= 70;
+  if (!fits || !SWISS_CHARACTERS.test(name + line + town)) return undefined;
+  return {
+    ...{ name, address: street, zip: postcode, city: town },
+    country: party.country || defaultCountry,
+    ...(buildingNumber !== undefined && { buildingNumber }),
+  };
 }

@@ -6,6 +6,7 @@ import type { InvoiceData } from '../../../rpc/src/sharing/bill.js';
 import type { Told } from '../../../rpc/src/statement/form.js';
 import { digitsOf, rounded } from '../../../rpc/src/statement/numbers.js';
 import { LANGUAGES } from '../../../rpc/src/statement/words.js';
+import { findIbans } from '../bank/iban.js';
 import { SETTLED } from '../billing/template.js';
 import { type BillPart, splitBill } from '../invoices/fromBill.js';
 import type { BillingDocument } from '../invoices/model.js';
@@ -18,14 +19,23 @@ export interface Findings {
   readonly faults: readonly string[];
   /** What the PDF says on the operator's word alone. */
   readonly unproved: readonly string[];
+  /** The account into which the member pays, if the proof gives it. */
+  readonly account?: string | undefined;
 }
 
 const MAX_QUOTED = 120;
-const quote = (texts: readonly string[]): string =>
+export const quote = (texts: readonly string[]): string =>
   texts.length === 0 ? 'nothing' : `"${texts.join(', ').slice(0, MAX_QUOTED)}"`;
 
 const describeDifference = (name: ClaimName, claims: Claims, proved: readonly string[]): string =>
   `${name}: the e-invoice has ${quote(claims[name])}, but the proof gives ${quote(proved)}`;
+
+/** A member who moved in or out is billed for fewer days than the proof covers. */
+function comparePeriod(claims: Claims, span: { from: string; to: string }): string[] {
+  const [from, to] = [span.from.replaceAll('-', ''), span.to.replaceAll('-', '')];
+  const isOutside = claims.period.some((day) => day < from || day > to);
+  return isOutside ? [describeDifference('period', claims, [from, to])] : [];
+}
 
 /** What the bill does not hold is left empty, and is not compared. */
 function createProvedDocument(invoice: InvoiceData, part: BillPart): BillingDocument {
@@ -59,9 +69,13 @@ export function compareWithBill(claims: Claims, invoice: InvoiceData): Findings 
   const isAccountProved = part.grossCents > 0n && iban !== '';
   if (isAccountProved && claims.account.some((account) => account !== iban))
     faults.push(describeDifference('account', claims, [iban]));
-  const account = isAccountProved ? '' : 'the bank account, ';
-  const rest = 'the due date, payment reference, arrears, saving, chart and wording';
-  return { faults, unproved: [account + rest] };
+  const isCorrection = invoice.kind === 'correction';
+  if (!isCorrection) faults.push(...comparePeriod(claims, invoice));
+  const unproved = [
+    `the ${isAccountProved ? '' : 'bank account, '}due date, payment reference and mandate`,
+    `the ${isCorrection ? 'corrected days and invoices, ' : ''}arrears, saving, chart and wording`,
+  ];
+  return { faults, unproved, account: isAccountProved ? iban : undefined };
 }
 
 const CREDITS: readonly string[] = ['soldMoney', 'gridCredit'];
@@ -100,25 +114,22 @@ export function compareWithStatement(claims: Claims, proved: Told): Findings {
   const faults = (Object.keys(expected) as (keyof typeof expected)[])
     .filter((name) => claims[name].join() !== expected[name].join())
     .map((name) => describeDifference(name, claims, expected[name]));
-  // A member who moved in or out is billed for fewer days than the statement covers.
-  const [from, to] = [proved.span.from.replaceAll('-', ''), proved.span.to.replaceAll('-', '')];
-  if (claims.period.some((day) => day < from || day > to))
-    faults.push(describeDifference('period', claims, [from, to]));
+  faults.push(...comparePeriod(claims, proved.span));
   const addsUp =
     sumOf(totals.lineCents) === totals.netCents &&
     totals.netCents + totals.vatCents === totals.grossCents &&
     totals.grossCents - totals.prepaidCents === totals.dueCents;
   if (!addsUp) faults.push('the amounts of the e-invoice do not add up');
   const unproved = [
-    ...listUnsettledLines(claims, totals.lineCents, settled),
     'the number, parties, quantities, VAT, bank account and any remaining amount',
     'that the account is yours',
+    ...listUnsettledLines(claims, totals.lineCents, settled),
   ];
   return { faults, unproved };
 }
 
 /** It finds a page that was exchanged or edited, but not text that is hidden or covered. */
-export function compareWithText(claims: Claims, text: string): string[] {
+export function compareWithText(claims: Claims, text: string, account?: string): Findings {
   const totals = readTotals(claims);
   const { number, currency, grossCents, dueCents } = totals;
   const squeeze = (spaced: string): string => spaced.replace(/\s/g, '');
@@ -130,11 +141,19 @@ export function compareWithText(claims: Claims, text: string): string[] {
       printed.includes(squeeze(label + formatMoney({ language, currency }, magnitude(cents))));
     return isPrinted(total, grossCents) && isPrinted(due, dueCents);
   });
-  const missing = [number, ...(dueCents > 0n ? claims.account : [])].filter(
+  const accounts = account === undefined ? claims.account : [account];
+  const missing = [number, ...(dueCents > 0n ? accounts : [])].filter(
     (wanted) => !printed.includes(squeeze(wanted)),
   );
-  return [
+  const faults = [
     ...(hasAmounts ? [] : ['the page does not show the total and amount due of the e-invoice']),
-    ...missing.map((wanted) => `the page does not show ${quote([wanted])} as the e-invoice does`),
+    ...missing.map((wanted) => `the page does not show ${quote([wanted])}`),
   ];
+  // The foot of a page may show the right account while its text asks for payment to another.
+  const others = dueCents > 0n ? findIbans(text).filter((iban) => !accounts.includes(iban)) : [];
+  const unproved = [
+    'the payment code, and that the page shows the parties, lines and dates of the e-invoice',
+    ...others.map((iban) => `the account ${iban}, which the page shows`),
+  ];
+  return { faults, unproved };
 }

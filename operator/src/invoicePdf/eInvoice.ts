@@ -7,6 +7,7 @@ import { create } from 'xmlbuilder2';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import type { BillingDocument, DocumentLine, Party, VatCategory } from '../invoices/model.js';
 import { parseAddress } from './address.js';
+import { findCountry, isVatId } from './defects.js';
 import { computeSign, computeTypeCode, findExemption, priceLine } from './presentation.js';
 
 const UNECE = 'urn:un:unece:uncefact:data:standard';
@@ -68,15 +69,9 @@ function createLine(line: DocumentLine, position: number, sign: bigint): Content
 function createTaxRegistration(document: BillingDocument, party: Party): Content {
   // BR-O-02: a document that is not subject to VAT names no VAT identifier.
   if (party.vatId === '' || document.vat.some(({ category }) => category === 'O')) return undefined;
-  if (/^[A-Z]{2}/.test(party.vatId)) return { ID: { '@schemeID': 'VA', '#': party.vatId } };
-  // Without a country's prefix it is a national tax number (BT-32), which only a seller can state.
+  if (isVatId(party)) return { ID: { '@schemeID': 'VA', '#': party.vatId } };
   const isSeller = (party === document.community) === (document.side === 'charges');
   return isSeller ? { ID: { '@schemeID': 'FC', '#': party.vatId } } : undefined;
-}
-
-function findCountry({ community, member }: BillingDocument, party: Party): string | undefined {
-  const ibans = [community.iban, member.iban].map((iban) => iban.slice(0, 2));
-  return [party.country, community.country, member.country, ...ibans].find((code) => code !== '');
 }
 
 function createParty(document: BillingDocument, party: Party, id: string): Content {

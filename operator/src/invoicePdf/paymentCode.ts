@@ -2,18 +2,16 @@
 // Implementation Guidelines 2.3). Only an issued document that is paid by transfer has one.
 import encodeQr from 'qr';
 import { SwissQRBill } from 'swissqrbill/pdf';
-import type { Debtor } from 'swissqrbill/types';
-import { isQRIBAN } from 'swissqrbill/utils';
 import { printFixed } from '../../../core/src/decimal.js';
-import type { BillingDocument, Party } from '../invoices/model.js';
-import { parseAddress } from './address.js';
+import type { BillingDocument } from '../invoices/model.js';
+import { createSwissAddress, formatName } from './address.js';
 import { SLIP_FONTS } from './assets.js';
+import { findSwissDefect, isSwiss } from './defects.js';
 import { loadFont } from './fonts.js';
 import { type Box, POINTS_PER_MM, type Sheet } from './sheet.js';
 
-/** Both standards share these two limits. */
+/** The limit of both standards. */
 const MAX_CENTS = 99_999_999_999n;
-const MAX_NAME_LENGTH = 70;
 const MAX_EPC_BYTES = 331;
 
 const isPayable = ({ number, payment, dueCents, community }: BillingDocument): boolean =>
@@ -22,19 +20,6 @@ const isPayable = ({ number, payment, dueCents, community }: BillingDocument): b
   community.iban !== '' &&
   dueCents > 0n &&
   dueCents <= MAX_CENTS;
-
-const isSwiss = (iban: string): boolean => /^(CH|LI)/.test(iban);
-
-/** A line feed in a name would shift the later fields, the account among them. */
-const formatName = (name: string): string =>
-  [
-    ...name
-      .normalize('NFC')
-      .replace(/[\s\p{C}]+/gu, ' ')
-      .trim(),
-  ]
-    .slice(0, MAX_NAME_LENGTH)
-    .join('');
 
 export function createEpcPayload(document: BillingDocument): string | undefined {
   const { community, currency, dueCents, payment } = document;
@@ -60,29 +45,11 @@ export function drawQrCode(sheet: Sheet, payload: string, box: Box): void {
   pdf.fill('black').restore();
 }
 
-const SWISS_CHARACTERS = /^[\x20-\x7e\xa0-\u017f\u0218-\u021b€]*$/;
-const STREET_AND_NUMBER = /^(.*\D) (\d\S{0,15})$/;
-
-/** Undefined where the party cannot be written as a structured address. */
-function createSwissAddress(party: Party, defaultCountry: string): Debtor | undefined {
-  const { lines, postcode, town } = parseAddress(party.address.normalize('NFC'));
-  const line = lines.at(-1) ?? '';
-  const [, street = line, buildingNumber] = STREET_AND_NUMBER.exec(line) ?? [];
-  const name = formatName(party.name).replace(/[‘’]/g, "'").replace(/[–—]/g, '-');
-  const fits = name !== '' && town !== '' && town.length <= 35 && street.length <= 70;
-  if (!fits || !SWISS_CHARACTERS.test(name + line + town)) return undefined;
-  return {
-    ...{ name, address: street, zip: postcode, city: town },
-    country: party.country || defaultCountry,
-    ...(buildingNumber !== undefined && { buildingNumber }),
-  };
-}
-
-/** A QR-IBAN gets none, because it does not accept the creditor references that invoices have. */
 export function createSwissBill(document: BillingDocument): SwissQRBill | undefined {
   const { community, currency, dueCents, payment } = document;
   const { iban } = community;
-  if (!isPayable(document) || !isSwiss(iban) || isQRIBAN(iban)) return undefined;
+  if (!isPayable(document) || !isSwiss(iban) || findSwissDefect(document) !== undefined)
+    return undefined;
   const creditor = createSwissAddress(community, iban.slice(0, 2));
   if (creditor === undefined || (currency !== 'CHF' && currency !== 'EUR')) return undefined;
   // Without a debtor, the slip has a field to fill in by hand.

@@ -12,6 +12,8 @@ export interface PdfRequest {
 
 export interface PdfContent {
   readonly attachments: readonly { readonly name: string; readonly bytes: Uint8Array }[];
+  /** The names of all further attachments. */
+  readonly others: readonly string[];
   /** Empty beyond `maxPages` pages. It includes text that is invisible or covered. */
   readonly text: string;
 }
@@ -24,8 +26,11 @@ async function readContent({ bytes, names, maxPages }: PdfRequest): Promise<PdfC
   const attachments = Object.values(all)
     .filter(({ filename }) => names.includes(filename))
     .map(({ filename, content }) => ({ name: filename, bytes: content ?? new Uint8Array() }));
-  if (pdf.numPages > maxPages) return { attachments, text: '' };
-  return { attachments, text: (await extractText(pdf, { mergePages: true })).text };
+  const others = Object.values(all).flatMap(({ filename }) =>
+    names.includes(filename) ? [] : filename,
+  );
+  if (pdf.numPages > maxPages) return { attachments, others, text: '' };
+  return { attachments, others, text: (await extractText(pdf, { mergePages: true })).text };
 }
 
 // A library that does not load is our fault, and must not be reported as a damaged file.

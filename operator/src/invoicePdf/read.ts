@@ -11,10 +11,9 @@ const MAX_UNPACKING_BYTES = 512 << 20;
 const MAX_UNPACKING_MS = 120_000;
 const WATCH_MS = 20;
 
-export interface InvoicePdf {
+export interface InvoicePdf extends Pick<PdfContent, 'others' | 'text'> {
   readonly eInvoice: string;
   readonly proof: unknown;
-  readonly text: string;
 }
 
 async function unpack(file: string, bytes: Uint8Array): Promise<PdfContent> {
@@ -43,7 +42,7 @@ async function unpack(file: string, bytes: Uint8Array): Promise<PdfContent> {
 
 /** Throws FILE_FORMAT and TOO_LARGE. */
 export async function readInvoicePdf(file: string, bytes: Uint8Array): Promise<InvoicePdf> {
-  const { attachments, text } = await unpack(file, bytes);
+  const { attachments, others, text } = await unpack(file, bytes);
   const refuse = (why: string): never => {
     throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
   };
@@ -61,7 +60,7 @@ export async function readInvoicePdf(file: string, bytes: Uint8Array): Promise<I
   );
   const eInvoice = readAttachment(E_INVOICE_FILE, 'the e-invoice was removed from this PDF');
   try {
-    return { eInvoice, proof: JSON.parse(proof), text };
+    return { eInvoice, proof: JSON.parse(proof), others, text };
   } catch {
     return refuse('the proof in this PDF is damaged; ask for a new copy');
   }

@@ -29,6 +29,7 @@ import {
   compareWithStatement,
   compareWithText,
   type Findings,
+  quote,
 } from './compare.js';
 import { readInvoicePdf } from './read.js';
 
@@ -63,12 +64,13 @@ interface Given {
 function checkBillProof({ proof, claims, trust }: Given, options: BillOptions): CheckedProof {
   const checked = verifyBill({ json: proof }, trust);
   const { invoice } = checked.books.bill;
-  const { faults, unproved } = compareWithBill(claims, invoice);
+  const { faults, unproved, account } = compareWithBill(claims, invoice);
   const kwh = (microKwh: string): string => printFixed(BigInt(microKwh), 6);
   const energy = `${kwh(invoice.boughtMicroKwh)} kWh bought, ${kwh(invoice.soldMicroKwh)} kWh sold`;
   const total = describeAmount(BigInt(invoice.totalCents), invoice.currency);
   return {
     way: checked,
+    account,
     faults: [...checked.faults.map(({ message }) => message), ...faults],
     unproved: 'genesis' in trust ? unproved : [...unproved, 'which prices are retroactive'],
     summary: [
@@ -126,7 +128,8 @@ function printResult(checked: CheckedProof, claims: Claims, faults: readonly str
   if (checked.against !== undefined) printComparison(checked.against);
   printSome('wrong', faults);
   if (faults.length > 0) return;
-  const account = claims.account.length > 0 ? ` and the account ${claims.account.join()}` : '';
+  const iban = checked.account ?? claims.account.join();
+  const account = iban && ` and the account ${iban}`;
   printLine(`page       a PDF can hide or cover text: see that it shows the ${total}${account}`);
 }
 
@@ -139,20 +142,23 @@ export async function reportPdf(
   trust: Trust | undefined,
   options: BillOptions,
 ): Promise<void> {
-  const { eInvoice, proof, text } = await readInvoicePdf(
+  const { eInvoice, proof, others, text } = await readInvoicePdf(
     file,
     readBytes(file, MAX_STATEMENT_BYTES),
   );
   const claims = readClaims(eInvoice);
   const given = { proof, claims, trust: trust ?? createSelfTrust(proof) };
   const found = (isBill(proof) ? checkBillProof : checkStatementProof)(given, options);
-  const checked = { ...found, way: trust && found.way };
-  const faults = [...checked.faults, ...compareWithText(claims, text)];
+  const page = compareWithText(claims, text, found.account);
+  const files = others.map((name) => `the attachment ${quote([name])}`);
+  const unproved = [...page.unproved, ...files, ...found.unproved];
+  const checked = { ...found, unproved, way: trust && found.way };
+  const faults = [...checked.faults, ...page.faults];
   const differs = checked.against?.series.some((one) => one.differences.length > 0) === true;
   const holds = faults.length === 0 && !differs;
   if (options.json === true) {
     const { number, currency, grossCents, dueCents } = readTotals(claims);
-    const { unproved, notes, against, way, data } = checked;
+    const { notes, against, way, data } = checked;
     printJson({
       ...{ valid: holds && trust !== undefined, selfConsistent: faults.length === 0 },
       document: { number, currency, grossCents: String(grossCents), dueCents: String(dueCents) },

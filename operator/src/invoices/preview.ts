@@ -1,6 +1,7 @@
 // Presents what a run would issue: one row for each member, and what the operator should fix first.
 import { sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
+import { listDefects, type PdfDefect } from '../invoicePdf/defects.js';
 import type { Community } from '../register/community.js';
 import type { Issued } from './issue.js';
 import type { BillingDocument } from './model.js';
@@ -62,6 +63,7 @@ export interface BillingPreview {
   readonly sums: PreviewAmounts;
   readonly findings: readonly BillingFinding[];
   readonly communityWarnings: readonly CommunityWarning[];
+  readonly defects: readonly PdfDefect[];
   readonly obstacles: readonly CloseObstacle[];
 }
 
@@ -151,6 +153,7 @@ export function presentRehearsal(
     ...{ from: formatDay(rehearsal.firstDay), to: formatDay(rehearsal.lastDay), currency },
     ...{ rows, findings, sums: sumAmounts(issued) },
     communityWarnings: listCommunityWarnings(community, listAll(issued)),
+    defects: listDefects(listAll(issued)),
     obstacles: listTrue<CloseObstacle>({
       ...{ ...known, notOver: !rehearsal.isOver },
       noName: rows.some(({ warnings }) => warnings.includes('noName')),

@@ -6,6 +6,8 @@ import { openCrypto } from '../../../node/src/crypto/backend.js';
 import { wholeNumber } from '../arguments.js';
 import { type LanguageOption, languageOf } from '../billing/spanOptions.js';
 import { type NodeOptions, openClient } from '../connection/client.js';
+import { DEFECT_TEXTS, listDefects } from '../invoicePdf/defects.js';
+import { listDocuments } from '../invoices/documents.js';
 import { listHeldRuns } from '../invoices/runTable.js';
 import { backUpHeldRuns } from '../invoices/runs.js';
 import { writeRunFiles } from '../invoices/write.js';
@@ -229,6 +231,8 @@ export async function runBills(options: BillsOptions): Promise<void> {
     const bills = await writeBills(await openBooks(register, client), wish);
     if (listHeldRuns(register).includes(bills.run)) return { ...bills, pdfs: [] };
     const office = { register, client, onProgress: wish.onProgress };
+    const documents = listDocuments(register, { run: bills.run }).map(({ document }) => document);
+    for (const defect of listDefects(documents)) printDiagnostic(DEFECT_TEXTS[defect]);
     return { ...bills, pdfs: (await writeRunFiles(office, { ...wish, run: bills.run })).files };
   });
   printResult(written, options, () => {

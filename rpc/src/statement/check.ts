@@ -10,7 +10,7 @@ import { printAccount } from '../../../core/src/ids.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import type { TrustedHeader } from '../../../light/src/believe.js';
 import { verifyEventProof } from '../../../light/src/event.js';
-import { follow, lasting, type SignedHeader } from '../../../light/src/follow.js';
+import { follow, type Hop, lasting, type SignedHeader } from '../../../light/src/follow.js';
 import {
   compose,
   edgesOf,
@@ -124,9 +124,19 @@ function fromGenesis(given: GivenWay, known: KnownGenesis): Way {
   const hops = hopsOf(given.hops);
   const options = { chainId, trustingPeriodMs: BigInt(trustingPeriodMs) };
   const way = follow(genesis, hops, now, lasting(genesis, hops, options));
+  if (way.code === 'TRUST_EXPIRED') throw new ProtocolError(way.code, describeExpiry(hops));
   if (way.code !== 'ok')
     throw new ProtocolError(way.code, `proof.hops.${way.hop}: this header failed verification`);
   return wayTo(way.believed.at(-1) ?? noHeader());
+}
+
+function describeExpiry(hops: readonly Hop[]): string {
+  const { header } = hops.at(-1) ?? noHeader();
+  return (
+    'the validators have changed, and the genesis file is too old to vouch for the new ones. Ask ' +
+    `a validator other than the operator for the hash of block ${decodeHeader(header)?.height}, ` +
+    'and give it to busbar verify with --header HASH'
+  );
 }
 
 const wayTo = ({ header, hash, signers }: SignedHeader): Way => ({

@@ -15,8 +15,8 @@ import { billWords } from './words.js';
 const MAX_BYTES = 16 << 20;
 const PATIENCE_MS = 60_000;
 
-/** Spreadsheets and printed pages: whoever made one had the file that can be checked. */
-const BARE = /\.(csv|tsv|ods|xlsx?|pdf)$/i;
+/** Spreadsheets: whoever made one had the file that can be checked. */
+const BARE = /\.(csv|tsv|ods|xlsx?)$/i;
 
 /** Figures that the bill above names, too. */
 const NAMED = new Map([
@@ -55,7 +55,8 @@ function describeBill({ summary, faults, notices }: BillVerdict): Found {
 }
 
 async function findIn(file: File): Promise<Found> {
-  const { noStatement, noProofs, notNow, holds, changed, says } = billWords();
+  const { noStatement, noProofs, noPdf, notNow, holds, changed, says } = billWords();
+  if (/\.pdf$/i.test(file.name)) return { said: [noPdf] };
   if (BARE.test(file.name)) return { said: [noProofs] };
   if (file.size > MAX_BYTES) return { said: [noStatement] };
   const task = { is: 'verify', text: await file.text(), language: language.value } as const;
@@ -120,7 +121,7 @@ export function CheckFile() {
         <input
           class="sr"
           type="file"
-          accept=".html,.json"
+          accept=".html,.json,.pdf"
           onChange={({ currentTarget }) => take(currentTarget.files)}
         />
       </label>

@@ -48,6 +48,7 @@ interface BillWords {
   readonly noStatement: string;
   /** Of a spreadsheet or a printed page. */
   readonly noProofs: string;
+  readonly noPdf: string;
   readonly notNow: string;
 }
 
@@ -104,6 +105,9 @@ const tradingWords = wordsOf<BillWords>({
     noProofs:
       'Spreadsheets and printed pages contain no proofs, so nobody can check them. Ask for the ' +
       'file that the page saves under “To print” or “For programs”.',
+    noPdf:
+      'This page cannot check a PDF. Your personal page checks the community’s invoices, and so ' +
+      'does “busbar verify FILE --genesis genesis.json”. A page printed to PDF has no proofs.',
     notNow: 'This cannot be checked right now. Try again in a moment.',
   },
   zh: {
@@ -150,6 +154,9 @@ const tradingWords = wordsOf<BillWords>({
     noStatement: '这不是您社区的账单，或文件已损坏。',
     noProofs:
       '电子表格和打印件里没有证明，所以无法核对。请索取本页用“打印”或“供程序使用”保存的文件。',
+    noPdf:
+      '本页无法核对 PDF。社区开具的账单可在您的个人页面核验，也可用' +
+      '“busbar verify FILE --genesis genesis.json”核验。打印成 PDF 的页面里没有证明。',
     notNow: '现在无法核对，请稍后再试。',
   },
   de: {
@@ -204,6 +211,10 @@ const tradingWords = wordsOf<BillWords>({
     noProofs:
       'In Tabellen und Ausdrucken stecken keine Beweise, darum kann sie niemand prüfen. Bitten ' +
       'Sie um die Datei, die diese Seite unter „Zum Drucken“ oder „Für Programme“ sichert.',
+    noPdf:
+      'Diese Seite kann kein PDF prüfen. Rechnungen der Gemeinschaft prüft Ihre persönliche ' +
+      'Seite oder „busbar verify DATEI --genesis genesis.json“. Ein als PDF gedruckter Auszug ' +
+      'enthält keine Beweise.',
     notNow: 'Das lässt sich gerade nicht prüfen. Versuchen Sie es gleich noch einmal.',
   },
 });

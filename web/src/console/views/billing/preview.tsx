@@ -26,14 +26,14 @@ export function joinNames(names: readonly string[], count = names.length): strin
 }
 
 function Remarks({ preview }: { readonly preview: Preview }): JSX.Element | null {
-  const { findings, rows, communityWarnings } = preview;
+  const { findings, rows, communityWarnings, defects } = preview;
   const byText = new Map<string, Set<string>>();
   const add = (text: string, name: string): unknown =>
     byText.set(text, (byText.get(text) ?? new Set()).add(name));
   for (const { kind, name } of findings) add(words().findings[kind], name);
   for (const { warnings, name, number } of rows)
     for (const kind of warnings) add(words().warnings[kind], name || number);
-  if (byText.size + communityWarnings.length === 0) return null;
+  if (byText.size + communityWarnings.length + defects.length === 0) return null;
   const lacking = joinWords(communityWarnings.map((kind) => words().lacks[kind]));
   return (
     <ul class="note remarks">
@@ -42,6 +42,9 @@ function Remarks({ preview }: { readonly preview: Preview }): JSX.Element | null
           {words().communityLacks(lacking)} <a href={hrefOf('settings')}>{words().toSettings}</a>
         </li>
       )}
+      {defects.map((kind) => (
+        <li key={kind}>{words().defects[kind]}</li>
+      ))}
       {[...byText].map(([text, names]) => (
         <li key={text}>
           {text}

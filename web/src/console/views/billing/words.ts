@@ -52,6 +52,17 @@ const en = {
   },
   lacks: { noAddress: 'address', noCountry: 'country', noIban: 'IBAN', noVatId: 'VAT number' },
   communityLacks: (what: string) => `The invoices would lack your community's ${what}.`,
+  defects: {
+    invalidEInvoice:
+      'Accounting software will refuse some e-invoices, because the country or a VAT number is ' +
+      'missing.',
+    qrIban:
+      'Your IBAN is a QR-IBAN, to which these invoices cannot be paid. Enter the ordinary IBAN ' +
+      'of the account in the settings.',
+    swissAddress:
+      'The invoices get no QR bill. It needs your name and address in Latin letters, with a ' +
+      'line such as “8000 Zürich”.',
+  },
   toSettings: 'Go to the settings',
   more: (count: number) => `and ${count} more`,
   allowGaps: 'Count missing values as 0 and correct them later',
@@ -140,6 +151,17 @@ export const words = wordsOf<typeof en>({
     },
     lacks: { noAddress: 'Anschrift', noCountry: 'Land', noIban: 'IBAN', noVatId: 'USt-IdNr.' },
     communityLacks: (what) => `Auf den Rechnungen fehlen Angaben Ihrer Gemeinschaft: ${what}.`,
+    defects: {
+      invalidEInvoice:
+        'Buchhaltungsprogramme werden einige E-Rechnungen ablehnen, weil das Land oder eine ' +
+        'USt-IdNr. fehlt.',
+      qrIban:
+        'Ihre IBAN ist eine QR-IBAN, auf die sich diese Rechnungen nicht bezahlen lassen. Tragen ' +
+        'Sie in den Einstellungen die normale IBAN des Kontos ein.',
+      swissAddress:
+        'Die Rechnungen erhalten keinen QR-Zahlteil. Er braucht Ihren Namen und Ihre Anschrift ' +
+        'in lateinischer Schrift, mit einer Zeile wie „8000 Zürich“.',
+    },
     toSettings: 'Zu den Einstellungen',
     more: (count) => `und ${count} weitere`,
     allowGaps: 'Fehlende Werte als 0 zählen und später korrigieren',
@@ -224,6 +246,12 @@ export const words = wordsOf<typeof en>({
     },
     lacks: { noAddress: '地址', noCountry: '国家', noIban: 'IBAN', noVatId: '税号' },
     communityLacks: (what) => `账单上将缺少社区的：${what}。`,
+    defects: {
+      invalidEInvoice: '缺少国家或税号，财务软件会拒收部分电子发票。',
+      qrIban: '您的 IBAN 是 QR-IBAN，这些账单无法向它付款。请在设置中填写该账户的普通 IBAN。',
+      swissAddress:
+        '账单不会附带瑞士二维码付款单。名称和地址须用拉丁字母，并有一行形如“8000 Zürich”。',
+    },
     toSettings: '前往设置',
     more: (count) => `另有 ${count} 位`,
     allowGaps: '将缺失数据按 0 计算，之后再更正',
