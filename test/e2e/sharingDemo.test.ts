@@ -17,9 +17,9 @@ test("a month goes from the DSO's files to verified invoices and a debit file", 
   t.after(() => rmSync(dir, { recursive: true, force: true }));
   const { status, stdout, stderr } = runDemo('--homes', '5', '--dir', join(dir, 'net'), '--json');
   assert.equal(status, 0, stderr);
-  const { members, verifiedInvoices, debitFile, ...links } = JSON.parse(stdout);
+  const { members, invoices, verifiedInvoices, debitFile, ...links } = JSON.parse(stdout);
   assert.equal(members, 5);
-  assert.ok(verifiedInvoices.length > 5, 'producers also get a credit note');
+  assert.ok(invoices.length > 5, 'producers also get a credit note');
   assert.match(stderr, /4 nodes/);
   assert.match(stderr, /Shared [1-9][0-9.]* kWh/);
   assert.match(readFileSync(verifiedInvoices[0], 'latin1'), /^%PDF-/);

@@ -159,7 +159,7 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
   const silent = meters.filter(({ lastDay }) => lastDay === undefined);
   return (
     <div class="personal">
-      <header class="masthead">
+      <header class="letterhead">
         {community.logo && <img src={community.logo} alt="" />}
         <div>
           <h1>{community.name}</h1>

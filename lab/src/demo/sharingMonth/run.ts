@@ -40,7 +40,8 @@ export interface SharingDemo {
 interface SharingSummary {
   readonly month: string;
   readonly members: number;
-  /** The PDFs, each of which passed `busbar verify`. */
+  /** The PDFs, and those of them that the demo gave to `busbar verify`. */
+  readonly invoices: readonly string[];
   readonly verifiedInvoices: readonly string[];
   /** The direct debits, as pain.008. */
   readonly debitFile: string;
@@ -55,6 +56,8 @@ export const SHARING_OPTIONS: readonly string[] = [
   ...['market', 'dir', 'homes', 'validators', 'seed', 'restart', 'open', 'json'],
 ];
 
+/** Each takes a process of its own, and `audit` has recomputed all invoices. */
+const VERIFIED_PDFS = 3;
 const READY_MS = 60_000;
 const MAX_OUTPUT_BYTES = 16 << 20;
 
@@ -87,17 +90,19 @@ async function showCommand(demo: SharingDemo, explanation: string, command: stri
   for (const line of (await runCommand(demo, command)).trimEnd().split('\n')) demo.say(line);
 }
 
-/** Verifies each PDF in a process of its own, and shows the output for the first. */
-async function verifyInvoices(demo: SharingDemo): Promise<readonly string[]> {
+/** Verifies the first few PDFs, and shows the output for the first. */
+async function verifyInvoices(
+  demo: SharingDemo,
+): Promise<Pick<SharingSummary, 'invoices' | 'verifiedInvoices'>> {
   const folder = join(demo.dir, 'invoices');
   const names = readdirSync(folder).filter((name) => name.endsWith('.pdf'));
-  for (const [index, name] of names.entries()) {
+  for (const [index, name] of names.slice(0, VERIFIED_PDFS).entries()) {
     const command = `verify invoices/${name} --genesis genesis.json`;
     if (index === 0) await showCommand(demo, 'Each member verifies their PDF, offline.', command);
     else await runCommand(demo, command);
-    if ((index + 1) % 5 === 0) demo.say(`${index + 1} of ${names.length} PDFs verified`);
   }
-  return names.map((name) => join(folder, name));
+  const invoices = names.map((name) => join(folder, name));
+  return { invoices, verifiedInvoices: invoices.slice(0, VERIFIED_PDFS) };
 }
 
 /** A repeated demo writes the same file again, because nothing is collected twice. */
@@ -126,19 +131,20 @@ async function billMonth(demo: SharingDemo): Promise<Omit<SharingSummary, 'membe
   await openOffice({ dir }, ({ register }) => writeCommunity(register, COMMUNITY));
   for (const [explanation, command] of OPERATOR_STEPS)
     await showCommand(demo, explanation, `${command} --dir .`);
-  const verifiedInvoices = await verifyInvoices(demo);
+  const written = await verifyInvoices(demo);
   return openOffice({ dir }, async (office) => ({
-    ...{ month: MONTH, verifiedInvoices, debitFile: writeDebitFile(office, dir) },
+    ...{ month: MONTH, ...written, debitFile: writeDebitFile(office, dir) },
     ...(await createLinks(office)),
   }));
 }
 
 async function showSummary(demo: SharingDemo, summary: SharingSummary): Promise<void> {
   if (demo.json === true) return printJson(summary);
-  const { verifiedInvoices, seconds } = summary;
+  const { invoices, verifiedInvoices, seconds } = summary;
   printLine();
   printLine(
-    `${verifiedInvoices.length} invoices and credit notes written and verified in ${seconds} s.`,
+    `${invoices.length} invoices and credit notes written in ${seconds} s; ` +
+      `${verifiedInvoices.length} of them verified as a member would.`,
   );
   printLine(`  PDFs             ${join(demo.dir, 'invoices')}`);
   printLine(`  direct debits    ${summary.debitFile}`);

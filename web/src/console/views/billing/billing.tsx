@@ -125,7 +125,7 @@ function ClosedMonth({ status, run }: { readonly status: Status; readonly run: R
   const parts = {
     send: <SendPart run={run} />,
     collect: <CollectStep run={run.run} />,
-    match: <MatchStep run={run.run} />,
+    match: <MatchStep />,
   };
   return (
     <>

@@ -11,6 +11,7 @@ import type { ResultOf } from '../../kit/api.js';
 import { formatDate, formatMonth } from '../../kit/format.js';
 import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { session } from '../../kit/session.js';
 import { MemberLink } from '../members/standing.js';
 import { memberWords } from '../members/words.js';
 
@@ -29,6 +30,7 @@ const words = wordsOf({
     missing: (days: number) => `${countDays(days)} missing`,
     provisional: (days: number) => `${countDays(days)} provisional`,
     intervals: (count: number, all: number) => `${count} of ${all} values`,
+    awaited: 'Every member still lacks values. Drop the files for this month above.',
     corrections: 'Pending corrections',
     corrected:
       'Values or meters of these members changed on closed days. The next invoices correct them.',
@@ -46,6 +48,7 @@ const words = wordsOf({
     missing: (days) => (days === 1 ? '1 Tag fehlt' : `${days} Tage fehlen`),
     provisional: (days) => `${days} ${days === 1 ? 'Tag' : 'Tage'} vorläufig`,
     intervals: (count, all) => `${count} von ${all} Werten`,
+    awaited: 'Bei allen fehlen noch Werte. Legen Sie oben die Dateien dieses Monats ab.',
     corrections: 'Ausstehende Korrekturen',
     corrected:
       'Werte oder Zähler dieser Mitglieder haben sich nach dem Abschluss geändert. Die ' +
@@ -64,6 +67,7 @@ const words = wordsOf({
     missing: (days) => `缺 ${days} 天`,
     provisional: (days) => `${days} 天为暂定值`,
     intervals: (count, all) => `${all} 个数值中的 ${count} 个`,
+    awaited: '所有成员都还缺少数据，请将本月的文件拖到上方。',
     corrections: '待更正',
     corrected: '这些成员的数值或电表在结算之后有变动，将在下一期账单中更正。',
     all: (count) => `显示全部 ${count} 条`,
@@ -93,12 +97,18 @@ function listWeekdays(): string[] {
   return Array.from({ length: WEEK_DAYS }, (_, i) => format.format(Date.UTC(2024, 0, 1 + i)));
 }
 
+/** A month whose files have not come yet is no fault, and is not shown as one. */
+const isAwaited = ({ dueDays, gaps, days }: Summary): boolean =>
+  gaps.length > 1 &&
+  gaps.every(({ missingDays }) => missingDays === dueDays) &&
+  days.every(({ grade, members }) => grade === 'none' || members === session.value?.members);
+
 function Calendar({ summary, onOpen }: { summary: Summary; onOpen: (day: string) => void }) {
   const { grades, closed } = words();
   const firstColumn = new Date(summary.month).getUTCDay() || WEEK_DAYS;
   return (
     <>
-      <div class="calendar">
+      <div class={isAwaited(summary) ? 'calendar awaited' : 'calendar'}>
         {listWeekdays().map((name) => (
           <small key={name} class="quiet" aria-hidden="true">
             {name}
@@ -218,7 +228,8 @@ function Verdict({ summary }: { readonly summary: Summary }): JSX.Element {
           {words().bill}
         </a>
       )}
-      {gaps.length > 0 && (
+      {isAwaited(summary) && <p class="quiet">{words().awaited}</p>}
+      {gaps.length > 0 && !isAwaited(summary) && (
         <Section title={words().gaps}>
           <People rows={gaps} />
         </Section>

@@ -101,7 +101,7 @@ export const words = wordsOf<typeof en>({
     latest: '最新区块',
     noBlocks: '一旦有内容需要记录，就会出现第一个区块。',
     ...{ block: '区块', time: '时间', content: '内容', transactions: '交易' },
-    ...{ older: '更早', newer: '更新', more: '更多', empty: '没有交易' },
+    ...{ older: '较早', newer: '较新', more: '更多', empty: '没有交易' },
     blockNumber: (height) => `区块 ${height}`,
     proposedBy: '提议者：',
     attempt: (round) => `第 ${round} 次尝试`,

@@ -83,7 +83,7 @@ export const memberWords = wordsOf({
     ...{ members: '成员', save: '保存', unnamed: '未命名住户' },
     ...{ balance: '余额', lastBill: '最近账单', meter: '电表', settled: '已结清' },
     owes: (amount) => `应付 ${amount}`,
-    gets: (amount) => `应收 ${amount}`,
+    gets: (amount) => `应得 ${amount}`,
     credit: (amount) => `贷记 ${amount}`,
   },
 });

@@ -21,7 +21,7 @@ export const words = wordsOf<Words>({
     calm: 'Nothing else needs you.',
     needs: (count) => (count === 1 ? 'One thing needs you' : `${count} things need you`),
     ...{ attention: 'Needs attention', open: 'Open', next: 'Continue', members: 'Members' },
-    ...{ receivable: 'Members owe', payable: 'Members are owed' },
+    ...{ receivable: 'Members owe', payable: 'Owed to members' },
     ...{ backup: 'Last backup', noBackup: 'none yet' },
     kinds: {
       halted: () => 'The chain makes no blocks, so no month can be closed',
@@ -75,7 +75,7 @@ export const words = wordsOf<Words>({
     calm: '没有其他需要处理的事项。',
     needs: (count) => `有 ${count} 件事需要您处理`,
     ...{ attention: '待处理', open: '打开', next: '继续', members: '成员' },
-    ...{ receivable: '应收款', payable: '应付款', backup: '最近一次备份', noBackup: '尚无' },
+    ...{ receivable: '成员应付', payable: '应付给成员', backup: '最近一次备份', noBackup: '尚无' },
     kinds: {
       halted: () => '区块链已停止出块，因此无法结账',
       degraded: () => '这台电脑报告了故障，可用 busbar why 查看原因',
