@@ -133,7 +133,7 @@ export class Requests {
     }
   }
 
-  /** The attempt has been counted before this slow check, so that simultaneous guesses count too. */
+  /** Count the attempt before this slow check, so that simultaneous guesses count too. */
   async #checkPassword(given: Credentials, action: string, { address }: Caller): Promise<void> {
     const { register } = this.#office;
     if (await isPassword(register, given)) return;
