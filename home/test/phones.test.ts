@@ -14,6 +14,7 @@ import { Phones, type PhonesOptions } from '../src/phones/phones.js';
 import { Reception, type RunningHome } from '../src/run/reception.js';
 import { household, type HouseholdOptions } from '../src/serve/household.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
+import { until } from './community.js';
 
 const LOCAL = '127.0.0.1';
 const DAY_MS = 86_400_000;
@@ -159,7 +160,7 @@ test('a browser asks for the code, then for the home, and for a new code once it
   await page.getByLabel(/Name for this phone/).fill('Anna');
   await connect.click();
   await typed.waitFor({ state: 'hidden' });
-  assert.ok(asked.includes('my_home'), asked.join());
+  await until('the page asks for the home', () => asked.includes('my_home') || undefined);
   const [phone] = (await list({})).phones;
   assert.equal(phone?.name, 'Anna');
   // A home that waits for the next phone still answers.

@@ -153,10 +153,7 @@ async function metered(t: TestContext): Promise<void> {
   );
   assert.ok(Number(earned.sold) >= 0.399, earned.sold);
   const said = /sold 0\.(4|399) kWh to neighbours at 0\.190 CNY per kWh, 0\.\d+ CNY better than/;
-  assert.ok(
-    log.some((line) => said.test(line)),
-    log.join('\n'),
-  );
+  await until(`${said} after:\n${log.join('\n')}`, () => log.find((line) => said.test(line)));
 }
 
 /** Changes one method of a node. */

@@ -5,16 +5,18 @@ import { test } from 'node:test';
 import { decodeBlock } from '../../core/src/block.js';
 import { MISSED_TURNS } from '../../core/src/limits.js';
 import { centresOf } from '../../state/src/centres/turns.js';
-import { Cluster, keepBusy } from './cluster.js';
+import { Cluster, keepBusy, PATIENT_TIMEOUTS } from './cluster.js';
 
 test('others stand in for a centre that stopped, and it comes back by itself', async () => {
-  const cluster = new Cluster({ validators: 4 });
+  const cluster = new Cluster({ validators: 4, consensus: PATIENT_TIMEOUTS });
   const rest = keepBusy(cluster);
   try {
     await cluster.startAll();
     assert.ok(await cluster.reach(2n));
+    const { executor } = cluster.nodes.get('centre') ?? assert.fail();
     await cluster.stop('centre');
-    const stopped = cluster.height('v1');
+    // It may have proposed the block after its own tip, whatever the others' tips are.
+    const stopped = executor.at.parent.height;
     const awayAt = stopped + BigInt(MISSED_TURNS) + 1n;
     assert.ok(await cluster.reach(awayAt + 4n));
     const roundOf = (height: bigint): number | undefined => {

@@ -118,12 +118,14 @@ test('who comes votes without a restart, who goes follows on', async (t) => {
   assert.ok(await cluster.reach(cluster.height('centre') + 2n));
   await town.join('v6', false);
   await cluster.stop('v2');
-  const tip = cluster.height('centre');
   // Its first process ends before it has a block that says that it validates.
   const first = await cluster.start('v6');
-  const hasHeard = () => first.signer.last !== undefined && first.standing.toldHeight() >= tip;
+  const hasHeard = () =>
+    first.signer.last !== undefined && first.standing.toldHeight() >= cluster.height('centre');
   assert.ok(await cluster.until(hasHeard));
   await cluster.stop('v6');
+  // Read only now: a block that v2 voted for may have become final after it stopped.
+  const tip = cluster.height('centre');
   getsBlocks = true;
   await cluster.start('v6');
   assert.ok(await cluster.reach(tip));

@@ -61,6 +61,9 @@ export const timers: Timers = {
   },
 };
 
+/** For tests that tell rounds apart: all nodes share one event loop, whose stall must end none. */
+export const PATIENT_TIMEOUTS = { proposeTimeoutMs: 1500, voteTimeoutMs: 1000 } as const;
+
 export interface ClusterOptions {
   readonly validators: number;
   readonly homes?: readonly string[];

@@ -1,10 +1,14 @@
 // A full node has links with a few of the others, and none with those who propose.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Cluster } from './cluster.js';
+import { Cluster, PATIENT_TIMEOUTS } from './cluster.js';
 
 test('a full node hears of each block from those it is linked with', async () => {
-  const cluster = new Cluster({ validators: 4, followers: ['reader'] });
+  const cluster = new Cluster({
+    validators: 4,
+    followers: ['reader'],
+    consensus: PATIENT_TIMEOUTS,
+  });
   try {
     await cluster.startAll();
     cluster.isolate('reader', ['centre', 'standby', 'v1', 'v2']);

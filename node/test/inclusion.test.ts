@@ -9,7 +9,7 @@ import { sha256 } from '../../core/src/hash.js';
 import type { Tx } from '../../core/src/tx.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import type { NodeParts } from '../src/parts.js';
-import { Cluster, keepBusy } from './cluster.js';
+import { Cluster, keepBusy, PATIENT_TIMEOUTS } from './cluster.js';
 
 /** Makes its blocks without anything of one sender. */
 function silence({ executor }: NodeParts, sender: Uint8Array): void {
@@ -36,7 +36,8 @@ async function bid(cluster: Cluster): Promise<Tx> {
 
 test('a centre cannot keep the bid of a competitor out of the market', async () => {
   // Time goes at its own pace: the bids of a period close after minutes.
-  const cluster = new Cluster({ validators: 4, rate: 1, consensus: { inclusionMs: 1000 } });
+  const consensus = { ...PATIENT_TIMEOUTS, inclusionMs: 1000 };
+  const cluster = new Cluster({ validators: 4, rate: 1, consensus });
   const rest = keepBusy(cluster);
   try {
     await cluster.startAll();

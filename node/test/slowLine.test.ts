@@ -1,7 +1,7 @@
 // Over a slow line everything arrives, and what is urgent does not wait behind what is long. At
 // 1 Mbit/s these take longer than a peer may be silent.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { multiaddr } from '@multiformats/multiaddr';
 import {
   type Ear,
@@ -17,7 +17,7 @@ import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import { Gate } from '../src/net/libp2p/gate.js';
 import { createHost } from '../src/net/libp2p/host.js';
 import { peerIdOf } from '../src/net/libp2p/keys.js';
-import { DIRECT_PROTOCOL } from '../src/net/libp2p/link.js';
+import { DIRECT_PROTOCOL, Link } from '../src/net/libp2p/link.js';
 import { DEAD_AFTER_TICKS, HEARTBEAT_MS } from '../src/net/limits.js';
 import { openSlowLine, type SlowLine } from './slowLine.js';
 
@@ -38,7 +38,8 @@ async function listener(i: number): Promise<readonly [Ear, SlowLine]> {
   return [ear, await openSlowLine({ target: Number(port), bytesPerSecond: BYTES_PER_SECOND })];
 }
 
-async function bothWays(): Promise<void> {
+async function bothWays(t: TestContext): Promise<void> {
+  const widen = t.mock.method(Link.prototype, 'widen');
   const [far, line] = await listener(0);
   const near = await makeEar(maker, 1);
   await near.transport.start();
@@ -49,7 +50,9 @@ async function bothWays(): Promise<void> {
     far.answer = async () => new Uint8Array(SIZE);
     const answer = near.transport.request(keyOf(0), Uint8Array.of(1), { timeoutMs: 3000 });
     // The stream for large frames opens a moment after the link.
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await until('the stream for large frames', () =>
+      widen.mock.calls.some((call) => (call.this as Link).info.key === keyOf(0)),
+    );
     near.transport.send(keyOf(0), BLOCK, new Uint8Array(SIZE));
     for (let i = 0; i < 3; i++) {
       near.transport.send(keyOf(0), VOTE, Uint8Array.of(i));

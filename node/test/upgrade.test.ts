@@ -139,7 +139,7 @@ test('consensus 8.6: signatures count; a program without the rules stops', async
   const next = cluster.height('v1') + 8n;
   for (const name of cluster.names) install(cluster, name, { version: 99, height: next });
   assert.ok(await cluster.reach(next - 3n));
-  await new Promise((resolve) => setTimeout(resolve, 100));
+  assert.ok(await cluster.until(() => why(cluster, 'v1').includes('UNKNOWN_VERSION')));
   assert.match(why(cluster, 'v1'), /UNKNOWN_VERSION: .*version 99, .*install a newer busbar/);
   assert.ok(await cluster.reach(next - 1n));
   await new Promise((resolve) => setTimeout(resolve, 2000));

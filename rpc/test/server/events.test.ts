@@ -223,7 +223,7 @@ test('a silent connection is left for a new one: nothing lost, nothing twice', a
     onEvent: ({ cursor }) => seen.push(cursor),
     onBreak: (isNew) => breaks.push(isNew),
     retryMs: 1,
-    silenceMs: 150,
+    silenceMs: 600,
   });
   const blocks = async (count: number): Promise<void> => {
     node.view.block(BigInt(count) * 1000n);
@@ -266,7 +266,7 @@ test('a quiet chain is no silent node', async () => {
     onBreak: () => {
       breaks += 1;
     },
-    silenceMs: 300,
+    silenceMs: 1000,
   });
   await until(() => answers.length >= 4);
   stop();
