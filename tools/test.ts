@@ -117,6 +117,9 @@ async function main(): Promise<number> {
   return 0;
 }
 
+// Whether a change passes must not depend on chance (test/seed.ts).
+process.env.BUSBAR_SEED ??= '1';
+
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.once(signal, () => {
     endAllFiles();

@@ -3,6 +3,7 @@
 // while V8 still compiles (nodejs/node issue 54918), and so can a test.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FailureLog } from './testFailures.js';
@@ -31,6 +32,8 @@ const TOTAL = /^\S* ?(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms)
 
 /** How long to wait for the rest of stderr, which a process left behind may keep open. */
 const STDERR_MS = 1000;
+
+const SEED_PROPERTIES = new URL('../test/seedProperties.js', import.meta.url).href;
 
 /** Process groups of the files under way. */
 const groups = new Set<number>();
@@ -101,6 +104,13 @@ export async function runTool(args: readonly string[], run: TestRun): Promise<Ou
   return { passed: 0, failed: 1, failures };
 }
 
+/** Only files with properties get the module that seeds them, because it takes time to load. */
+function listImports(file: string): string[] {
+  const hasProperties =
+    existsSync(file) && /from ['"]fast-check['"]/.test(readFileSync(file, 'utf8'));
+  return hasProperties ? ['--import', SEED_PROPERTIES] : [];
+}
+
 /** Only silence earns a second try: a test that has failed is never run again. */
 async function runFile(file: string, run: TestRun, isRetry = false): Promise<Outcome> {
   const log = new FailureLog();
@@ -113,7 +123,8 @@ async function runFile(file: string, run: TestRun, isRetry = false): Promise<Out
     log.add(line);
     run.print(line);
   };
-  const { status, isSilent } = await runNode(['--test-reporter=spec', file], { ...run, print });
+  const args = [...listImports(file), '--test-reporter=spec', file];
+  const { status, isSilent } = await runNode(args, { ...run, print });
   const heading = `== failed: node --test ${file}`;
   if (isSilent) {
     const silent = `== ${file} printed nothing for ${run.silenceMs / 1000} s and was ended`;

@@ -12,6 +12,7 @@ import * as meter from '../src/commands/meter.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { startGateway } from '../../operator/src/meters/gateway.js';
 import { TestNode } from './testNode.js';
+import { SEED as seed } from '../../test/seed.js';
 
 const node = await TestNode.start({
   genesis: testGenesis(['ann']),
@@ -129,7 +130,6 @@ test('a gateway signs for the meter whose lost key its own has replaced', async 
 });
 
 test('damaged frames, kills and hours without a node: nothing lost, no wrong value', async (t) => {
-  const seed = Date.now() % 1_000_000;
   t.diagnostic(`seed ${seed}${noTerminals ? `; TCP alone: ${noTerminals}` : ''}`);
   const { lost, lostWh, wrong, readings, undeleted } = await goThroughBadDay({
     ...{ seed, wires: [noTerminals ? 'tcp' : 'terminal', 'tcp'], metersPerWire: 1 },

@@ -20,6 +20,7 @@ import {
   listAmounts,
   SharingCommunity,
 } from './sharingCommunity.js';
+import { SEED as seed } from '../../test/seed.js';
 
 const members = [['roofG'], ['flatC', 'shopC']];
 const LATER = '2025-07-01T00:00:00Z';
@@ -63,7 +64,6 @@ test('1,000 orders of arrival, with repeats and replacements, give identical bil
   const expected = bill(files);
   // 3 kWh are shared at 11:00, and 5 kWh at 12:00.
   assert.deepEqual([expected[0], expected[2]], ['-80', '160']);
-  const seed = Date.now() % 0x7fffffff;
   t.diagnostic(`seed ${seed}`);
   const orders = fc
     .array(fc.nat(files.length - 1), { maxLength: 3 })

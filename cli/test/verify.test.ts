@@ -15,6 +15,7 @@ import * as verify from '../src/commands/verify.js';
 import type { EvidenceJson } from '../../operator/src/connection/evidence.js';
 import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
 import { TestNode } from './testNode.js';
+import { SEED as seed } from '../../test/seed.js';
 
 const root = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const LIBRARY = 'import cryptography';
@@ -46,7 +47,6 @@ test('light-clients: a verifier in Python agrees', {
   await node.json('account', 'show', ...ann, '--proof', '--out', leaves);
   await node.json('account', 'journal', ...ann, '--out', events);
 
-  const seed = Date.now() % 2 ** 31;
   t.diagnostic(`seed ${seed}`);
   const chance = createPrng(seed);
   const honest = [leaves, events].map((file) => readFileSync(file, 'utf8'));

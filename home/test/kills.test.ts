@@ -6,6 +6,7 @@ import { CONTRACTS } from '../../state/src/markets/bilateral/tables.js';
 import { TRADES } from '../../state/src/schema.js';
 import { chance } from '../src/agent/draw.js';
 import { type Fuse, PERIOD_MS, Village, type Villager } from './village.js';
+import { SEED as seed } from '../../test/seed.js';
 
 /** A block later a transaction is in the chain: bids can be opened in two of these steps. */
 const STEP_MS = 100_000;
@@ -20,7 +21,6 @@ const HOMES: readonly Villager[] = [
 
 /** Each life ends after some writes and sendings: enough to open what was sealed before. */
 function fusesOf(t: TestContext, least: number): (home: string) => Fuse {
-  const seed = Number(process.env.BUSBAR_SEED ?? Date.now() % 1_000_000);
   t.diagnostic(`BUSBAR_SEED=${seed}`);
   let lives = 0;
   return () => {

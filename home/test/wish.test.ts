@@ -6,6 +6,7 @@ import type { Bid } from '../src/agent/bid.js';
 import { DEFAULT_TERMS } from '../src/agent/terms.js';
 import type { WishRefusal } from '../src/agent/wish.js';
 import { type Fuse, PERIOD_MS, Village } from './village.js';
+import { SEED as seed } from '../../test/seed.js';
 
 const PARAMS = { feedIn: '0.08', retail: '0.30' };
 const OFFSETS: Readonly<Record<string, object>> = {
@@ -119,7 +120,6 @@ test('continuous: a changed order is the one that stands', async () => {
 });
 
 test('a wish outlives every kill, and costs no bond', async (t: TestContext) => {
-  const seed = Number(process.env.BUSBAR_SEED ?? Date.now() % 1_000_000);
   t.diagnostic(`BUSBAR_SEED=${seed}`);
   let lives = 0;
   const owner = new Owner('call', undefined, () => {

@@ -16,6 +16,7 @@ import { HomeEvents } from '../src/events.js';
 import type { ChainMeter } from '../src/meters/carried.js';
 import { behindForm, type MeterSettings, meterForm } from '../src/meters/settings.js';
 import { Gauge } from '../src/run/gauge.js';
+import { SEED as seed } from '../../test/seed.js';
 
 const PERIOD = 900_000;
 const DEADLINE = 600_000;
@@ -129,7 +130,6 @@ function drawCurve(draw: (low: number, high: number) => number): (atMs: number) 
 }
 
 test('one wrong value at any position leaves every period with its true energy', async (t) => {
-  const seed = Number(process.env.BUSBAR_SEED ?? Date.now() % 1_000_000);
   t.diagnostic(`seed ${seed}`);
   for (let run = 0; run < Number(process.env.BUSBAR_RUNS ?? 400); run++) {
     let draws = 0;

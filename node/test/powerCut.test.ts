@@ -15,14 +15,14 @@ import { checkStore } from '../src/store/check.js';
 import { openStore } from '../src/store/open.js';
 import { type Cut, cutAt, cutOften, DATA, type Known } from './cutNode.js';
 import { DiskWatch } from './diskWatch.js';
+import { SEED } from '../../test/seed.js';
 
-const SEED = process.env.POWER_CUT_SEED ?? String(Date.now());
 const CUTS = 60;
 
 const fatal = (error: ProtocolError): void => assert.fail(error.message);
 
 function freshRoot(t: TestContext): string {
-  t.diagnostic(`POWER_CUT_SEED=${SEED}`);
+  t.diagnostic(`BUSBAR_SEED=${SEED}`);
   const root = mkdtempSync(join(tmpdir(), 'busbar-power-'));
   t.after(() => rmSync(root, { recursive: true }));
   return root;
@@ -33,7 +33,11 @@ const assertKept = ({ height, facts, lost }: Cut): void =>
 
 test('after any power cut every final block is there, and nothing is signed twice', async (t) => {
   const facts: string[] = [];
-  for await (const cut of cutOften(freshRoot(t), { seed: SEED, cuts: CUTS, isSynced: true })) {
+  for await (const cut of cutOften(freshRoot(t), {
+    seed: String(SEED),
+    cuts: CUTS,
+    isSynced: true,
+  })) {
     assertKept(cut);
     facts.push(cut.facts);
   }

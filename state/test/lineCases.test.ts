@@ -1,10 +1,9 @@
 // No accepted set of trades exceeds a line, for some hundred of the cases of `bench/lines`.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { test } from 'node:test';
 import { caseFault, nothingSeen, overload } from './lineCases.js';
+import { SEED as seed } from '../../test/seed.js';
 
-const seed = randomInt(1_000_000);
 const CASES = { reputation: 400, neighbourhood: 400, chain: 25 } as const;
 
 for (const through of ['reputation', 'neighbourhood', 'chain'] as const)

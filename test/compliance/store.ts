@@ -7,6 +7,7 @@ import { ProtocolError } from '../../core/src/errors.js';
 import { type Hash, sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { type BlockLinks, checkStore } from '../../node/src/store/check.js';
 import type { BlockBatch, BlockStore } from '../../node/src/store/store.js';
+import { SEED } from '../seed.js';
 
 /** A store that can be opened again over the same data. */
 export interface StoreUnderTest {
@@ -145,7 +146,7 @@ function state(on: On): void {
         for (const { key, value } of stateWrites)
           assert.equal(toHex(current.store.state(key) ?? u32be(1)), toHex(value ?? u32be(1)));
       }),
-      { numRuns: 30, endOnFailure: true },
+      { seed: SEED, numRuns: 30, endOnFailure: true },
     );
   });
 

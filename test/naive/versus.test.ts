@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Town } from './versus.js';
+import { SEED as seed } from '../seed.js';
 
 const OPERATIONS = 20_000;
 
 test('the chain agrees with the naive model on accounts, locks, settlement and credit', (t) => {
-  const seed = Number(process.env.SEED ?? Date.now() % 1_000_000);
   t.diagnostic(`seed ${seed}`);
   const town = new Town(seed);
   while (town.counts.operations < OPERATIONS) town.period();
