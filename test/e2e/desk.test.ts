@@ -247,6 +247,8 @@ const TESTS: Readonly<Record<string, () => Promise<void>>> = {
     const page = await open(undefined, { locale: 'en-GB', viewport: { width: 360, height: 800 } });
     await renameAll(page);
     await everyView(page, (name) => staysInPlace(page, name));
+    // The page goes on asking; a request under way when the browser closes would fail the file.
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
   },
 };
 

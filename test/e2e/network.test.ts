@@ -12,7 +12,7 @@ import { nodePaths } from '../../lab/src/network/files.js';
 import { readSettings } from '../../home/src/folder/settings.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { genesisOf, replay } from './audit.js';
-import { agreedAt, chainIdOf, finalTime, moneyOf, periodOf, settle, submit } from './desk.js';
+import { agreedAt, chainIdOf, finalTime, moneyOf, settle, submit } from './desk.js';
 import { DevNetwork, reporting, until } from './devNetwork.js';
 import { run, scanned, start } from './household.js';
 import { Hand, Signer, windowFrom } from './hand.js';
@@ -22,7 +22,7 @@ import { ownGenesisOf } from '../../operator/src/connection/ownGenesis.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { alteredAnswers, believes } from './proofs.js';
 import { badTransactions } from './refusals.js';
-import { deliver, match, type Balances, type Matched, type Pair } from './trade.js';
+import { deliver, match, openPeriod, type Balances, type Matched, type Pair } from './trade.js';
 
 const net = new DevNetwork({ rate: 60, homes: 8 });
 const checked = reporting(net);
@@ -55,17 +55,14 @@ test(
 /** The declaration of a period, with the scene for the transactions that it refuses. */
 async function sceneOf(at: string) {
   const client = net.client(at);
-  const { period } = await until('a declaration', async () => {
-    const view = await periodOf(client);
-    return view.phase === 'declare' ? view : undefined;
-  });
+  const period = await openPeriod(client);
   const [ann, bob] = [handOf(0), handOf(1)];
   const [keys] = net.homes();
   assert.ok(keys);
   const { available } = await moneyOf(client, ann.owner.account);
   const { consensus } = await client.call('chain_parameters', {});
   return {
-    ...{ chainId, keys, ann, bob, period: BigInt(period), tooMuch: available + 1n },
+    ...{ chainId, keys, ann, bob, period, tooMuch: available + 1n },
     now: await finalTime(client),
     maxTxBytes: Number(consensus.maxTxBytes),
   };
@@ -82,7 +79,6 @@ test(
     const answers = [];
     for (const { fault, code, bytes } of badTransactions(scene))
       answers.push({ fault, code, got: await submit(client, { bytes }) });
-    // A declaration that ended meanwhile answers some of them otherwise; there is a next one.
     assert.deepEqual(
       answers.filter(({ code, got }) => got !== code),
       [],
@@ -136,7 +132,7 @@ test(
       params: { account },
     });
     const { entries } = await client.call('account_journal', { account });
-    const height = await net.tip();
+    const height = await net.tip(['validator-2']);
     const old = entries.filter((entry) => BigInt(entry.height) < height).slice(-3);
     const way = await askWay(client, known, String(height));
     const proofs = old.map(({ place }) =>
@@ -321,6 +317,7 @@ test(
     assert.equal(joined.code, 0, joined.said);
     const { account } = JSON.parse(joined.out);
     assert.equal(JSON.parse(admitted.out).account, account);
+    await net.reach(await net.tip(), ['validator-1']);
     const { available, meter } = await net.client('validator-1').call('account_get', { account });
     assert.deepEqual([available, meter?.market], ['20000000', 'spot']);
     const { nodes, meter: own } = readSettings(join(dir, 'ann'));

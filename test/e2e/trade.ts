@@ -70,13 +70,18 @@ async function orLate<T>(run: () => Promise<T>): Promise<T | 'late'> {
   }
 }
 
-const balancesOf = async (client: RpcClient, { seller, buyer }: Pair): Promise<Balances> => ({
+/** `ofBuyer`: the node that has reported the buyer's transaction as final; others may lag. */
+const balancesOf = async (
+  client: RpcClient,
+  { seller, buyer }: Pair,
+  ofBuyer = client,
+): Promise<Balances> => ({
   seller: await moneyOf(client, seller.owner.account),
-  buyer: await moneyOf(client, buyer.owner.account),
+  buyer: await moneyOf(ofBuyer, buyer.owner.account),
 });
 
 /** A period that still takes orders for a while. */
-async function openPeriod(client: RpcClient): Promise<bigint> {
+export async function openPeriod(client: RpcClient): Promise<bigint> {
   return until('a declaration begins', async () => {
     const { phase, period, phases, time } = await periodOf(client);
     const end = BigInt(phases.find(({ name }) => name === 'declare')?.end ?? '0');
@@ -107,14 +112,14 @@ export function match(
       must(at.seller, pair.seller.seal(sell, window)),
       must(at.buyer, pair.buyer.seal(buy, window)),
     ]);
-    const sealed = await balancesOf(client, pair);
+    const sealed = await balancesOf(client, pair, at.buyer);
     await untilPhase(at.seller, period, ['reveal', 'clearing', 'matched', 'delivery']);
     await untilPhase(at.buyer, period, ['reveal', 'clearing', 'matched', 'delivery']);
     await Promise.all([
       must(at.seller, pair.seller.reveal(sell, window)),
       must(at.buyer, pair.buyer.reveal(buy, window)),
     ]);
-    const revealed = await balancesOf(client, pair);
+    const revealed = await balancesOf(client, pair, at.buyer);
     await untilPhase(client, period, ['matched', 'delivery', 'readings', 'settled']);
     const cleared = await balancesOf(client, pair);
     const { clearing, void: isVoid, steps } = await periodOf(client, period);
