@@ -132,3 +132,10 @@ test('consensus 8.4: what an operator can assert', async () => {
     rmSync(dir, { recursive: true });
   }
 });
+
+test('consensus 3a.5: behind a hub that is no validator, its round counts', () => {
+  const [hub, validator] = [person('centre').key, person('v1').key];
+  const listener = new Listener({ timers, validators: () => [validator], isHub: () => true });
+  listener.status(hub, { tipHeight: 7n, height: 8n, round: 3 });
+  assert.equal(listener.unsignedAt(8n).round, 4);
+});

@@ -142,10 +142,10 @@ export class Listener {
    * no vote counts any more is not believed.
    */
   unsignedAt(height: bigint): SignMark {
-    const rounds = this.#needs.validators().flatMap((key) => {
-      const at = this.#rounds.get(toHex(key));
-      return at?.height === height ? [at.round] : [];
-    });
+    const validators = new Set(this.#needs.validators().map(toHex));
+    const rounds = [...this.#rounds]
+      .filter(([peer]) => validators.has(peer) || this.#needs.isHub?.(peer) === true)
+      .flatMap(([, at]) => (at.height === height ? [at.round] : []));
     const ahead = Math.min(Math.max(0, ...rounds), Math.min(...rounds) + ROUNDS_BEHIND);
     return { height, round: ahead + 1, step: 'precommit', blockHash: NIL };
   }

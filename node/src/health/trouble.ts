@@ -37,6 +37,6 @@ export function withWayOut(error: unknown, dataDir: string): unknown {
   const way =
     `To repair it, stop the node, delete the folder ${join(dataDir, 'store')} and nothing else ` +
     '(keep keys, sign-state and lock-record), and start the node: it downloads all blocks again ' +
-    'from the other nodes';
+    'from the other nodes. If it is the only node, delete nothing: use busbar setup --restore';
   return new ProtocolError(error.code, `${error.message}. ${way}`, error.data);
 }

@@ -338,8 +338,9 @@ class Libp2pTransport implements Transport {
   }
 
   readonly #onLargeStream = (stream: Stream, connection: Connection): void => {
-    const link = this.#links.get(peerKeyOf(connection.remotePeer) ?? '');
-    if (connection.direction === 'outbound')
+    const key = peerKeyOf(connection.remotePeer);
+    const link = this.#links.get(key ?? '');
+    if (!this.#gate.admits(key) || connection.direction === 'outbound')
       stream.abort(
         new ProtocolError(
           'PEER_REFUSED',
