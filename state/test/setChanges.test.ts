@@ -225,7 +225,18 @@ test('consensus 8.5i: a sole validator promotes three full nodes in one block', 
   village.validators = ['v1', ...three];
   village.nextDay();
   village.refused(promote(['d', 'e']), 'SET_LIMIT');
+  village.block([promote(['e'], ['e'], 'centre')]);
+  village.block();
+  assert.deepEqual(village.names(), [...three, 'v1']);
   village.carryOut(promote(['d']));
   village.block();
   assert.deepEqual(village.names(), [...three, 'd', 'v1']);
+});
+
+test('consensus 8.5i: earlier rules have no promotion', () => {
+  for (const format of [1, 2, 3, 4, 5]) {
+    const chain = new TestChain(testGenesis([], { format }), QUICK);
+    const tx = chain.tx(person('centre'), 'promote', { market: '', accounts: [], names: [] });
+    assertRefused(chain, { tx, timeMs: 4000n, code: 'NOT_SUPPORTED' });
+  }
 });
