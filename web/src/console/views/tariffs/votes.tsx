@@ -27,6 +27,7 @@ export const voteWords = wordsOf({
         join: 'A validator joins',
       },
       ...{ leave: 'A validator is removed', newKey: 'A validator changes its key' },
+      promote: 'Neighbours’ machines become validators',
       reinstate: 'A centre that signed twice may propose blocks again',
     },
     state: (who: string, missing: number, until: string) =>
@@ -53,6 +54,7 @@ export const voteWords = wordsOf({
         leave: 'Ein Validator wird entfernt',
         newKey: 'Ein Validator wechselt seinen Schlüssel',
       },
+      promote: 'Rechner von Nachbarn werden Validatoren',
       reinstate: 'Eine Zentrale, die doppelt signiert hat, darf wieder Blöcke vorschlagen',
     },
     state: (who, missing, until) =>
@@ -75,6 +77,7 @@ export const voteWords = wordsOf({
       unwind: '被搁置的时段不计交易，按电网价格结算',
       ...{ upgrade: '社区改用新版规则', join: '新增一个验证节点' },
       ...{ leave: '移除一个验证节点', newKey: '一个验证节点更换密钥' },
+      promote: '邻居的节点成为验证节点',
       reinstate: '曾重复签名的交易中心可重新提议区块',
     },
     state: (who, missing, until) => `由 ${who} 提出。在 ${until} 之前还需 ${missing} 票赞成。`,
