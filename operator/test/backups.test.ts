@@ -200,6 +200,7 @@ test("a restore takes a neighbour's blocks, and never vouches beside a validator
 
   const [sole, beside] = [join(root, 'sole'), join(root, 'beside')];
   await restoreCommunity(older, sole);
+  await assert.rejects(finishRestore(sole, false, 0), { code: 'NOT_READY', message: /^1 of 1 / });
   node = startNeighbour(sole);
   const centre = await startSetUp(['--dir', sole]);
   // Only the neighbour's blocks have this proposal.

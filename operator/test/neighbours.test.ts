@@ -13,10 +13,12 @@ import type { Hash } from '../../core/src/hash.js';
 import { MACHINE_INVITATION } from '../../core/src/joining.js';
 import { MachineInvitations } from '../../node/src/machines/invitations.js';
 import { findBill, verifyBill } from '../../rpc/src/sharing/verify.js';
+import { backUpIfDue, listBackups } from '../src/backups/backUp.js';
 import { openClient } from '../src/connection/client.js';
 import { ownGenesisOf } from '../src/connection/ownGenesis.js';
 import { PROGRAM } from '../src/installation.js';
-import { joinCommunity, readInvitation } from '../src/neighbours/join.js';
+import { joinCommunity, readInvitation, readJoined } from '../src/neighbours/join.js';
+import { openOffice } from '../src/office.js';
 import { importData } from '../src/register/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
@@ -24,6 +26,7 @@ import { writeBills } from '../src/sharing/bills.js';
 import { openBooks } from '../src/sharing/books.js';
 import { closeRun } from '../src/sharing/close.js';
 import { startTestConsole, type TestConsole } from './console.js';
+import { startBusbar, startSetUp } from './setupRun.js';
 
 const NAMES = ['Machine <b>&"=1+1', 'Machine B', 'Machine C'];
 const POINTS = ['P1', 'P2G'];
@@ -68,8 +71,8 @@ async function startNeighbour(name: string, index: number): Promise<void> {
   );
 }
 
-const closeDay = (day: string) =>
-  site.useOffice(async ({ register, openCentre }) => {
+const closeDay = (day: string, dir = site.dir) =>
+  openOffice({ dir }, async ({ register, openCentre }) => {
     const rows = POINTS.map((point) => ({ day, point, kwh: { 12: '1' } }));
     writeFileSync(findPath(`${day}.csv`), formatRows(rows, 3_600_000));
     assert.deepEqual(importData(register, [findPath(`${day}.csv`)]).refused, []);
@@ -89,12 +92,18 @@ test('joining 5.2: an invitation admits one machine to its own chain, until it e
     joinCommunity(readInvitation(text), { dir: findPath(dir), rpcPort: 0 });
   const text = await invite('Guest');
   assert.throws(() => readInvitation(text.slice(0, -1)), { code: 'USAGE' });
+  await site.useOffice(backUpIfDue);
   const other = { ...readInvitation(text), chainId: new Uint8Array(32) as Hash };
   await assert.rejects(joinAs(MACHINE_INVITATION.print(other), 'guest'), { code: 'WRONG_CHAIN' });
   await joinAs(text, 'guest');
   await assert.rejects(joinAs(text, 'second'), { code: 'INVITATION_USED' });
 
+  assert.ok(await site.useOffice(backUpIfDue), 'a backup must know every neighbour');
+
   const late = await invite('Late');
+  const joined = join(findPath('guest'), 'node.toml');
+  assert.equal(readJoined(joined, readInvitation(text)).name, 'Test Community');
+  assert.throws(() => readJoined(joined, readInvitation(late)), { code: 'CONFLICT' });
   const key = toHex(publicKeyOf(readInvitation(late).secret));
   new MachineInvitations(join(site.dir, 'data')).write(key, { label: 'machine-3', expiresMs: 1 });
   await assert.rejects(joinAs(late, 'second'), { code: 'INVITATION_OVER' });
@@ -180,4 +189,26 @@ test('the explorer finds the promotion, and shows who signed a block by name', a
   );
   assert.deepEqual(await search('0'.repeat(64)), []);
   await assert.rejects(site.call('explorer_block', { height: '999999' }), { code: 'NOT_FOUND' });
+});
+
+test('a centre that is restored beside three validators goes on billing', async () => {
+  const { folder, backups } = await site.useOffice(listBackups);
+  const [file, dir] = [join(folder, backups[0]?.name ?? ''), findPath('restored')];
+  await site.halt('SIGKILL');
+  const third = startBusbar(['start', '--dir', findPath('node2')]);
+  const centre = await startSetUp(['--restore', file, '--dir', dir, '--old-machine-off']);
+  // It has not waited for neighbours, so the backup was made after the promotion.
+  assert.doesNotMatch(centre.output.err, /Waiting up to/);
+  assert.equal(centre.report.validators, 4);
+  // Only the neighbours have the run of 4 March. The centre votes again after a few more blocks.
+  let day = 4;
+  const closeNextDay = () => closeDay(`2025-03-${String(day++).padStart(2, '0')}`, dir);
+  const client = openClient({ dir });
+  do await closeNextDay();
+  while ((await client.call('node_status', {})).degraded.includes('SIGN_STATE'));
+  await third.stop('SIGKILL');
+  await closeNextDay();
+  await centre.stop('SIGKILL');
+  assert.match(centre.output.err, /"level":"warn"/);
+  assert.deepEqual(JSON.parse(centre.output.out), centre.report);
 });

@@ -1,5 +1,6 @@
 // `busbar setup` as a user runs it: answers, the running community, and a second run.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -11,6 +12,7 @@ import { parseDay } from '../../rpc/src/sharing/calendar.js';
 import { openOffice } from '../src/office.js';
 import { readCommunity } from '../src/register/community.js';
 import { createCommunity, type NewCommunity } from '../src/setup/create.js';
+import { formatSetUp } from '../src/setup/defaultDir.js';
 import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
 import { askAnswers } from '../src/setup/questions.js';
 import { checkReach } from '../src/setup/reach.js';
@@ -141,4 +143,10 @@ test('setup starts a community in the default folder, and a second run keeps it'
     assert.equal((await checkReach(office)).kind, 'unreachable');
   });
   await second.stop('SIGKILL');
+});
+
+test('a printed command can be pasted, whatever the folder is called', () => {
+  const dir = "/srv/member's $HOME 100%";
+  const words = execFileSync('sh', ['-c', `printf '%s\\n' ${formatSetUp(dir)}`]);
+  assert.equal(String(words), `busbar\nsetup\n--dir\n${dir}\n`);
 });

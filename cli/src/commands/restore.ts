@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
+import { hasStore } from '../../../node/src/store/stopped.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { restoreRegister } from '../../../operator/src/register/backup.js';
 import { type Imported, importSnapshot } from '../../../operator/src/snapshot/snapshotFile.js';
@@ -67,10 +68,11 @@ async function restore(file: string, options: RestoreOptions): Promise<void> {
     return printJson({ config, password: password ?? null, height: state?.height ?? null });
   printLine(`options    ${config}`);
   if (password !== undefined) printLine(`password   ${password}`);
-  printLine(
-    state === undefined
-      ? 'blocks     none: the node will download them from its peers'
-      : `blocks     the node starts at height ${state.height}`,
-  );
+  if (state !== undefined) printLine(`blocks     the node starts at height ${state.height}`);
+  else if (hasStore(join(dir, 'data')))
+    printLine(
+      'blocks     included; a community on one machine needs busbar setup --restore instead',
+    );
+  else printLine('blocks     none: the node will download them from its peers');
   printLine('next       make sure that the old node stays off, then start the restored node');
 }

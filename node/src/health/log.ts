@@ -26,7 +26,7 @@ export interface LogOptions {
   readonly name: string;
   readonly level: Level | 'silent';
   /** Default stdout; a file descriptor or path for daemons. */
-  readonly destination?: DestinationStream;
+  readonly destination?: DestinationStream | undefined;
 }
 
 type Pino = ReturnType<typeof pino>;

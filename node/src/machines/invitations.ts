@@ -1,6 +1,6 @@
 // Invitations for neighbours' machines, in the centre's data directory (joining 5.1). Each has a
 // file of its own, because the console creates them while the node records their use.
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { makeDirectory, replaceFile } from '../directory.js';
@@ -41,6 +41,10 @@ export class MachineInvitations {
 
   remove(key: string): void {
     rmSync(this.#findPath(key), { force: true });
+  }
+
+  findChangeMs(): number {
+    return statSync(this.#folder, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   }
 
   #findPath(key: string): string {

@@ -19,7 +19,7 @@ import { createChainClock, systemClock } from '../clock.js';
 import { keyFileOf, type NodeOptions } from '../config.js';
 import { makeDirectory } from '../directory.js';
 import { catchTheRest, exitStatusOf } from './lastResort.js';
-import { createLogger } from '../health/log.js';
+import { createLogger, type LogOptions } from '../health/log.js';
 import { createMetrics } from '../health/metrics.js';
 import type { Mates } from '../net/mates.js';
 import { MemoryNetwork } from '../net/memory.js';
@@ -65,6 +65,8 @@ export interface ProcessOptions {
   readonly password: string | undefined;
   /** Stores live readings in the register beside the node. */
   readonly liveSink?: LiveSink | undefined;
+  /** By default stdout. */
+  readonly logTo?: LogOptions['destination'];
   /** Starts what runs beside the node with its key, once the node answers. */
   readonly onStarted?: ((seed: Uint8Array, log: Log) => void) | undefined;
 }
@@ -90,7 +92,8 @@ function readSeed({ options, password }: ProcessOptions, genesis: Genesis): Uint
 export async function runProcess(runs: readonly ProcessOptions[]): Promise<number> {
   const ending = new ProcessEnd();
   const name = runs.map(({ options }) => options.name).join(', ');
-  catchTheRest(portLog(createLogger({ name, level: runs[0]?.options.logLevel ?? 'info' })));
+  const level = runs[0]?.options.logLevel ?? 'info';
+  catchTheRest(portLog(createLogger({ name, level, destination: runs[0]?.logTo })));
   const opened: Opened[] = [];
   for (const run of runs) opened.push(await openFiles(run));
   const running: Running[] = [];
@@ -148,7 +151,7 @@ async function openFiles(run: ProcessOptions): Promise<Opened> {
   });
   const genesisFile = options.genesis ?? join(dataDir, 'genesis.json');
   const genesis = openGenesis(genesisFile, dataDir);
-  const log = portLog(createLogger({ name, level: logLevel }));
+  const log = portLog(createLogger({ name, level: logLevel, destination: run.logTo }));
   for (const parameter of genesis.idle)
     log.warn({ parameter }, 'a genesis parameter has no effect');
   return { run, genesisFile, genesis, seed: readSeed(run, genesis), log };

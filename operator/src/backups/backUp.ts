@@ -7,6 +7,7 @@ import { keyFileOf, loadOptions } from '../../../node/src/config.js';
 import { giveTo, ownerOf } from '../../../node/src/process/owner.js';
 import type { Office } from '../console/route.js';
 import { makeFolder } from '../files/write.js';
+import { findInvitationMs } from '../neighbours/invitations.js';
 import { backUpRegister } from '../register/backup.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
@@ -58,8 +59,9 @@ export function listBackups({ config, register }: BackupOffice): BackupList {
   const isFolder = existsSync(`${folder}/`);
   const backups = (isFolder ? readdirSync(folder) : []).flatMap((name) => {
     const madeMs = parseStamp(form.exec(name)?.[1] ?? '');
+    if (Number.isNaN(madeMs)) return [];
     const bytes = statSync(join(folder, name), { throwIfNoEntry: false })?.size;
-    return Number.isNaN(madeMs) || bytes === undefined ? [] : [{ name, madeMs, bytes }];
+    return bytes === undefined ? [] : [{ name, madeMs, bytes }];
   });
   return {
     folder,
@@ -120,17 +122,20 @@ function findChangeMs({ dir }: Register): number {
   return Math.ceil(Math.max(...files.map((file) => (file?.size ? file.mtimeMs : 0))));
 }
 
-/** Makes a backup if the last one is a day old and something has changed since. */
+/**
+ * Makes a backup if the last one is a day old and something has changed since, and also once a
+ * neighbour has joined: a restore waits only for the neighbours that its backup knows.
+ */
 export async function backUpIfDue(office: BackupOffice): Promise<Backup | undefined> {
   const { register } = office;
   const { folder, backups } = listBackups(office);
   const [last] = backups;
   if (last === undefined) return backUpCommunity(office);
   const ageMs = register.now() - last.madeMs;
+  const savedMs = statSync(join(folder, last.name)).mtimeMs;
+  if (findInvitationMs(office.config) > savedMs) return backUpCommunity(office);
   if (ageMs < DAY_MS) return undefined;
   // In a prepaid market every period moves money on the chain.
-  const hasChanged =
-    findSettings(register) === undefined ||
-    findChangeMs(register) > statSync(join(folder, last.name)).mtimeMs;
+  const hasChanged = findSettings(register) === undefined || findChangeMs(register) > savedMs;
   return hasChanged || ageMs >= MAX_AGE_MS ? backUpCommunity(office) : undefined;
 }

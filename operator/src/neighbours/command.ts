@@ -6,7 +6,7 @@ import { openClient } from '../connection/client.js';
 import { printDiagnostic, printJson, printLine } from '../print.js';
 import { FOUNDING, runInForeground, type SetUpOptions } from '../setup/command.js';
 import { waitUntilUp, wantsService } from '../setup/command.js';
-import { findDefaultDir } from '../setup/defaultDir.js';
+import { findDefaultDir, quoteForShell } from '../setup/defaultDir.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../setup/ports.js';
 import { describeService } from '../setup/service.js';
 import { joinCommunity, readInvitation, readJoined } from './join.js';
@@ -49,9 +49,10 @@ export async function runJoin(text: string, options: SetUpOptions): Promise<void
     }
     printLine(`This machine now keeps a copy of the books of ${name}, in ${dir}.`);
     for (const line of NOTES) printLine(line);
-    if (runs === 'service') printLine(`To stop it: ${service.removal}`);
+    if (runs === 'service') printLine(`Its log: ${service.log}. To stop it: ${service.removal}`);
+    const start = `busbar start --dir ${quoteForShell(dir)}`;
     if (runs === 'foreground')
-      printLine(`It runs until you press Ctrl-C. To start it again: busbar start --dir ${dir}`);
+      printLine(`It runs until you press Ctrl-C. To start it again: ${start}`);
   };
   if (await isUp()) return report(service.isInstalled() ? 'service' : 'elsewhere');
   if (await wantsService(service, options)) {
@@ -59,7 +60,7 @@ export async function runJoin(text: string, options: SetUpOptions): Promise<void
     await waitUntilUp(isUp, service.log);
     return report('service');
   }
-  await runInForeground(config, options, async () => {
+  await runInForeground(config, async () => {
     await waitUntilUp(isUp, 'the messages above');
     report('foreground');
   });

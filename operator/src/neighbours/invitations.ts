@@ -38,6 +38,9 @@ export const findOwnKey = (config: string): PublicKey =>
 const openStore = (config: string): MachineInvitations =>
   new MachineInvitations(loadOptions(config).dataDir);
 
+/** When an invitation was last made, used or withdrawn; 0 if there never was one. */
+export const findInvitationMs = (config: string): number => openStore(config).findChangeMs();
+
 /** Those that have neither been used nor expired. */
 export function listOpenInvitations({ config, register }: Office) {
   const store = openStore(config);

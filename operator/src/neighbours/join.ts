@@ -25,6 +25,10 @@ import { pause } from '../signing/submit.js';
 
 const ADMITTED_WITHIN_MS = 120_000;
 const POLL_MS = 300;
+/** Holds the public half of the invitation that the folder has used. */
+const INVITED = 'invited';
+
+const identify = ({ secret }: MachineInvitation): string => toHex(publicKeyOf(secret));
 
 /** The invitation may be surrounded by other text. Throws USAGE. */
 export function readInvitation(text: string): MachineInvitation {
@@ -117,18 +121,22 @@ export async function joinCommunity(
   const token = { token: randomBytes(24).toString('hex'), scopes: ['read', 'trade', 'operate'] };
   replaceFile(join(dir, options.genesis), genesis);
   replaceFile(join(dir, options.rpc.tokens), JSON.stringify([token]));
+  replaceFile(join(dir, INVITED), identify(invitation));
   replaceFile(join(dir, 'node.toml'), `${stringify(options)}\n`);
   markFinished(dir);
 }
 
-/** Throws CONFLICT unless the node is one that has joined the invitation's community. */
+/** Throws CONFLICT unless the node has joined with this invitation. */
 export function readJoined(config: string, invitation: MachineInvitation) {
   const options = loadOptions(config);
   const { chainId, name } = readOwnGenesis(options);
-  if (options.console === undefined && equalBytes(chainId, invitation.chainId))
+  const invited = join(dirname(config), INVITED);
+  // A machine that was removed and invited again must not seem to be back with its old key.
+  if (existsSync(invited) && firstLineOf(invited) === identify(invitation))
     return { chainId: toHex(chainId), name };
   throw new ProtocolError(
     'CONFLICT',
-    `${dirname(config)} already holds another node: name a new folder with --dir`,
+    `${dirname(config)} holds a node that did not use this invitation: stop that node and ` +
+      'move its folder away, or name a new folder with --dir',
   );
 }

@@ -4,6 +4,8 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { MAX_PROMOTED } from '../../../core/src/limits.js';
 import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
+import { loadOptions } from '../../../node/src/config.js';
+import { backUpCommunity } from '../backups/backUp.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import type { Office } from '../console/route.js';
 import { propose } from '../governance/proposal.js';
@@ -111,5 +113,11 @@ export function promoteMachines(
     // A sole validator's own vote decides, so there is no approval to wait for.
     await submitAndPrint(actor, tx, { ...options, wait: true });
     printDiagnostic('The community now has four validators. One neighbour at a time may be off.');
+    // Restored from an older backup, the centre could believe that it still decides alone.
+    if (loadOptions(office.config).console === undefined) return;
+    await backUpCommunity(office).catch((error: unknown) => {
+      if (!(error instanceof ProtocolError)) throw error;
+      printDiagnostic(`No backup was made: ${error.message}. Make one in the console.`);
+    });
   });
 }

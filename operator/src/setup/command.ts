@@ -9,13 +9,14 @@ import { loadOptions } from '../../../node/src/config.js';
 import { backUpIfDue, listBackups } from '../backups/backUp.js';
 import { showPage } from '../connection/showPage.js';
 import { createSignUpLink, listOperators } from '../console/operators.js';
+import { shipped } from '../installation.js';
 import { formatLocalUrl, openOffice } from '../office.js';
 import { printDiagnostic, printJson } from '../print.js';
 import { readCommunity } from '../register/community.js';
 import { passwordGiven } from '../signing/keystore.js';
 import { parseHost, parseUrl } from './answers.js';
 import { checkUnused, createCommunity, finishSetUp, type NewCommunity } from './create.js';
-import { findDefaultDir } from './defaultDir.js';
+import { findDefaultDir, formatSetUp } from './defaultDir.js';
 import { editNodeFile, renewHomesAddress } from './nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
 import { askAnswers, askYesOrNo, canAsk, type GivenAnswers } from './questions.js';
@@ -40,6 +41,7 @@ export interface SetUpOptions
   readonly json?: boolean;
 }
 
+const BACKUP_PAGE = 'docs/operators/backup.md';
 const START_MS = 180_000;
 const POLL_MS = 100;
 /** Sockets of a library may linger after the node has stopped. */
@@ -64,7 +66,8 @@ async function create(dir: string, options: SetUpOptions): Promise<void> {
 
 async function restore(dir: string, file: string, options: SetUpOptions): Promise<void> {
   if (existsSync(join(dir, 'node.toml'))) {
-    const advice = 'start it with `busbar setup`, or restore into a new folder with --dir';
+    const verb = isRestoreUnfinished(dir) ? 'finish its restore' : 'start it';
+    const advice = `${verb} with ${formatSetUp(dir)}, or restore into a new folder with --dir`;
     throw new ProtocolError('CONFLICT', `${dir} already holds a community: ${advice}`);
   }
   const question = 'Is the old machine off, and will it never run this community again?';
@@ -92,6 +95,8 @@ function applyPlaces(config: string, { url, backups }: SetUpOptions): boolean {
 async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpReport['origin']> {
   const config = join(dir, 'node.toml');
   if (options.url !== undefined) parseUrl(options.url);
+  if (options.erasures !== undefined && options.restore === undefined)
+    throw new ProtocolError('USAGE', '--erasures applies only together with --restore');
   if (options.restore === undefined && !existsSync(config)) {
     await create(dir, options);
     return 'created';
@@ -105,7 +110,7 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
   if (!(await finishRestore(dir, options.withoutNeighbours === true)))
     printDiagnostic(
       'The community has other validators, so this node first fetches their blocks and votes ' +
-        'only a few blocks later. If it waits for long, see docs/operators/backup.md.',
+        `only a few blocks later. Keep all of them running: see ${shipped(BACKUP_PAGE)}`,
     );
   return 'restored';
 }
@@ -192,24 +197,28 @@ export async function runSetUp(options: SetUpOptions): Promise<void> {
     await waitUntilUp(isUp, service.log);
     return report('service');
   }
-  await runInForeground(config, options, async () => {
+  await runInForeground(config, async () => {
     await waitUntilUp(isUp, 'the messages above');
     await report('foreground');
   });
 }
 
+/** The node logs to stderr, because stdout belongs to the report. */
 export async function runInForeground(
   config: string,
-  { json }: SetUpOptions,
   whileRunning: () => Promise<void>,
 ): Promise<void> {
   const hasOwnPassword = existsSync(join(config, '..', 'password'));
   const running = runNodes([config], {
     password: hasOwnPassword ? undefined : passwordGiven({}),
-    overrides: { logLevel: json === true ? 'error' : 'warn' },
+    overrides: { logLevel: 'warn' },
+    logTo: process.stderr,
   });
   try {
-    process.exitCode = await Promise.race([running, whileRunning().then(() => running)]);
+    // A status means that the node stopped before the report; 0 is Ctrl-C.
+    if (await Promise.race([running, whileRunning()]))
+      throw new ProtocolError('NOT_READY', 'the node has stopped: see the messages above');
+    process.exitCode = await running;
   } finally {
     // After a failure the node is still running; its store is made to survive a sudden end.
     setTimeout(() => process.exit(), EXIT_MS).unref();

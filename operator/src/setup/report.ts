@@ -2,7 +2,7 @@
 import { hostname, userInfo } from 'node:os';
 import { shipped } from '../installation.js';
 import { printLine } from '../print.js';
-import { findDefaultDir } from './defaultDir.js';
+import { formatSetUp } from './defaultDir.js';
 import type { Reach } from './reach.js';
 import type { Service } from './service.js';
 
@@ -66,7 +66,7 @@ function describeRemoteAccess({ console: link, reach }: SetUpReport): readonly s
 
 export function printReport(report: SetUpReport): void {
   const { origin, name, market, currency, zone, intervalMinutes, backups, service } = report;
-  const command = `busbar setup${report.dir === findDefaultDir() ? '' : ` --dir ${report.dir}`}`;
+  const command = formatSetUp(report.dir);
   const paragraphs = [
     [
       `${name} ${origin === 'existing' ? 'is running' : ORIGINS[origin]}.`,

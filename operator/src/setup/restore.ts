@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -24,6 +25,7 @@ import { formatLocalUrl, formatPublicUrl } from '../office.js';
 import { printDiagnostic } from '../print.js';
 import { restoreRegister } from '../register/backup.js';
 import { readKeyInfo } from '../signing/keyInfo.js';
+import { formatSetUp } from './defaultDir.js';
 import { editNodeFile, renewHomesAddress } from './nodeFile.js';
 import { findFreePorts } from './ports.js';
 import { ping } from './reach.js';
@@ -101,46 +103,61 @@ function inspectChain(options: NodeOptions) {
     return {
       height: at.parent.height,
       isSoleValidator: allValidators(world).every(({ publicKey }) => toHex(publicKey) === own),
-      hasNeighbours: accounts.some(
-        (account) => account.role === 'full' && !isSuspended(account, at.parent.timeMs),
-      ),
+      neighbours: accounts
+        .filter((account) => account.role === 'full' && !isSuspended(account, at.parent.timeMs))
+        .map(({ publicKey }) => toHex(publicKey)),
     };
   });
 }
 
-/** Runs the node, which signs nothing yet, until it has its peers' blocks. Throws NOT_READY. */
-async function catchUp(config: string): Promise<void> {
+/**
+ * Runs the node, which signs nothing yet, until it has the blocks of all its neighbours: the first
+ * to answer may have been off for a week. Returns the keys of those that it lacks after `waitMs`.
+ */
+async function catchUp(config: string, neighbours: readonly string[], waitMs: number) {
   printDiagnostic(
-    "Waiting up to three minutes for a neighbour's node, which may have newer blocks.",
+    "Waiting up to three minutes for the neighbours' nodes, which may have newer blocks.",
   );
   const child = spawn(process.execPath, [PROGRAM, 'start', '--config', config], {
-    stdio: ['ignore', 'ignore', 'inherit'],
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  createInterface(child.stdout).on('line', (line) => {
+    if (line.includes('"level":"error"')) printDiagnostic(line);
   });
   const ended = once(child, 'exit');
+  const missing = new Set(neighbours);
   const client = openClient({ config });
   const isLevel = async (): Promise<boolean> => {
     const { peers } = await client.call('node_peers', {});
     const { height, syncing } = await client.call('node_status', {});
-    const heights = peers.map((peer) => BigInt(peer.height));
-    return !syncing && heights.some(Boolean) && heights.every((one) => one <= BigInt(height.final));
+    // A peer that has not yet said its height is listed with 0.
+    for (const peer of peers)
+      if (BigInt(peer.height) > BigInt(height.final)) missing.add(peer.publicKey);
+      else if (BigInt(peer.height) > 0n) missing.delete(peer.publicKey);
+    return !syncing && missing.size === 0;
   };
   try {
-    const endMs = performance.now() + NEIGHBOURS_MS;
-    while (performance.now() < endMs && child.exitCode === null) {
-      if (await isLevel().catch(() => false)) return;
+    const endMs = performance.now() + waitMs;
+    while (performance.now() < endMs) {
+      if (child.exitCode !== null || child.signalCode !== null)
+        throw new ProtocolError('NOT_READY', 'the node has stopped: see the messages above');
+      if (await isLevel().catch(() => false)) return [];
       await setTimeout(POLL_MS);
     }
+    return [...missing];
   } finally {
     child.kill();
     await ended;
   }
-  throw new ProtocolError(
-    'NOT_READY',
-    "no neighbour's node has handed over its blocks: give this machine the old one's address " +
-      'and repeat `busbar setup`. With --without-neighbours it continues from the backup alone, ' +
-      'and neighbours must join again',
-  );
 }
+
+const refuseMissing = (dir: string, missing: number, all: number): ProtocolError =>
+  new ProtocolError(
+    'NOT_READY',
+    `${missing} of ${all} neighbours' nodes have not handed over their blocks: give this machine ` +
+      `the old one's address, have them switched on, and run ${formatSetUp(dir)}. With ` +
+      '--without-neighbours it continues without them; then remove them under Machines',
+  );
 
 export const isRestoreUnfinished = (dir: string): boolean => existsSync(join(dir, RESTORED));
 
@@ -149,13 +166,25 @@ export const isRestoreUnfinished = (dir: string): boolean => existsSync(join(dir
  * that from, so the operator's word that the old machine is off takes its place (consensus 8.4).
  * Returns false where there are other validators: then the node waits for them as usual.
  */
-export async function finishRestore(dir: string, withoutNeighbours: boolean): Promise<boolean> {
+export async function finishRestore(
+  dir: string,
+  withoutNeighbours: boolean,
+  waitMs = NEIGHBOURS_MS,
+): Promise<boolean> {
   const config = join(dir, 'node.toml');
   const options = loadOptions(config);
   let chain = await inspectChain(options);
-  if (chain.isSoleValidator && chain.hasNeighbours && !withoutNeighbours) {
-    await catchUp(config);
+  // The neighbours' blocks may admit further neighbours, or promote them.
+  const heard = new Set<string>();
+  while (chain.isSoleValidator && !withoutNeighbours) {
+    const awaited = chain.neighbours.filter((key) => !heard.has(key));
+    if (awaited.length === 0) break;
+    const silent = await catchUp(config, awaited, waitMs);
+    for (const key of awaited) heard.add(key);
     chain = await inspectChain(options);
+    const missing = chain.neighbours.filter((key) => silent.includes(key));
+    if (chain.isSoleValidator && missing.length > 0)
+      throw refuseMissing(dir, missing.length, chain.neighbours.length);
   }
   if (chain.isSoleValidator)
     await assertKeyUnused(options.dataDir, chain.height).catch((error: unknown) => {

@@ -2,7 +2,7 @@
 import { setFlagsFromString } from 'node:v8';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import { keyFileOf, loadOptions, type Overrides } from '../../../node/src/config.js';
-import { runProcess } from '../../../node/src/process/process.js';
+import { type ProcessOptions, runProcess } from '../../../node/src/process/process.js';
 import { createConsoleStarter } from '../console/server/thread.js';
 import { programVersion } from '../installation.js';
 import { findKeptPassword } from '../signing/keystore.js';
@@ -16,7 +16,7 @@ function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
   };
 }
 
-export interface RunOptions {
+export interface RunOptions extends Pick<ProcessOptions, 'logTo'> {
   /** By default the one that is kept beside each node.toml. */
   readonly password?: string | undefined;
   readonly overrides?: Overrides;
@@ -32,7 +32,8 @@ export function runNodes(configs: readonly string[], given: RunOptions): Promise
       const options = loadOptions(file, given.overrides);
       const password = given.password ?? findKeptPassword(keyFileOf(options));
       const onStarted = options.console && createConsoleStarter(file);
-      return { options, version, password, liveSink: loadLiveSink(file), onStarted };
+      const liveSink = loadLiveSink(file);
+      return { options, version, password, liveSink, onStarted, logTo: given.logTo };
     }),
   );
 }
