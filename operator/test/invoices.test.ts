@@ -18,6 +18,7 @@ import type { Register } from '../src/register/database.js';
 import { eraseMember } from '../src/register/erase.js';
 import { exportMember } from '../src/register/exportMember.js';
 import { findMember, type Member } from '../src/register/members.js';
+import { openRegister } from '../src/register/register.js';
 import { listInvoices } from '../src/sharing/invoices.js';
 import { createDay, startCommunity } from './billedCommunity.js';
 
@@ -131,6 +132,17 @@ test('a preview works in the middle of a month, with gaps, and changes nothing',
   await assert.rejects(closeBilling(office, month), { code: 'USAGE', message: /not over/ });
   await assert.rejects(closeBilling(office, { to: '2026-01-14' }), /have no name: M3/);
   assert.deepEqual(dump(), before);
+});
+
+test('others can write to the register during a preview', async (t) => {
+  const { community, register, office } = await startCommunity(t);
+  community.import(...createDay(DAY_1));
+  const other = openRegister(register.dir);
+  t.after(() => other.close());
+  other.exec('PRAGMA busy_timeout = 0');
+  const onProgress = (step: string) => other.transact(() => other.writeMeta('step', step));
+  await previewBilling({ ...office, onProgress }, { to: DAY_1 });
+  assert.equal(register.readMeta('step'), 'computing invoices');
 });
 
 test('a run whose backup failed is closed, and nobody gets its documents', async (t) => {

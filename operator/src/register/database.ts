@@ -146,6 +146,42 @@ export class Register {
     });
   }
 
+  /**
+   * Like `rehearse`, but others can write meanwhile, because SQLite looks for a name among its
+   * temporary tables first. `work` may change the `copied` tables and add rows to the `extended`.
+   */
+  rehearseAside<Result>(
+    { copied, extended }: Readonly<Record<'copied' | 'extended', readonly string[]>>,
+    work: () => Result,
+  ): Result {
+    return this.read(() => {
+      this.exec('SAVEPOINT rehearsal');
+      for (const table of copied) this.#copy(table);
+      for (const table of extended) this.#extend(table);
+      const result = work();
+      this.exec('ROLLBACK TO rehearsal');
+      return result;
+    });
+  }
+
+  /** With its primary key. */
+  #copy(table: string): void {
+    const schema = this.get<{ sql: string }>('SELECT sql FROM sqlite_schema WHERE name = ?', table);
+    this.exec(`${schema?.sql.replace('TABLE', 'TEMP TABLE')};
+      INSERT INTO temp.${table} SELECT * FROM main.${table}`);
+  }
+
+  /** The table needs a column `member`, by which the added rows are found. */
+  #extend(table: string): void {
+    const columns = this.all<{ name: string }>('SELECT name FROM pragma_table_info(?)', table);
+    const [added, row] = [`added_${table}`, columns.map(({ name }) => `NEW."${name}"`)];
+    this.exec(`CREATE TEMP TABLE ${added} AS SELECT * FROM main.${table} WHERE 0;
+      CREATE INDEX temp.${added}_by_member ON ${added} (member);
+      CREATE TEMP VIEW ${table} AS SELECT * FROM main.${table} UNION ALL SELECT * FROM ${added};
+      CREATE TEMP TRIGGER add_to_${table} INSTEAD OF INSERT ON ${table}
+      BEGIN INSERT INTO ${added} VALUES (${row.join()}); END`);
+  }
+
   /** A value of the register's own key-value table. */
   readMeta<Value>(name: string): Value | undefined {
     const row = this.get<{ value: string }>('SELECT value FROM meta WHERE name = ?', name);

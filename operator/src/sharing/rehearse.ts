@@ -16,6 +16,11 @@ import type { RunPlan } from './freeze.js';
 import { listRuns } from './frozen.js';
 
 const DATE_CHARS = 10;
+/** What a freeze writes. It takes seconds, for which a preview must not lock the register. */
+const FROZEN_TABLES = {
+  copied: ['runs', 'run_days', 'run_sources'],
+  extended: ['run_points', 'invoices'],
+};
 
 function groupFindings(register: Register, findings: readonly Finding[]): BillingFinding[] {
   const groups = new Map<string, Omit<BillingFinding, 'member' | 'name'>>();
@@ -47,7 +52,7 @@ export async function rehearseRun(
   const prices = await addSupplierIndexes(books, await fetchPrices(books));
   const today = findLocalDay(settings.zone, register.now());
   const isOver = askedDay < today;
-  return register.rehearse(() => {
+  return register.rehearseAside(FROZEN_TABLES, () => {
     const firstDay = selectFirstDay(register, wish.from, askedDay);
     // Days whose values cannot have arrived yet would only be reported as gaps.
     const knownDay = Math.max(firstDay, listValueDays(register).at(-1) ?? firstDay);
