@@ -58,30 +58,43 @@ interface Row extends Pick<DocumentRow, 'number' | 'run' | 'member' | 'sentMs'> 
   readonly reason: string | undefined;
 }
 
-const SELECT = `SELECT number, run, member, day, dueDay, grossCents, dueCents, sentMs, reason,
-  ${OPEN_CENTS} AS openCents, document_mails.state AS mailState,
-  json_extract(data, '$.member.number', '$.member.name', '$.side', '$.payment.means') AS texts,
-  (SELECT group_concat(corrected) FROM document_corrections AS c
-    WHERE c.document = number) AS corrects,
+const STATES = `dueDay, grossCents, sentMs, ${OPEN_CENTS} AS openCents,
+  document_mails.state AS mailState,
   (SELECT group_concat(c.document) FROM document_corrections AS c
     WHERE corrected = number) AS correctedBy,
   (SELECT mail != '' FROM members WHERE members.id = member) AS hasAddress
   FROM documents LEFT JOIN document_mails ON document_mails.document = number`;
 
-function selectMailState({ mailState, sentMs, hasAddress }: Row): MailState {
+const SELECT = `SELECT number, run, member, day, dueCents, reason,
+  json_extract(data, '$.member.number', '$.member.name', '$.side', '$.payment.means') AS texts,
+  (SELECT group_concat(corrected) FROM document_corrections AS c
+    WHERE c.document = number) AS corrects, ${STATES}`;
+
+function selectMailState(row: Pick<Row, 'mailState' | 'sentMs' | 'hasAddress'>): MailState {
+  const { mailState, sentMs, hasAddress } = row;
   if (sentMs !== undefined) return mailState ?? 'handedOver';
   return hasAddress === 1 ? (mailState ?? 'waiting') : 'print';
+}
+
+type StateField = 'dueDay' | 'sentMs' | 'openCents' | 'correctedBy';
+
+function selectState(
+  { dueDay, sentMs, openCents, correctedBy }: Pick<Row, StateField>,
+  today: string,
+): RowState {
+  const document = { dueDate: formatDay(dueDay) };
+  const state = computeState({ document, sentMs, openCents: BigInt(openCents) }, today);
+  return state === 'paid' && correctedBy !== undefined ? 'corrected' : state;
 }
 
 function convertRow(row: Row, today: string): DocumentRow {
   const { number, run, member, sentMs } = row;
   const [memberNumber, name, side, means] = JSON.parse(row.texts);
   const [dueDate, openCents] = [formatDay(row.dueDay), BigInt(row.openCents)];
-  const state = computeState({ document: { dueDate }, sentMs, openCents }, today);
   return {
     ...{ number, run, member, memberNumber, name, side, means, date: formatDay(row.day), dueDate },
     ...{ grossCents: BigInt(row.grossCents), dueCents: BigInt(row.dueCents), openCents, sentMs },
-    state: state === 'paid' && row.correctedBy !== undefined ? 'corrected' : state,
+    state: selectState(row, today),
     ...{ corrects: row.corrects?.split(',') ?? [], correctedBy: row.correctedBy?.split(',') ?? [] },
     ...{ mail: selectMailState(row), mailReason: row.reason ?? '' },
   };
@@ -123,32 +136,41 @@ export interface RunSummary {
   readonly toPayOutCents: bigint;
 }
 
-function countBy<Key extends string>(keys: readonly Key[], values: readonly Key[]) {
-  const counts = keys.map((key) => [key, values.filter((value) => value === key).length]);
-  return Object.fromEntries(counts) as Record<Key, number>;
+/** Documents of one run that agree in all that their states depend on, with their sums. */
+interface Group extends Pick<Row, StateField | 'mailState' | 'hasAddress' | 'grossCents'> {
+  readonly side: DocumentRow['side'];
+  readonly count: number;
 }
+
+/** Years of runs have too many documents to read each. */
+const GROUPS = `WITH own AS MATERIALIZED
+    (SELECT json_extract(data, '$.side') AS side, ${STATES} WHERE run = ?)
+  SELECT count(*) AS count, sum(grossCents) AS grossCents, sum(openCents) AS openCents, side,
+    dueDay, mailState, hasAddress, max(sentMs) AS sentMs, max(correctedBy) AS correctedBy
+  FROM own GROUP BY side, dueDay, mailState, hasAddress,
+    sign(openCents), sentMs IS NULL, correctedBy IS NULL`;
 
 /** Newest first; with `only`, just that run. */
 export function summariseRuns(register: Register, only?: number): RunSummary[] {
   const runs = listDocumentRuns(register).filter(({ run }) => run === (only ?? run));
+  const today = formatDay(findToday(register));
   return runs.reverse().map(({ run, firstDay, lastDay, day, stage }) => {
-    const rows = listDocumentRows(register, { run });
-    const add = (read: (row: DocumentRow) => bigint): bigint => sumOf(rows.map(read));
+    const groups = register.all<Group>(GROUPS, run);
+    const add = (read: (group: Group) => number): bigint => sumOf(groups.map(read).map(BigInt));
+    const countBy = <Key extends string>(keys: readonly Key[], select: (group: Group) => Key) => {
+      const counts = Object.fromEntries(keys.map((key) => [key, 0])) as Record<Key, number>;
+      for (const group of groups) counts[select(group)] += group.count;
+      return counts;
+    };
     return {
       ...{ run, from: formatDay(firstDay), to: formatDay(lastDay), date: formatDay(day), stage },
-      documents: rows.length,
-      states: countBy(
-        ROW_STATES,
-        rows.map(({ state }) => state),
-      ),
-      mails: countBy(
-        MAIL_STATES,
-        rows.map(({ mail }) => mail),
-      ),
-      chargesCents: add(({ side, grossCents }) => (side === 'charges' ? grossCents : 0n)),
-      creditsCents: add(({ side, grossCents }) => (side === 'credits' ? grossCents : 0n)),
-      toCollectCents: add(({ openCents }) => (openCents > 0n ? openCents : 0n)),
-      toPayOutCents: add(({ openCents }) => (openCents < 0n ? -openCents : 0n)),
+      documents: Number(add(({ count }) => count)),
+      states: countBy(ROW_STATES, (group) => selectState(group, today)),
+      mails: countBy(MAIL_STATES, selectMailState),
+      chargesCents: add(({ side, grossCents }) => (side === 'charges' ? grossCents : 0)),
+      creditsCents: add(({ side, grossCents }) => (side === 'credits' ? grossCents : 0)),
+      toCollectCents: add(({ openCents }) => (openCents > 0 ? openCents : 0)),
+      toPayOutCents: add(({ openCents }) => (openCents < 0 ? -openCents : 0)),
     };
   });
 }
