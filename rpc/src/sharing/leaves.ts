@@ -44,6 +44,8 @@ export function verifyLeaves(leaves: readonly BillLeaf[], root: Hash): void {
 /** Reads leaves without verifying them. */
 export class Leaves {
   readonly #byName = new Map<string, BillLeaf>();
+  /** The bills of a run all read the same days. */
+  readonly #decoded = new WeakMap<BillLeaf, unknown>();
 
   add(leaves: readonly BillLeaf[]): this {
     for (const leaf of leaves) this.#byName.set(`${leaf.kind}/${leaf.key}`, leaf);
@@ -56,7 +58,9 @@ export class Leaves {
 
   find<K, V>(table: Table<K, V>, key: NoInfer<K>): V | undefined {
     const leaf = this.findLeaf(nameLeaf(table, key));
-    return leaf && decodeLeaf(table, leaf);
+    if (leaf === undefined) return undefined;
+    if (!this.#decoded.has(leaf)) this.#decoded.set(leaf, decodeLeaf(table, leaf));
+    return this.#decoded.get(leaf) as V;
   }
 
   /** Throws BAD_PROOF; `what` names the leaf for people. */
