@@ -114,8 +114,8 @@ async function measure(site: TestConsole, members: number): Promise<Result> {
     console.error(`${members} members: ${name}`);
     return value;
   };
-  const importMonth = async (name: string, month: string): Promise<void> => {
-    const uploads = [await site.upload(`${month}.csv`, formatReport(members, month))];
+  const importMonth = async (name: string, month: string, seed = 0): Promise<void> => {
+    const uploads = [await site.upload(`${month}.csv`, formatReport(members, month, seed))];
     const [file] = await time(name, () => site.call('data_import', { uploads }));
     assert.equal(file?.days, 31, file?.notes.join());
   };
@@ -145,6 +145,9 @@ async function measure(site: TestConsole, members: number): Promise<Result> {
     await time(`view ${name}, first`, open);
     await time(`view ${name}, again`, open);
   }
+  await importMonth('import the closed month again', CLOSED, 1);
+  await time('view overview, with corrections', views[0]?.[1] as Work);
+  await time('preview, with corrections', () => site.call('billing_preview', { month: OPEN }));
   return { members, steps, idleMb, peakMb: readMb(site, 'VmHWM') };
 }
 

@@ -57,6 +57,8 @@ interface Definition<Context, Params extends z.ZodType, Result> {
   run(context: Context, params: z.output<Params>): Result | Promise<Result>;
   /** For work that can take over a second: it gets a thread of its own and reports progress. */
   readonly isLong?: boolean;
+  /** For long work that changes many days' values or points: see prepareViews.ts. */
+  readonly changesValues?: boolean;
 }
 
 interface Change<Params extends z.ZodType> {
@@ -84,5 +86,5 @@ export const defineAction = <Params extends z.ZodType, Result>(
 
 /** A request from a member's own page. */
 export const defineMemberQuery = <Params extends z.ZodType, Result>(
-  definition: Omit<Definition<MemberContext, Params, Result>, 'isLong'>,
+  definition: Omit<Definition<MemberContext, Params, Result>, 'isLong' | 'changesValues'>,
 ): Route<Params, Result> => ({ ...definition, access: 'member' });

@@ -6,7 +6,7 @@ import { computeState, listDocuments, type StoredDocument } from '../invoices/do
 import type { BillingDocument, Printable } from '../invoices/model.js';
 import { openPrinter } from '../invoices/printable.js';
 import { readCommunity } from '../register/community.js';
-import { Cache } from './cache.js';
+import { Cache } from '../register/cache.js';
 
 export interface InvoiceRow
   extends Pick<BillingDocument, 'number' | 'date' | 'dueDate' | 'from' | 'to'>,

@@ -11,7 +11,7 @@ import { coversDay, listMemberPoints, normalisePoint, type Point } from '../regi
 import { readSettings } from '../register/settings.js';
 import { readDayValues } from '../register/values.js';
 import { listDays, listRuns, readMemberPoints } from '../sharing/frozen.js';
-import { Cache } from './cache.js';
+import { Cache } from '../register/cache.js';
 import { type Bucket, type Coverage, type Energy, type SpanEnergy, sumEnergy } from './model.js';
 import { findOpenShares } from './openShares.js';
 

@@ -7,7 +7,7 @@ import { rowsOf } from '../../../rpc/src/statement/span.js';
 import type { Register } from '../register/database.js';
 import { readSettings } from '../register/settings.js';
 import { listDays, listRuns, readSums } from '../sharing/frozen.js';
-import { Cache } from './cache.js';
+import { Cache } from '../register/cache.js';
 
 export interface SpareHours {
   /** On the local clock; the end is excluded. */

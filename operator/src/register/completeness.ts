@@ -5,9 +5,10 @@ import type { Direction } from '../../../market/src/sharing/model.js';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Quantity } from '../intervals/series.js';
 import { listChangedDays } from '../sharing/corrections.js';
-import { listDays, listRuns } from '../sharing/frozen.js';
+import { type DayVersion, listDays, listRuns, listTouchedDays } from '../sharing/frozen.js';
 import { findFirstOpenDay } from '../sharing/tables.js';
 import type { Register } from './database.js';
+import { openDayCache } from './dayCache.js';
 import { Calendar } from './delivery.js';
 import { listMembers } from './members.js';
 import { coversDay, listPoints, normalisePoint, type Point } from './points.js';
@@ -92,8 +93,10 @@ function readDeliveries({ register, settings }: Survey, day: number): Map<string
   return bySeries;
 }
 
+type Graded = Omit<PointGrade, 'number' | 'name'>;
+
 /** The points that are not complete on a day. It needs the same series as `collectPoint`. */
-function gradeDay(survey: Survey, day: number): PointGrade[] {
+function gradeDay(survey: Survey, day: number): Graded[] {
   const bySeries = readDeliveries(survey, day);
   const slots = survey.calendar.getDay(day).clockMinutes.length;
   return survey.points.flatMap((point) => {
@@ -117,12 +120,24 @@ function gradeDay(survey: Survey, day: number): PointGrade[] {
     }
     if (worst === BEST) return [];
     const grade = GRADES[worst] as Grade;
-    return [{ id, direction, grade, intervals, ...survey.findName(point.member) }];
+    return [{ id, direction, grade, intervals, member: point.member }];
   });
 }
 
-const compareGrades = (a: PointGrade, b: PointGrade): number =>
+const compareGrades = (a: Graded, b: Graded): number =>
   GRADES.indexOf(a.grade) - GRADES.indexOf(b.grade);
+
+/** Returns a function that gives a day's incomplete points, the worst first. */
+function openGrades(survey: Survey): (day: number) => PointGrade[] {
+  const cache = openDayCache<Graded[]>(survey.register, 'grades', [survey.settings, survey.points]);
+  return (day) =>
+    cache
+      .obtain(day, () => gradeDay(survey, day).sort(compareGrades))
+      .map(({ id, direction, grade, intervals, member }) => ({
+        ...{ id, direction, grade, intervals },
+        ...survey.findName(member),
+      }));
+}
 
 /** The points with missing, provisional or substitute values on a day, the worst first. */
 export function inspectDataDay(register: Register, day: string) {
@@ -130,18 +145,27 @@ export function inspectDataDay(register: Register, day: string) {
     const survey = openSurvey(register);
     return {
       intervals: survey.calendar.getDay(parseDay(day)).clockMinutes.length,
-      points: gradeDay(survey, parseDay(day)).sort(compareGrades),
+      points: openGrades(survey)(parseDay(day)),
     };
   });
 }
 
+function listChangedMembers({ register, calendar }: Survey, version: DayVersion): number[] {
+  const [change] = listChangedDays(register, (day) => calendar.getDay(day), [version]);
+  if (change === undefined) return [];
+  const ids = new Set(change.points);
+  const changed = [...change.before, ...change.after].filter(({ id }) => ids.has(id));
+  return [...new Set(changed.map(({ member }) => member))];
+}
+
 function summariseCorrections(survey: Survey): DataSummary['corrections'] {
+  const { register, points } = survey;
   const byMember = new Map<number, DataSummary['corrections'][number]>();
-  const changes = listChangedDays(survey.register, (day) => survey.calendar.getDay(day));
-  for (const { day, points, before, after } of changes) {
-    const ids = new Set(points);
-    const changed = [...before, ...after].filter(({ id }) => ids.has(id));
-    for (const member of new Set(changed.map((point) => point.member))) {
+  const facts = [points, listRuns(register), readFirstKeptDay(register)];
+  const cache = openDayCache<number[]>(register, 'corrections', facts);
+  for (const version of listTouchedDays(register)) {
+    const { day } = version;
+    for (const member of cache.obtain(day, () => listChangedMembers(survey, version))) {
       const to = formatDay(day);
       const { days = 0, from = to } = byMember.get(member) ?? {};
       byMember.set(member, { days: days + 1, from, to, ...survey.findName(member) });
@@ -180,11 +204,12 @@ export function summariseData(register: Register, month?: string): DataSummary {
       readFirstKeptDay(register),
     );
     const gaps = new Map<number, DataSummary['gaps'][number]>();
+    const listGrades = openGrades(survey);
     const days = listDays({ firstDay, lastDay }).map((day): DaySummary => {
       const isClosed = runs.some((run) => run.firstDay <= day && day <= run.lastDay);
       const idle = { day: formatDay(day), grade: 'none', isClosed, members: 0 } as const;
       if (day < firstDueDay || !survey.points.some((point) => coversDay(point, day))) return idle;
-      const points = gradeDay(survey, day).sort(compareGrades);
+      const points = listGrades(day);
       const grade = points[0]?.grade ?? 'complete';
       if (day >= today && grade === 'missing') return idle;
       if (!isClosed) countGaps(gaps, points);

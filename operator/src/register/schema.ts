@@ -31,4 +31,17 @@ CREATE INDEX deliveries_by_source ON deliveries (source, day);
 CREATE TABLE backups (path TEXT PRIMARY KEY, madeMs INTEGER NOT NULL) STRICT;
 `;
 
-export const REGISTER_TABLES: RegisterExtension = { name: 'register', migrations: [FIRST_SCHEMA] };
+const countChange = (row: 'NEW' | 'OLD'): string =>
+  `INSERT INTO day_changes VALUES (${row}.day, 1) ON CONFLICT DO UPDATE SET count = count + 1;`;
+
+// The count tells a cache whether a day's values have changed. Deliveries are never updated.
+const DAY_CHANGES = `
+CREATE TABLE day_changes (day INTEGER PRIMARY KEY, count INTEGER NOT NULL) STRICT;
+CREATE TRIGGER count_added AFTER INSERT ON deliveries BEGIN ${countChange('NEW')} END;
+CREATE TRIGGER count_removed AFTER DELETE ON deliveries BEGIN ${countChange('OLD')} END;
+`;
+
+export const REGISTER_TABLES: RegisterExtension = {
+  name: 'register',
+  migrations: [FIRST_SCHEMA, DAY_CHANGES],
+};

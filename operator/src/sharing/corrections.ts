@@ -99,10 +99,11 @@ function listUnmatched(
 export function* listChangedDays(
   register: Register,
   findCalendar: (day: number) => LocalDay,
+  versions: readonly DayVersion[] = listTouchedDays(register),
 ): Generator<ChangedDay> {
   const runs = listRuns(register).filter((run) => hasAllDays(register, run));
   const holders = listPoints(register);
-  for (const version of listTouchedDays(register)) {
+  for (const version of versions) {
     const { day } = version;
     const sums = readSums(register, version);
     if (sums === undefined || !runs.some((run) => run.firstDay <= day && day <= run.lastDay))

@@ -69,7 +69,7 @@ export interface DaySource {
   readonly key: SharingKey;
   readonly lookUp: (point: PointName, quantity: Quantity) => DayValues | undefined;
   /** Receives gaps and provisional values. */
-  readonly findings?: Findings;
+  readonly findings?: Pick<Findings, 'add'>;
   /** Receives the ids of the files that supplied values. */
   readonly sources?: Set<number>;
 }

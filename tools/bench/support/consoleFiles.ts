@@ -23,7 +23,7 @@ export function formatMemberList(members: number, firstDay: string): string {
 }
 
 /** 31 days in the layout of the EDA portal. The values are uneven, so shares have remainders. */
-export function formatReport(members: number, month: string): string {
+export function formatReport(members: number, month: string, seed: number): string {
   const points = listPoints(members);
   const formatRow = (label: string, format: (point: (typeof points)[number]) => string): string =>
     [label, ...points.map(format)].join(';');
@@ -32,7 +32,7 @@ export function formatReport(members: number, month: string): string {
     const label = `${time.slice(0, 10).split('-').reverse().join('.')} ${time.slice(11, 19)}`;
     const sun = Math.max(0, -Math.cos((2 * Math.PI * i) / 96));
     return formatRow(label, ({ n, isRoof }) => {
-      const noise = ((i * 7919 + n * 104_729) % 997) / 997;
+      const noise = ((i * 7919 + n * 104_729 + seed) % 997) / 997;
       const kwh = isRoof ? sun * (0.2 + noise) : 0.02 + 0.2 * noise;
       return `${kwh.toFixed(3).replace('.', ',')};L1`;
     });

@@ -50,6 +50,7 @@ export const dataRoutes = {
       reading: reading.default({}),
     }),
     isLong: true,
+    changesValues: true,
     describe: ({ uploads }) => `files: ${uploads.length}`,
     run: (context, { uploads, only, reading: choices }) =>
       importUploads(context, uploads.map(context.findUpload), { ...toDataOptions(choices), only }),

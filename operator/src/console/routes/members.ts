@@ -132,6 +132,7 @@ const registerRoutes = {
   members_importList: defineAction({
     params: listChoices.extend({ mayChangePayment: z.boolean().default(false) }),
     isLong: true,
+    changesValues: true,
     needsPassword: ({ mayChangePayment }) => mayChangePayment,
     describe: ({ mayChangePayment }) => `${mayChangePayment ? 'with' : 'without'} payment details`,
     run: ({ register, findUpload }, choices) =>

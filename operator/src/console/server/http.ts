@@ -8,6 +8,7 @@ import { ProtocolError } from '../../../../core/src/errors.js';
 import { loadOptions } from '../../../../node/src/config.js';
 import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { Page } from '../../../../rpc/src/server/page.js';
+import { addCachedDays } from '../../register/dayCache.js';
 import type { Office } from '../route.js';
 import { Jobs } from './jobs.js';
 import * as limits from './limits.js';
@@ -151,7 +152,8 @@ export async function startConsoleServer(
   options: ServerOptions,
 ): Promise<ConsoleServer> {
   const { host, port } = loadOptions(setup.config).console ?? {};
-  const [office, jobs] = [openConsoleOffice(setup, options.now), new Jobs(setup)];
+  const office = openConsoleOffice(setup, options.now);
+  const jobs = new Jobs(setup, (days) => addCachedDays(office.register, days));
   const app = fastify({
     ...{ logger: false, bodyLimit: limits.MAX_REQUEST_BYTES, forceCloseConnections: true },
     requestTimeout: limits.REQUEST_TIMEOUT_MS,

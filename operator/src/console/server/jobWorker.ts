@@ -4,13 +4,17 @@ import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../node/src/crypto/backend.js';
 import { backUpIfDue } from '../../backups/backUp.js';
 import type { Office } from '../route.js';
+import { listCachedDays } from '../../register/dayCache.js';
+import { prepareViews } from '../prepareViews.js';
 import { type ConsoleSetup, type JobMessage, type JobRequest, UPKEEP } from './messages.js';
 import { createOperatorContext, findRoute, openConsoleOffice, perform } from './perform.js';
 
 const PROGRESS_EVERY_MS = 100;
+const MAX_COPIED_BYTES = 1 << 20;
 
 function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
-  const send = (message: JobMessage): void => port.postMessage(message);
+  const send = (message: JobMessage, moved: ArrayBuffer[] = []): void =>
+    port.postMessage(message, moved);
   let reportedMs = 0;
   const onProgress = (step: string, done: number, total: number): void => {
     if (performance.now() - reportedMs < PROGRESS_EVERY_MS) return;
@@ -25,8 +29,20 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     const route = present(findRoute(name), 'the server has found this route');
     return route.run(createOperatorContext(office, operator) as never, params);
   };
+  const answer = async (request: JobRequest): Promise<void> => {
+    const outcome = await perform(() => run(request));
+    const register = office?.register;
+    if (register && outcome.kind !== 'failure' && findRoute(request.name)?.changesValues) {
+      // The work is done, whatever fails here. A view that meets the same fault reports it.
+      await perform(() => prepareViews(register));
+      send({ cached: listCachedDays(register) });
+    }
+    // A run's PDFs can take 150 MB, which are not copied.
+    const isLarge = outcome.kind === 'file' && outcome.bytes.length > MAX_COPIED_BYTES;
+    send({ outcome }, isLarge ? [outcome.bytes.buffer as ArrayBuffer] : []);
+  };
   port.on('message', async (request: JobRequest | null) => {
-    if (request !== null) return send({ outcome: await perform(() => run(request)) });
+    if (request !== null) return answer(request);
     office?.register.close();
     port.close();
   });

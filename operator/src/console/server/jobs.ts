@@ -1,6 +1,7 @@
 // Runs long work, one job at a time, in a thread of its own, so that the console keeps answering.
 import { Worker } from 'node:worker_threads';
 import { ProtocolError } from '../../../../core/src/errors.js';
+import type { CachedDays } from '../../register/dayCache.js';
 import { createToken } from '../links.js';
 import { JOB_POLL_MS, JOB_RESULT_LIFE_MS, JOB_THREAD_IDLE_MS, MAX_WAITING_JOBS } from './limits.js';
 import type { ConsoleSetup, JobMessage, JobRequest, Outcome, Progress } from './messages.js';
@@ -16,14 +17,16 @@ export interface Job {
 
 export class Jobs {
   readonly #setup: ConsoleSetup;
+  readonly #onCached: ((days: CachedDays) => void) | undefined;
   readonly #known = new Map<string, Job>();
   #queue: Promise<unknown> = Promise.resolve();
   #waiting = 0;
   #thread: Worker | undefined;
   #idle: NodeJS.Timeout | undefined;
 
-  constructor(setup: ConsoleSetup) {
+  constructor(setup: ConsoleSetup, onCached?: (days: CachedDays) => void) {
     this.#setup = setup;
+    this.#onCached = onCached;
   }
 
   /** Throws RPC_LIMIT. */
@@ -93,6 +96,7 @@ export class Jobs {
       return await new Promise<Outcome>((resolve, reject) => {
         const onMessage = (message: JobMessage): void => {
           if ('outcome' in message) resolve(message.outcome);
+          else if ('cached' in message) this.#onCached?.(message.cached);
           else job.progress = message.progress;
         };
         thread.on('message', onMessage).on('error', reject).on('exit', reject);

@@ -1,9 +1,11 @@
-// Keeps what all members' pages have in common, so that it is computed once and not for each.
+// Keeps what many requests have in common, so that it is computed once and not for each.
 
 interface Entry<Value> {
   readonly version: string;
   readonly value: Value;
 }
+
+export type CacheEntries<Value> = readonly (readonly [key: number, entry: Entry<Value>])[];
 
 /** Entries belong to an owner, such as a register, and go with it. The oldest are dropped first. */
 export class Cache<Value> {
@@ -17,6 +19,10 @@ export class Cache<Value> {
   find(owner: object, key: number, version = ''): Value | undefined {
     const entry = this.#owners.get(owner)?.get(key);
     return entry?.version === version ? entry.value : undefined;
+  }
+
+  list(owner: object): CacheEntries<Value> {
+    return [...(this.#owners.get(owner) ?? [])];
   }
 
   save(owner: object, key: number, value: Value, version = ''): Value {
