@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { findDefaultDir } from '../../../operator/src/setup/defaultDir.js';
+import { holdYoungGeneration } from '../../../operator/src/setup/garbage.js';
 import { type KeyOptions, passwordGiven } from '../../../operator/src/signing/keystore.js';
 import { withPassword } from '../options/signing.js';
 
@@ -54,6 +55,7 @@ export function register(program: Command): void {
     .addHelpText('after', EXAMPLES)
     .action(async (options: StartOptions) => {
       const config = findConfigFiles(options);
+      holdYoungGeneration();
       // The other commands start in a fraction of the time without the node.
       const { runNodes } = await import('../../../operator/src/setup/runNodes.js');
       // Nobody is asked: a node also starts where no person is.

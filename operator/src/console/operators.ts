@@ -7,8 +7,11 @@ import { createToken, hashToken } from './links.js';
 
 export const MIN_PASSWORD_CHARS = 12;
 export const SIGN_UP_LIFE_MS = 24 * 3_600_000;
-/** One of the equivalent settings that OWASP recommends; it needs 16 MiB. */
-const SCRYPT_COST = { N: 2 ** 14, r: 8, p: 5 } as const;
+/**
+ * One of the equivalent settings that OWASP recommends. It needs 32 MiB, which glibc gives back;
+ * after freeing a smaller block, it would keep that much for each thread.
+ */
+const SCRYPT_COST = { N: 2 ** 15, r: 8, p: 3, maxmem: 64 << 20 } as const;
 const HASH_BYTES = 32;
 
 const hashPassword = (password: string, salt: Uint8Array): Promise<Uint8Array> =>

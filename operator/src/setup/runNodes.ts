@@ -1,11 +1,11 @@
 // Runs nodes in this process, each with its console, for `busbar start` and `busbar setup`.
-import { setFlagsFromString } from 'node:v8';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
 import { keyFileOf, loadOptions, type Overrides } from '../../../node/src/config.js';
 import { type ProcessOptions, runProcess } from '../../../node/src/process/process.js';
 import { createConsoleStarter } from '../console/server/thread.js';
 import { programVersion } from '../installation.js';
 import { findKeptPassword } from '../signing/keystore.js';
+import { limitGarbage } from './garbage.js';
 
 /** Most nodes never get a live reading, and so never load the register's code. */
 function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
@@ -24,12 +24,11 @@ export interface RunOptions extends Pick<ProcessOptions, 'logTo'> {
 
 /** Resolves with the exit status, after a signal or a fatal error. */
 export function runNodes(configs: readonly string[], given: RunOptions): Promise<number> {
-  // On a large machine V8 lets garbage grow to three times what is alive.
-  setFlagsFromString('--heap-growing-percent=100');
+  const nodes = configs.map((file) => ({ file, options: loadOptions(file, given.overrides) }));
+  limitGarbage(nodes.some(({ options }) => options.console !== undefined));
   const version = programVersion();
   return runProcess(
-    configs.map((file) => {
-      const options = loadOptions(file, given.overrides);
+    nodes.map(({ file, options }) => {
       const password = given.password ?? findKeptPassword(keyFileOf(options));
       const onStarted = options.console && createConsoleStarter(file);
       const liveSink = loadLiveSink(file);
