@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DAY_MS } from '../../core/src/time.js';
 import { MemoryKeep } from '../src/agent/keep.js';
-import { DayBook } from '../src/my/dayBook.js';
+import { DayBook, sumDay } from '../src/my/dayBook.js';
 import type { MyPeriod } from '../src/my/my.js';
 import { computeShares } from '../src/my/shares.js';
 
@@ -45,5 +45,12 @@ test('energy that charges the battery from the grid is not used twice', () => {
   assert.deepEqual(noon, {
     used: { roof: 500, battery: 0, neighbours: 0, grid: 0 },
     given: { battery: 1000, neighbours: 400, grid: 1100 },
+    stored: { neighbours: 0, grid: 0 },
   });
+});
+
+test('the day on which a home began is incomplete', () => {
+  const hasGaps = (afterMs: number) =>
+    sumDay(FIRST_MS, [createPeriod(FIRST_MS + afterMs, 400)])?.hasGaps;
+  assert.deepEqual([hasGaps(0), hasGaps(DAY_MS / 2)], [false, true]);
 });

@@ -5,6 +5,7 @@ import { generateKeyPairSync, sign } from 'node:crypto';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
+import { DAY_MS } from '../../core/src/time.js';
 import { MemoryKeep } from '../src/agent/keep.js';
 import { MeterPast } from '../src/agent/past.js';
 import { HomeEvents } from '../src/events.js';
@@ -167,4 +168,19 @@ test('meters of roof and battery tell where energy came from', async () => {
   // 400 Wh came out of it in that period, and 80 went in.
   assert.deepEqual(behind.aside?.(2 * PERIOD_MS), { roofWh: undefined, batteryWh: 320n });
   assert.equal(flows.battery.watts(clock.nowMs, 1)?.exportW, 2080);
+});
+
+test('what a roof made is known after a restart, and is guessed only for the future', () => {
+  const keep = new MemoryKeep();
+  const past = new MeterPast(keep, 'roof/');
+  past.add({ endMs: 0, importWh: 0n, exportWh: 0n });
+  past.add({ endMs: PERIOD_MS, importWh: 0n, exportWh: 500n });
+  const { aside } = new BehindMeters({
+    ...{ keep, flows: new Flows(), events: new HomeEvents(), periodMs: () => PERIOD_MS },
+    ...{ settings: { roof: behindForm.parse({ kind: 'post' }) }, now: () => 2 * DAY_MS + 1 },
+  });
+  assert.deepEqual(
+    [0, 1, 2, 3].map((day) => aside?.(day * DAY_MS).roofWh),
+    [500n, undefined, undefined, 500n],
+  );
 });

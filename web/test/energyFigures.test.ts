@@ -1,10 +1,13 @@
 // The arithmetic behind the energy chart and the hint about spare power.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { present } from '../../core/src/assert.js';
 import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
+import { sumDay } from '../../home/src/my/dayBook.js';
+import type { MyDay, MyPeriod } from '../../home/src/my/my.js';
 import { compareUse, computeTotals, createBars, listTicks } from '../src/kit/energyBars.js';
 import { findNextSpan, findPreviousSpan, findSpan, listEdges } from '../src/kit/spans.js';
-import { convertDays } from '../src/views/today/figures.js';
+import { computeFigures, convertDays } from '../src/views/today/figures.js';
 import { findUsualHours, listSpareHours, type Totals } from '../src/views/today/spareHours.js';
 
 const BERLIN = 'Europe/Berlin';
@@ -57,7 +60,7 @@ test('a day without readings is a gap, and the month of joining is incomplete', 
   const wh = { roof: '0', battery: '0', neighbours: '0', grid: '100' };
   const days = ['2026-05-31', '2026-06-01', '2026-06-02', '2026-06-04'].map((day) => ({
     ...{ start: String(Date.parse(day)), hasGaps: false, madeWh: null, saved: null },
-    ...{ usedWh: wh, givenWh: wh },
+    ...{ usedWh: wh, givenWh: wh, storedWh: wh },
   }));
   const listStates = (kind: 'week' | 'year', known: typeof days) => {
     const span = findSpan(kind, nowMs, 'UTC');
@@ -98,4 +101,26 @@ test('the hint names the longest run of hours that most days had', () => {
   const days = ['#.###.', '#.####', '?..##.'].map(parse);
   assert.deepEqual(findUsualHours(days), { from: 2, to: 5 });
   assert.equal(findUsualHours(['....', '????'].map(parse)), undefined);
+});
+
+/** A day whose periods are settled, with the given Wh. */
+function createDay(...periods: readonly Partial<MyPeriod>[]): MyDay {
+  const none = { importWh: '0', exportWh: '0', soldWh: '0', boughtWh: '0' };
+  const rest = { start: '0', state: 'settled', money: '0', gridOnly: '0' } as const;
+  const whole = periods.map((period) => ({ ...none, ...rest, ...period }));
+  return present(sumDay(0, whole), 'the day has periods');
+}
+
+test('imports that pass through the battery are not the home’s own energy', () => {
+  const day = createDay(
+    { importWh: '800', boughtWh: '300', roofWh: '200', batteryWh: '-1000' },
+    { batteryWh: '1000' },
+  );
+  const { usedWh, receivedWh, selfSufficiency, local } = computeFigures([day]);
+  assert.deepEqual([usedWh, receivedWh, selfSufficiency, local], [1000, 300, 0.2, 0.5]);
+});
+
+test('self-sufficiency counts only the days on which the roof was measured', () => {
+  const days = [createDay({ importWh: '900' }), createDay({ importWh: '100', roofWh: '300' })];
+  assert.equal(computeFigures(days).selfSufficiency, 0.75);
 });

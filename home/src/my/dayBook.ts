@@ -1,6 +1,6 @@
 // A home's energy day by day. Single periods are kept for a few weeks only, so the totals of each
 // day are kept apart: the web UI compares a year with the one before.
-import { DAY_MS } from '../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { Keep } from '../agent/keep.js';
 import { PAST_DAYS } from '../agent/past.js';
 import { dayStart, daysOf } from './days.js';
@@ -25,9 +25,14 @@ export function sumDay(startMs: number, periods: readonly MyPeriod[]): MyDay | u
   );
   const total = (all: readonly bigint[]): string | null =>
     all.length === 0 ? null : String(all.reduce((a, b) => a + b));
+  // In some time zones a day begins within a period.
+  const beginsLate = Number(periods[0]?.start) - startMs >= HOUR_MS;
+  const lacksRoof = ({ state, roofWh, exportWh }: MyPeriod): boolean =>
+    made.length > 0 && state === 'settled' && roofWh === undefined && exportWh !== '0';
+  const isGap = ({ state }: MyPeriod): boolean => state === 'missing' || state === 'substitute';
   return {
     start: String(startMs),
-    hasGaps: periods.some(({ state }) => state === 'missing' || state === 'substitute'),
+    hasGaps: beginsLate || periods.some((period) => isGap(period) || lacksRoof(period)),
     madeWh: total(made),
     usedWh: {
       roof: sum(({ used }) => used.roof),
@@ -39,6 +44,10 @@ export function sumDay(startMs: number, periods: readonly MyPeriod[]): MyDay | u
       battery: sum(({ given }) => given.battery),
       neighbours: sum(({ given }) => given.neighbours),
       grid: sum(({ given }) => given.grid),
+    },
+    storedWh: {
+      neighbours: sum(({ stored }) => stored.neighbours),
+      grid: sum(({ stored }) => stored.grid),
     },
     saved: total(saved),
   };

@@ -137,6 +137,9 @@ const day = z.object({
       grid: integer('to the grid'),
     })
     .describe('energy that the home gave, by destination'),
+  storedWh: z
+    .object({ neighbours: integer('from neighbours'), grid: integer('from the grid') })
+    .describe('imported energy that went into the battery, by source'),
   saved: signed('saving compared with using only the grid; null: not settled').nullable(),
 });
 

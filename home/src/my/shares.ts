@@ -6,6 +6,8 @@ import type { MyPeriod } from './my.js';
 export interface Shares {
   readonly used: Readonly<Record<'roof' | 'battery' | 'neighbours' | 'grid', number>>;
   readonly given: Readonly<Record<'battery' | 'neighbours' | 'grid', number>>;
+  /** The part of `given.battery` that was imported, by where it came from. */
+  readonly stored: Readonly<Record<'neighbours' | 'grid', number>>;
 }
 
 export interface Measured {
@@ -28,6 +30,8 @@ export function computeShares(measured: Measured): Shares {
   // Imports that went into the battery count as used when they leave it, not twice.
   const importedUse = imported - Math.min(imported, charged, Math.max(0, -own));
   const [fromNeighbours, toNeighbours] = [Math.min(bought, importedUse), Math.min(sold, exported)];
+  const storedImport = imported - importedUse;
+  const storedBought = Math.min(bought - fromNeighbours, storedImport);
   return {
     used: {
       roof: ownUse - fromBattery,
@@ -36,6 +40,7 @@ export function computeShares(measured: Measured): Shares {
       grid: importedUse - fromNeighbours,
     },
     given: { battery: charged, neighbours: toNeighbours, grid: exported - toNeighbours },
+    stored: { neighbours: storedBought, grid: storedImport - storedBought },
   };
 }
 

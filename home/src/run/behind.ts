@@ -40,6 +40,11 @@ export class BehindMeters {
 
   constructor(options: BehindOptions) {
     this.#options = options;
+    // An inverter is silent all night: what it made before a restart must not wait for it.
+    for (const name of BEHIND) {
+      const past = new MeterPast(options.keep, `${name}/`);
+      if (past.since(0).length > 0) this.#pasts.set(name, past);
+    }
   }
 
   async open(context: Omit<MeterContext, 'take' | 'trouble'>): Promise<void> {
@@ -78,12 +83,14 @@ export class BehindMeters {
 
   /** undefined: nobody measures them. */
   get aside(): ((startMs: number) => Aside) | undefined {
-    if (this.#counters.size === 0) return undefined;
+    if (this.#pasts.size === 0) return undefined;
     const [roof, battery] = BEHIND.map((name) => this.#countedBy(name));
+    const nowMs = this.#options.now();
     return (startMs) => {
       const [made, given] = [roof?.get(startMs), battery?.get(startMs)];
+      const expected = roof && startMs > nowMs ? usualAt(roof, startMs) : undefined;
       return {
-        roofWh: made === undefined ? roof && usualAt(roof, startMs) : BigInt(made.exportWh),
+        roofWh: made === undefined ? expected : BigInt(made.exportWh),
         batteryWh: given && BigInt(given.exportWh - given.importWh),
       };
     };
@@ -110,7 +117,7 @@ export class BehindMeters {
     const known = this.#counters.get(name);
     if (known !== undefined) return known;
     const { keep, flows, periodMs, now } = this.#options;
-    const past = new MeterPast(keep, `${name}/`);
+    const past = this.#pasts.get(name) ?? new MeterPast(keep, `${name}/`);
     const last = past.since(0).at(-1);
     const counter = new Counter({
       ...{ periodMs, now: Date.now, chainNow: now },

@@ -3,7 +3,7 @@ import { DAY_MS } from '../../../../core/src/time.js';
 import { dayStart, daysOf, monthStart } from '../../../../home/src/my/days.js';
 import type { MyDay, MyPeriod } from '../../../../home/src/my/my.js';
 import { computePeriodShares } from '../../../../home/src/my/shares.js';
-import type { BySource, EnergyBucket } from '../../kit/energyBars.js';
+import { type BySource, type EnergyBucket, SOURCES } from '../../kit/energyBars.js';
 import type { Span } from '../../kit/spans.js';
 
 const STATES: Partial<Record<MyPeriod['state'], EnergyBucket['state']>> = {
@@ -50,7 +50,7 @@ export interface Figures {
   readonly usedWh: number;
   readonly receivedWh: number;
   readonly sharedWh: number;
-  /** The parts of the use that came from roof and battery, and from anywhere but the grid. */
+  /** The parts of the use that came from the roof, and from anywhere but the grid. */
   readonly selfSufficiency: number | undefined;
   readonly local: number | undefined;
   /** The home exports, but its roof has no meter: what it uses of the roof is unknown. */
@@ -58,21 +58,35 @@ export interface Figures {
   readonly saved: bigint | undefined;
 }
 
+const sumWh = (days: readonly MyDay[], pick: (day: MyDay) => string | null): number =>
+  days.reduce((total, day) => total + Number(pick(day)), 0);
+
+/** The use by its origin: what the battery gives has the origins of what it was charged with. */
+function traceUse(days: readonly MyDay[]) {
+  const chargedWh = sumWh(days, ({ givenWh }) => givenWh.battery);
+  const batteryWh = sumWh(days, ({ usedWh }) => usedWh.battery);
+  const trace = (source: 'neighbours' | 'grid'): number =>
+    sumWh(days, ({ usedWh }) => usedWh[source]) +
+    (batteryWh * sumWh(days, ({ storedWh }) => storedWh[source])) / (chargedWh || 1);
+  const all = SOURCES.reduce((sum, from) => sum + sumWh(days, ({ usedWh }) => usedWh[from]), 0);
+  return { all, own: all - trace('neighbours') - trace('grid'), local: all - trace('grid') };
+}
+
 export function computeFigures(days: readonly MyDay[]): Figures {
-  const sum = (pick: (day: MyDay) => string | null): number =>
-    days.reduce((total, day) => total + Number(pick(day)), 0);
-  const ownWh = sum(({ usedWh }) => usedWh.roof) + sum(({ usedWh }) => usedWh.battery);
-  const receivedWh = sum(({ usedWh }) => usedWh.neighbours);
-  const usedWh = ownWh + receivedWh + sum(({ usedWh: wh }) => wh.grid);
-  const sharedWh = sum(({ givenWh }) => givenWh.neighbours);
-  const hasRoof = days.some(({ madeWh }) => madeWh !== null);
-  const isRoofUnknown = !hasRoof && sharedWh + sum(({ givenWh }) => givenWh.grid) > 0;
+  const withRoof = days.filter(({ madeWh }) => madeWh !== null);
+  const [use, useWithRoof] = [traceUse(days), traceUse(withRoof)];
+  const hasRoof = withRoof.length > 0;
+  const sharedWh = sumWh(days, ({ givenWh }) => givenWh.neighbours);
+  const isRoofUnknown = !hasRoof && sharedWh + sumWh(days, ({ givenWh }) => givenWh.grid) > 0;
   const saved = days.flatMap((day) => (day.saved === null ? [] : BigInt(day.saved)));
   return {
-    ...{ usedWh, receivedWh, sharedWh, isRoofUnknown },
-    madeWh: hasRoof ? sum(({ madeWh }) => madeWh) : undefined,
-    selfSufficiency: hasRoof && usedWh > 0 ? ownWh / usedWh : undefined,
-    local: usedWh > 0 && !isRoofUnknown ? (ownWh + receivedWh) / usedWh : undefined,
+    ...{ usedWh: use.all, sharedWh, isRoofUnknown },
+    receivedWh:
+      sumWh(days, ({ usedWh }) => usedWh.neighbours) +
+      sumWh(days, ({ storedWh }) => storedWh.neighbours),
+    madeWh: hasRoof ? sumWh(days, ({ madeWh }) => madeWh) : undefined,
+    selfSufficiency: useWithRoof.all > 0 ? useWithRoof.own / useWithRoof.all : undefined,
+    local: use.all > 0 && !isRoofUnknown ? use.local / use.all : undefined,
     saved: saved.length === 0 ? undefined : saved.reduce((a, b) => a + b),
   };
 }

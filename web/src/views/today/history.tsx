@@ -31,7 +31,7 @@ const words = wordsOf({
     worse: 'Worse off',
     unsettled: 'Until a period is settled, the neighbours’ share is drawn as the grid’s.',
     totalOnly: 'After four weeks, only the totals of a day are kept.',
-    noRoof: 'Your roof has no meter, so what you use of its energy is not shown.',
+    noRoof: 'Your roof was not measured, so what you used of its energy is not shown.',
   },
   zh: {
     title: '您的电量',
@@ -46,7 +46,7 @@ const words = wordsOf({
     worse: '多花',
     unsettled: '时段结算之前，邻居的份额计入电网显示。',
     totalOnly: '四周之后，只保留每天的合计。',
-    noRoof: '屋顶没有单独的电表，因此不显示自发自用的电量。',
+    noRoof: '屋顶发电未计量，因此不显示自发自用的电量。',
   },
   de: {
     title: 'Ihre Energie',
@@ -61,7 +61,7 @@ const words = wordsOf({
     worse: 'Mehrkosten',
     unsettled: 'Bis zur Abrechnung ist der Anteil der Nachbarn als Netz gezeichnet.',
     totalOnly: 'Nach vier Wochen bleiben von einem Tag nur die Summen.',
-    noRoof: 'Ihr Dach hat keinen Zähler; was Sie von seinem Strom selbst nutzen, fehlt hier.',
+    noRoof: 'Ihr Dach wurde nicht gemessen; Ihr Eigenverbrauch fehlt daher.',
   },
 });
 
