@@ -81,10 +81,11 @@ test('a meter that never reported is tested and set up', { skip: noBrowser }, as
   assert.equal(readSettings(dir).meter.kind, 'post', 'a test changes nothing');
   await findBarriers(tab, 'meter');
   await press('Use these settings');
-  await tab.getByText('Newest value at').waitFor();
-  assert.equal(readSettings(dir).meter.kind, 'poll');
+  await tab.getByText('Newest value:').waitFor();
+  const { meter } = readSettings(dir);
+  assert.ok(meter.kind === 'poll' && meter.tokenFile);
   assert.ok(!readFileSync(homePaths(dir).settings, 'utf8').includes(SECRET));
-  assert.equal(statSync(join(dir, 'state/meter-secret')).mode & 0o077, 0);
+  assert.equal(statSync(join(dir, meter.tokenFile)).mode & 0o077, 0);
 });
 
 test('the settings of a meter cannot name a file', { skip: noBrowser }, async () => {

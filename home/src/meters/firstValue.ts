@@ -22,12 +22,14 @@ export interface FirstValue extends Pick<Meter, 'about'> {
 }
 
 const SLOW_MS = 3000;
+const CANCELLED = 'the test was cancelled';
 
 /** Throws METER_FAULT with the first problem. */
 export async function readFirstValue(
   settings: MeterSettings | BehindSettings,
   { dir, seconds, advice, needs, onSlow, signal }: FirstValueOptions,
 ): Promise<FirstValue> {
+  if (signal?.aborted) throw meterFault(CANCELLED);
   let meter: Meter | undefined;
   let opening: Promise<unknown> | undefined;
   const timers: NodeJS.Timeout[] = [];
@@ -39,7 +41,7 @@ export async function readFirstValue(
         setTimeout(() => trouble(`${meter?.about}: ${late}`), seconds * 1000),
         setTimeout(() => onSlow?.(meter?.about), SLOW_MS),
       );
-      signal?.addEventListener('abort', () => trouble('the test was cancelled'));
+      signal?.addEventListener('abort', () => trouble(CANCELLED));
       const began = { atMs: Date.now(), importWh: 0n, exportWh: 0n };
       const clock = { now: Date.now, chainAt: (wallMs: number) => wallMs, everyMs: SLOW_MS };
       const context = { dir, began, needs, take, trouble, ...clock };

@@ -1,7 +1,7 @@
 // Sets a running home up from its web UI: tests and changes how the meter is read, and keeps the
 // community's bank account. No parameter can name a file, or a token could send a key elsewhere.
 import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { writeDurably } from '../folder/durable.js';
@@ -21,8 +21,8 @@ export interface SetupOptions {
 
 /** As long as `busbar meter try` waits: some devices publish every five minutes. */
 const TRIAL_SECONDS = 330;
-/** In the home's folder. */
-const SECRET_FILE = 'state/meter-secret';
+/** In the home's folder. Each saved secret has a file of its own, named after its test. */
+const SECRET_FILE = /^meter-secret-[0-9a-f]{8}$/;
 const TRIAL_SECRET_FILE = 'state/meter-secret-test';
 const FILE_FIELDS = ['tokenFile', 'passwordFile', 'map', 'profile'];
 const DEVICE = /^(\/dev\/(tty|serial\/by-(id|path)\/|cu\.|rfcomm)[^/]+|COM[0-9]+|tcp:\/\/.+)$/;
@@ -60,6 +60,12 @@ interface Trial extends Tested {
 function nameSecret({ settings: { kind }, secret }: Tested, file: string): object {
   if (secret === undefined) return {};
   return kind === 'poll' ? { tokenFile: file } : { passwordFile: file };
+}
+
+function removeUnusedSecrets(dir: string): void {
+  const settings = JSON.stringify(readSettings(dir));
+  for (const name of readdirSync(join(dir, 'state')))
+    if (SECRET_FILE.test(name) && !settings.includes(name)) rmSync(join(dir, 'state', name));
 }
 
 const findPort = (settings: MeterSettings): string | undefined =>
@@ -110,11 +116,14 @@ export class Setup implements SetupKeeper {
     if (trial?.shown.id !== id || trial.shown.state !== 'passed')
       throw new ProtocolError('CHECK_FAILED', 'these settings have not passed a test: test them');
     await trial.ended;
-    if (trial.secret !== undefined) writeDurably(join(dir, SECRET_FILE), `${trial.secret}\n`);
-    const files = nameSecret(trial, SECRET_FILE);
+    // The old meter needs its own secret until home.json has changed, and must never get this one.
+    const file = `state/meter-secret-${id.slice(0, 8)}`;
+    if (trial.secret !== undefined) writeDurably(join(dir, file), `${trial.secret}\n`);
+    const files = nameSecret(trial, file);
     changeSettings(dir, { meter: { ...trial.written, ...files } });
     if (this.#trial === trial) this.#trial = undefined;
     await gauge.switchTo({ ...trial.settings, ...files });
+    removeUnusedSecrets(dir);
     return { saved: true };
   };
 

@@ -5,7 +5,7 @@ import type { MeterTrial } from '../../../../home/src/setup/methods.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
-import { energy, seconds } from '../../show/numbers.js';
+import { energy, time } from '../../show/numbers.js';
 import { my, type Refused } from '../../source/call.js';
 import { useMy } from '../../source/live.js';
 import { maySetUp } from '../../source/who.js';
@@ -13,6 +13,8 @@ import { createTrial, EXAMPLES, FIELDS, type Kind, REQUIRED, SECRET } from './fo
 import { meterWords } from './words.js';
 
 const EVERY_MS = 1000;
+/** After a restart the newest value may be days old. */
+const MOMENT = { dateStyle: 'medium', timeStyle: 'medium' } as const;
 
 export const MeterView = () => (
   <>
@@ -31,7 +33,7 @@ function OwnMeter() {
     <>
       <Section title={say.now}>
         <p>{say.kinds[value.kind as Kind]}</p>
-        <p class="quiet">{value.at === null ? silence : say.at(seconds(value.at))}</p>
+        <p class="quiet">{value.at === null ? silence : say.at(time(value.at, MOMENT))}</p>
         <Registers of={value} />
       </Section>
       <Section title={say.change}>
