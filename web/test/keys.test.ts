@@ -110,7 +110,7 @@ test('an order outlives the page, and the key never leaves it', { skip: noBrowse
   const other = await context.newPage();
   await other.goto(`${link}&view=keys`);
   await unlock(other);
-  await other.getByText('Another tab of this browser is trading with your key').waitFor();
+  await other.getByText('Another tab of this browser is using your key').waitFor();
   assert.ok(
     sent.some((request) => request.includes('"tx_submit"')),
     'the worker was heard',

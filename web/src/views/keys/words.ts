@@ -1,6 +1,7 @@
 // What the view of the key says, in each language.
 import type { WhyNot } from '../../keys/messages.js';
 import { wordsOf } from '../../show/language.js';
+import { withoutTrading } from '../../show/withoutTrading.js';
 
 interface KeyWords {
   readonly title: string;
@@ -44,11 +45,11 @@ interface KeyWords {
   readonly files: Readonly<Record<WhyNot, string>>;
 }
 
-export const keyWords = wordsOf<KeyWords>({
+const tradingWords = wordsOf<KeyWords>({
   en: {
     title: 'Your key in this browser',
     what:
-      'No program at home? Trade from this page. Your key stays in this browser, locked with a ' +
+      'No program at home? Use this page instead. Your key stays in this browser, locked with a ' +
       'passphrase, and is never sent anywhere.',
     openFile: 'Open a key file',
     makeNew: 'Make a new key',
@@ -84,22 +85,22 @@ export const keyWords = wordsOf<KeyWords>({
     next: 'Next, your operator admits the key',
     nextWhat:
       'Send your operator the line below; it is not secret. You get a link in return: open it ' +
-      'in this browser, then open your key, and you can trade.',
+      'in this browser, then open your key.',
     publicKey: 'Key',
     unsafe:
       'This page was loaded over an unencrypted connection, so the browser cannot store a key. ' +
       'Ask your operator for a link that begins with https.',
     noTrade:
-      'This link lets you view data, but not trade with this key. Nothing is lost. Ask your ' +
+      'This link lets you view data, but not use this key. Nothing is lost. Ask your ' +
       'operator for a link for your account.',
     anotherTab:
-      'Another tab of this browser is trading with your key. Nothing is lost. Continue there, ' +
+      'Another tab of this browser is using your key. Nothing is lost. Continue there, ' +
       'or close it and try again here.',
     damagedStore:
-      'This browser’s record of your orders is damaged. Your key and your money are safe. Save ' +
+      'This browser’s own records are damaged. Your key and your money are safe. Save ' +
       'the key as a file, forget it here, then open that file again.',
     noStore:
-      'This browser cannot store data, so it could not reveal your sealed orders after an ' +
+      'This browser cannot store data, which it needs to continue after an ' +
       'interruption. Nothing is lost. Leave the private window, or free some space on this ' +
       'device, and try again.',
     onlyHere:
@@ -122,7 +123,7 @@ export const keyWords = wordsOf<KeyWords>({
   },
   zh: {
     title: '此浏览器中的密钥',
-    what: '家里没有运行程序？可以直接在本页交易。密钥用口令锁好，留在此浏览器中，不会发送到任何地方。',
+    what: '家里没有运行程序？可以直接使用本页。密钥用口令锁好，留在此浏览器中，不会发送到任何地方。',
     openFile: '打开密钥文件',
     makeNew: '新建密钥',
     passphrase: '口令',
@@ -153,17 +154,17 @@ export const keyWords = wordsOf<KeyWords>({
     brought: '密钥已在此浏览器中',
     next: '接下来，由运营者接纳它',
     nextWhat:
-      '请把下面这一行发给运营者，它不是秘密。您会收到一个链接：在此浏览器中打开它，再打开密钥，就可以交易了。',
+      '请把下面这一行发给运营者，它不是秘密。您会收到一个链接：在此浏览器中打开它，再打开密钥即可。',
     publicKey: '密钥',
     unsafe:
       '本页经由他人可读的线路传来，浏览器不会在此保存密钥。请向运营者索取以 https 开头的链接。',
-    noTrade: '用此链接可以查看，但不能用此密钥交易。没有任何损失。请向运营者索取您账户的链接。',
+    noTrade: '用此链接可以查看，但不能使用此密钥。没有任何损失。请向运营者索取您账户的链接。',
     anotherTab:
-      '此浏览器的另一个标签页正在用您的密钥交易。没有任何损失。请在那里继续，或关闭它后在这里重试。',
+      '此浏览器的另一个标签页正在使用您的密钥。没有任何损失。请在那里继续，或关闭它后在这里重试。',
     damagedStore:
-      '此浏览器记下的订单信息已损坏。您的密钥和钱都安全。请先把密钥保存为文件，在这里忘记它，再重新打开该文件。',
+      '此浏览器保存的记录已损坏。您的密钥和钱都安全。请先把密钥保存为文件，在这里忘记它，再重新打开该文件。',
     noStore:
-      '此浏览器在这里不保存任何内容，中断后就无法公开您密封的订单。没有任何损失。请离开无痕窗口或清理设备空间，然后重试。',
+      '此浏览器在这里不保存任何内容，中断后就无法继续。没有任何损失。请离开无痕窗口或清理设备空间，然后重试。',
     onlyHere:
       '您的密钥只在此浏览器中。清理浏览器后它就没有了，有些浏览器还会自动清理一周未用的网页。请现在保存为文件。',
     files: {
@@ -177,7 +178,7 @@ export const keyWords = wordsOf<KeyWords>({
   de: {
     title: 'Ihr Schlüssel in diesem Browser',
     what:
-      'Kein Programm zu Hause? Handeln Sie von dieser Seite aus. Ihr Schlüssel bleibt in diesem ' +
+      'Kein Programm zu Hause? Nutzen Sie einfach diese Seite. Ihr Schlüssel bleibt in diesem ' +
       'Browser, mit einem Kennwort verschlossen, und wird nirgendwohin geschickt.',
     openFile: 'Schlüsseldatei öffnen',
     makeNew: 'Neuen Schlüssel machen',
@@ -215,25 +216,24 @@ export const keyWords = wordsOf<KeyWords>({
     next: 'Als Nächstes lässt Ihr Betreiber ihn ein',
     nextWhat:
       'Schicken Sie Ihrem Betreiber die Zeile hier unten. Sie ist kein Geheimnis. Sie bekommen ' +
-      'dafür einen Link: Öffnen Sie ihn in diesem Browser, danach Ihren Schlüssel, und Sie ' +
-      'können handeln.',
+      'dafür einen Link: Öffnen Sie ihn in diesem Browser, danach Ihren Schlüssel.',
     publicKey: 'Schlüssel',
     unsafe:
       'Diese Seite kam über eine Leitung, die andere mitlesen können; hier bewahren Browser ' +
       'keine Schlüssel auf. Bitten Sie Ihren Betreiber um einen Link, der mit https beginnt.',
     noTrade:
-      'Mit diesem Link können Sie zusehen, aber nicht mit diesem Schlüssel handeln. Nichts ging ' +
+      'Mit diesem Link können Sie zusehen, aber diesen Schlüssel nicht benutzen. Nichts ging ' +
       'verloren. Bitten Sie Ihren Betreiber um einen Link für Ihr Konto.',
     anotherTab:
-      'Ein anderer Tab dieses Browsers handelt gerade mit Ihrem Schlüssel. Nichts ging verloren. ' +
+      'Ein anderer Tab dieses Browsers benutzt gerade Ihren Schlüssel. Nichts ging verloren. ' +
       'Machen Sie dort weiter, oder schließen Sie ihn und versuchen Sie es hier noch einmal.',
     damagedStore:
-      'Was sich dieser Browser zu Ihren Geboten gemerkt hat, ist beschädigt. Schlüssel und Geld ' +
+      'Was sich dieser Browser gemerkt hat, ist beschädigt. Schlüssel und Geld ' +
       'sind sicher. Sichern Sie den Schlüssel als Datei, vergessen Sie ihn hier und öffnen Sie ' +
       'die Datei neu.',
     noStore:
-      'Dieser Browser bewahrt hier nichts auf und könnte Ihre verschlossenen Gebote nach einer ' +
-      'Pause nicht öffnen. Nichts ging verloren. Verlassen Sie das private Fenster, oder machen ' +
+      'Dieser Browser bewahrt hier nichts auf und könnte nach einer Unterbrechung nicht ' +
+      'weitermachen. Nichts ging verloren. Verlassen Sie das private Fenster, oder machen ' +
       'Sie Platz auf dem Gerät, und versuchen Sie es noch einmal.',
     onlyHere:
       'Ihr Schlüssel ist nur in diesem Browser. Wird der Browser geleert, ist er weg, und manche ' +
@@ -252,5 +252,31 @@ export const keyWords = wordsOf<KeyWords>({
         'Dieses Gerät hat zu wenig Speicher, um die Datei zu öffnen. Nichts ging verloren. ' +
         'Öffnen Sie sie an einem Computer und sichern Sie sie von dort.',
     },
+  },
+});
+
+export const keyWords = withoutTrading(tradingWords, {
+  en: {
+    ready: 'Your key is open',
+    readyTo: 'Under Today you see your energy, and can pause sharing.',
+    toMarket: 'To the prices',
+    forgetWhat:
+      'The key will be deleted from this browser. Without the key file and its passphrase, ' +
+      'nobody can restore it or reach your money. Save the file first.',
+  },
+  zh: {
+    ready: '密钥已打开',
+    readyTo: '在“今天”中可以查看电量，也可以暂停共享。',
+    toMarket: '查看价格',
+    forgetWhat:
+      '此浏览器将不再保留它。没有文件和口令，谁也无法恢复，您的钱也就取不出来。请先保存文件。',
+  },
+  de: {
+    ready: 'Ihr Schlüssel ist geöffnet',
+    readyTo: 'Unter Heute sehen Sie Ihre Energie und können das Teilen pausieren.',
+    toMarket: 'Zu den Preisen',
+    forgetWhat:
+      'Der Schlüssel wird aus diesem Browser gelöscht. Ohne die Datei und ihr Kennwort kommt ' +
+      'niemand mehr an ihn oder an Ihr Geld. Sichern Sie zuerst die Datei.',
   },
 });
