@@ -90,8 +90,8 @@ interface Point {
   readonly grid: { readonly retail: string; readonly feedIn: string } | undefined;
 }
 
-/** The same list until there is another answer. */
-function usePoints({ id, periodMs }: Market, span: Span): readonly Point[] {
+/** The same list until there is another answer; undefined: there is none yet. */
+function usePoints({ id, periodMs }: Market, span: Span): readonly Point[] | undefined {
   const lengthMs = Number(periodMs);
   const periods = String(Math.min(MAX_PERIODS, Math.ceil((SPANS[span] * DAY_MS) / lengthMs)));
   // A node reads so much at a time: who asks again gets more.
@@ -101,19 +101,19 @@ function usePoints({ id, periodMs }: Market, span: Span): readonly Point[] {
   useEffect(() => {
     wait(told?.cursor !== undefined && told.prices.length < Number(periods));
   }, [told, periods]);
-  return useMemo(() => pointsOf(told, lengthMs), [told, lengthMs]);
+  return useMemo(() => told && pointsOf(told, lengthMs), [told, lengthMs]);
 }
 
-function pointsOf(told: ResultOf<'market_prices'> | undefined, lengthMs: number): readonly Point[] {
-  const changes = new Map(told?.gridPrices?.map((one) => [Number(one.from), one]));
+function pointsOf(told: ResultOf<'market_prices'>, lengthMs: number): readonly Point[] {
+  const changes = new Map(told.gridPrices?.map((one) => [Number(one.from), one]));
   let grid: Point['grid'];
-  const points = (told?.prices ?? []).map((at, i) => {
-    grid = changes.get(Number(told?.from) + i) ?? grid;
+  const points = told.prices.map((at, i) => {
+    grid = changes.get(Number(told.from) + i) ?? grid;
     return {
       grid,
-      startMs: (Number(told?.from) + i) * lengthMs,
+      startMs: (Number(told.from) + i) * lengthMs,
       price: at === null ? null : Number(at),
-      energyWh: Number(told?.energies[i]),
+      energyWh: Number(told.energies[i]),
     };
   });
   // A young market begins with its first trade.
@@ -131,7 +131,7 @@ export function Prices({ market }: { readonly market: Market }) {
   const [span, choose] = useState<Span>('day');
   const points = usePoints(market, span);
   const { title, spans, none, range, same } = words();
-  const known = points.flatMap(({ price: at }) => (at === null ? [] : [at]));
+  const known = points?.flatMap(({ price: at }) => (at === null ? [] : [at])) ?? [];
   const [low, high] = [price(Math.min(...known)), price(Math.max(...known))];
   const sentence = known.length === 0 ? none : low === high ? same(low) : range(low, high);
   return (
@@ -153,8 +153,8 @@ export function Prices({ market }: { readonly market: Market }) {
         </div>
       }
     >
-      <PriceLine key={span} {...{ points, market, sentence }} />
-      {known.length > 0 && <Days points={points} />}
+      {points && <PriceLine key={span} {...{ points, market, sentence }} />}
+      {points && known.length > 0 && <Days points={points} />}
     </Section>
   );
 }
