@@ -269,7 +269,7 @@ async function asked(question: string): Promise<string> {
 }
 
 const recoveredIn = (file: string): string | undefined =>
-  /^Recovery of (.+), the home in /m.exec(file)?.[1];
+  /^Recovery (?:file )?of (.+), the home in /m.exec(file)?.[1];
 
 async function recover(file: string, options: KeyOptions & { readonly dir: string }) {
   const dir = resolve(options.dir);

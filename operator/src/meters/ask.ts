@@ -51,7 +51,10 @@ export async function askForMeter(
   for (const [i, { about }] of CHOICES.entries()) printDiagnostic(`  ${i + 1}  ${about}`);
   for (;;) {
     const choice = CHOICES[Number((await answer('Your choice [1]: ')) || '1') - 1];
-    if (choice === undefined) continue;
+    if (choice === undefined) {
+      printDiagnostic(`Enter a number from 1 to ${CHOICES.length}.`);
+      continue;
+    }
     const { kind } = choice;
     const parsed = meterForm.safeParse({ kind, ...(await askFields(kind, answer)) });
     if (parsed.success) {
