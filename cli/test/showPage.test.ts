@@ -5,9 +5,9 @@ import { printLinks } from '../../lab/src/demo/lookFurther.js';
 import type { HomeLine } from '../../lab/src/demo/summary.js';
 import { hasDesktop, linkTo } from '../../operator/src/connection/showPage.js';
 
-test('token and chain stand behind the #, whatever path the address had', () => {
+test('token and chain stand behind the #, and the path of a proxy stays', () => {
   const link = new URL(linkTo({ url: 'https://node.example/rpc?a=1', token: 'a&b', chain: '1f' }));
-  assert.equal(link.origin + link.pathname + link.search, 'https://node.example/');
+  assert.equal(link.origin + link.pathname + link.search, 'https://node.example/rpc/');
   const session = Object.fromEntries(new URLSearchParams(link.hash.slice(1)));
   assert.deepEqual(session, { token: 'a&b', chain: '1f' });
 });

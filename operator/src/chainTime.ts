@@ -1,6 +1,7 @@
 // Moments of a chain as people read and type them.
 import type { ChainMs } from '../../core/src/amount.js';
 import { ProtocolError } from '../../core/src/errors.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { wholeOf } from './arguments.js';
 import type { Parameters } from './connection/client.js';
 
@@ -35,3 +36,28 @@ export function momentIn(chain: OnChain, text: string, option: string): ChainMs 
 }
 
 export const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 16);
+
+/**
+ * When the chain began, in chain ms; the time in a genesis file is often 0. A node that started
+ * from a snapshot gives the time of its oldest block.
+ */
+export async function fetchFirstBlockMs(client: RpcClient): Promise<number> {
+  const findTime = (height: number): Promise<number | undefined> =>
+    client.call('chain_header', { height: String(height) }).then(
+      ({ time }) => Number(time),
+      (error: ProtocolError) => {
+        if (error.code !== 'NOT_FOUND' && error.code !== 'HISTORY_PRUNED') throw error;
+        return undefined;
+      },
+    );
+  const firstMs = await findTime(1);
+  if (firstMs !== undefined) return firstMs;
+  let [missing, present] = [1, Number((await client.call('node_status', {})).height.final)];
+  if (present === 0) throw new ProtocolError('NOT_READY', 'the chain has no block yet: try again');
+  while (present - missing > 1) {
+    const middle = Math.floor((missing + present) / 2);
+    if ((await findTime(middle)) === undefined) missing = middle;
+    else present = middle;
+  }
+  return Number((await client.call('chain_header', { height: String(present) })).time);
+}

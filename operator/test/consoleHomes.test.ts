@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { findLocalDay, formatDay } from '../../rpc/src/sharing/calendar.js';
 import { PROGRAM } from '../src/installation.js';
 import { listSilentMeters } from '../src/meterChecks/silent.js';
 import { startTestConsole, type TestConsole } from './console.js';
@@ -43,12 +44,25 @@ test('an invited home is admitted by its digits, and is the member of that name'
   await assert.rejects(site.call('members_admit', { number, digits: 'other' }), { code: 'USAGE' });
   assert.deepEqual(await site.call('members_admit', { number, digits }), { id: 1 });
   const { state, points, meters } = await readMember();
-  assert.deepEqual([state, points, meters], ['neverReported', 20n * EURO, ['1ABC0012345678']]);
+  assert.deepEqual([state, points, meters], ['waiting', 20n * EURO, ['1ABC0012345678']]);
+  // Its first reading is not due for ten minutes at least.
+  assert.deepEqual(await site.useOffice(listSilentMeters), []);
   assert.deepEqual(
-    (await site.useOffice(listSilentMeters)).map(({ name }) => name),
+    (await site.call('data_meters', {})).map(({ name }) => name),
     [NAME],
   );
   assert.ok(!site.log.includes(NAME));
+});
+
+test("the first month to bill is that of the chain's first block", async () => {
+  const { time } = await site.useOffice(({ client }) =>
+    client.call('chain_header', { height: '1' }),
+  );
+  const firstDay = formatDay(findLocalDay('Europe/Vienna', Number(time)));
+  const { next } = await site.call('billing_runs', {});
+  assert.equal(next?.from, firstDay);
+  assert.equal((await site.call('billing_preview', { month: next?.month })).from, firstDay);
+  await assert.rejects(site.call('billing_close', { month: '1970-01' }), { code: 'USAGE' });
 });
 
 test('a top-up that is repeated is issued once', async () => {

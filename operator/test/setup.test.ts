@@ -114,7 +114,7 @@ test('setup starts a community in the default folder, and a second run keeps it'
 
   const again = await startBusbar(['setup', '--name', 'Other', '--no-service']).ended;
   assert.equal(again.status, 0, again.err);
-  assert.match(again.err, /your answers are ignored/);
+  assert.match(again.err, /Ignored, because only a new community takes them: --name/);
   assert.match(again.out, /What one machine does not give/);
   assert.match(again.out, /Only this computer can open members' pages/);
   assert.ok(again.out.includes(`${NAME} is running`) && !again.out.includes('signUp'));

@@ -5,6 +5,7 @@ import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/cale
 import { buildStatement } from '../../../rpc/src/statement/build.js';
 import { toldBy } from '../../../rpc/src/statement/known.js';
 import { digitsOf } from '../../../rpc/src/statement/numbers.js';
+import { fetchFirstBlockMs } from '../chainTime.js';
 import type { Parameters } from '../connection/client.js';
 import type { Office } from '../console/route.js';
 import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
@@ -40,11 +41,14 @@ import { readTerms } from './terms.js';
 type Reader = Pick<Office, 'register' | 'client' | 'onProgress'>;
 
 /** The day after the last run, or before any run the chain's first day. */
-export function findFirstUnbilledDay(register: Register, parameters: Parameters): number {
+export async function findFirstUnbilledDay(
+  { register, client }: Reader,
+  parameters: Parameters,
+): Promise<number> {
   const last = listDocumentRuns(register).at(-1);
   if (last !== undefined) return last.lastDay + 1;
   const { aheadMs } = toldBy(parameters).community;
-  const startMs = Number(parameters.clock.chainStartMs) + Number(aheadMs);
+  const startMs = (await fetchFirstBlockMs(client)) + Number(aheadMs);
   return findLocalDay(readCommunity(register).zone, startMs);
 }
 
@@ -63,7 +67,7 @@ async function collectRun(
   const run = listDocumentRuns(register).length + 1;
   // A community that used to bill in another way begins with any month.
   const start = (run === 1 ? parseSpan(wish).start : undefined) ?? 0;
-  const open = Math.max(findFirstUnbilledDay(register, parameters), start);
+  const open = Math.max(await findFirstUnbilledDay({ register, client }, parameters), start);
   const firstDay = checkFirstDay({
     open,
     isFirstRun: run === 1,

@@ -47,7 +47,8 @@ async function inspectChain(office: Office): Promise<Findings> {
   ]);
   return {
     halted: status.trouble !== undefined,
-    degraded: status.degraded.map((name) => ({ name })),
+    // That code only records a restore, and asks nothing of the operator.
+    degraded: status.degraded.flatMap((name) => (name === 'SIGN_STATE_ASSERTED' ? [] : { name })),
     parked: parked.periods.length,
     offline: machines.filter(({ isOnline }) => !isOnline),
     votes: votes.filter(({ ownVote, place }) => !ownVote && place !== 'nowhere').length,

@@ -46,10 +46,10 @@ export async function readBillingStatus({ register, client }: Reader): Promise<B
     const [from, lastDay] = [formatDay(firstDay), findMonthEnd(firstDay)];
     return { month: from.slice(0, -3), from, to: formatDay(lastDay), isOver: lastDay < today };
   };
+  const open = isSharing(parameters)
+    ? findFirstOpenDay(register)
+    : await findFirstUnbilledDay({ register, client }, parameters);
   return register.read(() => {
-    const open = isSharing(parameters)
-      ? findFirstOpenDay(register)
-      : findFirstUnbilledDay(register, parameters);
     return {
       ...{ runs: summariseRuns(register), next: open === undefined ? open : describeMonth(open) },
       ...{ interrupted: findInterrupted(register), held: listHeldRuns(register) },

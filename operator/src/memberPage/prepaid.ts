@@ -7,6 +7,7 @@ import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js
 import { findLocalDay, formatDay } from '../../../rpc/src/sharing/calendar.js';
 import { toldBy } from '../../../rpc/src/statement/known.js';
 import { rowsOf, type Span } from '../../../rpc/src/statement/span.js';
+import { fetchFirstBlockMs } from '../chainTime.js';
 import { type Bucket, type Coverage, type SpanEnergy, sumEnergy } from './model.js';
 
 export type ChainFacts = ResultOf<'chain_parameters'>;
@@ -103,6 +104,6 @@ export async function readPrepaidAccount(
     },
   );
   if (!hasReported || ends.length === 0) return { meters, range: undefined, balance };
-  const firstMs = Number(chain.clock.chainStartMs) + aheadMs;
+  const firstMs = (await fetchFirstBlockMs(of.client)) + aheadMs;
   return { meters, range: { firstMs, lastMs: Math.max(...ends) + aheadMs - 1 }, balance };
 }

@@ -17,6 +17,7 @@ export type MemberState =
   | 'noData'
   | 'silent'
   | 'neverReported'
+  | 'waiting'
   | 'suspended';
 
 export interface RosterEntry extends Pick<Member, 'number' | 'name' | 'mail' | 'account'> {

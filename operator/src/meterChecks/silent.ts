@@ -6,7 +6,7 @@ import { listMembers } from '../register/members.js';
 import { missedBy } from './meters.js';
 
 /** In the order of urgency. */
-const METER_STATES = ['silent', 'neverReported', 'reporting', 'ended'] as const;
+const METER_STATES = ['silent', 'neverReported', 'waiting', 'reporting', 'ended'] as const;
 
 export interface MeterState {
   readonly account: string;
@@ -47,7 +47,11 @@ export async function listMeterStates({ register, client }: Reader): Promise<Met
     const member = members.get(account);
     const name = member?.name || chainNames.get(account) || '';
     const isLate = missedBy({ home: name, ...meter }, parameters, BigInt(time)) > 0n;
-    const reports = meter.sequence === '0' ? 'neverReported' : isLate ? 'silent' : 'reporting';
+    const [late, inTime] =
+      meter.sequence === '0'
+        ? (['neverReported', 'waiting'] as const)
+        : (['silent', 'reporting'] as const);
+    const reports = isLate ? late : inTime;
     return [
       {
         ...{ account, member: member?.id, name, number: numbers.get(number) ?? number },
@@ -60,7 +64,7 @@ export async function listMeterStates({ register, client }: Reader): Promise<Met
   return states.sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name));
 }
 
-/** The meters that have missed a deadline or have never reported. */
+/** The meters that have missed a deadline. */
 export const listSilentMeters = async (office: Reader): Promise<MeterState[]> =>
   (await listMeterStates(office)).filter(
     ({ state }) => state === 'silent' || state === 'neverReported',

@@ -11,7 +11,8 @@ import { WHOLE_PPM } from './points.js';
 
 const COLUMN_NAMES = {
   number: `member number, member no, member id, customer number, mitgliedsnummer, mitgliedsnr,
-    mitglieds nr, kundennummer, teilnehmernummer, numéro de membre, lidnummer, número de socio, 户号`,
+    mitglieds nr, mitgl nr,
+    kundennummer, teilnehmernummer, numéro de membre, lidnummer, número de socio, 户号`,
   firstName: 'first name, given name, vorname, name 1, prénom, voornaam, nombre',
   name: `name, full name, last name, surname, family name, household, home, member, nachname,
     familienname, name 2, haushalt, mitglied, teilnehmer, nom, membre, foyer, naam, achternaam, lid,

@@ -104,8 +104,11 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
   if (options.restore !== undefined) await restore(dir, options.restore, options);
   if (loadOptions(config).console === undefined)
     throw new ProtocolError('CONFLICT', `${dir} holds a node without a console: use busbar start`);
-  if (FOUNDING.some((name) => options[name] !== undefined))
-    printDiagnostic('The community exists, so your answers are ignored: change it in the console.');
+  const ignored = FOUNDING.filter((name) => options[name] !== undefined).map(
+    (name) => `--${name.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`,
+  );
+  if (ignored.length > 0)
+    printDiagnostic(`Ignored, because only a new community takes them: ${ignored.join(', ')}.`);
   if (!isRestoreUnfinished(dir)) return 'existing';
   if (!(await finishRestore(dir, options.withoutNeighbours === true)))
     printDiagnostic(

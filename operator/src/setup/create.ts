@@ -71,6 +71,8 @@ export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
 /** A transaction still gets its block at once. */
 const MAX_IDLE_MS = 120_000;
+/** In shorter periods than this, the default deadline for readings may not fit. */
+const SHORT_PERIOD_MINUTES = 10;
 /** Marks a folder whose content is left from an interrupted setup. */
 const UNFINISHED = 'setup.part';
 const FIRST_TARIFF_META = 'firstTariff';
@@ -130,7 +132,12 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
   const market = {
     ...{ mechanism, feedIn, retail },
     ...(minutes !== false && { periodMs: String(minutes * 60_000) }),
-    ...(!isSharing && price !== undefined && { param: [['price', price]] as const }),
+    param: Object.entries({
+      ...(!isSharing && price !== undefined && { price }),
+      // A reading must arrive within the next period.
+      ...(minutes !== false &&
+        minutes < SHORT_PERIOD_MINUTES && { readingDeadlineMs: String(minutes * 40_000) }),
+    }),
   };
   return {
     format: NEWEST_VERSION,

@@ -36,7 +36,7 @@ const words = wordsOf({
     until: (date: string) => `values up to ${date}`,
     never: 'has never reported',
     silent: (meter: string) =>
-      `${meter} has never reported a value. If this stays so for a month, tell the operator.`,
+      `${meter} has never reported a value. If it should have by now, tell the operator.`,
     noMeter: 'No meter is registered for you yet. Ask the operator.',
     private: 'Anybody who has your link can see this page. The operator can replace the link.',
     forget: 'Forget the link on this device',
@@ -60,7 +60,7 @@ const words = wordsOf({
     until: (date) => `Werte bis ${date}`,
     never: 'hat noch nie gemeldet',
     silent: (meter) =>
-      `${meter} hat noch nie einen Wert gemeldet. Bleibt das einen Monat so, sagen Sie es dem ` +
+      `${meter} hat noch nie einen Wert gemeldet. Erwarten Sie schon einen, sagen Sie es dem ` +
       'Betreiber.',
     noMeter: 'Für Sie ist noch kein Zähler eingetragen. Fragen Sie den Betreiber.',
     private: 'Wer Ihren Link hat, kann diese Seite sehen. Der Betreiber kann ihn ersetzen.',
@@ -83,7 +83,7 @@ const words = wordsOf({
     generation: '上网',
     until: (date) => `数据截至 ${date}`,
     never: '从未上报',
-    silent: (meter) => `${meter} 从未上报过数据。如果一个月后仍然如此，请告知运营者。`,
+    silent: (meter) => `${meter} 从未上报过数据。如果此时本应已有数据，请告知运营者。`,
     noMeter: '还没有为您登记电表。请询问运营者。',
     private: '任何拥有您链接的人都能看到此页面。运营者可以更换链接。',
     forget: '在此设备上忘记链接',

@@ -1,11 +1,14 @@
 // The billing run as a checklist: the open month up to its close, or a closed month up to payment.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { DAY_MS } from '../../../../../core/src/time.js';
 import { hrefOf, route } from '../../../source/route.js';
 import { call } from '../../kit/api.js';
 import { Form, Heading } from '../../kit/controls.js';
+import { formatMonth } from '../../kit/format.js';
 import { useAction, useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { session } from '../../kit/session.js';
 import { CollectStep, MatchStep } from '../bank/steps.js';
 import {
   Checklist,
@@ -33,7 +36,7 @@ function ClosePart(props: { readonly preview: Preview; readonly status: Status }
         { month: status.next?.month, ...allowed },
         onProgress,
       );
-      location.hash = hrefOf('billing', [String(closed.run)]);
+      if (route.value.view === 'billing') location.hash = hrefOf('billing', [String(closed.run)]);
     });
   const consents = { gap: words().allowGaps, provisional: words().allowProvisional };
   return (
@@ -135,7 +138,24 @@ function ClosedMonth({ status, run }: { readonly status: Status; readonly run: R
   );
 }
 
-function Month({ status }: { readonly status: Status }): JSX.Element {
+/** A prepaid community that used to bill in another way may begin with any month. */
+function listFirstMonths({ runs, next }: Status): NonNullable<Status['next']>[] {
+  const { isSharing, today = '' } = session.value ?? {};
+  if (next === undefined || isSharing || runs.length > 0) return [];
+  const months = [next];
+  for (let last = next; last.to < today; months.push(last)) {
+    const from = new Date(Date.parse(last.to) + DAY_MS);
+    const end = new Date(Date.UTC(from.getUTCFullYear(), from.getUTCMonth() + 1, 0));
+    const [first = '', to = ''] = [from, end].map((date) => date.toISOString().split('T')[0]);
+    last = { month: first.slice(0, -3), from: first, to, isOver: to < today };
+  }
+  return months;
+}
+
+function Month({ status: known }: { readonly status: Status }): JSX.Element {
+  const [begin, setBegin] = useState('');
+  const firstMonths = listFirstMonths(known);
+  const status = { ...known, next: firstMonths.find(({ month }) => month === begin) ?? known.next };
   // The month that the view opened with stays, also when its last step is done.
   const [first] = useState(() => String(selectCurrentRun(status)?.run ?? OPEN));
   const [asked = first] = route.value.rest;
@@ -144,6 +164,18 @@ function Month({ status }: { readonly status: Status }): JSX.Element {
   return (
     <>
       <Heading title={`${words().title} · ${nameMonth(status, run)}`}>
+        {firstMonths.length > 1 && (
+          <select
+            aria-label={words().begin}
+            onChange={(event) => setBegin(event.currentTarget.value)}
+          >
+            {firstMonths.map(({ month }) => (
+              <option key={month} value={month}>
+                {formatMonth(month)}
+              </option>
+            ))}
+          </select>
+        )}
         {status.runs.length > 0 && (
           <select
             aria-label={words().month}

@@ -4,6 +4,7 @@ import { wordsOf } from '../../../show/language.js';
 const en = {
   title: 'Invoices',
   month: 'Month',
+  begin: 'First month to bill',
   openMonth: (month: string) => `${month} (open)`,
   firstMonth: 'Your first month',
   steps: {
@@ -33,12 +34,13 @@ const en = {
   ...{ shared: 'Shared', member: 'Member', bought: 'Bought', sold: 'Sold', total: 'Amount' },
   ...{ due: 'To pay', pdf: 'PDF', search: 'Search by name or number', nobody: 'Nobody matches.' },
   ...{ number: 'Number', kind: 'Kind', state: 'Payment', delivery: 'Delivery' },
-  negative: 'The community pays a negative amount to the member.',
+  negative: 'A minus sign means that the member gets money.',
   kinds: { charges: 'Invoice', credits: 'Self-billing note', correction: 'Correction' },
   findings: {
     gap: 'Values are missing',
     provisional: 'Values are provisional',
-    exposed: 'Fewer than three members took part at times; the public sums show their values',
+    exposed:
+      'At times fewer than three members fed in, or drew power, so the totals show their values',
     unreconciled: "The grid operator's shares do not add up and were adjusted",
     recomputed: "The grid operator's shares differ from our own calculation",
     estimated: 'Some values are estimated',
@@ -73,7 +75,7 @@ const en = {
   resume: 'Finish now',
   sendMails: (count: number) => `Send ${count} by email`,
   sendUncertain: (count: number) => `Send ${count} uncertain ones again`,
-  uncertainHint: 'Sending was interrupted, so these emails may already have arrived.',
+  uncertainHint: 'After an interruption or a restore, these emails may already have arrived.',
   noMailServer: 'To send by email, enter your mail server in the settings.',
   downloadAll: 'Download all PDFs',
   downloadPrint: (count: number) => `Download ${count} for printing`,
@@ -98,6 +100,7 @@ export const words = wordsOf<typeof en>({
   de: {
     title: 'Rechnungen',
     month: 'Monat',
+    begin: 'Erster abzurechnender Monat',
     openMonth: (month) => `${month} (offen)`,
     firstMonth: 'Ihr erster Monat',
     steps: {
@@ -130,13 +133,13 @@ export const words = wordsOf<typeof en>({
     ...{ total: 'Betrag', due: 'Zu zahlen', pdf: 'PDF', search: 'Name oder Nummer suchen' },
     ...{ nobody: 'Kein Treffer.', number: 'Nummer', kind: 'Art', state: 'Zahlung' },
     delivery: 'Zustellung',
-    negative: 'Einen negativen Betrag zahlt die Gemeinschaft an das Mitglied.',
+    negative: 'Ein Minus bedeutet, dass das Mitglied Geld erhält.',
     kinds: { charges: 'Rechnung', credits: 'Gutschrift', correction: 'Korrektur' },
     findings: {
       gap: 'Werte fehlen',
       provisional: 'Werte sind vorläufig',
       exposed:
-        'Zeitweise nahmen weniger als drei Mitglieder teil; die öffentlichen Summen zeigen ihre' +
+        'Zeitweise gab es weniger als drei Einspeiser oder Verbraucher; die Summen zeigen ihre' +
         ' Werte',
       unreconciled: 'Die Anteile des Netzbetreibers gehen nicht auf und wurden angepasst',
       recomputed: 'Die Anteile des Netzbetreibers weichen von unserer Berechnung ab',
@@ -175,7 +178,7 @@ export const words = wordsOf<typeof en>({
     sendMails: (count) => `${count} per E-Mail senden`,
     sendUncertain: (count) => `${count} ungewisse erneut senden`,
     uncertainHint:
-      'Der Versand wurde unterbrochen; diese E-Mails sind vielleicht schon angekommen.',
+      'Nach einem Abbruch oder einer Wiederherstellung sind diese E-Mails vielleicht schon da.',
     noMailServer:
       'Für den Versand per E-Mail tragen Sie in den Einstellungen Ihren Mailserver ein.',
     downloadAll: 'Alle PDFs herunterladen',
@@ -198,6 +201,7 @@ export const words = wordsOf<typeof en>({
   zh: {
     title: '账单',
     month: '月份',
+    begin: '首个结算月份',
     openMonth: (month) => `${month}（未结）`,
     firstMonth: '您的第一个月',
     steps: {
@@ -227,12 +231,12 @@ export const words = wordsOf<typeof en>({
     ...{ member: '成员', bought: '购入', sold: '售出', total: '金额', due: '应付', pdf: 'PDF' },
     ...{ search: '按姓名或编号搜索', nobody: '没有匹配的结果。', number: '编号', kind: '类型' },
     ...{ state: '付款', delivery: '送达' },
-    negative: '负数金额由社区付给成员。',
-    kinds: { charges: '账单', credits: '自开结算单', correction: '更正单' },
+    negative: '负号表示成员应得的款项。',
+    kinds: { charges: '账单', credits: '售电结算单', correction: '更正单' },
     findings: {
       gap: '数据缺失',
       provisional: '数据为暂定值',
-      exposed: '部分时段参与的成员少于三位，公开的合计会显示他们的数值',
+      exposed: '部分时段发电或用电的成员少于三位，公开的合计会显示他们的数值',
       unreconciled: '电网公司给出的份额合计不符，已作调整',
       recomputed: '电网公司给出的份额与我们的计算不同',
       estimated: '部分数据为估算值',
@@ -262,7 +266,7 @@ export const words = wordsOf<typeof en>({
     resume: '立即完成',
     sendMails: (count) => `通过邮件发送 ${count} 份`,
     sendUncertain: (count) => `重新发送 ${count} 份状态不明的邮件`,
-    uncertainHint: '发送曾被中断，这些邮件可能已经送达。',
+    uncertainHint: '因发送中断或从备份恢复，这些邮件可能已经送达。',
     noMailServer: '如需通过邮件发送，请在设置中填写邮件服务器。',
     downloadAll: '下载全部 PDF',
     downloadPrint: (count) => `下载 ${count} 份以供打印`,

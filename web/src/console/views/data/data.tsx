@@ -56,7 +56,9 @@ function createColumns(): Column<Meter>[] {
       <StateBadge state={state === 'ended' ? 'movedOut' : state} />
     );
   const renderTime = ({ state, lastMs }: Meter): JSX.Element => (
-    <span class="wraps">{state === 'neverReported' ? '–' : formatTime(lastMs)}</span>
+    <span class="wraps">
+      {state === 'neverReported' || state === 'waiting' ? '–' : formatTime(lastMs)}
+    </span>
   );
   const amount = { isNumber: true, isMinor: true };
   return [
@@ -73,6 +75,7 @@ function Meters(): JSX.Element {
   if (query.data === undefined) return <Notice of={query} />;
   const bound = query.data.filter(({ state }) => state !== 'ended');
   const good = bound.filter(({ state }) => state === 'reporting').length;
+  const isAnyLate = bound.some(({ state }) => state === 'silent' || state === 'neverReported');
   if (query.data.length === 0)
     return (
       <>
@@ -86,7 +89,7 @@ function Meters(): JSX.Element {
     <>
       <p class="intro">
         {words().count(good, bound.length)}
-        {good < bound.length && <small class="quiet below">{words().silent}</small>}
+        {isAnyLate && <small class="quiet below">{words().silent}</small>}
       </p>
       <Table
         label={words().meters}

@@ -13,6 +13,7 @@ export type Page = ResultOf<'members_get'>;
 const TONES: Readonly<Record<Entry['state'], Tone>> = {
   ...{ active: 'good', movedOut: 'open', notJoined: 'open', noMeter: 'open', noData: 'open' },
   ...{ silent: 'alarm', neverReported: 'alarm', suspended: 'alarm' },
+  waiting: 'open',
 };
 
 export const StateBadge = ({ state }: Pick<Entry, 'state'>): JSX.Element => (

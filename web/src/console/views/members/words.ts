@@ -7,6 +7,7 @@ export const memberWords = wordsOf({
       ...{ active: 'Active', movedOut: 'Moved out', notJoined: 'Not yet joined' },
       ...{ noMeter: 'No meter', noData: 'No data', silent: 'Meter silent' },
       ...{ neverReported: 'Meter never reported', suspended: 'Suspended' },
+      waiting: 'First reading awaited',
     },
     fields: {
       ...{ number: 'Member number', name: 'Name', firstName: 'First name', company: 'Company' },
@@ -35,6 +36,7 @@ export const memberWords = wordsOf({
       ...{ active: 'Aktiv', movedOut: 'Ausgezogen', notJoined: 'Noch nicht dabei' },
       ...{ noMeter: 'Kein Zähler', noData: 'Keine Daten', silent: 'Zähler stumm' },
       ...{ neverReported: 'Zähler nie gemeldet', suspended: 'Gesperrt' },
+      waiting: 'Erster Stand erwartet',
     },
     fields: {
       ...{ number: 'Mitgliedsnummer', name: 'Name', firstName: 'Vorname', company: 'Firma' },
@@ -63,6 +65,7 @@ export const memberWords = wordsOf({
       ...{ active: '正常', movedOut: '已迁出', notJoined: '尚未加入' },
       ...{ noMeter: '无电表', noData: '无数据', silent: '电表失联' },
       ...{ neverReported: '电表从未上报', suspended: '已暂停' },
+      waiting: '等待首次读数',
     },
     fields: {
       ...{ number: '成员编号', name: '姓名', firstName: '名', company: '公司' },

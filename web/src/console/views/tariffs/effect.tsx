@@ -9,8 +9,12 @@ import { formatBill } from '../members/standing.js';
 export const effectWords = wordsOf({
   en: {
     title: (from: string, to: string) => `What it would have meant from ${from} to ${to}`,
-    ...{ before: 'Before', after: 'After', shared: 'Shared energy', charged: 'Members pay' },
-    ...{ credited: 'Members get', kept: 'Left over, including VAT', member: 'Largest changes' },
+    ...{ before: 'Before', after: 'After', shared: 'Shared energy', charged: 'Net payers pay' },
+    ...{
+      credited: 'Net receivers get',
+      kept: 'Left over, including VAT',
+      member: 'Largest changes',
+    },
     total: 'In total',
     about: 'With VAT, and to within a few cents. Missing values count as 0.',
     noValues: 'There are no meter data yet with which to compare.',
@@ -22,10 +26,10 @@ export const effectWords = wordsOf({
       before: 'Vorher',
       after: 'Nachher',
       shared: 'Geteilte Energie',
-      charged: 'Mitglieder zahlen',
+      charged: 'Nettozahler zahlen',
     },
     ...{
-      credited: 'Mitglieder erhalten',
+      credited: 'Nettoempfänger erhalten',
       kept: 'Überschuss mit Umsatzsteuer',
       member: 'Größte Änderungen',
     },
@@ -36,8 +40,8 @@ export const effectWords = wordsOf({
   },
   zh: {
     title: (from, to) => `若在 ${from} 至 ${to} 适用`,
-    ...{ before: '调整前', after: '调整后', shared: '共享电量', charged: '成员支付' },
-    ...{ credited: '成员获得', kept: '结余（含税）', member: '变化最大的成员' },
+    ...{ before: '调整前', after: '调整后', shared: '共享电量', charged: '净付款成员支付' },
+    ...{ credited: '净收款成员获得', kept: '结余（含税）', member: '变化最大的成员' },
     total: '合计',
     about: '含增值税，误差在几分以内。缺失的数据按 0 计。',
     noValues: '还没有可供比较的电表数据。',
