@@ -10,8 +10,11 @@ export const holdYoungGeneration = (): void => setFlagsFromString('--semi-space-
  * three heaps, so each gets less room.
  */
 export function limitGarbage(hasConsole: boolean): void {
-  setFlagsFromString(`--heap-growing-percent=${hasConsole ? 30 : 100}`);
+  setFlagsFromString(`--heap-growing-percent=${hasConsole ? 20 : 100}`);
   setFlagsFromString(`--semi-space-growth-factor=${hasConsole ? 1 : 2}`);
-  // The console's threads then start at the size that they may have.
-  if (hasConsole) setFlagsFromString('--min-semi-space-size=4');
+  if (!hasConsole) return;
+  // These two hold for the threads that start later. V8's helper threads would each keep the
+  // memory in which they compiled for them.
+  setFlagsFromString('--min-semi-space-size=2');
+  setFlagsFromString('--no-concurrent-recompilation');
 }
