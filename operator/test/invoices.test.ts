@@ -134,6 +134,21 @@ test('a preview works in the middle of a month, with gaps, and changes nothing',
   assert.deepEqual(dump(), before);
 });
 
+test('a preview with corrections shows what the close then issues', async (t) => {
+  const { community, register, office } = await startCommunity(t);
+  community.import(...createDay(DAY_1));
+  await community.close(DAY_1);
+  community.import(...createDay(DAY_1, '30'), ...createDay(DAY_2));
+  const { rows } = await previewBilling(office, { to: DAY_2 });
+  await community.close(DAY_2);
+  const issued = listDocumentRows(register, { run: 2 });
+  assert.ok(issued.some(({ corrects }) => corrects.length > 0));
+  assert.deepEqual(
+    rows.flatMap(({ documents }) => documents.map(({ grossCents }) => grossCents)).sort(),
+    issued.map(({ grossCents }) => grossCents).sort(),
+  );
+});
+
 test('others can write to the register during a preview', async (t) => {
   const { community, register, office } = await startCommunity(t);
   community.import(...createDay(DAY_1));
