@@ -129,7 +129,7 @@ test('without a genesis file or header, a PDF is self-consistent only', async ()
 
 test("a PDF has its own opening key, and nowhere the member's secret", async () => {
   const raw = Buffer.from(await print(invoice)).toString('latin1');
-  const streams = [...raw.matchAll(/FlateDecode[^>]*>>\nstream\n(.*?)\nendstream/gs)];
+  const streams = [...raw.matchAll(/FlateDecode.*?>>\nstream\n(.*?)\nendstream/gs)];
   const all =
     raw +
     streams.map(([, data = '']) => inflateSync(Buffer.from(data, 'latin1')).toString('latin1'));

@@ -1,8 +1,10 @@
 // Signing in to the console: one-time links, sessions, attempts, uploads and what it may sign.
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { promisify } from 'node:util';
 import { BODIES } from '../../core/src/tx.js';
 import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
@@ -13,6 +15,7 @@ import * as limits from '../src/console/server/limits.js';
 import { openConsoleOffice, perform } from '../src/console/server/perform.js';
 import { Counter, Sessions } from '../src/console/server/sessions.js';
 import { checkConsoleTx } from '../src/console/signingPolicy.js';
+import { PROGRAM } from '../src/installation.js';
 import { useRegister } from '../src/register/register.js';
 import { firstLineOf } from '../src/signing/keystore.js';
 import { submitTx } from '../src/signing/submit.js';
@@ -59,6 +62,18 @@ test('a one-time link works once, and a new password ends the old sessions', asy
   const second = await signIn(renewed);
   await site.request('signOut', {}, second);
   assert.equal((await site.post('session', {}, second)).status, 401);
+});
+
+test('busbar console prints a link with which another operator signs up', async () => {
+  const run = async (...flags: string[]) =>
+    (await promisify(execFile)(process.execPath, [PROGRAM, 'console', '--dir', site.dir, ...flags]))
+      .stdout;
+  const first = /#signUp=(\S+)/.exec(await run())?.[1];
+  const { url } = JSON.parse(await run('--json')) as { url: string };
+  assert.ok(first && url.startsWith(`${site.url}console/#signUp=`));
+  const who = { ...OPERATOR, name: 'operator 3' };
+  await assert.rejects(site.request('signUp', { ...who, code: first }), { code: 'NOT_FOUND' });
+  await site.request('signUp', { ...who, code: url.split('=')[1] });
 });
 
 test('simultaneous guesses are limited by address, and are logged without their text', async () => {

@@ -192,7 +192,7 @@ test('no key is lost between tabs, and a forgotten one is gone', { skip: noBrows
   await forget(tab);
   await other.getByLabel('Open a key file').setInputFiles(keyFile);
   await unlock(other);
-  await other.getByText('You can trade from here').waitFor();
+  await other.getByText('Your key is open').waitFor();
   const chain = toHex(view.chain.chainId);
   assert.deepEqual(await other.evaluate(KEPT), [`${chain}/${accountIn(view)}`]);
   await forget(other);
