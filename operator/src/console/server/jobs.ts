@@ -8,6 +8,8 @@ import type { ConsoleSetup, JobMessage, JobRequest, Outcome, Progress } from './
 import { RESOURCE_LIMITS } from './messages.js';
 import { describeFailure } from './perform.js';
 
+const LARGE_RESULT_BYTES = 1 << 20;
+
 export interface Job {
   readonly id: string;
   readonly operator: string;
@@ -93,7 +95,7 @@ export class Jobs {
     const thread = this.#thread;
     let stopListening = (): void => {};
     try {
-      return await new Promise<Outcome>((resolve, reject) => {
+      const outcome = await new Promise<Outcome>((resolve, reject) => {
         const onMessage = (message: JobMessage): void => {
           if ('outcome' in message) resolve(message.outcome);
           else if ('cached' in message) this.#onCached?.(message.cached);
@@ -104,6 +106,9 @@ export class Jobs {
           thread.off('message', onMessage).off('error', reject).off('exit', reject);
         thread.postMessage(request);
       });
+      // Printing a run leaves fonts and garbage behind that later work would pile onto.
+      if (outcome.kind === 'file' && outcome.bytes.length > LARGE_RESULT_BYTES) this.#release();
+      return outcome;
     } finally {
       stopListening();
       this.#idle = setTimeout(() => this.#release(), JOB_THREAD_IDLE_MS);
