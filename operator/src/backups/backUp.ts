@@ -1,6 +1,7 @@
 // Backups of a whole community: blocks, register, keys and options (docs/operators/backup.md).
 import { existsSync, readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { DAY_MS } from '../../../core/src/time.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
@@ -33,7 +34,6 @@ export interface BackupList {
   readonly backups: readonly Backup[];
 }
 
-const DAY_MS = 86_400_000;
 /** After this long a backup is made for the sake of the idle blocks alone. */
 const MAX_AGE_MS = 7 * DAY_MS;
 

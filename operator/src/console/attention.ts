@@ -1,4 +1,5 @@
 // What needs the operator, gathered from every subject for the console's first view.
+import { DAY_MS } from '../../../core/src/time.js';
 import { listBackups } from '../backups/backUp.js';
 import { summariseBank } from '../bank/summary.js';
 import { listOpenVotes } from '../governance/votes.js';
@@ -34,7 +35,7 @@ type Findings = Partial<
 
 const MAX_NAMES = 5;
 /** A running console backs up at least weekly. */
-const OLD_BACKUP_MS = 8 * 86_400_000;
+const OLD_BACKUP_MS = 8 * DAY_MS;
 
 async function inspectChain(office: Office): Promise<Findings> {
   const [status, parked, machines, votes, joinRequests, silent] = await Promise.all([

@@ -1,9 +1,9 @@
 // Personal links, with which members open their own page (docs/households/personal-page.md).
 import { createHash, randomBytes } from 'node:crypto';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
 
-const DAY_MS = 86_400_000;
 /** Every invoice mail extends the link, so it outlives a year between two invoices. */
 export const LINK_LIFE_MS = 400 * DAY_MS;
 const TOKEN_BYTES = 24;

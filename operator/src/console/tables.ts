@@ -1,4 +1,5 @@
 // The register's tables of the console: operators, one-time codes, personal links, the audit log.
+import { DAY_MS } from '../../../core/src/time.js';
 import type { RegisterExtension } from '../register/extension.js';
 
 const FIRST_SCHEMA = `
@@ -13,8 +14,6 @@ CREATE TABLE audit_log (
   action TEXT NOT NULL, details TEXT NOT NULL, outcome TEXT NOT NULL
 ) STRICT;
 `;
-
-const DAY_MS = 86_400_000;
 
 export const CONSOLE_TABLES: RegisterExtension = {
   name: 'console',

@@ -2,6 +2,7 @@
 // register, because it is often a person's name; the chain knows only a label such as machine-2.
 import { randomBytes } from 'node:crypto';
 import { isIP } from 'node:net';
+import { DAY_MS } from '../../../core/src/time.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -17,7 +18,7 @@ import type { Register } from '../register/database.js';
 import { readKeyInfo } from '../signing/keyInfo.js';
 import { bytesOf } from '../signing/submit.js';
 
-export const INVITATION_LIFE_MS = 7 * 86_400_000;
+export const INVITATION_LIFE_MS = 7 * DAY_MS;
 const MAX_OPEN_INVITATIONS = 20;
 const META = 'machines';
 const LABEL = /^machine-([0-9]{1,9})$/;

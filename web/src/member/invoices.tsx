@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { BadgeCheck, CircleDashed, FileDown, ShieldAlert } from 'lucide-preact';
+import { DAY_MS } from '../../../core/src/time.js';
 import { download } from '../console/kit/api.js';
 import { formatCents, formatDate, formatMonth } from '../console/kit/format.js';
 import { useAction, useQuery } from '../console/kit/hooks.js';
@@ -100,7 +101,7 @@ function Payment({ invoice, home }: RowProps): JSX.Element | null {
 
 function describeDays({ from, to }: Invoice): string {
   if (from === to) return formatDate(from);
-  const isLast = new Date(Date.parse(to) + 86_400_000).getUTCDate() === 1;
+  const isLast = new Date(Date.parse(to) + DAY_MS).getUTCDate() === 1;
   const isMonth = isLast && from === `${to.slice(0, 8)}01`;
   return isMonth ? formatMonth(from) : `${formatDate(from)} – ${formatDate(to)}`;
 }

@@ -1,4 +1,5 @@
 // Cents, shared energy and calendar days as the reader's language writes them.
+import { DAY_MS } from '../../../../core/src/time.js';
 import { language } from '../../show/language.js';
 import { amountText, energy, unit } from '../../show/numbers.js';
 
@@ -29,7 +30,7 @@ export const formatTime = (ms: number): string =>
   format(ms, { dateStyle: 'medium', timeStyle: 'short', timeZone: unit.value.timeZone });
 
 const AGE_UNITS = [
-  ['day', 86_400_000],
+  ['day', DAY_MS],
   ['hour', 3_600_000],
   ['minute', 60_000],
 ] as const;

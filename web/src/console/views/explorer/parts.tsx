@@ -1,5 +1,6 @@
 // Links and short descriptions that the explorer's pages share.
 import { type ComponentChildren, Fragment, type JSX } from 'preact';
+import { DAY_MS } from '../../../../../core/src/time.js';
 import { energy, money, price, shortName, whole } from '../../../show/numbers.js';
 import { hrefOf } from '../../../source/route.js';
 import type { ResultOf } from '../../kit/api.js';
@@ -10,8 +11,6 @@ import { words } from './words.js';
 
 export type Summary = ResultOf<'explorer_block'>['transactions'][number];
 export type Party = Summary['subjects'][number];
-
-const DAY_MS = 86_400_000;
 
 export function nameParty({ account, name, role }: Party): string {
   const { roles, meterOf } = words();
