@@ -135,7 +135,8 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
     param: Object.entries({
       ...(!isSharing && price !== undefined && { price }),
       // A reading must arrive within the next period.
-      ...(minutes !== false &&
+      ...(!isSharing &&
+        minutes !== false &&
         minutes < SHORT_PERIOD_MINUTES && { readingDeadlineMs: String(minutes * 40_000) }),
     }),
   };

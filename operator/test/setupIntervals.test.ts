@@ -1,0 +1,20 @@
+// Intervals that are shorter than the default deadline for readings.
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { createCommunity } from '../src/setup/create.js';
+import { USUAL_PORTS } from '../src/setup/ports.js';
+
+const PRICES = { sharing: { price: '0.10' }, metered: { feedIn: '0.08', retail: '0.30' } };
+
+for (const [market, prices] of Object.entries(PRICES))
+  test(`a new ${market} community takes an interval of five minutes`, async (t) => {
+    const dir = mkdtempSync(join(tmpdir(), 'busbar-interval-'));
+    t.after(() => rmSync(dir, { recursive: true, force: true }));
+    const place = { name: 'Test', country: 'AU', zone: 'Australia/Sydney', ports: USUAL_PORTS };
+    await createCommunity({ dir, market, intervalMinutes: 5, ...place, ...prices });
+    const { markets } = JSON.parse(readFileSync(join(dir, 'genesis.json'), 'utf8'));
+    assert.equal(Number(markets[0].periodMs), 300_000);
+  });
