@@ -25,7 +25,7 @@ import { docstrings, headings } from './docstrings.js';
 import { fieldRows } from './fields.js';
 import { code, type Page, table } from './markdown.js';
 
-const ERRORS = 'core/src/errors.ts';
+const ERRORS = 'core/src/codes';
 const MENDERS: Readonly<Record<CodeEntry['mender'], string>> = {
   sender: 'whoever sent it',
   operator: 'operator of the node',

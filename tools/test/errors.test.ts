@@ -25,7 +25,7 @@ function stringsOfRooms(): ReadonlySet<string> {
       encoding: 'utf8',
     })) {
       const file = join(room, 'src', name);
-      if (!name.endsWith('.ts') || file === join('core', 'src', 'errors.ts')) continue;
+      if (!name.endsWith('.ts') || file.startsWith(join('core', 'src', 'codes'))) continue;
       const { strings } = readSource(file, readFileSync(join(root, file), 'utf8'));
       for (const { text } of strings) found.add(text.slice(1, -1));
     }
