@@ -47,6 +47,7 @@ const COMMANDS = {
   page: () => import('./commands/page.js'),
   parked: () => import('./commands/parked.js'),
   points: () => import('./commands/points.js'),
+  appoint: () => import('./commands/regulator.js'),
   reinstate: () => import('./commands/reinstate.js'),
   prune: () => import('./commands/prune.js'),
   restore: () => import('./commands/restore.js'),

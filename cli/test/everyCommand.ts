@@ -102,6 +102,7 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   kind: { 'meter simulate': 'dlt645' },
   template: { 'books invoices': join('examples', 'books', 'invoice.toml') },
   way: { 'home alerts off': 'mail' },
+  role: { appoint: 'regulator' },
 };
 function sound(name: string, command: string): string {
   const value = OWN[name]?.[command] ?? SOUND[name];
@@ -113,6 +114,7 @@ writeFileSync(webAddress, 'http://127.0.0.1:1/\n');
 /** What else a command wants before it looks at an option. */
 const BESIDE: Readonly<Record<string, readonly string[]>> = {
   admit: ['--public-key', KEY],
+  appoint: ['--public-key', KEY],
   'admit participant': ['--role', 'meter', '--number', '0'.repeat(12), '--public-key', KEY],
   'admit number': ['--role', 'meter', '--participant', ann, '--public-key', KEY],
   'admit import': ['--role', 'meter', '--participant', ann, '--number', '0'.repeat(12)],

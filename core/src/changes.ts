@@ -1,7 +1,7 @@
 // Transactions that change the chain itself, each with the approvals of a quorum of the validators
 // (consensus 8.5): `approve`, and what can be approved.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from './beaconBytes.js';
-import { bin, bool, encodeWire, list, optional, records, u32, u64 } from './codec/codec.js';
+import { bin, bool, encodeWire, list, oneOf, optional, records, u32, u64 } from './codec/codec.js';
 import { label } from './codec/text.js';
 import { account, hash, market, period, publicKey, signature } from './fields.js';
 import type { Hash } from './hash.js';
@@ -97,6 +97,8 @@ export const CHANGE_BODIES = records({
   },
   /** A centre that signed twice has its office again. */
   reinstate: { market, centre: account },
+  /** The regulator or the grid company signs with another key (consensus 8.5j). */
+  appoint: { market, role: oneOf('regulator', 'grid'), publicKey },
   terms: {
     market,
     /** First delivery period to which the parameters apply. */
@@ -118,6 +120,6 @@ export const CHANGE_BODIES = records({
 /** What takes a quorum. */
 export const CHANGE_KINDS = [
   ...(['upgrade', 'join', 'leave', 'newKey', 'reinstate'] as const),
-  ...(['terms', 'closeMarket', 'retry', 'unwind', 'promote'] as const),
+  ...(['terms', 'closeMarket', 'retry', 'unwind', 'promote', 'appoint'] as const),
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

@@ -81,6 +81,7 @@ const FEATURES = {
       ...(['withdrawProposal', 'retry', 'unwind', 'bindHashedMeter', 'promote'] as const),
       ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
+      'appoint',
     ],
     rules: [
       // Running totals compare a netted period with a grid that nets too (settlement 9.3).

@@ -45,6 +45,8 @@ export interface Chain {
   /** p: prices are integers in 10^-p currency per kWh. */
   readonly priceDecimals: number;
   readonly system: SystemAccounts;
+  /** The regulator's id. No account has it until the genesis file or a vote names a regulator. */
+  readonly regulator: AccountId;
   /** The feeder by market, with capacities per period; none where genesis gives no lines. */
   readonly grids: ReadonlyMap<string, Grid>;
 }

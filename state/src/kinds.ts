@@ -104,6 +104,7 @@ const RULES: Rules = {
   newKey: proposing('newKey'),
   promote: proposing('promote'),
   reinstate: proposing('reinstate'),
+  appoint: proposing('appoint'),
   evidence,
   reclaim,
   beaconKey,

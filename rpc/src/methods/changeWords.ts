@@ -1,5 +1,6 @@
 // What a change of the chain does (consensus 8.5), in a sentence for people. A new kind needs one.
 import { least } from '../../../core/src/amount.js';
+import { toHex } from '../../../core/src/bytes.js';
 import type { ChangeKind } from '../../../core/src/changes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { type AccountId, accountIdOf, printAccount } from '../../../core/src/ids.js';
@@ -65,6 +66,8 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
   },
   reinstate: ({ body, name }) =>
     `the centre ${name(body.centre)}, which signed twice, may propose blocks again`,
+  appoint: ({ body: { role, publicKey } }) =>
+    `the ${role === 'grid' ? 'grid company' : role} signs with the key ${toHex(publicKey)}`,
   newKey: ({ proposer, name }) => `${name(proposer)} switches to a new validator key`,
   terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;

@@ -77,6 +77,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   leave: 'public',
   newKey: 'public',
   promote: 'public',
+  appoint: 'public',
   reinstate: 'public',
   evidence: 'public',
   reclaim: 'public',

@@ -13,6 +13,7 @@ import { supports } from '../../../core/src/rules.js';
 import { NETWORK } from '../schema.js';
 import { type ApplyContext, type CheckContext, isCentre, type TxRule } from '../tx/context.js';
 import type { World } from '../world.js';
+import { appoint } from './appoint.js';
 import { heightIn } from './height.js';
 import { join } from './join.js';
 import { leave } from './leave.js';
@@ -32,6 +33,7 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   leave,
   newKey,
   reinstate,
+  appoint,
   terms,
   closeMarket,
   retry,

@@ -53,6 +53,7 @@ export function chainOf(genesis: Genesis): Chain {
       reserve: named('pool:reserve'),
       fees: named('fees'),
     },
+    regulator: genesis.regulator ? accountIdOf(chainId, genesis.regulator) : named('regulator'),
   };
 }
 

@@ -66,6 +66,8 @@ export const suspend: TxRule<'suspend'> = (context, { body }) => {
   const account = accountOf(context, body.account);
   if (account === undefined) return 'UNKNOWN_ACCOUNT';
   if (account.role === 'centre' || account.role === 'grid') return 'NOT_ALLOWED';
+  // A centre must not be able to remove the regulator that the validators chose (consensus 8.5j).
+  if (account.role === 'regulator' && supports(chain.version, 'appoint')) return 'NOT_ALLOWED';
   if (account.status === 'suspended') return 'SUSPENDED';
   return () => world.set(ACCOUNTS, body.account, { ...account, status: 'suspended' });
 };

@@ -203,5 +203,12 @@ export const GOVERNANCE_GENERATORS = {
     rate: 0.05,
     draw: (scene) => [[pickProposer(scene), { market, centre: scene.pickCentre() }]],
   },
+  appoint: {
+    rate: 0.01,
+    draw(scene) {
+      const role = scene.random.pick(['regulator', 'grid'] as const);
+      return [[pickProposer(scene), { market, role, publicKey: scene.takeKey() }]];
+    },
+  },
   reclaim: { rate: 0.03, draw: (scene) => [[scene.pickCentre(), { market }]] },
 } satisfies Partial<Generators<TxKind>>;

@@ -64,6 +64,7 @@ const KINDS: Names<TxKind> = {
   leave: ['Proposal: remove a validator', 'Antrag: Validator entfernen', '提案：移除验证节点'],
   newKey: ['Proposal: new validator key', 'Antrag: neuer Validatorschlüssel', '提案：新验证密钥'],
   reinstate: ['Proposal: reinstate a centre', 'Antrag: Zentrum wieder einsetzen', '提案：恢复中心'],
+  appoint: ['Proposal: appoint a key', 'Antrag: Schlüssel einsetzen', '提案：任命密钥'],
   terms: ['Proposal: new prices or terms', 'Antrag: neue Konditionen', '提案：新价格或条款'],
   closeMarket: ['Proposal: close a market', 'Antrag: Markt schließen', '提案：关闭市场'],
   retry: ['Proposal: retry periods', 'Antrag: Perioden wiederholen', '提案：重试时段'],
