@@ -295,6 +295,8 @@ export const MAX_CHECK_WORK = 2_000_000;
 export const MAX_EDGES = 1024;
 /** Feeder branches in a genesis file; its maxTxBytes may allow fewer (state/src/genesis). */
 export const MAX_FEEDER_LINES = 7_000;
+/** Bytes of the file from which `busbar grid run` reads forecast and measured power. */
+export const MAX_FLOWS_FILE_BYTES = 16_777_216;
 /** Bytes of one base flow in a `gridData` transaction. */
 export const BASE_FLOW_BYTES = 9;
 /** Bytes of a `gridData` transaction without its base flows. */

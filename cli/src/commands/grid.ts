@@ -1,5 +1,5 @@
-// `busbar grid data|curtail`: what the grid company tells a market of reputation: base flows, fees
-// and subsidy from the next period on, and cuts of what a line cannot carry (reputation 1.9).
+// `busbar grid run|data|curtail`: the DSO's program, and by hand: base flows, fees and subsidy from
+// the next period on, and cuts of what a line cannot carry (market-reputation 1.9).
 import type { Command } from 'commander';
 import type { Money, Price } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -13,7 +13,13 @@ import {
   submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
-import { withSubmit } from '../options/signing.js';
+import type { GridRunOptions } from '../../../operator/src/grid/run.js';
+import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { untilSignal } from '../../../operator/src/signals.js';
+import { timeText } from '../../../home/src/events.js';
+import { toJson } from '../../../rpc/src/protocol/encode.js';
+import { withNode } from '../options/node.js';
+import { withKey, withSubmit } from '../options/signing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 interface DataOptions extends SubmitOptions, Partial<Readonly<Record<PriceOption, string>>> {
@@ -31,10 +37,28 @@ Examples:
   $ busbar grid data --market street --base 5,-2.5 --c1 0.01 --key grid.json --dir ./net
   $ busbar grid data --market street --base L2=-3 --key grid.json --dir ./net`;
 
+const RUN_HELP = `
+The flows file is read again whenever it changes. Feeding in is positive:
+  { "forecast": [{ "from": "2026-06-01T12:00+02:00", "kW": { "farm": 4.5 } }], "measured": [] }
+
+Example:
+  $ busbar grid run --flows flows.json --budget 0.50 --key grid.json --dir ./net`;
+
 export function register(program: Command): void {
   const grid = program
     .command('grid')
-    .description('publish grid data and resolve overloads (DSO only)');
+    .description('sign contracts, publish grid data and resolve overloads (DSO only)');
+  withKey(withNode(grid.command('run')))
+    .description('sign contracts, publish base flows and subsidies, and curtail, until Ctrl-C')
+    .option('--market <id>', 'act in this market only (default: all that need the DSO)')
+    .option('--flows <file>', 'JSON file with the power of plants and loads that do not trade')
+    .option(
+      '--budget <money>',
+      'choose a subsidy for clean energy that costs at most this a period',
+    )
+    .option('--json', 'one JSON document per event on stdout')
+    .addHelpText('after', RUN_HELP)
+    .action(run);
   withSubmit(grid.command('data'))
     .description('publish base flows, fees and redispatch prices, valid from the next period')
     .requiredOption(
@@ -66,6 +90,20 @@ export function register(program: Command): void {
         '      --key grid.json --dir ./net',
     )
     .action(sends('curtail'));
+}
+
+async function run(flags: Omit<GridRunOptions, 'signal' | 'report'> & JsonOption): Promise<void> {
+  const { runGrid } = await import('../../../operator/src/grid/run.js');
+  const stop = new AbortController();
+  void untilSignal().then(() => stop.abort());
+  await runGrid({
+    ...flags,
+    signal: stop.signal,
+    report(event, text) {
+      if (flags.json === true) printJson(toJson(event));
+      else printLine(`${timeText(Date.now())}  ${text}`);
+    },
+  });
 }
 
 /** Of every line, or of those that are named; the others keep theirs. Throws USAGE, NOT_FOUND. */

@@ -1,5 +1,5 @@
 // The feeder as a node shows it: all its lines, and the nodes on which a home can sit.
-import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import { configOf } from '../connection/marketConfig.js';
 import { printDiagnostic } from '../print.js';
@@ -8,7 +8,10 @@ import type { Actor } from '../signing/submit.js';
 export type Published = Omit<ResultOf<'market_grid'>, 'cursor'>;
 
 /** What was published last, with every line. */
-export async function publishedBy({ client }: Actor, market: string): Promise<Published> {
+export async function publishedBy(
+  { client }: { readonly client: Pick<RpcClient, 'call'> },
+  market: string,
+): Promise<Published> {
   const { cursor: more, ...first } = await client.call('market_grid', { market });
   const lines = [...first.lines];
   for (let cursor = more; cursor !== undefined; ) {
