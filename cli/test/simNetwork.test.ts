@@ -36,6 +36,26 @@ test('lists give a row for each combination, CSV files and plots', async () => {
   assert.match(readFileSync(join(dir, 'all.csv'), 'utf8'), /validators,latencyMs,lossPercent,/);
 });
 
+test('prices give the running costs of a month, in a comparison and in the advice', async () => {
+  const priced = '--heights 3 --node-price 8 --traffic-price 0.5';
+  const { tables } = await told(`--validators 4 --loss 0,100 --homes 200 ${priced}`);
+  const [done = {}, stalled = {}] = tables.costs ?? [];
+  const [gigabytes, total] = [Number(done.gigabytes), Number(done.total)];
+  const busiest = 30 * Number(tables.traffic?.[0]?.gigabytesPerDay);
+  assert.ok(gigabytes > busiest && gigabytes < 6 * busiest, 'six nodes send, none more than it');
+  assert.ok(Math.abs(total - (6 * 8 + gigabytes / 2)) < 1e-5);
+  assert.ok(Math.abs(Number(done.perHome) - total / 200) < 1e-5);
+  const millions = (Number(tables.time?.[0]?.finalTxPerSecond) * 30 * 86_400) / 1e6;
+  assert.ok(Math.abs(Number(done.perMillionTx) - total / millions) < 1e-3);
+  assert.equal(stalled.total, null);
+  const advised = await told(`--advise --most-validators 4 --load 0 ${priced}`);
+  const [idle] = advised.tables.costs ?? [];
+  assert.deepEqual([idle?.nodeCost, idle?.perMillionTx], [48, null]);
+  assert.equal((await told('--validators 4 --heights 1')).tables.costs, undefined);
+  for (const line of ['--homes 5', '--node-price 1,5', '--traffic-price x'])
+    assert.equal((await run(line)).code, 'USAGE', line);
+});
+
 test('--fit-timeouts saves the rounds that a long latency costs', async () => {
   const rounds = async (more: string) =>
     (await told(`--latency 1500 --heights 2${more}`)).tables.time?.[0]?.meanRounds;

@@ -12,6 +12,7 @@ import type { Result } from '../../../lab/src/results/result.js';
 import { prepareFolder, type ResultOptions, showResult } from '../../../lab/src/results/show.js';
 import { Working } from '../../../lab/src/results/working.js';
 import type { Progress } from '../../../lab/src/sizing/columns.js';
+import type { Prices } from '../../../lab/src/sizing/money.js';
 import type { Lists } from '../../../lab/src/sizing/sweep.js';
 import { WISH_BOUNDS } from '../../../lab/src/sizing/wanted.js';
 import { addResultOptions } from '../options/results.js';
@@ -39,6 +40,9 @@ interface Options extends ResultOptions {
   readonly advise?: boolean;
   readonly wanted?: string;
   readonly mostValidators?: string;
+  readonly nodePrice?: string;
+  readonly trafficPrice?: string;
+  readonly homes?: string;
 }
 
 const HELP = `
@@ -50,6 +54,7 @@ Example:
   $ busbar sim network
   $ busbar sim network --validators 4,16,64 --latency 10,100,1000,3000 --fit-timeouts
   $ busbar sim network --validators 16 --loss 0,5,20
+  $ busbar sim network --validators 4,16 --node-price 8 --traffic-price 0.01 --homes 200
   $ busbar sim network --advise --validators 25 --latency 40 --bandwidth 10 --load 50`;
 
 const longOf = (flags: string): string => flags.split(' ')[0] as string;
@@ -85,9 +90,25 @@ function wishIn({ wanted, mostValidators: most }: Options) {
   };
 }
 
+function parsePrices({ nodePrice, trafficPrice, homes }: Options): Prices | undefined {
+  if ((nodePrice ?? trafficPrice) === undefined) {
+    if (homes === undefined) return undefined;
+    throw new ProtocolError('USAGE', '--homes shares a cost: add --node-price or --traffic-price');
+  }
+  const bounds = { default: 0, min: 0, max: 1e9 };
+  return {
+    nodePrice: numberIn('--node-price', nodePrice ?? '0', bounds),
+    trafficPrice: numberIn('--traffic-price', trafficPrice ?? '0', bounds),
+    homes:
+      homes === undefined
+        ? undefined
+        : numberIn('--homes', homes, { ...bounds, min: 1, isWhole: true }),
+  };
+}
+
 /** Refuses what is wrong, and gives the work. Throws USAGE, PARAM_RANGE. */
 async function workFor(options: Options, lists: Lists): Promise<(progress: Progress) => Result> {
-  const wish = wishIn(options);
+  const [wish, prices] = [wishIn(options), parsePrices(options)];
   const { adviceResult, settingsOf, sweepResult } = await import(
     '../../../lab/src/sizing/experiments.js'
   );
@@ -100,7 +121,7 @@ async function workFor(options: Options, lists: Lists): Promise<(progress: Progr
       );
     const isChosen = lists.validators !== undefined || lists.latencyMs !== undefined;
     const settings = settingsOf(isChosen ? lists : { ...DEFAULT_SWEEP, ...lists }, fits);
-    return (progress) => sweepResult(settings, progress);
+    return (progress) => sweepResult(settings, progress, prices);
   }
   const [setting, ...more] = settingsOf(lists, fits);
   if (setting === undefined || more.length > 0)
@@ -108,7 +129,7 @@ async function workFor(options: Options, lists: Lists): Promise<(progress: Progr
       'USAGE',
       '--advise starts from a single setting: give one value for each option, not a list',
     );
-  return (progress) => adviceResult(setting, { ...wish, progress });
+  return (progress) => adviceResult(setting, { ...wish, progress, prices });
 }
 
 async function run(options: Options, command: Command): Promise<void> {
@@ -130,6 +151,9 @@ export function registerNetwork(sim: Command): void {
   }
   const { wantedMs, mostValidators } = WISH_BOUNDS;
   command
+    .option('--node-price <money>', 'monthly price of one node; adds a table of running costs')
+    .option('--traffic-price <money>', 'price of each GB that a node sends; adds the same table')
+    .option('--homes <n>', 'with a price: number of households that share the running costs')
     .option('--fit-timeouts', 'raise both timeouts to four times the latency, up to 10 s')
     .option(
       '--advise',

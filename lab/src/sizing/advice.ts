@@ -11,12 +11,14 @@ import {
   warningsOf,
   within,
 } from './columns.js';
+import { type Prices, reportCosts } from './money.js';
 import { wantedText } from './wanted.js';
 
 export interface AdviceOptions {
   readonly wantedMs: number;
   readonly mostValidators: number;
   readonly progress?: Progress | undefined;
+  readonly prices?: Prices | undefined;
 }
 
 const secondsText = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
@@ -88,13 +90,14 @@ export function adviceResult(given: Setting, options: AdviceOptions): Result {
     { name: 'satisfies', title: 'satisfies', of: ({ isSatisfying }) => yes(isSatisfying) },
     { name: 'taken', title: 'taken', of: (step) => yes(taken.includes(step)) },
   ]);
+  const costs = reportCosts(outcomes, inputs, options.prices);
   return {
     title: 'Sizing a network of validators',
     notes: [
       ...[verdictOf(given, advice), ...runningCostOf(advice), wantedText(wantedMs)],
-      ...[...warningsOf(outcomes), sameText(outcomes), ...MODEL_TEXTS],
+      ...[...costs.notes, ...warningsOf(outcomes), sameText(outcomes), ...MODEL_TEXTS],
     ],
-    tables: [table],
+    tables: [table, ...costs.tables],
     charts: [chartOf(advice, wantedMs)],
   };
 }

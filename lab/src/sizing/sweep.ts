@@ -22,6 +22,7 @@ import {
   variedIn,
   warningsOf,
 } from './columns.js';
+import { type Prices, reportCosts } from './money.js';
 
 export type Lists = { readonly [Name in keyof Setting]?: readonly number[] };
 
@@ -124,7 +125,11 @@ const PLOTS: readonly Plot[] = [
   },
 ];
 
-export function sweepResult(settings: readonly Setting[], progress?: Progress): Result {
+export function sweepResult(
+  settings: readonly Setting[],
+  progress?: Progress,
+  prices?: Prices,
+): Result {
   const outcomes = simulateAll(settings, progress);
   const shown = new Set<keyof Setting>(['validators', 'latencyMs', ...variedIn(outcomes)]);
   const inputs = [...shown].map(inputColumn);
@@ -133,10 +138,12 @@ export function sweepResult(settings: readonly Setting[], progress?: Progress): 
   const mined = latencies.map((latencyMs) => mine(miningOf({ latencyMs, seed })));
   const { nodes: _, ...ofMining } = MINING_COLUMNS;
   const c = COLUMNS;
+  const costs = reportCosts(outcomes, inputs, prices);
   return {
     title: 'A network of validators, simulated',
     notes: [
       ...warningsOf(outcomes),
+      ...costs.notes,
       ...[sameText(outcomes), TIMES_TEXT, ...MODEL_TEXTS, miningText(miningOf({}))],
     ],
     tables: [
@@ -147,6 +154,7 @@ export function sweepResult(settings: readonly Setting[], progress?: Progress): 
       tableOf({ name: 'traffic', title: 'Sent for each block' }, outcomes, [
         ...[...inputs, c.messages, c.kilobytes, c.busiestMessages, c.busiestKilobytes, c.day],
       ]),
+      ...costs.tables,
       tableOf({ name: 'proof-of-work', title: 'Proof of work' }, mined, Object.values(ofMining)),
       tableOf({ name: 'all', title: 'Every input and figure', isLong: true }, outcomes, [
         ...INPUT_NAMES.map(inputColumn),
