@@ -48,6 +48,16 @@ const OF_DAYS = {
   limits: ['under_216_2', 'over_253'],
 };
 
+/** The manual prints the paper's table as this result has it. */
+function checkGuide({ tables }: Result): void {
+  const guide = readFileSync('docs/research/grid.md', 'utf8').replaceAll('| +', '| ');
+  const { columns, rows: all } = tables[0] ?? assert.fail();
+  for (const row of all) {
+    const line = `| ${columns.map((one, i) => shownValue(row[i] ?? null, one)).join(' | ')} |`;
+    assert.ok(guide.replaceAll('3.40 ', '3.4 ').includes(line), line);
+  }
+}
+
 test('the IEEE feeder with the stand-in day: steps and totals', { skip: NO_EULV }, async () => {
   const result = await gridResult({ feeder: EULV, day: STANDIN, retail: '0.8', feedIn: '0.2' });
   const steps = rows(result, 'steps');
@@ -91,12 +101,38 @@ test('the IEEE feeder with the stand-in day: steps and totals', { skip: NO_EULV 
         if (name !== '') near(name === 'source_kwh' ? -ours : ours, wanted, `${name} ${i}`);
       }
   assert.ok(result.notes.some((note) => note.includes('at most 0.766 % of rated, at 17:05')));
-  const guide = readFileSync('docs/research/grid.md', 'utf8').replaceAll('| +', '| ');
-  const { columns, rows: all } = result.tables[0] ?? assert.fail();
-  for (const row of all) {
-    const line = `| ${columns.map((one, i) => shownValue(row[i] ?? null, one)).join(' | ')} |`;
-    assert.ok(guide.replaceAll('3.40 ', '3.4 ').includes(line), line);
-  }
+  checkGuide(result);
+});
+
+test("the default street has the paper's PV, chargers, net export and signs at noon", async () => {
+  const result = await gridResult();
+  assert.match(result.notes.join(' '), /55 roofs with 180 kW .* 165 kW of chargers.* were tuned/);
+  within(1)(rows(result, 'scenarios')[0]?.scenario1, 40.06, 'net export');
+  checkGuide(result);
+  const { sourceKw1, sourceKw2, sourceKvar1, sourceKvar2 } = rows(result, 'steps')[144] ?? {};
+  assert.ok([sourceKw1, sourceKw2, sourceKvar1, sourceKvar2].every((one = 0) => one < 0));
+  const unity = await gridResult({ from: 145, periods: 1, pvPowerFactor: 1 });
+  assert.ok(sum(rows(unity, 'steps'), 'sourceKvar1') > 0, 'the sign comes from the inverters');
+});
+
+test('--street demo gives the figures of the former default street', async () => {
+  const [kwh, kvarh] = rows(await gridResult({ street: 'demo' }), 'scenarios');
+  within(1e-3)(kwh?.scenario1, -384.272, 'net export');
+  within(1e-3)(kwh?.difference, 19.012, 'its change');
+  within(1e-3)(kvarh?.scenario1, 324.506, 'reactive energy');
+});
+
+test('any number of roofs has the mean rating, within the range of the paper', () => {
+  for (const homes of [2, 3, 11, 55, 400])
+    for (let seed = 0; seed < 20; seed++) {
+      const all = standInEquipment(homes, { seed, meanPvKw: 3.3 }).map((one) => one.pvRatingKw);
+      assert.ok(all.every((kw) => kw >= 1.6 && kw <= 4));
+      within(1e-6)(
+        all.reduce((a, b) => a + b),
+        3.3 * homes,
+        `${homes} homes, seed ${seed}`,
+      );
+    }
 });
 
 const EVENING = ['--from', '195', '--periods', '24', '--seed', '3', '--json'];
@@ -106,7 +142,9 @@ interface Document {
 }
 
 test('the street that it writes is the one that it ran, and sellers use less', async () => {
-  const first = JSON.parse((await run('--homes', '9', ...EVENING)).out) as Document;
+  const first = JSON.parse(
+    (await run('--homes', '9', '--street', 'demo', ...EVENING)).out,
+  ) as Document;
   for (const name of ['loads', 'active-power', 'reactive-power', 'voltage-difference'])
     assert.ok(first.files.includes(`${name}.svg`), name);
   assert.equal(readFileSync(join(out, 'customers.csv'), 'utf8').trim().split('\n').length, 217);
@@ -137,6 +175,7 @@ test('P and Q of branches in each step fit the source and the sums of the day', 
 
 test('a street that was changed in its place is not written over', async () => {
   const short = ['--homes', '3', '--periods', '1'];
+  assert.equal((await run(...short, '--street', 'demo')).message, '');
   for (const seed of ['1', '2']) assert.equal((await run(...short, '--seed', seed)).message, '');
   const file = join(out, 'street.dss');
   const changed = readFileSync(file, 'utf8').replace('XHL=4', 'XHL=6');
@@ -201,6 +240,8 @@ test('options and files that do not fit are refused by name', async () => {
     [['--feed-in', '0.4'], 'USAGE', /below --retail/],
     [['--retail', '0,3'], 'AMOUNT_GRAMMAR', /decimal point/],
     [['--python', 'python3'], 'USAGE', /--engine opendss/],
+    [['--pv-power-factor', '0.5'], 'USAGE', /from 0.8 to 1/],
+    [['--street', 'demo'], 'usage', /cannot be used with/],
     [['--homes', '5'], 'usage', /cannot be used with/],
     [['--day', STANDIN], 'FILE_FORMAT', /pv_rating_kw: expected a list of 2/],
     [['--day', late], 'FILE_FORMAT', /ev_first_step\[1\]: expected a whole number from 0 to 287/],

@@ -12,7 +12,19 @@ test('sellers on four processes give up as much as the game says', async (t) => 
   const out = mkdtempSync(join(tmpdir(), 'busbar-sim-chain-'));
   t.after(() => rmSync(out, { recursive: true, force: true }));
   const run = async (...more: string[]) => {
-    const args = ['sim', 'grid', '--homes', '12', '--from', '207', '--periods', '2', ...more];
+    const args = [
+      'sim',
+      'grid',
+      '--street',
+      'demo',
+      '--homes',
+      '12',
+      '--from',
+      '207',
+      '--periods',
+      '2',
+      ...more,
+    ];
     const line = [PROGRAM, ...args, '--out', out, '--json'];
     const { tables, notes } = JSON.parse(
       (await promisify(execFile)(process.execPath, line)).stdout,

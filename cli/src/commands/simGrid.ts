@@ -14,6 +14,7 @@ import {
   MAX_STREET_HOMES,
 } from '../../../lab/src/cosim/grid.js';
 import { INTERNAL_PRICE } from '../../../lab/src/cosim/marketSide.js';
+import { STREET_KINDS } from '../../../lab/src/cosim/street.js';
 import {
   type JsonOption,
   printDiagnostic,
@@ -28,6 +29,11 @@ import { wholeOption } from '../../../operator/src/arguments.js';
 const whole = (name: string, words: string, [min, max]: readonly [number, number]): Option =>
   new Option(`${name} <n>`, words).argParser(wholeOption(name, { min, max }));
 
+function parsePowerFactor(text: string): number {
+  if (/^(1(\.0+)?|0\.[89]\d*)$/.test(text)) return Number(text);
+  throw new ProtocolError('USAGE', '--pv-power-factor: expected a number from 0.8 to 1');
+}
+
 function gridOptions(): readonly Option[] {
   const usual = GRID_DEFAULTS;
   const some = [0, 999_999] as const;
@@ -36,6 +42,14 @@ function gridOptions(): readonly Option[] {
     whole('--homes', 'number of homes in the invented street', [2, MAX_STREET_HOMES])
       .default(usual.homes)
       .conflicts('feeder'),
+    new Option('--street <kind>', "tuned to the paper's figures, or with the demo's larger loads")
+      .choices(STREET_KINDS)
+      .default(usual.street)
+      .conflicts('feeder'),
+    new Option(
+      '--pv-power-factor <n>',
+      'below 1, PV supplies reactive power (default: 0.99 in the street "paper", otherwise 1)',
+    ).argParser(parsePowerFactor),
     whole('--seed', 'random seed for the street, PV and EVs', [0, 999_999_999]).default(usual.seed),
     whole('--pv', 'number of homes with PV of 1.6 to 4 kW (default: all)', some).conflicts('day'),
     whole(

@@ -89,10 +89,34 @@ export interface StandIns {
   /** How many homes have one; absent: all, as in papers/003. */
   readonly pv?: number | undefined;
   readonly cars?: number | undefined;
+  /** The mean rating over all homes, if each had PV; absent: as the seed draws them. */
+  readonly meanPvKw?: number | undefined;
+}
+
+/** Table 1 of papers/003, in tenths of a kW. */
+const PV_TENTHS = { least: 16, most: 40 };
+
+/** Moves the ratings by 0.1 kW each in turn, within the paper's range, until they have the mean. */
+function drawPvRatings(homes: number, { seed, meanPvKw }: StandIns): number[] {
+  const { least, most } = PV_TENTHS;
+  // Many roofs are at the 4 kW that are allowed.
+  const tenths = Array.from({ length: homes }, (_, i) =>
+    Math.min(most, Math.round(10 * between(1.6, 5.4, chance(seed, 'roof', i)))),
+  );
+  const drawn = tenths.reduce((sum, one) => sum + one, 0);
+  let missing = meanPvKw === undefined ? 0 : Math.round(10 * meanPvKw * homes) - drawn;
+  for (let pass = least; pass < most; pass++)
+    for (const [i, before] of tenths.entries()) {
+      const after = Math.max(least, Math.min(most, before + Math.sign(missing)));
+      tenths[i] = after;
+      missing -= after - before;
+    }
+  return tenths.map((one) => one / 10);
 }
 
 /** In the ranges of papers/003. With more roofs or cars, those of fewer stay. Throws USAGE. */
-export function standInEquipment(homes: number, { seed, pv, cars }: StandIns): Equipment[] {
+export function standInEquipment(homes: number, standIns: StandIns): Equipment[] {
+  const { seed, pv, cars } = standIns;
   const all = Array.from({ length: homes }, (_, i) => i);
   const owners = (option: string, count = homes): ReadonlySet<number> => {
     if (count > homes)
@@ -102,11 +126,9 @@ export function standInEquipment(homes: number, { seed, pv, cars }: StandIns): E
     return new Set(drawn.map(({ home }) => home));
   };
   const [roofs, drivers] = [owners('--pv', pv), owners('--cars', cars)];
-  return all.map((i) => {
-    // Many roofs are at the 4 kW that are allowed.
-    const roofKw = Math.min(4, between(1.6, 5.4, chance(seed, 'roof', i)));
+  return drawPvRatings(homes, standIns).map((ratingKw, i) => {
     return {
-      pvRatingKw: roofs.has(i) ? Math.round(roofKw * 10) / 10 : 0,
+      pvRatingKw: roofs.has(i) ? ratingKw : 0,
       carKwh: drivers.has(i) ? between(4.2, 12.4, chance(seed, 'car', i)) : 0,
       carFirstStep: Math.round((17.5 + 1.5 * bell(seed, 'arrival', i)) / STEP_HOURS),
     };

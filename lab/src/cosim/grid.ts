@@ -22,12 +22,15 @@ import { internalPrice, type Tariffs } from './internalPrice.js';
 import type { Drawn, MarketSide } from './marketSide.js';
 import { runScenario, type VoltageLimits } from './physics.js';
 import { reportOf } from './report.js';
-import { isInvented, STREET_FILE, streetOf } from './street.js';
+import { isInvented, STREET_FILE, type StreetKind, streetOf, TUNINGS } from './street.js';
 
 export interface GridOptions extends StandIns, Tariffs, VoltageLimits {
   /** An OpenDSS script; absent: an invented street of `homes`. */
   readonly feeder?: string | undefined;
   readonly homes: number;
+  readonly street: StreetKind;
+  /** Below 1, PV inverters supply reactive power. Absent: the street's own, or 1 with `feeder`. */
+  readonly pvPowerFactor?: number | undefined;
   readonly engine: Feeder['engine'];
   readonly python?: string | undefined;
   readonly band: Band;
@@ -46,6 +49,7 @@ export const MAX_STREET_HOMES = 1000;
 
 export const GRID_DEFAULTS = {
   ...{ homes: 55, seed: 1, from: 1, retail: '0.30', feedIn: '0.08', under: 6, over: 10 },
+  street: 'paper',
   engine: 'sweep',
   band: 'wide',
 } as const satisfies GridOptions;
@@ -60,9 +64,9 @@ function partOf({ from, periods }: GridOptions): Part {
   return { firstStep: from - 1, steps: periods ?? rest };
 }
 
-function scriptOf({ feeder, seed, homes, out }: GridOptions): Script {
+function scriptOf({ feeder, seed, homes, street, out }: GridOptions): Script {
   if (feeder !== undefined) return { path: feeder };
-  const [path, text] = [join(out ?? '', STREET_FILE), streetOf(seed, homes)];
+  const [path, text] = [join(out ?? '', STREET_FILE), streetOf(seed, homes, street)];
   if (out === undefined) return { path, text };
   if (existsSync(path) && !isInvented(readText(path, MAX_DSS_FILE_BYTES))) {
     const advice = 'run it with --feeder, remove it, or name another folder with --out';
@@ -114,6 +118,8 @@ export async function gridResult(
   const { seed, homes, band, under, over } = options;
   const [part, trade] = [partOf(options), market ?? internalPrice(options)];
   const script = scriptOf(options);
+  const tuning = TUNINGS[options.feeder === undefined ? options.street : 'demo'];
+  const { pvPowerFactor = tuning.pvPowerFactor } = options;
   const feeder =
     options.engine === 'sweep'
       ? openSweep(script, band)
@@ -124,14 +130,14 @@ export async function gridResult(
     const count = feeder.customers.length;
     const equipment =
       options.day === undefined
-        ? standInEquipment(count, options)
+        ? standInEquipment(count, { ...options, meanPvKw: tuning.meanPvKw })
         : equipmentIn(options.day, count);
     const [day, limits] = [dayOf(feeder.customers, equipment, part), { under, over }];
     const followed = followedIn(feeder, options.branches ?? [], part);
     const run = async (what: string, drawn: readonly Drawn[]) => {
       const onStep = (done: number): void => working.show(what, done, day.steps);
-      return runScenario(feeder, { day, drawn, limits, followed, onStep }).finally(() =>
-        working.end(),
+      return runScenario(feeder, { day, drawn, limits, followed, pvPowerFactor, onStep }).finally(
+        () => working.end(),
       );
     };
     // A feeder that cannot carry the day says so before a market has run.
@@ -142,6 +148,7 @@ export async function gridResult(
       feeder:
         options.feeder ?? `a synthetic street of ${homes} homes and their loads, seed ${seed}`,
       equipment: options.day === undefined ? `from seed ${seed}` : `from ${options.day}`,
+      ...{ pvPowerFactor, isTuned: tuning === TUNINGS.paper },
     });
   } finally {
     await feeder.close();

@@ -55,14 +55,16 @@ export interface Scenario {
   readonly branches: readonly BranchDay[];
 }
 
-function demandOf(day: Day, drawn: readonly Drawn[], step: number): Demand {
+function demandOf({ day, drawn, pvPowerFactor }: Run, step: number): Demand {
+  const pvKvarPerKw = Math.tan(Math.acos(pvPowerFactor));
   const at = (values: readonly number[] | undefined): number => values?.[step] ?? 0;
   return {
     ...spanOf(day.firstStep + step),
     loadKw: drawn.map(({ loadKw }) => at(loadKw)),
-    loadKvar: day.homes.map(({ loadKw, loadKvar }, i) =>
-      at(loadKw) === 0 ? at(loadKvar) : at(loadKvar) * (at(drawn[i]?.loadKw) / at(loadKw)),
-    ),
+    loadKvar: day.homes.map(({ loadKw, loadKvar }, i) => {
+      const scale = at(loadKw) === 0 ? 1 : at(drawn[i]?.loadKw) / at(loadKw);
+      return at(loadKvar) * scale - at(drawn[i]?.pvKw) * pvKvarPerKw;
+    }),
     deviceKw: drawn.map(({ pvKw, carKw, batteryKw }) => at(carKw) + at(batteryKw) - at(pvKw)),
   };
 }
@@ -117,6 +119,8 @@ export interface Run {
   readonly limits: VoltageLimits;
   /** Places of the branches whose powers are kept for each step. */
   readonly followed: readonly number[];
+  /** Below 1, PV inverters supply reactive power. */
+  readonly pvPowerFactor: number;
   readonly onStep?: (done: number) => void;
 }
 
@@ -139,7 +143,7 @@ export async function runScenario(feeder: Feeder, run: Run): Promise<Scenario> {
     ...{ kwh: [0, 0, 0], kvarh: [0, 0, 0] },
   }));
   const served = drawn.filter((_, i) => feeder.customers[i]?.isSupplied);
-  const demands = Array.from({ length: day.steps }, (_, step) => demandOf(day, drawn, step));
+  const demands = Array.from({ length: day.steps }, (_, step) => demandOf(run, step));
   await feeder.solve(demands, (flow, step) => {
     const all = (name: keyof Drawn): number =>
       served.reduce((sum, home) => sum + (home[name]?.[step] ?? 0), 0);

@@ -3,7 +3,7 @@
 import { clockOf } from '../powerFlow/feeder.js';
 import type { Result } from '../results/result.js';
 import { chartsOf } from './charts.js';
-import { spanOf, STEP_HOURS, STEPS_PER_DAY } from './day.js';
+import { CHARGER_KW, spanOf, STEP_HOURS, STEPS_PER_DAY } from './day.js';
 import type { Traded } from './marketSide.js';
 import { type Compared, voltageDifferences } from './physics.js';
 import { stepsOfCustomers, tablesOf } from './tables.js';
@@ -12,6 +12,9 @@ import { stepsOfCustomers, tablesOf } from './tables.js';
 export interface Origins {
   readonly feeder: string;
   readonly equipment: string;
+  readonly pvPowerFactor: number;
+  /** The street is the one that was tuned to the paper. */
+  readonly isTuned: boolean;
 }
 
 const MAX_NAMED = 10;
@@ -40,7 +43,12 @@ function inputNotes({ feeder, day }: Compared, origins: Origins): string[] {
       `Generators of the feeder itself: ${generators}. They follow their shapes and do not trade.`,
     `PV and cars are synthetic, ${origins.equipment}: ${roofs.length} roofs with ` +
       `${ratedKw.toFixed(0)} kW in total under the same clear sky, and ${cars.length} cars that ` +
-      'charge on arrival.',
+      `charge on arrival, with ${cars.length * CHARGER_KW} kW of chargers in total.`,
+    origins.pvPowerFactor < 1 &&
+      `PV inverters supply reactive power, at a power factor of ${origins.pvPowerFactor}.`,
+    origins.isTuned &&
+      "This street's loads, PV ratings and PV power factor were tuned to the paper's scenario 1, " +
+        'so agreement with it is no evidence; --street demo is not tuned.',
   ].filter((note) => note !== false);
 }
 

@@ -1,5 +1,6 @@
 // An invented street as an OpenDSS script: a transformer, cables of up to 28 homes, each home on
 // one phase with a load of the demo's homes. For trying the co-simulation without anybody's feeder.
+// The street `paper` is tuned to the case study of papers/003; the street `demo` is not.
 import { between, chance } from '../../../home/src/agent/draw.js';
 import { GENERATED_START_MS, generateProfiles, PERIODS_PER_DAY } from '../demo/generate.js';
 import { PROFILE_MS } from '../demo/profiles.js';
@@ -9,6 +10,23 @@ const HOMES_PER_CABLE = 28;
 const KVA_PER_HOME = 5;
 const USUAL_KVA = [100, 160, 250, 400, 630, 800, 1000];
 const PERIODS_PER_HOUR = PERIODS_PER_DAY / 24;
+
+export const STREET_KINDS = ['paper', 'demo'] as const;
+export type StreetKind = (typeof STREET_KINDS)[number];
+
+interface Tuning {
+  /** Multiplies the loads of the demo's homes. */
+  readonly loadFactor: number;
+  /** The mean rating of a PV system; absent: as the seed draws them. */
+  readonly meanPvKw?: number;
+  readonly pvPowerFactor: number;
+}
+
+/** docs/research/grid.md says which figure of the paper each value was tuned to. */
+export const TUNINGS: Readonly<Record<StreetKind, Tuning>> = {
+  paper: { loadFactor: 0.586, meanPvKw: 180 / 55, pvPowerFactor: 0.99 },
+  demo: { loadFactor: 1, pvPowerFactor: 1 },
+};
 
 const headOf = (seed: number, homes: number, kva: number): string => `\
 ! An invented street of ${homes} homes, from seed ${seed}. busbar sim grid writes this file anew:
@@ -24,7 +42,8 @@ New LineCode.Main nPhases=3 R1=0.32 X1=0.075 R0=1.28 X0=0.3 C1=0 C0=0 Units=km N
 New LineCode.Service nPhases=1 R1=2.3 X1=0.18 R0=2.3 X0=0.18 C1=0 C0=0 Units=km NormAmps=80
 `;
 
-export function streetOf(seed: number, homes: number): string {
+export function streetOf(seed: number, homes: number, kind: StreetKind): string {
+  const { loadFactor } = TUNINGS[kind];
   const wanted = homes * KVA_PER_HOME;
   const kva = USUAL_KVA.find((size) => size >= wanted) ?? wanted;
   const cables = Math.ceil(homes / HOMES_PER_CABLE);
@@ -44,16 +63,19 @@ export function streetOf(seed: number, homes: number): string {
       `New Line.To${name} Bus1=${joint}.${phase} Bus2=${name}.${phase} LineCode=Service ` +
         metres('service', 6, 25),
       `New Loadshape.${name} nPts=${kw.length} mInterval=15 Mult=(${kw.join(' ')})`,
-      `New Load.${name} Phases=1 Bus1=${name}.${phase} kV=0.23 kW=1 PF=0.95 Daily=${name}\n`,
+      `New Load.${name} Phases=1 Bus1=${name}.${phase} kV=0.23 kW=${loadFactor} PF=0.95 Daily=${name}\n`,
     ].join('\n');
   });
   const tail = 'Set VoltageBases=[11 0.416]\nCalcVoltageBases\n';
   return [headOf(seed, homes, kva), ...parts, tail].join('\n');
 }
 
-/** Whether a text is a street as it was written, of any seed and size. */
+/** Whether a text is a street as it was written, of any kind, seed and size. */
 export function isInvented(text: string): boolean {
   const [, homes, seed] =
     /^! An invented street of (\d{1,4}) homes, from seed (\d{1,9})\./.exec(text) ?? [];
-  return Number(homes) >= 2 && text === streetOf(Number(seed), Number(homes));
+  return (
+    Number(homes) >= 2 &&
+    STREET_KINDS.some((kind) => text === streetOf(Number(seed), Number(homes), kind))
+  );
 }

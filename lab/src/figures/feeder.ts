@@ -1,15 +1,17 @@
 // Papers/003 figures 8 to 11: four plots of one co-simulation, which `busbar sim grid` makes whole.
 import { GRID_DEFAULTS as USUAL, gridResult, MAX_STREET_HOMES } from '../cosim/grid.js';
+import { STREET_KINDS } from '../cosim/street.js';
 import type { Result } from '../results/result.js';
-import { figure, number, text, type Values } from './figure.js';
+import { figure, number, text, type Values, word } from './figure.js';
 
 const parameters = {
-  feeder: text("master file of an OpenDSS feeder; default: a synthetic street, not the paper's"),
+  feeder: text('master file of an OpenDSS feeder; default: a synthetic street'),
   homes: number('number of homes in the synthetic street', USUAL.homes, {
     min: 2,
     max: MAX_STREET_HOMES,
     isWhole: true,
   }),
+  street: word("synthetic street, tuned to the paper's figures or not", STREET_KINDS),
   day: text('PV and cars, in the format of `sim grid --day`; default: generated from the seed'),
   seed: number('random seed for the street, PV and cars', USUAL.seed, {
     min: 0,
