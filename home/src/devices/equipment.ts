@@ -1,31 +1,43 @@
-// Battery and car as people describe them, in the whole numbers that plans are made of.
+// Devices as people describe them, in the whole numbers that plans are made of.
 import { present } from '../../../core/src/assert.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { minuteOf } from '../../../core/src/tariffs.js';
+import type { DeviceName } from '../agent/devices/names.js';
+import type { Car } from '../agent/devices/stay.js';
 import type { Equipment } from '../agent/devices/steward.js';
 import type { DeviceSettings } from './settings.js';
 
-export type Described = Pick<DeviceSettings, 'battery' | 'car'>;
+export type Described = Pick<DeviceSettings, DeviceName>;
 
 const unitsOf = (kilo: number): bigint => BigInt(Math.round(kilo * 1000));
 const minuteIn = (text: string): number => present(minuteOf(text), 'the form has read the time');
 
+const convertLoad = (load: NonNullable<Described['heatPump']>): Car => ({
+  fromMinute: minuteIn(load.from),
+  toMinute: minuteIn(load.readyBy),
+  needsWh: unitsOf(load.needsKwh),
+  mostW: unitsOf(load.mostKw),
+});
+
 /** Throws AMOUNT_GRAMMAR. */
-export function equipmentOf({ battery, car }: Described, priceDecimals: number): Equipment {
-  const grammar = { decimals: priceDecimals, field: 'home.json: devices.battery.wearPerKwh' };
+export function equipmentOf(described: Described, priceDecimals: number): Equipment {
+  const { battery, car, heatPump, appliance, generator } = described;
+  const parsePrice = (text: string, key: string): bigint =>
+    parseDecimal(text, { decimals: priceDecimals, field: `home.json: devices.${key}` });
   return {
     battery: battery && {
       capacityWh: unitsOf(battery.capacityKwh),
       mostW: unitsOf(battery.mostKw),
       lossPercent: BigInt(battery.lossPercent),
-      wear: parseDecimal(battery.wearPerKwh, grammar),
+      wear: parsePrice(battery.wearPerKwh, 'battery.wearPerKwh'),
       reserveWh: (unitsOf(battery.capacityKwh) * BigInt(battery.reservePercent)) / 100n,
     },
-    car: car && {
-      fromMinute: minuteIn(car.pluggedFrom),
-      toMinute: minuteIn(car.readyBy),
-      needsWh: unitsOf(car.needsKwh),
-      mostW: unitsOf(car.mostKw),
+    car: car && convertLoad({ from: car.pluggedFrom, ...car }),
+    heatPump: heatPump && convertLoad(heatPump),
+    appliance: appliance && convertLoad(appliance),
+    generator: generator && {
+      mostW: unitsOf(generator.mostKw),
+      cost: parsePrice(generator.costPerKwh, 'generator.costPerKwh'),
     },
   };
 }

@@ -1,8 +1,9 @@
-// What a battery or a charger tells the home, as JSON: the same whether it is posted or published.
+// What a device tells the home, as JSON: the same whether it is posted or published.
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DEVICE_MAX_REPORT_BYTES } from '../../../core/src/limits.js';
-import type { DeviceName, Report } from '../agent/devices/heard.js';
+import type { Report } from '../agent/devices/heard.js';
+import { type DeviceName, labelDevice } from '../agent/devices/names.js';
 import { registerWh } from '../meters/meter.js';
 
 /** Templates write numbers as text. */
@@ -10,15 +11,24 @@ const number = z.union([z.number(), z.string().max(40)], { error: 'expected a nu
 const FORMS = {
   battery: z.strictObject({ percent: number, chargedKwh: number, dischargedKwh: number }),
   car: z.strictObject({ plugged: z.boolean(), chargedKwh: number, needsKwh: number.optional() }),
+  heatPump: z.strictObject({ usedKwh: number, needsKwh: number.optional() }),
+  appliance: z.strictObject({ loaded: z.boolean(), usedKwh: number }),
+  generator: z.strictObject({ generatedKwh: number }),
 };
 
 const EXAMPLES: Readonly<Record<DeviceName, string>> = {
   battery: '{"percent": 55, "chargedKwh": 812.4, "dischargedKwh": 730.1}',
   car: '{"plugged": true, "chargedKwh": 1530.2}',
+  heatPump: '{"usedKwh": 2210.7}',
+  appliance: '{"loaded": true, "usedKwh": 96.3}',
+  generator: '{"generatedKwh": 418.5}',
 };
 
 const refuse = (name: DeviceName, why: string): ProtocolError =>
-  new ProtocolError('FILE_FORMAT', `${why}; a report of the ${name} looks like ${EXAMPLES[name]}`);
+  new ProtocolError(
+    'FILE_FORMAT',
+    `${why}; a report of the ${labelDevice(name)} looks like ${EXAMPLES[name]}`,
+  );
 
 function parsed<F>(name: DeviceName, text: string, form: z.ZodType<F>): F {
   if (Buffer.byteLength(text) > DEVICE_MAX_REPORT_BYTES)
@@ -67,4 +77,31 @@ export function carReport(text: string): Omit<Report, 'atMs'> {
     givenWh: 0n,
     needsWh: needsKwh === undefined ? undefined : registerWh(needsKwh, 'kWh', 'needsKwh'),
   };
+}
+
+/** Reads the report of any device; `capacityWh` is that of the battery. Throws FILE_FORMAT. */
+export function parseReport(
+  name: DeviceName,
+  text: string,
+  capacityWh: bigint,
+): Omit<Report, 'atMs'> {
+  switch (name) {
+    case 'battery':
+      return batteryReport(text, capacityWh);
+    case 'car':
+      return carReport(text);
+    case 'heatPump': {
+      const { usedKwh, needsKwh } = parsed(name, text, FORMS.heatPump);
+      const needsWh = needsKwh === undefined ? undefined : registerWh(needsKwh, 'kWh', 'needsKwh');
+      return { takenWh: registerWh(usedKwh, 'kWh', 'usedKwh'), givenWh: 0n, needsWh };
+    }
+    case 'appliance': {
+      const { loaded, usedKwh } = parsed(name, text, FORMS.appliance);
+      return { takenWh: registerWh(usedKwh, 'kWh', 'usedKwh'), givenWh: 0n, isPlugged: loaded };
+    }
+    case 'generator': {
+      const { generatedKwh } = parsed(name, text, FORMS.generator);
+      return { takenWh: 0n, givenWh: registerWh(generatedKwh, 'kWh', 'generatedKwh') };
+    }
+  }
 }

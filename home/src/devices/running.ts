@@ -1,9 +1,9 @@
-// Battery and car of the running home: reports come in and go to the steward, its targets go out
+// The devices of the running home: reports come in and go to the steward, its targets go out
 // again and again, and the owner is told what goes wrong. Loaded only where home.json has devices.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DEVICE_SILENT_MS } from '../../../core/src/limits.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
-import type { DeviceName } from '../agent/devices/heard.js';
+import { type DeviceName, labelDevice, LOAD_NAMES } from '../agent/devices/names.js';
 import { type MinuteAt, utcMinuteAt } from '../agent/devices/stay.js';
 import { type Device, Steward } from '../agent/devices/steward.js';
 import type { HomeChain } from '../agent/homeChain.js';
@@ -12,7 +12,7 @@ import { oneLine } from '../alerts/message.js';
 import { type HomeEvents, timeText } from '../events.js';
 import type { MeterShows } from '../meters/meter.js';
 import { equipmentOf } from './equipment.js';
-import { batteryReport, carReport } from './report.js';
+import { parseReport } from './report.js';
 import { type DeviceSettings, withoutDevice } from './settings.js';
 import {
   type DeviceStatus,
@@ -119,8 +119,7 @@ export class RunningDevices {
     const device = this.steward.devices.find((one) => one.name === name);
     if (device === undefined) throw withoutDevice(name);
     try {
-      const told =
-        name === 'car' ? carReport(text) : batteryReport(text, battery?.capacityWh ?? 0n);
+      const told = parseReport(name, text, battery?.capacityWh ?? 0n);
       this.steward.hear(name, { ...told, atMs: Math.floor(home.clock.now()) });
       if (name === 'battery' && device.heard.last) this.onBattery?.(device.heard.last);
     } catch (error) {
@@ -183,7 +182,11 @@ export class RunningDevices {
     this.#sent.set(name, { what, atMs });
     for (const way of this.#ways) way.send(name, JSON.stringify(target));
     if (this.#reasons.get(name) !== target.reason)
-      events.tell('detail', 'devices', `the ${name} ${describeForLog(this.#showing, name)}`);
+      events.tell(
+        'detail',
+        'devices',
+        `the ${labelDevice(name)} ${describeForLog(this.#showing, name)}`,
+      );
     this.#reasons.set(name, target.reason);
   }
 
@@ -197,13 +200,13 @@ export class RunningDevices {
         return [
           [
             `${name} refused`,
-            refused && `the newest report of the ${name} was ignored: ${refused}`,
+            refused && `the newest report of the ${labelDevice(name)} was ignored: ${refused}`,
           ],
           [`${name} silent`, silent],
           [`${name} astray`, silent === undefined ? whyAstray(device) : undefined],
         ] as const;
       }),
-      ['short', whyShort(this.#showing)],
+      ...LOAD_NAMES.map((name) => [`${name} short`, whyShort(this.#showing, name)] as const),
     ];
     return new Map(all.flatMap(([about, text]) => (text === undefined ? [] : [[about, text]])));
   }
@@ -215,7 +218,7 @@ export class RunningDevices {
     if (heard.standing(nowMs) !== undefined || nowMs - this.#beganMs <= DEVICE_SILENT_MS)
       return undefined;
     const since = timeText(clock.wallAt(heard.last?.atMs ?? this.#beganMs));
-    const what = `the ${name} has sent no report since ${since}, so it gets no power targets`;
+    const what = `the ${labelDevice(name)} has sent no report since ${since}, so it gets no power targets`;
     const quiet = name === 'battery' ? '; the home makes no bids meanwhile' : '';
     return `${what}${quiet}. Check the program that sends its reports`;
   }

@@ -1,9 +1,10 @@
-// `devices` of home.json: a battery and a car that the home plans, and by which ways their targets
+// `devices` of home.json: the devices that the home plans, and by which ways their targets
 // go out. Secrets stand in files of their own.
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
 import { minuteOf } from '../../../core/src/tariffs.js';
+import { DEVICE_NAMES, labelDevice } from '../agent/devices/names.js';
 import { serverForm } from '../alerts/settings.js';
 
 const MOST_KWH = 10_000;
@@ -14,6 +15,8 @@ const timeOfDay = z
   .string()
   .refine((text) => (minuteOf(text) ?? 1440) < 1440, 'expected a time of day, such as "06:30"');
 
+const price = z.string({ error: 'expected a price in quotes, such as "0.04"' }).max(40);
+
 const battery = z.strictObject({
   /** What it gives from full to empty. */
   capacityKwh: kWh,
@@ -21,10 +24,7 @@ const battery = z.strictObject({
   /** Of charging and giving together. */
   lossPercent: z.int().min(0).max(50).default(10),
   /** What each kWh that it gives costs of its life, in the currency. */
-  wearPerKwh: z
-    .string({ error: 'expected a price in quotes, such as "0.04"' })
-    .max(40)
-    .default('0'),
+  wearPerKwh: price.default('0'),
   reservePercent: z.int().min(0).max(99).default(10),
 });
 
@@ -35,11 +35,20 @@ const car = z.strictObject({
   mostKw: kW,
 });
 
+/** A heat pump or an appliance: each day it needs so much, at any time between these two. */
+const load = z.strictObject({ from: timeOfDay, readyBy: timeOfDay, needsKwh: kWh, mostKw: kW });
+
+const generator = z.strictObject({
+  mostKw: kW,
+  /** Fuel and wear for each kWh that it gives, in the currency. */
+  costPerKwh: price,
+});
+
 const mqtt = z.strictObject({
   server: serverForm('mqtt', 'mqtts'),
   user: z.string().min(1).max(200).optional(),
   passwordFile: file.optional(),
-  /** Below it stand battery/target, battery/report, car/target and car/report. */
+  /** Below it stand DEVICE/target and DEVICE/report, such as battery/target. */
   topic: z
     .string()
     .regex(/^[^+#\s\0]{1,200}$/, 'expected a topic, without + and #')
@@ -50,11 +59,17 @@ export const devicesForm = z
   .strictObject({
     battery: battery.optional(),
     car: car.optional(),
+    heatPump: load.optional(),
+    appliance: load.optional(),
+    generator: generator.optional(),
     mqtt: mqtt.optional(),
     /** File whose first line is the address that targets are posted to. */
     webhookFile: file.optional(),
   })
-  .refine((one) => (one.battery ?? one.car) !== undefined, 'expected "battery", "car" or both');
+  .refine(
+    (one) => DEVICE_NAMES.some((name) => one[name] !== undefined),
+    `expected at least one of ${DEVICE_NAMES.map((name) => `"${name}"`).join(', ')}`,
+  );
 
 export type DeviceSettings = z.output<typeof devicesForm>;
 
@@ -62,5 +77,5 @@ export type DeviceSettings = z.output<typeof devicesForm>;
 export const withoutDevice = (name: string): ProtocolError =>
   new ProtocolError(
     'NOT_FOUND',
-    `this home has no ${name}: describe it under "devices" in home.json, and start the home again`,
+    `this home has no ${labelDevice(name)}: describe it under "devices" in home.json, and start the home again`,
   );

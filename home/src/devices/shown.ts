@@ -1,12 +1,13 @@
-// Battery, car and their plan for people and programs: decimals as people write them, times of the
+// The devices and their plan for people and programs: decimals as people write them, times of the
 // wall clock, reasons in words.
-import { magnitude } from '../../../core/src/amount.js';
+import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
-import type { DeviceName } from '../agent/devices/heard.js';
-import { meterWhOf, type Step } from '../agent/devices/plan.js';
+import type { Report } from '../agent/devices/heard.js';
+import { type DeviceName, labelDevice, type LoadName } from '../agent/devices/names.js';
+import { findStay, meterWhOf, type Step } from '../agent/devices/plan.js';
 import type { MinuteAt } from '../agent/devices/stay.js';
 import type { Device, Equipment, Steward } from '../agent/devices/steward.js';
-import { batteryWords, CAR_WORDS } from '../agent/devices/words.js';
+import { batteryWords, CAR_WORDS, GENERATOR_WORDS, LOAD_WORDS } from '../agent/devices/words.js';
 import type { HomeChain } from '../agent/homeChain.js';
 import { timeText } from '../events.js';
 
@@ -30,6 +31,9 @@ export interface PlannedPeriod {
   /** `percent`: how full it is at the start. */
   readonly battery: (Doing & { readonly percent: number }) | null;
   readonly car: Doing | null;
+  readonly heatPump: Doing | null;
+  readonly appliance: Doing | null;
+  readonly generator: Doing | null;
 }
 
 interface Doing {
@@ -65,8 +69,14 @@ const formatUtc = ({ home: { clock } }: Showing, chainMs: number): string =>
 const percentOf = ({ battery }: Showing, storedWh: bigint): number =>
   Math.round((100 * Number(storedWh)) / Number(battery?.capacityWh));
 
+const describeStep = <Reason extends string>(
+  step: { readonly wh: bigint; readonly why: Reason } | undefined,
+  words: Readonly<Record<Reason, string>>,
+): Doing | null =>
+  step === undefined ? null : { energy: kWh(step.wh), reason: step.why, why: words[step.why] };
+
 export function periodOf(showing: Showing, step: Step): PlannedPeriod {
-  const { slot, battery, car } = step;
+  const { slot, battery } = step;
   const { clock, chain } = showing.home;
   return {
     start: timeText(clock.wallAt(slot.startMs)),
@@ -82,8 +92,10 @@ export function periodOf(showing: Showing, step: Step): PlannedPeriod {
             ...{ energy: kWh(battery.wh), percent: percentOf(showing, battery.storedWh) },
             ...{ reason: battery.why, why: batteryWords(battery, clockOf(showing)) },
           },
-    car:
-      car === undefined ? null : { energy: kWh(car.wh), reason: car.why, why: CAR_WORDS[car.why] },
+    car: describeStep(step.car, CAR_WORDS),
+    heatPump: describeStep(step.heatPump, LOAD_WORDS),
+    appliance: describeStep(step.appliance, LOAD_WORDS),
+    generator: describeStep(step.generator, GENERATOR_WORDS),
   };
 }
 
@@ -100,17 +112,34 @@ export function describeForLog(showing: Showing, name: DeviceName): string | und
   return batteryWords(battery, (chainMs: number): string => formatUtc(showing, chainMs));
 }
 
+function describeState(showing: Showing, name: DeviceName, told: Report): string {
+  const needs = `needs ${kWh(told.needsWh ?? 0n)} kWh`;
+  switch (name) {
+    case 'battery':
+      return `${percentOf(showing, told.storedWh ?? 0n)} % full`;
+    case 'car':
+      return told.isPlugged ? `plugged in, ${needs}` : 'unplugged';
+    case 'heatPump':
+      return told.isPlugged ? needs : 'outside its hours';
+    case 'appliance':
+      return told.isPlugged ? `loaded, ${needs}` : 'not loaded';
+    case 'generator':
+      return 'available';
+  }
+}
+
 export function statusOf(showing: Showing, { name, heard, targets }: Device): DeviceStatus {
   const { clock } = showing.home;
   const { last } = heard;
   const told = heard.standing(clock.now());
-  const plug = told?.isPlugged ? `plugged in, needs ${kWh(told.needsWh ?? 0n)} kWh` : 'unplugged';
-  const state = told?.storedWh === undefined ? plug : `${percentOf(showing, told.storedWh)} % full`;
   const doing = told?.isPlugged === false ? undefined : doingOf(showing, name);
   const silence = last === undefined ? 'no report received yet' : 'silent';
   return {
     device: name,
-    text: told === undefined ? silence : [state, ...(doing ? [doing.why] : [])].join('; '),
+    text:
+      told === undefined
+        ? silence
+        : [describeState(showing, name, told), ...(doing ? [doing.why] : [])].join('; '),
     heardAt: last === undefined ? null : timeText(clock.wallAt(last.atMs)),
     isSilent: told === undefined,
     isFollowing: told !== undefined && targets.astray === undefined,
@@ -124,7 +153,7 @@ const deedOf = (wh: bigint, [take, give]: readonly [string, string]): string =>
 export function whyAstray({ name, targets: { astray } }: Device): string | undefined {
   if (astray === undefined) return undefined;
   return (
-    `the ${name} does not follow its power targets: in the last period it was asked to ` +
+    `the ${labelDevice(name)} does not follow its power targets: in the last period it was asked to ` +
     `${deedOf(astray.askedWh, ['take', 'give'])} but ` +
     `${deedOf(astray.movedWh, ['took', 'gave'])}. Check the program that controls it, because ` +
     'trades that rely on it may fail'
@@ -132,11 +161,16 @@ export function whyAstray({ name, targets: { astray } }: Device): string | undef
 }
 
 /** undefined: it will be ready. */
-export function whyShort(showing: Showing): string | undefined {
-  const { shortWh = 0n, stay } = showing.steward.plan ?? {};
-  if (shortWh === 0n || stay === undefined) return undefined;
+export function whyShort(showing: Showing, name: LoadName): string | undefined {
+  const { plan } = showing.steward;
+  const stay = plan && findStay(plan, name);
+  if (plan === undefined || stay === undefined) return undefined;
+  const shortWh = stay.needsWh - sumOf(plan.steps.map((step) => step[name]?.wh ?? 0n));
+  if (shortWh === 0n) return undefined;
+  const limit = name === 'car' ? 'its charger' : 'its power';
   return (
-    `the car will be ${kWh(shortWh)} kWh short at ${formatUtc(showing, stay.toMs)}: its charger ` +
-    "or the home's grid connection cannot deliver enough by then"
+    `the ${labelDevice(name)} will be ${kWh(shortWh)} kWh short at ` +
+    `${formatUtc(showing, stay.toMs)}: ${limit} or the home's grid connection cannot deliver ` +
+    'enough by then'
   );
 }

@@ -3,7 +3,7 @@
 // newer one follows soon.
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { DeviceName } from '../agent/devices/heard.js';
+import type { DeviceName } from '../agent/devices/names.js';
 import { reasonOf } from '../alerts/alerts.js';
 import { secretAt } from '../alerts/settings.js';
 import { postTo, webAddress } from '../alerts/webhook.js';

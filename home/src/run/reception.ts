@@ -1,6 +1,7 @@
 // What is asked at the door of the running home, by its path: / JSON-RPC, /meter what a meter
-// shows, /meter/roof and /meter/battery those behind it, /devices/battery and /devices/car what
+// shows, /meter/roof and /meter/battery those behind it, /devices/battery and the like what
 // these report, /status, /plan and /trust for the commands.
+import { DEVICE_NAMES } from '../agent/devices/names.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { RunningDevices } from '../devices/running.js';
 import { withoutDevice } from '../devices/settings.js';
@@ -67,6 +68,9 @@ export class Reception {
 }
 
 async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
+  const device = DEVICE_NAMES.find((name) => asked.path === `/devices/${name}`);
+  if (device !== undefined)
+    return json({ target: devicesOf(home, device).hear(device, asked.text) });
   switch (asked.path) {
     case '/':
       return { status: 200, text: await home.rpc(asked.text, asked.isPhone === true) };
@@ -76,10 +80,6 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
       return postMeter(home, asked, 'roof');
     case '/meter/battery':
       return postMeter(home, asked, 'battery');
-    case '/devices/battery':
-      return json({ target: devicesOf(home, 'battery').hear('battery', asked.text) });
-    case '/devices/car':
-      return json({ target: devicesOf(home, 'car').hear('car', asked.text) });
     case '/plan':
       return json(devicesOf(home, 'battery or car').plan);
     case '/status':

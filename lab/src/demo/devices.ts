@@ -1,40 +1,49 @@
-// Batteries and cars of a demo. The steward of `busbar home` plans them; here stands the made-up
+// The devices of a demo. The steward of `busbar home` plans them; here stands the made-up
 // hardware that follows its targets, a period at a time, and the meter in front of it.
 import { largest, least } from '../../../core/src/amount.js';
 import { storedOf } from '../../../home/src/agent/devices/battery.js';
+import { LOAD_NAMES, type LoadName } from '../../../home/src/agent/devices/names.js';
 import {
   type BatteryReason,
   type CarReason,
   following,
+  type GeneratorReason,
 } from '../../../home/src/agent/devices/plan.js';
 import { energyOf } from '../../../home/src/agent/devices/slot.js';
-import { type Car, utcMinuteAt } from '../../../home/src/agent/devices/stay.js';
+import { isWithinHours, utcMinuteAt } from '../../../home/src/agent/devices/stay.js';
 import { type Equipment, Steward } from '../../../home/src/agent/devices/steward.js';
 import { holdIn } from '../../../home/src/agent/devices/targets.js';
 import type { Keep } from '../../../home/src/agent/keep.js';
 import type { HomeProfile, Metered, Profiles } from './profiles.js';
 
+/** What each load took; and what it still needs. */
+type LoadEnergies = Readonly<Record<`${LoadName}Wh` | `${LoadName}NeedsWh`, bigint>>;
+type LoadReasons = { readonly [Name in LoadName as `${Name}Why`]?: CarReason | undefined };
+
 /** A period as it went, with what the meter counted in it. */
-export interface DevicePeriod extends Metered {
+export interface DevicePeriod extends Metered, LoadEnergies, LoadReasons {
   /** What they took; below 0 the battery gave. */
   readonly batteryWh: bigint;
-  readonly carWh: bigint;
+  /** 0 or below. */
+  readonly generatorWh: bigint;
   /** At its end. */
   readonly storedWh: bigint;
-  readonly carNeedsWh: bigint;
   /** undefined: it had no target, and did as it does by itself. */
   readonly batteryWhy?: BatteryReason | undefined;
-  readonly carWhy?: CarReason | undefined;
+  readonly generatorWhy?: GeneratorReason | undefined;
 }
 
+/** What the car, the heat pump and the appliance took together. */
+export const sumLoadsWh = (period: LoadEnergies): bigint =>
+  period.carWh + period.heatPumpWh + period.applianceWh;
+
 /** All counters after so many periods. */
-interface Counters extends Metered {
+interface Counters extends Metered, LoadEnergies {
   readonly ended: number;
   readonly takenWh: bigint;
   readonly givenWh: bigint;
-  readonly carWh: bigint;
+  readonly generatedWh: bigint;
   readonly storedWh: bigint;
-  readonly carNeedsWh: bigint;
 }
 
 export interface DemoDevicesOptions {
@@ -48,15 +57,18 @@ export interface DemoDevicesOptions {
 const NAME = 'demo/';
 const written = (period: DevicePeriod): string =>
   JSON.stringify(period, (_, value) => (typeof value === 'bigint' ? Number(value) : value));
-const read = (text: string): DevicePeriod =>
-  JSON.parse(text, (_, value) => (typeof value === 'number' ? BigInt(value) : value));
-
-function isPlugged({ fromMinute, toMinute }: Car, atMs: number): boolean {
-  const minute = utcMinuteAt(atMs);
-  return fromMinute < toMinute
-    ? minute >= fromMinute && minute < toMinute
-    : minute >= fromMinute || minute < toMinute;
-}
+/** A folder of an earlier release has no figures for the newer devices. */
+const IDLE = {
+  heatPumpWh: 0n,
+  heatPumpNeedsWh: 0n,
+  applianceWh: 0n,
+  applianceNeedsWh: 0n,
+  generatorWh: 0n,
+};
+const read = (text: string): DevicePeriod => ({
+  ...IDLE,
+  ...JSON.parse(text, (_, value) => (typeof value === 'number' ? BigInt(value) : value)),
+});
 
 export class DemoDevices {
   readonly steward: Steward;
@@ -77,7 +89,9 @@ export class DemoDevices {
     this.#counters = [
       {
         ...{ ended: 0, importWh: 0n, exportWh: 0n, takenWh: 0n, givenWh: 0n, carWh: 0n },
-        ...{ storedWh: storedWh ?? 0n, carNeedsWh: carNeedsWh ?? 0n },
+        ...{ storedWh: storedWh ?? 0n, carNeedsWh: carNeedsWh ?? 0n, generatedWh: 0n },
+        ...{ heatPumpWh: 0n, heatPumpNeedsWh: equipment.heatPump?.needsWh ?? 0n },
+        ...{ applianceWh: 0n, applianceNeedsWh: equipment.appliance?.needsWh ?? 0n },
       },
     ];
     // A demo that was killed goes on with the registers that the chain has of it.
@@ -92,13 +106,17 @@ export class DemoDevices {
 
   /** The devices tell how they stand after so many periods; below 0: before the run. */
   report(ended: number): void {
-    const { car } = this.equipment;
-    const { takenWh, givenWh, storedWh, carWh } = this.countersAt(Math.max(0, ended));
+    const counters = this.countersAt(Math.max(0, ended));
+    const { takenWh, givenWh, storedWh, generatedWh } = counters;
     const atMs = this.#startOf(ended);
     this.steward.hear('battery', { atMs, takenWh, givenWh, storedWh });
-    // Before the run it would not charge, whatever the plan says.
-    const isThere = car !== undefined && ended >= 0 && isPlugged(car, atMs);
-    this.steward.hear('car', { atMs, takenWh: carWh, givenWh: 0n, isPlugged: isThere });
+    this.steward.hear('generator', { atMs, takenWh: 0n, givenWh: generatedWh });
+    for (const name of LOAD_NAMES) {
+      const load = this.equipment[name];
+      // Before the run it would not take anything, whatever the plan says.
+      const isPlugged = load !== undefined && ended >= 0 && isWithinHours(load, utcMinuteAt(atMs));
+      this.steward.hear(name, { atMs, takenWh: counters[`${name}Wh`], givenWh: 0n, isPlugged });
+    }
   }
 
   /** The period that begins after so many follows the targets that stand now. */
@@ -117,29 +135,43 @@ export class DemoDevices {
     const [drawn = 0n, fedIn = 0n] = [profile.importWh, profile.exportWh].map(
       (all) => all[index % profiles.periods],
     );
-    const car = this.#charge(before, hasTargets);
-    const battery = this.#store(before, drawn - fedIn + car.carWh, hasTargets);
+    const loads: LoadEnergies & LoadReasons = Object.assign(
+      {},
+      ...LOAD_NAMES.map((name) => this.#runLoad(name, before, hasTargets)),
+    );
+    const generator = this.#generate(before, hasTargets);
+    const fixedWh = sumLoadsWh(loads) + generator.generatorWh;
+    const battery = this.#store(before, drawn - fedIn + fixedWh, hasTargets);
     // What they take is first what would have been fed in, and the other way round.
-    const wh = car.carWh + battery.batteryWh;
+    const wh = fixedWh + battery.batteryWh;
     const [importWh, exportWh] =
       wh >= 0n
         ? [drawn + largest(0n, wh - fedIn), largest(0n, fedIn - wh)]
         : [largest(0n, drawn + wh), fedIn + largest(0n, -wh - drawn)];
-    const period = { importWh, exportWh, ...car, ...battery };
+    const period = { importWh, exportWh, ...loads, ...generator, ...battery };
     keep.put(`${NAME}${index}`, written(period));
     this.#add(period);
   }
 
-  /** Without a target it charges at once. */
-  #charge({ ended, carNeedsWh }: Counters, hasTargets: boolean) {
-    const { car } = this.equipment;
-    const startMs = this.#startOf(ended);
-    if (car === undefined || !isPlugged(car, startMs))
-      return { carWh: 0n, carNeedsWh: car?.needsWh ?? 0n };
-    const target = hasTargets ? this.steward.target('car', startMs) : undefined;
-    const carWh = least(carNeedsWh, energyOf(target?.powerW ?? car.mostW, this.#options.periodMs));
-    const carWhy = target && this.steward.plan?.steps[0]?.car?.why;
-    return { carWh, carNeedsWh: carNeedsWh - carWh, carWhy };
+  /** Without a target a load runs at once. Its need begins anew when its hours end. */
+  #runLoad(name: LoadName, before: Counters, hasTargets: boolean): Partial<DevicePeriod> {
+    const load = this.equipment[name];
+    const startMs = this.#startOf(before.ended);
+    if (load === undefined || !isWithinHours(load, utcMinuteAt(startMs)))
+      return { [`${name}Wh`]: 0n, [`${name}NeedsWh`]: load?.needsWh ?? 0n };
+    const isRenewed = utcMinuteAt(startMs) === load.toMinute;
+    const needsWh = isRenewed ? load.needsWh : before[`${name}NeedsWh`];
+    const target = hasTargets ? this.steward.target(name, startMs) : undefined;
+    const wh = least(needsWh, energyOf(target?.powerW ?? load.mostW, this.#options.periodMs));
+    const why = target && this.steward.plan?.steps[0]?.[name]?.why;
+    return { [`${name}Wh`]: wh, [`${name}NeedsWh`]: needsWh - wh, [`${name}Why`]: why };
+  }
+
+  /** Without a target it is off. */
+  #generate({ ended }: Counters, hasTargets: boolean) {
+    const target = hasTargets ? this.steward.target('generator', this.#startOf(ended)) : undefined;
+    const generatorWhy = target && this.steward.plan?.steps[0]?.generator?.why;
+    return { generatorWh: energyOf(target?.powerW ?? 0n, this.#options.periodMs), generatorWhy };
   }
 
   /** Without a target it holds the meter at 0. */
@@ -157,15 +189,18 @@ export class DemoDevices {
 
   #add(period: DevicePeriod): void {
     const before = this.#counters.at(-1) as Counters;
-    const { batteryWh, storedWh, carNeedsWh } = period;
+    const { batteryWh, storedWh, carNeedsWh, heatPumpNeedsWh, applianceNeedsWh } = period;
     this.periods.push(period);
     this.#counters.push({
-      ...{ ended: before.ended + 1, storedWh, carNeedsWh },
+      ...{ ended: before.ended + 1, storedWh, carNeedsWh, heatPumpNeedsWh, applianceNeedsWh },
       importWh: before.importWh + period.importWh,
       exportWh: before.exportWh + period.exportWh,
       takenWh: before.takenWh + largest(0n, batteryWh),
       givenWh: before.givenWh + largest(0n, -batteryWh),
       carWh: before.carWh + period.carWh,
+      heatPumpWh: before.heatPumpWh + period.heatPumpWh,
+      applianceWh: before.applianceWh + period.applianceWh,
+      generatedWh: before.generatedWh - period.generatorWh,
     });
   }
 }

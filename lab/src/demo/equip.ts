@@ -1,4 +1,4 @@
-// Which homes of a demo have a battery or a car, and what kind.
+// Which homes of a demo have which devices, and what kind.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Described } from '../../../home/src/devices/equipment.js';
 import type { Profiles } from './profiles.js';
@@ -14,29 +14,69 @@ const CARS: readonly Described['car'][] = [
   { pluggedFrom: '18:00', readyBy: '06:00', needsKwh: 10, mostKw: 3 },
 ];
 
+/** A day's hot water, heated into a tank. */
+const HEAT_PUMP: Described['heatPump'] = {
+  from: '06:00',
+  readyBy: '22:00',
+  needsKwh: 6,
+  mostKw: 2,
+};
+/** A dishwasher that is loaded after breakfast. */
+const APPLIANCE: Described['appliance'] = {
+  from: '08:00',
+  readyBy: '18:00',
+  needsKwh: 1.5,
+  mostKw: 1,
+};
+const GENERATOR: Described['generator'] = { mostKw: 3, costPerKwh: '0.18' };
+
 export interface Counts {
   readonly batteries: number;
   readonly cars: number;
+  readonly heatPumps?: number | undefined;
+  readonly appliances?: number | undefined;
+  readonly generators?: number | undefined;
 }
 
-/** Homes with roofs come first: the first of them get batteries, the last cars. Throws USAGE. */
+const OPTIONS: Readonly<Record<keyof Counts, string>> = {
+  batteries: '--batteries',
+  cars: '--cars',
+  heatPumps: '--heat-pumps',
+  appliances: '--appliances',
+  generators: '--generators',
+};
+
+/**
+ * Batteries go to the first homes with roofs, cars and appliances to the last. Heat pumps go to the
+ * first homes without a roof, generators to the last. Throws USAGE.
+ */
 export function equip(profiles: Profiles, counts: Counts): Profiles {
   const { homes } = profiles;
-  for (const option of ['batteries', 'cars'] as const)
-    if (counts[option] > homes.length)
+  for (const [key, option] of Object.entries(OPTIONS))
+    if ((counts[key as keyof Counts] ?? 0) > homes.length)
       throw new ProtocolError(
         'USAGE',
-        `--${option}: at most one for each of the ${homes.length} homes`,
+        `${option}: at most one for each of the ${homes.length} homes`,
       );
   const [roofs, others] = [homes.filter((one) => one.hasPv), homes.filter((one) => !one.hasPv)];
   const stores = [...roofs, ...others].slice(0, counts.batteries);
   const drives = [...roofs.toReversed(), ...others].slice(0, counts.cars);
+  const washes = [...roofs.toReversed(), ...others].slice(0, counts.appliances ?? 0);
+  const heats = [...others, ...roofs].slice(0, counts.heatPumps ?? 0);
+  const generates = [...others.toReversed(), ...roofs].slice(0, counts.generators ?? 0);
   return {
     ...profiles,
     homes: homes.map((home) => {
       const battery = stores.includes(home) ? BATTERY : undefined;
       const car = drives.includes(home) ? CARS[drives.indexOf(home) % CARS.length] : undefined;
-      return (battery ?? car) ? { ...home, devices: { battery, car } } : home;
+      const devices: Described = {
+        battery,
+        car,
+        heatPump: heats.includes(home) ? HEAT_PUMP : undefined,
+        appliance: washes.includes(home) ? APPLIANCE : undefined,
+        generator: generates.includes(home) ? GENERATOR : undefined,
+      };
+      return Object.values(devices).some((one) => one !== undefined) ? { ...home, devices } : home;
     }),
   };
 }

@@ -20,7 +20,7 @@ import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { equipmentOf } from '../../../home/src/devices/equipment.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import { DemoDevices } from './devices.js';
+import { DemoDevices, sumLoadsWh } from './devices.js';
 import { boasting, foresight, type Taste } from './foresight.js';
 import {
   type HomeProfile,
@@ -95,7 +95,7 @@ export class Homes {
     return this.#homes;
   }
 
-  /** The profiles as the meters counted them: with batteries, and with cars in the load. */
+  /** The profiles as the meters counted them: with all devices, and with the loads in the load. */
   get metered(): Profiles {
     const { profiles } = this.#options;
     const homes = this.#homes.map(({ profile, devices, givenUpWh }): HomeProfile => {
@@ -104,7 +104,7 @@ export class Homes {
       const periods = devices.periods.slice(0, profiles.periods);
       return {
         ...profile,
-        loadWh: periods.map(({ carWh }, i) => carWh + (profile.loadWh[i] ?? 0n)),
+        loadWh: periods.map((period, i) => sumLoadsWh(period) + (profile.loadWh[i] ?? 0n)),
         importWh: periods.map(({ importWh }) => importWh),
         exportWh: periods.map(({ exportWh }) => exportWh),
       };

@@ -66,20 +66,23 @@ const STRAIN = 1n << 80n;
 
 /**
  * Costs are prices times the percent that are kept, which makes losses whole numbers. Their last
- * digits tell equal prices apart: it charges and gives as early as it can, since what is near is
- * surer, and does nothing where it would gain nothing.
+ * digits tell equal prices apart: it charges from the peak of the exports first, which leaves the
+ * scarce surplus of the morning to neighbours; otherwise it charges and gives as early as it can,
+ * since what is near is surer, and does nothing where it would gain nothing.
  */
 class Costs {
   readonly #battery: Battery;
+  readonly #slots: number;
   readonly #digits: bigint;
 
   constructor(battery: Battery, slots: number) {
     this.#battery = battery;
-    this.#digits = BigInt(2 * slots + 2);
+    this.#slots = slots;
+    this.#digits = BigInt(3 * slots + 2);
   }
 
-  ofCharging(price: bigint, slot: number): bigint {
-    return price * PERCENT * this.#digits + BigInt(slot + 1);
+  ofCharging(price: bigint, slot: number, isPeak: boolean): bigint {
+    return price * PERCENT * this.#digits + BigInt(slot + 1 + (isPeak ? 0 : this.#slots));
   }
 
   ofNotGiving(price: bigint, slot: number): bigint {
@@ -143,9 +146,9 @@ function offersIn(
   return [
     ...stretchesOf(slot, houseWh - mostWh, houseWh),
     ...stretchesOf(slot, houseWh, houseWh + mostWh),
-  ].map(({ fromWh, toWh, price, strain }) => {
+  ].map(({ fromWh, toWh, price, strain, isPeak }) => {
     const cost =
-      fromWh < houseWh ? costs.ofNotGiving(price, index) : costs.ofCharging(price, index);
+      fromWh < houseWh ? costs.ofNotGiving(price, index) : costs.ofCharging(price, index, isPeak);
     return {
       slot: index,
       cost: cost + BigInt(strain) * STRAIN,

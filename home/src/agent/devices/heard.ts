@@ -5,9 +5,8 @@ import { DEVICE_SILENT_MS } from '../../../../core/src/limits.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import type { Keep } from '../keep.js';
 import { type Counted, MeterPast, netOf } from '../past.js';
+import type { DeviceName } from './names.js';
 import { energyOf } from './slot.js';
-
-export type DeviceName = 'battery' | 'car';
 
 export interface Report {
   /** Chain ms. */
@@ -17,7 +16,7 @@ export interface Report {
   readonly givenWh: bigint;
   /** Of a battery. */
   readonly storedWh?: bigint | undefined;
-  /** Of a car. */
+  /** A car is plugged in, an appliance is loaded, a heat pump is within its hours. */
   readonly isPlugged?: boolean | undefined;
   /** What a car still needs, where it knows. */
   readonly needsWh?: bigint | undefined;
@@ -35,6 +34,8 @@ export interface HeardOptions {
   readonly mostW: bigint;
   /** Of a car that is plugged in and does not say. */
   readonly needsWh?: bigint;
+  /** When the need of a load that is never unplugged next begins anew, chain ms. */
+  readonly findRenewalMs?: ((afterMs: number) => number) | undefined;
 }
 
 /** A counter that rises faster than so many times the device's power has jumped. */
@@ -118,10 +119,13 @@ export class Heard {
     };
     const takenWh = risen('takenWh');
     const hasStayed = before?.isPlugged === true && report.atMs - before.atMs <= TRIP_MS;
+    const renewalMs = before && this.#options.findRenewalMs?.(before.atMs);
+    const isRenewed = renewalMs !== undefined && renewalMs <= report.atMs;
     const neededWh = hasStayed ? before.needsWh : usualWh;
+    const leftWh = isRenewed ? usualWh : neededWh && largest(0n, neededWh - takenWh);
     return {
       ...report,
-      needsWh: report.needsWh ?? (neededWh && largest(0n, neededWh - takenWh)),
+      needsWh: report.needsWh ?? leftWh,
       importWh: (before?.importWh ?? 0n) + takenWh,
       exportWh: (before?.exportWh ?? 0n) + risen('givenWh'),
     };

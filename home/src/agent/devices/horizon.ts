@@ -40,6 +40,8 @@ export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
   readonly gainAt: (startMs: number) => Gain;
+  /** The cost of a generator, which must not export for a price that the plan only hopes for. */
+  readonly sellsUpTo?: bigint | undefined;
 }
 
 export class Horizon {
@@ -47,7 +49,7 @@ export class Horizon {
   readonly #needs = new Map<number, bigint>();
   #newestMs: number | undefined;
 
-  slots(sight: Sight, { fromMs, toMs, gainAt }: Span): readonly Slot[] {
+  slots(sight: Sight, { fromMs, toMs, gainAt, sellsUpTo }: Span): readonly Slot[] {
     const { home, market } = sight;
     const periodMs = Number(market.periodMs);
     const firstMs = fromMs - (fromMs % periodMs);
@@ -65,8 +67,9 @@ export class Horizon {
       // Once bids are made, whatever else flows does so to or from the grid.
       const isClosed = habitOf(market) !== undefined && (i === 0 || promised.has(startMs));
       const gain = isClosed || paused ? NO_GAIN : gainAt(startMs);
+      const prices = pricesAt(sight, startMs, { gain, sellsUpTo });
       return {
-        ...{ startMs: Math.max(startMs, fromMs), lengthMs, ...pricesAt(sight, startMs, gain) },
+        ...{ startMs: Math.max(startMs, fromMs), lengthMs, ...prices },
         houseWh: partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n,
         promised: { leastWh: partOf(leastWh), mostWh: partOf(mostWh) },
         connection: {
@@ -92,9 +95,14 @@ export class Horizon {
 
 const NO_GAIN: Gain = { sell: 0n, buy: 0n };
 
-function pricesAt({ home, market }: Sight, startMs: number, gain: Gain) {
+interface Hope extends Pick<Span, 'sellsUpTo'> {
+  readonly gain: Gain;
+}
+
+function pricesAt({ home, market }: Sight, startMs: number, { gain, sellsUpTo }: Hope) {
   const at = BigInt(startMs);
   const { params } = marketAt(home.chain.terms ?? [], market, at) ?? pricedAt(market, at);
   const buy = largest(params.feedIn, params.retail - gain.buy);
-  return { buy, sell: least(buy, params.feedIn + gain.sell) };
+  const hoped = least(buy, params.feedIn + gain.sell);
+  return { buy, sell: largest(params.feedIn, least(hoped, sellsUpTo ?? hoped)) };
 }

@@ -1,10 +1,28 @@
-// The plan of a home's battery and car: what each does in each period, and why. The car is planned
-// first, since it has to be ready; the battery takes it for a part of the house. Whole numbers
-// alone. What a plan starts from: horizon.ts; words for its reasons: words.ts.
-import { sumOf } from '../../../../core/src/amount.js';
+// The plan of a home's devices: what each does in each period, and why. The loads are planned
+// first, since they have to be ready; the battery takes them for a part of the house, and the
+// generator supplies what is then dearer from the street. Whole numbers alone. What a plan starts
+// from: horizon.ts; words for its reasons: words.ts.
+import { least, sumOf } from '../../../../core/src/amount.js';
 import { abilityOf, type Battery, planBattery, storedOf, storingPays } from './battery.js';
-import { isThere, planCar, type Stay } from './car.js';
-import { type Range, type Slot, within } from './slot.js';
+import { isThere, type Stay } from './car.js';
+import { LOAD_PLANNERS } from './loads.js';
+import { DEVICE_NAMES, LOAD_NAMES, type LoadName } from './names.js';
+import { computeGeneratedWh, energyOf, type Range, type Slot, within } from './slot.js';
+
+/** A controllable generator, such as a combined heat and power unit. */
+export interface Generator {
+  readonly mostW: bigint;
+  /** Fuel and wear, in base units per kWh. */
+  readonly cost: bigint;
+}
+
+export type GeneratorReason = 'house' | 'promise' | 'dear' | 'idle';
+
+export interface GeneratorStep {
+  /** 0 or below: it gives. */
+  readonly wh: bigint;
+  readonly why: GeneratorReason;
+}
 
 export type BatteryReason =
   /** It charges. */
@@ -23,6 +41,7 @@ export type BatteryReason =
   | 'sells'
   | 'idle';
 
+/** Of every load: car, heat pump and appliance. */
 export type CarReason = 'surplus' | 'cheap' | 'bought' | 'due' | 'waits' | 'ready' | 'away';
 
 export interface BatteryStep {
@@ -46,13 +65,20 @@ export interface Step {
   readonly slot: Slot;
   readonly battery: BatteryStep | undefined;
   readonly car: CarStep | undefined;
+  readonly appliance: CarStep | undefined;
+  readonly heatPump: CarStep | undefined;
+  readonly generator: GeneratorStep | undefined;
 }
 
 export interface Planning {
   /** One or more, in order of time. */
   readonly slots: readonly Slot[];
   readonly battery?: (Battery & { readonly storedWh: bigint }) | undefined;
+  /** Of the car. */
   readonly stay?: Stay | undefined;
+  readonly appliance?: Stay | undefined;
+  readonly heatPump?: Stay | undefined;
+  readonly generator?: Generator | undefined;
 }
 
 export interface DevicePlan {
@@ -61,22 +87,69 @@ export interface DevicePlan {
   readonly shortWh: bigint;
 }
 
-export function planDevices({ slots, battery, stay }: Planning): DevicePlan {
-  const car = stay && carSteps(stay, slots);
-  const withCar = slots.map((slot, i) => ({
-    ...slot,
-    houseWh: slot.houseWh + (car?.[i]?.wh ?? 0n),
-  }));
-  const stored = battery && batterySteps(battery, withCar);
-  return {
-    steps: slots.map((slot, i) => ({ slot, battery: stored?.[i], car: car?.[i] })),
-    shortWh: (stay?.needsWh ?? 0n) - sumOf(car?.map(({ wh }) => wh) ?? []),
-  };
+export const findStay = (planning: Planning, name: LoadName): Stay | undefined =>
+  name === 'car' ? planning.stay : planning[name];
+
+const addToHouse = (slots: readonly Slot[], taken: readonly bigint[]): readonly Slot[] =>
+  slots.map((slot, i) => ({ ...slot, houseWh: slot.houseWh + (taken[i] as bigint) }));
+
+/** Plans the loads, and returns the slots with them as a part of the house. */
+function planLoads(planning: Planning) {
+  const { generator } = planning;
+  const peakWh = planning.slots.reduce((most, { houseWh }) => least(most, houseWh), 0n) / 2n;
+  let slots: readonly Slot[] = planning.slots.map((slot) => {
+    const mostWh = energyOf(generator?.mostW ?? 0n, slot.lengthMs);
+    return { peakWh, generator: generator && { mostWh, cost: generator.cost }, ...slot };
+  });
+  const loads: Partial<Record<LoadName, readonly CarStep[]>> = {};
+  for (const name of LOAD_NAMES) {
+    const stay = findStay(planning, name);
+    if (stay === undefined) continue;
+    const taken = LOAD_PLANNERS[name](stay, slots);
+    loads[name] = explainLoad(stay, slots, taken);
+    slots = addToHouse(slots, taken);
+  }
+  return { slots, loads };
+}
+
+export function planDevices(planning: Planning): DevicePlan {
+  const { battery, stay, generator } = planning;
+  const { slots, loads } = planLoads(planning);
+  const stored = battery && batterySteps(battery, slots);
+  const steps = planning.slots.map(
+    (slot, i): Step => ({
+      slot,
+      battery: stored?.[i],
+      car: loads.car?.[i],
+      appliance: loads.appliance?.[i],
+      heatPump: loads.heatPump?.[i],
+      generator: generator && planGenerator(slots[i] as Slot, stored?.[i]?.wh ?? 0n),
+    }),
+  );
+  return { steps, shortWh: (stay?.needsWh ?? 0n) - sumOf(loads.car?.map(({ wh }) => wh) ?? []) };
+}
+
+/** What the meter will count in one slot; quicker than a whole plan with its reasons. */
+export function planMeterWh(planning: Planning, index: number): bigint {
+  const { battery } = planning;
+  const { slots } = planLoads(planning);
+  const slot = slots[index] as Slot;
+  const batteryWh = battery && planBattery(battery, battery.storedWh, slots)[index];
+  const drawnWh = slot.houseWh + (batteryWh ?? 0n);
+  return drawnWh - computeGeneratedWh(slot, drawnWh);
 }
 
 /** What the meter will count if all goes as planned. */
-export const meterWhOf = ({ slot, battery, car }: Step): bigint =>
-  slot.houseWh + (battery?.wh ?? 0n) + (car?.wh ?? 0n);
+export const meterWhOf = (step: Step): bigint =>
+  step.slot.houseWh + sumOf(DEVICE_NAMES.map((name) => step[name]?.wh ?? 0n));
+
+function planGenerator(slot: Slot, batteryWh: bigint): GeneratorStep {
+  const drawnWh = slot.houseWh + batteryWh;
+  const wh = -computeGeneratedWh(slot, drawnWh);
+  if (wh === 0n) return { wh, why: 'idle' };
+  if (-wh > computeGeneratedWh({ ...slot, promised: {} }, drawnWh)) return { wh, why: 'promise' };
+  return { wh, why: drawnWh + wh < 0n ? 'dear' : 'house' };
+}
 
 /** What a battery that follows its step takes, where house and car draw `restWh` in that time. */
 export function following(
@@ -87,8 +160,7 @@ export function following(
   return within(within(restWh + wh, hold) - restWh, abilityOf(battery, storedWh, ms));
 }
 
-function carSteps(stay: Stay, slots: readonly Slot[]): readonly CarStep[] {
-  const taken = planCar(stay, slots);
+function explainLoad(stay: Stay, slots: readonly Slot[], taken: readonly bigint[]): CarStep[] {
   const last = taken.findLastIndex((wh) => wh > 0n);
   const there = slots.filter((slot) => isThere(stay, slot));
   const whyOf = (slot: Slot, wh: bigint, i: number): CarReason => {
@@ -120,8 +192,10 @@ function batterySteps(
     const [wh, storedWh] = [taken[i] as bigint, nextWh];
     nextWh += storedOf(battery, wh);
     const isBound = isPromised(slot) && signOf(wh) !== signOf(free[i] as bigint);
+    const generatedWh = computeGeneratedWh(slot, slot.houseWh + wh);
+    const supplied = generatedWh === 0n ? slot : { ...slot, houseWh: slot.houseWh - generatedWh };
     return {
-      ...{ wh, storedWh, hold: holdOf(battery, slot, wh) },
+      ...{ wh, storedWh, hold: holdOf(battery, supplied, wh) },
       why: isBound ? 'promise' : reasonOf(battery, slot, { wh, storedWh }),
       givesMs: slots.find((_, later) => later > i && (taken[later] as bigint) < 0n)?.startMs,
     };

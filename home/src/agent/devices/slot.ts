@@ -13,7 +13,7 @@ export interface Slot {
   /** Chain ms. Of the period that runs, what is left of it. */
   readonly startMs: number;
   readonly lengthMs: number;
-  /** Without battery and car. */
+  /** Without its devices. */
   readonly houseWh: bigint;
   /** What a kWh will probably cost, and bring; base units. It never brings more than it costs. */
   readonly buy: bigint;
@@ -22,6 +22,10 @@ export interface Slot {
   readonly promised: Range;
   /** And what its connection carries before that. */
   readonly connection: Range;
+  /** Exports beyond this level (below 0) are the day's peak, which neighbours need least. */
+  readonly peakWh?: bigint | undefined;
+  /** What the home's generator can supply in this slot, and its cost in base units per kWh. */
+  readonly generator?: { readonly mostWh: bigint; readonly cost: bigint } | undefined;
 }
 
 /** Wh of the meter that all cost the same. */
@@ -31,6 +35,8 @@ export interface Stretch {
   readonly price: bigint;
   /** 0: the price decides. Above: drawing them breaks something; below: not drawing them does. */
   readonly strain: number;
+  /** Drawing them takes from the peak of the exports, which is preferred among equal prices. */
+  readonly isPeak: boolean;
 }
 
 export const BREAKS_PROMISE = 1;
@@ -46,16 +52,55 @@ function strainAt({ promised, connection }: Slot, wh: bigint): number {
 }
 
 /** From the least that the meter may show to the most: each is dearer than the one before. */
-export function stretchesOf(slot: Slot, fromWh: bigint, toWh: bigint): readonly Stretch[] {
-  const { promised, connection, buy, sell } = slot;
-  const corners = [0n, promised.leastWh, promised.mostWh, connection.leastWh, connection.mostWh];
+function listMeterStretches(slot: Slot, fromWh: bigint, toWh: bigint): readonly Stretch[] {
+  const { promised, connection, buy, sell, peakWh } = slot;
+  const limits = [promised.leastWh, promised.mostWh, connection.leastWh, connection.mostWh];
+  const corners = [0n, peakWh, ...limits];
   const inside = corners.filter((wh): wh is bigint => wh !== undefined && wh > fromWh && wh < toWh);
   const ends = [...new Set([fromWh, ...inside, toWh])].sort(ascending);
   return ends.slice(1).map((end, i) => {
     const begin = ends[i] as bigint;
     const price = begin < 0n ? sell : buy;
-    return { fromWh: begin, toWh: end, price, strain: strainAt(slot, begin) };
+    const isPeak = peakWh !== undefined && begin < peakWh;
+    return { fromWh: begin, toWh: end, price, strain: strainAt(slot, begin), isPeak };
   });
+}
+
+/** More than any connection carries in a period. */
+const ENDLESS_WH = 1n << 50n;
+
+/** The metered energy above which the generator is cheaper than the street, or has to run. */
+function findGeneratorStart(slot: Slot, cost: bigint): bigint {
+  const dearer = listMeterStretches(slot, -ENDLESS_WH, ENDLESS_WH).find(
+    ({ strain, price }) => strain > 0 || (strain === 0 && price > cost),
+  );
+  return dearer?.fromWh ?? ENDLESS_WH;
+}
+
+/** What the generator supplies where the house and the other devices draw `drawnWh`. */
+export function computeGeneratedWh(slot: Slot, drawnWh: bigint): bigint {
+  if (slot.generator === undefined) return 0n;
+  const { mostWh, cost } = slot.generator;
+  return within(drawnWh - findGeneratorStart(slot, cost), { leastWh: 0n, mostWh });
+}
+
+/**
+ * What drawing from `fromWh` up to `toWh` costs. A generator inserts its output at its own cost, so
+ * the other devices are planned against street and generator together (decision 0042).
+ */
+export function stretchesOf(slot: Slot, fromWh: bigint, toWh: bigint): readonly Stretch[] {
+  if (slot.generator === undefined) return listMeterStretches(slot, fromWh, toWh);
+  const { mostWh, cost } = slot.generator;
+  const startWh = findGeneratorStart(slot, cost);
+  const clip = (wh: bigint): bigint => within(wh, { leastWh: fromWh, mostWh: toWh });
+  const [onWh, fullWh] = [clip(startWh), clip(startWh + mostWh)];
+  const own: Stretch = { fromWh: onWh, toWh: fullWh, price: cost, strain: 0, isPeak: false };
+  const beyond = listMeterStretches(slot, fullWh - mostWh, toWh - mostWh).map((one) => ({
+    ...one,
+    fromWh: one.fromWh + mostWh,
+    toWh: one.toWh + mostWh,
+  }));
+  return [...listMeterStretches(slot, fromWh, onWh), ...(onWh < fullWh ? [own] : []), ...beyond];
 }
 
 export const ascending = (a: bigint, b: bigint): number => (a === b ? 0 : a < b ? -1 : 1);

@@ -3,6 +3,7 @@ import { DAY_MS, MINUTE_MS } from '../../../../core/src/time.js';
 import type { Stay } from './car.js';
 import type { Report } from './heard.js';
 
+/** A car, or another load that needs an amount of energy each day: a heat pump, an appliance. */
 export interface Car {
   /** Minutes of the household's day at which it usually comes, and has to be ready. */
   readonly fromMinute: number;
@@ -19,13 +20,19 @@ const MINUTES = DAY_MS / MINUTE_MS;
 export const utcMinuteAt: MinuteAt = (ms) => Math.floor(ms / MINUTE_MS) % MINUTES;
 
 /** When the household's clock next shows a minute, also over a night in which it is changed. */
-function nextAt(minute: number, afterMs: number, minuteAt: MinuteAt): number {
+export function nextAt(minute: number, afterMs: number, minuteAt: MinuteAt): number {
   const until = (ms: number): number => (minute - minuteAt(ms) + MINUTES) % MINUTES;
   const roughMs = afterMs - (afterMs % MINUTE_MS) + (until(afterMs) || MINUTES) * MINUTE_MS;
   const off = until(roughMs);
   const exactMs = roughMs + (off > MINUTES / 2 ? off - MINUTES : off) * MINUTE_MS;
   return exactMs > afterMs ? exactMs : roughMs;
 }
+
+/** Whether a minute of the day lies within a load's usual hours; equal times mean all day. */
+export const isWithinHours = ({ fromMinute, toMinute }: Car, minute: number): boolean =>
+  fromMinute < toMinute
+    ? minute >= fromMinute && minute < toMinute
+    : minute >= fromMinute || minute < toMinute;
 
 export interface Moment {
   /** Chain ms. */

@@ -1,7 +1,7 @@
-// Looks after a home's battery and car: hears what they did, plans again from there, and says what
+// Looks after a home's devices: hears what they did, plans again from there, and says what
 // each is to do now. The agent asks it what they add to a forecast. As the agent it has no disk,
 // clock or network: `busbar home` (home/src/devices) and `busbar demo` run the same one.
-import { largest } from '../../../../core/src/amount.js';
+import { largest, sumOf } from '../../../../core/src/amount.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { AgentEvent } from '../events.js';
 import type { Guess } from '../forecast.js';
@@ -9,17 +9,22 @@ import type { Devices, Sight } from '../home.js';
 import type { Keep } from '../keep.js';
 import { type Counted, netOf } from '../past.js';
 import { type Battery, storedOf } from './battery.js';
+import type { Stay } from './car.js';
 import { Gains } from './gains.js';
-import { type DeviceName, Heard, type Report } from './heard.js';
+import { Heard, type Report } from './heard.js';
 import { Horizon, periodsBidFor, promisedFrom } from './horizon.js';
-import { type DevicePlan, following, type Planning, planDevices } from './plan.js';
+import { DEVICE_NAMES, type DeviceName, type LoadName } from './names.js';
+import { type DevicePlan, following, type Generator, type Planning, planDevices } from './plan.js';
 import { within } from './slot.js';
-import { type Car, type MinuteAt, stayOf } from './stay.js';
+import { type Car, isWithinHours, type MinuteAt, type Moment, nextAt, stayOf } from './stay.js';
 import { type Target, Targets, targetOf } from './targets.js';
 
 export interface Equipment {
   readonly battery?: Battery | undefined;
   readonly car?: Car | undefined;
+  readonly appliance?: Car | undefined;
+  readonly heatPump?: Car | undefined;
+  readonly generator?: Generator | undefined;
 }
 
 export interface StewardOptions extends Equipment {
@@ -40,26 +45,32 @@ const PLANS_PER_PERIOD = 5;
 const KEPT_PERIODS = 3;
 /** Within such a part of its capacity from an end, a battery may refuse. */
 const NEARLY = 20n;
+/** An appliance that has used such a part of its energy has begun: standby takes less. */
+const BEGUN = 50n;
 
 export class Steward implements Devices {
   readonly devices: readonly Device[];
   readonly #options: StewardOptions;
   readonly #gains: Gains;
   readonly #horizon = new Horizon();
-  #plan: (DevicePlan & Pick<Planning, 'stay'>) | undefined;
+  #plan: (DevicePlan & Planning) | undefined;
   /** All that the plan was made from, in short. */
   #madeOf = '';
   #periodMs: number | undefined;
   #nowMs = 0;
 
   constructor(options: StewardOptions) {
-    const { keep } = options;
+    const { keep, heatPump, minuteAt } = options;
     this.#options = options;
     this.#gains = new Gains(keep);
-    this.devices = (['battery', 'car'] as const).flatMap((name) => {
+    this.devices = DEVICE_NAMES.flatMap((name) => {
       const own = options[name];
       if (own === undefined) return [];
-      const heard = new Heard({ ...own, name, keep });
+      const findRenewalMs =
+        name === 'heatPump' && heatPump !== undefined
+          ? (afterMs: number): number => nextAt(heatPump.toMinute, afterMs, minuteAt)
+          : undefined;
+      const heard = new Heard({ ...own, name, keep, findRenewalMs });
       return [{ name, mostW: own.mostW, heard, targets: new Targets() }];
     });
   }
@@ -69,7 +80,7 @@ export class Steward implements Devices {
   }
 
   /** From now on; undefined: no device is heard. */
-  get plan(): (DevicePlan & Pick<Planning, 'stay'>) | undefined {
+  get plan(): (DevicePlan & Planning) | undefined {
     return this.#plan;
   }
 
@@ -81,7 +92,12 @@ export class Steward implements Devices {
   }
 
   hear(name: DeviceName, report: Report): void {
-    this.#device(name)?.heard.take(report, this.#periodMs);
+    const { heatPump, minuteAt } = this.#options;
+    const isPlugged =
+      name === 'heatPump' && heatPump !== undefined
+        ? isWithinHours(heatPump, minuteAt(report.atMs))
+        : report.isPlugged;
+    this.#device(name)?.heard.take({ ...report, isPlugged }, this.#periodMs);
   }
 
   /** What the agent tells: it learns from it what the market pays. */
@@ -107,7 +123,9 @@ export class Steward implements Devices {
     // A battery without targets holds the meter at 0 while it can, and nobody knows for how long.
     const isUnheard = this.#device('battery')?.heard.standing(this.#nowMs) === undefined;
     if (battery !== undefined && isUnheard && !isPast) return { low: 0, likely: 0, high: 0 };
-    const fixedWh = (isPast ? this.#movedIn(startMs, periodMs) : step?.car?.wh) ?? 0n;
+    const others = DEVICE_NAMES.filter((name) => name !== 'battery');
+    const plannedWh = sumOf(others.map((name) => step?.[name]?.wh ?? 0n));
+    const fixedWh = isPast ? (this.#movedIn(startMs, periodMs) ?? 0n) : plannedWh;
     const withDevices = (overWh: number): number => {
       const restWh = fixedWh - BigInt(Math.round(overWh));
       const at = { restWh, ms: periodMs };
@@ -148,21 +166,33 @@ export class Steward implements Devices {
     }
   }
 
-  #planFrom(sight: Sight, fromMs: number): DevicePlan & Pick<Planning, 'stay'> {
-    const { battery, car, minuteAt } = this.#options;
+  #planFrom(sight: Sight, fromMs: number): DevicePlan & Planning {
+    const { battery, minuteAt } = this.#options;
     const periodMs = Number(sight.market.periodMs);
     const startMs = fromMs - (fromMs % periodMs);
-    const [stored, plugged] = [this.#at('battery', fromMs), this.#at('car', fromMs)];
     const bidUntilMs = startMs + (1 + periodsBidFor(sight)) * periodMs;
-    const stay = car && plugged && stayOf(car, plugged, { nowMs: fromMs, bidUntilMs, minuteAt });
+    const moment: Moment = { nowMs: fromMs, bidUntilMs, minuteAt };
+    const stay = this.#findStay('car', moment);
+    const appliance = this.#findStay('appliance', moment);
+    const heatPump = this.#findStay('heatPump', moment);
+    const generator = this.#at('generator', fromMs) && this.#options.generator;
     const slots = this.#horizon.slots(sight, {
       fromMs,
-      toMs: Math.max(startMs + DAY_MS, stay?.toMs ?? 0),
+      toMs: Math.max(startMs + DAY_MS, ...[stay, appliance, heatPump].map((one) => one?.toMs ?? 0)),
+      sellsUpTo: generator?.cost,
       gainAt: this.#gains.expected(sight.home.past.of(periodMs), fromMs),
     });
-    const storedWh = stored?.storedWh;
+    const storedWh = this.#at('battery', fromMs)?.storedWh;
     const held = battery && storedWh !== undefined ? { ...battery, storedWh } : undefined;
-    return { ...planDevices({ slots, battery: held, stay }), stay };
+    const planning: Planning = { slots, battery: held, stay, appliance, heatPump, generator };
+    return { ...planDevices(planning), ...planning };
+  }
+
+  #findStay(name: LoadName, moment: Moment): Stay | undefined {
+    const [load, told] = [this.#options[name], this.#at(name, moment.nowMs)];
+    if (load === undefined || told === undefined) return undefined;
+    const stay = stayOf(load, told, moment);
+    return { isRunning: load.needsWh - stay.needsWh > load.needsWh / BEGUN, ...stay };
   }
 
   /** How a device stands at a moment, if it did as it was told since it was heard. */
@@ -172,7 +202,7 @@ export class Steward implements Devices {
     if (device === undefined || told === undefined) return undefined;
     const { battery } = this.#options;
     const wh = device.targets.askedWh(told.atMs, atMs);
-    if (name === 'car' || battery === undefined)
+    if (name !== 'battery' || battery === undefined)
       return { ...told, needsWh: largest(0n, (told.needsWh ?? 0n) - wh) };
     const storedWh = (told.storedWh ?? 0n) + storedOf(battery, wh);
     return { ...told, storedWh: within(storedWh, { leastWh: 0n, mostWh: battery.capacityWh }) };
@@ -181,7 +211,9 @@ export class Steward implements Devices {
   #judge(counted: Counted, periodMs: number): void {
     const { startMs } = counted;
     const { capacityWh = 0n, reserveWh = 0n } = this.#options.battery ?? {};
-    for (const { heard, targets } of this.devices) {
+    for (const { name, heard, targets } of this.devices) {
+      // An appliance's power follows its programme, not its target.
+      if (name === 'appliance') continue;
       const told = heard.standing(this.#nowMs);
       const movedWh = heard.movedIn(startMs, periodMs, this.#nowMs);
       if (told === undefined || movedWh === undefined) continue;

@@ -1,7 +1,7 @@
 // What a device was told to do, and whether it did. A target is a power, so that one can take the
 // place of another in the middle of a period.
 import { largest, magnitude } from '../../../../core/src/amount.js';
-import type { DeviceName } from './heard.js';
+import type { DeviceName } from './names.js';
 import type { Step } from './plan.js';
 import { energyOf, powerOf, type Range, within } from './slot.js';
 

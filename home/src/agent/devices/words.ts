@@ -1,5 +1,5 @@
-// Why battery and car do what they do, in words for a household. Which reason holds: plan.ts.
-import type { BatteryReason, BatteryStep, CarReason } from './plan.js';
+// Why the devices do what they do, in words for a household. Which reason holds: plan.ts.
+import type { BatteryReason, BatteryStep, CarReason, GeneratorReason } from './plan.js';
 
 export const BATTERY_WORDS: Readonly<Record<BatteryReason, string>> = {
   surplus: 'stores surplus energy from the roof',
@@ -23,6 +23,24 @@ export const CAR_WORDS: Readonly<Record<CarReason, string>> = {
   waits: 'waits for cheaper energy',
   ready: 'is charged enough',
   away: 'is not expected to be plugged in',
+};
+
+/** Of a heat pump and an appliance. */
+export const LOAD_WORDS: Readonly<Record<CarReason, string>> = {
+  surplus: 'runs on surplus energy from the roof',
+  cheap: 'runs while energy is cheap',
+  bought: 'runs on energy bought from neighbours',
+  due: 'runs to finish in time',
+  waits: 'waits for cheaper energy',
+  ready: 'has finished',
+  away: 'is not due to run',
+};
+
+export const GENERATOR_WORDS: Readonly<Record<GeneratorReason, string>> = {
+  house: 'supplies the home, which is cheaper than buying',
+  promise: 'covers the trades agreed with neighbours',
+  dear: 'exports, because the feed-in price exceeds its cost',
+  idle: 'is off, because running would not pay',
 };
 
 const FOR_LATER: ReadonlySet<BatteryReason> = new Set(['surplus', 'cheap']);
