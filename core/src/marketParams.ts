@@ -238,6 +238,10 @@ export const MARKET_PARAMS = {
     fixedPrice: param('flag', 'fixedPrice', false, { of: ['metered'] }),
     // A home's import and export of one period offset each other (market-metered 4).
     netting: param('flag', 'netting', true, { of: ['metered'] }),
+    // The market's state gives beta, in place of `cepBeta` (market-reputation 1.8).
+    cepFactors: param('flag', 'cepFactors', false, { of: REPUTATION }),
+    // Recent periods give the number of bidding rounds, up to `rounds` (market-reputation 1.3).
+    adaptiveRounds: param('flag', 'adaptiveRounds', false, { of: REPUTATION }),
   }),
 } as const satisfies Record<string, Param>;
 

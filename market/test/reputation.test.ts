@@ -20,7 +20,7 @@ import {
   type ContractProgress,
   PROPOSAL,
 } from '../src/reputation/contract.js';
-import { periodLength } from '../src/reputation/election.js';
+import { estimateDuration } from '../src/reputation/duration.js';
 import { reputationFault } from '../src/reputation/faults.js';
 import { invoiceOf } from '../src/reputation/invoice.js';
 import {
@@ -267,8 +267,9 @@ test('attitude, candidacy, reward, subsidy, grant (1.11, 1.13)', () => {
 });
 
 test('the length of a period: the mean of the middle two of an even number', () => {
-  assert.equal(periodLength([600, 700]), 840, '650 x 5/4 = 812.5');
-  assert.equal(periodLength([480]), 600, 'exactly ten minutes');
+  const inSeconds = { step: 60, shortest: 300, longest: 3600 };
+  assert.equal(estimateDuration([600, 700], inSeconds), 840, '650 x 5/4 = 812.5');
+  assert.equal(estimateDuration([480], inSeconds), 600, 'exactly ten minutes');
 });
 
 test('any life of labels: each is in one place, and oldest first (1.12)', () => {

@@ -5,13 +5,14 @@ import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { marketAt } from '../../../core/src/marketTerms.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { PeriodWork } from './periodWork.js';
 import { habitOf } from './habits.js';
 import type { HomeOptions } from './home.js';
 import type { OwnAccount } from './chain.js';
 import { decideInTime } from './inTime.js';
 import { StandingLimits } from './markets/metered.js';
-import type { PeriodNews } from './news.js';
+import type { LastPrices, PeriodNews } from './news.js';
 import { Outlook } from './outlook.js';
 import { gainOf, isCleared, type Traded, tradedOf, tradesFor } from './outcome.js';
 import type { Registers } from './past.js';
@@ -36,6 +37,7 @@ export class Agent {
   readonly #works = new Map<string, PeriodWork>();
   /** Until when a promise that is over is looked at, chain ms: it is asked at every turn. */
   readonly #lastsMs = new WeakMap<Promised, number>();
+  readonly #lastPrices = new Map<string, LastPrices>();
   #hasBegun = false;
   /** End of the newest period that was counted in this life of the program. */
   #countedMs = Number.NEGATIVE_INFINITY;
@@ -54,6 +56,7 @@ export class Agent {
     return new Outlook({
       ...{ home: this.#home, promises: this.#promises, markets: this.#markets, freshMs },
       wishes: this.#wishes,
+      lastPrices: this.#lastPrices,
       quietIn: ({ market, period }) => this.#works.get(`${market}/${period}`)?.quiet,
     });
   }
@@ -102,6 +105,12 @@ export class Agent {
       // The contracts of any market stand in the one that settles them.
       found.set(`${startMs}/${this.#home.market}`, { market: this.#home.market, period });
     }
+    // The next bid starts from the prices that this period leaves, even if the home sits it out.
+    for (const { id: market, mechanism, periodMs } of this.#markets) {
+      if (!hasTrait(mechanism, 'hasBiddingRounds')) continue;
+      const period = BigInt(Math.floor(nowMs)) / periodMs + 1n;
+      found.set(`${period * periodMs}/${market}`, { market, period });
+    }
     return [...found.values()].reverse();
   }
 
@@ -127,6 +136,7 @@ export class Agent {
   see(news: PeriodNews, nowMs: number): void {
     const market = this.#markets.find(({ id }) => id === news.market);
     if (market === undefined) return;
+    if (news.lastPrices !== undefined) this.#lastPrices.set(market.id, news.lastPrices);
     const work = this.#workOf(market, news.period, nowMs);
     const bid = this.#promises.find(market.id, news.period, BID);
     if (bid !== undefined) habitOf(market)?.follow?.(work, bid, news);
@@ -179,6 +189,7 @@ export class Agent {
     const work = this.#works.get(name) ?? new PeriodWork({ home, promises, market, period });
     this.#works.set(name, work);
     work.nowMs = nowMs;
+    work.lastPrices = this.#lastPrices.get(market.id);
     return work;
   }
 

@@ -35,7 +35,8 @@ export type Decision =
 export type Deciding = Pick<
   PeriodWork,
   'home' | 'promises' | 'market' | 'startMs' | 'once' | 'tell' | 'guessed'
->;
+> &
+  Partial<Pick<PeriodWork, 'lastPrices'>>;
 
 export function decide(deciding: Deciding): Decision {
   const { home, market } = deciding;
@@ -150,7 +151,7 @@ function expected(deciding: Deciding): Guess | undefined {
 }
 
 function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wish | undefined {
-  const { home, market, startMs } = work;
+  const { home, market, startMs, lastPrices } = work;
   const { feedIn, retail, tick } = market.params;
   const unit = 10 ** home.chain.priceDecimals;
   const situation: Situation = {
@@ -161,6 +162,8 @@ function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wis
     feedIn: Number(feedIn) / unit,
     retail: Number(retail) / unit,
     tick: Number(tick) / unit,
+    cep: lastPrices && Number(lastPrices.cep) / unit,
+    floorPrice: lastPrices?.floor === undefined ? undefined : Number(lastPrices.floor) / 2 / unit,
     luck: home.luck?.(startMs) ?? luckOf(home, startMs),
   };
   return guarded(work, 'strategy', {

@@ -26,6 +26,16 @@ export type QuietReason =
 /** Energies in Wh, prices in base units per kWh, money in base units. */
 export type Happening =
   | { readonly what: 'bid'; readonly side: Side; readonly energyWh: bigint; readonly price: bigint }
+  /** A new price for what earlier bidding rounds left. */
+  | {
+      readonly what: 'quote';
+      readonly biddingRound: number;
+      readonly side: Side;
+      readonly energyWh: bigint;
+      readonly price: bigint;
+    }
+  /** A partner that did not fulfil its contract was rated as bad. */
+  | { readonly what: 'badRating'; readonly energyWh: bigint; readonly deliveredWh: bigint }
   | {
       readonly what: 'quiet';
       readonly why: QuietReason;

@@ -28,6 +28,8 @@ export interface ContractNews {
   readonly energyWh: bigint;
   /** Bid + ask. */
   readonly priceSum: bigint;
+  /** Known to the parties; 0 until the period is settled. */
+  readonly deliveredWh?: bigint | undefined;
   readonly state: string;
   readonly waits: string | null;
   /** Chain ms until which it waits. */
@@ -43,6 +45,13 @@ export interface QuoteNews {
   readonly energyWh?: bigint;
   /** How many partners it may name. */
   readonly range: number;
+}
+
+/** What the newest closed period left for the next one (market-reputation 1.4, 1.8). */
+export interface LastPrices {
+  readonly cep: bigint;
+  /** Bid + ask of its cheapest trade; undefined: it had no trade. */
+  readonly floor: bigint | undefined;
 }
 
 export interface PeriodNews {
@@ -83,6 +92,9 @@ export interface PeriodNews {
   readonly buyers?: readonly QuoteNews[];
   /** Bidding rounds whose boards saw trades push a line above its capacity. */
   readonly overloads?: readonly number[];
+  /** How many bidding rounds the period has, where it may have several. */
+  readonly biddingRounds?: number | undefined;
+  readonly lastPrices?: LastPrices | undefined;
 }
 
 export interface PeriodOf {
@@ -127,6 +139,7 @@ async function contractsOf(
         ...one,
         energyWh: BigInt(one.energyWh),
         priceSum: BigInt(one.priceSum),
+        deliveredWh: one.deliveredWh === undefined ? undefined : BigInt(one.deliveredWh),
         deadline: one.deadline === null ? undefined : BigInt(one.deadline),
       });
     if (page.cursor === undefined) break;
@@ -180,7 +193,7 @@ export async function fetchPeriod(
     ...(isSoldOn && { rights: await rightsOf(client, query) }),
     ...(hasAuctions(view) && { auctions: await fetchAuctions(client, query) }),
     ...(board && { sellers: quotesOf(board.sellers), buyers: quotesOf(board.buyers) }),
-    ...(view.reputation && { overloads: overloadsOf(view.reputation) }),
+    ...(view.reputation && readRounds(view.reputation, view.phases)),
     unopened: view.clearing?.rejected.map(({ account: of }) => of) ?? [],
     ...(view.order?.state === 'sealed' && { isSealed: true, sealedHash: sealedIn(view) }),
     ...(view.references !== undefined && { references: referencesOf(view.references) }),
@@ -221,6 +234,20 @@ const quotesOf = (quotes: Board['sellers']): readonly QuoteNews[] =>
 
 const overloadsOf = ({ rounds }: NonNullable<PeriodView['reputation']>): readonly number[] =>
   rounds.filter(({ fees }) => fees.length > 0).map(({ biddingRound }) => Number(biddingRound));
+
+function readRounds(
+  reputation: NonNullable<PeriodView['reputation']>,
+  phases: PeriodView['phases'],
+): Pick<PeriodNews, 'overloads' | 'biddingRounds' | 'lastPrices'> {
+  const { cep, floor } = reputation;
+  return {
+    overloads: overloadsOf(reputation),
+    biddingRounds: phases.filter(({ name }) => name === 'reveal').length,
+    ...(cep !== null && {
+      lastPrices: { cep: BigInt(cep), floor: floor === null ? undefined : BigInt(floor) },
+    }),
+  };
+}
 
 function sharedOf({ metered }: PeriodView): PeriodNews['shared'] {
   if (metered === undefined || metered.community === null) return undefined;

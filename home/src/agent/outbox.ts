@@ -12,6 +12,7 @@ export type Kind =
   | 'choose'
   | 'sign'
   | 'confirm'
+  | 'rate'
   | 'offer'
   | 'list'
   | 'confirmListing'

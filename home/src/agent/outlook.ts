@@ -16,6 +16,7 @@ import { changesUntilMs, habitOf } from './habits.js';
 import { Hindsight } from './hindsight.js';
 import type { HomeOptions } from './home.js';
 import { decideInTime } from './inTime.js';
+import type { LastPrices } from './news.js';
 import type { Place } from './meeting.js';
 import { type Promised, type Promises, RIGHT } from './promises.js';
 import { isTakenBack } from './wish.js';
@@ -36,6 +37,8 @@ export interface Plan {
 export interface OutlookOptions {
   readonly home: HomeOptions;
   readonly promises: Promises;
+  /** By market. */
+  readonly lastPrices?: ReadonlyMap<string, LastPrices>;
   readonly wishes: Pick<Wishes, 'at' | 'in'>;
   /** In which the home trades. */
   readonly markets: readonly MarketConfig[];
@@ -205,6 +208,7 @@ export class Outlook {
     const newestMs = home.past.of(Number(market.periodMs)).at(-1)?.startMs;
     return {
       ...{ home, promises, market, startMs },
+      lastPrices: this.#options.lastPrices?.get(market.id),
       once: () => false,
       tell: () => undefined,
       guessed: made && { newestMs, guess: made.guess },

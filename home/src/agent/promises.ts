@@ -16,6 +16,8 @@ export interface Promised extends Bid {
   readonly note?: string | undefined;
   /** What it was before its owner changed it, oldest first; 0 Wh: nothing. */
   readonly earlier?: readonly Bid[] | undefined;
+  /** Its prices in later bidding rounds, by round, as decimal texts of base units. */
+  readonly laterPrices?: Readonly<Record<number, string>> | undefined;
   /** What it was when it ended. */
   readonly wantedWh?: bigint | undefined;
   /** Its owner wants it so. */
@@ -76,6 +78,7 @@ function read(key: string, text: string): Promised {
 const write = ({ startMs, note, isOver, earlier, wantedWh, isWish, ...bid }: Promised): string =>
   JSON.stringify({
     ...{ startMs, note, isOver, isWish, ...written(bid) },
+    laterPrices: bid.laterPrices,
     earlier: earlier?.map(written),
     wantedWh: wantedWh === undefined ? undefined : String(wantedWh),
   });

@@ -70,6 +70,13 @@ function said(event: AgentEvent, writing: Writing): string {
       return event.side === 'sell'
         ? `the home offers ${kWh(event.energyWh)} at ${price(event.price)} or more`
         : `the home bids for ${kWh(event.energyWh)} at ${price(event.price)} or less`;
+    case 'quote':
+      return `in round ${event.biddingRound}, ${said({ ...event, what: 'bid' }, writing)}`;
+    case 'badRating':
+      return (
+        `the home rates a partner as bad, because only ${kWh(event.deliveredWh)} of their ` +
+        `contract for ${kWh(event.energyWh)} were delivered`
+      );
     case 'quiet':
       return `no bid, because ${REASONS[event.why]}`;
     case 'traded': {

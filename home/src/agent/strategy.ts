@@ -20,6 +20,10 @@ export interface Situation {
   readonly tick: number;
   /** Performance credit, 0 to 100: missing energy costs some. undefined: there is none. */
   readonly credit: number | undefined;
+  /** The equilibrium price, where the market has one: a mean of recent trades. */
+  readonly cep?: number | undefined;
+  /** A bid at or below this price has no effect. */
+  readonly floorPrice?: number | undefined;
   /** From 0 up to 1, another one for each home and period. */
   readonly luck: number;
 }
@@ -63,9 +67,25 @@ function amountsOf({ guess, credit }: Situation): { readonly sell: number; reado
   return { sell: towards(guess.low), buy: -towards(guess.high) };
 }
 
-type Prices = Pick<Situation, 'feedIn' | 'retail' | 'tick' | 'luck'>;
+type Prices = Pick<Situation, 'feedIn' | 'retail' | 'tick' | 'luck' | 'cep' | 'floorPrice'>;
 
-export function priceOf(side: Wish['side'], { feedIn, retail, tick, luck }: Prices): number {
+/** First quotes lie within this share of the tariffs' span on either side of the last CEP. */
+const CEP_SPREAD = 0.1;
+
+/** The better half of each side trades first, so the CEP falls where supply exceeds demand. */
+function startFromCep(side: Wish['side'], cep: number, prices: Prices): number {
+  const { feedIn, retail, tick, luck, floorPrice } = prices;
+  const spread = CEP_SPREAD * (retail - feedIn);
+  // The tariffs may have changed since the trades that made the CEP.
+  const middle = Math.min(retail - spread, Math.max(feedIn + spread, cep));
+  const price = middle + (side === 'sell' ? spread : -spread) * (2 * luck - 1);
+  if (side === 'sell' || floorPrice === undefined) return price;
+  return Math.max(price, tick * (Math.floor(floorPrice / tick + 1e-6) + 1));
+}
+
+export function priceOf(side: Wish['side'], prices: Prices): number {
+  const { feedIn, retail, tick, luck, cep } = prices;
+  if (cep !== undefined) return startFromCep(side, cep, prices);
   const steps = Math.floor((retail - feedIn) / tick + 1e-6);
   const pick = Math.floor(luck * (Math.floor(steps / 2) + 1));
   return feedIn + tick * (side === 'sell' ? pick : steps - pick);

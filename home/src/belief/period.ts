@@ -14,7 +14,8 @@ import {
   type PeriodState,
 } from '../../../state/src/boundary/phase.js';
 import { CONDUCT } from '../../../state/src/markets/neighbourhood/tables.js';
-import { SEALS } from '../../../state/src/markets/reputation/tables.js';
+import { limitRounds } from '../../../state/src/markets/reputation/rounds.js';
+import { PRICES, SEALS } from '../../../state/src/markets/reputation/tables.js';
 import { type OrderNow, orderNow } from '../../../state/src/orderNow.js';
 import { CLOSED, type OrderKey, PERIODS, REFERENCES } from '../../../state/src/schema.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
@@ -45,11 +46,12 @@ export function periodOf(
   const record = read(CLOSED, key) ?? read(PERIODS, key);
   const world = { get: read } as Parameters<typeof hasPassed>[0];
   const isPast: PeriodState['isPast'] = (step) => hasPassed(world, { ...step, ...key });
-  const state = { market, period, timeMs, record, isPast };
+  const state = { market: limitRounds(read, market, period), period, timeMs, record, isPast };
   const order = orderNow(read, { ...key, account });
   const own = printAccount(account);
   const references =
     hasTrait(market.mechanism, 'publishesReferences') && read(REFERENCES, { ...key, type: '' });
+  const prices = hasTrait(market.mechanism, 'hasBiddingRounds') && read(PRICES, market.id);
   const next = phasesOf(state).find(({ start }) => start > timeMs);
   return {
     news: {
@@ -66,6 +68,8 @@ export function periodOf(
         sealedHash: sealedIn(read, { ...key, account }, order),
       }),
       ...(references && { references }),
+      ...(prices &&
+        prices.cep !== undefined && { lastPrices: { cep: prices.cep, floor: prices.floor } }),
       ...(isFlagged(read, market, { period, account }) && { isFlagged: true }),
     },
     nextMs: next && Number(next.start),

@@ -30,10 +30,10 @@ export async function detailed(
   { proven, account }: { readonly proven: PeriodNews; readonly account: string },
 ): Promise<PeriodNews> {
   if (isWhole(market, proven)) return proven;
-  const { period, phase, isVoid, unopened, trades, sealedHash, isFlagged } = proven;
+  const { period, phase, isVoid, unopened, trades, sealedHash, isFlagged, lastPrices } = proven;
   const asked = { market: market.id, period, account };
   const told = await nodes.ask(async (link) => sound(await fetchPeriod(link, asked)));
-  if (!ALONE.has(market.mechanism)) return { ...told, phase, sealedHash, isFlagged };
+  if (!ALONE.has(market.mechanism)) return { ...told, phase, sealedHash, isFlagged, lastPrices };
   const isSame = sumOf(told.trades) === sumOf(trades);
   return { ...told, phase, sealedHash, isVoid, unopened, trades: isSame ? told.trades : trades };
 }

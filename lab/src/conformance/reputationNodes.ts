@@ -5,7 +5,8 @@ import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from '../../../core/src/ids.js';
 import { listRoot } from '../../../core/src/merkle.js';
 import { activityOf, rankingRewards } from '../../../market/src/reputation/activity.js';
-import { electionOf, periodLength } from '../../../market/src/reputation/election.js';
+import { estimateDuration } from '../../../market/src/reputation/duration.js';
+import { electionOf } from '../../../market/src/reputation/election.js';
 import {
   addLabels,
   labelCount,
@@ -41,8 +42,9 @@ export function checkNodes(tally: Tally, vectors: ReputationVectors): void {
     tally.check(`activity ${i}`, value, activity);
   }
   checkElection(tally, vectors.election);
+  const inSeconds = { step: 60, shortest: 300, longest: 3600 };
   for (const [i, { durations, seconds }] of vectors.period_length.entries())
-    tally.check(`period_length ${i}`, seconds, periodLength(durations));
+    tally.check(`period_length ${i}`, seconds, estimateDuration(durations, inSeconds));
   checkCertificates(tally, vectors.certificates);
   checkMerkle(tally, vectors.merkle);
 }

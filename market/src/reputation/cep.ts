@@ -1,6 +1,6 @@
 // What the equilibrium price is used for in this market (market-reputation 1.8): deals weighed by
 // their price sums, advice to the unmatched, the supervisor's alarm, beta from the three factors.
-import { PPM, type Price } from '../../../core/src/amount.js';
+import { largest, PPM, type Price } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import type { Side } from '../../../core/src/tx.js';
 import { type CepOptions, equilibriumPrice } from '../cep.js';
@@ -66,4 +66,36 @@ export function factorBeta(factors: MarketFactors): Ratio {
   const den = a.den * h.den * v.den;
   const sum = a.num * h.den * v.den + h.num * a.den * v.den + v.num * a.den * h.den;
   return ratio(27n * den + sum, 27n * den);
+}
+
+/** A quote of the period, at its last price. */
+export interface FactorQuote {
+  readonly side: Side;
+  readonly price: Price;
+  readonly hasTraded: boolean;
+}
+
+/** What earlier periods left. */
+export interface EarlierPrices {
+  /** Oldest first. */
+  readonly deals: readonly PriceSum[];
+  readonly cep: Price | undefined;
+}
+
+/** Computes beta from a period's quotes; undefined before the market's first deal. */
+export function computeBeta(
+  quotes: readonly FactorQuote[],
+  { deals, cep }: EarlierPrices,
+): Ratio | undefined {
+  const last = deals.at(-1);
+  if (last === undefined || cep === undefined) return undefined;
+  const bids = quotes.filter(({ side }) => side === 'buy').map(({ price }) => price);
+  // The last deal is a sum of two prices, so the other prices are doubled too.
+  return factorBeta({
+    matched: quotes.filter(({ hasTraded }) => hasTraded).length,
+    submitted: quotes.length,
+    highestBid: (2n * bids.reduce<bigint>(largest, 0n)) as Price,
+    last: last as Price,
+    equilibrium: (2n * cep) as Price,
+  });
 }

@@ -15,7 +15,7 @@ import { type Flows, type SecurityCheck, securityCheck } from '../grid/flow.js';
 import type { Grid, GridTrade } from '../grid/tree.js';
 import { checkPrice, checkReserve, type PriceRules } from '../order.js';
 import { type Board, boardOf, type RangeSides, type StandingQuote } from './board.js';
-import { adviceOf, equilibriumOf } from './cep.js';
+import { adviceOf, computeBeta, equilibriumOf } from './cep.js';
 import { type Choice, type Choices, checkChoice } from './choose.js';
 import { type Match, matchRound } from './match.js';
 import { checkLaterQuote, type PriceSum } from './quote.js';
@@ -46,6 +46,8 @@ export interface ReputationRules {
   readonly rangeSides: RangeSides;
   readonly prices: PriceRules;
   readonly cep: CepOptions;
+  /** Beta follows from the market's state, once `history` has a deal. */
+  readonly cepFactors?: boolean;
   /** Earlier deals, oldest first. */
   readonly history: readonly PriceSum[];
   /** Absent: no check of lines. */
@@ -150,7 +152,7 @@ function runRound(
   const check = checkRound(orders, matches, { network: rules.network, progress });
   const deals = matches.filter((_, i) => check === undefined || check.passed[i]);
   for (const deal of deals) book(progress, deal);
-  const cep = equilibriumOf(dealSums(rules, progress), rules.cep);
+  const cep = computeEquilibrium(rules, progress);
   const advice = cep === undefined ? [] : adviceTo(orders, progress, cep);
   return { quotes, refused, board, choices, forecast, matches, check, cep, advice };
 }
@@ -168,10 +170,19 @@ function declinedIn(choices: Choices): ReadonlySet<number> {
   return declined;
 }
 
-const dealSums = ({ history }: ReputationRules, { trades }: Progress): readonly PriceSum[] => [
-  ...history,
-  ...trades.map(({ priceSum }) => priceSum),
-];
+function computeEquilibrium(
+  { history, cep, cepFactors }: ReputationRules,
+  { quotes, trades }: Progress,
+): Price | undefined {
+  const deals = [...history, ...trades.map(({ priceSum }) => priceSum)];
+  if (cepFactors !== true) return equilibriumOf(deals, cep);
+  const traded = new Set(trades.flatMap(({ sell, buy }) => [sell, buy]));
+  const beta = computeBeta(
+    quotes.map(({ side, price }, i) => ({ side, price, hasTraded: traded.has(i) })),
+    { deals: history, cep: equilibriumOf(history, cep) },
+  );
+  return equilibriumOf(deals, { ...cep, beta: beta ?? cep.beta });
+}
 
 /** The quotes of a later bidding round (1.4): one that is refused leaves the old one standing. */
 function laterQuotes(

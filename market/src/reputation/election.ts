@@ -1,5 +1,4 @@
-// Two pure functions that no transaction calls yet: who would get the bookkeeping right
-// (market-reputation 1.14), and the advice on the length of a period (1.3 ESTIMATE).
+// Who would get the bookkeeping right (market-reputation 1.14).
 import type { WattHour } from '../../../core/src/amount.js';
 
 /** Least metered energy of a quarter, so that an idle node does not win by emitting nothing. */
@@ -30,22 +29,4 @@ export function electionOf(candidates: readonly Candidate[], seats: number): rea
       return i - j;
     })
     .slice(0, seats);
-}
-
-const LAST_DURATIONS = 5;
-const MINUTE_S = 60;
-const SHORTEST_S = 300;
-const LONGEST_S = 3600;
-
-/**
- * Median of the last five durations (s, oldest first) x 5/4, up to a minute, 300..3600 s; of an
- * even number the mean of the middle two.
- */
-export function periodLength(durations: readonly number[]): number {
-  const last = durations.slice(-LAST_DURATIONS).sort((a, b) => a - b);
-  if (last.length === 0) return LONGEST_S;
-  const [low, high] = [Math.floor((last.length - 1) / 2), Math.floor(last.length / 2)];
-  const twice = (last[low] as number) + (last[high] as number);
-  const seconds = Math.ceil((twice * 5) / (8 * MINUTE_S)) * MINUTE_S;
-  return Math.min(LONGEST_S, Math.max(SHORTEST_S, seconds));
 }

@@ -152,6 +152,7 @@ function clearingRulesOf({ params, cep, own, network }: FileRules): ReputationRu
     rangeSides: own.rangeSides,
     prices: { ...params, tick },
     cep: options,
+    cepFactors: own.cepFactors,
     history: own.history,
     network: network === undefined ? undefined : { ...network, ...own },
   };

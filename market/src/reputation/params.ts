@@ -11,6 +11,7 @@ export interface ReputationParams extends CongestionRules {
   readonly biddingRounds: number;
   readonly rangeSides: RangeSides;
   readonly cepAlarmPpm: bigint;
+  readonly cepFactors: boolean;
   /** P_T per kWh. */
   readonly wheeling: Price;
   readonly floor: PriceSum | undefined;
@@ -28,6 +29,7 @@ export function reputationParams(fields: Fields, scale: Scale): ReputationParams
     cUp,
     cDown,
     cepAlarmPpm: paramIn(fields, 'cepAlarmPpm'),
+    cepFactors: paramIn(fields, 'cepFactors'),
     wheeling: wheelingIn(fields, fields.flag('wheelingOn', true)),
     floor: fields.has('floorPrice')
       ? halfTicksOf(fields.values.floorPrice, fields.at('floorPrice'), scale)

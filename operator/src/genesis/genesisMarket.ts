@@ -2,6 +2,7 @@
 // (parameters 1 to 3). What each value means and whether it may stand there, readGenesis decides;
 // here a word only becomes the kind of JSON that its parameter has.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import {
   CHAIN_MECHANISMS,
   hasParam,
@@ -78,8 +79,11 @@ export function marketJson(id: string, o: MarketOptions): { readonly params: obj
 }
 
 /** Parameters that a new market gets where they differ from those of a file that omits them. */
-export const listNewMarketParams = (mechanism: string | undefined, version: number): object =>
-  mechanism === 'metered' && version >= MARKET_PARAMS.netting.broughtBy ? { netting: false } : {};
+export const listNewMarketParams = (mechanism: string | undefined, version: number): object => ({
+  ...(mechanism === 'metered' && version >= MARKET_PARAMS.netting.broughtBy && { netting: false }),
+  ...(hasTrait(mechanism, 'hasBiddingRounds') &&
+    version >= MARKET_PARAMS.adaptiveRounds.broughtBy && { adaptiveRounds: true }),
+});
 
 /** Creates the JSON of a new market for a rules version. Throws USAGE and NOT_SUPPORTED. */
 export function createMarketJson(id: string, options: MarketOptions, version: number): object {

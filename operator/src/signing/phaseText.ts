@@ -39,9 +39,11 @@ export function phaseText(view: PeriodView, { kind, body }: PhaseQuestion): stri
   const now = `period ${period} of ${market} is in phase ${current} at ${timeOf(time)}`;
   const { biddingRound = 1 } = body;
   const window = view.phases.find(
-    (phase) => phase.name === wanted && (phase.biddingRound ?? 1) === biddingRound,
+    (phase) => phase.name === wanted && Number(phase.biddingRound ?? 1) === biddingRound,
   );
-  if (window === undefined) return now;
+  const rounds = view.phases.filter((phase) => phase.name === wanted).length;
+  if (window === undefined)
+    return rounds > 1 ? `${now}; it has only ${rounds} bidding rounds: use an earlier one` : now;
   const { name, start, end } = window;
   if (BigInt(time) < BigInt(start)) return `${now}; phase ${name} opens at ${timeOf(start)}`;
   if (BigInt(time) >= BigInt(end))

@@ -16,6 +16,7 @@ import {
 import { periodTimes, tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { tokensOf } from '../../../state/src/markets/neighbourhood/conduct.js';
 import { termsOf } from '../../../state/src/markets/neighbourhood/contracts.js';
+import { limitRounds } from '../../../state/src/markets/reputation/rounds.js';
 import { orderNow } from '../../../state/src/orderNow.js';
 import {
   CLOSED,
@@ -184,7 +185,7 @@ function periodView(view: NodeView, query: Question) {
   const record = closed ?? read(PERIODS, key);
   if (record === undefined) checkKept(view, key);
   const isPast: PeriodState['isPast'] = (step) => hasPassed(world, { ...step, ...key });
-  const state = { market, period, timeMs, record, isPast };
+  const state = { market: limitRounds(read, market, period), period, timeMs, record, isPast };
   const { sealed = 0, revealed = 0, live = 0, readings = 0 } = record ?? {};
   const at = { world, leaves, market, key };
   return {

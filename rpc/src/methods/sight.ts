@@ -120,6 +120,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[108, 109, 110, 111],
   // Heralds and their keys; terms of markets; who verifies deliveries.
   ...[105, 106, 112, 113],
+  // Numbers of bidding rounds.
+  ...[165, 166],
   // Parked and unwound periods.
   ...[120, 121],
   // The books of `sharing` markets.

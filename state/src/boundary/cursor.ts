@@ -21,8 +21,9 @@ import { verificationsDue } from '../verification/deliveries.js';
 import { OFFER_ENDS } from '../points/tables.js';
 import { listCorrections } from '../settlement/queue.js';
 import type { Table } from '../table.js';
-import type { World } from '../world.js';
+import { readerOf, type World } from '../world.js';
 import { receiptsDue, waitsForReceipt } from '../markets/reputation/later.js';
+import { limitRounds } from '../markets/reputation/rounds.js';
 import { type Due, type StepName, stepNumber, stepOf } from './step.js';
 import { periodTimes } from './timing.js';
 import { isParked } from '../parking/hold.js';
@@ -76,7 +77,7 @@ export function nextDue(
   for (const market of chain.markets) {
     for (const { key, value } of inRun === undefined ? world.entries(PERIODS, market.id) : []) {
       if (parked.length > 0 && isParked(world, key)) continue;
-      for (const due of stepsOf(market, key, value)) consider(due);
+      for (const due of stepsOf(world, market, { key, record: value })) consider(due);
     }
     for (const due of receiptsDue(world, market)) consider(due);
     consider(nextMark(world, { chain, market }, { cursorMs: cursor.timeMs, upTo, isAhead }));
@@ -103,7 +104,7 @@ function findNextInRun(
   for (let period: bigint = at.period; period <= at.period + RUN_LOOKAHEAD_PERIODS; period++) {
     const key = { market: market.id, period: period as PeriodIndex };
     const record = world.get(PERIODS, key);
-    const [next] = (record === undefined ? [] : stepsOf(market, key, record))
+    const [next] = (record === undefined ? [] : stepsOf(world, market, { key, record }))
       .filter((due) => due.timeMs === at.timeMs && mayRun(due))
       .sort(compareDue);
     if (next !== undefined) return next;
@@ -142,7 +143,7 @@ export function findMissedStep(
   if (market === undefined) return undefined;
   const record = world.get(PERIODS, key);
   const [missed] = [
-    ...(record === undefined ? [] : stepsOf(market, key, record)),
+    ...(record === undefined ? [] : stepsOf(world, market, { key, record })),
     ...receiptsDue(world, market),
     ...verificationsDue(world),
   ]
@@ -158,7 +159,11 @@ function asDue(cursor: CursorRecord): Due | undefined {
 }
 
 /** Steps that a period with a record still has before it. */
-function stepsOf(market: MarketConfig, key: PeriodKey, p: PeriodRecord): readonly Due[] {
+function stepsOf(
+  world: World,
+  market: MarketConfig,
+  { key, record: p }: { readonly key: PeriodKey; readonly record: PeriodRecord },
+): readonly Due[] {
   const due = (step: StepName, timeMs: bigint, biddingRound = 1): Due => ({
     market: key.market,
     period: key.period,
@@ -167,7 +172,7 @@ function stepsOf(market: MarketConfig, key: PeriodKey, p: PeriodRecord): readonl
     timeMs: timeMs as ChainMs,
     part: 0,
   });
-  const steps = scheduleOf(market, key.period)
+  const steps = scheduleOf(limitRounds(readerOf(world), market, key.period), key.period)
     .steps.filter(({ isAtStake }) => isAtStake(p))
     .map(({ step, timeMs, biddingRound }) => due(step, timeMs, biddingRound));
   steps.push(due('markReading', periodTimes(market, key.period).markReading));

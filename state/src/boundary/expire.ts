@@ -21,7 +21,7 @@ import {
 } from '../schema.js';
 import { SHARES } from '../markets/metered/tables.js';
 import { TERMS } from '../markets/neighbourhood/tables.js';
-import { CONTRACTS, DELIVERY_PERIODS } from '../markets/reputation/tables.js';
+import { CONTRACTS, DELIVERY_PERIODS, PERIOD_ROUNDS } from '../markets/reputation/tables.js';
 import { CONTRACTS as NEGOTIATED } from '../markets/bilateral/tables.js';
 import { payArrears } from '../ledger/arrears.js';
 import { endedChanges } from '../changes/change.js';
@@ -126,6 +126,7 @@ function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
   yield* removals(world, CONTRACTS, group);
   yield* removals(world, SHARES, group);
   if (world.get(UNWOUND, key) !== undefined) yield () => world.delete(UNWOUND, key);
+  if (world.get(PERIOD_ROUNDS, key) !== undefined) yield () => world.delete(PERIOD_ROUNDS, key);
   yield () => world.delete(CLOSED, key);
 }
 

@@ -1,6 +1,6 @@
-// A market of reputation: a sealed quote for the first bidding round, which stands in the later
-// ones; partners where the owner wants green energy alone, less energy where lines are full; each
-// contract signed, and confirmed by its buyer once it was delivered (market-reputation 1.6, 1.10).
+// A home in a `reputation` market: it seals a quote and improves it in later bidding rounds, names
+// partners where the owner wants only green energy, and asks for less where lines are full. It signs
+// each contract, and confirms and rates it after delivery (market-reputation 1.6, 1.10, 1.15).
 import { largest, type WattHour } from '../../../../core/src/amount.js';
 import { parseAccount } from '../../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../../core/src/limits.js';
@@ -8,6 +8,8 @@ import { type PeriodWork, idOf } from '../periodWork.js';
 import type { Habit } from '../habit.js';
 import type { ContractNews, PeriodNews, QuoteNews } from '../news.js';
 import type { Promised } from '../promises.js';
+import { type Board, quoteAgain } from './laterQuotes.js';
+import { ratePartners } from './ratings.js';
 import { sealed } from './sealed.js';
 
 /** An hour is enough to sign or confirm, and begins at a time that a second run finds again. */
@@ -17,8 +19,10 @@ export const reputation: Habit = {
   ...sealed,
   follow(work, bid, news) {
     sealed.follow?.(work, bid, news);
+    quoteAgain(work, { bid, news, ...readBoard(work, bid, news) });
     if (news.phase === 'choose') choose(work, bid, news);
     for (const contract of news.contracts ?? []) answer(work, contract);
+    ratePartners(work, bid, news);
   },
   /** The receipt: until then a buyer may say what it got. */
   lastsMs: ({ startMs, market }) => startMs + Number(market.periodMs + market.params.receiptMs),
@@ -27,6 +31,14 @@ export const reputation: Habit = {
 const isWanted = ({ home }: PeriodWork, seller: string): boolean =>
   !home.terms().onlyGreen || home.isGreen?.(seller) === true;
 
+function readBoard(work: PeriodWork, { side }: Promised, news: PeriodNews): Board {
+  const { sellers = [], buyers = [] } = news;
+  const isOwn = ({ account }: QuoteNews): boolean => account === work.home.wallet.account;
+  if (side === 'sell') return { own: sellers.find(isOwn), partners: buyers };
+  const partners = sellers.filter(({ account }) => isWanted(work, account));
+  return { own: buyers.find(isOwn), partners };
+}
+
 function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
   const { timeMs, sellers = [], buyers = [], overloads = [] } = news;
   const within = work.windowAt('choose', timeMs);
@@ -34,7 +46,7 @@ function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
   if (bid.side !== 'buy' || within === undefined || own === undefined) return;
   const { onlyGreen } = work.home.terms();
   const wanted = sellers.filter(
-    ({ account, price }) => price <= bid.price && isWanted(work, account),
+    ({ account, price }) => price <= own.price && isWanted(work, account),
   );
   const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);
   if ((!onlyGreen && energyWh === undefined) || !work.once(`choose/${within.biddingRound}`)) return;

@@ -183,6 +183,8 @@ export const signedContract = z.object({
   }),
   waits: z.enum(WAITS).describe('what the contract is waiting for; null: nothing').nullable(),
   deadline: integer('end of the wait, chain ms').nullable(),
+  sellerIsGood: flag("the buyer's rating of the seller, once it is given").optional(),
+  buyerIsGood: flag("the seller's rating of the buyer, once it is given").optional(),
 });
 
 export type SignedContract = z.output<typeof signedContract>;

@@ -19,5 +19,7 @@ export function signedView({ read, chain }: Leaves, id: Uint8Array, one: Contrac
     buyer: printAccount(one.buyer),
     signed: { buyer, seller, grid },
     ...waitingOf(read, config, one),
+    ...(one.sellerIsGood !== undefined && { sellerIsGood: one.sellerIsGood }),
+    ...(one.buyerIsGood !== undefined && { buyerIsGood: one.buyerIsGood }),
   };
 }

@@ -1,10 +1,21 @@
 // close (market-reputation 1.3 CLOSE, 1.5, 1.8, 1.13): what still stands goes to the grid, the
 // deals of the period give the equilibrium price and the next floor price, and delivery periods
 // whose ratings have ended enter the window as a whole.
-import { addMoney, type Money, NO_MONEY, type Price } from '../../../../core/src/amount.js';
+import {
+  addMoney,
+  largest,
+  type Money,
+  NO_MONEY,
+  type Price,
+} from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import { keyText } from '../../../../core/src/bytes.js';
-import { equilibriumOf, isAlarm } from '../../../../market/src/reputation/cep.js';
+import {
+  computeBeta,
+  equilibriumOf,
+  type FactorQuote,
+  isAlarm,
+} from '../../../../market/src/reputation/cep.js';
 import { energyMoney, floorOf } from '../../../../market/src/reputation/quote.js';
 import { rankingRewards } from '../../../../market/src/reputation/activity.js';
 import { available } from '../../ledger/ledger.js';
@@ -15,7 +26,8 @@ import { type Position, POSITIONS } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
 import { contractsByParty, contractsOf, NO_WH } from './contracts.js';
 import { addLate } from '../../totals/totals.js';
-import { dropQuote, type QuoteEntry, quotesOf } from './quotes.js';
+import { dropQuote, type QuoteEntry, quotesOf, stands } from './quotes.js';
+import { recordNeededRounds } from './rounds.js';
 import { type Contract, type Prices, PRICES } from './tables.js';
 import { enterWindow } from './window.js';
 
@@ -26,15 +38,31 @@ export function close(step: MarketStep): StepResult {
   const byParty = contractsByParty(deals);
   const entries = quotesOf(world, at);
   for (const entry of entries) endQuote(step, entry, byParty.get(keyText(entry.key.account)) ?? []);
-  priceDeals(
-    step,
-    deals.map(({ contract }) => contract),
+  const contracts = deals.map(({ contract }) => contract);
+  const quotes = entries.flatMap(({ key, quote: { side, price } }) =>
+    side === undefined ? [] : [{ side, price, hasTraded: byParty.has(keyText(key.account)) }],
   );
+  priceDeals(step, contracts, quotes);
+  if (step.market.params.adaptiveRounds) noteDuration(step, contracts, entries);
   const counted = enterWindow(step);
   rewardRanks(step);
   changePeriod(world, at, () => ({ status: 'cleared', live: 0, trades: deals.length }));
   payArrears(step.ledger);
   return done(entries.length + deals.length + counted);
+}
+
+/** A period in which nobody could trade says nothing about how many rounds trading needs. */
+function noteDuration(
+  { world, market, due }: MarketStep,
+  deals: readonly Contract[],
+  entries: readonly QuoteEntry[],
+): void {
+  const open = entries.map(({ quote }) => quote).filter(stands);
+  const bids = open.filter(({ side }) => side === 'buy').map(({ price }) => price);
+  const highestBid = bids.reduce<bigint>(largest, -1n);
+  const isUnfinished = open.some(({ side, price }) => side === 'sell' && price <= highestBid);
+  const needed = isUnfinished ? due.biddingRound : deals.at(-1)?.biddingRound;
+  if (needed !== undefined) recordNeededRounds(world, market, needed);
 }
 
 /** At once, over the grades 10, 30, 60 with weights 3:2:1 (market-reputation 1.13). */
@@ -65,13 +93,18 @@ const pricesOf = ({ world, market }: Pick<MarketStep, 'world' | 'market'>): Pric
   world.get(PRICES, market.id) ?? NO_PRICES;
 
 /** A period without a deal has no floor (market-reputation 1.4). */
-function priceDeals(step: MarketStep, deals: readonly Contract[]): void {
-  const { cepDeals, cepBeta, cepAlarmPpm, tick } = step.market.params;
+function priceDeals(
+  step: MarketStep,
+  deals: readonly Contract[],
+  quotes: readonly FactorQuote[],
+): void {
+  const { cepDeals, cepBeta, cepFactors, cepAlarmPpm, tick } = step.market.params;
   const before = pricesOf(step);
   const sums = deals.map(({ priceSum }) => priceSum);
   const all = [...before.deals, ...sums].slice(-cepDeals);
   const [num = '', den = ''] = cepBeta.split('/');
-  const beta = { num: BigInt(num), den: BigInt(den) };
+  const fixed = { num: BigInt(num), den: BigInt(den) };
+  const beta = (cepFactors ? computeBeta(quotes, before) : undefined) ?? fixed;
   const cep = equilibriumOf(all, { deals: cepDeals, beta, tick });
   step.world.set(PRICES, step.market.id, {
     ...before,

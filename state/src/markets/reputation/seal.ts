@@ -8,12 +8,13 @@ import type { OrderKey } from '../../schema.js';
 import { moveBond, returnBond, sealedBondOf } from '../../tx/locks.js';
 import { countLive, refusePhase } from '../../tx/orders.js';
 import { checkDebts, checkEnrolled, checkFunds, checkRoom } from '../../tx/standing.js';
-import type { World } from '../../world.js';
+import { readerOf, type World } from '../../world.js';
 import type { MarketRule } from '../mechanism.js';
 import { deliveryPeriod } from './contracts.js';
 import { checkNode } from './network.js';
 import { newQuote, sealsOf } from './quotes.js';
-import { DELIVERY_PERIODS, type Quote, QUOTES, SEALS } from './tables.js';
+import { findRounds } from './rounds.js';
+import { DELIVERY_PERIODS, PERIOD_ROUNDS, type Quote, QUOTES, SEALS } from './tables.js';
 
 export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender }) => {
   const { world, timeMs } = context;
@@ -27,6 +28,7 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
     checkEnrolled(context, market, body) ??
     checkNode(context, market);
   if (unfit !== undefined) return unfit;
+  if (biddingRound > findRounds(readerOf(world), market, period)) return 'WRONG_PHASE';
   const key = { market: body.market, period, account: sender };
   const before = world.get(QUOTES, key);
   if (before?.out === true) return 'NO_ORDER';
@@ -66,6 +68,9 @@ function countBidder(
   const period = countLive(world, market, { key, change });
   if (period === undefined) world.delete(DELIVERY_PERIODS, at);
   else world.set(DELIVERY_PERIODS, at, deliveryPeriod(world, at));
+  if (!market.params.adaptiveRounds) return;
+  if (period === undefined) world.delete(PERIOD_ROUNDS, at);
+  else world.set(PERIOD_ROUNDS, at, { rounds: findRounds(readerOf(world), market, at.period) });
 }
 
 /** While the commit of the sealed bid is open. */

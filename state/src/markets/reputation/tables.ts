@@ -1,4 +1,4 @@
-// Kinds 40-49 of the state: what the reputation market keeps (market-reputation 1.3-1.13).
+// Kinds 40-49, 165, 166 of the state: what the reputation market keeps (market-reputation 1.3-1.13).
 import {
   bool,
   i32,
@@ -24,6 +24,7 @@ import {
 } from '../../../../core/src/fields.js';
 import { MAX_FEEDER_LINES, MAX_PARTNERS } from '../../../../core/src/limits.js';
 import { side } from '../../../../core/src/tx.js';
+import { RECENT_DURATIONS } from '../../../../market/src/reputation/duration.js';
 import { periodGroup } from '../../tables/periods.js';
 import { keyIs, type KeyOf, keyOf, keyWith, single, table } from '../../table.js';
 
@@ -290,6 +291,22 @@ export const REGISTERED = table({
   about: "key: account id. The account's registration time, if a reputation market ranks by it.",
 });
 
+export const RECENT_ROUNDS = table({
+  kind: 165,
+  broughtBy: 6,
+  key: keyIs(market),
+  value: record('recent rounds', { needed: list(u32, RECENT_DURATIONS) }),
+  about: 'key: market. With `adaptiveRounds`: the bidding rounds that recent periods needed.',
+});
+
+export const PERIOD_ROUNDS = table({
+  kind: 166,
+  broughtBy: 6,
+  key: keyOf({ market, period }),
+  value: record('rounds of a period', { rounds: u32 }),
+  about: "key: market, period. With `adaptiveRounds`: the period's number of bidding rounds.",
+});
+
 export const REPUTATION_TABLES = [
   SEALS,
   QUOTES,
@@ -301,4 +318,6 @@ export const REPUTATION_TABLES = [
   GRID_DATA,
   FEEDER,
   REGISTERED,
+  RECENT_ROUNDS,
+  PERIOD_ROUNDS,
 ] as const;

@@ -19,6 +19,10 @@ interface ReputationWords {
   readonly states: Readonly<Record<string, string>>;
   readonly until: (time: string) => string;
   readonly busy: string;
+  readonly cep: (price: string) => string;
+  readonly rounds: (count: number) => string;
+  readonly adapts: string;
+  readonly inRound: (round: string) => string;
 }
 
 const words = wordsOf<ReputationWords>({
@@ -45,6 +49,12 @@ const words = wordsOf<ReputationWords>({
     },
     until: (time) => `until ${time}`,
     busy: 'Some lines are nearly full. Trades across them cost a little more.',
+    cep: (cep) =>
+      `The equilibrium price, a mean of recent trades, is ${cep} per kWh. Home programs start ` +
+      'near it, and improve their price in later rounds if they find no partner.',
+    rounds: (count) => `Bidding rounds for this delivery: ${count}.`,
+    adapts: 'The number follows how many rounds recent periods needed.',
+    inRound: (round) => `in round ${round}`,
   },
   zh: {
     title: '谁可以和谁交易',
@@ -67,6 +77,12 @@ const words = wordsOf<ReputationWords>({
     },
     until: (time) => `至 ${time}`,
     busy: '有些线路快满了，经过它们的交易会稍贵。',
+    cep: (cep) =>
+      `均衡价格（近期成交价的平均值）为每千瓦时 ${cep}。家庭程序从它附近开始报价，` +
+      '未找到伙伴时在后几轮改进报价。',
+    rounds: (count) => `本次交付的报价轮数：${count}。`,
+    adapts: '轮数随最近几个时段所需的轮数调整。',
+    inRound: (round) => `（第 ${round} 轮）`,
   },
   de: {
     title: 'Wer mit wem handeln darf',
@@ -90,6 +106,12 @@ const words = wordsOf<ReputationWords>({
     },
     until: (time) => `bis ${time}`,
     busy: 'Einige Leitungen sind fast voll. Handel über sie kostet etwas mehr.',
+    cep: (cep) =>
+      `Der Gleichgewichtspreis, ein Mittel der letzten Abschlüsse, beträgt ${cep} je kWh. ` +
+      'Hausprogramme beginnen in seiner Nähe und bessern ohne Partner in späteren Runden nach.',
+    rounds: (count) => `Gebotsrunden für diese Lieferung: ${count}.`,
+    adapts: 'Die Zahl richtet sich danach, wie viele Runden zuletzt nötig waren.',
+    inRound: (round) => `in Runde ${round}`,
   },
 });
 
@@ -111,6 +133,11 @@ export function Reputed({ period, account }: OfPeriod) {
   return (
     <Section title={say.title}>
       <p>{standing ?? without}</p>
+      {told.cep !== null && <p>{say.cep(price(told.cep))}</p>}
+      <p class="quiet">
+        {say.rounds(period.phases.filter(({ name }) => name === 'reveal').length)}
+        {period.parameters.params.adaptiveRounds === true && ` ${say.adapts}`}
+      </p>
       {told.rounds.some(({ flags }) => flags.length > 0) && <p class="quiet">{say.busy}</p>}
       <div class="pair field">
         <Side title={say.sellers} orders={sellers} account={account} />
@@ -127,7 +154,7 @@ interface DealsProps {
 }
 
 function Deals({ contracts, account }: DealsProps) {
-  const { contracts: title, deal, until } = words();
+  const { contracts: title, deal, until, inRound } = words();
   if (contracts.length === 0) return null;
   return (
     <>
@@ -136,7 +163,7 @@ function Deals({ contracts, account }: DealsProps) {
         {contracts.map((one) => (
           <li key={one.id}>
             <span>
-              {deal(one.seller === account, energy(one.energyWh, 2))}
+              {deal(one.seller === account, energy(one.energyWh, 2))} {inRound(one.biddingRound)}
               <span class="small quiet why">
                 {stateOfDeal(one.state)}
                 {one.deadline !== null && one.waits !== null && `, ${until(clock(one.deadline))}`}
