@@ -1,5 +1,5 @@
 // Homes in a `reputation` market start from the last CEP, quote again and rate their partners
-// (market-reputation 1.15).
+// (market-reputation 1.16).
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { HOUR_MS } from '../../core/src/time.js';

@@ -46,12 +46,11 @@ test('market-reputation 1.3: the rounds shrink and grow with what recent periods
   });
   assert.deepEqual(counts, [5, 2, 2, 3, 3, 3, 4]);
   assert.equal(countRounds(run, 2n), 2, 'a period keeps its own number');
-  run.block(80n * HOUR);
   for (const hours of [90n, 100n, 110n]) {
-    const period = hours + 1n;
-    run.quote([bidOf(sun, 'sell', 500n, 100n)], { period });
-    run.block((hours + 9n) * HOUR);
+    run.block(hours * HOUR);
+    run.quote([bidOf(sun, 'sell', 500n, 100n)], { period: hours + 1n });
   }
+  run.block(120n * HOUR);
   assert.equal(run.chain.world().get(PERIOD_ROUNDS, keyOf(2n)), undefined, 'and it expires');
   assert.equal(countRounds(run, 200n), 4, 'periods without a trade change nothing');
 });

@@ -1,5 +1,5 @@
 // New quotes in later bidding rounds for the energy that earlier rounds left
-// (market-reputation 1.15). Their prices are saved before they are sealed, like the first bid.
+// (market-reputation 1.16). Their prices are saved before they are sealed, like the first bid.
 import { largest, least, type Price, type WattHour } from '../../../../core/src/amount.js';
 import { sealBody } from '../../../../core/src/seal.js';
 import { adviceOf } from '../../../../market/src/reputation/cep.js';

@@ -1,4 +1,4 @@
-// Rates the partners of a home's settled contracts (market-reputation 1.15). Without a rating, a
+// Rates the partners of a home's settled contracts (market-reputation 1.16). Without a rating, a
 // short delivery counts against both parties; the home's own meter tells whose fault it was.
 import { largest, least, type WattHour } from '../../../../core/src/amount.js';
 import { MIN_RECEIPT_MS } from '../../../../core/src/markets.js';
