@@ -85,6 +85,7 @@ const FILES: Readonly<Record<string, string>> = {
   'meter compare': join('examples', 'books', 'company.csv'),
   'market compare': join('examples', 'guide', 'reputation.json'),
   'upgrade sign': approvals,
+  'validator elect': 'quarter',
   'validator key': node.file('bob.json'),
 };
 /** Of single commands, by the name and the command. */

@@ -1,6 +1,6 @@
-// Who proposes: L(h) of consensus 3.1, the centres in their order, then the validators in the order
-// of the draw for (h, 0), then the centres for which others stand in. Which round is whose follows
-// by counting.
+// Who proposes: L(h) of consensus 3.1, the elected validator if there is one, the centres in their
+// order, then the validators in the order of the draw for (h, 0), then the centres for which others
+// stand in. Which round is whose follows by counting.
 import { assert, present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
 import type { PublicKey } from '../../core/src/ids.js';
@@ -10,6 +10,8 @@ import type { DrawData } from './input.js';
 
 export interface ProposerData {
   readonly height: bigint;
+  /** The validator that holds the bookkeeping right (consensus 3.9). */
+  readonly bookkeeper?: PublicKey | undefined;
   /** Keys of the centres in the order of the state after h-1; suspended ones keep their place. */
   readonly centres: readonly PublicKey[];
   /** Centres for which others stand in (consensus 3.8). */
@@ -32,10 +34,11 @@ export function proposerList(data: ProposerData): readonly PublicKey[] {
   const validators = data.fallbackProposers
     ? fallbackOrder(data.draw, data.height).map((i) => present(data.set[i], 'place').publicKey)
     : [];
-  const { away = [] } = data;
+  const { away = [], bookkeeper } = data;
   // A centre that is away may be a validator too: it proposes last all the same.
   const isAway = new Set(away.map(toHex));
-  const others = [...data.centres, ...validators].filter((key) => !isAway.has(toHex(key)));
+  const first = bookkeeper === undefined ? data.centres : [bookkeeper, ...data.centres];
+  const others = [...first, ...validators].filter((key) => !isAway.has(toHex(key)));
   const seen = new Set<string>();
   return [...others, ...away].filter((key) => {
     const name = toHex(key);

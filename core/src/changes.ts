@@ -99,6 +99,14 @@ export const CHANGE_BODIES = records({
   reinstate: { market, centre: account },
   /** The regulator or the grid company signs with another key (consensus 8.5j). */
   appoint: { market, role: oneOf('regulator', 'grid'), publicKey },
+  /** Begins, changes or ends the election of the first proposer (consensus 3.9e). */
+  election: {
+    market,
+    /** Length of a term; 0 ends the elections. */
+    hours: u32,
+    /** Least energy that a candidate's household must have metered in a term. */
+    minKwh: u32,
+  },
   terms: {
     market,
     /** First delivery period to which the parameters apply. */
@@ -121,5 +129,6 @@ export const CHANGE_BODIES = records({
 export const CHANGE_KINDS = [
   ...(['upgrade', 'join', 'leave', 'newKey', 'reinstate'] as const),
   ...(['terms', 'closeMarket', 'retry', 'unwind', 'promote', 'appoint'] as const),
+  'election',
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

@@ -67,6 +67,10 @@ export const CONSENSUS_RANGES = {
     greenWeightPpm: range('ppm of the weight', 0, 0, 1_000_000),
     greenFromKwh: range('kWh', 1000, 1, 1_000_000),
   }),
+  ...assignVersion(6, {
+    electionHours: range('chain hours of a term; 0: no election', 0, 0, 8784),
+    electionMinKwh: range('kWh in a term', 100, 1, 1_000_000),
+  }),
 } as const satisfies Record<string, Range>;
 
 export type ConsensusParams = { readonly [K in keyof typeof CONSENSUS_RANGES]: number } & {

@@ -79,6 +79,7 @@ const FEATURES = {
     mechanisms: ['sharing'],
     kinds: [
       ...(['withdrawProposal', 'retry', 'unwind', 'bindHashedMeter', 'promote'] as const),
+      'election',
       ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
       'appoint',

@@ -37,11 +37,18 @@ export interface ValidatorView extends VerificationRecord {
   readonly greenPpm: number;
 }
 
+/** A validator of the state; the stored sets of past heights do not say whose credit it used. */
+export type SeatedValidator = ValidatorView & Pick<Network['validators'][number], 'creditOf'>;
+
 export const networkOf = (world: World): Network =>
   present(world.get(NETWORK, ''), 'the network is there from genesis');
 
 /** Validators in set order (ascending id) as a state has them at a time. */
-export function validatorsOf(world: World, chain: Chain, timeMs: bigint): readonly ValidatorView[] {
+export function validatorsOf(
+  world: World,
+  chain: Chain,
+  timeMs: bigint,
+): readonly SeatedValidator[] {
   const creditEnds = supports(chain.version, 'creditEnds');
   return networkOf(world).validators.map((v) => {
     const own = present(world.get(ACCOUNTS, v.id), 'a validator is an account');

@@ -105,6 +105,7 @@ const RULES: Rules = {
   promote: proposing('promote'),
   reinstate: proposing('reinstate'),
   appoint: proposing('appoint'),
+  election: proposing('election'),
   evidence,
   reclaim,
   beaconKey,

@@ -14,6 +14,7 @@ import { SHARING_TABLES } from './markets/sharing/tables.js';
 import { TOTAL_TABLES } from './totals/tables.js';
 import { SET_TABLES } from './changes/setTables.js';
 import { CENTRE_TABLES } from './centres/tables.js';
+import { ELECTION_TABLES } from './election/tables.js';
 import { BEACON_TABLES } from './beacon/tables.js';
 import { CHANGE_TABLES } from './changes/tables.js';
 import { ENROLMENTS, METER_FACTS } from './meters/tables.js';
@@ -72,6 +73,7 @@ export const TABLES = [
   DISPUTES,
   ...SET_TABLES,
   ...CENTRE_TABLES,
+  ...ELECTION_TABLES,
   ...BEACON_TABLES,
   ...PARKING_TABLES,
   ...SHARING_TABLES,

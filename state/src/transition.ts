@@ -33,7 +33,10 @@ import { countPacked } from './certificates/clean.js';
 import { moveOn } from './changes/set.js';
 import { noteTurn } from './centres/turns.js';
 import type { Chain } from './chain.js';
-import { setRootsOf } from './draw.js';
+import { setRootsOf, validatorsOf } from './draw.js';
+import { findBookkeeper } from './election/bookkeeper.js';
+import { holdElection } from './election/election.js';
+import { ELECTION } from './election/tables.js';
 import { drawDuties } from './markets/bilateral/duty.js';
 import { HISTORY, KEYS } from './schema.js';
 import { rootOf, type TreeNode, updateOf, updateTree } from './tree/tree.js';
@@ -149,7 +152,11 @@ function beginBlock(world: World, at: StateAt, proposer: PublicKey): Hash {
       : appendPeak({ count: history.count, roots: history.peaks }, at.parent.hash);
   world.set(HISTORY, '', { count: grown.count, peaks: grown.roots });
   noteUpgrade(world, at.chain, at.parent.height + 1n);
-  noteTurn(world, at.chain, { proposer, height: at.parent.height + 1n });
+  const { height, timeMs } = at.parent;
+  const bookkeeper =
+    world.get(ELECTION, '') && findBookkeeper(world, validatorsOf(world, at.chain, timeMs));
+  noteTurn(world, at.chain, { proposer, height: height + 1n, bookkeeper: bookkeeper?.publicKey });
+  holdElection(world, at.chain, timeMs);
   drawDuties(world, at.chain, at.parent);
   drawVerifiers(world, at.chain, at.parent);
   noteHerald(world, at);

@@ -7,6 +7,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, type AccountId, parseAccount, printAccount } from '../../../core/src/ids.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { consentIn, consentText, openHousehold } from '../../../operator/src/governance/credit.js';
+import { proposeElection, showElection } from '../../../operator/src/governance/election.js';
 import { accountNamed } from '../../../operator/src/signing/keyInfo.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/signing/keystore.js';
 import { ownNode } from '../../../operator/src/connection/ownNode.js';
@@ -97,6 +98,28 @@ export function register(program: Command): void {
     .option('--new-password-file <file>', 'file with the password of the new key')
     .addHelpText('after', KEY_HELP)
     .action(newKey);
+  registerElection(validator);
+}
+
+const ELECT_HELP = `
+At the end of each term, the validator whose household has the least import without guarantees of
+origin is elected. It proposes blocks before the centres, and so earns the block grants.
+
+Example:
+  $ busbar validator elect quarter --config node.toml`;
+
+function registerElection(validator: Command): void {
+  withNode(validator.command('election'))
+    .description('show which validator is elected to propose first, and how the others stand')
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', '\nExample:\n  $ busbar validator election --config node.toml')
+    .action(showElection);
+  withSubmit(validator.command('elect'))
+    .description('propose to begin, change or end the election of the first proposer')
+    .argument('<term>', 'quarter, a number of hours, or off')
+    .option('--min-kwh <n>', "least metered energy of a candidate's household; default: 100")
+    .addHelpText('after', ELECT_HELP)
+    .action(proposeElection);
 }
 
 type View = ResultOf<'chain_validators'>['validators'][number];

@@ -183,7 +183,7 @@ export const INPUT_CODES = {
   EVIDENCE_KNOWN: code('This evidence of double signing was already processed.', 'sender'),
   EVIDENCE_AGE: code('The evidence of double signing is too old or in the future.', 'sender'),
   TOO_SOON: code(
-    'A trading centre can reclaim its turn to propose blocks only once per hour of chain time.',
+    'A node can reclaim its turn to propose blocks only once per hour of chain time.',
     'sender',
   ),
   ALREADY_DISPUTED: code('This contract is already disputed.', 'sender'),

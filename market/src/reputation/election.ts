@@ -1,4 +1,4 @@
-// Who would get the bookkeeping right (market-reputation 1.14).
+// Who gets the bookkeeping right (market-reputation 1.14).
 import type { WattHour } from '../../../core/src/amount.js';
 
 /** Least metered energy of a quarter, so that an idle node does not win by emitting nothing. */
@@ -16,11 +16,15 @@ export interface Candidate {
 }
 
 /** Indices of the elected, best first. Candidates come in the order of their ids. */
-export function electionOf(candidates: readonly Candidate[], seats: number): readonly number[] {
+export function electionOf(
+  candidates: readonly Candidate[],
+  seats: number,
+  minEnergyWh: bigint = MIN_ENERGY_WH,
+): readonly number[] {
   const at = (index: number): Candidate => candidates[index] as Candidate;
   return candidates
     .map((_, index) => index)
-    .filter((index) => at(index).normal && at(index).meteredWh >= MIN_ENERGY_WH)
+    .filter((index) => at(index).normal && at(index).meteredWh >= minEnergyWh)
     .sort((i, j) => {
       const [a, b] = [at(i), at(j)];
       if (a.emissionG !== b.emissionG) return a.emissionG < b.emissionG ? -1 : 1;

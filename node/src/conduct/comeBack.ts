@@ -1,5 +1,5 @@
-// The node of a centre for which others stand in takes its turn back once it is in order again
-// (consensus 3.8). Why it was away does not matter: it follows the chain, and may sign.
+// A centre or an elected validator for which others stand in takes its turn back once it is in
+// order again (consensus 3.8). Why it was away does not matter: it follows the chain, and may sign.
 import { RECLAIM_EVERY_MS } from '../../../core/src/limits.js';
 import { standInOf } from '../../../state/src/centres/turns.js';
 import type { Executor } from '../engine/executor.js';

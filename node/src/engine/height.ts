@@ -8,6 +8,7 @@ import { centresOf } from '../../../state/src/centres/turns.js';
 import type { Chain } from '../../../state/src/chain.js';
 import { validatorsAfterNext, validatorsBefore } from '../../../state/src/changes/set.js';
 import { validatorsOf, type ValidatorView } from '../../../state/src/draw.js';
+import { findBookkeeper } from '../../../state/src/election/bookkeeper.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { World } from '../../../state/src/world.js';
 
@@ -36,6 +37,7 @@ export function nextHeight(at: StateAt): HeightContext {
   const { present: inTurn, away } = centresOf(world);
   const proposers = proposerList({
     ...{ height, fallbackProposers, set, draw },
+    bookkeeper: findBookkeeper(world, validators)?.publicKey,
     centres: inTurn.map((c) => c.publicKey),
     away: away.map((c) => c.publicKey),
   });

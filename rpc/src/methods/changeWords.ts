@@ -68,6 +68,11 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     `the centre ${name(body.centre)}, which signed twice, may propose blocks again`,
   appoint: ({ body: { role, publicKey } }) =>
     `the ${role === 'grid' ? 'grid company' : role} signs with the key ${toHex(publicKey)}`,
+  election: ({ body: { hours, minKwh } }) =>
+    hours === 0
+      ? 'the elections end, and the centres propose first again'
+      : `every ${hours} h, the validator whose household has the least uncovered emissions and ` +
+        `at least ${minKwh} kWh of metered energy is elected to propose first`,
   newKey: ({ proposer, name }) => `${name(proposer)} switches to a new validator key`,
   terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;

@@ -79,6 +79,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   promote: 'public',
   appoint: 'public',
   reinstate: 'public',
+  election: 'public',
   evidence: 'public',
   reclaim: 'public',
   beaconKey: 'public',
@@ -122,6 +123,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[105, 106, 112, 113],
   // Numbers of bidding rounds.
   ...[165, 166],
+  // The result of the election.
+  170,
   // Parked and unwound periods.
   ...[120, 121],
   // The books of `sharing` markets.

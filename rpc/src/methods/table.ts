@@ -12,6 +12,7 @@ import { communityMethods } from './community.js';
 import { congestionMethods } from './congestion.js';
 import { contractMethods } from './contract.js';
 import { disputeMethods } from './disputes.js';
+import { electionMethods } from './election.js';
 import { eventProofMethods } from './eventProof.js';
 import { eventMethods } from './events.js';
 import { feederMeterMethods } from './feederMeter.js';
@@ -50,6 +51,7 @@ const called = {
   ...blockMethods,
   ...chainMethods,
   ...changeMethods,
+  ...electionMethods,
   ...proofMethods,
   ...lightMethods,
   ...eventProofMethods,

@@ -132,6 +132,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     chain_parameters: [{}],
     chain_supply: [{}],
     chain_changes: [{}],
+    chain_election: [{}],
     chain_validators: [{}, ...ofHeights],
     chain_committee: ofHeights,
     proof_get: leaves,

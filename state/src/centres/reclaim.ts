@@ -1,4 +1,4 @@
-// reclaim: a centre that was silent takes its turn again (consensus 3.8).
+// reclaim: a centre or an elected validator that was silent takes its turn again (consensus 3.8).
 import { RECLAIM_EVERY_MS } from '../../../core/src/limits.js';
 import { heightIn } from '../changes/height.js';
 import { isCentre, type TxRule } from '../tx/context.js';
@@ -7,8 +7,9 @@ import { standInOf } from './turns.js';
 
 export const reclaim: TxRule<'reclaim'> = (context) => {
   const { world, timeMs, sender } = context;
-  if (!isCentre(context)) return 'NOT_ALLOWED';
   const found = standInOf(world, sender.publicKey);
+  // Apart from centres, only validators that were elected are ever marked as silent.
+  if (!isCentre(context) && found?.cause !== 'silent') return 'NOT_ALLOWED';
   if (found === undefined) return 'NOT_AWAY';
   const { returnedMs } = found;
   if (returnedMs > 0n && timeMs < returnedMs + RECLAIM_EVERY_MS) return 'TOO_SOON';

@@ -41,14 +41,17 @@ export function putLast(
   world.set(STOOD_IN, centre, { ...why, returnedMs });
 }
 
+interface Turn {
+  readonly proposer: PublicKey;
+  readonly height: bigint;
+  /** The elected validator, which had its turn before the centres (consensus 3.9). */
+  readonly bookkeeper?: PublicKey | undefined;
+}
+
 /** Called once a block, before anything changes the order by which it was proposed. */
-export function noteTurn(
-  world: World,
-  chain: Chain,
-  { proposer, height }: { readonly proposer: PublicKey; readonly height: bigint },
-): void {
+export function noteTurn(world: World, chain: Chain, { proposer, height, bookkeeper }: Turn): void {
   if (!supports(chain.version, 'replacesCentres')) return;
-  const first = centresOf(world).present[0]?.publicKey;
+  const first = bookkeeper ?? centresOf(world).present[0]?.publicKey;
   const missed = world.get(MISSED, '');
   const isMissed = first !== undefined && !equalBytes(first, proposer);
   const before = isMissed && missed && equalBytes(missed.centre, first) ? missed.heights : 0;

@@ -13,7 +13,7 @@ import { HOLDINGS } from './tables.js';
 const WH_PER_KWH = 1000n;
 
 /** Labels stand for a kWh each. */
-function greenKwh(world: World, account: AccountId): bigint {
+export function greenKwh(world: World, account: AccountId): bigint {
   const certificates = BigInt(world.entries(HOLDINGS, keyText(account)).length);
   const [made, held] = (['made', 'held'] as const).map(
     (queue) => queueOf(world, { account, queue }).count,

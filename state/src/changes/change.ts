@@ -14,6 +14,7 @@ import { NETWORK } from '../schema.js';
 import { type ApplyContext, type CheckContext, isCentre, type TxRule } from '../tx/context.js';
 import type { World } from '../world.js';
 import { appoint } from './appoint.js';
+import { election } from '../election/election.js';
 import { heightIn } from './height.js';
 import { join } from './join.js';
 import { leave } from './leave.js';
@@ -33,6 +34,7 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   leave,
   newKey,
   reinstate,
+  election,
   appoint,
   terms,
   closeMarket,

@@ -210,5 +210,12 @@ export const GOVERNANCE_GENERATORS = {
       return [[pickProposer(scene), { market, role, publicKey: scene.takeKey() }]];
     },
   },
-  reclaim: { rate: 0.03, draw: (scene) => [[scene.pickCentre(), { market }]] },
+  reclaim: { rate: 0.03, draw: (scene) => [[pickProposer(scene), { market }]] },
+  election: {
+    rate: 0.02,
+    draw(scene) {
+      const [hours, minKwh] = [scene.random.pick([0, 1, 1, 2]), scene.random.pick([1, 1, 100])];
+      return [[pickProposer(scene), { market, hours, minKwh }]];
+    },
+  },
 } satisfies Partial<Generators<TxKind>>;

@@ -99,6 +99,7 @@ function drawConsensus({ random, variety, version }: MarketStyle): object {
     readmitAfterPeriods: [1, 100_000],
     validatorMinCredit: [60, 100],
     ...(version >= 5 && { beaconDelay: [1, 10], greenWeightPpm: [1, 1_000_000] }),
+    ...(version >= 6 && { electionHours: [1, 2], electionMinKwh: [1] }),
   };
   const varied = random.some(Object.entries(choices), Math.min(variety, 0.15));
   return Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]));

@@ -1,5 +1,6 @@
 // The bad days that the pages speak of, and whether each ends as they say.
 import { Violation } from '../watch.js';
+import { ELECTION_SCENARIOS } from './election.js';
 import type { Ending } from './ending.js';
 import { locksOfTwoRounds } from './locks.js';
 import { SET_ENDINGS } from './set.js';
@@ -10,6 +11,7 @@ import { BUG_SCENARIOS } from './bugs.js';
 export const ENDINGS: readonly Ending[] = [
   ...SET_ENDINGS,
   ...BUG_SCENARIOS,
+  ...ELECTION_SCENARIOS,
   ...[clocks, idle, locksOfTwoRounds, lostSignState, lyingCentre],
 ];
 

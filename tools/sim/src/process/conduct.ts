@@ -85,9 +85,11 @@ export function noteProposal(life: Life, m: ProposalWire): void {
   const isSame = equalBytes(first.header.hash, m.header.hash) && first.validRound === m.validRound;
   if (isSame || !equalBytes(first.signer, m.signer)) return;
   const centre = centresIn(world.layout).find((node) => equalBytes(world.keyOf(node), m.signer));
-  if (centre === undefined || accused.has(centre)) return;
+  // The real state machine takes evidence against an elected validator too.
+  if (centre === undefined ? application.witness === undefined : accused.has(centre)) return;
   if (!ring.isProposal(first, first.signer) || !ring.isProposal(m, m.signer)) return;
   if (application.witness !== undefined) return application.witness(contradictionOf(first, m));
+  if (centre === undefined) return;
   accused.add(centre);
   world.prove(centre);
   broadcast(life, { type: 'accuse', node: centre });

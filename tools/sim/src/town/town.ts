@@ -37,6 +37,8 @@ export interface TownOptions {
   readonly consensus?: Partial<ConsensusParams>;
   /** Homes and markets, as a genesis file has them; default: none. */
   readonly trade?: { readonly accounts: readonly object[]; readonly markets: readonly object[] };
+  /** By validator: the home whose credit it uses. */
+  readonly households?: readonly number[];
   /** Nodes that lie. */
   readonly liars?: readonly number[];
   readonly trace?: (line: string) => void;
@@ -48,7 +50,8 @@ const GRID = 1_000_000;
 
 const nameOf = (node: number): string => `n${node}`;
 
-function genesisOf({ validators, consensus = {}, trade }: TownOptions, layout: Layout): Genesis {
+function genesisOf(options: TownOptions, layout: Layout): Genesis {
+  const { validators, consensus = {}, trade, households = [] } = options;
   const keyOf = (person: number): string => toHex(keyOfPerson(person));
   const listed = (nodes: readonly number[]) =>
     nodes.map((node) => ({ name: nameOf(node), publicKey: keyOf(node) }));
@@ -62,7 +65,10 @@ function genesisOf({ validators, consensus = {}, trade }: TownOptions, layout: L
     money: { currency: 'EUR', priceDecimals: 3 },
     consensus,
     centres: listed(all.slice(layout.validators)),
-    validators: voters.map((one) => ({ ...one, organisation: one.name })),
+    validators: voters.map((one, node) => ({
+      ...{ ...one, organisation: one.name },
+      ...(households[node] !== undefined && { creditOf: keyOf(households[node]) }),
+    })),
     grid: { publicKey: keyOf(GRID) },
     accounts: trade?.accounts ?? [],
     markets: trade?.markets ?? [],

@@ -13,6 +13,7 @@ import { hrefOf, route } from '../../source/route.js';
 import { useNow } from '../market/time.js';
 import { Checkers } from './checkers.js';
 import { Days } from './days.js';
+import { Election } from './election.js';
 import { type CommunitySum, edgesOf, type SpanName, SPANS, sumOf } from './sums.js';
 import { communityWords } from './words.js';
 
@@ -61,6 +62,7 @@ function Over({ span, todayMs }: OverProps) {
       {value !== undefined && sum !== undefined && (
         <Sums of={sum} homes={homes(value.value.homes)} />
       )}
+      <Election />
       <Checkers />
     </>
   );
