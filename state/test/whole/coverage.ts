@@ -13,6 +13,7 @@ import { NEWEST_VERSION, VERSIONS } from '../../../core/src/rules.js';
 import { systemTxField, TX_KINDS } from '../../../core/src/tx.js';
 import { STEPS, stepOf } from '../../src/boundary/step.js';
 import { marketOf } from '../../src/chain.js';
+import { ELECTION } from '../../src/election/tables.js';
 import type { Check, Observed } from './observed.js';
 
 /** Each mechanism permits only one value of these. */
@@ -46,8 +47,9 @@ export class Coverage implements Check {
     return REQUIRED.filter((name) => !this.counts.has(name));
   }
 
-  checkBlock({ built, chain, receipts }: Observed): void {
+  checkBlock({ built, chain, receipts, world }: Observed): void {
     this.count('blocks');
+    if (world.get(ELECTION, '')?.candidates[0]?.candidacy === 'ranked') this.count('elected');
     for (const { kind } of built.txs) this.count(`kind ${kind}`);
     for (const bytes of built.block.systemTxs) {
       const { tag, step, part } = decode(systemTxField, bytes, { maxBytes: 1024 });

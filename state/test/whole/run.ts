@@ -20,6 +20,7 @@ import { type LeafWrite, World } from '../../src/world.js';
 import { readOnce } from '../harness.js';
 import { BillingCheck } from './checkBilling.js';
 import { BoundsCheck } from './checkBounds.js';
+import { ElectionCheck } from './checkElection.js';
 import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
 import { PaymentCheck } from './checkPayments.js';
@@ -55,6 +56,7 @@ export class Run {
     this.#grants = new GrantCheck(world, start.chain);
     this.#checks = [
       new BoundsCheck(),
+      new ElectionCheck(),
       new MoneyCheck(world),
       this.#billing,
       this.#grants,
