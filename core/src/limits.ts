@@ -360,6 +360,13 @@ export const MAX_BANK_STATEMENT_BYTES = 16 * 1024 * 1024;
 export const MAX_POINT_OFFERS = 64;
 /** Open offers, and open listings, of one account in the bilateral markets. */
 export const MAX_OPEN_OF_ACCOUNT = 64;
+/** Contracts that one household verifies in a period, and households that verify one contract. */
+export const MAX_CHECKS_PER_VERIFIER = 3;
+export const MAX_VERIFIERS_PER_CONTRACT = 3;
+/** Households that are drawn to verify one period of a market. */
+export const MAX_VERIFIERS_PER_PERIOD = 256;
+/** Duties in a row that a household may miss; it is then not drawn until it volunteers again. */
+export const MAX_MISSED_DUTIES = 3;
 /** Listing signatures that a node stores for the other party, 300 bytes each. */
 export const MAX_LISTING_SIGNATURES = 4096;
 

@@ -82,6 +82,7 @@ const FEATURES = {
       'election',
       ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
+      ...(['volunteer', 'attest'] as const),
       'appoint',
     ],
     rules: [
@@ -89,6 +90,8 @@ const FEATURES = {
       'netsGridOnly',
       // Contracts that overload a line after a cancellation are cancelled too.
       'rechecksLines',
+      // Households verify deliveries, in place of the validators (verification 2).
+      'householdsVerify',
       // A meter's enrolments are kept as time spans, so each Wh is billed once (settlement 1.5).
       'keepsEnrolments',
       // A boundary step that throws parks its period; work and leaves are bounded (consensus 5b).

@@ -6,6 +6,7 @@ import type { ChainMs } from './amount.js';
 import { CHANGE_BODIES } from './changes.js';
 import { concatBytes } from './bytes.js';
 import { CONDUCT_BODIES } from './conduct.js';
+import { VERIFICATION_BODIES } from './verification.js';
 import { label } from './codec/text.js';
 import {
   bin,
@@ -341,6 +342,7 @@ export const BODIES = {
   ...CONDUCT_BODIES,
   ...METER_BODIES,
   ...SHARING_BODIES,
+  ...VERIFICATION_BODIES,
 } as const;
 
 export type TxKind = keyof typeof BODIES;

@@ -50,6 +50,7 @@ export function validatorsOf(
   timeMs: bigint,
 ): readonly SeatedValidator[] {
   const creditEnds = supports(chain.version, 'creditEnds');
+  const addsRecords = supports(chain.version, 'householdsVerify');
   return networkOf(world).validators.map((v) => {
     const own = present(world.get(ACCOUNTS, v.id), 'a validator is an account');
     const credited = world.get(ACCOUNTS, v.creditOf) ?? own;
@@ -57,7 +58,9 @@ export function validatorsOf(
     const isOver = credited !== own && creditEnds && isSuspended(credited, timeMs);
     const credit = isOver ? 0 : credited.credit;
     const eligible = isEligible({ suspended, credit }, chain.consensus.validatorMinCredit);
-    const { correct, wrong } = own;
+    // What a household earns as a verifier counts for its validator (verification 6).
+    const home = credited !== own && addsRecords ? credited : { correct: 0, wrong: 0 };
+    const [correct, wrong] = [own.correct + home.correct, own.wrong + home.wrong];
     const greenPpm = greenRaise(world, chain, v.creditOf);
     return { ...v, credit, correct, wrong, suspended, eligible, greenPpm };
   });

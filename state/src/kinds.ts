@@ -45,6 +45,7 @@ import { issue, redeem, transfer } from './tx/points.js';
 import { adjust, order, reduce } from './markets/openBook/order.js';
 import { reading } from './tx/reading.js';
 import { disputeIn, resolveIn } from './verification/disputes.js';
+import { attest, volunteer } from './verification/households.js';
 import { verify } from './verification/deliveries.js';
 import { type BlockIds, isReplay } from './tx/replay.js';
 import { unbindMeter } from './tx/unbind.js';
@@ -114,6 +115,8 @@ const RULES: Rules = {
   retry: proposing('retry'),
   unwind: proposing('unwind'),
   verify,
+  volunteer,
+  attest,
   describeMeter,
   replaceMeter,
   replaceKey,
@@ -158,6 +161,8 @@ const GOES_ON: ReadonlySet<TxKind> = new Set([
   'approve',
   'withdrawProposal',
   'verify',
+  'volunteer',
+  'attest',
   // Else a centre would suspend first, and replace the key then.
   'keepKey',
 ]);

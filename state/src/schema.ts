@@ -19,6 +19,7 @@ import { BEACON_TABLES } from './beacon/tables.js';
 import { CHANGE_TABLES } from './changes/tables.js';
 import { ENROLMENTS, METER_FACTS } from './meters/tables.js';
 import { DISPUTES, VERIFYING } from './verification/tables.js';
+import { DUTY_TABLES } from './verification/dutyTables.js';
 import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
 
@@ -77,4 +78,5 @@ export const TABLES = [
   ...BEACON_TABLES,
   ...PARKING_TABLES,
   ...SHARING_TABLES,
+  ...DUTY_TABLES,
 ] as const;

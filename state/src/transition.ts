@@ -138,7 +138,8 @@ function open(at: StateAt, request: OpenRequest, supervision: Supervision): Open
   const supervisor = new Supervisor(at, supervision);
   const historyRoot = supervisor.run(OPEN, () => beginBlock(supervisor.world, at, proposer));
   const limits = limitsOf(at.chain, round).boundary;
-  const span = { parentMs: at.parent.timeMs, timeMs, limits, given, triesMarked };
+  const { timeMs: parentMs, beacon } = at.parent;
+  const span = { parentMs, beacon, timeMs, limits, given, triesMarked };
   const run = runBoundaries(supervisor, at.chain, span);
   return { supervisor, height: at.parent.height + 1n, run, historyRoot };
 }

@@ -19,7 +19,7 @@ const VALIDATORS = ['v1', 'v2', 'v3', 'v4'];
 const MARKET = { id: 'spot', mechanism: 'uniform', params: { feedIn: '0.08', retail: '0.30' } };
 
 /** sun sells to shade for period 1 and delivers; the period is settled. */
-function settled(format: object = {}): TestChain {
+function settled(format: object = { format: 5 }): TestChain {
   const validators = VALIDATORS.map((name) => ({
     ...{ name, organisation: name },
     publicKey: toHex(person(name).key),

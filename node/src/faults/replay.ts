@@ -66,7 +66,8 @@ export function replayParked(
   let failed: ReturnType<typeof runBoundaries>['parked'] = [];
   const outside = catchFault(() => {
     try {
-      const span = { parentMs: at.parent.timeMs, timeMs, limits: NO_LIMITS };
+      const { timeMs: parentMs, beacon } = at.parent;
+      const span = { parentMs, beacon, timeMs, limits: NO_LIMITS };
       failed = runBoundaries(supervisor, at.chain, span).parked;
     } catch (cause) {
       throw attributeTo({ kind: 'block', phase: 'open' }, cause);

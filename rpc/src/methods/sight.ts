@@ -88,6 +88,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   retry: 'public',
   unwind: 'public',
   verify: 'public',
+  volunteer: 'home',
+  attest: 'home',
   describeMeter: 'meter',
   replaceMeter: 'meter',
   // What a centre does to the key of a home, all may see.
@@ -125,6 +127,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[165, 166],
   // The result of the election.
   170,
+  // Until when households vote on deliveries.
+  142,
   // Parked and unwound periods.
   ...[120, 121],
   // The books of `sharing` markets.
@@ -133,6 +137,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
 /** Accounts, balances, orders, positions, arrears, deliveries, contracts. */
 const HOME_LEAVES: ReadonlySet<number> = new Set([
   ...[1, 2, 16, 18, 21, 27, 40, 41, 42, 49, 52, 53, 60, 61, 62, 63, 77, 81, 114],
+  // Whether a household verifies. Its duties (141) tell of other meters, and are its own alone.
+  140,
 ]);
 
 /** Deliveries, disputes, what a contract is beside a trade: they have its key, and name nobody. */

@@ -27,6 +27,7 @@ import { payArrears } from '../ledger/arrears.js';
 import { endedChanges } from '../changes/change.js';
 import { endedOffers } from '../points/offers.js';
 import { DISPUTES } from '../verification/tables.js';
+import { VERIFIER_DUTIES } from '../verification/dutyTables.js';
 import { VERIFIED } from '../points/tables.js';
 import { lapsedOffers, oldListings, soldRights } from '../markets/bilateral/forget.js';
 import type { Table } from '../table.js';
@@ -123,6 +124,7 @@ function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
   yield* removals(world, DELIVERIES, group);
   yield* removals(world, DISPUTES, group);
   yield* removals(world, VERIFIED, group);
+  yield* removals(world, VERIFIER_DUTIES, group);
   yield* removals(world, CONTRACTS, group);
   yield* removals(world, SHARES, group);
   if (world.get(UNWOUND, key) !== undefined) yield () => world.delete(UNWOUND, key);

@@ -3,7 +3,7 @@
 import type { ChainMs } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { Receipt } from '../../../core/src/block.js';
-import { sha256 } from '../../../core/src/hash.js';
+import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { encodeSystemTx, type SystemTx } from '../../../core/src/tx.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { supports } from '../../../core/src/rules.js';
@@ -15,6 +15,7 @@ import type { World } from '../world.js';
 import { hasPassed, nextDue } from './cursor.js';
 import { expire } from './expire.js';
 import { CHAIN } from '../mechanisms.js';
+import { drawHouseholds } from '../verification/drawHouseholds.js';
 import { AFTER_DELIVERY, beginVerifying, countVerified } from '../verification/deliveries.js';
 import { markReading } from './marks.js';
 import { dropUnopenedPeriod } from '../meters/unopened.js';
@@ -57,6 +58,8 @@ export interface BoundaryLimits {
 }
 
 export interface BoundaryRequest {
+  /** The beacon of the parent block. */
+  readonly beacon: Hash;
   readonly parentMs: ChainMs;
   readonly timeMs: ChainMs;
   readonly limits: BoundaryLimits;
@@ -85,7 +88,7 @@ export function runBoundaries(
     const index = systemTxs.length;
     const room = index === 0 ? undefined : limits.maxWork - work;
     const isFull = index >= limits.maxSteps || work >= limits.maxWork;
-    const at = { supervisor, chain, due, timeMs };
+    const at = { supervisor, chain, due, timeMs, beacon: request.beacon };
     const taken = isFull ? undefined : takeOrPark(at, request, { index, room });
     if (taken === undefined) return { systemTxs, receipts, parked, leftOver: true };
     systemTxs.push(taken.bytes);
@@ -100,6 +103,7 @@ interface StepAt {
   readonly chain: Chain;
   readonly due: Due;
   readonly timeMs: ChainMs;
+  readonly beacon: Hash;
 }
 
 interface Taken {
@@ -187,11 +191,12 @@ function takeStep(at: StepAt): Taken {
   const parked = world.get(PARKED, periodKey(context));
   let result: StepResult;
   if (parked === undefined) {
-    result = perform(context);
+    result = perform(context, at.beacon);
     moveCursor(world, due, result.unfinished);
   } else if (due.step === 'unwind') result = unwindPeriod(context, parked);
   else {
-    result = perform({ ...context, ...computeRetryTerms(parked, due), retriedMs: timeMs });
+    const retried = { ...context, ...computeRetryTerms(parked, due), retriedMs: timeMs };
+    result = perform(retried, at.beacon);
     advanceRetry(context, result);
     // Otherwise the step would be due once more after the period is released.
     if (!hasPassed(world, due)) moveCursor(world, due, false);
@@ -201,13 +206,14 @@ function takeStep(at: StepAt): Taken {
   return { bytes, work: result.work, receipt: silent ? undefined : { id, code: 'OK', lines } };
 }
 
-function perform(context: StepContext): StepResult {
+function perform(context: StepContext, beacon: Hash): StepResult {
   const { due, chain } = context;
   if (due.step === 'expire') return expire(context);
   if (dropUnopenedPeriod(context)) return done(1);
   const market = present(marketOf(chain, due.market, due.period), 'a due step has its market');
   const step = { ...context, market };
-  if (due.step === 'markReading') return markReading(step);
+  if (due.step === 'markReading')
+    return done(markReading(step).work + drawHouseholds(step, beacon));
   const { steps, settle, again } = CHAIN[market.mechanism];
   if (due.step === 'correct' && step.world.get(UNWOUND, periodKey(step)) !== undefined)
     return correctUnwound(step);

@@ -30,6 +30,7 @@ import {
 import type { Table } from '../table.js';
 import { note } from '../totals/totals.js';
 import type { Paid } from './paid.js';
+import { VERIFIER_DUTIES } from '../verification/dutyTables.js';
 import { endDisputes } from '../verification/disputes.js';
 
 /** One small change of the state. What one part of the step has done, the next no longer finds. */
@@ -165,6 +166,7 @@ function* dropRecords(step: MarketStep): Iterable<Action> {
   const { world, market, due } = step;
   yield* dropGroup(step, REFERENCES, periodGroup(due));
   yield* dropGroup(step, BIDDINGS, periodGroup(due));
+  yield* dropGroup(step, VERIFIER_DUTIES, periodGroup(due));
   for (let biddingRound = 1; biddingRound <= market.params.biddingRounds; biddingRound++)
     yield* dropGroup(step, SEALS, sealGroup({ ...periodKey(step), biddingRound }));
   // The bills that follow read the newest registers, which is all that a correction would do.

@@ -27,6 +27,7 @@ import {
 } from '../schema.js';
 import { nextHomes } from '../settlement/homes.js';
 import { openPeriod } from '../tx/orders.js';
+import { BALLOT_DEADLINES } from '../verification/dutyTables.js';
 import { VERIFYING } from '../verification/tables.js';
 import { billAtGridPrices, sumPaidContracts } from './gridBill.js';
 import { findPaid, PAID_IN_FULL } from './paid.js';
@@ -66,7 +67,7 @@ export function unwindPeriod(context: StepContext, parked: Parked): StepResult {
   for (const account of [grid, reserve, reward]) ledger.noteGain(account);
   payArrears(ledger);
   if (open !== undefined) closePeriod(step);
-  for (const table of [PERIODS, SETTLING, VERIFYING, DELIVERY_PERIODS, PARKED])
+  for (const table of [PERIODS, SETTLING, VERIFYING, BALLOT_DEADLINES, DELIVERY_PERIODS, PARKED])
     world.delete(table as Table<PeriodKey, unknown>, key);
   return done(work);
 }

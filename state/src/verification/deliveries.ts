@@ -1,6 +1,7 @@
 // Validators verify deliveries (market-bilateral V4, V5): a committee that is drawn after a period
 // was settled says what each contract of it came to. Who is right is drawn more often and pays less
-// for a default; who is wrong or silent is drawn less often.
+// for a default; who is wrong or silent is drawn less often. This is the rule of version 5: in
+// later periods households verify (households.ts).
 import type { ChainMs } from '../../../core/src/amount.js';
 import { supports } from '../../../core/src/rules.js';
 import { present } from '../../../core/src/assert.js';
@@ -20,6 +21,8 @@ import { DELIVERIES, OLD_SETTLEMENTS, type PeriodKey, periodGroup } from '../sch
 import type { TxRule } from '../tx/context.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import type { World } from '../world.js';
+import { BALLOT_DEADLINES } from './dutyTables.js';
+import { judgeBallots } from './households.js';
 import { VERIFYING } from './tables.js';
 
 /** Time to answer, in periods: a node may restart, and demo chains run fast. */
@@ -47,7 +50,8 @@ export function beginVerifying(step: MarketStep): void {
   const { period } = due;
   const key = { market: market.id, period };
   const { credit, payment } = market.params;
-  if (!supports(findPeriodVersion(chain, market, period), 'verify')) return;
+  const version = findPeriodVersion(chain, market, period);
+  if (!supports(version, 'verify') || supports(version, 'householdsVerify')) return;
   if (!credit || payment !== 'delivered') return;
   if (world.entries(DELIVERIES, periodGroup(key)).length === 0) return;
   const endMs = (timeMs + ANSWER_PERIODS * market.periodMs) as ChainMs;
@@ -90,7 +94,7 @@ export const verify: TxRule<'verify'> = ({ world, timeMs }, { body, sender }) =>
 
 /** When the answers of a period are counted. */
 export const verificationsDue = (world: World): readonly Due[] =>
-  world.entries(VERIFYING).map(({ key, value }) => ({
+  [...world.entries(VERIFYING), ...world.entries(BALLOT_DEADLINES)].map(({ key, value }) => ({
     ...{ ...key, step: 'reviewed', biddingRound: AFTER_DELIVERY },
     ...{ timeMs: value.endMs, part: 0 },
   }));
@@ -99,6 +103,7 @@ export const verificationsDue = (world: World): readonly Due[] =>
 export function countVerified(step: MarketStep): StepResult {
   const { world, market, due, timeMs } = step;
   const key = { market: due.market, period: due.period };
+  if (world.get(BALLOT_DEADLINES, key) !== undefined) return judgeBallots(step);
   const { committee, ballots } = present(world.get(VERIFYING, key), 'it is due');
   const stoodStill = timeMs >= due.timeMs + market.periodMs;
   const { validators } = networkOf(world);

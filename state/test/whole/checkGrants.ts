@@ -6,6 +6,8 @@ import { equalBytes, keyText, toHex } from '../../../core/src/bytes.js';
 import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
 import type { NamedLine } from '../../../core/src/line.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import type { TxOf } from '../../../core/src/tx.js';
+import { judgeDelivery, sealVerdict } from '../../../core/src/verification.js';
 import { type Chain, marketOf } from '../../src/chain.js';
 import { SHARES } from '../../src/markets/metered/tables.js';
 import { PARKED, UNWOUND } from '../../src/parking/tables.js';
@@ -18,6 +20,7 @@ import {
   periodGroup,
   TRADES,
 } from '../../src/schema.js';
+import { VERIFIER_DUTIES } from '../../src/verification/dutyTables.js';
 import { VERIFYING } from '../../src/verification/tables.js';
 import { findPeriodVersion } from '../../src/versions/versions.js';
 import type { World } from '../../src/world.js';
@@ -117,6 +120,7 @@ export class GrantCheck implements Check {
   #countTransaction({ chain, world, timeMs }: Observed, { tx }: ObservedReceipt): void {
     if (tx?.kind === 'admit' && findAmount(findFirstMarket(chain, timeMs), 'registration') > 0n)
       this.#require('registration', accountIdOf(chain.chainId, tx.body.publicKey));
+    if (tx?.kind === 'attest') this.#countBallots(chain, world, tx);
     if (tx?.kind !== 'verify') return;
     const ballots = world.get(VERIFYING, tx.body)?.ballots ?? [];
     const isRight = ballots.some(
@@ -124,6 +128,17 @@ export class GrantCheck implements Check {
     );
     if (isRight && findAmount(marketOf(chain, tx.body.market, tx.body.period), 'verification') > 0n)
       this.#verified.push({ key: tx.body, account: tx.sender });
+  }
+
+  #countBallots(chain: Chain, world: World, { body, sender: account }: TxOf<'attest'>): void {
+    const { market, period, seals } = body;
+    const duty = world.get(VERIFIER_DUTIES, { market, period, account });
+    if (duty === undefined || findAmount(marketOf(chain, market, period), 'verification') === 0n)
+      return;
+    const voter = { chainId: chain.chainId, market, period, account, salt: duty.salt };
+    const right = duty.checks.map((check) => sealVerdict(voter, check, judgeDelivery(check)));
+    if (right.map(toHex).join() === seals.map(toHex).join())
+      this.#verified.push(...seals.map(() => ({ key: body, account })));
   }
 
   #countSettlement({ chain, world }: Observed, { lines }: ObservedReceipt): void {

@@ -14,6 +14,7 @@ import {
 import { ACCOUNT_GENERATORS } from './drawAccounts.js';
 import { CONTRACT_GENERATORS } from './drawContracts.js';
 import { DEAL_GENERATORS } from './drawDeals.js';
+import { DUTY_GENERATORS } from './drawDuties.js';
 import { GOVERNANCE_GENERATORS } from './drawGovernance.js';
 import { METER_GENERATORS } from './drawMeters.js';
 import { ORDER_GENERATORS } from './drawOrders.js';
@@ -28,6 +29,7 @@ const GENERATORS: Generators<TxKind> = {
   ...ORDER_GENERATORS,
   ...CONTRACT_GENERATORS,
   ...DEAL_GENERATORS,
+  ...DUTY_GENERATORS,
   ...GOVERNANCE_GENERATORS,
   ...PARKING_GENERATORS,
   ...SHARING_GENERATORS,

@@ -25,6 +25,7 @@ import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
 import { PaymentCheck } from './checkPayments.js';
 import { Coverage } from './coverage.js';
+import { DutyCheck } from './drawDuties.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
 import { Abandoned, type BlockInput, ensure, Violation } from './history.js';
 import { type Check, type Observed, observe } from './observed.js';
@@ -57,6 +58,7 @@ export class Run {
     this.#checks = [
       new BoundsCheck(),
       new ElectionCheck(),
+      new DutyCheck(),
       new MoneyCheck(world),
       this.#billing,
       this.#grants,

@@ -51,16 +51,19 @@ interface MeteredAccount {
   readonly energy: Energy;
 }
 
+export const computeShares = (step: MarketStep, homes: readonly MeteredAccount[]): Shared =>
+  share(
+    homes.map((home) => sharerOf(step, home)),
+    pricesOf(step),
+  );
+
 /** Readings are fixed, and who shares what with whom is written down. */
 function shareAll(step: MarketStep): number {
   const { world } = step;
   const homes = homesOf(step).map((home) => {
     return { account: home.account, energy: energyOf(step, home, undefined) };
   });
-  const shared = share(
-    homes.map((home) => sharerOf(step, home)),
-    pricesOf(step),
-  );
+  const shared = computeShares(step, homes);
   homes.forEach(({ account, energy }, i) => {
     const traded = present(shared.traded[i], 'a part per home');
     const at = orderKey(step, account);

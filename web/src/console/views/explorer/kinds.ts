@@ -54,6 +54,8 @@ const KINDS: Names<TxKind> = {
   limits: ['Price limits set', 'Preisgrenzen gesetzt', '设置限价'],
   nickname: ['Nickname chosen', 'Anzeigename gewählt', '设置昵称'],
   verify: ['Deliveries verified', 'Lieferungen geprüft', '核验交付'],
+  volunteer: ['Verification duty set', 'Prüfdienst eingestellt', '设置核验任务'],
+  attest: ['Ballot on deliveries', 'Stimme zu Lieferungen', '交付表决'],
   replaceKey: ['Key replaced', 'Schlüssel ersetzt', '更换密钥'],
   keepKey: ['Key kept', 'Schlüssel behalten', '保留密钥'],
   approve: ['Vote on a proposal', 'Stimme zu einem Antrag', '提案表决'],
