@@ -191,6 +191,7 @@ function makePeerParts(linked: LinkedParts): PeerParts {
     onPulse: (peer, told) => {
       pulse.heard(peer, told);
       votingStart.status(peer, told);
+      relay.answerPulse(peer, told);
     },
     keyUse,
     otherChains,

@@ -12,7 +12,7 @@ import { Cluster, keepBusy } from './cluster.js';
 const HUB = 'v1';
 const SPOKES = ['centre', 'v2', 'v3', 'v4'];
 
-/** Without status messages no node resends another's votes (3.6g), so only forwarding is left. */
+/** Without statuses and pulses no node resends another's votes, so only forwarding is left. */
 class Watcher {
   isQuiet = false;
   /** Votes that were sent to a single peer since the statuses stopped. */
@@ -21,7 +21,9 @@ class Watcher {
   readonly wrap = (links: OpenLinks): OpenLinks => ({
     ...links,
     broadcast: (frame, bytes) =>
-      this.isQuiet && frame === FRAMES.status ? 0 : links.broadcast(frame, bytes),
+      this.isQuiet && (frame === FRAMES.status || frame === FRAMES.pulse)
+        ? 0
+        : links.broadcast(frame, bytes),
     send: (peer, frame, bytes) => {
       if (this.isQuiet && frame === FRAMES.status) return true;
       if (this.isQuiet && frame === FRAMES.vote) this.sent.push({ to: toHex(peer), bytes });
@@ -86,6 +88,36 @@ test('consensus 3a.5: a star goes on without one validator, and misses only it',
   await cluster.stop('centre');
   await cluster.stop('v3');
   assert.ok(await cluster.reach(cluster.height(HUB) + 2n));
+});
+
+test('consensus 3a.5: an idle validator that missed the forwarded votes gets them again', async (t) => {
+  const [hub, voters, late] = ['standby', ['v1', 'v2'], 'v3'];
+  const spokes = [...voters, late];
+  let isLosing = false;
+  const loseFrames = (links: OpenLinks): OpenLinks => ({
+    ...links,
+    send: (peer, frame, bytes) =>
+      (isLosing && toHex(peer) === toHex(person(late).key)) || links.send(peer, frame, bytes),
+  });
+  const options = { liars: { [hub]: loseFrames }, dialOut: spokes, maxIdleMs: 600_000 };
+  const cluster = new Cluster({ validators: 4, rate: 1, ...options });
+  t.after(() => cluster.close());
+  for (const name of spokes) cluster.isolate(name, spokes);
+  for (const name of [hub, ...spokes]) await cluster.start(name);
+  const readStep = (name: string) => cluster.nodes.get(name)?.machine.snapshot().step;
+  assert.ok(await cluster.reach(1n));
+  assert.ok(await cluster.until(({ machine }) => machine.snapshot().step === 'idle'));
+
+  // The first proposer is away, so nothing but the two voters' messages tells of the height.
+  isLosing = true;
+  const height = cluster.height(hub) + 1n;
+  for (const name of voters)
+    cluster.nodes.get(name)?.loop.push({ kind: 'reason', why: 'boundary', ids: [] });
+  assert.ok(
+    await cluster.until(() => [hub, ...voters].every((one) => readStep(one) === 'prevote')),
+  );
+  isLosing = false;
+  assert.ok(await cluster.reach(height));
 });
 
 test('consensus 3a.5: a full mesh forwards nothing', async (t) => {

@@ -3,7 +3,7 @@
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { membersOf } from '../net/admitted.js';
-import type { StatusWire } from '../net/wire.js';
+import type { PulseWire, StatusWire } from '../net/wire.js';
 import type { Links } from '../ports.js';
 import type { Executor } from './executor.js';
 
@@ -66,8 +66,17 @@ export class Relay {
     const status = `${height}/${round}/${step}`;
     if (!this.#listMembers().has(name) || this.#answered.get(name) === status) return;
     this.#answered.set(name, status);
+    this.#resend(peer, height);
+  }
+
+  /** An idle peer sends no status, for example after it has caught up, but it still sends pulses. */
+  answerPulse(peer: PublicKey, { tipHeight }: PulseWire): void {
+    if (this.#listMembers().has(toHex(peer))) this.#resend(peer, tipHeight + 1n);
+  }
+
+  #resend(peer: PublicKey, height: bigint): void {
     for (const message of this.#newest.values())
-      if (message.height === height && this.#isForwarder(toHex(message.signer), name))
+      if (message.height === height && this.#isForwarder(toHex(message.signer), toHex(peer)))
         this.#needs.links.send(peer, message.frame, message.bytes);
   }
 

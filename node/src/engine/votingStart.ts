@@ -234,7 +234,10 @@ export class VotingStart {
   async #safeHeight(joined: bigint | undefined): Promise<bigint | undefined> {
     if (!(await this.#areTipsTrue())) return undefined;
     if (joined !== undefined && joined > this.#listener.highestAtFirst) return joined + 1n;
-    return this.#listener.safeHeight();
+    const safe = this.#listener.safeHeight();
+    // Reported tips may be older than the own one, and the height under way began without a vote.
+    const next = this.#tip() + 2n;
+    return safe !== undefined && safe < next ? next : safe;
   }
 
   /** consensus 8.4: non-voting until T + 3, T told by a quorum of the set. */

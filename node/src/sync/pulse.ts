@@ -1,5 +1,5 @@
 // Tells every neighbour now and then how far this node is and what its clock says, and keeps what
-// they tell: for people (`node_peers`, `clockOffsetMs`). Consensus has messages of its own.
+// they tell: for people (`node_peers`, `clockOffsetMs`), and for forwarding (consensus 3a.5).
 import { toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';
