@@ -195,12 +195,15 @@ test('a centre that is restored beside three validators goes on billing', async 
   const { folder, backups } = await site.useOffice(listBackups);
   const [file, dir] = [join(folder, backups[0]?.name ?? ''), findPath('restored')];
   await site.halt('SIGKILL');
+  // Only the neighbours have the run of 4 March, and they answer after its close has begun.
+  for (const node of nodes) node.kill('SIGSTOP');
   const third = startBusbar(['start', '--dir', findPath('node2')]);
   const centre = await startSetUp(['--restore', file, '--dir', dir, '--old-machine-off']);
   // It has not waited for neighbours, so the backup was made after the promotion.
   assert.doesNotMatch(centre.output.err, /Waiting up to/);
   assert.equal(centre.report.validators, 4);
-  // Only the neighbours have the run of 4 March. The centre votes again after a few more blocks.
+  void setTimeout(2000).then(() => nodes.map((node) => node.kill('SIGCONT')));
+  // The centre votes again after a few more blocks.
   let day = 4;
   const closeNextDay = () => closeDay(`2025-03-${String(day++).padStart(2, '0')}`, dir);
   const client = openClient({ dir });

@@ -3,6 +3,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { SHARING_DAYS, SHARING_RUNS } from '../../../state/src/markets/sharing/tables.js';
 import { saveRunDocuments } from '../invoices/issue.js';
+import { awaitCurrentNode } from '../connection/currentNode.js';
 import { markClosed, markMailsUncertain, takeSeries } from '../invoices/runTable.js';
 import { checkFirstDay, checkNoneLeftOpen, parseSpan, type SpanWish } from '../invoices/span.js';
 import type { Register } from '../register/database.js';
@@ -143,6 +144,8 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   checkNoneLeftOpen(options, span.firstDay);
   if (!(await accountAt(actor.client, actor.account))?.roles.includes('centre'))
     throw new ProtocolError('NOT_ALLOWED', 'only a trading centre closes runs: give its --key');
+  // After a restore, an outdated node would let a run be frozen that the chain has already.
+  if (options.dryRun !== true) await awaitCurrentNode(actor.client);
   const { closed, check } = await readPublished(books, span);
   if (closed === undefined) await checkMarketOpen(books);
   const { tariffs, indexes } = await addSupplierIndexes(books, await fetchPrices(books));
