@@ -126,7 +126,7 @@ test('settings that cannot be are refused, and a home without devices has no pla
   secret('hook', `ftp://${SECRET}`);
   const battery = BATTERY;
   for (const [devices, code, words] of [
-    [{}, 'FILE_FORMAT', /devices: expected "battery", "car" or both/],
+    [{}, 'FILE_FORMAT', /devices: expected at least one of "battery", "car", /],
     [{ car: { ...CAR, readyBy: '24:30' } }, 'FILE_FORMAT', /readyBy: expected a time of day/],
     [{ battery: { ...battery, wearPerKwh: '0.0401' } }, 'AMOUNT_GRAMMAR', /wearPerKwh: at most 3/],
     [

@@ -6,6 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { marketAt } from '../../../core/src/marketTerms.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { addFlexibility } from './devices/flexibility.js';
 import { PeriodWork } from './periodWork.js';
 import { habitOf } from './habits.js';
 import type { HomeOptions } from './home.js';
@@ -17,7 +18,7 @@ import { Outlook } from './outlook.js';
 import { gainOf, isCleared, type Traded, tradedOf, tradesFor } from './outcome.js';
 import type { Registers } from './past.js';
 import type { Place } from './meeting.js';
-import { BID, type Promised, Promises, RIGHT } from './promises.js';
+import { BID, computeFirmWh, type Promised, Promises, RIGHT } from './promises.js';
 import { isNeeded } from './spending.js';
 import { isTakenBack, refuseWish, takenBack, type When, type WishRefusal } from './wish.js';
 import { type Wished, Wishes } from './wishes.js';
@@ -230,7 +231,8 @@ export class Agent {
     const before = this.#promises.find(market.id, period, BID);
     if (work.isDecided) return before;
     const wished = this.#wishes.at({ market: market.id, period });
-    const decision = decideInTime(work, wished);
+    const planned = decideInTime(work, wished);
+    const decision = wished === undefined ? addFlexibility(work, planned) : planned;
     work.isDecided = !('why' in decision) || decision.why !== 'unknown';
     if ('why' in decision) {
       if (work.isDecided) work.quiet = decision.why;
@@ -241,7 +243,8 @@ export class Agent {
     const promised = { ...decision.bid, market: market.id, period, startMs, isWish };
     const { earlier } = before ?? {};
     this.#promises.make({ ...promised, earlier, name: BID, isOver: false });
-    work.tell({ what: 'bid', ...decision.bid });
+    const { side, energyWh, price } = decision.bid;
+    work.tell({ what: 'bid', side, energyWh, price });
     return this.#promises.find(market.id, period, BID);
   }
 
@@ -270,14 +273,17 @@ export class Agent {
     const { side, energyWh: wanted } = promised;
     const { energyWh, money } = traded;
     if (wanted === 0n) return;
+    // Flexible energy that was not traded does not flow, so none of it goes to the grid.
+    const firmWh = computeFirmWh(promised);
     if (news.isVoid) work.tell({ what: 'void' });
     else if (news.unopened.includes(this.#home.wallet.account))
       work.tell({ what: 'forfeited', wasSent: work.has('reveal') });
-    else if (energyWh === 0n) work.tell({ what: 'untraded', side, energyWh: wanted });
-    else {
+    else if (energyWh === 0n) {
+      if (firmWh > 0n) work.tell({ what: 'untraded', side, energyWh: firmWh });
+    } else {
       const { feedIn, retail } = work.market.params;
       const gain = gainOf(side, traded, { feedIn, retail: retail - wheelingOf(work.market) });
-      const restWh = largest(0n, wanted - energyWh);
+      const restWh = largest(0n, firmWh - energyWh);
       work.tell({ what: 'traded', side, energyWh, price: money / energyWh, gain, restWh });
     }
   }

@@ -5,4 +5,6 @@ export interface Bid {
   readonly energyWh: bigint;
   /** Base units per kWh. */
   readonly price: bigint;
+  /** The part of the energy that the home's devices move only if it is traded. */
+  readonly flexibleWh?: bigint | undefined;
 }

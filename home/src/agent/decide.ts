@@ -165,6 +165,7 @@ function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wis
     cep: lastPrices && Number(lastPrices.cep) / unit,
     floorPrice: lastPrices?.floor === undefined ? undefined : Number(lastPrices.floor) / 2 / unit,
     luck: home.luck?.(startMs) ?? luckOf(home, startMs),
+    hasInternalPrice: market.params.pricing === 'internal',
   };
   return guarded(work, 'strategy', {
     own: () => home.strategy(situation),

@@ -11,6 +11,8 @@ export interface Habit {
   readonly phase: PhaseName;
   /** What it says is opened later, or a bond is lost. */
   readonly isSealed?: boolean;
+  /** The price of a bid is never conceded later, so the bid can carry flexible energy. */
+  readonly keepsPrice?: boolean;
   /** It cannot be changed, only taken back. */
   readonly isSaidOnce?: boolean;
   /**

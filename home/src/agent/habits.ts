@@ -10,11 +10,14 @@ import { openOrder, twoRound } from './markets/open.js';
 import { reputation } from './markets/reputation.js';
 import { sealed } from './markets/sealed.js';
 
+const call: Habit = { keepsPrice: true, ...sealed };
+const book: Habit = { keepsPrice: true, ...openOrder };
+
 const HABITS: { readonly [M in Mechanism]: (market: MarketConfig) => Habit | undefined } = {
-  call: () => sealed,
+  call: () => call,
   'two-round': () => twoRound,
-  uniform: () => openOrder,
-  continuous: () => openOrder,
+  uniform: () => book,
+  continuous: () => book,
   neighbourhood: ({ params }) => (params.pricing === 'internal' ? internalPrice : auction),
   reputation: () => reputation,
   bilateral: () => bilateral,

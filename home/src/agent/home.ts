@@ -1,6 +1,7 @@
 // What the agent of a home is handed: it has no disk, clock or network of its own. `busbar home`
 // runs one on a real household, `busbar demo` many in one process.
 import type { MarketConfig } from '../../../core/src/markets.js';
+import type { Bid } from './bid.js';
 import type { ChainFacts, OwnAccount } from './chain.js';
 import type { AgentEvent } from './events.js';
 import type { Forecast, Guess } from './forecast.js';
@@ -45,11 +46,11 @@ export interface HomeOptions {
    * one internal price. The home then has to use less by what it sold beyond its bid.
    */
   readonly flexibleWh?: ((startMs: number) => bigint) | undefined;
-  /** Absent: it has neither battery nor car that it plans. */
+  /** Absent: it plans no device. */
   readonly devices?: Devices | undefined;
 }
 
-/** Battery and car as the agent has them (devices/steward.ts). */
+/** The devices as the agent has them (devices/steward.ts). */
 export interface Devices {
   /** Before the agent bids: plans again where something has changed. */
   turn(sight: Sight, nowMs: number): void;
@@ -57,6 +58,8 @@ export interface Devices {
   house(past: readonly Counted[], periodMs: number): readonly Counted[];
   /** What the meter will count of a guess of the house. */
   atMeter(guess: Guess, startMs: number, periodMs: number): Guess;
+  /** Wh that they would sell, or buy, beyond their plan if a period had that price. */
+  findFlexibleWh(startMs: number, at: Pick<Bid, 'side' | 'price'>): bigint;
 }
 
 /** What the agent shows them. */

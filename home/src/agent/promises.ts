@@ -35,21 +35,28 @@ export const RIGHT = 'right/';
 export const soldOn = (name: string): string => `${RIGHT}${name}`;
 export const dealWith = (account: string): string => `${DEAL}${account}`;
 
+/** The energy of a bid that flows whether it is traded or not. */
+export const computeFirmWh = ({ wantedWh, energyWh, flexibleWh = 0n }: Promised): bigint =>
+  (wantedWh ?? energyWh) - flexibleWh;
+
 /** A bid as it is kept. */
 interface Written {
   readonly side: Side;
   readonly energyWh: string;
   readonly price: string;
+  readonly flexibleWh?: string | undefined;
 }
-export const written = ({ side, energyWh, price }: Bid): Written => ({
+export const written = ({ side, energyWh, price, flexibleWh }: Bid): Written => ({
   side,
   energyWh: String(energyWh),
   price: String(price),
+  ...(flexibleWh !== undefined && { flexibleWh: String(flexibleWh) }),
 });
-export const readBid = ({ side, energyWh, price }: Written): Bid => ({
+export const readBid = ({ side, energyWh, price, flexibleWh }: Written): Bid => ({
   side,
   energyWh: BigInt(energyWh),
   price: BigInt(price),
+  ...(flexibleWh !== undefined && { flexibleWh: BigInt(flexibleWh) }),
 });
 
 const HEAD = 'promise/';
@@ -58,7 +65,9 @@ const keyOf = ({ market, period, name }: Pick<Promised, 'market' | 'period' | 'n
 
 function read(key: string, text: string): Promised {
   const [, market = '', period = '0', ...name] = key.split('/');
-  const { earlier, side, energyWh, price, wantedWh, ...rest } = JSON.parse(text) as Written & {
+  const { earlier, side, energyWh, price, flexibleWh, wantedWh, ...rest } = JSON.parse(
+    text,
+  ) as Written & {
     readonly startMs: number;
     readonly note?: string;
     readonly earlier?: readonly Written[];
@@ -71,7 +80,7 @@ function read(key: string, text: string): Promised {
     ...(earlier && { earlier: earlier.map(readBid) }),
     ...(wantedWh !== undefined && { wantedWh: BigInt(wantedWh) }),
     ...{ market, period: BigInt(period), name: name.join('/') },
-    ...readBid({ side, energyWh, price }),
+    ...readBid({ side, energyWh, price, flexibleWh }),
   };
 }
 

@@ -26,6 +26,8 @@ export interface Situation {
   readonly floorPrice?: number | undefined;
   /** From 0 up to 1, another one for each home and period. */
   readonly luck: number;
+  /** The market plays the internal price game, in which a buyer's price is not used. */
+  readonly hasInternalPrice?: boolean | undefined;
 }
 
 export interface Wish {
@@ -67,7 +69,10 @@ function amountsOf({ guess, credit }: Situation): { readonly sell: number; reado
   return { sell: towards(guess.low), buy: -towards(guess.high) };
 }
 
-type Prices = Pick<Situation, 'feedIn' | 'retail' | 'tick' | 'luck' | 'cep' | 'floorPrice'>;
+type Prices = Pick<
+  Situation,
+  'feedIn' | 'retail' | 'tick' | 'luck' | 'cep' | 'floorPrice' | 'hasInternalPrice'
+>;
 
 /** First quotes lie within this share of the tariffs' span on either side of the last CEP. */
 const CEP_SPREAD = 0.1;
@@ -84,8 +89,10 @@ function startFromCep(side: Wish['side'], cep: number, prices: Prices): number {
 }
 
 export function priceOf(side: Wish['side'], prices: Prices): number {
-  const { feedIn, retail, tick, luck, cep } = prices;
+  const { feedIn, retail, tick, cep } = prices;
   if (cep !== undefined) return startFromCep(side, cep, prices);
+  // The game would pass over the dearer of two sellers even where supply is short: all ask alike.
+  const luck = prices.hasInternalPrice === true ? 0.5 : prices.luck;
   const steps = Math.floor((retail - feedIn) / tick + 1e-6);
   const pick = Math.floor(luck * (Math.floor(steps / 2) + 1));
   return feedIn + tick * (side === 'sell' ? pick : steps - pick);

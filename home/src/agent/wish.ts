@@ -75,10 +75,13 @@ function freedBy(
 }
 
 /** Its owner wants it another way: what is said next takes its place. */
-export const takenBack = ({ side, energyWh, price, ...bid }: Promised): Promised => ({
+export const takenBack = ({ side, energyWh, price, flexibleWh, ...bid }: Promised): Promised => ({
   ...{ ...bid, side, price },
   energyWh: 0n,
-  earlier: [...(bid.earlier ?? []), { side, energyWh, price }],
+  earlier: [
+    ...(bid.earlier ?? []),
+    { side, energyWh, price, ...(flexibleWh !== undefined && { flexibleWh }) },
+  ],
 });
 
 export const isTakenBack = ({ energyWh, isOver, earlier }: Promised): boolean =>

@@ -109,6 +109,8 @@ export class DemoDevices {
     const counters = this.countersAt(Math.max(0, ended));
     const { takenWh, givenWh, storedWh, generatedWh } = counters;
     const atMs = this.#startOf(ended);
+    // A restarted demo counts its last period again; counters that fall would look like a reset.
+    if (this.steward.devices.some(({ heard }) => atMs < (heard.last?.atMs ?? atMs))) return;
     this.steward.hear('battery', { atMs, takenWh, givenWh, storedWh });
     this.steward.hear('generator', { atMs, takenWh: 0n, givenWh: generatedWh });
     for (const name of LOAD_NAMES) {

@@ -7,7 +7,7 @@ import { houseGuessOf } from '../decide.js';
 import { standsFor } from '../farAhead.js';
 import { habitOf } from '../habits.js';
 import type { Sight } from '../home.js';
-import { BID } from '../promises.js';
+import { BID, computeFirmWh } from '../promises.js';
 import type { Gain } from './gains.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
 import { hasTrait } from '../../../../core/src/mechanismTraits.js';
@@ -18,10 +18,14 @@ export function promisedFrom({ promises, market }: Sight, fromMs: number): Map<n
   for (const { startMs } of promises.all) {
     if (startMs < fromMs || all.has(startMs)) continue;
     const bid = promises.find(market.id, BigInt(startMs) / market.periodMs, BID);
-    const saidWh = bid?.wantedWh ?? bid?.energyWh ?? 0n;
     // There a home is flagged whose meter is far from its bid, whether it traded or not.
-    if (hasTrait(market.mechanism, 'flagsDeviations') && saidWh > 0n) {
-      const wh = bid?.side === 'buy' ? saidWh : -saidWh;
+    if (
+      hasTrait(market.mechanism, 'flagsDeviations') &&
+      bid &&
+      (bid.wantedWh ?? bid.energyWh) > 0n
+    ) {
+      const saidWh = largest(bid.energyWh, computeFirmWh(bid));
+      const wh = bid.side === 'buy' ? saidWh : -saidWh;
       all.set(startMs, { leastWh: wh, mostWh: wh });
       continue;
     }

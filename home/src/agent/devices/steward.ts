@@ -1,8 +1,9 @@
 // Looks after a home's devices: hears what they did, plans again from there, and says what
 // each is to do now. The agent asks it what they add to a forecast. As the agent it has no disk,
 // clock or network: `busbar home` (home/src/devices) and `busbar demo` run the same one.
-import { largest, sumOf } from '../../../../core/src/amount.js';
+import { largest, least, sumOf } from '../../../../core/src/amount.js';
 import { DAY_MS } from '../../../../core/src/time.js';
+import type { Bid } from '../bid.js';
 import type { AgentEvent } from '../events.js';
 import type { Guess } from '../forecast.js';
 import type { Devices, Sight } from '../home.js';
@@ -14,7 +15,15 @@ import { Gains } from './gains.js';
 import { Heard, type Report } from './heard.js';
 import { Horizon, periodsBidFor, promisedFrom } from './horizon.js';
 import { DEVICE_NAMES, type DeviceName, type LoadName } from './names.js';
-import { type DevicePlan, following, type Generator, type Planning, planDevices } from './plan.js';
+import {
+  type DevicePlan,
+  following,
+  type Generator,
+  meterWhOf,
+  type Planning,
+  planDevices,
+  planMeterWh,
+} from './plan.js';
 import { within } from './slot.js';
 import { type Car, isWithinHours, type MinuteAt, type Moment, nextAt, stayOf } from './stay.js';
 import { type Target, Targets, targetOf } from './targets.js';
@@ -121,8 +130,7 @@ export class Steward implements Devices {
     const { battery } = this.#options;
     const isPast = startMs + periodMs <= this.#nowMs;
     // A battery without targets holds the meter at 0 while it can, and nobody knows for how long.
-    const isUnheard = this.#device('battery')?.heard.standing(this.#nowMs) === undefined;
-    if (battery !== undefined && isUnheard && !isPast) return { low: 0, likely: 0, high: 0 };
+    if (this.#isBatterySilent && !isPast) return { low: 0, likely: 0, high: 0 };
     const others = DEVICE_NAMES.filter((name) => name !== 'battery');
     const plannedWh = sumOf(others.map((name) => step?.[name]?.wh ?? 0n));
     const fixedWh = isPast ? (this.#movedIn(startMs, periodMs) ?? 0n) : plannedWh;
@@ -138,6 +146,35 @@ export class Steward implements Devices {
       ...{ low: withDevices(low), likely: withDevices(likely) },
       ...{ middle: withDevices(middle), high: withDevices(high) },
     };
+  }
+
+  findFlexibleWh(startMs: number, { side, price }: Pick<Bid, 'side' | 'price'>): bigint {
+    const plan = this.#plan;
+    const index = plan?.slots.findIndex((slot) => slot.startMs === startMs) ?? -1;
+    const step = plan?.steps[index];
+    if (plan === undefined || step === undefined || this.#isBatterySilent) return 0n;
+    const { buy, sell } = step.slot;
+    const prices =
+      side === 'sell'
+        ? { buy: largest(buy, price), sell: price }
+        : { buy: price, sell: least(sell, price) };
+    const slots = plan.slots.with(index, { ...step.slot, ...prices });
+    // An appliance cannot run on a part of its bid, so it stays where it was planned.
+    const withAppliance = slots.map((slot, i) => ({
+      ...slot,
+      houseWh: slot.houseWh + (plan.steps[i]?.appliance?.wh ?? 0n),
+    }));
+    const meterWh = planMeterWh({ ...plan, slots: withAppliance, appliance: undefined }, index);
+    const plannedWh = meterWhOf(step);
+    // Only what crosses the meter in the bid's direction can be traded.
+    const moreWh =
+      side === 'sell' ? least(plannedWh, 0n) - meterWh : meterWh - largest(plannedWh, 0n);
+    return largest(0n, moreWh);
+  }
+
+  get #isBatterySilent(): boolean {
+    const battery = this.#device('battery');
+    return battery !== undefined && battery.heard.standing(this.#nowMs) === undefined;
   }
 
   turn(sight: Sight, nowMs: number): void {

@@ -62,7 +62,7 @@ export const sealed: Habit = {
 };
 
 /** Its bond would be lost: the bid is opened, whatever its owner wanted later. */
-function stands(work: PeriodWork, bid: Promised, { side, energyWh, price }: Bid): void {
-  work.promises.make({ ...bid, side, energyWh, price });
+function stands(work: PeriodWork, bid: Promised, { side, energyWh, price, flexibleWh }: Bid): void {
+  work.promises.make({ ...bid, side, energyWh, price, flexibleWh });
   work.tell({ what: 'bid', side, energyWh, price });
 }

@@ -1,0 +1,105 @@
+// What a home's devices offer beyond their plan: energy that they sell or buy only if neighbours
+// pay a price that makes it worth while. A home has one bid a period, so the flexible energy joins
+// the bid for its forecast, and the devices then move as much of it as was traded (decision 0042).
+import { largest, least } from '../../../../core/src/amount.js';
+import type { Side } from '../../../../core/src/tx.js';
+import type { Bid } from '../bid.js';
+import { type Deciding, type Decision, guessOf } from '../decide.js';
+import { middleOf } from '../forecast.js';
+import { habitOf } from '../habits.js';
+import type { Devices } from '../home.js';
+import { decideInTime } from '../inTime.js';
+import type { PeriodWork } from '../periodWork.js';
+import { BID, computeFirmWh, type Promised } from '../promises.js';
+
+/** The prices that are tried, in quarters of the way from the grid's price to the other tariff. */
+const QUARTERS = [1n, 2n, 3n];
+
+/** Adds the devices' flexibility to what the home has decided for a period, where it has any. */
+export function addFlexibility(work: PeriodWork, decision: Decision): Decision {
+  const { home, market, promises, period } = work;
+  const { devices } = home;
+  const firm = 'bid' in decision ? decision.bid : undefined;
+  if (devices === undefined || market.id !== home.market) return decision;
+  if (habitOf(market)?.keepsPrice !== true) return decision;
+  if ('why' in decision && decision.why !== 'nothing') return decision;
+  const last = promises.find(market.id, period - 1n, BID);
+  // A buyer in the internal price game names no price, so it needs a sign that energy is cheap.
+  const isBlind = (side: Side): boolean => side === 'buy' && market.params.pricing === 'internal';
+  for (const side of chooseSides(firm, last)) {
+    if (isBlind(side) && !wasServed(last, side)) continue;
+    // A price beyond the middle would put at risk the energy that flows anyway.
+    const quarters = firm !== undefined || isBlind(side) ? QUARTERS.slice(0, 2) : QUARTERS;
+    const offer = findOffer(work, devices, { side, quarters });
+    const widened = offer && decideInTime(assumeOffer(work, offer), undefined);
+    if (widened === undefined || !('bid' in widened) || widened.bid.side !== side) continue;
+    const flexibleWh = widened.bid.energyWh - (firm?.energyWh ?? 0n);
+    if (flexibleWh > 0n) return { bid: { ...widened.bid, flexibleWh } };
+  }
+  return decision;
+}
+
+/** Whether a bid on that side found partners for all the energy that flows anyway. */
+const wasServed = (last: Promised | undefined, side: Side): boolean =>
+  last?.side === side && last.isOver && last.energyWh >= largest(1n, computeFirmWh(last));
+
+/**
+ * A home adds to a surplus only while neighbours take all of it, and likewise to its demand. With
+ * neither, it stays on a side that has traded and otherwise tries the other one.
+ */
+function chooseSides(firm: Bid | undefined, last: Promised | undefined): readonly Side[] {
+  if (firm !== undefined) return wasServed(last, firm.side) ? [firm.side] : [];
+  const buysFirst = last !== undefined && (last.side === 'buy') === last.energyWh > 0n;
+  return buysFirst ? ['buy', 'sell'] : ['sell', 'buy'];
+}
+
+/** The price most attractive to neighbours at which the devices would move energy, and how much. */
+function findOffer(
+  { home, market, startMs }: PeriodWork,
+  devices: Devices,
+  { side, quarters }: { readonly side: Side; readonly quarters: readonly bigint[] },
+): Bid | undefined {
+  const { feedIn, retail, minOrderWh } = market.params;
+  const { sellFrom = feedIn, buyUpTo = retail } = home.terms();
+  const tryAt = (quarter: bigint): Bid | undefined => {
+    const margin = ((retail - feedIn) * quarter) / 4n;
+    const price =
+      side === 'sell' ? largest(sellFrom, feedIn + margin) : least(buyUpTo, retail - margin);
+    const energyWh = devices.findFlexibleWh(startMs, { side, price });
+    return energyWh >= largest(1n, minOrderWh) ? { side, energyWh, price } : undefined;
+  };
+  // Each try is a plan, so the price that is best for the home goes first: it often ends the search.
+  let offer: Bid | undefined;
+  for (const quarter of quarters.toReversed()) {
+    const found = tryAt(quarter);
+    if (found === undefined) break;
+    offer = found;
+  }
+  return offer;
+}
+
+/**
+ * The home as if the offer were a part of its forecast and the price one of its limits, so that its
+ * strategy, its money and the market's rules apply as they do to any bid.
+ */
+function assumeOffer(work: PeriodWork, offer: Bid): Deciding {
+  const { home, promises, market, startMs } = work;
+  const guess = guessOf(work);
+  const wh = Number(offer.side === 'sell' ? offer.energyWh : -offer.energyWh);
+  const shifted = guess && {
+    low: guess.low + wh,
+    likely: guess.likely + wh,
+    middle: middleOf(guess) + wh,
+    high: guess.high + wh,
+  };
+  const limit = offer.side === 'sell' ? { sellFrom: offer.price } : { buyUpTo: offer.price };
+  return {
+    home: { ...home, devices: undefined, terms: () => ({ ...home.terms(), ...limit }) },
+    promises,
+    market,
+    startMs,
+    once: (name) => work.once(name),
+    tell: (happening) => work.tell(happening),
+    guessed: { newestMs: work.guessed?.newestMs, guess: shifted },
+  };
+}
