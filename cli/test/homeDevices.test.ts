@@ -149,5 +149,5 @@ test('settings that cannot be are refused, and a home without devices has no pla
   assert.ok(!('devices' in program.status));
   const { code, message } = await run('plan');
   assert.equal(code, 'NOT_FOUND');
-  assert.match(message, /no battery or car: describe it under "devices" in home.json/);
+  assert.match(message, /no device to plan: describe it under "devices" in home.json/);
 });

@@ -95,6 +95,9 @@ interface Options extends DataOptions {
   readonly unreliable: number;
   readonly batteries: number;
   readonly cars: number;
+  readonly heatPumps: number;
+  readonly appliances: number;
+  readonly generators: number;
   readonly retail: string;
   readonly feedIn: string;
   readonly restart: boolean;
@@ -167,6 +170,9 @@ export function register(program: Command): void {
     )
     .option('--batteries <n>', 'number of homes with a 10 kWh battery', countOf('--batteries'), 0)
     .option('--cars <n>', 'number of homes with an EV (10 kWh a day)', countOf('--cars'), 0)
+    .option('--heat-pumps <n>', 'number of homes with a heat pump', countOf('--heat-pumps'), 0)
+    .option('--appliances <n>', 'number of homes with a dishwasher', countOf('--appliances'), 0)
+    .option('--generators <n>', 'number of homes with a generator', countOf('--generators'), 0)
     .option('--retail <price>', 'price per kWh that the grid charges', '0.30')
     .option('--feed-in <price>', 'price per kWh that the grid pays', '0.08')
     .option('--no-restart', 'do not restart processes that stop')

@@ -1,7 +1,8 @@
-// `busbar home plan`: what battery and car of the running home are to do, and why.
+// `busbar home plan`: what the devices of the running home are to do, and why.
 import type { Command } from 'commander';
 import { sumOf } from '../../../core/src/amount.js';
 import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
+import type { DeviceName } from '../../../home/src/agent/devices/names.js';
 import type { ShownPlan } from '../../../home/src/devices/running.js';
 import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
 import { containsTime, convertTimes, describeTimeZone } from '../../../home/src/timeZone.js';
@@ -10,15 +11,15 @@ import { answerOf, type HomeOptions, readTimeZone } from './homeRun.js';
 
 const HELP = `
 Consecutive periods with the same reason share one line. --json lists every period, with the
-forecast and prices used to plan it. The battery and the car are configured under "devices" in
-home.json.
+forecast and prices used to plan it. Battery, car, heat pump, appliance and generator are
+configured under "devices" in home.json.
 
 Example:
   $ busbar home plan`;
 
 export function registerPlan(home: Command, withHome: (command: Command) => Command): void {
   withHome(home.command('plan'))
-    .description('show when the battery and the car will charge, and why')
+    .description('show when the battery, the car and other devices will run, and why')
     .addHelpText('after', HELP)
     .action(plan);
 }
@@ -30,11 +31,11 @@ interface Run {
   readonly energies: bigint[];
 }
 
-function runsOf(periods: readonly PlannedPeriod[], device: 'battery' | 'car'): readonly Run[] {
+function runsOf(periods: readonly PlannedPeriod[], device: DeviceName): readonly Run[] {
   const runs: Run[] = [];
   for (const period of periods) {
     const doing = period[device];
-    if (doing === null) continue;
+    if (!doing) continue;
     if (runs.at(-1)?.why !== doing.why) runs.push({ first: period, why: doing.why, energies: [] });
     const grammar = { field: 'energy', decimals: 3, signed: true };
     runs.at(-1)?.energies.push(parseDecimal(doing.energy, grammar));
@@ -67,5 +68,8 @@ async function plan({ dir, json }: HomeOptions): Promise<void> {
     );
   printTable('Battery', runsOf(periods, 'battery'), [FROM, FULL, ENERGY, WHY]);
   printTable('Car', runsOf(periods, 'car'), [FROM, ENERGY, WHY]);
+  printTable('Heat pump', runsOf(periods, 'heatPump'), [FROM, ENERGY, WHY]);
+  printTable('Appliance', runsOf(periods, 'appliance'), [FROM, ENERGY, WHY]);
+  printTable('Generator', runsOf(periods, 'generator'), [FROM, ENERGY, WHY]);
   if (periods.length > 0 || attention.some(containsTime)) printLine(describeTimeZone(zone));
 }

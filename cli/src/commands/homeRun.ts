@@ -8,6 +8,7 @@ import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { trustCheckpoint } from '../../../home/src/folder/trust.js';
 import { staySmall } from '../../../home/src/run/small.js';
+import { labelDevice } from '../../../home/src/agent/devices/names.js';
 import type { HomeStatus } from '../../../home/src/run/status.js';
 import { askRunning } from '../../../home/src/serve/door.js';
 import {
@@ -173,7 +174,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ['money', money === null ? 'not known yet' : moneyText(money)],
     ['meter', meterText(found.meter)],
     ...(postTo === undefined ? [] : [['post to', postTo] as const]),
-    ...(found.devices ?? []).map(({ device, text }) => [device, text] as const),
+    ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),
     ['checked', `${checkedText(found)}${by}`],
   ];
 }

@@ -1,4 +1,4 @@
-// The state of the battery and the car, for the owner.
+// The state of the devices, for the owner.
 import type { Steward } from '../agent/devices/steward.js';
 import type { MyDevices } from './my.js';
 import type { Aside } from './periods.js';
@@ -27,7 +27,24 @@ export function describeDevices(steward: Steward | undefined, nowMs: number): My
   );
   const [stored, plugged] = [battery, car].map((device) => device?.heard.standing(nowMs));
   const print = (wh: bigint | undefined): string | null => (wh === undefined ? null : String(wh));
+  const describeLoad = (name: 'heatPump' | 'appliance'): MyDevices['heatPump'] => {
+    const device = steward?.devices.find((one) => one.name === name);
+    if (device === undefined) return null;
+    const told = device.heard.standing(nowMs);
+    const reason = (told && step?.[name]?.why) ?? null;
+    return { isDue: told?.isPlugged ?? null, needsWh: print(told?.needsWh), reason };
+  };
+  const target = steward?.target('generator', nowMs);
   return {
+    heatPump: describeLoad('heatPump'),
+    appliance: describeLoad('appliance'),
+    generator:
+      steward?.equipment.generator === undefined
+        ? null
+        : {
+            powerW: print(target && -target.powerW),
+            reason: (target && step?.generator?.why) ?? null,
+          },
     battery:
       battery === undefined
         ? null

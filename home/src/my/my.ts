@@ -23,7 +23,7 @@ import {
 import type { Scope } from '../../../rpc/src/server/access.js';
 import type { Encoded } from '../../../rpc/src/protocol/encode.js';
 import type { AgentEvent } from '../agent/events.js';
-import { BATTERY_WORDS, CAR_WORDS } from '../agent/devices/words.js';
+import { BATTERY_WORDS, CAR_WORDS, GENERATOR_WORDS } from '../agent/devices/words.js';
 import { REMARKS } from '../agent/remarks.js';
 import { QUIET_REASONS } from '../agent/sentences.js';
 import { CONDITION_NAMES } from '../alerts/conditions.js';
@@ -146,6 +146,12 @@ const day = z.object({
 const listKeys = <K extends string>(of: Readonly<Record<K, string>>) => Object.keys(of) as K[];
 const REASON = 'why it does what it does now; null: it has no plan';
 
+const load = z.object({
+  isDue: flag('whether it is loaded, or within its hours; null: it is silent').nullable(),
+  needsWh: integer('energy that it still needs; null: unknown').nullable(),
+  reason: z.enum(listKeys(CAR_WORDS)).nullable().describe(REASON),
+});
+
 const devices = z.object({
   battery: z
     .object({
@@ -163,6 +169,15 @@ const devices = z.object({
     })
     .nullable()
     .describe('null: the home plans no car'),
+  heatPump: load.nullable().describe('null: the home plans no heat pump'),
+  appliance: load.nullable().describe('null: the home plans no appliance'),
+  generator: z
+    .object({
+      powerW: integer('power that it is asked to give; null: it has no target').nullable(),
+      reason: z.enum(listKeys(GENERATOR_WORDS)).nullable().describe(REASON),
+    })
+    .nullable()
+    .describe('null: the home plans no generator'),
 });
 
 const expected = z.object({
@@ -244,7 +259,8 @@ export const MY_METHODS = {
   }),
   my_devices: method({
     scope: 'read',
-    summary: "Returns the state of the home's battery and car, and what each does now.",
+    summary:
+      "Returns the state of the home's devices, such as battery and car, and what each does now.",
     params: none,
     result: devices,
   }),

@@ -81,7 +81,7 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
     case '/meter/battery':
       return postMeter(home, asked, 'battery');
     case '/plan':
-      return json(devicesOf(home, 'battery or car').plan);
+      return json(devicesOf(home, 'device to plan').plan);
     case '/status':
       return json(home.status());
     case '/trust':

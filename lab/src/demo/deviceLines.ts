@@ -1,5 +1,6 @@
-// What batteries and cars came to in a run, for its summary. Pure.
+// What the devices came to in a run, for its summary. Pure.
 import { largest, sumOf } from '../../../core/src/amount.js';
+import type { DeviceName, LoadName } from '../../../home/src/agent/devices/names.js';
 import type { Column } from '../../../operator/src/print.js';
 import type { DevicePeriod } from './devices.js';
 import type { Home } from './homes.js';
@@ -18,6 +19,10 @@ export interface DeviceLine {
     readonly wear: bigint;
   };
   readonly carWh?: bigint;
+  readonly heatPumpWh?: bigint;
+  readonly applianceWh?: bigint;
+  /** `fuel`: base units of money; no bill has it. */
+  readonly generator?: { readonly givenWh: bigint; readonly fuel: bigint };
 }
 
 /** Of the homes that have any, over some periods of a run. */
@@ -29,18 +34,31 @@ export function deviceLinesOf(
     if (devices === undefined) return [];
     const [first, last] = [devices.countersAt(from), devices.countersAt(to)];
     const periods = devices.periods.slice(from, to);
-    const { battery, car } = devices.equipment;
+    const { battery, car, heatPump, appliance, generator } = devices.equipment;
     const givenWh = sumOf(periods.map(({ batteryWh }) => largest(0n, -batteryWh)));
     const stored = battery && {
       ...{ takenWh: last.takenWh - first.takenWh, givenWh, wear: givenWh * battery.wear },
       ...{ firstWh: first.storedWh, lastWh: last.storedWh },
     };
-    const charged = car && { carWh: last.carWh - first.carWh };
-    return [{ home: profile.name, periods, ...(stored && { battery: stored }), ...charged }];
+    const generatedWh = last.generatedWh - first.generatedWh;
+    const line: DeviceLine = {
+      home: profile.name,
+      periods,
+      ...(stored && { battery: stored }),
+      ...(car && { carWh: last.carWh - first.carWh }),
+      ...(heatPump && { heatPumpWh: last.heatPumpWh - first.heatPumpWh }),
+      ...(appliance && { applianceWh: last.applianceWh - first.applianceWh }),
+      ...(generator && { generator: { givenWh: generatedWh, fuel: generatedWh * generator.cost } }),
+    };
+    return [line];
   });
 }
 
-export function deviceColumns(priceDecimals: number): readonly Column<DeviceLine>[] {
+/** Leaves out the columns of devices that no home has. */
+export function deviceColumns(
+  lines: readonly DeviceLine[],
+  priceDecimals: number,
+): readonly Column<DeviceLine>[] {
   const { currency } = moneyWords(priceDecimals);
   const energy = (title: string, of: (line: DeviceLine) => bigint | undefined) => ({
     ...{ title, right: true },
@@ -49,7 +67,7 @@ export function deviceColumns(priceDecimals: number): readonly Column<DeviceLine
       return wh === undefined ? '' : kWh(wh);
     },
   });
-  return [
+  const columns: readonly Column<DeviceLine>[] = [
     { title: 'home', of: ({ home }) => home },
     energy('battery charged kWh', ({ battery }) => battery?.takenWh),
     energy('gave', ({ battery }) => battery?.givenWh),
@@ -57,13 +75,34 @@ export function deviceColumns(priceDecimals: number): readonly Column<DeviceLine
     energy('stored at end', ({ battery }) => battery?.lastWh),
     { title: 'wear', right: true, of: ({ battery }) => (battery ? currency(battery.wear) : '') },
     energy('car charged kWh', ({ carWh }) => carWh),
+    energy('heat pump kWh', ({ heatPumpWh }) => heatPumpWh),
+    energy('appliance kWh', ({ applianceWh }) => applianceWh),
+    energy('generated kWh', ({ generator }) => generator?.givenWh),
+    {
+      title: 'fuel',
+      right: true,
+      of: ({ generator }) => (generator ? currency(generator.fuel) : ''),
+    },
   ];
+  return columns.filter(({ of }) => lines.some((line) => of(line) !== ''));
 }
 
+export const titleDevices = (lines: readonly DeviceLine[]): string =>
+  lines.some((line) => (line.heatPumpWh ?? line.applianceWh ?? line.generator) !== undefined)
+    ? 'Devices'
+    : 'Batteries and cars';
+
 export function deviceDocument(line: DeviceLine, priceDecimals: number): object {
-  const { home, battery, carWh, periods } = line;
-  const each = (wh: 'batteryWh' | 'carWh', why: 'batteryWhy' | 'carWhy') =>
-    periods.map((one) => ({ energy: kWhMinimal(one[wh]), reason: one[why] ?? null }));
+  const { home, battery, generator, periods } = line;
+  const each = (name: DeviceName) =>
+    periods.map((one) => ({
+      energy: kWhMinimal(one[`${name}Wh`]),
+      reason: one[`${name}Why`] ?? null,
+    }));
+  const describeLoad = (name: LoadName): object | null => {
+    const wh = line[`${name}Wh`];
+    return wh === undefined ? null : { took: kWhMinimal(wh), periods: each(name) };
+  };
   return {
     home,
     battery:
@@ -73,8 +112,18 @@ export function deviceDocument(line: DeviceLine, priceDecimals: number): object 
             ...{ took: kWhMinimal(battery.takenWh), gave: kWhMinimal(battery.givenWh) },
             ...{ heldAtFirst: kWhMinimal(battery.firstWh), heldAtLast: kWhMinimal(battery.lastWh) },
             wear: moneyWords(priceDecimals).moneyMinimal(battery.wear),
-            periods: each('batteryWh', 'batteryWhy'),
+            periods: each('battery'),
           },
-    car: carWh === undefined ? null : { took: kWhMinimal(carWh), periods: each('carWh', 'carWhy') },
+    car: describeLoad('car'),
+    heatPump: describeLoad('heatPump'),
+    appliance: describeLoad('appliance'),
+    generator:
+      generator === undefined
+        ? null
+        : {
+            gave: kWhMinimal(generator.givenWh),
+            fuel: moneyWords(priceDecimals).moneyMinimal(generator.fuel),
+            periods: each('generator'),
+          },
   };
 }

@@ -1,8 +1,14 @@
-// The part of a report that shows when batteries and cars charged, and why: a colour a reason.
+// The part of a report that shows when the devices ran, and why: a colour a reason.
+import { LOAD_NAMES, type LoadName } from '../../../home/src/agent/devices/names.js';
 import type { BatteryReason, CarReason } from '../../../home/src/agent/devices/plan.js';
-import { BATTERY_WORDS, CAR_WORDS } from '../../../home/src/agent/devices/words.js';
-import { type DeviceLine, deviceColumns } from './deviceLines.js';
-import type { DevicePeriod } from './devices.js';
+import {
+  BATTERY_WORDS,
+  CAR_WORDS,
+  GENERATOR_WORDS,
+  LOAD_WORDS,
+} from '../../../home/src/agent/devices/words.js';
+import { type DeviceLine, deviceColumns, titleDevices } from './deviceLines.js';
+import { type DevicePeriod, sumLoadsWh } from './devices.js';
 import type { Summary } from './summary.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { BLUE, GREEN, GREY, ORANGE, type FigureSeries, renderFigure } from '../results/figure.js';
@@ -26,13 +32,16 @@ const kilo = (wh: bigint): number => Number(wh) / 1000;
 export function deviceParts({ devices, periods, priceDecimals }: Summary): readonly string[] {
   if (devices.length === 0) return [];
   const label = (i: number): string => timeOfDay(periods[i]?.startMs ?? 0);
-  const columns = deviceColumns(priceDecimals);
+  const columns = deviceColumns(devices, priceDecimals);
   const shown = (has: (line: DeviceLine) => unknown) =>
     devices.filter((line) => has(line) !== undefined).slice(0, MOST_SHOWN);
   return [
-    '<h2>Batteries and cars</h2>',
+    `<h2>${titleDevices(devices)}</h2>`,
     ...shown(({ battery }) => battery).flatMap((line) => batteryPlots(line, label)),
-    ...shown(({ carWh }) => carWh).map((line) => carPlot(line, label)),
+    ...LOAD_NAMES.flatMap((name) =>
+      shown((line) => line[`${name}Wh`]).map((line) => plotLoad(line, name, label)),
+    ),
+    ...shown(({ generator }) => generator).map((line) => plotGenerator(line, label)),
     renderTable(
       columns.map(({ title }) => title),
       devices.map((line) => columns.map(({ of }) => of(line))),
@@ -62,7 +71,9 @@ function barsOf<R extends string>(line: DeviceLine, reasons: Reasons<R>): readon
 /** What house and roof alone had over. */
 const overOf = ({ periods }: DeviceLine): FigureSeries => ({
   ...{ name: 'surplus of the home (below 0: demand)', colour: '#333', kind: 'line' },
-  values: periods.map((one) => kilo(one.exportWh - one.importWh + one.batteryWh + one.carWh)),
+  values: periods.map((one) =>
+    kilo(one.exportWh - one.importWh + one.batteryWh + one.generatorWh + sumLoadsWh(one)),
+  ),
 });
 
 function batteryPlots(line: DeviceLine, label: (i: number) => string): readonly string[] {
@@ -83,13 +94,32 @@ function batteryPlots(line: DeviceLine, label: (i: number) => string): readonly 
   ];
 }
 
-function carPlot(line: DeviceLine, label: (i: number) => string): string {
+const LOAD_TITLES: Readonly<Record<LoadName, string>> = {
+  car: 'Car',
+  heatPump: 'Heat pump',
+  appliance: 'Appliance',
+};
+
+function plotLoad(line: DeviceLine, name: LoadName, label: (i: number) => string): string {
   const bars = barsOf(line, {
-    ...{ colours: CAR_COLOURS, words: CAR_WORDS },
-    of: ({ carWh, carWhy }) => [carWh, carWhy],
+    colours: CAR_COLOURS,
+    words: name === 'car' ? CAR_WORDS : LOAD_WORDS,
+    of: (period) => [period[`${name}Wh`], period[`${name}Why`]],
   });
   return renderFigure({
-    title: `Car of ${line.home}: when it charged, and why`,
+    title: `${LOAD_TITLES[name]} of ${line.home}: when it ${name === 'car' ? 'charged' : 'ran'}, and why`,
+    ...{ unit: 'kWh per period', label, isStacked: true, series: [...bars, overOf(line)] },
+  });
+}
+
+function plotGenerator(line: DeviceLine, label: (i: number) => string): string {
+  const bars = barsOf(line, {
+    colours: { house: GREEN, promise: PURPLE, dear: RED },
+    words: GENERATOR_WORDS,
+    of: ({ generatorWh, generatorWhy }) => [generatorWh, generatorWhy],
+  });
+  return renderFigure({
+    title: `Generator of ${line.home}: when it ran (below 0), and why`,
     ...{ unit: 'kWh per period', label, isStacked: true, series: [...bars, overOf(line)] },
   });
 }

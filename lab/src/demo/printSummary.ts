@@ -1,6 +1,6 @@
 // The summary of a run as one JSON document, and as tables for people.
 import { printLine, printTable } from '../../../operator/src/print.js';
-import { deviceColumns, deviceDocument } from './deviceLines.js';
+import { deviceColumns, deviceDocument, titleDevices } from './deviceLines.js';
 import { dutyColumns, dutyDocument } from './dutyWords.js';
 import {
   AUCTIONEER_COLUMNS,
@@ -163,7 +163,8 @@ const homeDocument = (words: Words, h: HomeLine): object => ({
 
 export function printSummary(summary: Summary, report: string): void {
   printHomes(summary);
-  printTable('Batteries and cars', summary.devices, deviceColumns(summary.priceDecimals));
+  const { devices } = summary;
+  printTable(titleDevices(devices), devices, deviceColumns(devices, summary.priceDecimals));
   printFacts(summary);
   printFeeder(summary);
   printTable(AUCTIONEERS_TITLE, summary.auctioneers ?? [], AUCTIONEER_COLUMNS);

@@ -18,12 +18,20 @@ const moneyIn = ({ priceDecimals }: Outcome, units: bigint): number =>
   Number(units) / 10 ** (priceDecimals + 3);
 const savedBy = ({ gridOnly, bill }: HomeOutcome): bigint => gridOnly - bill;
 
+const hasAny = (runs: Runs, what: 'wear' | 'fuel' | 'storedWh'): boolean =>
+  runs.some(({ homes }) => homes.some((home) => home[what] > 0n));
+
+const STORED =
+  '"Stored" is the energy left in batteries at the end, beyond their first charge. The bills ' +
+  'include its cost but not its use, which matters less the more days a run has.';
+
 export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>): Result {
   const notes = [
     ...about.notes,
     '"Possible" is the most energy that neighbours could sell each other according to their ' +
       'meter readings, in the periods of each market. "Saved" compares with the grid alone, for ' +
       'the same readings.',
+    ...(hasAny(runs, 'storedWh') ? [STORED] : []),
     ...runs.flatMap(troubleOf),
   ];
   const tables = [runsTable(runs), homesTable(runs), periodsTable(runs)];
@@ -54,7 +62,10 @@ function runsTable(runs: Runs): ResultTable {
     ...{ name, title, decimals: 2 },
     of: (run: Outcome) => moneyIn(run, sumOf(run.homes.map(of))),
   });
-  const hasWear = runs.some(({ homes }) => homes.some(({ wear }) => wear > 0n));
+  const stored = {
+    ...{ name: 'storedKwh', title: 'stored kWh', decimals: 2 },
+    of: ({ homes }: Outcome) => kWh(sumOf(homes.map(({ storedWh }) => storedWh))),
+  };
   return tableOf({ name: 'runs', title: 'Runs' }, runs, [
     { name: 'run', title: 'run', of: ({ name }) => name },
     { name: 'market', title: 'market', of: ({ market }) => market },
@@ -64,7 +75,9 @@ function runsTable(runs: Runs): ResultTable {
     { name: 'price', title: 'price', decimals: 3, of: meanPrice },
     money('bills', 'bills', ({ bill }) => bill),
     money('saved', 'saved', savedBy),
-    ...(hasWear ? [money('wear', 'wear', ({ wear }) => wear)] : []),
+    ...(hasAny(runs, 'wear') ? [money('wear', 'wear', ({ wear }) => wear)] : []),
+    ...(hasAny(runs, 'fuel') ? [money('fuel', 'fuel', ({ fuel }) => fuel)] : []),
+    ...(hasAny(runs, 'storedWh') ? [stored] : []),
     {
       ...{ name: 'worseOff', title: 'worse off' },
       of: ({ homes }) => homes.filter((home) => savedBy(home) < 0n).length,
@@ -90,6 +103,8 @@ const homesTable = (runs: Runs): ResultTable =>
       { name: 'bill', title: 'bill', of: ({ run, home }) => moneyIn(run, home.bill) },
       { name: 'saved', title: 'saved', of: ({ run, home }) => moneyIn(run, savedBy(home)) },
       { name: 'wear', title: 'wear', of: ({ run, home }) => moneyIn(run, home.wear) },
+      { name: 'fuel', title: 'fuel', of: ({ run, home }) => moneyIn(run, home.fuel) },
+      { name: 'storedKwh', title: 'stored kWh', of: ({ home }) => kWh(home.storedWh) },
     ],
   );
 

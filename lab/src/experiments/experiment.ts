@@ -72,6 +72,9 @@ const run = z.strictObject({
   forecastError: z.number().min(0).max(0.5).default(0),
   batteries: devices,
   cars: devices,
+  heatPumps: devices,
+  appliances: devices,
+  generators: devices,
 });
 
 const form = z.strictObject({

@@ -84,8 +84,8 @@ export function found(profiles: Profiles, market: MarketSetting, seed: number): 
   return { genesis, homes: homes.map(wallet), grid: wallet(grid), validator: wallet(validator) };
 }
 
-/** A car and a battery take no more, kW. */
-const DEVICES_KW = 8;
+/** All devices of a home take no more, kW. */
+const DEVICES_KW = 11;
 
 /** At a price of 1 a kWh: however long the run, nobody stays out for want of money. */
 function moneyFor(

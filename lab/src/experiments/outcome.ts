@@ -27,6 +27,10 @@ export interface HomeOutcome {
   readonly gridOnly: bigint;
   /** Of its battery: no bill has it. */
   readonly wear: bigint;
+  /** Of its generator: no bill has it either. */
+  readonly fuel: bigint;
+  /** What its battery holds at the end beyond what it began with: paid for, but not used yet. */
+  readonly storedWh: bigint;
 }
 
 export interface Outcome extends Pick<Traded, 'priceDecimals' | 'suspended' | 'counts'> {
@@ -53,10 +57,13 @@ export function outcomeOf(traded: Traded): Outcome {
     homes: homes.all.map(({ profile: { name } }, i) => {
       const sum = (what: 'soldWh' | 'boughtWh' | 'money' | 'gridOnly'): bigint =>
         sumOf(periods.map(({ bills }) => bills[i]?.[what] ?? 0n));
+      const { battery, generator } = devices.find(({ home }) => home === name) ?? {};
       return {
         ...{ name, soldWh: sum('soldWh'), boughtWh: sum('boughtWh') },
         ...{ bill: -sum('money'), gridOnly: -sum('gridOnly') },
-        wear: devices.find(({ home }) => home === name)?.battery?.wear ?? 0n,
+        wear: battery?.wear ?? 0n,
+        fuel: generator?.fuel ?? 0n,
+        storedWh: battery === undefined ? 0n : battery.lastWh - battery.firstWh,
       };
     }),
   };

@@ -79,6 +79,10 @@ function within<T>(experiment: Experiment, run: Run, work: () => T): T {
     return work();
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    throw refusal(experiment, run, error.message.replace(/^--|markets\[0\]\./g, ''));
+    throw refusal(
+      experiment,
+      run,
+      error.message.replace('--heat-pumps', 'heatPumps').replace(/^--|markets\[0\]\./g, ''),
+    );
   }
 }

@@ -98,6 +98,7 @@ function assumeOffer(work: PeriodWork, offer: Bid): Deciding {
     promises,
     market,
     startMs,
+    lastPrices: work.lastPrices,
     once: (name) => work.once(name),
     tell: (happening) => work.tell(happening),
     guessed: { newestMs: work.guessed?.newestMs, guess: shifted },

@@ -1,8 +1,13 @@
-// The battery and the car: how each stands, and what it does now.
-import type { BatteryReason, CarReason } from '../../../../home/src/agent/devices/plan.js';
+// The home's devices: how each stands, and what it does now.
+import type {
+  BatteryReason,
+  CarReason,
+  GeneratorReason,
+} from '../../../../home/src/agent/devices/plan.js';
+import type { MyDevices } from '../../../../home/src/my/my.js';
 import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
-import { energy, percent } from '../../show/numbers.js';
+import { energy, percent, power } from '../../show/numbers.js';
 import { useMy } from '../../source/live.js';
 
 interface DeviceWords {
@@ -15,6 +20,12 @@ interface DeviceWords {
   readonly needs: (kWh: string) => string;
   readonly batteryDoes: Readonly<Record<BatteryReason, string>>;
   readonly carDoes: Readonly<Record<CarReason, string>>;
+  readonly devices: string;
+  readonly heatPump: string;
+  readonly appliance: string;
+  readonly generator: string;
+  readonly loadDoes: Readonly<Record<CarReason, string>>;
+  readonly generatorDoes: Readonly<Record<GeneratorReason, string>>;
 }
 
 const words = wordsOf<DeviceWords>({
@@ -48,6 +59,25 @@ const words = wordsOf<DeviceWords>({
       ready: 'Charged enough',
       away: 'Not expected at home now',
     },
+    devices: 'Devices',
+    heatPump: 'Heat pump',
+    appliance: 'Appliance',
+    generator: 'Generator',
+    loadDoes: {
+      surplus: 'Runs on the roof’s surplus',
+      cheap: 'Runs while energy is cheap',
+      bought: 'Runs on energy from neighbours',
+      due: 'Runs to finish in time',
+      waits: 'Waits for cheaper energy',
+      ready: 'Finished',
+      away: 'Not due to run',
+    },
+    generatorDoes: {
+      house: 'Supplies your home',
+      promise: 'Delivers what was agreed with neighbours',
+      dear: 'Exports while the price is high',
+      idle: 'Off, because running would not pay',
+    },
   },
   zh: {
     both: '电池与汽车',
@@ -78,6 +108,25 @@ const words = wordsOf<DeviceWords>({
       waits: '等待更低的电价',
       ready: '电量已足够',
       away: '预计此时不在家',
+    },
+    devices: '设备',
+    heatPump: '热泵',
+    appliance: '家电',
+    generator: '发电机',
+    loadDoes: {
+      surplus: '正在用屋顶余电运行',
+      cheap: '趁电价低时运行',
+      bought: '正在用邻居的电运行',
+      due: '正在运行，以便按时完成',
+      waits: '等待更低的电价',
+      ready: '已完成',
+      away: '此时无需运行',
+    },
+    generatorDoes: {
+      house: '正在为家中供电',
+      promise: '正在交付与邻居约定的电量',
+      dear: '趁电价高时送电',
+      idle: '已停机：现在发电不划算',
     },
   },
   de: {
@@ -110,19 +159,76 @@ const words = wordsOf<DeviceWords>({
       ready: 'Genug geladen',
       away: 'Wird jetzt nicht zu Hause erwartet',
     },
+    devices: 'Geräte',
+    heatPump: 'Wärmepumpe',
+    appliance: 'Haushaltsgerät',
+    generator: 'Generator',
+    loadDoes: {
+      surplus: 'Läuft mit dem Überschuss vom Dach',
+      cheap: 'Läuft, solange Strom günstig ist',
+      bought: 'Läuft mit Strom von Nachbarn',
+      due: 'Läuft, um rechtzeitig fertig zu sein',
+      waits: 'Wartet auf günstigeren Strom',
+      ready: 'Fertig',
+      away: 'Muss jetzt nicht laufen',
+    },
+    generatorDoes: {
+      house: 'Versorgt Ihr Haus',
+      promise: 'Liefert, was mit Nachbarn vereinbart ist',
+      dear: 'Speist ein, solange der Preis hoch ist',
+      idle: 'Aus, weil sich der Betrieb gerade nicht lohnt',
+    },
   },
 });
 
 const EVERY_MS = 5000;
 
+function Row(props: {
+  readonly name: string;
+  readonly does: string | null;
+  readonly figure: string;
+}) {
+  return (
+    <li>
+      <span class="what">
+        {props.name}
+        <span class="small quiet below">{props.does}</span>
+      </span>
+      <span class="figure">{props.figure}</span>
+    </li>
+  );
+}
+
+function Load({
+  name,
+  load,
+}: {
+  readonly name: string;
+  readonly load: MyDevices['heatPump'] | undefined;
+}) {
+  if (!load) return null;
+  const say = words();
+  const needs = load.isDue && Number(load.needsWh) > 0 ? say.needs(energy(load.needsWh ?? 0)) : '';
+  return (
+    <Row
+      name={name}
+      does={load.reason && say.loadDoes[load.reason]}
+      figure={load.isDue === null ? say.silent : needs}
+    />
+  );
+}
+
 export function Devices() {
-  const { battery, car } = useMy('my_devices', {}, EVERY_MS).value ?? {};
-  if (!battery && !car) return null;
+  const { battery, car, heatPump, appliance, generator } =
+    useMy('my_devices', {}, EVERY_MS).value ?? {};
+  const hasOthers = Boolean(heatPump ?? appliance ?? generator);
+  if (!battery && !car && !hasOthers) return null;
   const say = words();
   const part = battery?.storedWh ? Number(battery.storedWh) / Number(battery.capacityWh) : 0;
   const plugged = Number(car?.needsWh) > 0 ? say.needs(energy(car?.needsWh ?? 0)) : say.plugged;
+  const title = battery && car ? say.both : battery ? say.battery : say.car;
   return (
-    <Section title={battery && car ? say.both : battery ? say.battery : say.car}>
+    <Section title={hasOthers ? say.devices : title}>
       <ul class="rows">
         {battery && (
           <li>
@@ -152,6 +258,15 @@ export function Devices() {
               {car.isPlugged === null ? say.silent : car.isPlugged ? plugged : say.unplugged}
             </span>
           </li>
+        )}
+        <Load name={say.heatPump} load={heatPump} />
+        <Load name={say.appliance} load={appliance} />
+        {generator && (
+          <Row
+            name={say.generator}
+            does={generator.reason && say.generatorDoes[generator.reason]}
+            figure={generator.powerW === null ? say.silent : power(Number(generator.powerW))}
+          />
         )}
       </ul>
     </Section>
