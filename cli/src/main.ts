@@ -48,6 +48,7 @@ const COMMANDS = {
   parked: () => import('./commands/parked.js'),
   points: () => import('./commands/points.js'),
   appoint: () => import('./commands/regulator.js'),
+  regulator: () => import('./commands/regulator.js'),
   reinstate: () => import('./commands/reinstate.js'),
   prune: () => import('./commands/prune.js'),
   restore: () => import('./commands/restore.js'),

@@ -8,7 +8,8 @@ import { fromHex } from '../../core/src/bytes.js';
 import type { ErrorCode } from '../../core/src/errors.js';
 import type { Hash } from '../../core/src/hash.js';
 import type { FakeView } from '../../node/test/fakeView.js';
-import { CONTRACTS, GRID_DATA } from '../../state/src/markets/reputation/tables.js';
+import type { ResultOf } from '../../rpc/src/client/typedClient.js';
+import { CONTRACTS, GRID_DATA, PRICES } from '../../state/src/markets/reputation/tables.js';
 import { pairsGenesis } from '../../state/test/bilateral.js';
 import { HOUR, PERIOD, testGenesis } from '../../state/test/harness.js';
 import {
@@ -23,10 +24,13 @@ import { readingOf } from '../../state/test/trade.js';
 import * as contract from '../src/commands/contract.js';
 import * as grid from '../src/commands/grid.js';
 import * as order from '../src/commands/order.js';
+import * as regulator from '../src/commands/regulator.js';
 import { Desk } from './desk.js';
 
+type Overview = ResultOf<'regulator_overview'>;
+
 const nodeOf = (t: TestContext, genesis: object, keys: readonly string[]): Promise<Desk> =>
-  Desk.open(t, { genesis, modules: [contract, grid, order], keys });
+  Desk.open(t, { genesis, modules: [contract, grid, order, regulator], keys });
 
 interface Waiting {
   readonly id: string;
@@ -140,13 +144,23 @@ test('reputation: who signs, disputes, resolves, rates, confirms; who may not', 
   await desk.does('bob', 'contract', 'confirm', first);
   assert.equal(await signedState(desk, first), 'SETTLED');
   assert.equal(await desk.refused('bob', 'contract', 'confirm', first), 'WRONG_PHASE');
-  assert.equal(await desk.refused('bob', 'contract', 'dispute', first), 'WRONG_PHASE');
+  // A home confirms at once, so a contract can be disputed after its payment too (settlement 10).
+  await desk.does('bob', 'contract', 'dispute', first);
+  const refund = ['contract', 'resolve', first, '--refund'];
+  assert.equal(await desk.refused('regulator', ...refund), 'NOT_SUPPORTED');
 
   await desk.does('cat', 'contract', 'dispute', second);
   await desk.does('ann', 'contract', 'dispute', third);
   assert.equal(await signedState(desk, second), 'DISPUTED');
   assert.equal(await desk.refused('cat', 'contract', 'confirm', second), 'WRONG_PHASE');
   assert.equal(await desk.refused('grid', 'contract', 'resolve', second), 'NOT_ALLOWED');
+  const { disputes, markets } = (await desk.node.json('regulator')) as Overview;
+  assert.deepEqual(
+    disputes.map(({ id, holdsPayment }) => [id, holdsPayment]),
+    [second, third, first].map((id) => [id, id !== first]),
+  );
+  assert.equal(markets[0]?.periods.at(-1)?.cep, String(view.world().get(PRICES, 'spot')?.cep));
+  await desk.does('regulator', 'contract', 'resolve', first);
   await desk.does('regulator', 'contract', 'resolve', second);
   await desk.does('regulator', 'contract', 'resolve', third, '--refund');
   assert.deepEqual(

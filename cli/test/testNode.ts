@@ -13,6 +13,7 @@ import { person } from '../../state/test/harness.js';
 import { type CommandModule, type Ran, runCommand } from './run.js';
 
 export const HOME_TOKEN = 'home';
+export const REGULATOR_TOKEN = 'regulator';
 
 export interface TestNodeOptions {
   readonly genesis: object;
@@ -53,6 +54,7 @@ export class TestNode {
   async #listen(): Promise<void> {
     const tokens = [
       { token: 'T', scopes: ['read', 'trade', 'operate'] as const },
+      { token: REGULATOR_TOKEN, scopes: ['read', 'oversee'] as const },
       // What the operator gives to a home that is none of the others.
       { token: HOME_TOKEN, scopes: ['read', 'trade'] as const, accounts: [this.idOf('nobody')] },
     ];

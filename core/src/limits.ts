@@ -43,6 +43,12 @@ export const RPC_MAX_BODY_BYTES = 1 * MIB;
 export const RPC_MAX_BATCH = 1000;
 /** Items in one page of a response. */
 export const RPC_PAGE = 100;
+/** Settled periods of one market in the regulator's overview. */
+export const OVERVIEW_PERIODS = 3000;
+/** Contracts and pairs after which the regulator's overview reads no earlier period. */
+export const OVERVIEW_DEALS = 20_000;
+/** Largest sellers, and largest buyers, that the regulator's overview names. */
+export const OVERVIEW_SHARES = 10;
 /** Feeder meters whose last finding a node keeps for the operator's web UI. */
 export const MAX_FEEDER_FINDINGS = 64;
 /** Suspect meters that one finding of a feeder meter names. */

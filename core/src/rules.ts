@@ -108,6 +108,12 @@ const FEATURES = {
       'coversAdjustedQuotes',
       // A band of a market's tariffs may name weekdays (parameters 3.2).
       'pricesByWeekday',
+      // Every paid contract or pair can be disputed, before the regulator (settlement 10).
+      'disputesEverywhere',
+      // A correction that removes a default gives the credit back (settlement 3.5g).
+      'restoresCredit',
+      // The CEP of each period is kept for the regulator (settlement 11).
+      'recordsEquilibria',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -20,6 +20,7 @@ import { CHANGE_TABLES } from './changes/tables.js';
 import { ENROLMENTS, METER_FACTS } from './meters/tables.js';
 import { DISPUTES, VERIFYING } from './verification/tables.js';
 import { DUTY_TABLES } from './verification/dutyTables.js';
+import { OVERSIGHT_TABLES } from './oversight/tables.js';
 import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
 
@@ -76,6 +77,7 @@ export const TABLES = [
   ...CENTRE_TABLES,
   ...ELECTION_TABLES,
   ...BEACON_TABLES,
+  ...OVERSIGHT_TABLES,
   ...PARKING_TABLES,
   ...SHARING_TABLES,
   ...DUTY_TABLES,

@@ -1,5 +1,5 @@
 // Corrections (settlement 3.5): a reading that came late, and registers that a centre puts right.
-// Differences sum to zero, both versions stay, credit and shares do not move back.
+// Differences sum to zero, both versions stay, shares of penalties do not move back.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs, PeriodIndex, Price, WattHour } from '../../core/src/amount.js';
@@ -135,10 +135,33 @@ test('a late reading: the substitute is settled again, the difference sums to ze
     '1 metered',
     '1 substitute',
   ]);
-  // Credit does not move back.
-  assert.equal(chain.world().get(ACCOUNTS, chain.id(person('sun')))?.credit, 99);
+  assert.equal(chain.world().get(ACCOUNTS, chain.id(person('sun')))?.credit, 100);
   const supply = chain.world().get(SUPPLY, '');
   assert.equal(supply?.redeemed, 0n);
+});
+
+test('settlement 3.5g: credit comes back once, and only with the end of the default', () => {
+  for (const [format, credits] of [
+    [NEWEST_VERSION, [99, 100, 100, 100]],
+    [5, [99, 99, 99, 99]],
+  ] as const) {
+    const chain = traded(['sun', 'shade'], {}, format);
+    const readings = [
+      read(chain, 'sun', { end: 2n }),
+      read(chain, 'shade', { end: 2n, imp: 1000n }),
+    ];
+    take(chain, 2n * PERIOD + 1000n, readings);
+    settle(chain, 1n);
+    const found = [500n, 1000n, 0n, 990n].map((exp) => {
+      const { timeMs } = chain.at.parent;
+      take(chain, timeMs + 1n, [correctOf(chain, 'sun', { end: 2n, exp })]);
+      take(chain, timeMs + 2n);
+      const credit = chain.world().get(ACCOUNTS, chain.id(person('sun')))?.credit;
+      assert.equal(lineOf(chain, 'sun').credit, credit);
+      return credit;
+    });
+    assert.deepEqual(found, credits);
+  }
 });
 
 test('a gap: its energy is spread over the periods pro rata to time', () => {
@@ -217,7 +240,7 @@ function penaltyReturned(takenWh: bigint, format: number, upgrade?: 'before' | '
   return { moved, victim: (penalty * 800_000n) / 1_000_000n };
 }
 
-test('a penalty that proves wrong is returned; shares and credit stay', () => {
+test('a penalty that proves wrong is returned; shares stay', () => {
   const { moved, victim } = penaltyReturned(1000n, NEWEST_VERSION);
   assert.equal(moved('third'), 0n);
   // pool:reserve is empty, since third shared the rest: it gives nothing back.

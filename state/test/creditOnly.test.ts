@@ -162,12 +162,14 @@ test('credit comes back after `c` periods, and falls by Fibonacci until the acco
   );
 });
 
-test('a missing reading of a seller is a default; a correction moves no credit', () => {
-  const s = new Spot({ creditOnly: true });
+test('a missing reading of a seller is a default; a correction ends it and its suspension', () => {
+  const s = new Spot({ creditOnly: true, suspendBelow: 100 });
+  const readStatus = () => s.chain.world().get(ACCOUNTS, s.chain.id(person('ann')))?.status;
   s.trade(1n);
   s.deliver(0n, [0n, 0n, 0n]);
   s.deliver(1n, [400n, 600n, 400n]);
   assert.deepEqual(s.credits(1n)[0], [99, 0, 1, 600n]);
+  assert.equal(readStatus(), 'suspended');
   const { timeMs } = s.chain.at.parent;
   s.block(timeMs + 1n, [
     s.chain.tx(person('centre'), 'correct', {
@@ -180,7 +182,8 @@ test('a missing reading of a seller is a default; a correction moves no credit',
     }),
   ]);
   s.block(timeMs + 2n);
-  assert.deepEqual(s.credits(1n)[0], [99, 0, 1, 50n]);
+  assert.deepEqual(s.credits(1n)[0], [100, 0, 0, 50n]);
+  assert.equal(readStatus(), 'active');
   assert.equal(s.line('ann', 1n)?.version, 2);
 });
 

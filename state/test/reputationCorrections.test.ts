@@ -247,7 +247,7 @@ test('a refund of the regulator is a version of the lines, and no correction und
   assert.equal(lineOf(run, 'ann').version, 3);
 });
 
-test('a penalty that proves wrong is returned; credit and shares stay', () => {
+test('a penalty that proves wrong is returned with the credit; shares stay', () => {
   const modules = { credit: true, penalty: true };
   const run = traded({ modules, params: { ...WHEELING, freeAtFullCredit: false } });
   run.deliver(P, { ann: exports_(0n), bob: imports(1000n), cat: imports(500n) });
@@ -259,9 +259,9 @@ test('a penalty that proves wrong is returned; credit and shares stay', () => {
   run.now(correct(run, 'ann', exports_(1500n)));
   run.now();
   const line = lineOf(run, 'ann');
-  assert.deepEqual([line.penalty, line.shortfallWh, line.credit], [0n, 0n, 99]);
+  assert.deepEqual([line.penalty, line.shortfallWh, line.credit], [0n, 0n, 100]);
   const account = run.chain.world().get(ACCOUNTS, run.chain.id(ann));
-  assert.equal(account?.credit, 99);
+  assert.equal(account?.credit, 100);
   assert.deepEqual(
     ['bob', 'cat'].map((home) => lineOf(run, home).penaltyShare),
     shares,

@@ -2,7 +2,7 @@
 // names. Views are loaded when they are opened first.
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { HandCoins, House, ReceiptText, Settings, UsersRound, Wrench } from 'lucide-preact';
+import { HandCoins, House, ReceiptText, Scale, Settings, UsersRound, Wrench } from 'lucide-preact';
 import { Attention } from './kit/attention.js';
 import { Doubts } from './belief/doubts.js';
 import { HomeChoice } from './homeChoice.js';
@@ -28,6 +28,7 @@ const words = wordsOf({
     bill: 'Bill',
     community: 'Community',
     operate: 'Operate',
+    regulator: 'Regulator',
   },
   zh: {
     views: '视图',
@@ -38,6 +39,7 @@ const words = wordsOf({
     bill: '账单',
     community: '社区',
     operate: '运营',
+    regulator: '监管',
   },
   de: {
     views: 'Ansichten',
@@ -48,6 +50,7 @@ const words = wordsOf({
     bill: 'Rechnung',
     community: 'Nachbarn',
     operate: 'Betrieb',
+    regulator: 'Aufsicht',
   },
 });
 
@@ -57,12 +60,14 @@ const TABS = {
   bill: ReceiptText,
   community: UsersRound,
   operate: Wrench,
+  regulator: Scale,
 } as const;
 
 type Load = () => Promise<ComponentType>;
 
 const LOADED: Readonly<Record<string, Load>> = {
   operate: async () => (await import('./views/operate/operate.js')).OperateView,
+  regulator: async () => (await import('./views/regulator/regulator.js')).RegulatorView,
   community: async () => (await import('./views/community/community.js')).CommunityView,
   bill: async () => (await import('./views/bill/bill.js')).BillView,
   energy: async () => (await import('./views/energy/energy.js')).EnergyView,
@@ -102,13 +107,17 @@ export function App() {
     );
   // On the page of a node nobody's day can be told.
   const hasToday = known === undefined || known.home !== undefined;
-  const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter((name) =>
-    name === 'today' ? hasToday : name in LOADED && (name !== 'operate' || known?.mayOperate),
-  );
+  const isShown: Readonly<Record<string, boolean | undefined>> = {
+    today: hasToday,
+    operate: known?.mayOperate === true,
+    // Beside a household's five tabs there is no room for it; Operate links to it there.
+    regulator: known?.mayOversee === true && !hasToday,
+  };
+  const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter((name) => isShown[name] ?? true);
   const asked = route.value.view;
   /** Whoever trades for the reader has the key, not this page. */
   const isOthers = known?.home !== undefined && known.home.keeper !== 'browser';
-  const first = tabs.includes('operate') ? 'operate' : (tabs[0] ?? 'settings');
+  const first = tabs.find((name) => isShown[name]) ?? tabs[0] ?? 'settings';
   const view = Object.hasOwn(LOADED, asked) ? asked : hasToday ? 'today' : first;
   // A key is made before there is a link for its account.
   const isFirstKey = view === 'keys' && whoTrouble.value?.code === 'RPC_TOKEN';

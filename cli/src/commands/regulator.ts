@@ -1,6 +1,8 @@
-// `busbar appoint` (consensus 8.5j).
+// `busbar regulator` (settlement 11) and `busbar appoint` (consensus 8.5j).
 import type { Command } from 'commander';
 import { proposeAppointment } from '../../../operator/src/governance/appoint.js';
+import { printOverview } from '../../../operator/src/regulator/overview.js';
+import { withNode } from '../options/node.js';
 import { withSubmit } from '../options/signing.js';
 
 const APPOINT_HELP = `
@@ -10,6 +12,13 @@ Example:
   $ busbar appoint regulator --key-of regulator.json --config node.toml`;
 
 export function register(program: Command): void {
+  withNode(program.command('regulator'))
+    .description('show prices, CEP, alarms, market shares and open disputes (scope oversee)')
+    .option('--market <id>', 'only this market')
+    .option('--periods <n>', 'number of settled periods', '96')
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', '\nExample:\n  $ busbar regulator --periods 672 --dir ./net')
+    .action(printOverview);
   withSubmit(program.command('appoint'))
     .description('propose a key for the regulator or the grid company to the validators')
     .argument('<role>', 'regulator or grid')

@@ -1,17 +1,24 @@
-// `busbar contract disputes`: what the regulator or a centre has to judge (market-bilateral V4d).
+// `busbar contract disputes`: what the regulator or a centre has to judge (settlement 10).
 import type { Command } from 'commander';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { printJson, printLine, printTable } from '../../../operator/src/print.js';
+import { printDeliveries } from '../../../operator/src/regulator/deliveries.js';
+import { withPages } from '../options/account.js';
 import { withNode } from '../options/node.js';
 
 const HELP = `
 To confirm the recorded delivery, run "busbar contract resolve ID". If a meter reading was wrong,
-use "busbar correct". Disputes in reputation markets are listed by "busbar contract waiting".
+use "busbar correct". "busbar regulator" also lists the disputes that hold a payment in a
+reputation market, and shows both meters.
 
 Example:
   $ busbar contract disputes --dir ./net`;
 
 export function registerDisputes(contract: Command): void {
+  withPages(contract.command('deliveries'))
+    .description("list an account's settled contracts and pairs, with the ids to dispute them")
+    .addHelpText('after', '\nExample:\n  $ busbar contract deliveries --key home.json --dir ./net')
+    .action(printDeliveries);
   withNode(contract.command('disputes'))
     .description('list settled contracts whose delivery a party disputes')
     .option('--json', 'one JSON document on stdout')

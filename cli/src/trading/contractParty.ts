@@ -5,6 +5,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { MAX_CONTRACTS_PER_TX } from '../../../core/src/limits.js';
+import { contractKeyOf } from '../../../core/src/listing.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { idOf, periodIn } from '../../../operator/src/arguments.js';
 import {
@@ -27,11 +28,14 @@ function idsOf(texts: readonly string[]): readonly Hash[] {
 }
 
 export type Found = ResultOf<'contract_get'>;
-type Made = NonNullable<Found['signed'] | Found['contract']>;
+type Made = Pick<NonNullable<Found['contract']>, 'id' | 'market' | 'period'>;
 
 /** Of any market; one that knows no such step refuses it. */
 async function madeIn(actor: Actor, id: string): Promise<Made> {
-  idOf(id);
+  // Most ids spell out their place. That of a pair in `metered` can be found in no other way.
+  const markets = actor.parameters.markets.map((market) => market.id);
+  const key = contractKeyOf(actor.chainId, markets, idOf(id));
+  if (key !== undefined) return { id, market: key.market, period: String(key.period) };
   const { signed, contract } = await actor.client.call('contract_get', { id });
   const made = signed ?? contract;
   if (made === null)
@@ -81,8 +85,7 @@ export function registerParty(contract: Command): void {
     contract,
     {
       name: 'dispute',
-      about:
-        "dispute a contract's delivery; in a reputation market, do so before confirming receipt",
+      about: 'dispute the delivery of a contract or pair that "contract deliveries" lists',
     },
     (actor, found, options) => {
       const body = { ...placeOf(found), contracts: [idOf(found.id)] };
@@ -103,8 +106,8 @@ export function registerParty(contract: Command): void {
     {
       name: 'resolve',
       about:
-        'decide a dispute (regulator or centre only); without --refund the recorded delivery ' +
-        'is confirmed',
+        'decide a dispute (the regulator, or a centre if there is none); without --refund the ' +
+        'recorded delivery is confirmed',
     },
     (actor, found, options) => {
       const settled = (options as { readonly refund?: boolean }).refund !== true;
@@ -113,7 +116,7 @@ export function registerParty(contract: Command): void {
     },
   ).option(
     '--refund',
-    'treat the contract as not delivered (reputation markets; in others, use busbar correct)',
+    'treat an unpaid reputation contract as not delivered; for others, use busbar correct',
   );
   withSubmit(contract.command('activate'))
     .description('activate matched contracts of a neighbourhood market')

@@ -2,13 +2,13 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import type { TokenEntry } from '../../../rpc/src/server/access.js';
+import { SCOPES, type TokenEntry } from '../../../rpc/src/server/access.js';
 import { readTextFile } from '../textFile.js';
 
 const tokensForm = z.array(
   z.strictObject({
     token: z.string().min(16).max(256),
-    scopes: z.array(z.enum(['read', 'trade', 'operate'])),
+    scopes: z.array(z.enum(SCOPES)),
     accounts: z.array(z.string()).optional(),
   }),
 );

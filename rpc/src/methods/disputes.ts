@@ -1,13 +1,16 @@
-// contract_disputes: settled contracts of which a party says that something else was delivered
-// (market-bilateral V4d). Whoever judges them needs a list; the contract itself: contract_get.
+// contract_disputes and account_deliveries: paid contracts of which a party says that something
+// else was delivered, and those of which it could say so (settlement 10).
 import { z } from 'zod';
-import { printAccount } from '../../../core/src/ids.js';
-import { contractIdOf } from '../../../core/src/listing.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { CLOSED, type PeriodKey, SETTLEMENTS } from '../../../state/src/schema.js';
 import { DISPUTES } from '../../../state/src/verification/tables.js';
-import { accountText, cursor, hash, integer, list, marketId, paged } from './forms.js';
+import { computeDealId, disputeState, findDisputeState, listDeals } from './deliveries.js';
+import { accountText, cursor, hash, integer, list, marketId, paged, side } from './forms.js';
 import { method } from './method.js';
-import { pageFrom } from './page.js';
-import { atTip } from './read.js';
+import { newestFirst, pageFrom, pageOfPeriods, periodsOf } from './page.js';
+import { atTip, knownMarket } from './read.js';
+import type { NodeView } from './view.js';
 
 const dispute = z.object({
   id: hash('contract id'),
@@ -17,7 +20,60 @@ const dispute = z.object({
   time: integer('time of the dispute, chain ms'),
 });
 
+const delivery = z.object({
+  id: hash('id of the contract or pair'),
+  market: marketId,
+  period: integer('delivery period'),
+  side,
+  counterparty: accountText('the other party'),
+  energyWh: integer('energy of the contract or pair'),
+  dispute: disputeState,
+});
+
+function listDeliveries(
+  view: NodeView,
+  at: PeriodKey,
+  account: AccountId,
+): readonly z.output<typeof delivery>[] {
+  const world = view.world();
+  if ((world.get(SETTLEMENTS, { ...at, account })?.tradedWh ?? 0n) === 0n) return [];
+  const state = { world, chain: view.chain, market: knownMarket(view, at.market, at.period) };
+  return listDeals(state, at)
+    .filter(({ seller, buyer }) => equalBytes(seller, account) || equalBytes(buyer, account))
+    .map((deal) => {
+      const isSeller = equalBytes(deal.seller, account);
+      return {
+        ...{ id: computeDealId(state, deal.key), ...at, energyWh: deal.energyWh },
+        side: isSeller ? 'sell' : 'buy',
+        counterparty: printAccount(isSeller ? deal.buyer : deal.seller),
+        dispute: findDisputeState(state, deal),
+      };
+    });
+}
+
 export const disputeMethods = {
+  account_deliveries: method({
+    scope: 'read',
+    household: true,
+    summary:
+      "Lists an account's contracts and pairs of settled periods in all markets, newest period " +
+      'first, and says which can be disputed.',
+    params: z.strictObject(periodsOf),
+    result: paged({ deliveries: list(delivery) }),
+    run(view, { account, ...past }) {
+      const keys = view
+        .world()
+        .entries(CLOSED)
+        .map(({ key }) => key);
+      const { page: deliveries, ...next } = pageOfPeriods(newestFirst(keys, past), (key) =>
+        listDeliveries(view, key, account),
+      );
+      return { deliveries, ...next, at: atTip(view) };
+    },
+    forHomes: (answer, sight, { account }) =>
+      sight.home(printAccount(account)) ? answer : { deliveries: [], at: answer.at },
+    hidden: "A household's token gets no deliveries of other households.",
+  }),
   contract_disputes: method({
     scope: 'read',
     household: true,
@@ -25,12 +81,12 @@ export const disputeMethods = {
     params: z.strictObject({ cursor: cursor.optional() }),
     result: paged({ disputes: list(dispute) }),
     run(view, { cursor: from }) {
-      const { chainId } = view.chain;
       const all = view.world().entries(DISPUTES);
       const { page, ...next } = pageFrom(all, from);
       const disputes = page.map(({ key, value: { by, atMs: time } }) => {
         const { market, period } = key;
-        return { id: contractIdOf(chainId, key), market, period, by: printAccount(by), time };
+        const id = computeDealId({ chain: view.chain, market: knownMarket(view, market) }, key);
+        return { id, market, period, by: printAccount(by), time };
       });
       return { disputes, ...next, at: atTip(view) };
     },

@@ -4,7 +4,7 @@ import type { Scope } from '../server/access.js';
 import { accountText, list } from './forms.js';
 import { method } from './method.js';
 
-const SCOPES: readonly Scope[] = ['read', 'trade', 'operate'];
+const SCOPES: readonly Scope[] = ['read', 'trade', 'operate', 'oversee'];
 
 export const sessionMethods = {
   session_get: method({

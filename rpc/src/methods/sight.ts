@@ -165,7 +165,7 @@ export interface Meters {
   tradeAt?(key: Uint8Array): Uint8Array | undefined;
 }
 
-/** Of a token without the scope `operate`. */
+/** Of a token without the scope `operate` or `oversee`. */
 export class Sight {
   /** Accounts of the token and their meters, as bytes and as they are printed. */
   readonly #ids: readonly Uint8Array[];
@@ -225,4 +225,5 @@ export class Sight {
 export const sightOf = (
   { scopes, accounts }: Pick<Session, 'scopes' | 'accounts'>,
   meters: Meters,
-): Sight | undefined => (scopes.has('operate') ? undefined : new Sight(accounts, meters));
+): Sight | undefined =>
+  scopes.has('operate') || scopes.has('oversee') ? undefined : new Sight(accounts, meters);

@@ -38,6 +38,7 @@ import { priceMethods } from './prices.js';
 import { proofMethods } from './proof.js';
 import { quoteMethods } from './quotes.js';
 import { readingMethods } from './reading.js';
+import { regulatorMethods } from './regulator.js';
 import { sessionMethods } from './session.js';
 import { settlementMethods } from './settlement.js';
 import { sharingMethods } from './sharing.js';
@@ -64,6 +65,7 @@ const called = {
   ...orderMethods,
   ...contractMethods,
   ...disputeMethods,
+  ...regulatorMethods,
   ...marketMethods,
   ...congestionMethods,
   ...periodMethods,

@@ -4,9 +4,13 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { accountIn } from '../../../core/src/ids.js';
 import { Budget, Share } from './budget.js';
 
-export const SCOPES = ['read', 'trade', 'operate'] as const;
+export const SCOPES = ['read', 'trade', 'operate', 'oversee'] as const;
 
 export type Scope = (typeof SCOPES)[number];
+
+/** `oversee` reads all households' data and changes nothing; `operate` includes it. */
+export const hasScope = (scopes: ReadonlySet<Scope>, scope: Scope): boolean =>
+  scopes.has(scope) || (scope === 'oversee' && scopes.has('operate'));
 
 export interface TokenEntry {
   readonly token: string;
@@ -37,7 +41,8 @@ export type FindSession = (authorization: string | undefined) => Session | undef
 export function doubtsOf(tokens: readonly TokenEntry[]): readonly string[] {
   return tokens.flatMap(({ scopes, accounts = [] }, i) => {
     const unknown = accounts.filter((text) => accountIn(text) === undefined);
-    const isOpen = scopes.includes('trade') && !scopes.includes('operate') && accounts.length === 0;
+    const seesAll = hasScope(new Set(scopes), 'oversee');
+    const isOpen = scopes.includes('trade') && !seesAll && accounts.length === 0;
     return [
       ...unknown.map((text) => `token ${i + 1}: ${text} is not an account id`),
       ...(isOpen

@@ -9,6 +9,7 @@ import {
   RPC_PATIENCE_MS,
   RPC_VITAL_US,
 } from '../../../core/src/limits.js';
+import { hasScope } from './access.js';
 import { Slices } from './budget.js';
 import { toJson } from '../protocol/encode.js';
 import {
@@ -250,7 +251,7 @@ function faultOf(error: unknown, onBug: (bug: unknown) => void): Fault {
 
 function start(method: Method | undefined, call: Call, context: CallContext): unknown {
   if (method === undefined) throw new CallFault(fault(METHOD_NOT_FOUND, 'unknown method'));
-  if (!context.session.scopes.has(method.scope))
+  if (!hasScope(context.session.scopes, method.scope))
     throw new ProtocolError('RPC_TOKEN', `the token lacks the scope ${method.scope}`, {
       scope: method.scope,
     });

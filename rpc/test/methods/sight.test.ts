@@ -159,6 +159,8 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     community_totals: [{ at: ['999999999'] }],
     account_orders: accounts,
     contract_disputes: [{}],
+    account_deliveries: accounts,
+    regulator_overview: [{}],
     contract_get: trades.map((id) => ({ id: toHex(id) })),
     account_contracts: accounts,
     credit_history: accounts,

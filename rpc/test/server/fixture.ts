@@ -11,6 +11,7 @@ export const TOKENS: readonly TokenEntry[] = [
   { token: 'reader', scopes: ['read'] },
   { token: 'trader', scopes: ['trade'] },
   { token: 'operator', scopes: ['operate'] },
+  { token: 'overseer', scopes: ['oversee'] },
   { token: 'all', scopes: ['read', 'trade', 'operate'] },
   { token: 'none', scopes: [] },
 ];

@@ -38,12 +38,13 @@ test('without a token only health and readiness answer', async () => {
 
 test('every method in every scope', async () => {
   const { server, ask } = await fixture();
-  const tokens = { read: 'reader', trade: 'trader', operate: 'operator' };
+  const tokens = { read: 'reader', trade: 'trader', operate: 'operator', oversee: 'overseer' };
   for (const [name, { scope }] of Object.entries(METHODS)) {
     for (const other of SCOPES) {
       // A parameter that no method has: who gets to the check of parameters had the scope.
       const { error } = await ask(name, { zz: '1' }, tokens[other]);
-      assert.equal(error?.code, other === scope ? -32602 : -32000, `${name} as ${other}`);
+      const isAllowed = other === scope || (other === 'operate' && scope === 'oversee');
+      assert.equal(error?.code, isAllowed ? -32602 : -32000, `${name} as ${other}`);
     }
     assert.equal((await ask(name, {}, 'none')).error?.code, -32000, name);
   }

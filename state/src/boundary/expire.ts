@@ -28,6 +28,7 @@ import { endedChanges } from '../changes/change.js';
 import { endedOffers } from '../points/offers.js';
 import { DISPUTES } from '../verification/tables.js';
 import { VERIFIER_DUTIES } from '../verification/dutyTables.js';
+import { DEDUCTIONS, EQUILIBRIA, UPHELD } from '../oversight/tables.js';
 import { VERIFIED } from '../points/tables.js';
 import { lapsedOffers, oldListings, soldRights } from '../markets/bilateral/forget.js';
 import type { Table } from '../table.js';
@@ -123,6 +124,9 @@ function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
   yield* removals(world, TRADES, group);
   yield* removals(world, DELIVERIES, group);
   yield* removals(world, DISPUTES, group);
+  yield* removals(world, UPHELD, group);
+  yield* removals(world, DEDUCTIONS, group);
+  yield* removals(world, EQUILIBRIA, group);
   yield* removals(world, VERIFIED, group);
   yield* removals(world, VERIFIER_DUTIES, group);
   yield* removals(world, CONTRACTS, group);

@@ -174,7 +174,7 @@ function* dropRecords(step: MarketStep): Iterable<Action> {
     if (key.market === due.market && key.period === due.period)
       yield () => {
         const meter = world.get(METERS, key.meter);
-        if (meter !== undefined) endDisputes(world, periodKey(step), meter.participant);
+        if (meter !== undefined) endDisputes(step, periodKey(step), meter.participant);
         world.delete(CORRECTIONS, key);
       };
 }

@@ -94,7 +94,7 @@ export function correctUnwound(step: MarketStep): StepResult {
   const contracts = sumPaidContracts(step);
   const home = { account: participant, meterId: key.meter };
   billAtGridPrices(step, home, { paid: PAID_IN_FULL, contracts });
-  endDisputes(world, periodKey(step), participant);
+  endDisputes(step, periodKey(step), participant);
   payArrears(ledger);
   return { work: 1 + contracts.size, unfinished: waiting.length > 1 };
 }

@@ -24,6 +24,7 @@ import {
   type TradeKey,
 } from '../schema.js';
 import { resolutionOf } from '../meters/registers.js';
+import { restoreCredit } from './credits.js';
 import { lineOf, orderKey } from './homes.js';
 import type { Judged, Judging } from './judge.js';
 import { declaredOf, dueReward } from './rewards.js';
@@ -89,11 +90,25 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   });
   const changed = lineIn(lines, account);
   Object.assign(changed, rewardAgain(step, account, { line: changed, own }));
+  if (!isInDefault(account, contracts, defaults))
+    Object.assign(changed, { credit: changed.credit + restoreCredit(step, account) });
   const used = sumUsed(contracts, (one) => readDeliveredWh(step, one));
   for (const [name, id] of touched)
     keep(step, id, withGrid(step, lineIn(lines, id), used.get(name) ?? UNUSED));
   return contracts.length + touched.size;
 }
+
+const isInDefault = (
+  account: AccountId,
+  contracts: readonly Judged[],
+  defaults: readonly Defaults[],
+): boolean =>
+  contracts.some(({ seller, buyer }, index) => {
+    const failed = present(defaults[index], 'a judgement each');
+    return (
+      (failed.seller && equalBytes(seller, account)) || (failed.buyer && equalBytes(buyer, account))
+    );
+  });
 
 interface ServedAgain {
   readonly allocations: readonly Allocation[];
@@ -278,8 +293,8 @@ function deliveryAgain(one: Judged, old: Delivery, again: ContractAgain): Delive
 }
 
 /**
- * A penalty falls with its shortfall (Wh before and after); credit does not move, so none is made
- * or grows. `isDefault`: still, with the registers as they are now.
+ * A penalty falls with its shortfall (Wh before and after); no credit is deducted again, so none is
+ * made or grows. `isDefault`: still, with the registers as they are now.
  */
 function penaltyAgain(
   old: Money,

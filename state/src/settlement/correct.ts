@@ -1,6 +1,6 @@
 // correct: settles one period of one meter again, under the parameters of that period (settlement
-// 3.5). The difference of every line is booked; credit, shares of penalties and other homes'
-// rewards stay. The old line stays readable. One queue entry is one part.
+// 3.5). The difference of every line is booked; shares of penalties and other homes' rewards
+// stay. The old line stays readable. One queue entry is one part.
 import { present } from '../../../core/src/assert.js';
 import { produce } from '../certificates/clean.js';
 import { endDisputes } from '../verification/disputes.js';
@@ -25,7 +25,7 @@ export function correctPeriod(step: MarketStep, again: SettleRules['again']): St
   const energy = meteredOf(step, first.meter, findRegisterRange(step, first.meter, at));
   const home = { account: participant, meterId: first.meter };
   const work = energy === undefined ? 1 : settleAgain(step, home, { energy, again });
-  endDisputes(world, key, participant);
+  endDisputes(step, key, participant);
   payArrears(step.ledger);
   return { work, unfinished: waiting.length > 1 };
 }

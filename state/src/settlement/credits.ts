@@ -2,14 +2,17 @@
 // before it, written after it. What a period does to it is judged in market/settle.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketParams } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
 import type { CreditState, CreditStep } from '../../../market/src/settle/credit.js';
 import type { CreditRules, Tolerance } from '../../../market/src/settle/rules.js';
 import { ACCOUNTS, CREDITS } from '../schema.js';
-import { rulesOf } from '../versions/versions.js';
+import { DEDUCTIONS } from '../oversight/tables.js';
+import { findPeriodVersion, rulesOf } from '../versions/versions.js';
 import type { World } from '../world.js';
-import type { MarketStep } from '../boundary/step.js';
+import { type MarketStep, periodKey } from '../boundary/step.js';
 
 /** Counters of an account that has none. */
 const NO_CREDITS = { D: 0, i: 0, n: 0, readmitMs: 0n as ChainMs };
@@ -45,6 +48,41 @@ export function keepCredit(step: MarketStep, account: AccountId, of: CreditStep)
   const falls = of.suspend && owner.status === 'active';
   const readmitMs = falls ? readmitTime(step) : (before ?? NO_CREDITS).readmitMs;
   if (D + i + n > 0 || before !== undefined) world.set(CREDITS, account, { D, i, n, readmitMs });
+  if (of.deducted > 0 && canRestore(step)) {
+    const deduction = { credit: of.deducted, isCounted: i > (before?.i ?? 0) };
+    world.set(DEDUCTIONS, { account, ...periodKey(step) }, deduction);
+  }
+}
+
+const canRestore = ({ chain, market, due }: MarketStep): boolean =>
+  supports(findPeriodVersion(chain, market, due.period), 'restoresCredit');
+
+/**
+ * Gives back what a default of this period cost, once a correction has removed it, and ends a
+ * suspension for low credit that no longer applies (settlement 3.5g). Returns that credit.
+ */
+export function restoreCredit(step: MarketStep, account: AccountId): number {
+  const { world, market } = step;
+  const key = { account, ...periodKey(step) };
+  const deduction = canRestore(step) ? world.get(DEDUCTIONS, key) : undefined;
+  if (deduction === undefined) return 0;
+  world.delete(DEDUCTIONS, key);
+  const owner = present(world.get(ACCOUNTS, account), 'a home has its account');
+  const counters = world.get(CREDITS, account) ?? NO_CREDITS;
+  const credit = Math.min(owner.credit + deduction.credit, FULL_CREDIT);
+  // A suspension by the centre sets no time of readmission, and stays.
+  const isReadmitted = counters.readmitMs > 0n && credit >= market.params.suspendBelow;
+  world.set(ACCOUNTS, account, {
+    ...owner,
+    credit,
+    status: isReadmitted ? 'active' : owner.status,
+  });
+  world.set(CREDITS, account, {
+    ...counters,
+    i: Math.max(0, counters.i - (deduction.isCounted ? 1 : 0)),
+    readmitMs: isReadmitted ? NO_CREDITS.readmitMs : counters.readmitMs,
+  });
+  return deduction.credit;
 }
 
 const readmitTime = ({ market, due, chain }: MarketStep): ChainMs => {

@@ -37,6 +37,7 @@ import {
 } from '../schema.js';
 import { type CheckContext, isCentre, isEnrolled, type TxRule } from './context.js';
 import { isParked } from '../parking/hold.js';
+import { isInDispute } from '../verification/disputes.js';
 
 /** A settled period of a meter waits to be settled again; one that is not settled needs nothing. */
 export function enqueueCorrection(
@@ -131,7 +132,9 @@ const isBelow = (one: Counts, other: Counts): boolean =>
 export const correct: TxRule<'correct'> = (context, tx) => {
   const { body } = tx;
   const { world, chain } = context;
-  if (!isCentre(context)) return 'NOT_ALLOWED';
+  const isRegulator =
+    context.sender.role === 'regulator' && supports(chain.version, 'disputesEverywhere');
+  if (!isCentre(context) && !isRegulator) return 'NOT_ALLOWED';
   if (!isTextOf(RULES[chain.version].letters, body.reason)) return 'BAD_TEXT';
   const market = marketOf(chain, body.market);
   if (market === undefined) return 'UNKNOWN_MARKET';
@@ -147,6 +150,10 @@ export const correct: TxRule<'correct'> = (context, tx) => {
   const isHuge = body.importWh > MAX_COUNTED_WH || body.exportWh > MAX_COUNTED_WH;
   if (isHuge && supports(chain.version, 'correctsByMeter')) return 'AMOUNT_RANGE';
   const sides = sidesOf(context, { meterId: body.meter, meter, named: market }, body.endMs);
+  // The regulator corrects only to decide a dispute (settlement 10.3).
+  const isDisputed = ({ market: { id }, period }: MeterPeriod): boolean =>
+    isInDispute(context, { market: id, period }, meter.participant);
+  if (isRegulator && !sides.some(isDisputed)) return 'NOT_ALLOWED';
   const refusal = checkNeighbours(context, tx, sides);
   if (refusal !== undefined) return refusal;
   const facts = factsOf(world, body.meter);

@@ -1,18 +1,19 @@
-// Generators for the contracts of `neighbourhood` and `reputation`, for disputes in any market,
-// and for what the DSO sends.
-import { contractIdOf } from '../../../core/src/listing.js';
+// Generators for the contracts of `neighbourhood` and `reputation`, and for
+// what the DSO sends.
 import type { TxKind } from '../../../core/src/tx.js';
 import { mostWh } from '../../src/boundary/timing.js';
 import { auctionHash, termsOf } from '../../src/markets/neighbourhood/contracts.js';
 import { CONTRACTS, type Contract, DELIVERY_PERIODS } from '../../src/markets/reputation/tables.js';
-import { CLOSED, periodGroup } from '../../src/schema.js';
-import { DISPUTES } from '../../src/verification/tables.js';
-import { listTrades } from './drawContracts.js';
+import { periodGroup } from '../../src/schema.js';
 import { NODES } from './markets.js';
 import type { Draft, Generator, Generators, Scene } from './scene.js';
 
 /** Contracts of `reputation` in the given states, each with a probability. */
-function listContracts(scene: Scene, states: readonly Contract['state'][], probability: number) {
+export function listContracts(
+  scene: Scene,
+  states: readonly Contract['state'][],
+  probability: number,
+) {
   const { world, random } = scene;
   const all = world
     .entries(DELIVERY_PERIODS)
@@ -73,39 +74,6 @@ const sign: Generator<'sign'> = {
     ),
 };
 
-const dispute: Generator<'dispute'> = {
-  rate: 0.15,
-  draw(scene) {
-    const { random, world } = scene;
-    const signed = listContracts(scene, ['DELIVERED'], 0.4);
-    const settled = random
-      .one(world.entries(CLOSED))
-      .flatMap(({ key }) =>
-        random.one(listTrades(scene, key)).map(({ id, trade }) => ({ id, key, value: trade })),
-      );
-    return [...signed, ...settled].map(({ id, key, value }) => [
-      random.pick([value.buyer, value.seller]),
-      { ...key, contracts: [id] },
-    ]);
-  },
-};
-
-const resolve: Generator<'resolve'> = {
-  rate: 0.15,
-  finishes: true,
-  draw(scene) {
-    const { random, world, chain } = scene;
-    const settled = random.one(world.entries(DISPUTES)).map(({ key }) => ({
-      id: contractIdOf(chain.chainId, key),
-      key: { market: key.market, period: key.period },
-    }));
-    return [...listContracts(scene, ['DISPUTED'], 0.7), ...settled].map(({ id, key }) => [
-      random.pick(scene.listRole('regulator')),
-      { ...key, contract: id, settled: random.chance(0.6) },
-    ]);
-  },
-};
-
 const gridData: Generator<'gridData'> = {
   rate: 0.03,
   draw: ({ random, markets, chain, memory }) =>
@@ -131,8 +99,6 @@ export const DEAL_GENERATORS = {
   activate,
   auction,
   sign,
-  dispute,
-  resolve,
   gridData,
   confirm: {
     rate: 0.15,

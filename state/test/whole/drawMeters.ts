@@ -9,6 +9,7 @@ import { mostWh } from '../../src/boundary/timing.js';
 import { marketOf } from '../../src/chain.js';
 import { factsOf } from '../../src/meters/registers.js';
 import { ACCOUNTS, POSITIONS, REGISTERS } from '../../src/schema.js';
+import { drawRemedies } from './drawDisputes.js';
 import { NODES } from './markets.js';
 import type { Draft, Generator, Generators, Home, Scene } from './scene.js';
 
@@ -195,7 +196,7 @@ function pickMover(scene: Scene): readonly MeteredHome[] {
 }
 
 export const METER_GENERATORS = {
-  correct,
+  correct: { ...correct, draw: (scene) => [...correct.draw(scene), ...drawRemedies(scene)] },
   replaceMeter,
   bindMeter,
   bindHashedMeter: {

@@ -15,6 +15,7 @@ import { ACCOUNT_GENERATORS } from './drawAccounts.js';
 import { CONTRACT_GENERATORS } from './drawContracts.js';
 import { DEAL_GENERATORS } from './drawDeals.js';
 import { DUTY_GENERATORS } from './drawDuties.js';
+import { DISPUTE_GENERATORS } from './drawDisputes.js';
 import { GOVERNANCE_GENERATORS } from './drawGovernance.js';
 import { METER_GENERATORS } from './drawMeters.js';
 import { ORDER_GENERATORS } from './drawOrders.js';
@@ -30,6 +31,7 @@ const GENERATORS: Generators<TxKind> = {
   ...CONTRACT_GENERATORS,
   ...DEAL_GENERATORS,
   ...DUTY_GENERATORS,
+  ...DISPUTE_GENERATORS,
   ...GOVERNANCE_GENERATORS,
   ...PARKING_GENERATORS,
   ...SHARING_GENERATORS,

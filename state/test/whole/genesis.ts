@@ -173,7 +173,7 @@ function drawCandidate(style: MarketStyle, { isLarge, hasDependentParams }: Prof
       ...(random.chance(0.3) && { creditOf: keyOf(`home ${i}`) }),
     })),
     grid: { publicKey: keyOf('grid') },
-    regulator: { publicKey: keyOf('regulator') },
+    ...(random.chance(0.7) && { regulator: { publicKey: keyOf('regulator') } }),
     accounts: Array.from({ length: homes }, (_, i) => drawHome(setup, i, isLarge)),
     pools: { reward: drawPool(), grants: drawPool() },
     markets: [

@@ -23,6 +23,7 @@ import { BoundsCheck } from './checkBounds.js';
 import { ElectionCheck } from './checkElection.js';
 import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
+import { OversightCheck } from './checkOversight.js';
 import { PaymentCheck } from './checkPayments.js';
 import { Coverage } from './coverage.js';
 import { DutyCheck } from './drawDuties.js';
@@ -59,6 +60,7 @@ export class Run {
       new BoundsCheck(),
       new ElectionCheck(),
       new DutyCheck(),
+      new OversightCheck(),
       new MoneyCheck(world),
       this.#billing,
       this.#grants,

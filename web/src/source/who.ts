@@ -13,6 +13,7 @@ export interface Who {
   /** Whose money and meter the page shows; undefined: nobody's. */
   readonly account: string | undefined;
   readonly mayOperate: boolean;
+  readonly mayOversee: boolean;
   /** The community's name. */
   readonly community: string;
 }
@@ -72,6 +73,7 @@ export async function findOut(): Promise<void> {
       community: found.name,
       account: home?.account ?? accounts[0],
       mayOperate: scopes.includes('operate'),
+      mayOversee: scopes.includes('operate') || scopes.includes('oversee'),
     };
   } catch (error) {
     if (number !== asked) return;

@@ -7,8 +7,14 @@ import type { AccountId } from '../../../../core/src/ids.js';
 import { conductOf, type OwnConduct } from '../../../../market/src/settle/conduct.js';
 import { creditStep } from '../../../../market/src/settle/credit.js';
 import { resolutionOf } from '../../meters/registers.js';
-import { periodGroup, POSITIONS, type Trade, TRADES } from '../../schema.js';
-import { creditOf, creditRulesOf, keepCredit, toleranceOf } from '../../settlement/credits.js';
+import { periodGroup, POSITIONS, type Settlement, type Trade, TRADES } from '../../schema.js';
+import {
+  creditOf,
+  creditRulesOf,
+  keepCredit,
+  restoreCredit,
+  toleranceOf,
+} from '../../settlement/credits.js';
 import { orderKey } from '../../settlement/homes.js';
 import type { MarketStep } from '../../boundary/step.js';
 import { oncePerList } from '../../boundary/lists.js';
@@ -45,11 +51,17 @@ function ownConduct(step: MarketStep, account: AccountId, { energy, traded }: Me
   return conductOf({ meteredWh, energiesWh }, { resolutionsWh, ...toleranceOf(step) });
 }
 
-/** What the account was short of, Wh; a correction asks again, and moves no credit (3.5). */
-export const shortfallOf = (step: MarketStep, account: AccountId, of: Metered): WattHour =>
-  step.market.params.creditOnly
-    ? (ownConduct(step, account, of).shortfallWh as WattHour)
-    : NO_ENERGY;
+/** Judges a home again after a correction, which gives credit back but takes none (3.5g). */
+export function judgeConductAgain(
+  step: MarketStep,
+  account: AccountId,
+  line: Settlement,
+): Pick<Settlement, 'shortfallWh' | 'credit'> {
+  if (!step.market.params.creditOnly) return { shortfallWh: NO_ENERGY, credit: line.credit };
+  const conduct = ownConduct(step, account, { energy: line, traded: tradedBy(step) });
+  const restored = conduct.hasDefaulted ? 0 : restoreCredit(step, account);
+  return { shortfallWh: conduct.shortfallWh as WattHour, credit: line.credit + restored };
+}
 
 /** Moves the credit of a home; gives what it was short of, Wh. */
 export function judgeConduct(step: MarketStep, account: AccountId, of: Metered): WattHour {

@@ -15,7 +15,7 @@ import { keep, rewardAgain } from '../../settlement/again.js';
 import { charge, energyOf, type Home, orderKey } from '../../settlement/homes.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { settleHomes } from '../../settlement/settle.js';
-import { judgeConduct, shortfallOf, type TradedBy, tradedBy } from './conduct.js';
+import { judgeConduct, judgeConductAgain, type TradedBy, tradedBy } from './conduct.js';
 import { deliverByContract } from './deliveries.js';
 
 export function settle(step: MarketStep): StepResult {
@@ -80,9 +80,9 @@ function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
 
 /** Market-call 15 to 18 with the new registers, then labels and grants by them. */
 export function again(step: MarketStep, account: AccountId, line: Settlement): number {
-  const shortfallWh = shortfallOf(step, account, { energy: line, traded: tradedBy(step) });
+  const conduct = judgeConductAgain(step, account, line);
   const reward = rewardAgain(step, account, { line, own: [] });
-  keep(step, account, { ...line, ...gridBill(step.market, line), shortfallWh, ...reward });
+  keep(step, account, { ...line, ...gridBill(step.market, line), ...conduct, ...reward });
   if (!hasCleanStep(step.chain, step.market, step.due.period)) return 1;
   const { period } = step.due;
   for (const { trade, differenceWh: wh } of deliverByContract(step))

@@ -25,6 +25,7 @@ import { done, type MarketStep, type StepResult } from '../../boundary/step.js';
 import { type Position, POSITIONS } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
 import { contractsByParty, contractsOf, NO_WH } from './contracts.js';
+import { recordEquilibrium } from '../../oversight/equilibria.js';
 import { addLate } from '../../totals/totals.js';
 import { dropQuote, type QuoteEntry, quotesOf, stands } from './quotes.js';
 import { recordNeededRounds } from './rounds.js';
@@ -44,6 +45,7 @@ export function close(step: MarketStep): StepResult {
   );
   priceDeals(step, contracts, quotes);
   if (step.market.params.adaptiveRounds) noteDuration(step, contracts, entries);
+  if (deals.length > 0) recordEquilibrium(step);
   const counted = enterWindow(step);
   rewardRanks(step);
   changePeriod(world, at, () => ({ status: 'cleared', live: 0, trades: deals.length }));

@@ -11,6 +11,7 @@ import { available, type Ledger, locked } from '../../ledger/ledger.js';
 import { deliverClean } from '../../certificates/clean.js';
 import { marketOf } from '../../chain.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../../boundary/step.js';
+import { mayResolve } from '../../oversight/judges.js';
 import { addLate } from '../../totals/totals.js';
 import type { ApplyContext, CheckContext, TxRule } from '../../tx/context.js';
 import { ACCOUNTS, DELIVERIES } from '../../schema.js';
@@ -138,7 +139,7 @@ const resolveOne = ofContracts<'resolve'>(
 );
 
 export const resolve: TxRule<'resolve'> = (context, tx) =>
-  context.sender.role === 'regulator' ? resolveOne(context, tx) : 'NOT_ALLOWED';
+  mayResolve(context, 'held') ? resolveOne(context, tx) : 'NOT_ALLOWED';
 
 export const rate = ofContracts<'rate'>(
   ({ key, contract }, context, { body: { good }, sender }) => {

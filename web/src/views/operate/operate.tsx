@@ -7,6 +7,7 @@ import { useOnlySharing } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
+import { hrefOf } from '../../source/route.js';
 import { Blocks } from './blocks.js';
 import { Joining, useInvitations } from './joining.js';
 import { Meters } from './meters.js';
@@ -46,6 +47,11 @@ export function OperateView() {
         </Section>
       )}
       <ParkedSteps />
+      {!onlySharing && (
+        <p class="field">
+          <a href={hrefOf('regulator')}>{operateWords().regulator}</a>
+        </p>
+      )}
       {!onlySharing && <Joining invitations={invitations} again={again} />}
       <Meters />
       <Nodes height={Number(node.height.final)} />

@@ -31,6 +31,7 @@ interface OperateWords {
   readonly nodes: string;
   readonly behind: (blocks: string) => string;
   readonly upToDate: string;
+  readonly regulator: string;
   readonly blocks: string;
   readonly checkedBy: string;
   readonly tries: (count: number) => string;
@@ -88,6 +89,7 @@ export const operateWords = wordsOf<OperateWords>({
     nodes: 'Nodes',
     behind: (blocks) => `${blocks} blocks behind`,
     upToDate: 'up to date',
+    regulator: 'Prices, alarms, market shares and disputes',
     blocks: 'Newest blocks',
     checkedBy: 'checked by',
     tries: (count) => `took ${count} rounds`,
@@ -140,6 +142,7 @@ export const operateWords = wordsOf<OperateWords>({
     nodes: '节点',
     behind: (blocks) => `落后 ${blocks} 个区块`,
     upToDate: '已同步',
+    regulator: '价格、警报、市场份额与争议',
     blocks: '最新区块',
     checkedBy: '核对者',
     tries: (count) => `用了 ${count} 次`,
@@ -194,6 +197,7 @@ export const operateWords = wordsOf<OperateWords>({
     nodes: 'Knoten',
     behind: (blocks) => `${blocks} Blöcke zurück`,
     upToDate: 'auf dem Stand',
+    regulator: 'Preise, Alarme, Marktanteile und Einsprüche',
     blocks: 'Neueste Blöcke',
     checkedBy: 'geprüft von',
     tries: (count) => `brauchte ${count} Anläufe`,

@@ -13,6 +13,7 @@ import { route } from '../../source/route.js';
 import { provedEvent, type Seal as SealOf } from '../../source/told.js';
 import { who } from '../../source/who.js';
 import { Neighbour } from '../market/neighbour.js';
+import { Disputes } from './disputes.js';
 import { findGridTerms } from './gridTerms.js';
 import { type About, isThatLine } from './proof.js';
 import { type Entry, fieldOf, numberOf, type Step, stepsOf } from './steps.js';
@@ -53,6 +54,7 @@ export function TradeView() {
           ))}
         </ol>
       </Section>
+      {settled !== undefined && <Disputes {...{ account, market, period }} />}
     </>
   );
 }

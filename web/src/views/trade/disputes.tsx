@@ -1,0 +1,89 @@
+// The household's contracts or pairs of one settled period, each with a button to dispute it or
+// with the state of its dispute (settlement 10).
+import { useState } from 'preact/hooks';
+import { Section } from '../../kit/section.js';
+import { wordsOf } from '../../show/language.js';
+import { energy } from '../../show/numbers.js';
+import { useTold } from '../../source/live.js';
+import { who } from '../../source/who.js';
+import { Sure } from '../market/bilateral/sure.js';
+import { Neighbour } from '../market/neighbour.js';
+import { tradeWords } from './words.js';
+
+const words = wordsOf({
+  en: {
+    title: 'Was something counted wrongly?',
+    dispute: 'Dispute',
+    about:
+      'The regulator, or else the trading centre, then sees both meters’ readings for this ' +
+      'period. If one was wrong, the period is settled again. A dispute costs nothing.',
+    ...{ open: 'In dispute', upheld: 'The settlement stands', refunded: 'Refunded' },
+  },
+  de: {
+    title: 'Wurde etwas falsch gezählt?',
+    dispute: 'Einspruch erheben',
+    about:
+      'Die Aufsicht, sonst die Zentrale, prüft dann die Stände beider Zähler in diesem Zeitraum. ' +
+      'War einer falsch, wird neu abgerechnet. Ein Einspruch kostet nichts.',
+    ...{ open: 'Einspruch läuft', upheld: 'Die Abrechnung gilt', refunded: 'Erstattet' },
+  },
+  zh: {
+    title: '计量有误吗？',
+    dispute: '提出争议',
+    about: '监管方（若无则为交易中心）将核对双方电表在此时段的读数。如有错误，将重新结算。不收费。',
+    ...{ open: '争议处理中', upheld: '维持原结算', refunded: '已退款' },
+  },
+});
+
+interface DisputesProps {
+  readonly account: string;
+  readonly market: string;
+  readonly period: string;
+}
+
+export function Disputes({ account, market, period }: DisputesProps) {
+  const [chosen, choose] = useState<string>();
+  const span = { from: period, to: String(BigInt(period) + 1n) };
+  const { value, again } = useTold('account_deliveries', { account, ...span });
+  const maySign = who.value?.home !== undefined;
+  const rows = (value?.value.deliveries ?? []).flatMap(({ dispute, ...row }) =>
+    row.market !== market || dispute === 'unsupported' || (dispute === 'possible' && !maySign)
+      ? []
+      : [{ dispute, ...row }],
+  );
+  if (rows.length === 0) return null;
+  const say = words();
+  const { soldTo, boughtFrom } = tradeWords();
+  return (
+    <Section title={say.title}>
+      <ul class="rows level">
+        {rows.map(({ id, side, counterparty, energyWh, dispute }) => (
+          <li key={id}>
+            <span>
+              {side === 'sell' ? soldTo : boughtFrom} <Neighbour account={counterparty} />
+              <span class="small quiet why">{energy(energyWh, 3)}</span>
+            </span>
+            {dispute === 'possible' ? (
+              <button type="button" class="soft" onClick={() => choose(id)}>
+                {say.dispute}
+              </button>
+            ) : (
+              <span class="figure">{say[dispute]}</span>
+            )}
+          </li>
+        ))}
+      </ul>
+      {chosen !== undefined && (
+        <Sure
+          title={say.dispute}
+          text={say.about}
+          draft={{ kind: 'dispute', body: { market, period, contracts: [chosen] } }}
+          onClose={() => {
+            choose(undefined);
+            again();
+          }}
+        />
+      )}
+    </Section>
+  );
+}
