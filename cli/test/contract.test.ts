@@ -115,6 +115,17 @@ function deliver(view: FakeView, buyers: readonly string[]): void {
   }
 }
 
+/** The first contract was paid before its dispute; the others hold their payment. */
+async function assertOverview(desk: Desk, [first, second, third]: readonly string[]) {
+  const { view } = desk.node;
+  const { disputes, markets } = (await desk.node.json('regulator')) as Overview;
+  assert.deepEqual(
+    disputes.map(({ id, holdsPayment }) => [id, holdsPayment]),
+    [second, third, first].map((id) => [id, id !== first]),
+  );
+  assert.equal(markets[0]?.periods.at(-1)?.cep, String(view.world().get(PRICES, 'spot')?.cep));
+}
+
 test('reputation: who signs, disputes, resolves, rates, confirms; who may not', async (t) => {
   const { desk, view, ids } = await matched(t);
   const [first, second, third] = ids;
@@ -154,12 +165,7 @@ test('reputation: who signs, disputes, resolves, rates, confirms; who may not', 
   assert.equal(await signedState(desk, second), 'DISPUTED');
   assert.equal(await desk.refused('cat', 'contract', 'confirm', second), 'WRONG_PHASE');
   assert.equal(await desk.refused('grid', 'contract', 'resolve', second), 'NOT_ALLOWED');
-  const { disputes, markets } = (await desk.node.json('regulator')) as Overview;
-  assert.deepEqual(
-    disputes.map(({ id, holdsPayment }) => [id, holdsPayment]),
-    [second, third, first].map((id) => [id, id !== first]),
-  );
-  assert.equal(markets[0]?.periods.at(-1)?.cep, String(view.world().get(PRICES, 'spot')?.cep));
+  await assertOverview(desk, ids);
   await desk.does('regulator', 'contract', 'resolve', first);
   await desk.does('regulator', 'contract', 'resolve', second);
   await desk.does('regulator', 'contract', 'resolve', third, '--refund');
