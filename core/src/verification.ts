@@ -1,6 +1,6 @@
 // The transactions with which households verify deliveries, and the seal of a ballot
 // (verification 1, 5).
-import type { PeriodIndex, WattHour } from './amount.js';
+import type { PeriodIndex } from './amount.js';
 import { bool, encodeWire, list, records } from './codec/codec.js';
 import { hash, market, period } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
@@ -20,10 +20,10 @@ export type Verdict = (typeof VERDICTS)[number];
 /** All that a verifier learns of one contract or pair. */
 export interface DeliveryCheck {
   readonly index: bigint;
-  readonly contractWh: WattHour;
+  readonly contractWh: bigint;
   /** At most `contractWh`. */
-  readonly deliveredWh: WattHour;
-  readonly toleranceWh: WattHour;
+  readonly deliveredWh: bigint;
+  readonly toleranceWh: bigint;
 }
 
 export function judgeDelivery({ contractWh, deliveredWh, toleranceWh }: DeliveryCheck): Verdict {

@@ -5,6 +5,8 @@ import type { Signed } from './wallet.js';
 
 export type Kind =
   | 'keepKey'
+  | 'volunteer'
+  | 'attest'
   | 'seal'
   | 'reveal'
   | 'order'

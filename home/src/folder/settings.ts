@@ -43,6 +43,8 @@ const form = z.strictObject({
   battery: behindForm.optional(),
   /** A battery and a car that the home plans. */
   devices: devicesForm.optional(),
+  /** false: the home declines to verify its neighbours' deliveries. */
+  verify: z.boolean().optional(),
   alerts: alertsForm.optional(),
   /** Where the community has its money: shown when the home tops up. */
   payee: z.strictObject({ name: z.string().min(1).max(70), iban: z.string().max(34) }).optional(),

@@ -2,6 +2,8 @@
 // proven leaves: its account and meter, the periods in which it trades, what became of its
 // transactions, and the bills of the periods that were settled meanwhile.
 import { profileOf } from '../../../rpc/src/methods/leaves/account.js';
+import { readDuty } from '../../../rpc/src/methods/leaves/duty.js';
+import type { AccountDuty } from '../../../rpc/src/methods/leaves/dutySchema.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
@@ -31,6 +33,7 @@ export interface Seen {
   readonly profile: Profile;
   /** Of a metered market: the newest that the chain has. */
   readonly limits: StoredLimits | undefined;
+  readonly duty: AccountDuty;
   readonly periods: readonly ProvenPeriod[];
   /** Transactions that are in the chain. */
   readonly arrived: readonly string[];
@@ -48,6 +51,7 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
   read(CREDITS, account);
   const chain = marketsIn(given);
   const leaves = { ...given, chain };
+  const duty = readDuty(leaves, account);
   const arrived = Outbound.proven(read, places);
   const periods = watched.flatMap(({ market: id, period }) => {
     const market = marketOf(chain, id, period);
@@ -60,6 +64,7 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
     own && isMetered ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
   const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
   return {
+    duty,
     parking: { asked: bills, parked },
     ...{ profile, limits, periods, arrived, terms: chain.terms },
     bills: bills.flatMap((period) => {

@@ -289,6 +289,7 @@ export class Program {
     return new Trading({
       ...{ home, state, outbound, keep, past, events, now: monotonic, nodes: this.#nodes },
       account: wallet.id,
+      isVerifier: this.#loaded.settings.verify !== false,
       onMarketTerms: (terms) => saveMarketTerms(dir, terms),
       agent: {
         wallet,

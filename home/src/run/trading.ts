@@ -1,6 +1,7 @@
 // The home at work: what time makes due is done at each turn, and the chain is looked at when
 // something may have changed there: a phase has begun, a transaction is under way, a period has
-// ended, or a node tells of its account (watch.ts). An idle home looks once a period.
+// ended, or a node tells of its account (watch.ts). An idle home looks once a period,
+// and once more when the period's verifiers are drawn.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -11,6 +12,7 @@ import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
 import { Agent } from '../agent/agent.js';
 import type { OwnAccount } from '../agent/chain.js';
+import { answerDuty, computeNextDrawMs } from '../agent/duty.js';
 import type { HomeOptions } from '../agent/home.js';
 import type { Keep } from '../agent/keep.js';
 import type { Parcel } from '../agent/outbox.js';
@@ -43,6 +45,8 @@ export interface TradingOptions {
     HomeOptions,
     'wallet' | 'forecast' | 'strategy' | 'terms' | 'tell' | 'isLate' | 'isByHand' | 'devices'
   >;
+  /** Whether the owner lets the home verify deliveries; absent: this program takes no duty. */
+  readonly isVerifier?: boolean;
   /** Monotonic ms. */
   readonly now: () => number;
   /** Gets all market terms of the chain whenever one of them is new. */
@@ -188,6 +192,7 @@ export class Trading {
       this.#isAtRisk = false;
       this.#sealed = seen.periods.filter(({ news }) => news.isSealed).map(({ news }) => news);
       this.#take(seen);
+      this.#verify(seen);
       for (const { news } of seen.periods) await this.#show(news);
       await this.#meeting?.turn(this.#options.home.clock.now());
       // What the agent has promised, and has to see to, is known from now on.
@@ -267,6 +272,17 @@ export class Trading {
       if (!isNews || market?.mechanism !== 'metered') continue;
       const own = marketOf(home.chain, market.id, period) ?? market;
       this.#options.agent.tell(sharedIn(own, billed, home.clock.now()));
+    }
+  }
+
+  #verify({ duty }: Seen): void {
+    const { home, outbound, events, agent, isVerifier: isWilling } = this.#options;
+    if (this.#market === undefined || isWilling === undefined) return;
+    const options = { chain: home.chain, wallet: agent.wallet, isWilling, nowMs: home.clock.now() };
+    for (const parcel of answerDuty(duty, options)) {
+      if (parcel.kind === 'attest' && !outbound.isOwn(parcel.id))
+        events.tell('detail', 'market', "drawn to verify neighbours' deliveries; sending ballots");
+      outbound.add(parcel);
     }
   }
 
@@ -365,13 +381,16 @@ export class Trading {
   }
 
   /** Wall ms until something may have changed. */
-  #pauseAfter({ periods }: Seen): number {
+  #pauseAfter({ periods, duty }: Seen): number {
     const { home, outbound } = this.#options;
     const nowMs = home.clock.now();
     const periodMs = Number(this.#market?.periodMs ?? 900_000);
     const endMs = (Math.floor(nowMs / periodMs) + 1) * periodMs;
     const meetsMs = this.#meeting?.nextMs(nowMs) ?? endMs;
-    const nextMs = Math.min(endMs, meetsMs, ...periods.map(({ nextMs: at }) => at ?? endMs));
+    const mayBeDrawn = duty.isWilling && duty.isEligible ? this.#market : undefined;
+    const drawMs = mayBeDrawn ? computeNextDrawMs(mayBeDrawn, this.#known?.timeMs ?? 0n) : endMs;
+    const stepsMs = periods.map(({ nextMs: at }) => at ?? endMs);
+    const nextMs = Math.min(endMs, meetsMs, drawMs, ...stepsMs);
     if (outbound.isAwaited || nextMs <= nowMs || periods.some(isUnderWay)) {
       const { soon, later } = this.#pausesMs;
       this.#pauseMs = Math.min(later, Math.max(soon, this.#pauseMs * LONGER));

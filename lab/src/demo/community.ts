@@ -32,6 +32,7 @@ import { NodePool } from './pool.js';
 import type { Profiles } from './profiles.js';
 import { dayTime } from './show.js';
 import { Standings } from './standings.js';
+import { Verifiers } from './verifiers.js';
 import { type BlockNews, Watch } from './watch.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
@@ -87,6 +88,7 @@ export class Community {
   readonly #notes: Notes;
   readonly #pace: Pace | undefined;
   readonly #standings: Standings | undefined;
+  readonly #verifiers: Verifiers;
   readonly #newBlocks: NewBlocks;
   readonly #onNews: (news: PeriodNews) => void;
   /** When periods that do not hurry are looked at again, monotonic ms. */
@@ -149,6 +151,7 @@ export class Community {
       },
     });
     this.feeder = company && this.#feederWatch(options, company);
+    this.#verifiers = new Verifiers(this, genesis);
     this.#onNews = options.onNews;
     this.#newBlocks = new NewBlocks(endpoints);
     for (const parcel of introductions(this.wallets, genesis, this.clock.now()))
@@ -200,6 +203,7 @@ export class Community {
     const { homes, clock } = this;
     const [newest = homes.quietPeriod(clock.now()), ...others] = homes.watched(clock.now());
     await this.#lookAt(newest);
+    await this.#verifiers.answer(this.watch.timeMs);
     await this.#askStandings();
     if (monotonic() < this.#backAt) return;
     this.#backAt = monotonic() + LOOK_BACK_MS;

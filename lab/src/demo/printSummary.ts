@@ -15,6 +15,7 @@ import {
 import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
+import { listVerificationFacts } from './verifiers.js';
 
 export interface Totals {
   readonly boundWh: bigint;
@@ -133,6 +134,7 @@ export function summaryDocument(summary: Summary, report: string): object {
       saving: savingOf(h.gridOnly, h.bill),
     })),
     ...partsDocument(summary),
+    ...(summary.verification && { verification: summary.verification }),
     validators: summary.duties.map(dutyDocument),
     report,
   };
@@ -239,6 +241,7 @@ function printFacts(summary: Summary): void {
           lostWords(summary, totals)
         : `unknown: ${BILLS_UNKNOWN}`,
     ],
+    ...listVerificationFacts(summary.verification),
     [
       'blocks',
       `${summary.blocks} in ${summary.wallSeconds.toFixed(0)} s, height ${summary.height}`,

@@ -22,6 +22,7 @@ import { RunRecord } from './record.js';
 import { dayTime, kWh, moneyWords } from './show.js';
 import { soldIn } from './sold.js';
 import { type OfPlaces, type Summary, summarise } from './summary.js';
+import { collectVerification } from './verifiers.js';
 
 export interface DemoOptions
   extends Omit<CommunityOptions, 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
@@ -183,6 +184,7 @@ async function finish(run: Run): Promise<Summary> {
   const devices = deviceLinesOf(homes.all, { to: profiles.periods });
   return summarise({
     ...{ profiles: homes.metered, duties, devices },
+    verification: await collectVerification(pool.reader(), { genesis, market: MARKET_ID, periods }),
     lived: withReversed(homes.metered, options.reversed),
     ...(await placesIn(run, collected.periods)),
     periods,

@@ -10,6 +10,7 @@ import type { Auctioneer } from './auctioneers.js';
 import type { Collected } from './collect.js';
 import type { DeviceLine } from './deviceLines.js';
 import type { Duty } from './duty.js';
+import type { Verification } from './verifiers.js';
 import type { FeederSummary } from './feederSummary.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
@@ -85,6 +86,7 @@ export interface Summary extends OfPlaces {
   readonly homes: readonly HomeLine[];
   /** Of validators on the credit of a home. */
   readonly duties: readonly Duty[];
+  readonly verification?: Verification | undefined;
   /** Of homes with a battery or a car. */
   readonly devices: readonly DeviceLine[];
   /** What coefficients would have let neighbours use, Wh. */
@@ -115,6 +117,7 @@ export interface SummaryInput extends OfPlaces {
   readonly accounts: readonly string[];
   readonly collected: Collected;
   readonly duties: readonly Duty[];
+  readonly verification?: Verification | undefined;
   readonly devices?: readonly DeviceLine[];
   readonly record: RunRecord;
   readonly counts: OutboxCounts;
@@ -168,6 +171,7 @@ export function summarise(input: SummaryInput): Summary {
     periods,
     homes,
     duties: input.duties,
+    verification: input.verification,
     devices: input.devices ?? [],
     feeder: input.feeder,
     auctioneers: input.auctioneers,

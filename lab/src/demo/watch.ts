@@ -92,6 +92,8 @@ export class Watch {
   readonly #options: WatchOptions;
   #height: bigint | undefined;
   #busy = false;
+  /** Time of the newest state that a node has told of, chain ms. */
+  timeMs = 0n;
 
   constructor(options: WatchOptions) {
     this.#options = options;
@@ -122,6 +124,7 @@ export class Watch {
     try {
       const news = await fetchPeriod(client, { market, period, account: signer }).catch(leaveNode);
       if (news === undefined) return undefined;
+      this.timeMs = news.timeMs;
       onFetched?.(news);
       const followed = await this.#follow(client, news.height).then(() => news, leaveNode);
       const isBehind = (clock.now() - Number(news.timeMs)) / clock.rate > BEHIND_MS;

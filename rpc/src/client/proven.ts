@@ -14,6 +14,7 @@ import { CLOSED } from '../../../state/src/schema.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { profileOf } from '../methods/leaves/account.js';
 import { contractAt } from '../methods/leaves/contract.js';
+import { readDuty } from '../methods/leaves/duty.js';
 import { ordersAlone } from '../methods/leaves/orders.js';
 import { readingsOf } from '../methods/leaves/reading.js';
 import type { ProvableMethod } from '../methods/leaves/provable.js';
@@ -39,6 +40,10 @@ const PROVABLE: Provable = {
     ({ account, ...past }) =>
     (leaves) =>
       ordersAlone(leaves, account, past),
+  account_duty:
+    ({ account }) =>
+    (leaves) =>
+      readDuty(leaves, account),
   meter_readings: (asked) => (leaves) => readingsOf(leaves, asked),
   market_settlement({ market, account, version, ...asked }) {
     if (account === undefined) return undefined;

@@ -13,6 +13,7 @@ import { congestionMethods } from './congestion.js';
 import { contractMethods } from './contract.js';
 import { disputeMethods } from './disputes.js';
 import { electionMethods } from './election.js';
+import { dutyMethods } from './duty.js';
 import { eventProofMethods } from './eventProof.js';
 import { eventMethods } from './events.js';
 import { feederMeterMethods } from './feederMeter.js';
@@ -66,6 +67,7 @@ const called = {
   ...contractMethods,
   ...disputeMethods,
   ...regulatorMethods,
+  ...dutyMethods,
   ...marketMethods,
   ...congestionMethods,
   ...periodMethods,

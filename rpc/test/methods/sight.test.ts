@@ -158,6 +158,8 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     account_period: accounts.flatMap((one) => periods.map((at) => ({ ...at, ...one }))),
     community_totals: [{ at: ['999999999'] }],
     account_orders: accounts,
+    account_duty: accounts,
+    market_verification: periods,
     contract_disputes: [{}],
     account_deliveries: accounts,
     regulator_overview: [{}],

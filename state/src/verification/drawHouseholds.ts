@@ -13,7 +13,6 @@ import {
 } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { baseCommittee, drawByWeight } from '../../../core/src/select.js';
-import type { DeliveryCheck } from '../../../core/src/verification.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
 import { periodTimes } from '../boundary/timing.js';
 import { ACCOUNTS, hasSubstance, PERIODS, REGISTERS } from '../schema.js';
@@ -30,7 +29,7 @@ interface Candidate {
 
 interface Assignment {
   readonly account: AccountId;
-  readonly checks: DeliveryCheck[];
+  readonly checks: Measured['check'][];
 }
 
 function listCandidates(step: MarketStep, homes: readonly Home[]): readonly Candidate[] {

@@ -1,5 +1,6 @@
 // Tables 140 to 142 of the state: the households that verify deliveries, and their duties
 // (verification 1, 4).
+import { NO_MONEY } from '../../../core/src/amount.js';
 import {
   bool,
   list,
@@ -42,6 +43,16 @@ export const VERIFIERS = table({
 });
 export type Verifier = ValueOf<typeof VERIFIERS.value>;
 
+export const NEW_VERIFIER: Verifier = {
+  isWilling: false,
+  missedInARow: 0,
+  right: 0,
+  wrong: 0,
+  missed: 0,
+  earned: NO_MONEY,
+  latest: undefined,
+};
+
 export const DUTY_OUTCOMES = ['open', 'right', 'wrong', 'missed', 'excused'] as const;
 export type DutyOutcome = (typeof DUTY_OUTCOMES)[number];
 
@@ -53,6 +64,8 @@ const check = record('delivery check', {
   /** Absent until the deadline, and where no seal holds a verdict. */
   vote: optional(oneOf(...VERDICTS)),
 });
+
+export type StoredCheck = ValueOf<typeof check>;
 
 // The access policy shows a leaf to each account that it names, so this one names no party.
 export const VERIFIER_DUTIES = table({

@@ -15,21 +15,11 @@ import type { TxRule } from '../tx/context.js';
 import {
   BALLOT_DEADLINES,
   type DutyOutcome,
+  NEW_VERIFIER,
   VERIFIER_DUTIES,
   VERIFIERS,
-  type Verifier,
   type VerifierDuty,
 } from './dutyTables.js';
-
-export const NEW_VERIFIER: Verifier = {
-  isWilling: false,
-  missedInARow: 0,
-  right: 0,
-  wrong: 0,
-  missed: 0,
-  earned: NO_MONEY,
-  latest: undefined,
-};
 
 export const volunteer: TxRule<'volunteer'> = ({ world, sender }, tx) => {
   if (sender.role !== 'prosumer') return 'NOT_ALLOWED';

@@ -5,7 +5,6 @@ import { present } from '../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import type { DeliveryCheck } from '../../../core/src/verification.js';
 import { allocate, type ContractKind } from '../../../market/src/settle/allocate.js';
 import type { AllocationRule } from '../../../market/src/settle/rules.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
@@ -15,6 +14,7 @@ import { judgingOf } from '../markets/reputation/judged.js';
 import { findRegisterRange } from '../meters/periods.js';
 import type { Energy, Home } from '../settlement/homes.js';
 import { meteredOf } from '../tx/reading.js';
+import type { StoredCheck } from './dutyTables.js';
 
 interface Parties {
   readonly seller: AccountId;
@@ -22,7 +22,7 @@ interface Parties {
 }
 
 export interface Measured extends Parties {
-  readonly check: DeliveryCheck;
+  readonly check: Omit<StoredCheck, 'vote'>;
 }
 
 interface Contract extends Parties {

@@ -2,6 +2,7 @@
 export const PROVABLE_METHODS = [
   'account_get',
   'account_orders',
+  'account_duty',
   'meter_readings',
   'market_settlement',
   'contract_get',

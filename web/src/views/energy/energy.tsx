@@ -11,6 +11,7 @@ import { who } from '../../source/who.js';
 import { useLast, useNow } from '../market/time.js';
 import { Band } from './band.js';
 import { Coming, type OfAccount, Past } from './contracts.js';
+import { Duty } from './duty.js';
 import { Forecast } from './forecast.js';
 import { Origin } from './origin.js';
 import { Points } from './points.js';
@@ -33,6 +34,7 @@ export function EnergyView() {
       {home?.market && <Forecast nowMs={nowMs} periodMs={Number(home.market.periodMs)} />}
       {market !== undefined && <Readings {...of} market={market} />}
       <Origin {...of} />
+      <Duty {...of} />
       <Points account={account} />
     </>
   );
