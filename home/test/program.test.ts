@@ -12,6 +12,7 @@ import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Method, Methods } from '../../rpc/src/server/method.js';
 import { SETTLEMENTS, TRADES } from '../../state/src/schema.js';
+import { VERIFIERS } from '../../state/src/verification/dutyTables.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readSettings, writeSettings } from '../src/folder/settings.js';
@@ -288,9 +289,28 @@ async function twoHeaders(t: TestContext): Promise<void> {
   assert.deepEqual(ann.status.attention, []);
 }
 
+async function verifies(t: TestContext): Promise<void> {
+  const community = await opened(t, { homes: ['ann', 'bob', 'cy'] });
+  for (const dir of [community.folder('ann', SUN), community.folder('bob', SHADE)]) {
+    writeSettings(dir, { ...readSettings(dir), verify: false });
+    await community.start(dir);
+  }
+  const dir = community.folder('cy', { uses: 0, makes: 0 });
+  const { url, account } = await community.start(dir);
+  const listVerifiers = () => community.view.world().entries(VERIFIERS);
+  await until('a right ballot', () => listVerifiers()[0]?.value.right || undefined, PATIENCE_MS);
+  assert.deepEqual(
+    listVerifiers().map(({ key }) => printAccount(key)),
+    [account],
+  );
+  const { result } = await ask(url, dir, 'account_duty', { account });
+  assert.deepEqual([result.proved, result.wrong], [true, '0']);
+}
+
 suite('the program of a home', { concurrency: true }, () => {
   test('sends what its meter counted, and trades by sealed bids', sealedBids);
   test('shares in a metered market', metered);
+  test('verification 1: verifies deliveries with proofs, unless its owner declines', verifies);
   test('light-clients 3.3: one honest node among liars is enough', liars);
   test('light-clients 3.3: two chains, both signed: it stops until a person decides', twoHeaders);
   test('settlement 2.2: who cannot open a sealed bid is told in time', atRisk);

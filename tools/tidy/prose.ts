@@ -12,7 +12,7 @@ const HYPHENATED = [
 ].join('|');
 export const PAGES = [
   HYPHENATED,
-  'conventions|consensus|settlement|parameters|interfaces|reliability|joining',
+  'conventions|consensus|settlement|parameters|interfaces|reliability|joining|verification',
 ].join('|');
 
 const LATER: Ban = {

@@ -4,7 +4,7 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { judgeDelivery } from '../../../core/src/verification.js';
 import { periodGroup } from '../../../state/src/schema.js';
 import { VERIFIER_DUTIES } from '../../../state/src/verification/dutyTables.js';
-import { countVotes } from '../../../state/src/verification/votes.js';
+import { countVerdicts } from '../../../state/src/verification/votes.js';
 import { account, count, integer, list, marketId, stated } from './forms.js';
 import { own, refused } from './hide.js';
 import { readDuty } from './leaves/duty.js';
@@ -61,7 +61,7 @@ export const dutyMethods = {
         ballots: duties.reduce((sum, { seals }) => sum + seals.length, 0),
         wrong: doubtful.filter((check) => check.vote !== judgeDelivery(check)).length,
         missed: duties.filter(({ outcome }) => outcome === 'missed').length,
-        verified: [...countVotes(world, key)]
+        verified: [...countVerdicts(world, key)]
           .map(([index, counted]) => ({ index, ...counted }))
           .sort((a, b) => Number(a.index - b.index)),
         at: atTip(view),

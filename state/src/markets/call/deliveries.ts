@@ -4,16 +4,19 @@ import { NO_ENERGY, NO_MONEY, type WattHour } from '../../../../core/src/amount.
 import { present } from '../../../../core/src/assert.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
-import { allocate } from '../../../../market/src/settle/allocate.js';
+import { type Allocation, allocate } from '../../../../market/src/settle/allocate.js';
 import {
   type Delivery,
   DELIVERIES,
+  type PeriodKey,
   periodGroup,
   SETTLEMENTS,
   type Trade,
+  type TradeKey,
   TRADES,
 } from '../../schema.js';
 import type { MarketStep } from '../../boundary/step.js';
+import type { World } from '../../world.js';
 
 const NOTHING: Delivery = {
   deliveredWh: NO_ENERGY,
@@ -32,9 +35,18 @@ export interface TradeAgain {
   readonly differenceWh: bigint;
 }
 
-/** Delivers the trades of a period by the settlement lines as they are; gives what changed. */
-export function deliverByContract({ world, market, due }: MarketStep): readonly TradeAgain[] {
-  const group = periodGroup({ market: due.market, period: due.period });
+interface AllocatedTrade extends Allocation {
+  readonly key: TradeKey;
+  readonly trade: Trade;
+}
+
+/** Serves the trades of a settled period in the order of matching, by its settlement lines. */
+export function allocateTrades(
+  world: World,
+  at: PeriodKey,
+  allocation = 'fifo',
+): readonly AllocatedTrade[] {
+  const group = periodGroup(at);
   const lines = world.entries(SETTLEMENTS, group);
   const places = new Map(lines.map(({ key }, i) => [keyText(key.account), i]));
   const placeOf = (account: AccountId): number =>
@@ -48,10 +60,20 @@ export function deliverByContract({ world, market, due }: MarketStep): readonly 
       energyWh,
       kind: 'trade' as const,
     })),
-    allocation: market.params.allocation as 'fifo',
+    allocation: allocation as 'fifo',
   });
-  return trades.flatMap(({ key, value: trade }, i): readonly TradeAgain[] => {
-    const { deliveredWh, shortSellerWh, shortBuyerWh } = present(allocations[i], 'one each');
+  return trades.map(({ key, value: trade }, i) => ({
+    key,
+    trade,
+    ...present(allocations[i], 'one each'),
+  }));
+}
+
+/** Delivers the trades of a period by the settlement lines as they are; gives what changed. */
+export function deliverByContract({ world, market, due }: MarketStep): readonly TradeAgain[] {
+  const trades = allocateTrades(world, due, market.params.allocation);
+  return trades.flatMap((allocated): readonly TradeAgain[] => {
+    const { key, trade, deliveredWh, shortSellerWh, shortBuyerWh } = allocated;
     const before = world.get(DELIVERIES, key)?.deliveredWh ?? NO_ENERGY;
     world.set(DELIVERIES, key, {
       ...NOTHING,
