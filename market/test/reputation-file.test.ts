@@ -286,3 +286,11 @@ test('the check wants nodes, and off it prints nothing', () => {
   assert.deepEqual(off.rounds[0]?.check, null);
   assert.deepEqual(off.rounds[0]?.flags, []);
 });
+
+test('market-reputation 1.8: cepFactors gives the same price as on the chain', () => {
+  const orders = [order('sell', 'D', '0.3'), order('buy', 'U', '0.3'), order('buy', 'V', '0.15')];
+  const earlier = { retail: '0.3', history: ['0.101'], cepBeta: '1/1', rounds: 1 };
+  const listCeps = (more: Order) =>
+    clear(orders, { ...earlier, ...more }).rounds.map(({ cep }) => cep);
+  assert.deepEqual([listCeps({}), listCeps({ cepFactors: true })], [['0.201'], ['0.203']]);
+});

@@ -2,11 +2,13 @@
 // (market-reputation 1.16). `npm run bench -- reputationDay` runs a whole day.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from './devNetwork.js';
 import { UnattendedMarket } from './unattended.js';
 
 /** Twenty periods: a slow machine may miss some, and the first is usually enough. */
 const LIMIT_MS = 600_000;
+const POLL_MS = 500;
 
 /** A new home would otherwise wait for its meter's first period. */
 const forecast = (wh: number): Record<string, string> => ({
@@ -24,6 +26,7 @@ test('quotes that miss in round 1 trade in round 2, with nobody typing', async (
   ];
   await market.start({ homes, rate: 120, hour: 9 });
   const findContract = async () => {
+    await sleep(POLL_MS);
     const { reputation } = await market.fetchPeriod();
     const [first] = reputation?.contracts ?? [];
     return first?.biddingRound === '2' && first.state === 'ACTIVE' ? first : undefined;

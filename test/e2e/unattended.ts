@@ -37,7 +37,7 @@ export interface UnattendedOptions {
 }
 
 /** The programs start this far into the first hour, so that they are up when the next begins. */
-const LEAD_MS = 40 * 60_000;
+const LEAD_MS = 30 * 60_000;
 
 export class UnattendedMarket {
   readonly dir = mkdtempSync(join(tmpdir(), 'busbar-unattended-'));
@@ -68,6 +68,10 @@ export class UnattendedMarket {
     );
     writeNodeFiles(dir, plan, 'info');
     this.#run('node', 'start', '--dir', this.#centreDir);
+    const { publicKey } = gridSecret(dir);
+    this.#grid = printAccount(accountIdOf(genesis.chainId, publicKey));
+    this.#client = openClient({ dir: this.#centreDir });
+    await until('the node answers', () => this.fetchPeriod());
     const address = homesAddress(present(plan.nodes[0], 'the centre'));
     const nodes = [{ name: 'centre', publicKey: toHex(publicKeyIn(dir, 'centre')), address }];
     const paths = networkPaths(dir);
@@ -83,10 +87,6 @@ export class UnattendedMarket {
       for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
       this.#run(name, 'home', 'start', '--dir', folder, '--no-open');
     });
-    const { publicKey } = gridSecret(dir);
-    this.#grid = printAccount(accountIdOf(genesis.chainId, publicKey));
-    this.#client = openClient({ dir: this.#centreDir });
-    await until('the node answers', () => this.fetchPeriod());
     this.#run('grid', 'grid', 'run', '--key', paths.gridKey, '--dir', this.#centreDir);
   }
 

@@ -385,7 +385,7 @@ function answering(
 const NEW_METER = { endMs: 0n, importWh: 0n, exportWh: 0n };
 
 const isDetail = (event: AgentEvent): boolean =>
-  ['bid', 'quiet', 'untraded'].includes(event.what) ||
+  ['bid', 'quote', 'quiet', 'untraded'].includes(event.what) ||
   (event.what === 'shared' && event.energyWh === 0n);
 const COSTS_BOND: ReadonlySet<AgentEvent['what']> = new Set(['forfeited', 'lostOpening']);
 /** How long a node has for what it took, as a part of a period and at least, wall ms. */

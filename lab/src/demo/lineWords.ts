@@ -68,7 +68,9 @@ export class LineWords {
       const made = `${counted(round.contracts, 'pair')} (${kWh(BigInt(round.contractWh))} kWh)`;
       const passed = round.contracts === '0' ? 'no pair' : made;
       const lost = `(${kWh(BigInt(round.limitedWh))} kWh, LINE_LIMIT)`;
-      const then = n < last ? `go into round ${n + 1}` : 'go to the grid';
+      const mayEnd = market.params.adaptiveRounds && n > 1;
+      const onward = mayEnd ? 'stay open for any further round' : `go into round ${n + 1}`;
+      const then = n < last ? onward : 'go to the grid';
       yield [
         `check ${n}`,
         hasTrait(market.mechanism, 'hasBiddingRounds')
