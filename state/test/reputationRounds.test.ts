@@ -68,7 +68,7 @@ test('market-reputation 1.3: a shorter period refuses later rounds and closes ea
   assert.equal(run.balance(mill).locked, 0n);
 });
 
-test('market-reputation 1.3: quotes that could still trade at the close ask for more rounds', () => {
+test('market-reputation 1.3: quotes that could still trade at the close add a round', () => {
   const run = new Run(HOMES, ADAPTIVE);
   trade(run, 1n, 1);
   for (const period of [2n, 3n]) {
@@ -79,7 +79,7 @@ test('market-reputation 1.3: quotes that could still trade at the close ask for 
   assert.equal(countRounds(run, 4n), 3);
 });
 
-test('market-reputation 1.8: with cepFactors, activity, highest bid and last price give beta', () => {
+test('market-reputation 1.8: activity, highest bid and last price give beta', () => {
   const computeCep = (params: object): bigint | undefined => {
     const run = new Run(HOMES, { params: { cepBeta: '1/1', ...params } });
     trade(run, 1n, 1);

@@ -2,6 +2,7 @@
 // in UTC, like the timestamps of the log that these sentences go into.
 import { divHalfAway } from '../../../core/src/amount.js';
 import { MONEY_MORE, printFixed, printMinimal } from '../../../core/src/decimal.js';
+import type { Bid } from './bid.js';
 import type { AgentEvent, QuietReason } from './events.js';
 
 /** How the community writes money. */
@@ -61,22 +62,26 @@ function describeTradeGain(
   return `${amount} ${direction} than the grid ${isSale ? 'pays' : 'charges'}`;
 }
 
+const describeBid = ({ side, energyWh }: Bid, price: string): string =>
+  side === 'sell'
+    ? `the home offers ${kWh(energyWh)} at ${price} or more`
+    : `the home bids for ${kWh(energyWh)} at ${price} or less`;
+
+const describeBadRating = (event: Extract<AgentEvent, { what: 'badRating' }>): string =>
+  `the home rates a partner as bad, because only ${kWh(event.deliveredWh)} of their contract ` +
+  `for ${kWh(event.energyWh)} were delivered`;
+
 function said(event: AgentEvent, writing: Writing): string {
   const { currency, priceDecimals } = writing;
   const price = (value: bigint): string =>
     `${printFixed(value, priceDecimals)} ${currency} per kWh`;
   switch (event.what) {
     case 'bid':
-      return event.side === 'sell'
-        ? `the home offers ${kWh(event.energyWh)} at ${price(event.price)} or more`
-        : `the home bids for ${kWh(event.energyWh)} at ${price(event.price)} or less`;
+      return describeBid(event, price(event.price));
     case 'quote':
-      return `in round ${event.biddingRound}, ${said({ ...event, what: 'bid' }, writing)}`;
+      return `in round ${event.biddingRound}, ${describeBid(event, price(event.price))}`;
     case 'badRating':
-      return (
-        `the home rates a partner as bad, because only ${kWh(event.deliveredWh)} of their ` +
-        `contract for ${kWh(event.energyWh)} were delivered`
-      );
+      return describeBadRating(event);
     case 'quiet':
       return `no bid, because ${REASONS[event.why]}`;
     case 'traded': {

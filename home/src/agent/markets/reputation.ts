@@ -1,6 +1,6 @@
 // A home in a `reputation` market: it seals a quote and improves it in later bidding rounds, names
-// partners where the owner wants only green energy, and asks for less where lines are full. It signs
-// each contract, and confirms and rates it after delivery (market-reputation 1.6, 1.10, 1.16).
+// partners where the owner wants only green energy, and asks for less where lines are full. It
+// signs contracts, and confirms and rates them after delivery (market-reputation 1.6, 1.10, 1.16).
 import { largest, type WattHour } from '../../../../core/src/amount.js';
 import { parseAccount } from '../../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../../core/src/limits.js';

@@ -1,4 +1,4 @@
-// Kinds 40-49, 165, 166 of the state: what the reputation market keeps (market-reputation 1.3-1.13).
+// Kinds 40-49, 165 and 166: what the reputation market keeps (market-reputation 1.3-1.13).
 import {
   bool,
   i32,
