@@ -78,6 +78,7 @@ const SOUND: Readonly<Record<string, string>> = {
 };
 const FILES: Readonly<Record<string, string>> = {
   'genesis new': node.file('none.json'),
+  'grid feeder': join('examples', 'feeder', 'hill.json'),
   'keys new': node.file('none.json'),
   'keys show': node.file('ann.json'),
   'market clear': join('examples', 'guide', 'reputation.json'),

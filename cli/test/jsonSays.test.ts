@@ -91,7 +91,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['init', 'tariff', 'index', 'supplier', 'status', 'preview', 'close', 'bills'].map(
     (name) => `sharing ${name}`,
   ),
-  ...['meter gateway', 'meter simulate', 'meter try', 'grid run'],
+  ...['meter gateway', 'meter simulate', 'meter try', 'grid run', 'grid feeder'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',
   'approve',

@@ -1,12 +1,12 @@
 // Transactions that change the chain itself, each with the approvals of a quorum of the validators
 // (consensus 8.5): `approve`, and what can be approved.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from './beaconBytes.js';
-import { bin, bool, encodeWire, list, oneOf, optional, records, u32, u64 } from './codec/codec.js';
+import { bin, bool, encodeWire, list, oneOf, optional, record, records, str, u32, u64 } from './codec/codec.js';
 import { label } from './codec/text.js';
 import { account, hash, market, period, publicKey, signature } from './fields.js';
 import type { Hash } from './hash.js';
 import type { AccountId } from './ids.js';
-import { MAX_PROMOTED } from './limits.js';
+import { MAX_FEEDER_LINES, MAX_PROMOTED } from './limits.js';
 import { marketField } from './markets.js';
 
 /** For the lot of the committees (consensus 4.5); both empty: none. */
@@ -24,6 +24,14 @@ export const consentBytes = (
   tag: 'credit' | 'newKey',
   validator: AccountId,
 ): Uint8Array => encodeWire([tag, chainId, validator]);
+
+export const feederLineField = record('line of the feeder', {
+  id: str(32),
+  /** The node nearer to the grid. */
+  from: str(32),
+  to: str(32),
+  capacityW: u64,
+});
 
 const parkedRange = {
   /** Empty for the step `expire`, which belongs to no market. */
@@ -107,6 +115,8 @@ export const CHANGE_BODIES = records({
     /** Least energy that a candidate's household must have metered in a term. */
     minKwh: u32,
   },
+  /** The community's feeder, until a market uses it (consensus 8.5k). */
+  feeder: { market, lines: list(feederLineField, MAX_FEEDER_LINES) },
   terms: {
     market,
     /** First delivery period to which the parameters apply. */
@@ -130,5 +140,6 @@ export const CHANGE_KINDS = [
   ...(['upgrade', 'join', 'leave', 'newKey', 'reinstate'] as const),
   ...(['terms', 'closeMarket', 'retry', 'unwind', 'promote', 'appoint'] as const),
   'election',
+  'feeder',
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

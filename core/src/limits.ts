@@ -301,6 +301,10 @@ export const MAX_CHECK_WORK = 2_000_000;
 export const MAX_EDGES = 1024;
 /** Feeder branches in a genesis file; its maxTxBytes may allow fewer (state/src/genesis). */
 export const MAX_FEEDER_LINES = 7_000;
+/** Capacity of a branch, 1 TW: more than any carries, and far within the range of energy. */
+export const MAX_CAPACITY_W = 1_000_000_000_000n;
+/** Bytes of a feeder file. */
+export const MAX_FEEDER_FILE_BYTES = 4_194_304;
 /** Bytes of the file from which `busbar grid run` reads forecast and measured power. */
 export const MAX_FLOWS_FILE_BYTES = 16_777_216;
 /** Bytes of one base flow in a `gridData` transaction. */

@@ -84,6 +84,7 @@ const FEATURES = {
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
       ...(['volunteer', 'attest'] as const),
       'appoint',
+      'feeder',
     ],
     rules: [
       // Running totals compare a netted period with a grid that nets too (settlement 9.3).

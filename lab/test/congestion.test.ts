@@ -1,4 +1,4 @@
-// A line that is too thin, with the agents of homes and the control room of the demo on one chain
+// A line that is too thin, with the agents of homes and the DSO's program on one chain
 // without a clock: flag, fee, void pair, next round, curtailment, and who is told what of it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,15 +6,16 @@ import { served } from '../../rpc/src/methods/serve.js';
 import { present } from '../../core/src/assert.js';
 import { HOUR_MS } from '../../core/src/time.js';
 import { Village } from '../../home/test/village.js';
+import { GridProgram } from '../../operator/src/grid/program.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
 import { streetGenesis } from '../../state/test/street.js';
 import { auctioneersOf } from '../src/demo/auctioneers.js';
-import { ControlRoom, type PeriodLines } from '../src/demo/controlRoom.js';
 import { faultIn } from '../src/demo/feederSummary.js';
-import { GridCompany } from '../src/demo/gridCompany.js';
+import { LineHistory, type PeriodLines } from '../src/demo/lineHistory.js';
 import { LineWords } from '../src/demo/lineWords.js';
 import { dealsOf } from '../src/demo/places.js';
+import { simulatePlants } from '../src/demo/plants.js';
 
 const feeder = {
   nodes: ['root', 'hill', 'town'],
@@ -42,21 +43,25 @@ async function sunnyNoon() {
   const said: string[] = [];
   const words = new LineWords({ market, priceDecimals: 3, tell: (text) => said.push(text) });
   const sent: string[] = [];
-  const room = new ControlRoom({
-    ...{ market, grid, seed: 1, plantsW: { hill: 500 } },
-    company: new GridCompany(village.walletOf('grid')),
-    profiles: { periods: 2, homes: [{ pvWh: [1n, 1n] }] } as never,
-    indexOf: (period) => (period === 1n || period === 2n ? Number(period) - 1 : undefined),
+  const history = new LineHistory(market.id, (lines) => words.onLines(lines));
+  const program = new GridProgram({
+    ...{ market, wallet: village.walletOf('grid') },
+    flows: simulatePlants({
+      ...{ seed: 1, plantsW: { hill: 500 }, periodMs: HOUR_MS },
+      profiles: { periods: 2, homes: [{ pvWh: [1n, 1n] }] } as never,
+      indexOf: (period) => (period === 1n || period === 2n ? Number(period) - 1 : undefined),
+    }),
     send: ({ bytes }) => sent.push(bytes),
-    onLines: (lines) => words.onLines(lines),
-    onCut: (cut) => words.onCut(cut),
+    tell: (event) => words.onEvent(event),
   });
   for (let nowMs = 1000; nowMs < 1.9 * HOUR_MS; nowMs += 30_000) {
     await village.step(nowMs);
-    await room.look(client, nowMs);
+    await program.publish(client, nowMs);
+    await history.fetch(client, 1n);
+    await program.curtail(client, nowMs);
     for (const bytes of sent.splice(0)) await client.call('tx_submit', { bytes });
   }
-  return { village, room, grid, said };
+  return { village, history, grid, said };
 }
 
 const noon = sunnyNoon();
@@ -85,8 +90,8 @@ test('market-reputation 1.9: flag, fee, void, less in the next round, curtailmen
 });
 
 test('a line is just full after curtailment, and the next period knows of the plant', async () => {
-  const { village, room } = await noon;
-  const first = await room.linesOf(village.client, 1n);
+  const { village, history } = await noon;
+  const first = await history.fetch(village.client, 1n);
   const [thin, main] = first.lines;
   assert.deepEqual([thin?.tradedWh, thin?.curtailedWh, main?.tradedWh], ['-1500', '-400', '1500']);
   assert.deepEqual(
@@ -97,7 +102,7 @@ test('a line is just full after curtailment, and the next period knows of the pl
     thin?.flags.map(({ voidPairs }) => voidPairs),
     ['1', '0', '1'],
   );
-  const baseWh = Number((await room.linesOf(village.client, 2n)).lines[0]?.baseWh);
+  const baseWh = Number((await history.fetch(village.client, 2n)).lines[0]?.baseWh);
   assert.ok(baseWh <= -375 && baseWh >= -625, String(baseWh));
 });
 

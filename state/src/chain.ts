@@ -47,7 +47,7 @@ export interface Chain {
   readonly system: SystemAccounts;
   /** The regulator's id. No account has it until the genesis file or a vote names a regulator. */
   readonly regulator: AccountId;
-  /** The feeder by market, with capacities per period; none where genesis gives no lines. */
+  /** The feeder by market, with capacities per period; none where the chain has no feeder. */
   readonly grids: ReadonlyMap<string, Grid>;
 }
 

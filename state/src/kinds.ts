@@ -107,6 +107,7 @@ const RULES: Rules = {
   reinstate: proposing('reinstate'),
   appoint: proposing('appoint'),
   election: proposing('election'),
+  feeder: proposing('feeder'),
   evidence,
   reclaim,
   beaconKey,

@@ -1,4 +1,4 @@
-// `busbar grid run|data|curtail`: the DSO's program, and by hand: base flows, fees and subsidy from
+// `busbar grid`: the DSO's program, its feeder, and by hand: base flows, fees and subsidy from
 // the next period on, and cuts of what a line cannot carry (market-reputation 1.9).
 import type { Command } from 'commander';
 import type { Money, Price } from '../../../core/src/amount.js';
@@ -13,6 +13,7 @@ import {
   submitAndPrint,
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
+import { proposeFeeder } from '../../../operator/src/grid/feederFile.js';
 import type { GridRunOptions } from '../../../operator/src/grid/run.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { untilSignal } from '../../../operator/src/signals.js';
@@ -47,7 +48,7 @@ Example:
 export function register(program: Command): void {
   const grid = program
     .command('grid')
-    .description('sign contracts, publish grid data and resolve overloads (DSO only)');
+    .description('sign contracts, publish grid data and resolve overloads for the DSO');
   withKey(withNode(grid.command('run')))
     .description('sign contracts, publish base flows and subsidies, and curtail, until Ctrl-C')
     .option('--market <id>', 'act in this market only (default: all that need the DSO)')
@@ -59,6 +60,11 @@ export function register(program: Command): void {
     .option('--json', 'one JSON document per event on stdout')
     .addHelpText('after', RUN_HELP)
     .action(run);
+  withSubmit(grid.command('feeder'))
+    .description('propose the feeder to the validators, before a reputation market is opened')
+    .argument('<file>', 'JSON file with the branches and their capacities in kW')
+    .addHelpText('after', '\nExample:\n  $ busbar grid feeder feeder.json --dir ./net')
+    .action(proposeFeeder);
   withSubmit(grid.command('data'))
     .description('publish base flows, fees and redispatch prices, valid from the next period')
     .requiredOption(

@@ -10,12 +10,13 @@ import { type ChainClock, chainClock } from '../../../home/src/agent/clock.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
 import type { Forecast } from '../../../home/src/agent/forecast.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
-import { Outbox } from '../../../home/src/agent/outbox.js';
+import { Outbox, type Parcel } from '../../../home/src/agent/outbox.js';
 import { Pace } from '../../../home/src/agent/pace.js';
 import { sentenceOf } from '../../../home/src/agent/sentences.js';
 import type { Terms } from '../../../home/src/agent/terms.js';
 import { type Wallet, walletOf } from '../../../home/src/agent/wallet.js';
 import { openCrypto } from '../../../node/src/crypto/backend.js';
+import { GridProgram, type GridProgramOptions } from '../../../operator/src/grid/program.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
 import type { NodeEndpoint } from '../network/client.js';
 import { gridSecret } from '../network/files.js';
@@ -23,7 +24,6 @@ import { MARKET_ID } from '../network/genesis.js';
 import type { Network } from '../network/network.js';
 import { FeederWatch } from './feederWatch.js';
 import { NewBlocks } from './newBlocks.js';
-import { GridCompany } from './gridCompany.js';
 import { Homes } from './homes.js';
 import { introductions } from './introduce.js';
 import { Keepers } from './keepers.js';
@@ -81,7 +81,7 @@ export class Community {
   /** What each home tells its owner, for a page. */
   readonly keepers: Keepers;
   /** Where contracts are signed. */
-  readonly grid: GridCompany | undefined;
+  readonly grid: GridProgram | undefined;
   /** Where the network was given one. */
   readonly feeder: FeederWatch | undefined;
   readonly #log: string;
@@ -109,9 +109,6 @@ export class Community {
     this.wallets = network.homes.map((home) => walletOf(home, walletOptions));
     const signs = hasTrait(this.market.mechanism, 'signsContracts');
     const owner = signs || network.plan.plantsW !== undefined ? gridSecret(dir) : undefined;
-    const company =
-      owner && new GridCompany(walletOf({ name: 'grid', owner, meter: owner }, walletOptions));
-    this.grid = signs ? company : undefined;
     this.#log = join(dir, 'homes.log');
     this.#notes = new Notes(join(dir, 'homes.notes'));
     const { pace, tell } = sittingOut(options, this.market, this.outbox);
@@ -140,6 +137,13 @@ export class Community {
         tell?.(event);
       },
     });
+    const dso = owner && {
+      market: this.market,
+      wallet: walletOf({ name: 'grid', owner, meter: owner }, walletOptions),
+      send: (parcel: Parcel) => this.outbox.add(parcel),
+    };
+    this.feeder = dso && this.#feederWatch(options, dso);
+    this.grid = dso && signs ? (this.feeder?.program ?? new GridProgram(dso)) : undefined;
     this.watch = new Watch({
       pool: this.pool,
       clock: this.clock,
@@ -150,7 +154,6 @@ export class Community {
         for (const id of block.txIds) this.outbox.onFinal(id);
       },
     });
-    this.feeder = company && this.#feederWatch(options, company);
     this.#verifiers = new Verifiers(this, genesis);
     this.#onNews = options.onNews;
     this.#newBlocks = new NewBlocks(endpoints);
@@ -186,14 +189,13 @@ export class Community {
     this.#newBlocks.stop();
   }
 
-  #feederWatch(options: CommunityOptions, company: GridCompany): FeederWatch | undefined {
+  #feederWatch(options: CommunityOptions, dso: GridProgramOptions): FeederWatch | undefined {
     const { network, profiles, seed, reversed, say } = options;
     const { plantsW } = network.plan;
     if (plantsW === undefined) return undefined;
     return new FeederWatch({
       ...{ genesis: network.genesis, market: this.market, homes: this.homes, pool: this.pool },
-      ...{ company, plantsW, profiles, seed, reversed, say },
-      send: (parcel) => this.outbox.add(parcel),
+      ...{ dso, plantsW, profiles, seed, reversed, say },
       log: (text) => appendFileSync(this.#log, `grid  ${text}\n`),
     });
   }
@@ -222,7 +224,7 @@ export class Community {
     const news = await this.watch.poll(period, (fetched) => {
       const now = this.clock.now();
       this.homes.see(fetched, now);
-      for (const parcel of this.grid?.sign(fetched, now) ?? []) this.outbox.add(parcel);
+      this.grid?.see(fetched);
       void this.outbox.flush(this.clock.now());
     });
     if (news !== undefined) this.#onNews(news);

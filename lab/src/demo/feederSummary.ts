@@ -6,7 +6,7 @@ import { lineFault } from '../../../market/src/grid/faults.js';
 import { type Flows, flowsWith } from '../../../market/src/grid/flow.js';
 import type { Grid, LineData } from '../../../market/src/grid/tree.js';
 import type { Finding } from '../../../operator/src/meterChecks/feeder.js';
-import type { PeriodLines } from './controlRoom.js';
+import type { PeriodLines } from './lineHistory.js';
 import type { FeederWatch } from './feederWatch.js';
 import type { Deal, Places } from './places.js';
 
@@ -51,14 +51,14 @@ export interface FeederRun {
 
 export async function feederSummary(run: FeederRun): Promise<FeederSummary> {
   const { node, feeder, places, periodMs, isReputation, deals } = run;
-  const { room, grid, plantsW } = feeder;
+  const { history, grid, plantsW } = feeder;
   const periods: FeederPeriod[] = [];
   const faults: string[] = [];
   let [count, unknown] = [0, 0];
   for (const [period, made] of deals) {
-    const lines = await room.linesOf(node, period);
+    const lines = await history.fetch(node, period);
     const startMs = Number(period) * periodMs;
-    periods.push({ ...lines, startMs, plantsWh: room.plantFlows(period) });
+    periods.push({ ...lines, startMs, plantsWh: feeder.computePlantFlows(period) });
     // Of a run that is continued: what was published before, the chain has forgotten.
     if (lines.lines.some(({ baseWh }) => baseWh === null)) {
       unknown += 1;

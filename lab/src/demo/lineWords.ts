@@ -1,7 +1,8 @@
 // What happens on the lines, in sentences: each once, when the chain first shows it.
 import { magnitude } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import type { Cut, PeriodLines } from './controlRoom.js';
+import type { PeriodEvent } from '../../../operator/src/grid/events.js';
+import type { PeriodLines } from './lineHistory.js';
 import { kWh, moneyWords } from './show.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -40,14 +41,16 @@ export class LineWords {
     }
   }
 
-  onCut({ period, line, plantsWh, energyWh }: Cut): void {
-    const [real, published] = [plantsWh, BigInt(line.baseWh ?? 0)].map(magnitude);
+  onEvent(event: PeriodEvent): void {
+    if (event.what !== 'curtailing') return;
+    const { period, line, energyWh } = event;
+    const [real, published] = [event.measuredWh, event.publishedWh].map(magnitude);
     const cause =
       real === published
         ? "the contracts exceed the line's capacity"
         : `solar plants that do not trade put ${kWh(real ?? 0n)} kWh on the line, but the ` +
           `market expected ${kWh(published ?? 0n)}`;
-    this.#tell(period, `the grid operator curtails ${kWh(energyWh)} kWh on ${line.id}: ${cause}`);
+    this.#tell(period, `the grid operator curtails ${kWh(energyWh)} kWh on ${line}: ${cause}`);
   }
 
   #tell(period: bigint, text: string): void {

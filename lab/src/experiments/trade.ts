@@ -10,10 +10,10 @@ import { fetchPeriod, type PeriodNews } from '../../../home/src/agent/news.js';
 import { Outbox, type OutboxCounts } from '../../../home/src/agent/outbox.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { type Billed, billedIn } from '../../../home/src/run/bill.js';
+import { GridProgram } from '../../../operator/src/grid/program.js';
 import { LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
 import { ACCOUNTS, CLOSED } from '../../../state/src/schema.js';
 import { readerOf } from '../../../state/src/world.js';
-import { GridCompany } from '../demo/gridCompany.js';
 import { Homes, type HomesOptions, type Standing } from '../demo/homes.js';
 import type { Profiles } from '../demo/profiles.js';
 import { LoneChain } from './chain.js';
@@ -76,7 +76,7 @@ export async function trade(trial: Trial): Promise<Traded> {
       trial.tell?.(event, home);
     },
   });
-  const grid = new GridCompany(founded.grid);
+  const grid = new GridProgram({ market, wallet: founded.grid, send: (parcel) => outbox.add(parcel) });
   const account = hasTrait(market.mechanism, 'signsContracts') ? grid.account : undefined;
   const look = (period: bigint) =>
     fetchPeriod(chain.client, { market: market.id, period, account });
@@ -90,7 +90,7 @@ export async function trade(trial: Trial): Promise<Traded> {
     for (const period of homes.watched(nowMs)) {
       const news = await look(period);
       homes.see(news, nowMs);
-      for (const parcel of grid.sign(news, nowMs)) outbox.add(parcel);
+      grid.see(news);
     }
     await outbox.flush(nowMs + 1);
     if (hasTrait(market.mechanism, 'negotiatesContracts')) review(chain, founded, nowMs);

@@ -3,9 +3,9 @@
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import { MAX_FEEDER_LINES } from '../../../core/src/limits.js';
-import { readFeeder } from '../../../state/src/genesis/feeder.js';
-import { Fields } from '../../../state/src/genesis/fields.js';
+import { MAX_FEEDER_FILE_BYTES } from '../../../core/src/limits.js';
+import { listBuses, parseFeederFile } from '../../../operator/src/grid/feederFile.js';
+import type { Fields } from '../../../state/src/genesis/fields.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
 import { readText } from '../../../operator/src/files/read.js';
 import { scriptFeeder } from './scriptLayout.js';
@@ -23,17 +23,12 @@ export interface Layout {
 }
 
 const POWER_DECIMALS = 3;
-const MAX_FILE_BYTES = 4 << 20;
 const MAX_PLANT_W = 10n ** 9n;
 const HOMES_AT_A_NODE = 3;
 
-const endsOf = (lines: readonly { readonly from: unknown; readonly to: unknown }[]) => [
-  ...new Set(lines.flatMap(({ from, to }) => [from, to])),
-];
-
 /** As a genesis file has it. */
 export const feederJson = (lines: readonly FeederLine[]): object => ({
-  nodes: endsOf(lines),
+  nodes: listBuses(lines),
   lines: lines.map(({ capacityW, ...line }) => ({
     ...line,
     capacity: printMinimal(capacityW, POWER_DECIMALS),
@@ -66,14 +61,8 @@ export const usualLayout = (market: string, homes: number): Layout | undefined =
 export function readLayout(path: string, names: readonly string[]): Layout {
   const given = /\.dss$/i.test(path)
     ? scriptJson(path, names)
-    : parseJson(readText(path, MAX_FILE_BYTES), path);
-  try {
-    return layoutIn(given, names);
-  } catch (error) {
-    if (!(error instanceof ProtocolError)) throw error;
-    const why = error.message.replace(/^feeder\./, '');
-    throw new ProtocolError('FILE_FORMAT', `${path}: ${why}`, { path });
-  }
+    : parseJson(readText(path, MAX_FEEDER_FILE_BYTES), path);
+  return parseFeederFile(path, given, (lines, file) => layoutIn(lines, file, names));
 }
 
 /** As a file would say it; the homes are spread over the loads. */
@@ -95,13 +84,8 @@ function scriptJson(path: string, names: readonly string[]): object {
   };
 }
 
-function layoutIn(json: unknown, names: readonly string[]): Layout {
-  const file = new Fields(json, '', ['nodes', 'lines', 'homes', 'plants']);
-  const given = file.list('lines', MAX_FEEDER_LINES).map(({ value }) => Object(value));
-  if (given.length === 0) file.refuse('lines', 'must have at least one line');
-  const feeder = { lines: file.raw('lines'), nodes: file.raw('nodes') ?? endsOf(given) };
-  const lines = readFeeder(new Fields({ feeder }, '', ['feeder']));
-  const nodes = endsOf(lines) as string[];
+function layoutIn(lines: readonly FeederLine[], file: Fields, names: readonly string[]): Layout {
+  const nodes = listBuses(lines) as string[];
   const named = homesIn(atNodes(file, 'homes', nodes), { nodes, names });
   // Nobody lives in the substation.
   const below = lines.map(({ to }) => to);

@@ -67,7 +67,15 @@ export async function previewAndPropose<K extends 'terms' | 'closeMarket'>(
       'USAGE',
       'the proposal was not sent: type yes at a terminal, or leave out --ask',
     );
-  await propose(actor, tx, options);
+  await propose(actor, tx, options).catch((error: unknown) => {
+    if (tx.kind !== 'terms' || !(error instanceof ProtocolError) || error.code !== 'NOT_FOUND')
+      throw error;
+    throw new ProtocolError(
+      'NOT_FOUND',
+      'the chain has no feeder: have one approved first with busbar grid feeder, or open the ' +
+        'market with --module security=off',
+    );
+  });
 }
 
 /** A validator approves what it proposes. */

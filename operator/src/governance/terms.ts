@@ -15,6 +15,7 @@ import { FormatRules } from '../../../state/src/genesis/formatRules.js';
 import { readMarket } from '../../../state/src/genesis/markets.js';
 import { configOf } from '../connection/marketConfig.js';
 import type { MarketView } from '../connection/marketNow.js';
+import { hasKind } from '../connection/rulesOfChain.js';
 import { isDated } from '../data/stamp.js';
 import { createMarketJson, marketJson, type MarketOptions } from '../genesis/genesisMarket.js';
 import { type Actor, chainNow, type NewTx } from '../signing/submit.js';
@@ -117,6 +118,12 @@ function opened(actor: Actor, id: string, options: TermsOptions): MarketConfig {
     throw new ProtocolError(
       'USAGE',
       `the chain has no market ${id}; a new one needs --feed-in and --retail`,
+    );
+  if (hasTrait(options.mechanism, 'needsFeeder') && !hasKind(actor.parameters, 'feeder'))
+    throw new ProtocolError(
+      'NOT_SUPPORTED',
+      `a running chain needs rules version 6 to open a ${options.mechanism} market: see busbar ` +
+        'upgrade --help',
     );
   const version = Number(actor.parameters.version);
   return readAs(actor, createMarketJson(id, options, version));

@@ -48,6 +48,8 @@ interface About<K extends ChangeKind> {
   readonly laterTerms: readonly BodyOf<'terms'>[];
 }
 
+const NAMED_BRANCHES = 8;
+
 const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
   upgrade: ({ body: { version, height } }) =>
     `the chain uses rules version ${version} from height ${height}`,
@@ -73,6 +75,13 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
       ? 'the elections end, and the centres propose first again'
       : `every ${hours} h, the validator whose household has the least uncovered emissions and ` +
         `at least ${minKwh} kWh of metered energy is elected to propose first`,
+  feeder({ body: { lines } }) {
+    const named = lines
+      .slice(0, NAMED_BRANCHES)
+      .map(({ id, from, to, capacityW }) => `${id} (${from} to ${to}, ${capacityW} W)`);
+    const more = lines.length - named.length;
+    return `the feeder has the branches ${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  },
   newKey: ({ proposer, name }) => `${name(proposer)} switches to a new validator key`,
   terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;

@@ -78,6 +78,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   newKey: 'public',
   promote: 'public',
   appoint: 'public',
+  feeder: 'public',
   reinstate: 'public',
   election: 'public',
   evidence: 'public',

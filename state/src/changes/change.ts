@@ -15,6 +15,7 @@ import { type ApplyContext, type CheckContext, isCentre, type TxRule } from '../
 import type { World } from '../world.js';
 import { appoint } from './appoint.js';
 import { election } from '../election/election.js';
+import { feeder } from './feeder.js';
 import { heightIn } from './height.js';
 import { join } from './join.js';
 import { leave } from './leave.js';
@@ -36,6 +37,7 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   reinstate,
   election,
   appoint,
+  feeder,
   terms,
   closeMarket,
   retry,

@@ -35,6 +35,7 @@ import { isAuctionSound } from '../genesis/edges.js';
 import { ACCOUNTS, CLOSED, ENROLLED, MARKETS, type Meter, METERS, PERIODS } from '../schema.js';
 import { type CheckContext, enrolledFromMs } from '../tx/context.js';
 import { connectionFits } from '../tx/locks.js';
+import { checkFeederFor } from './feeder.js';
 import { callOff } from './rivals.js';
 import type { ChangeRule } from './rule.js';
 import { MARKET_TERMS } from './tables.js';
@@ -110,10 +111,6 @@ const isWritable = ({ mechanism, params, offsets }: MarketConfig, version: Versi
     return isOwn || value === usual || (Array.isArray(value) && value.length === 0);
   });
 
-/** What reads lines of the feeder, or counts homes from their admission on, begins with genesis. */
-const mayOpen = ({ mechanism, params }: MarketConfig): boolean =>
-  !hasTrait(mechanism, 'needsFeeder') && !params.security;
-
 export const terms: ChangeRule<'terms'> = {
   check(context, { market: id, period, config }) {
     const { chain, timeMs } = context;
@@ -122,7 +119,9 @@ export const terms: ChangeRule<'terms'> = {
     const before = marketOf(chain, id);
     if (isClosing(chain, id)) return 'UNKNOWN_MARKET';
     if (before === undefined) {
-      if (!mayOpen(config) || chain.markets.length >= MAX_MARKETS) return 'NOT_SUPPORTED';
+      if (chain.markets.length >= MAX_MARKETS) return 'NOT_SUPPORTED';
+      const noFeeder = checkFeederFor(context, config);
+      if (noFeeder !== undefined) return noFeeder;
       if (!isWritable(config, chain.version) || !isSound(context, config)) return 'PARAM_RANGE';
       const fromMs = period * config.periodMs;
       if (fromMs <= timeMs || isFar(fromMs, timeMs)) return 'WRONG_PERIOD';

@@ -3,6 +3,7 @@
 import {
   BASE_FLOW_BYTES,
   GRID_DATA_REST_BYTES,
+  MAX_CAPACITY_W,
   MAX_FEEDER_LINES,
 } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -14,8 +15,6 @@ import { Fields } from './fields.js';
 
 const POWER_DECIMALS = 3;
 const MAX_NAME = 32;
-/** 1 TW: more than any line carries, and far within the range of energy. */
-const MAX_CAPACITY_W = 10n ** 12n;
 
 /** Lines in the order of the file; none where there is no feeder. */
 export function readFeeder(top: Fields): readonly FeederLine[] {

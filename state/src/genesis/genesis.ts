@@ -47,7 +47,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
 import { MAX_REGISTER_WH } from '../meters/registers.js';
-import { feederLineField } from '../markets/reputation/tables.js';
+import { feederLineField } from '../../../core/src/changes.js';
 import { connectionFits } from '../tx/locks.js';
 import { checkLinesWork } from './edges.js';
 import { checkBaseFlows, checkNodes, readFeeder } from './feeder.js';

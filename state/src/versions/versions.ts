@@ -8,6 +8,7 @@ import { isVersion, RULES, type Rules, type Version } from '../../../core/src/ru
 import { firstOpenedAfter } from '../boundary/timing.js';
 import type { Chain, Upgraded } from '../chain.js';
 import { MARKET_TERMS } from '../changes/tables.js';
+import { addGrids } from '../markets/reputation/network.js';
 import type { World } from '../world.js';
 import { UPGRADES } from './tables.js';
 
@@ -64,7 +65,7 @@ export function termsIn(world: Pick<World, 'get'>, chain: Chain): Chain {
  * no home from the same block on, and no two changes of one market miss each other.
  */
 export const chainAfter = (world: World, chain: Chain): Chain =>
-  world.changed(MARKET_TERMS).length > 0 ? termsIn(world, chain) : chain;
+  world.changed(MARKET_TERMS).length > 0 ? addGrids(world, termsIn(world, chain)) : chain;
 
 /** The chain with the rules that a state tells of; undefined: this program does not know them. */
 export function chainIn(world: Pick<World, 'get'>, chain: Chain): Chain | undefined {
@@ -73,5 +74,6 @@ export function chainIn(world: Pick<World, 'get'>, chain: Chain): Chain | undefi
     isVersion(from) && isVersion(to) ? [{ from, to, ...when }] : [],
   );
   if (upgrades.length < all.length) return undefined;
-  return termsIn(world, { ...chain, version: upgrades.at(-1)?.to ?? chain.version, upgrades });
+  const version = upgrades.at(-1)?.to ?? chain.version;
+  return addGrids(world, termsIn(world, { ...chain, version, upgrades }));
 }

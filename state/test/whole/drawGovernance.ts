@@ -7,6 +7,7 @@ import type { TxKind } from '../../../core/src/tx.js';
 import { firstFreeMs, mayChange } from '../../src/changes/markets.js';
 import { CHANGES, PLANNED } from '../../src/changes/tables.js';
 import { ACCOUNTS } from '../../src/schema.js';
+import { drawBranches } from './drawFeeder.js';
 import { drawMarket, varyMarket } from './markets.js';
 import type { Body, Generator, Generators, Scene } from './scene.js';
 
@@ -202,6 +203,14 @@ export const GOVERNANCE_GENERATORS = {
   reinstate: {
     rate: 0.05,
     draw: (scene) => [[pickProposer(scene), { market, centre: scene.pickCentre() }]],
+  },
+  feeder: {
+    rate: 0.03,
+    draw(scene) {
+      const branches = drawBranches({ ...scene.memory.setup.style, random: scene.random });
+      const lines = scene.random.chance(0.9) ? branches : [...branches, ...branches];
+      return [[pickProposer(scene), { market, lines }]];
+    },
   },
   appoint: {
     rate: 0.01,

@@ -7,6 +7,7 @@ import { hasParam, TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { supports, type Version } from '../../../core/src/rules.js';
 import { person, readOnce } from '../harness.js';
 import { SHARING_MARKET } from '../sharingBooks.js';
+import { drawBranches } from './drawFeeder.js';
 import { drawMarket, type DrawnMarket, type MarketStyle, NODES, varyMarket } from './markets.js';
 import type { Random } from './random.js';
 
@@ -105,13 +106,10 @@ function drawConsensus({ random, variety, version }: MarketStyle): object {
   return Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]));
 }
 
-function drawFeeder({ random, watts }: MarketStyle): object {
-  const lines = NODES.slice(1).map((to, i) => ({
-    id: `to-${to}`,
-    from: NODES[random.below(i + 1)],
-    to,
-    capacity: printMinimal(random.pick([watts * 10n, watts, watts / 5n, 1n]), 3),
-  }));
+function drawFeeder(style: MarketStyle): object {
+  const lines = drawBranches(style).map(({ capacityW, ...line }) => {
+    return { ...line, capacity: printMinimal(capacityW, 3) };
+  });
   return { nodes: NODES, lines };
 }
 

@@ -14,7 +14,7 @@ import type { PeriodKey } from '../../schema.js';
 import type { World } from '../../world.js';
 import type { CheckContext } from '../../tx/context.js';
 import { contractsOf } from './contracts.js';
-import { type Contract, type FeederLine, GRID_DATA, type GridData } from './tables.js';
+import { type Contract, FEEDER, type FeederLine, GRID_DATA, type GridData } from './tables.js';
 
 /** The feeder by market; capacity floor(W x periodMs / 3,600,000) Wh (parameters 1). */
 export function gridsOf(
@@ -28,7 +28,7 @@ export function gridsOf(
         return { ...line, capacityWh: mostWh(capacityW, periodMs) as never };
       });
       const grid = gridOf(perPeriod);
-      assert(typeof grid !== 'string', 'the feeder of genesis is a tree');
+      assert(typeof grid !== 'string', 'the feeder of a chain is a tree');
       return [id, grid];
     }),
   );
@@ -37,6 +37,14 @@ export function gridsOf(
 /** Whether the grid company has something to tell it: reputation, or the check is on. */
 export const looksAtLines = ({ mechanism, params }: MarketConfig): boolean =>
   mechanism === 'reputation' || params.security;
+
+/** The chain with the feeder of each market that was opened while it ran (consensus 8.5k). */
+export function addGrids(world: Pick<World, 'get'>, chain: Chain): Chain {
+  const opened = chain.markets.filter((one) => looksAtLines(one) && !chain.grids.has(one.id));
+  const lines = opened.length === 0 ? undefined : world.get(FEEDER, '')?.lines;
+  if (lines === undefined) return chain;
+  return { ...chain, grids: new Map([...chain.grids, ...gridsOf(lines, opened)]) };
+}
 
 /** The lines that matches are checked against. */
 export const checkedGrid = (chain: Chain, market: MarketConfig): Grid | undefined =>

@@ -22,6 +22,7 @@ import {
   period,
   price,
 } from '../../../../core/src/fields.js';
+import { feederLineField } from '../../../../core/src/changes.js';
 import { MAX_FEEDER_LINES, MAX_PARTNERS } from '../../../../core/src/limits.js';
 import { side } from '../../../../core/src/tx.js';
 import { RECENT_DURATIONS } from '../../../../market/src/reputation/duration.js';
@@ -268,19 +269,12 @@ export const GRID_DATA = table({
 });
 export type GridData = ValueOf<typeof GRID_DATA.value>;
 
-export const feederLineField = record('line of the feeder', {
-  id: str(32),
-  /** The node nearer to the grid. */
-  from: str(32),
-  to: str(32),
-  capacityW: u64,
-});
 export type FeederLine = ValueOf<typeof feederLineField>;
 export const FEEDER = single(
   { kind: 48, broughtBy: 1 },
   'feeder',
   record('feeder', { lines: list(feederLineField, MAX_FEEDER_LINES) }),
-  "The feeder's branches, as the genesis file defines them.",
+  "The feeder's branches, as the genesis file or a governance proposal defines them.",
 );
 
 export const REGISTERED = table({

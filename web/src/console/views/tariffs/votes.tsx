@@ -30,6 +30,7 @@ export const voteWords = wordsOf({
       promote: 'Neighbours’ machines become validators',
       appoint: 'The regulator or the grid company gets a new key',
       election: 'The election of the first proposer begins, changes or ends',
+      feeder: 'The branches of the feeder are defined',
       reinstate: 'A centre that signed twice may propose blocks again',
     },
     state: (who: string, missing: number, until: string) =>
@@ -59,6 +60,7 @@ export const voteWords = wordsOf({
       promote: 'Rechner von Nachbarn werden Validatoren',
       appoint: 'Die Aufsicht oder der Netzbetreiber erhält einen neuen Schlüssel',
       election: 'Die Wahl des Buchführers beginnt, ändert sich oder endet',
+      feeder: 'Die Leitungen des Netzstrangs werden festgelegt',
       reinstate: 'Eine Zentrale, die doppelt signiert hat, darf wieder Blöcke vorschlagen',
     },
     state: (who, missing, until) =>
@@ -84,6 +86,7 @@ export const voteWords = wordsOf({
       promote: '邻居的节点成为验证节点',
       appoint: '监管方或电网公司启用新密钥',
       election: '开始、修改或结束记账权选举',
+      feeder: '定义馈线的各条线路',
       reinstate: '曾重复签名的交易中心可重新提议区块',
     },
     state: (who, missing, until) => `由 ${who} 提出。在 ${until} 之前还需 ${missing} 票赞成。`,
