@@ -1,7 +1,19 @@
 // Transactions that change the chain itself, each with the approvals of a quorum of the validators
 // (consensus 8.5): `approve`, and what can be approved.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from './beaconBytes.js';
-import { bin, bool, encodeWire, list, oneOf, optional, record, records, str, u32, u64 } from './codec/codec.js';
+import {
+  bin,
+  bool,
+  encodeWire,
+  list,
+  oneOf,
+  optional,
+  record,
+  records,
+  str,
+  u32,
+  u64,
+} from './codec/codec.js';
 import { label } from './codec/text.js';
 import { account, hash, market, period, publicKey, signature } from './fields.js';
 import type { Hash } from './hash.js';

@@ -12,6 +12,7 @@ import { habitOf } from './habits.js';
 import type { HomeOptions } from './home.js';
 import type { OwnAccount } from './chain.js';
 import { decideInTime } from './inTime.js';
+import { Subsidies } from './markets/gridPrices.js';
 import { StandingLimits } from './markets/metered.js';
 import type { LastPrices, PeriodNews } from './news.js';
 import { Outlook } from './outlook.js';
@@ -33,6 +34,7 @@ export class Agent {
   readonly #promises: Promises;
   readonly #wishes: Wishes;
   readonly #limits = new StandingLimits();
+  readonly #subsidies = new Subsidies();
   /** The one that settles the meter, and those in which its homes may agree on contracts. */
   readonly #markets: readonly MarketConfig[];
   readonly #works = new Map<string, PeriodWork>();
@@ -135,6 +137,7 @@ export class Agent {
 
   /** What the final state shows of a period. */
   see(news: PeriodNews, nowMs: number): void {
+    this.#subsidies.see(news, this.#home.wallet.account);
     const market = this.#markets.find(({ id }) => id === news.market);
     if (market === undefined) return;
     if (news.lastPrices !== undefined) this.#lastPrices.set(market.id, news.lastPrices);
@@ -188,6 +191,7 @@ export class Agent {
     const name = `${market.id}/${period}`;
     const { home, promises } = { home: this.#home, promises: this.#promises };
     const work = this.#works.get(name) ?? new PeriodWork({ home, promises, market, period });
+    work.subsidy = this.#subsidies.find(market.id, period);
     this.#works.set(name, work);
     work.nowMs = nowMs;
     work.lastPrices = this.#lastPrices.get(market.id);

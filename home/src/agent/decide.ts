@@ -22,6 +22,7 @@ import type { QuietReason } from './events.js';
 import { type Guess, middleOf, ownForecast } from './forecast.js';
 import type { HomeOptions } from './home.js';
 import { limitsOf } from './limits.js';
+import { passOnSubsidy } from './markets/gridPrices.js';
 import { type ForecastQuery, netOf } from './past.js';
 import { ownStrategy, type Situation, type Wish } from './strategy.js';
 import type { Terms } from './terms.js';
@@ -34,7 +35,7 @@ export type Decision =
 
 export type Deciding = Pick<
   PeriodWork,
-  'home' | 'promises' | 'market' | 'startMs' | 'once' | 'tell' | 'guessed'
+  'home' | 'promises' | 'market' | 'startMs' | 'once' | 'tell' | 'guessed' | 'subsidy'
 > &
   Partial<Pick<PeriodWork, 'lastPrices'>>;
 
@@ -210,17 +211,19 @@ function guarded<T extends object>(
 
 /** Whole Wh and prices on the tick, rounded to the owner's favour. */
 function bidOf(
-  { home, market }: Deciding,
+  work: Deciding,
   { side, energyWh: wanted, price: wish }: Wish,
   { terms, account }: { readonly terms: Terms; readonly account: OwnAccount },
 ): Bid | QuietReason {
+  const { home, market } = work;
   const { tick, minOrderWh } = market.params;
   const most = limitOf(account, market, side);
   const energyWh = least(BigInt(Math.floor(wanted)), most);
   if (energyWh === 0n || energyWh < minOrderWh) return 'nothing';
   const units = BigInt(Math.round((wish * 10 ** home.chain.priceDecimals) / Number(tick))) * tick;
   const { sellFrom, buyUpTo } = limitsOf(market, terms);
-  const price = side === 'sell' ? largest(units, sellFrom) : least(units, buyUpTo);
+  const price =
+    side === 'sell' ? passOnSubsidy(work, largest(units, sellFrom)) : least(units, buyUpTo);
   // Where it would sell or buy, the grid is better for the others.
   const { feedIn, retail } = market.params;
   return price > retail || price < feedIn ? 'terms' : { side, energyWh, price };

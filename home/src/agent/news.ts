@@ -45,6 +45,10 @@ export interface QuoteNews {
   readonly energyWh?: bigint;
   /** How many partners it may name. */
   readonly range: number;
+  /** An offer that earns the subsidy. */
+  readonly isClean?: boolean | undefined;
+  /** Fees per kWh: a pair pays those of the branches that both its quotes list. */
+  readonly congested?: readonly { readonly line: string; readonly fee: bigint }[];
 }
 
 /** What the newest closed period left for the next one (market-reputation 1.4, 1.8). */
@@ -87,6 +91,8 @@ export interface PeriodNews {
   readonly isFlagged?: boolean | undefined;
   /** While auctioneers may publish their results. */
   readonly auctions?: AuctionNews | undefined;
+  /** Per clean kWh, in this period and the next. */
+  readonly subsidies?: readonly bigint[];
   /** Quotes that stand, best price first. */
   readonly sellers?: readonly QuoteNews[];
   readonly buyers?: readonly QuoteNews[];
@@ -192,6 +198,7 @@ export async function fetchPeriod(
     ...(contracts !== undefined && { contracts }),
     ...(isSoldOn && { rights: await rightsOf(client, query) }),
     ...(hasAuctions(view) && { auctions: await fetchAuctions(client, query) }),
+    ...(view.reputation && { subsidies: readSubsidies(view.reputation) }),
     ...(board && { sellers: quotesOf(board.sellers), buyers: quotesOf(board.buyers) }),
     ...(view.reputation && readRounds(view.reputation, view.phases)),
     unopened: view.clearing?.rejected.map(({ account: of }) => of) ?? [],
@@ -226,10 +233,18 @@ async function rightsOf(client: Caller, { market, period }: Query): Promise<read
 
 type Board = NonNullable<PeriodView['reputation']>['board'];
 
+/** Nodes of earlier releases tell neither subsidies nor the fees of a quote. */
+const readSubsidies = ({
+  subsidy = '0',
+  nextSubsidy = '0',
+}: NonNullable<PeriodView['reputation']>): readonly bigint[] => [subsidy, nextSubsidy].map(BigInt);
+
 const quotesOf = (quotes: Board['sellers']): readonly QuoteNews[] =>
-  quotes.map(({ account, price, energyWh, range }) => ({
+  quotes.map(({ account, price, energyWh, range, clean, congested = [] }) => ({
     ...{ account, price: BigInt(price), energyWh: BigInt(energyWh) },
     range: Number(range),
+    isClean: clean,
+    congested: congested.map(({ line, fee }) => ({ line, fee: BigInt(fee) })),
   }));
 
 const overloadsOf = ({ rounds }: NonNullable<PeriodView['reputation']>): readonly number[] =>

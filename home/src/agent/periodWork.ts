@@ -55,6 +55,8 @@ export class PeriodWork {
   isDecided = false;
   /** Why it does not, where that is settled. */
   quiet: QuietReason | undefined;
+  /** What the home earns from the DSO for each kWh that it sells. */
+  subsidy?: bigint;
   readonly #done = new Set<string>();
 
   constructor({ home, promises, market, period }: PeriodWorkOptions) {

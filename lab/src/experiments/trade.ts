@@ -76,7 +76,11 @@ export async function trade(trial: Trial): Promise<Traded> {
       trial.tell?.(event, home);
     },
   });
-  const grid = new GridProgram({ market, wallet: founded.grid, send: (parcel) => outbox.add(parcel) });
+  const grid = new GridProgram({
+    market,
+    wallet: founded.grid,
+    send: (parcel) => outbox.add(parcel),
+  });
   const account = hasTrait(market.mechanism, 'signsContracts') ? grid.account : undefined;
   const look = (period: bigint) =>
     fetchPeriod(chain.client, { market: market.id, period, account });

@@ -1,4 +1,4 @@
-// What the DSO does in one market (market-reputation 1.9, 1.10, 1.15): it signs contracts,
+// What the DSO does in one market (market-reputation 1.9, 1.10, 1.16): it signs contracts,
 // publishes base flows and the subsidy, and curtails. Clock, node and key are passed in, so
 // `busbar grid run`, the demo and the simulations run the same code. It stores nothing: what is due
 // follows from the chain, and the same state gives the same transaction after a restart.
@@ -66,10 +66,10 @@ export class GridProgram {
   /** For a caller that has fetched a period for the DSO's account already. */
   see(news: PeriodNews): void {
     const { market, period, contracts } = news;
-    const { budget, send, tell } = this.#options;
+    const { send, tell } = this.#options;
     if (contracts === undefined || period < this.#bidding.period) return;
     if (period > this.#bidding.period) this.#bidding = { period, signatures: new Map(), missed: 0 };
-    if (budget !== undefined) this.#followers.see(news);
+    if (this.#budget !== undefined) this.#followers.see(news, this.#options.market.params.tick);
     const unsigned = contracts.filter(({ signed }) => !signed.grid);
     const due = unsigned.filter(({ waits }) => waits === 'sign');
     for (let i = 0; i < due.length; i += MAX_CONTRACTS_PER_TX) {
@@ -97,7 +97,7 @@ export class GridProgram {
       power === undefined || oldWh.length === 0
         ? oldWh
         : computeFlows(createGrid(old.lines), power, this.#hours);
-    const move = await this.#lead(node, period - 2n);
+    const move = this.#lead(period - 2n);
     const before = readPrices(market, old);
     const prices = {
       ...before,
@@ -156,13 +156,13 @@ export class GridProgram {
   }
 
   /** Plays the game against the followers of a period whose bidding has ended. */
-  async #lead(node: Caller, period: bigint): Promise<SubsidyOutcome | undefined> {
+  #lead(period: bigint): SubsidyOutcome | undefined {
     const budget = this.#budget;
     if (budget === undefined) return undefined;
-    const { id: market, periodMs } = this.#options.market;
-    const priced = pricedAt(this.#options.market, (period + 2n) * periodMs);
+    const { market } = this.#options;
+    const priced = pricedAt(market, (period + 2n) * market.periodMs);
     const { tick, feedIn: lowestAsk } = priced.params;
-    const followers = await this.#followers.fetch(node, { market, period, tick });
+    const followers = this.#followers.list(period);
     return followers && chooseSubsidy({ followers, budget, tick, lowestAsk });
   }
 

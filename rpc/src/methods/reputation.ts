@@ -9,12 +9,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { contractsOf } from '../../../state/src/markets/reputation/contracts.js';
 import { wheelingOf } from '../../../state/src/markets/reputation/network.js';
-import {
-  type QuoteEntry,
-  quotesOf,
-  sealsOf,
-  stands,
-} from '../../../state/src/markets/reputation/quotes.js';
+import { quotesOf, sealsOf, stands } from '../../../state/src/markets/reputation/quotes.js';
 import { BIDDINGS, type Contract, PRICES } from '../../../state/src/markets/reputation/tables.js';
 import {
   ACCOUNTS,
@@ -25,6 +20,7 @@ import {
 } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 import { accountText, count, flag, hash, integer, list, next, text } from './forms.js';
+import { createQuotePricer, lineFee, quotePrices, showSubsidies, subsidies } from './gridPrices.js';
 import { signedContract } from './leaves/schemas.js';
 import { pageFrom } from './page.js';
 import type { Leaves } from './read.js';
@@ -38,6 +34,7 @@ const quote = z.object({
     "percentile from the top of the ranking; 0 before the account's first bidding round",
   ),
   range: count('number of partners allowed in this bidding round'),
+  ...quotePrices,
 });
 
 export const reputation = z.object({
@@ -49,11 +46,10 @@ export const reputation = z.object({
       biddingRound: count('round number'),
       void: flag('whether the round was void'),
       flags: list(text('ids')).describe('branches near their capacity'),
-      fees: list(
-        z.object({ line: text('branch id'), fee: integer('fee per kWh that adds to the flow') }),
-      ),
+      fees: list(lineFee),
     }),
   ),
+  ...subsidies,
   wheeling: integer("the period's network fee (P_T) per kWh"),
   floor: integer(
     'floor price of the last closed period; returned only for the newest periods',
@@ -89,7 +85,8 @@ export function reputationView(
   const own = all.filter(({ contract }) => account && concerns(leaves, contract, account));
   const { page, ...more } = pageFrom(own, cursor);
   return {
-    board: boardView(quotesOf(world, key).filter((entry) => stands(entry.quote))),
+    board: boardView(at),
+    ...showSubsidies(at),
     rounds: roundsView(at),
     wheeling: all[0]?.contract.wheeling ?? wheelingOf(world, market, key.period),
     floor: prices?.floor ?? null,
@@ -132,15 +129,19 @@ const concerns = (
   [seller, buyer, chain.system.grid].some((party) => equalBytes(party, account)) ||
   read(ACCOUNTS, account)?.role === 'regulator';
 
-function boardView(entries: readonly QuoteEntry[]) {
+function boardView(at: PeriodAt) {
+  const entries = quotesOf(at.world, at.key).filter((entry) => stands(entry.quote));
+  const showPrices = createQuotePricer(at);
   const side = (name: 'sell' | 'buy') =>
     entries
       .filter((entry) => entry.quote.side === name)
       .sort((a, b) => (a.quote.price < b.quote.price === (name === 'sell') ? -1 : 1))
       .slice(0, RPC_PAGE)
-      .map(({ key, quote: { restWh, price, grade, range } }) => ({
-        ...{ account: printAccount(key.account), energyWh: restWh, price, grade, range },
-      }));
+      .map((entry) => {
+        const { restWh: energyWh, price, grade, range } = entry.quote;
+        const account = printAccount(entry.key.account);
+        return { account, energyWh, price, grade, range, ...showPrices(entry) };
+      });
   return { buyers: side('buy'), sellers: side('sell') };
 }
 

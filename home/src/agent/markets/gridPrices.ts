@@ -1,17 +1,35 @@
 // How a home answers to the DSO's prices in a `reputation` market: a clean seller passes the
-// subsidy on (market-reputation 1.15), and a buyer weighs congestion fees against its limit (1.9).
+// subsidy on (market-reputation 1.16), and a buyer weighs congestion fees against its limit (1.9).
 import { largest, sumOf } from '../../../../core/src/amount.js';
 import { lowerAsk } from '../../../../market/src/reputation/subsidyGame.js';
 import { limitsOf } from '../limits.js';
-import type { QuoteNews } from '../news.js';
+import type { PeriodNews, QuoteNews } from '../news.js';
 import type { PeriodWork } from '../periodWork.js';
+
+/** What the boards have told a home about the subsidy that it earns. */
+export class Subsidies {
+  #isClean = false;
+  #newest: Pick<PeriodNews, 'market' | 'period' | 'subsidies'> | undefined;
+
+  see({ market, period, subsidies, sellers = [] }: PeriodNews, account: string): void {
+    if (subsidies === undefined) return;
+    if (market === this.#newest?.market && period < this.#newest.period) return;
+    this.#newest = { market, period, subsidies };
+    this.#isClean = sellers.find((one) => one.account === account)?.isClean ?? this.#isClean;
+  }
+
+  /** Per kWh; 0 if it is not known. */
+  find(market: string, period: bigint): bigint {
+    if (!this.#isClean || market !== this.#newest?.market) return 0n;
+    return this.#newest.subsidies?.[Number(period - this.#newest.period)] ?? 0n;
+  }
+}
 
 /** The ask with which a home earns as much as it would with `ask` and no subsidy. */
 export function passOnSubsidy(
-  { home, market, subsidy }: Pick<PeriodWork, 'home' | 'market' | 'subsidy'>,
+  { market, subsidy = 0n }: Pick<PeriodWork, 'market' | 'subsidy'>,
   ask: bigint,
 ): bigint {
-  if (subsidy === 0n || home.account()?.isClean !== true) return ask;
   return lowerAsk(ask, subsidy, { tick: market.params.tick, lowestAsk: market.params.feedIn });
 }
 

@@ -9,6 +9,7 @@ import type { PeriodNews, QuoteNews } from '../news.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Promised } from '../promises.js';
 import { ownStrategy } from '../strategy.js';
+import { passOnSubsidy } from './gridPrices.js';
 
 export interface Board {
   /** The home's quote, while some of its energy is unmatched. */
@@ -89,7 +90,7 @@ function choosePrice(
   if (terms.paused || account === undefined || account.barred !== undefined) return undefined;
   const { side } = bid;
   const { sellFrom, buyUpTo } = limitsOf(market, terms);
-  const limit = side === 'sell' ? sellFrom : buyUpTo;
+  const limit = side === 'sell' ? passOnSubsidy(work, sellFrom) : buyUpTo;
   const hasTime = biddingRound === 2 && biddingRound !== news.biddingRounds;
   const cep = hasTime ? work.lastPrices?.cep : undefined;
   const price = adviceOf({

@@ -10,6 +10,7 @@ import type { ContractNews, PeriodNews, QuoteNews } from '../news.js';
 import type { Promised } from '../promises.js';
 import { type Board, quoteAgain } from './laterQuotes.js';
 import { ratePartners } from './ratings.js';
+import { weighFees } from './gridPrices.js';
 import { sealed } from './sealed.js';
 
 /** An hour is enough to sign or confirm, and begins at a time that a second run finds again. */
@@ -49,14 +50,16 @@ function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
     ({ account, price }) => price <= own.price && isWanted(work, account),
   );
   const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);
-  if ((!onlyGreen && energyWh === undefined) || !work.once(`choose/${within.biddingRound}`)) return;
-  const partners = (onlyGreen ? wanted : [])
+  const named = weighFees(work, own, wanted) ?? (onlyGreen ? wanted : undefined);
+  if (named === undefined && energyWh === undefined) return;
+  if (!work.once(`choose/${within.biddingRound}`)) return;
+  const partners = (named ?? [])
     .slice(0, Math.min(own.range, MAX_PARTNERS))
     .map(({ account }) => parseAccount(account));
   const { period, market } = work;
   const body = {
     ...{ market: market.id, period, biddingRound: within.biddingRound, partners, energyWh },
-    decline: onlyGreen && partners.length === 0,
+    decline: named !== undefined && partners.length === 0,
   };
   const tx = { kind: 'choose' as const, body, name: String(within.biddingRound) };
   work.send({ kind: 'choose', tx, within });
