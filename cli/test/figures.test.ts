@@ -60,6 +60,14 @@ test('000-3: through table 4, and rising with the deviation on both sides', asyn
   assert.equal(richer('loss-rate')[30]?.lossRatePercent, -5);
 });
 
+test('002-5: the DSO chooses what brute force finds, and more money moves more', async () => {
+  const moves = (await make('002-5'))('leader');
+  assert.deepEqual(column(moves, 'subsidy'), column(moves, 'bruteForceSubsidy'));
+  assert.deepEqual(column(moves, 'cleanKwh'), column(moves, 'bruteForceCleanKwh'));
+  assert.ok(rises(column(moves, 'cleanKwh')) && new Set(column(moves, 'subsidy')).size > 2);
+  assert.ok(moves.every(({ cost = 0, budget = 0 }) => cost <= budget));
+});
+
 test('001-4: the cash of each user, and the two changes that the paper prints', async () => {
   const table = await make('001-4');
   const cash = Object.values(vectors('two-round/two-round.json').expected_repeat.cash) as Rows;

@@ -86,11 +86,12 @@ export interface RepBid {
   readonly price: bigint;
   readonly period: bigint;
   readonly biddingRound?: number;
+  readonly market?: string;
 }
 
-function bodyOf({ side, wh, price, period, biddingRound = 1 }: RepBid) {
+function bodyOf({ side, wh, price, period, biddingRound = 1, market = MARKET }: RepBid) {
   return {
-    market: MARKET,
+    market,
     period: period as PeriodIndex,
     biddingRound,
     side,

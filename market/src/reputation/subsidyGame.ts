@@ -1,4 +1,4 @@
-// The game of one leader and two groups of followers (market-reputation 1.16; papers/002, figure
+// The game of one leader and two groups of followers (market-reputation 1.17; papers/002, figure
 // 5). The DSO sets a subsidy, clean sellers lower their asks by it, and buyers take the cheapest.
 import { largest, sumOf, type Price, type WattHour } from '../../../core/src/amount.js';
 import { boardOf, type StandingQuote } from './board.js';

@@ -1,4 +1,4 @@
-// What the DSO learns about the followers of the subsidy game (market-reputation 1.16) from the
+// What the DSO learns about the followers of the subsidy game (market-reputation 1.17) from the
 // boards of a period: each participant's energy, and the last price to which it went.
 import { largest } from '../../../core/src/amount.js';
 import { compareBytes } from '../../../core/src/bytes.js';

@@ -1,4 +1,4 @@
-// What the DSO does in one market (market-reputation 1.9, 1.10, 1.16): it signs contracts,
+// What the DSO does in one market (market-reputation 1.9, 1.10, 1.17): it signs contracts,
 // publishes base flows and the subsidy, and curtails. Clock, node and key are passed in, so
 // `busbar grid run`, the demo and the simulations run the same code. It stores nothing: what is due
 // follows from the chain, and the same state gives the same transaction after a restart.

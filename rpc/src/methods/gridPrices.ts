@@ -1,5 +1,5 @@
 // The DSO's prices as the board of a `reputation` market shows them: the subsidy, and which quotes
-// it and the congestion fees concern (market-reputation 1.9, 1.16).
+// it and the congestion fees concern (market-reputation 1.9, 1.17).
 import { z } from 'zod';
 import type { PeriodIndex, WattHour } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';

@@ -6,6 +6,7 @@ import { supports } from '../../../core/src/rules.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { firstFreeMs, mayChange } from '../../src/changes/markets.js';
 import { CHANGES, PLANNED } from '../../src/changes/tables.js';
+import { looksAtLines } from '../../src/markets/reputation/network.js';
 import { ACCOUNTS } from '../../src/schema.js';
 import { drawBranches } from './drawFeeder.js';
 import { drawMarket, varyMarket } from './markets.js';
@@ -29,12 +30,16 @@ const drawBeaconKey = ({ random }: Scene) => ({
 const drawOptionalBeaconKey = (scene: Scene) =>
   scene.random.chance(0.5) ? drawBeaconKey(scene) : NO_BEACON_KEY;
 
+const isFeederFree = ({ chain }: Scene): boolean => !chain.markets.some(looksAtLines);
+
 function drawNewMarket(scene: Scene): Body<'terms'> {
   const { random, memory } = scene;
   const style = { ...memory.setup.style, version: scene.chain.version };
   const drawn = drawMarket(
     style,
-    random.pick(CHAIN_MECHANISMS.filter((one) => supports(style.version, one))),
+    isFeederFree(scene) && random.chance(0.8)
+      ? 'reputation'
+      : random.pick(CHAIN_MECHANISMS.filter((one) => supports(style.version, one))),
     `new-${memory.serial++}`,
   );
   const { config } = drawn;
@@ -148,10 +153,10 @@ export const GOVERNANCE_GENERATORS = {
   terms: {
     rate: 0.025,
     draw: (scene) =>
-      (scene.random.chance(0.4) ? [drawNewMarket(scene)] : drawNewParameters(scene)).map((body) => [
-        pickProposer(scene),
-        body,
-      ]),
+      (scene.random.chance(isFeederFree(scene) ? 0.8 : 0.4)
+        ? [drawNewMarket(scene)]
+        : drawNewParameters(scene)
+      ).map((body) => [pickProposer(scene), body]),
   },
   withdrawProposal: {
     rate: 0.04,
@@ -205,8 +210,9 @@ export const GOVERNANCE_GENERATORS = {
     draw: (scene) => [[pickProposer(scene), { market, centre: scene.pickCentre() }]],
   },
   feeder: {
-    rate: 0.03,
+    rate: 0.1,
     draw(scene) {
+      if (!scene.random.chance(isFeederFree(scene) ? 0.5 : 0.05)) return [];
       const branches = drawBranches({ ...scene.memory.setup.style, random: scene.random });
       const lines = scene.random.chance(0.9) ? branches : [...branches, ...branches];
       return [[pickProposer(scene), { market, lines }]];

@@ -7,6 +7,7 @@ import { hasParam, TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { supports, type Version } from '../../../core/src/rules.js';
 import { person, readOnce } from '../harness.js';
 import { SHARING_MARKET } from '../sharingBooks.js';
+import { looksAtLines } from '../../src/markets/reputation/network.js';
 import { drawBranches } from './drawFeeder.js';
 import { drawMarket, type DrawnMarket, type MarketStyle, NODES, varyMarket } from './markets.js';
 import type { Random } from './random.js';
@@ -134,9 +135,11 @@ function varyDependentParams(style: MarketStyle, market: DrawnMarket): DrawnMark
 
 function drawCandidate(style: MarketStyle, { isLarge, hasDependentParams }: Profile): Setup {
   const { random, priceDecimals, version } = style;
-  const markets = drawMarkets(style).map((one) =>
-    hasDependentParams ? varyDependentParams(style, one) : one,
-  );
+  // Only a chain on which no market uses the feeder can vote on one.
+  const awaitsFeeder = supports(version, 'feeder') && !hasDependentParams && random.chance(0.25);
+  const markets = drawMarkets(style)
+    .filter(({ config }) => !awaitsFeeder || !looksAtLines(config))
+    .map((one) => (hasDependentParams ? varyDependentParams(style, one) : one));
   const ids = markets.map(({ config }) => config.id);
   // The first market with points pays the grants for blocks, so it is often a busy one.
   const usual = (random.chance(0.5) ? ids : random.shuffle(ids)).slice(0, random.between(2, 3));

@@ -1,5 +1,5 @@
 // How a home answers to the DSO's prices in a `reputation` market: a clean seller passes the
-// subsidy on (market-reputation 1.16), and a buyer weighs congestion fees against its limit (1.9).
+// subsidy on (market-reputation 1.17), and a buyer weighs congestion fees against its limit (1.9).
 import { largest, sumOf } from '../../../../core/src/amount.js';
 import { lowerAsk } from '../../../../market/src/reputation/subsidyGame.js';
 import { limitsOf } from '../limits.js';
