@@ -56,7 +56,7 @@ export function register(program: Command): void {
   registerPlan(home, withHome);
   withHome(home.command('terms'))
     .description("show or change your home's trading preferences")
-    .option('--sell-from <price>', 'never sell below this price per kWh; "any" removes the limit')
+    .option('--sell-from <price>', 'never sell for less per kWh, with subsidy; "any": no limit')
     .option('--buy-up-to <price>', 'never buy above this price per kWh; "any" removes the limit')
     .option('--only-green', 'buy only from green sellers or from the grid')
     .option('--no-only-green', 'buy from any seller')
