@@ -38,6 +38,7 @@ const COMMANDS = {
   init: () => import('./commands/init.js'),
   invite: () => import('./commands/invite.js'),
   keys: () => import('./commands/keys.js'),
+  aggregator: () => import('./commands/aggregator.js'),
   limits: () => import('./commands/limits.js'),
   market: () => import('./commands/market.js'),
   members: () => import('./commands/members.js'),

@@ -82,6 +82,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     'snapshot fetch',
     'snapshot import',
   ],
+  ...['aggregator grant', 'aggregator revoke', 'aggregator show', 'aggregator run'],
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],

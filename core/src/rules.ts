@@ -80,6 +80,7 @@ const FEATURES = {
     kinds: [
       ...(['withdrawProposal', 'retry', 'unwind', 'bindHashedMeter', 'promote'] as const),
       'election',
+      ...(['marketOrder', 'mandate', 'orderFor', 'sealFor', 'revealFor'] as const),
       ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
       ...(['volunteer', 'attest'] as const),

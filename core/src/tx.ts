@@ -50,6 +50,7 @@ import {
   MAX_TX_ITEMS,
 } from './limits.js';
 import { listingFields } from './listing.js';
+import { MANDATE_BODIES } from './mandates.js';
 import { METER_BODIES } from './meters.js';
 import { SHARING_BODIES } from './sharing.js';
 import { SIGNATURE_BYTES } from './ed25519.js';
@@ -333,6 +334,15 @@ const TRADE_BODIES = records({
     publicKey,
   },
   keepKey: { market },
+  marketOrder: {
+    market,
+    period,
+    side,
+    energyWh,
+    /** The worst price to accept; nil: the grid's. */
+    price: optional(price),
+    type: str(32),
+  },
 });
 
 /** Every transaction kind with the form of its body. */
@@ -341,6 +351,7 @@ export const BODIES = {
   ...CHANGE_BODIES,
   ...CONDUCT_BODIES,
   ...METER_BODIES,
+  ...MANDATE_BODIES,
   ...SHARING_BODIES,
   ...VERIFICATION_BODIES,
 } as const;
@@ -368,6 +379,14 @@ export interface TxOf<K extends TxKind> extends TxDraft<K> {
   readonly id: Hash;
 }
 export type Tx = { [K in TxKind]: TxOf<K> }[TxKind];
+
+/** Whether a transaction opens a sealed bid, for its sender or for a household. */
+export const isReveal = (tx: Tx): tx is TxOf<'revealBid'> | TxOf<'revealFor'> =>
+  tx.kind === 'revealBid' || tx.kind === 'revealFor';
+
+/** Aggregators bid only in markets with one bidding round. */
+export const findBiddingRound = (tx: TxOf<'revealBid'> | TxOf<'revealFor'>): number =>
+  tx.kind === 'revealBid' ? tx.body.biddingRound : 1;
 
 const envelope = record('transaction', {
   kind: oneOf(...TX_KINDS),

@@ -4,7 +4,7 @@ import type { ChainMs } from '../../core/src/amount.js';
 import { type VerifyBeacon, verifyBeacon } from '../../core/src/beaconKey.js';
 import type { ErrorCode } from '../../core/src/errors.js';
 import { supports } from '../../core/src/rules.js';
-import type { Tx, TxKind } from '../../core/src/tx.js';
+import { isReveal, type Tx, type TxKind } from '../../core/src/tx.js';
 import { beaconKey } from './beacon/keys.js';
 import type { Chain } from './chain.js';
 import type { Ledger } from './ledger/ledger.js';
@@ -43,6 +43,8 @@ import { nickname } from './tx/nickname.js';
 import { offerPoints, releasePoints, takePoints } from './tx/pointOffers.js';
 import { issue, redeem, transfer } from './tx/points.js';
 import { adjust, order, reduce } from './markets/openBook/order.js';
+import { marketOrder } from './markets/openBook/marketOrder.js';
+import { mandate, orderFor, revealFor, sealFor } from './mandates/rules.js';
 import { reading } from './tx/reading.js';
 import { disputeIn, resolveIn } from './verification/disputes.js';
 import { attest, volunteer } from './verification/households.js';
@@ -66,6 +68,11 @@ const RULES: Rules = {
   sealBid,
   revealBid,
   order,
+  marketOrder,
+  mandate,
+  orderFor,
+  sealFor,
+  revealFor,
   reduce,
   adjust,
   cancel,
@@ -154,6 +161,8 @@ export interface TxEnv {
  */
 const GOES_ON: ReadonlySet<TxKind> = new Set([
   'revealBid',
+  'revealFor',
+  'mandate',
   'sign',
   'confirm',
   'dispute',
@@ -236,7 +245,7 @@ export function admissionRefusal(a: Admission, tx: Tx): ErrorCode | undefined {
   const env = { world: a.world, chain: a.chain, ...signatures, timeMs, isScreening };
   const refusal = checkTx(env, tx);
   if (refusal !== undefined) return refusal;
-  if (tx.kind !== 'revealBid') return undefined;
+  if (!isReveal(tx)) return undefined;
   const window = { validFrom: a.tipMs as ChainMs, validUntil: a.tipMs as ChainMs };
   return checkTx({ ...env, timeMs: a.tipMs as ChainMs }, { ...tx, ...window }) === 'WRONG_PHASE'
     ? 'WRONG_PHASE'

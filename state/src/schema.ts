@@ -21,6 +21,7 @@ import { ENROLMENTS, METER_FACTS } from './meters/tables.js';
 import { DISPUTES, VERIFYING } from './verification/tables.js';
 import { DUTY_TABLES } from './verification/dutyTables.js';
 import { OVERSIGHT_TABLES } from './oversight/tables.js';
+import { MANDATE_TABLES } from './mandates/tables.js';
 import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
 
@@ -79,6 +80,7 @@ export const TABLES = [
   ...BEACON_TABLES,
   ...OVERSIGHT_TABLES,
   ...PARKING_TABLES,
+  ...MANDATE_TABLES,
   ...SHARING_TABLES,
   ...DUTY_TABLES,
 ] as const;

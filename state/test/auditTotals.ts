@@ -1,7 +1,7 @@
 // Running totals against the ledger (settlement 9): whenever nothing of any period is open, what
 // the trading of a home has moved and what is owed for it is what its total lines say.
 import assert from 'node:assert/strict';
-import type { PeriodIndex } from '../../core/src/amount.js';
+import { MAX_AMOUNT, type PeriodIndex } from '../../core/src/amount.js';
 import { supports } from '../../core/src/rules.js';
 import { present } from '../../core/src/assert.js';
 import { toHex } from '../../core/src/bytes.js';
@@ -168,6 +168,8 @@ export class TotalsAudit {
       owed.set(creditor, (owed.get(creditor) ?? 0n) + value.amount);
     }
     for (const [account, markets] of this.lines) {
+      // Totals stay at the end of their range (settlement 3.4).
+      if ([...markets.values()].some((line) => Object.values(line).includes(MAX_AMOUNT))) continue;
       const sums = [...markets.values()].map((line) => netOf(between(line as unknown as Totals)));
       const total = sums.reduce((a, b) => a + b, 0n);
       const moved = (this.moved.get(account) ?? 0n) + (owed.get(account) ?? 0n);

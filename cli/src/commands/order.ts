@@ -5,6 +5,8 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { BodyOf } from '../../../core/src/tx.js';
 import {
   openAccount,
   type PageOptions,
@@ -14,7 +16,7 @@ import { energyIn, idOf, periodIn, priceIn, sideOf } from '../../../operator/src
 import { checkBid } from '../trading/bidCheck.js';
 import { registerAdjust } from '../trading/adjustOrder.js';
 import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
-import { periodNow, periodWhenOpen } from '../../../operator/src/connection/marketNow.js';
+import { marketOf, periodNow, periodWhenOpen } from '../../../operator/src/connection/marketNow.js';
 import { printJson, printFound } from '../../../operator/src/print.js';
 import {
   bidOf,
@@ -25,7 +27,13 @@ import {
   type SealedOptions,
   sealOrder,
 } from '../trading/sealedOrder.js';
-import { bytesOf, openActor, submitAndPrint } from '../../../operator/src/signing/submit.js';
+import {
+  type Actor,
+  bytesOf,
+  openActor,
+  submitAndPrint,
+} from '../../../operator/src/signing/submit.js';
+import type { PeriodView } from '../../../operator/src/signing/phaseText.js';
 import { withSubmit } from '../options/signing.js';
 import { withPages } from '../options/account.js';
 
@@ -35,6 +43,7 @@ interface OrderOptions extends SealedOptions {
   readonly price?: string;
   readonly type?: string;
   readonly right?: string;
+  readonly atMarket?: boolean;
   readonly whenOpen?: boolean;
 }
 
@@ -60,7 +69,11 @@ export function register(program: Command): void {
     .description('place an order; it is sealed if the market requires that')
     .requiredOption('--side <side>', 'sell or buy')
     .requiredOption('--energy <kWh>', 'energy in the period')
-    .requiredOption('--price <price>', 'currency per kWh')
+    .option('--price <price>', 'currency per kWh; required without --at-market')
+    .option(
+      '--at-market',
+      'in a continuous market, take resting orders up to --price (default: the grid price) and cancel the rest',
+    )
     .option('--type <type>', 'generation type; only orders of the same type are matched')
     .option(
       '--right <contract>',
@@ -102,13 +115,16 @@ export function register(program: Command): void {
 }
 
 async function submit(options: OrderOptions): Promise<void> {
+  if (options.price === undefined && options.atMarket !== true)
+    throw new ProtocolError('USAGE', "required option '--price <price>' not specified");
   const side = sideOf(options.side);
   const actor = await openActor(options);
   const { market } = options;
   const periodOfNow = options.whenOpen === true ? periodWhenOpen : periodNow;
   const period = options.period ?? (await periodOfNow(actor, market));
-  const price = priceIn(options.price, actor.scale);
   const bid = { market, period: periodIn(period), side, energyWh: energyIn(options.energy) };
+  if (options.atMarket === true) return submitAtMarket(actor, bid, options);
+  const price = priceIn(options.price, actor.scale);
   const { type = '' } = options;
   const view = await periodOf(actor, { market, period });
   if (isSealed(view)) {
@@ -127,13 +143,41 @@ async function submit(options: OrderOptions): Promise<void> {
   await submitAndPrint(actor, { kind: 'order', body }, options);
 }
 
+async function submitAtMarket(
+  actor: Actor,
+  bid: Omit<BodyOf<'marketOrder'>, 'price' | 'type'>,
+  options: OrderOptions,
+): Promise<void> {
+  if (!hasTrait(marketOf(actor, bid.market).mechanism, 'tradesAtOnce'))
+    throw new ProtocolError(
+      'WRONG_MECHANISM',
+      '--at-market needs a continuous market: give --price instead',
+    );
+  if (options.right !== undefined)
+    throw new ProtocolError('USAGE', 'give --at-market or --right, not both');
+  const price = options.price === undefined ? undefined : priceIn(options.price, actor.scale);
+  await submitAndPrint(
+    actor,
+    { kind: 'marketOrder', body: { ...bid, price, type: options.type ?? '' } },
+    options,
+  );
+}
+
 async function reveal(options: OrderOptions): Promise<void> {
   await revealOrder(await openActor(options), options);
 }
 
+/** A continuous market has many open periods, and `submit` defaults to the next, not the newest. */
+async function findOrderPeriod(actor: Actor, options: OrderOptions): Promise<PeriodView> {
+  const view = await periodOf(actor, options);
+  const isFound = options.period !== undefined || view.order?.id !== undefined;
+  if (isFound || !hasTrait(view.mechanism, 'tradesAtOnce')) return view;
+  return periodOf(actor, { ...options, period: await periodNow(actor, options.market) });
+}
+
 async function reduce(options: OrderOptions): Promise<void> {
   const actor = await openActor(options);
-  const { order, period } = await periodOf(actor, options);
+  const { order, period } = await findOrderPeriod(actor, options);
   if (order?.id === undefined)
     throw new ProtocolError(
       'NO_ORDER',
@@ -150,7 +194,7 @@ async function reduce(options: OrderOptions): Promise<void> {
 
 async function cancel(options: OrderOptions): Promise<void> {
   const actor = await openActor(options);
-  const view = await periodOf(actor, options);
+  const view = await findOrderPeriod(actor, options);
   const { id } = bidOf(view, roundOf(options)) ?? {};
   if (id === undefined)
     throw new ProtocolError(

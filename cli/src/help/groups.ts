@@ -41,7 +41,7 @@ export const TOPICS: readonly HelpTopic[] = [
     heading: 'Trading by hand:',
     commands: [
       ...['order', 'limits', 'offer', 'contract', 'right', 'choose', 'flex', 'forecast'],
-      ...['certificate', 'auction', 'grid'],
+      ...['certificate', 'auction', 'grid', 'aggregator'],
     ],
   },
   {

@@ -114,6 +114,11 @@ export const INPUT_CODES = {
   ALREADY_CONFIRMED: code('This party has already confirmed the proposed contract.', 'sender'),
   ALREADY_VOTED: code('The validator has already voted on this proposed contract.', 'sender'),
   UNKNOWN_MARKET: code('There is no market with this id on this chain.', 'sender'),
+  NO_MANDATE: code('The household has no mandate in force for this account and market.', 'sender'),
+  BEYOND_MANDATE: code(
+    "The bid's side, energy or price is outside the limits of the household's mandate.",
+    'sender',
+  ),
   GRID_LIMIT: code(
     "The grid operator's account has reached its overdraft limit, so no new orders are accepted.",
     'operator',

@@ -144,7 +144,8 @@ export class Agent {
     const work = this.#workOf(market, news.period, nowMs);
     const bid = this.#promises.find(market.id, news.period, BID);
     if (bid !== undefined) habitOf(market)?.follow?.(work, bid, news);
-    else if (news.isSealed === true && work.once('lost')) work.tell({ what: 'lostOpening' });
+    else if (news.isSealed === true && this.account?.barred !== 'mandate' && work.once('lost'))
+      work.tell({ what: 'lostOpening' });
     if (market.id === this.#home.market && isCleared(news)) this.#close(work, news);
   }
 

@@ -32,5 +32,5 @@ export interface OwnAccount {
   /** The newest that the chain has; undefined: it never got any. */
   readonly limits?: StoredLimits | undefined;
   /** Why it may open nothing new; undefined: it may. */
-  readonly barred?: 'suspended' | 'arrears' | undefined;
+  readonly barred?: 'suspended' | 'arrears' | 'mandate' | undefined;
 }

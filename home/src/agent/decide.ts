@@ -63,7 +63,8 @@ export function decideWish(deciding: Deciding, { bid }: Wished): Decision {
   if (bid === undefined) return { why: 'owner' };
   const account = deciding.home.account();
   if (account === undefined) return { why: 'unknown' };
-  if (account.barred !== undefined) return { why: account.barred };
+  // A mandate silences the agent, not its owner.
+  if (account.barred !== undefined && account.barred !== 'mandate') return { why: account.barred };
   return standing(deciding, bid, account);
 }
 

@@ -10,6 +10,8 @@ export type QuietReason =
   /** The chain lets the account open nothing new. */
   | 'suspended'
   | 'arrears'
+  /** An aggregator bids for it. */
+  | 'mandate'
   /** Its meter has not counted long enough. */
   | 'unknown'
   /** Too little is over or needed, or it is not sure enough. */

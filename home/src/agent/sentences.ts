@@ -16,6 +16,7 @@ const REASONS: { readonly [W in QuietReason]: string } = {
   paused: 'trading is paused',
   owner: 'you chose not to trade in this period',
   suspended: 'the community has suspended this home, so it may not place new orders',
+  mandate: 'an aggregator bids for this home',
   arrears: 'this home owes money; it may trade again once that is paid',
   unknown: 'the meter has not recorded enough data for a forecast yet',
   nothing: 'the expected surplus or demand is too small',

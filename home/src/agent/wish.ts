@@ -53,7 +53,8 @@ function refuseSaid(
   const { market, period, startMs, home, promises } = work;
   const account = home.account();
   if (account === undefined) return { code: 'NOT_READY' };
-  if (account.barred !== undefined) return { code: BARRED[account.barred] };
+  if (account.barred !== undefined && account.barred !== 'mandate')
+    return { code: BARRED[account.barred] };
   // Nobody is on both sides of a period, in whichever market.
   const others = [...promises.all].filter(
     (one) => one.startMs === startMs && !(one.market === market.id && one.name === BID),

@@ -8,6 +8,7 @@ import type { Leaves } from '../../../rpc/src/methods/read.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
+import { findMandate } from '../../../state/src/mandates/tables.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
 import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
 import { termsIn } from '../../../state/src/versions/versions.js';
@@ -34,6 +35,8 @@ export interface Seen {
   /** Of a metered market: the newest that the chain has. */
   readonly limits: StoredLimits | undefined;
   readonly duty: AccountDuty;
+  /** An aggregator may bid for the home in its market. */
+  readonly hasMandate?: boolean;
   readonly periods: readonly ProvenPeriod[];
   /** Transactions that are in the chain. */
   readonly arrived: readonly string[];
@@ -62,9 +65,13 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
   const isMetered = hasTrait(own?.mechanism, 'sharesByMeter');
   const limits =
     own && isMetered ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
+  const mandate = supports(chain.version, 'mandate')
+    ? findMandate(read, account, given.timeMs)
+    : undefined;
   const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
   return {
     duty,
+    hasMandate: mandate !== undefined && mandate.market === own?.id,
     parking: { asked: bills, parked },
     ...{ profile, limits, periods, arrived, terms: chain.terms },
     bills: bills.flatMap((period) => {
@@ -81,13 +88,18 @@ const marketsIn = ({ chain, read }: Leaves): Chain =>
   !supports(chain.version, 'terms') ? chain : termsIn({ get: read }, chain);
 
 /** What the agent has to know of it. */
-export function ownAccount({ profile, limits }: Pick<Seen, 'profile' | 'limits'>): OwnAccount {
+export function ownAccount({
+  profile,
+  limits,
+  hasMandate,
+}: Pick<Seen, 'hasMandate' | 'profile' | 'limits'>): OwnAccount {
+  const byMandate = hasMandate === true ? 'mandate' : undefined;
   const { available, arrears, connection, credit, status } = profile;
   return {
     ...{ available, limits },
     pMaxImportW: connection?.pMaxImportW ?? 0n,
     pMaxExportW: connection?.pMaxExportW ?? 0n,
     credit: credit?.C,
-    barred: status === 'suspended' ? 'suspended' : arrears > 0n ? 'arrears' : undefined,
+    barred: status === 'suspended' ? 'suspended' : arrears > 0n ? 'arrears' : byMandate,
   };
 }

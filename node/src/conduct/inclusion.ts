@@ -5,7 +5,7 @@ import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { CONSENSUS_RANGES, isIdleIn } from '../../../core/src/params.js';
-import type { Tx } from '../../../core/src/tx.js';
+import { isReveal, type Tx } from '../../../core/src/tx.js';
 import { leftOutOf } from '../../../state/src/inclusion.js';
 import type { Heralds } from '../beacon/heralds.js';
 import type { Executor } from '../engine/executor.js';
@@ -102,11 +102,11 @@ export class Inclusion {
   }
 
   /** Whether the proposer must have had it. Reveals count at once: their window is short. */
-  #isOwed({ id, kind }: Tx, { monotonicMs }: Arrival): boolean {
-    const handed = this.#handed.get(toHex(id));
-    if (handed === undefined) return kind === 'revealBid';
+  #isOwed(tx: Tx, { monotonicMs }: Arrival): boolean {
+    const handed = this.#handed.get(toHex(tx.id));
+    if (handed === undefined) return isReveal(tx);
     if (handed.objections >= MOST_OBJECTIONS) return false;
-    return kind === 'revealBid' || monotonicMs - handed.sinceMs >= this.#ownWayMs();
+    return isReveal(tx) || monotonicMs - handed.sinceMs >= this.#ownWayMs();
   }
 
   /** Whether a block, valid and executed here, leaves out what its proposer must have had. */

@@ -129,6 +129,10 @@ function take(orders: Map<string, Stood>, { kind, id, sender, body }: Tx): void 
     const { side: of, energyWh, price } = body;
     orders.set(toHex(id), { account: sender, side: of, energyWh, price });
   }
+  if (kind === 'revealFor' || kind === 'orderFor') {
+    const { account, side: of, energyWh, price } = body;
+    orders.set(toHex(id), { account, side: of, energyWh, price });
+  }
   if (kind !== 'cancel' && kind !== 'reduce') return;
   const name = toHex(body.order);
   const order = orders.get(name);

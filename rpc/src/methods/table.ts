@@ -23,6 +23,7 @@ import { invitationMethods } from './invitation.js';
 import { journalMethods } from './journal.js';
 import { lightMethods } from './light.js';
 import { liveReadingMethods } from './liveReadings.js';
+import { mandateMethods } from './mandates.js';
 import { marketMethods } from './market.js';
 import { meterMethods } from './meters.js';
 import { type AnyMethod, method } from './method.js';
@@ -64,6 +65,7 @@ const called = {
   ...neighbourMethods,
   ...billMethods,
   ...orderMethods,
+  ...mandateMethods,
   ...contractMethods,
   ...disputeMethods,
   ...regulatorMethods,

@@ -2,7 +2,7 @@
 // a reveal for a window that closed a moment ago, the last millisecond of that window, so that no
 // reveal is lost between two blocks.
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
-import type { Tx } from '../../../core/src/tx.js';
+import { findBiddingRound, isReveal, type Tx } from '../../../core/src/tx.js';
 import { type Chain, marketOf } from '../chain.js';
 import { periodTimes, windowOf } from './timing.js';
 import { scheduleOf } from '../schedules.js';
@@ -32,11 +32,10 @@ export function missedReveal(
   { chain, parentMs, nowMs, graceMs }: Omit<StampData, 'pending'>,
   tx: Tx,
 ): ChainMs | undefined {
-  if (tx.kind !== 'revealBid') return undefined;
+  if (!isReveal(tx)) return undefined;
   const market = marketOf(chain, tx.body.market);
   if (market === undefined) return undefined;
-  const { period, biddingRound } = tx.body;
-  const window = windowOf(market, period, 'reveal', biddingRound);
+  const window = windowOf(market, tx.body.period, 'reveal', findBiddingRound(tx));
   if (window === undefined) return undefined;
   const last = (window.endMs - 1n) as ChainMs;
   const isMissed = parentMs < last && last < nowMs && nowMs - last <= graceMs;

@@ -3,7 +3,7 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { PAUSE_AT_PARKED_PERIODS } from '../../../core/src/limits.js';
-import type { Tx, TxKind } from '../../../core/src/tx.js';
+import { findBiddingRound, isReveal, type Tx, type TxKind } from '../../../core/src/tx.js';
 import { supports } from '../../../core/src/rules.js';
 import { stepNumber } from '../boundary/step.js';
 import { CLOSED, CORRECTIONS, periodGroup, type PeriodKey, PERIODS } from '../tables/periods.js';
@@ -56,6 +56,9 @@ export const acceptsReveals = ({ firstStep }: Parked, biddingRound: number): boo
 const NEW_ORDERS: ReadonlySet<TxKind> = new Set([
   'sealBid',
   'order',
+  'marketOrder',
+  'orderFor',
+  'sealFor',
   'flex',
   'offer',
   'list',
@@ -83,6 +86,5 @@ export function refuseForParking(world: World, tx: Tx): ErrorCode | undefined {
   if (parked.unwinding !== undefined) return 'PERIOD_PARKED';
   // Receipts, disputes and ratings of a settled period go on.
   if (world.get(CLOSED, key) !== undefined) return undefined;
-  const isReveal = tx.kind === 'revealBid' && acceptsReveals(parked, tx.body.biddingRound);
-  return isReveal ? undefined : 'PERIOD_PARKED';
+  return isReveal(tx) && acceptsReveals(parked, findBiddingRound(tx)) ? undefined : 'PERIOD_PARKED';
 }

@@ -17,6 +17,7 @@ import { DEAL_GENERATORS } from './drawDeals.js';
 import { DUTY_GENERATORS } from './drawDuties.js';
 import { DISPUTE_GENERATORS } from './drawDisputes.js';
 import { GOVERNANCE_GENERATORS } from './drawGovernance.js';
+import { MANDATE_GENERATORS } from './drawMandates.js';
 import { METER_GENERATORS } from './drawMeters.js';
 import { ORDER_GENERATORS } from './drawOrders.js';
 import { SHARING_GENERATORS } from './drawSharing.js';
@@ -28,6 +29,7 @@ const GENERATORS: Generators<TxKind> = {
   ...ACCOUNT_GENERATORS,
   ...METER_GENERATORS,
   ...ORDER_GENERATORS,
+  ...MANDATE_GENERATORS,
   ...CONTRACT_GENERATORS,
   ...DEAL_GENERATORS,
   ...DUTY_GENERATORS,

@@ -49,6 +49,7 @@ const en = {
   LINE_LIMIT:
     'The power lines of your street have no capacity for this trade. Nothing was locked. ' +
     'Choose less, or another time.',
+  NO_MANDATE: 'You have no mandate to revoke.',
   GRID_LIMIT:
     'The grid operator accepts no new trades for now. Nothing was locked. Your operator knows ' +
     'more.',
@@ -89,6 +90,7 @@ const zh: Sentences = {
   BAD_TEXT: '文字中有无法辨认的符号。没有任何改变。请重新输入。',
   SUSPECT: '电表读数与您家申报的相差太多，暂时不能交易。没有任何损失。请检查电表或询问运营者。',
   LINE_LIMIT: '街道线路送不了这么多电。没有锁定任何金额。请减少电量，或选择其他时段。',
+  NO_MANDATE: '您没有可撤销的授权。',
   GRID_LIMIT: '电网公司暂时不接受新订单。没有锁定任何金额。详情请询问运营者。',
   NO_NODE: '还没有登记您的家接在哪条线路上。没有锁定任何金额。请联系运营者。',
   NOT_ACTIVATED: '有一方没有及时确认，合同不成立。没有任何损失，由电网代替。',
@@ -155,6 +157,7 @@ const de: Sentences = {
   LINE_LIMIT:
     'Das tragen die Leitungen Ihrer Straße nicht auch noch. Nichts wurde gebunden. Wählen ' +
     'Sie weniger oder eine andere Zeit.',
+  NO_MANDATE: 'Sie haben keine Vollmacht, die Sie widerrufen könnten.',
   GRID_LIMIT:
     'Der Netzbetreiber nimmt gerade nichts Neues an. Nichts wurde gebunden. Mehr weiß Ihr ' +
     'Betreiber.',

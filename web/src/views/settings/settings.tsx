@@ -4,7 +4,8 @@ import { Section } from '../../kit/section.js';
 import { choosePatterns, hasPatterns } from '../../kit/sources.js';
 import { type Language, LANGUAGES, language, speak, wordsOf } from '../../show/language.js';
 import { hrefOf } from '../../source/route.js';
-import { maySetUp } from '../../source/who.js';
+import { maySetUp, who } from '../../source/who.js';
+import { Mandate } from './mandate.js';
 import { Phones } from './phones.js';
 
 const words = wordsOf({
@@ -66,6 +67,9 @@ export const SettingsView = () => (
           {words().setUp}
         </a>
       </Section>
+    )}
+    {who.value?.account !== undefined && (
+      <Mandate account={who.value.account} maySign={who.value.home !== undefined} />
     )}
     <Phones />
   </>
