@@ -58,6 +58,7 @@ writeFileSync(statement, `date,amount,text\n2025-12-22,1,${referenceOf(parseAcco
 
 /** A sound value by the name of an argument or a mandatory option. */
 const SOUND: Readonly<Record<string, string>> = {
+  ...{ source: 'wind', preference: 'only' },
   ...{ height: '1', hash: ID, config: genesis },
   ...{ account: ann, amount: '1', contract: ID, contracts: ID, listing: ID, id: ID, offer: ID },
   ...{ meter: ann, method: 'node_status', params: '{}', dir: node.file('new'), file: genesis },

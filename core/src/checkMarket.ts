@@ -13,6 +13,7 @@ import {
   wheelingOf,
 } from './markets.js';
 import { outside } from './params.js';
+import { ENERGY_SOURCES, isEnergySource } from './sources.js';
 import { faultOf } from './tariffs.js';
 import { CHAIN_DAY_MS, CHAIN_HOUR_MS } from './time.js';
 import { hasTrait } from './mechanismTraits.js';
@@ -68,6 +69,8 @@ function checkPriced(market: MarketConfig): void {
     if ((min !== undefined && value < min) || (max !== undefined && value > max))
       outside(file, `must be ${min ?? ''}..${max ?? ''}`);
   }
+  if (!params.sources.every(isEnergySource) || new Set(params.sources).size < params.sources.length)
+    outside('sources', `expected some of ${ENERGY_SOURCES.join(', ')}, each at most once`);
   if (params.feedIn > params.retail) outside('feedIn', 'must not exceed retail');
   if (!/^10*$/.test(params.tick.toString())) outside('tick', 'must be a power of ten');
   if (params.readingDeadlineMs > periodMs)

@@ -354,6 +354,8 @@ export const MAX_ENROLMENTS = 512;
 export const KEY_NOTICE_MS = 259_200_000n;
 /** Chain ms after the notice period in which the new key can be activated: a week. */
 export const KEY_WINDOW_MS = 604_800_000n;
+/** Changes of an account's energy source, or of its green preference, that the state keeps. */
+export const MAX_SOURCE_CHANGES = 32;
 /** Guarantees of origin in one green certificate, and so the most ranges that it can list. */
 export const LABELS_PER_CERTIFICATE = 1000;
 /**

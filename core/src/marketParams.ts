@@ -236,6 +236,8 @@ export const MARKET_PARAMS = {
   ...assignVersion(6, {
     // With `tariffs`: `price` applies in every band, in place of the middle of each.
     fixedPrice: param('flag', 'fixedPrice', false, { of: ['metered'] }),
+    // Energy sources, best first, by which home programs rank sellers (energy-sources 5).
+    sources: param('names', 'sources', [], { of: ['reputation', 'bilateral'] }),
     // A home's import and export of one period offset each other (market-metered 4).
     netting: param('flag', 'netting', true, { of: ['metered'] }),
     // The market's state gives beta, in place of `cepBeta` (market-reputation 1.8).

@@ -81,6 +81,7 @@ const FEATURES = {
       ...(['withdrawProposal', 'retry', 'unwind', 'bindHashedMeter', 'promote'] as const),
       'election',
       ...(['marketOrder', 'mandate', 'orderFor', 'sealFor', 'revealFor'] as const),
+      ...(['source', 'greenPreference'] as const),
       ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
       ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
       ...(['volunteer', 'attest'] as const),

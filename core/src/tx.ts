@@ -55,6 +55,7 @@ import { METER_BODIES } from './meters.js';
 import { SHARING_BODIES } from './sharing.js';
 import { SIGNATURE_BYTES } from './ed25519.js';
 import { Slab } from './slab.js';
+import { SOURCE_BODIES } from './sources.js';
 
 export const side = oneOf('sell', 'buy');
 export type Side = ValueOf<typeof side>;
@@ -354,6 +355,7 @@ export const BODIES = {
   ...MANDATE_BODIES,
   ...SHARING_BODIES,
   ...VERIFICATION_BODIES,
+  ...SOURCE_BODIES,
 } as const;
 
 export type TxKind = keyof typeof BODIES;

@@ -179,6 +179,8 @@ async function offersAt(node: Caller, { market, period, config }: Room): Promise
           ...{ account, side },
           energyWh: largest(0n, BigInt(energyWh)),
           price: BigInt(price),
+          source: offer.source,
+          greenRole: offer.greenRole,
         });
     cursor = page.cursor;
   } while (cursor !== undefined);

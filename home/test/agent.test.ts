@@ -47,7 +47,8 @@ test('an agent keeps to the terms of its owner', async () => {
     dear: ['sell', 900n, 270n],
     stingy: ['buy', 900n, 100n],
     miser: 'terms',
-    green: 'green',
+    // It bids once the chain has its preference.
+    green: 'unknown',
     greenSeller: ['sell', 900n, (said.greenSeller as { readonly price: bigint }).price],
     paused: 'paused',
     saving: 'money',
@@ -231,7 +232,7 @@ test('settlement 7: what a home bought and will not need goes to one that needs 
 });
 
 test('market-reputation 1.6: who wants green energy alone chooses green sellers', async () => {
-  const genesis = repGenesis(['coal', 'sun', 'flat'], { green: ['sun'] });
+  const genesis = repGenesis(['coal', 'sun', 'flat'], { green: ['sun'], format: 5 });
   const asking = (price: number, side: 'sell' | 'buy') => ({
     strategy: () => ({ side, energyWh: 500, price }),
   });

@@ -12,6 +12,10 @@ import { LISTINGS } from '../../state/src/markets/bilateral/tables.js';
 import { LIMITS } from '../../state/src/markets/metered/tables.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { person, testGenesis } from '../../state/test/harness.js';
+import { readSourcing } from '../../rpc/src/methods/leaves/account.js';
+import { ACCOUNTS } from '../../state/src/schema.js';
+import { readerOf } from '../../state/src/world.js';
+import { extractSourcing } from '../src/agent/chain.js';
 import { Agent } from '../src/agent/agent.js';
 import type { AgentEvent } from '../src/agent/events.js';
 import type { HomeOptions } from '../src/agent/home.js';
@@ -218,7 +222,10 @@ export class Village {
     const account = this.walletOf(name).id;
     const market = present(this.view.genesis.markets[0], 'a market').id;
     const limits = this.view.world().get(LIMITS, { market, account })?.terms.at(-1);
-    return { available, limits, pMaxImportW: 17_000n, pMaxExportW: 17_000n };
+    const world = this.view.world();
+    const leaves = { read: readerOf(world), chain: this.view.chain };
+    const sourcing = extractSourcing(readSourcing(leaves, account, world.get(ACCOUNTS, account)));
+    return { available, limits, sourcing, pMaxImportW: 17_000n, pMaxExportW: 17_000n };
   }
 
   walletOf(name: string): Wallet {

@@ -5,9 +5,10 @@ import { MAX_AMOUNT, type Price, type WattHour } from '../../core/src/amount.js'
 import { assert } from '../../core/src/assert.js';
 import type { Side } from '../../core/src/tx.js';
 import { priceTimeQueue } from './call/queue.js';
+import type { WithGreenRole } from './green.js';
 
 /** An order as every open market has it. */
-export interface OpenOrder {
+export interface OpenOrder extends WithGreenRole {
   readonly side: Side;
   readonly energyWh: WattHour;
   /** A multiple of the tick. */

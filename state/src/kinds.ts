@@ -39,6 +39,7 @@ import { describeMeter } from './tx/describeMeter.js';
 import { keepKey, replaceKey } from './tx/replaceKey.js';
 import { replaceMeter } from './tx/replaceMeter.js';
 import { bindHashedMeter, bindMeter, enrol } from './tx/meters.js';
+import { greenPreference, source } from './sources/rules.js';
 import { nickname } from './tx/nickname.js';
 import { offerPoints, releasePoints, takePoints } from './tx/pointOffers.js';
 import { issue, redeem, transfer } from './tx/points.js';
@@ -104,6 +105,8 @@ const RULES: Rules = {
   limits,
   unbindMeter,
   nickname,
+  source,
+  greenPreference,
   approve,
   withdrawProposal,
   upgrade: proposing('upgrade'),

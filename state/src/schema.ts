@@ -5,6 +5,7 @@ import * as accounts from './tables/accounts.js';
 import * as chain from './tables/chain.js';
 import * as periods from './tables/periods.js';
 import { CERTIFICATE_TABLES } from './certificates/tables.js';
+import { SOURCE_TABLES } from './sources/tables.js';
 import { POINT_TABLES } from './points/tables.js';
 import { METERED_TABLES } from './markets/metered/tables.js';
 import { NEIGHBOURHOOD_TABLES } from './markets/neighbourhood/tables.js';
@@ -67,6 +68,7 @@ export const TABLES = [
   ...REPUTATION_TABLES,
   ...BILATERAL_TABLES,
   ...CERTIFICATE_TABLES,
+  ...SOURCE_TABLES,
   ...POINT_TABLES,
   ...METERED_TABLES,
   ...TOTAL_TABLES,

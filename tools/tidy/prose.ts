@@ -6,7 +6,7 @@ import type { Piece, Source } from './source.js';
 import type { Ban } from './words.js';
 
 const HYPHENATED = [
-  'light-clients',
+  'energy-sources|light-clients',
   'meters-and-grid',
   'market-(?:call|two-round|reputation|neighbourhood|bilateral|uniform|sharing)',
 ].join('|');

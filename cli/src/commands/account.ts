@@ -1,6 +1,7 @@
 // `busbar account`: an account with its money in currency, how that came about, its name, its key.
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { ENERGY_SOURCES, GREEN_PREFERENCES } from '../../../core/src/sources.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { lastHeader } from '../../../rpc/src/client/evidence.js';
@@ -87,6 +88,19 @@ export function register(program: Command): void {
       '\nExample:\n  $ busbar account name "Mill Lane" --key home.json --dir ./net',
     )
     .action(sends('nickname'));
+  withSubmit(account.command('source <account>'))
+    .description('vouch for what a household generates, from the next period on (centre only)')
+    .addArgument(new Argument('<source>', 'all but "other" are green').choices(ENERGY_SOURCES))
+    .addHelpText(
+      'after',
+      '\nExample:\n  $ busbar account source bb1... wind --key centre.json --dir ./net',
+    )
+    .action(sends('source', { open: openCentre }));
+  withSubmit(account.command('green'))
+    .description('prefer or require green energy when you trade by hand; see also "home terms"')
+    .addArgument(new Argument('<preference>', 'applies in every market').choices(GREEN_PREFERENCES))
+    .addHelpText('after', '\nExample:\n  $ busbar account green only --key home.json --dir ./net')
+    .action(sends('greenPreference'));
   withSubmit(account.command('replace-key'))
     .description('replace the lost key of a household or a meter (centre only)')
     .argument('<account>', 'account of the household or the meter (bb1...)')
@@ -156,6 +170,8 @@ function printAccountView(a: ResultOf<'account_get'>, parameters: Parameters): v
   printLine(`locked     ${money(a.locked)}`);
   if (a.arrears !== '0') printLine(`arrears    ${money(a.arrears)}`);
   if (a.nickname !== '') printLine(`name       ${a.nickname}`);
+  if (a.source) printLine(`source     ${a.source}`);
+  if (a.greenPreference) printLine(`buys green ${a.greenPreference}`);
   if (a.keyChange) {
     const { objected, fromMs } = a.keyChange;
     const from = timeOf({ parameters }, fromMs);

@@ -127,6 +127,7 @@ async function show(serial: string, options: ListOptions): Promise<void> {
     printLine(`certificate ${number}  ${kwh} kWh  ${state}  ${owner}`);
     printTable('Origin', origin, [
       { title: 'meter', of: (o) => o.number },
+      { title: 'source', of: (o) => o.source ?? '' },
       { title: 'market', of: (o) => o.market },
       { title: 'period', of: (o) => o.period, right: true },
       { title: 'kWh from', of: (o) => o.from, right: true },

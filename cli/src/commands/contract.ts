@@ -15,13 +15,14 @@ import {
   type PageOptions,
   printMore,
 } from '../../../operator/src/connection/accountPage.js';
-import { countIn, energyIn, idOf, periodIn, priceIn } from '../../../operator/src/arguments.js';
+import { countIn, idOf, periodIn } from '../../../operator/src/arguments.js';
 import {
   ENERGY_DECIMALS,
   openClient,
   type Scale,
   scaleOf,
 } from '../../../operator/src/connection/client.js';
+import { resolveAmounts } from '../../../operator/src/contractTemplate.js';
 import { checkProposal } from '../trading/contractCheck.js';
 import { confirmReceipt, type Found, registerParty } from '../trading/contractParty.js';
 import { registerDisputes } from '../trading/contractDisputes.js';
@@ -48,8 +49,9 @@ interface ProposeOptions extends SubmitOptions {
   readonly period: string;
   readonly side: string;
   readonly with: string;
-  readonly energy: string;
-  readonly price: string;
+  readonly energy?: string;
+  readonly price?: string;
+  readonly template?: string;
   readonly count: string;
   readonly note?: string;
   readonly replaces?: string;
@@ -62,6 +64,8 @@ One party writes and signs the terms, the other checks and submits them; then bo
 Examples:
   $ busbar contract propose --market pairs --period 500 --side sell --with bb1... \\
       --energy 80 --price 0.64 --out deal.json --key seller.json --dir ./net
+  $ busbar contract propose --market pairs --period 500 --side sell --with bb1... \\
+      --template solar-share --out deal.json --key seller.json --dir ./net
   $ busbar contract submit deal.json --key buyer.json --dir ./net --wait
   $ busbar contract confirm LISTING --key buyer.json --dir ./net`;
 
@@ -76,8 +80,9 @@ export function register(program: Command): void {
     .requiredOption('--period <n>', 'first delivery period')
     .requiredOption('--side <side>', 'your side: sell or buy')
     .requiredOption('--with <account>', 'the other party (bb1...)')
-    .requiredOption('--energy <kWh>', 'energy in each period')
-    .requiredOption('--price <price>', 'currency per kWh')
+    .option('--energy <kWh>', 'energy in each period; required unless the template has it')
+    .option('--price <price>', 'currency per kWh; required without a template')
+    .option('--template <name>', 'source and price rule from templates/NAME.json, or from a file')
     .option('--count <n>', 'number of periods', '1')
     .option('--note <file>', 'file with further terms; only its hash goes on the chain')
     .option('--replaces <id>', 'contract of the current period that the new contract replaces')
@@ -116,27 +121,26 @@ export function register(program: Command): void {
 
 const MAX_NOTE_BYTES = 1 << 24;
 
-function termsOf(actor: Actor, o: ProposeOptions): ListingTerms {
+async function termsOf(actor: Actor, o: ProposeOptions): Promise<ListingTerms> {
   if (o.side !== 'sell' && o.side !== 'buy')
     throw new ProtocolError('USAGE', '--side: expected sell or buy');
   const [own, other] = [actor.account, parseAccount(o.with)];
-  return {
+  const deal = {
     market: o.market,
     period: periodIn(o.period),
     seller: o.side === 'sell' ? own : other,
     buyer: o.side === 'sell' ? other : own,
     count: countIn(o.count, 'count'),
-    energyWh: energyIn(o.energy),
-    price: priceIn(o.price, actor.scale),
     replaces: o.replaces === undefined ? undefined : idOf(o.replaces),
     noteHash: o.note === undefined ? ZERO_HASH : sha256(readBytes(o.note, MAX_NOTE_BYTES)),
   };
+  return { ...deal, ...(await resolveAmounts(actor, deal, o)) };
 }
 
 async function propose(options: ProposeOptions): Promise<void> {
   const actor = await openActor(options);
   marketThatIs(actor, options.market, 'bilateral');
-  const terms = termsOf(actor, options);
+  const terms = await termsOf(actor, options);
   await checkProposal(actor, configOf(await fetchMarketFor(actor, terms)), terms);
   const signature = actor.signer.sign(listingBytes(actor.chainId, terms));
   const file = printTerms({ chainId: toHex(actor.chainId), terms, signature });

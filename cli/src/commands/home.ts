@@ -25,6 +25,7 @@ interface TermsOptions extends HomeOptions {
   readonly sellFrom?: string;
   readonly buyUpTo?: string;
   readonly onlyGreen?: boolean;
+  readonly preferGreen?: boolean;
   readonly reserve?: string;
 }
 
@@ -58,6 +59,8 @@ export function register(program: Command): void {
     .description("show or change your home's trading preferences")
     .option('--sell-from <price>', 'never sell for less per kWh, with subsidy; "any": no limit')
     .option('--buy-up-to <price>', 'never buy above this price per kWh; "any" removes the limit')
+    .option('--prefer-green', 'buy from green sellers first, then from others')
+    .option('--no-prefer-green', 'buy by price alone')
     .option('--only-green', 'buy only from green sellers or from the grid')
     .option('--no-only-green', 'buy from any seller')
     .option('--reserve <amount>', 'amount that trading must leave in your account')
@@ -99,11 +102,12 @@ function changed({ dir }: HomeOptions, changes: Partial<WrittenTerms>): WrittenT
 const limitOf = (text: string): string | null => (text === 'any' ? null : pointed(text));
 
 function terms(options: TermsOptions): void {
-  const { sellFrom, buyUpTo, onlyGreen, reserve } = options;
+  const { sellFrom, buyUpTo, onlyGreen, preferGreen, reserve } = options;
   const changes = {
     ...(sellFrom !== undefined && { sellFrom: limitOf(sellFrom) }),
     ...(buyUpTo !== undefined && { buyUpTo: limitOf(buyUpTo) }),
     ...(onlyGreen !== undefined && { onlyGreen }),
+    ...(preferGreen !== undefined && { preferGreen }),
     ...(reserve !== undefined && { reserve: moneyPointed(reserve, 'reserve') }),
   };
   const isChange = Object.keys(changes).length > 0;
@@ -129,7 +133,8 @@ function show({ json }: HomeOptions, found: WrittenTerms): void {
   if (paused) printLine('Trading is paused. To resume it, run: busbar home resume');
   printLine(`sells       ${sellFrom === null ? 'above what the grid pays' : `from ${sellFrom}`}`);
   printLine(`buys        ${buyUpTo === null ? 'below what the grid charges' : `up to ${buyUpTo}`}`);
-  printLine(`buys from   ${onlyGreen ? 'green sellers, or the grid' : 'any seller'}`);
+  const sellers = found.preferGreen === true ? 'green sellers first' : 'any seller';
+  printLine(`buys from   ${onlyGreen ? 'green sellers, or the grid' : sellers}`);
   if (reserve !== '0') printLine(`reserve     ${reserve} stays in the account`);
 }
 

@@ -71,6 +71,7 @@ async function list(options: FilterOptions & { readonly side?: string }): Promis
     { title: 'side', of: (o) => o.side },
     { title: 'kWh', of: (o) => printMinimal(BigInt(o.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'price', of: (o) => priceOf(o.price), right: true },
+    { title: 'source', of: (o) => o.source ?? (o.greenRole ? `${o.greenRole} green` : '') },
     { title: 'first', of: (o) => o.firstPeriod, right: true },
     { title: 'last', of: (o) => o.lastPeriod, right: true },
     { title: 'of', of: (o) => o.account },

@@ -54,6 +54,14 @@ export const INPUT_CODES = {
     'The transaction came too early or too late for this phase of the delivery period.',
     'sender',
   ),
+  WRONG_SOURCE: code(
+    "The seller's energy source is not the one that the buyer requires or that the order names.",
+    'sender',
+  ),
+  SOURCE_LIMIT: code(
+    'The energy source or green preference has changed too often in two days; try again later.',
+    'sender',
+  ),
   WRONG_SIDE: code(
     'The account is already on the other side (buying or selling) in this period.',
     'sender',

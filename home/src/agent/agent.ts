@@ -8,6 +8,7 @@ import { marketAt } from '../../../core/src/marketTerms.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { addFlexibility } from './devices/flexibility.js';
 import { PeriodWork } from './periodWork.js';
+import { statePreference } from './green.js';
 import { habitOf } from './habits.js';
 import type { HomeOptions } from './home.js';
 import type { OwnAccount } from './chain.js';
@@ -214,6 +215,8 @@ export class Agent {
   #trade(market: MarketConfig, nowMs: number): void {
     const habit = habitOf(market);
     const coming = BigInt(Math.floor(nowMs / Number(market.periodMs))) + 1n;
+    if (market.id === this.#home.market && this.#home.isByHand !== true)
+      statePreference(this.#workOf(market, coming, nowMs));
     if (habit === undefined) {
       if (this.#home.isByHand !== true) this.#limits.turn(this.#workOf(market, coming, nowMs));
       return;

@@ -59,11 +59,19 @@ function amountOf(text: string, least: bigint): bigint {
   return refuse('an amount that is out of range');
 }
 
-const bidOf = ({ account, node, side, energyWh, price }: Told['openings'][number]): OpenedBid => ({
+const bidOf = ({
+  account,
+  node,
+  side,
+  energyWh,
+  price,
+  greenRole,
+}: Told['openings'][number]): OpenedBid => ({
   ...{ account: parseAccount(account), node: String(node) },
   side: side === 'sell' ? 'sell' : 'buy',
   energyWh: amountOf(energyWh, 1n) as WattHour,
   price: amountOf(price, 0n) as Price,
+  ...(greenRole && { greenRole }),
 });
 
 function linesOf(told: Told['lines']): CheckedLines | undefined {

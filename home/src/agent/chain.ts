@@ -2,6 +2,7 @@
 import type { Hash } from '../../../core/src/hash.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { MarketTerms } from '../../../core/src/marketTerms.js';
+import type { EnergySource, GreenPreference } from '../../../core/src/sources.js';
 
 /** From the genesis file and the parameters: the same for every home. */
 export interface ChainFacts {
@@ -21,6 +22,21 @@ export interface StoredLimits {
   readonly preferGreen: boolean;
 }
 
+export interface Sourcing {
+  readonly source: EnergySource;
+  /** undefined: the household has not stated one. */
+  readonly preference: GreenPreference | undefined;
+}
+
+/** Reads it from an account's profile; nodes of earlier releases send neither field. */
+export const extractSourcing = (profile: {
+  readonly source?: EnergySource | null;
+  readonly greenPreference?: GreenPreference | null;
+}): Sourcing | undefined =>
+  profile.source
+    ? { source: profile.source, preference: profile.greenPreference ?? undefined }
+    : undefined;
+
 /** The home's own account as it is now. */
 export interface OwnAccount {
   /** Free money, base units. */
@@ -31,6 +47,8 @@ export interface OwnAccount {
   readonly credit?: number | undefined;
   /** The newest that the chain has; undefined: it never got any. */
   readonly limits?: StoredLimits | undefined;
+  /** undefined: the chain's rules have no sources and preferences. */
+  readonly sourcing?: Sourcing | undefined;
   /** Why it may open nothing new; undefined: it may. */
   readonly barred?: 'suspended' | 'arrears' | 'mandate' | undefined;
 }

@@ -20,6 +20,7 @@ import type { OwnAccount } from './chain.js';
 import type { PeriodWork } from './periodWork.js';
 import type { QuietReason } from './events.js';
 import { type Guess, middleOf, ownForecast } from './forecast.js';
+import { mustAvoidOthers } from './green.js';
 import type { HomeOptions } from './home.js';
 import { limitsOf } from './limits.js';
 import { passOnSubsidy } from './markets/gridPrices.js';
@@ -54,7 +55,9 @@ export function decide(deciding: Deciding): Decision {
   if (wish === undefined) return { why: 'nothing' };
   const bid = bidOf(deciding, wish, { terms, account });
   if (typeof bid === 'string') return { why: bid };
-  if (terms.onlyGreen && bid.side === 'buy' && !letsChoose(market)) return { why: 'green' };
+  // A chain that can ensure green energy has the preference in a moment.
+  if (bid.side === 'buy' && mustAvoidOthers(terms, account) && !letsChoose(market))
+    return { why: account.sourcing === undefined ? 'green' : 'unknown' };
   return standing(deciding, bid, account);
 }
 

@@ -5,11 +5,15 @@ import type { ListingTerms } from '../../../core/src/listing.js';
 import { least, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { type EnergySource, rankSource } from '../../../core/src/sources.js';
+import { findPass, type WithGreenRole } from '../../../market/src/green.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
 import type { Bid } from './bid.js';
 
-export interface Offer extends Bid {
+export interface Offer extends Bid, WithGreenRole {
   readonly account: string;
+  /** Of a seller. */
+  readonly source?: EnergySource | undefined;
 }
 
 export interface Pair {
@@ -41,25 +45,37 @@ export function meetsMs(market: MarketConfig, period: bigint): bigint {
 
 /**
  * The largest seller agrees with the largest buyer, until one side has nothing left, at the mean of
- * what both had in mind; the same for everybody who sees the same offers.
+ * what both had in mind; the same for everybody who sees the same offers. Sellers of the market's
+ * preferred sources come first, and green ones serve those who want them before anybody else.
  */
-export function pairsOf(offers: readonly Offer[], tick: bigint): readonly Pair[] {
+export function pairsOf(
+  offers: readonly Offer[],
+  tick: bigint,
+  sources: readonly string[] = [],
+): readonly Pair[] {
+  const rank = ({ source }: Offer): number => rankSource(sources, source);
   const side = (name: Bid['side']) =>
     offers
       .filter((one) => one.side === name)
       .map((one) => ({ ...one, restWh: one.energyWh }))
-      .sort((a, b) => Number(b.restWh - a.restWh) || (a.account < b.account ? -1 : 1));
+      .sort(
+        (a, b) =>
+          rank(a) - rank(b) || Number(b.restWh - a.restWh) || (a.account < b.account ? -1 : 1),
+      );
   const [sellers, buyers] = [side('sell'), side('buy')];
-  return sellers.flatMap((seller) =>
-    buyers.flatMap((buyer): readonly Pair[] => {
-      const energyWh = least(seller.restWh, buyer.restWh);
-      if (energyWh === 0n || seller.price > buyer.price) return [];
-      seller.restWh -= energyWh;
-      buyer.restWh -= energyWh;
-      const price = ((seller.price + buyer.price) / (2n * tick)) * tick;
-      return [{ seller: seller.account, buyer: buyer.account, energyWh, price }];
-    }),
-  );
+  const pairInPass = (pass: number): readonly Pair[] =>
+    sellers.flatMap((seller) =>
+      buyers.flatMap((buyer): readonly Pair[] => {
+        const energyWh = least(seller.restWh, buyer.restWh);
+        if (energyWh === 0n || seller.price > buyer.price) return [];
+        if (findPass(seller.greenRole, buyer.greenRole) !== pass) return [];
+        seller.restWh -= energyWh;
+        buyer.restWh -= energyWh;
+        const price = ((seller.price + buyer.price) / (2n * tick)) * tick;
+        return [{ seller: seller.account, buyer: buyer.account, energyWh, price }];
+      }),
+    );
+  return [0, 1].flatMap(pairInPass);
 }
 
 /** Of homes in one process. */

@@ -2,6 +2,7 @@
 // what an account has in it. Whoever runs an agent asks for it; many agents may look at one answer.
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { type AuctionNews, fetchAuctions } from './auctionNews.js';
+import type { EnergySource } from '../../../core/src/sources.js';
 import type { Pair } from './meeting.js';
 
 export interface Trade extends Pair {
@@ -45,6 +46,8 @@ export interface QuoteNews {
   readonly energyWh?: bigint;
   /** How many partners it may name. */
   readonly range: number;
+  /** Of a seller, from rules version 6. */
+  readonly source?: EnergySource | undefined;
   /** An offer that earns the subsidy. */
   readonly isClean?: boolean | undefined;
   /** Fees per kWh: a pair pays those of the branches that both its quotes list. */
@@ -240,9 +243,10 @@ const readSubsidies = ({
 }: NonNullable<PeriodView['reputation']>): readonly bigint[] => [subsidy, nextSubsidy].map(BigInt);
 
 const quotesOf = (quotes: Board['sellers']): readonly QuoteNews[] =>
-  quotes.map(({ account, price, energyWh, range, clean, congested = [] }) => ({
+  quotes.map(({ account, price, energyWh, range, source, clean, congested = [] }) => ({
     ...{ account, price: BigInt(price), energyWh: BigInt(energyWh) },
     range: Number(range),
+    source,
     isClean: clean,
     congested: congested.map(({ line, fee }) => ({ line, fee: BigInt(fee) })),
   }));

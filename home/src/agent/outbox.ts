@@ -22,6 +22,7 @@ export type Kind =
   | 'flex'
   | 'auction'
   | 'limits'
+  | 'greenPreference'
   | 'right'
   | 'cancel'
   /** By the owner's hand. */

@@ -189,7 +189,8 @@ export class Outlook {
     const energyWh = BigInt(Math.abs(Math.round(guess.likely)));
     const side = guess.likely > 0 ? 'sell' : 'buy';
     if (energyWh === 0n) return none('nothing');
-    if (side === 'buy' && terms.onlyGreen) return none('green');
+    if (side === 'buy' && terms.onlyGreen && home.account()?.sourcing === undefined)
+      return none('green');
     const { sellFrom = feedIn, buyUpTo = retail } = terms;
     const isWithin = side === 'sell' ? price >= sellFrom : price + wheelingOf(market) <= buyUpTo;
     if (!isWithin) return none('terms');

@@ -10,6 +10,8 @@ export interface Terms {
   readonly buyUpTo: bigint | undefined;
   /** Buy of green sellers and of the grid alone. */
   readonly onlyGreen: boolean;
+  /** Buy of green sellers first; undefined: the owner has never said. */
+  readonly preferGreen?: boolean | undefined;
   /** Open nothing new; what is open is seen through. */
   readonly paused: boolean;
   /** Money that trading leaves free on the account, base units. */
@@ -24,7 +26,7 @@ export const DEFAULT_TERMS: Terms = {
   reserve: 0n,
 };
 
-const NAMES = Object.keys(DEFAULT_TERMS);
+const NAMES = [...Object.keys(DEFAULT_TERMS), 'preferGreen'];
 
 const refuse = (why: string): never => {
   throw new ProtocolError('FILE_FORMAT', `terms: ${why}`);
@@ -43,7 +45,7 @@ export function parseTerms(json: unknown, priceDecimals: number): Terms {
     if (typeof value === 'string') return parseDecimal(value, { decimals, field: name });
     return refuse(`${name}: expected an amount in quotes, such as "0.12"`);
   };
-  const flag = (name: 'onlyGreen' | 'paused'): boolean => {
+  const flag = (name: 'onlyGreen' | 'preferGreen' | 'paused'): boolean => {
     const value = given[name] ?? false;
     return typeof value === 'boolean' ? value : refuse(`${name}: expected true or false`);
   };
@@ -51,6 +53,7 @@ export function parseTerms(json: unknown, priceDecimals: number): Terms {
     sellFrom: amount('sellFrom', priceDecimals),
     buyUpTo: amount('buyUpTo', priceDecimals),
     onlyGreen: flag('onlyGreen'),
+    ...(given.preferGreen !== undefined && { preferGreen: flag('preferGreen') }),
     paused: flag('paused'),
     reserve: amount('reserve', priceDecimals + MONEY_MORE) ?? 0n,
   };

@@ -259,9 +259,17 @@ function bidOf(
   );
 }
 
-const shownTerms = ({ sellFrom, buyUpTo, onlyGreen, paused, reserve }: Terms): MyTerms => ({
+const shownTerms = ({
+  sellFrom,
+  buyUpTo,
+  onlyGreen,
+  preferGreen,
+  paused,
+  reserve,
+}: Terms): MyTerms => ({
   sellFrom: sellFrom === undefined ? null : String(sellFrom),
   buyUpTo: buyUpTo === undefined ? null : String(buyUpTo),
   ...{ onlyGreen, paused },
+  ...(preferGreen !== undefined && { preferGreen }),
   reserve: String(reserve),
 });

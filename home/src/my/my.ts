@@ -34,6 +34,7 @@ const terms = z.object({
   sellFrom: integer("minimum selling price; null: any price better than the grid's").nullable(),
   buyUpTo: integer("maximum buying price; null: any price better than the grid's").nullable(),
   onlyGreen: flag('true: the home buys only from green sellers and the grid'),
+  preferGreen: flag('true: the home buys from green sellers first; missing: never set').optional(),
   paused: flag('true: the home places no new orders, but still reads its meter'),
   reserve: integer('money that the home keeps on the account and does not use for trading'),
 });

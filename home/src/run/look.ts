@@ -13,7 +13,7 @@ import { LIMITS } from '../../../state/src/markets/metered/tables.js';
 import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
 import { termsIn } from '../../../state/src/versions/versions.js';
 import type { Watched } from '../agent/agent.js';
-import type { OwnAccount, StoredLimits } from '../agent/chain.js';
+import { extractSourcing, type OwnAccount, type StoredLimits } from '../agent/chain.js';
 import { periodOf, type ProvenPeriod } from '../belief/period.js';
 import { type Billed, billedIn, findParked } from './bill.js';
 import { Outbound, type ToldPlace } from './outbound.js';
@@ -97,6 +97,7 @@ export function ownAccount({
   const { available, arrears, connection, credit, status } = profile;
   return {
     ...{ available, limits },
+    sourcing: extractSourcing(profile),
     pMaxImportW: connection?.pMaxImportW ?? 0n,
     pMaxExportW: connection?.pMaxExportW ?? 0n,
     credit: credit?.C,

@@ -70,13 +70,14 @@ export function keeperOf(options: OwnerOptions): Keeper {
 
 /** As they stand in the file, with prices and money as people write them. */
 function written(changes: Partial<Terms>, priceDecimals: number): Partial<WrittenTerms> {
-  const { onlyGreen, paused, reserve } = changes;
+  const { onlyGreen, preferGreen, paused, reserve } = changes;
   const price = (value: bigint | undefined): string | null =>
     value === undefined ? null : printMinimal(value, priceDecimals);
   return {
     ...('sellFrom' in changes && { sellFrom: price(changes.sellFrom) }),
     ...('buyUpTo' in changes && { buyUpTo: price(changes.buyUpTo) }),
     ...(onlyGreen !== undefined && { onlyGreen }),
+    ...(preferGreen !== undefined && { preferGreen }),
     ...(paused !== undefined && { paused }),
     ...(reserve !== undefined && { reserve: printMinimal(reserve, priceDecimals + MONEY_MORE) }),
   };

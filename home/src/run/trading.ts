@@ -13,6 +13,7 @@ import { differencesOf, heldBefore } from '../../../state/src/changes/difference
 import { Agent } from '../agent/agent.js';
 import type { OwnAccount } from '../agent/chain.js';
 import { answerDuty, computeNextDrawMs } from '../agent/duty.js';
+import { mustAvoidOthers } from '../agent/green.js';
 import type { HomeOptions } from '../agent/home.js';
 import type { Keep } from '../agent/keep.js';
 import type { Parcel } from '../agent/outbox.js';
@@ -326,7 +327,7 @@ export class Trading {
   async #learnGreen(sellers: readonly string[]): Promise<void> {
     let isWanted = false;
     this.#bestOf(() => {
-      isWanted = this.#options.agent.terms().onlyGreen;
+      isWanted = mustAvoidOthers(this.#options.agent.terms(), this.#agent?.account);
     });
     if (isWanted) await this.#green.learn(sellers);
   }

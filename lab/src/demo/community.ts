@@ -87,8 +87,10 @@ export class Community {
   readonly #log: string;
   readonly #notes: Notes;
   readonly #pace: Pace | undefined;
-  readonly #standings: Standings | undefined;
   readonly #verifiers: Verifiers;
+  readonly #standings: Standings;
+  /** Whether standings are requested in every period. */
+  readonly #isWatched: boolean;
   readonly #newBlocks: NewBlocks;
   readonly #onNews: (news: PeriodNews) => void;
   /** When periods that do not hurry are looked at again, monotonic ms. */
@@ -116,9 +118,9 @@ export class Community {
     const isLate = pace && (() => pace.isLate);
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0 } = options;
-    const isWatched = options.forecast !== undefined || unreliable > 0;
+    this.#isWatched = options.forecast !== undefined || unreliable > 0;
     const accounts = this.wallets.map(({ account }) => account);
-    this.#standings = isWatched ? new Standings(accounts) : undefined;
+    this.#standings = new Standings(accounts);
     this.keepers = new Keepers({
       ...{ genesis, market: this.market, clock: this.clock, profiles },
       homes: () => this.homes.all,
@@ -127,7 +129,7 @@ export class Community {
     this.homes = new Homes({
       ...{ genesis, market: this.market, profiles, wallets: this.wallets, isLate },
       ...{ forecast: options.forecast, termsOf: options.termsOf },
-      standingOf: (account) => this.#standings?.of(account),
+      standingOf: (account) => this.#standings.of(account),
       keepOf: (home) => this.#notes.of(home),
       taste: { seed: options.seed, error: options.forecastError, unreliable },
       send: (parcel) => this.outbox.add(parcel),
@@ -216,7 +218,8 @@ export class Community {
   /** Once a period. */
   async #askStandings(): Promise<void> {
     const coming = this.homes.comingPeriod(this.clock.now());
-    if (this.#standings === undefined || this.#stoodIn === coming) return;
+    const isDue = this.#isWatched && this.#stoodIn !== coming;
+    if (!isDue && !this.homes.awaitsPreference) return;
     if (await this.#standings.ask(this.pool.reader())) this.#stoodIn = coming;
   }
 

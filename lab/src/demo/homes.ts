@@ -3,11 +3,14 @@
 import { largest, sumOf } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { supports } from '../../../core/src/rules.js';
+import { deriveSource } from '../../../core/src/sources.js';
 import { Agent } from '../../../home/src/agent/agent.js';
 import type { OwnAccount } from '../../../home/src/agent/chain.js';
 import { chance } from '../../../home/src/agent/draw.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
 import type { Forecast } from '../../../home/src/agent/forecast.js';
+import { findPendingPreference } from '../../../home/src/agent/green.js';
 import type { HomeOptions } from '../../../home/src/agent/home.js';
 import type { Keep } from '../../../home/src/agent/keep.js';
 import { MemoryMeeting } from '../../../home/src/agent/meeting.js';
@@ -54,7 +57,7 @@ export interface HomesOptions {
 }
 
 /** What an account has made of its conduct. */
-export type Standing = Pick<OwnAccount, 'credit' | 'barred'>;
+export type Standing = Pick<OwnAccount, 'credit' | 'barred' | 'sourcing'>;
 
 export interface Home {
   readonly profile: HomeProfile;
@@ -110,6 +113,11 @@ export class Homes {
       };
     });
     return { ...profiles, homes };
+  }
+
+  /** Whether a home waits for the chain to show its green preference. */
+  get awaitsPreference(): boolean {
+    return this.#homes.some(({ terms, agent }) => findPendingPreference(terms, agent.account));
   }
 
   /** Delivery periods of the run. */
@@ -221,7 +229,15 @@ export class Homes {
     const { chainId, chainStartMs, priceDecimals, markets } = genesis;
     const given = present(genesis.accounts[index], 'an account of each home');
     // What it had at the start covers any bid of its connection.
-    const account: OwnAccount = { ...given, available: given.balance, credit: FULL_CREDIT };
+    const sourcing = supports(genesis.format, 'source')
+      ? { source: deriveSource(given.green), preference: undefined }
+      : undefined;
+    const account: OwnAccount = {
+      ...given,
+      available: given.balance,
+      credit: FULL_CREDIT,
+      sourcing,
+    };
     const forecast = this.#options.forecast ?? foresight(profile, taste, profiles);
     const flexible = devices === undefined ? profile.flexibleWh : undefined;
     const indexAt = (startMs: number): number => (startMs - profiles.startMs) / this.#periodMs;

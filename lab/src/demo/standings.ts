@@ -1,6 +1,7 @@
 // What the chain shows of the conduct of homes, all in one request: missing energy costs them
 // credit, and the less of it they have, the more careful they bid.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { extractSourcing } from '../../../home/src/agent/chain.js';
 import type { RpcClient } from '../network/client.js';
 import type { Standing } from './homes.js';
 
@@ -29,7 +30,11 @@ export class Standings {
       if (!answer.ok || account === undefined) continue;
       const { credit, status } = answer.result;
       const barred = status === 'suspended' ? 'suspended' : undefined;
-      this.#known.set(account, { credit: credit === null ? undefined : Number(credit.C), barred });
+      this.#known.set(account, {
+        credit: credit === null ? undefined : Number(credit.C),
+        barred,
+        sourcing: extractSourcing(answer.result),
+      });
     }
     return true;
   }

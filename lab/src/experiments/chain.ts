@@ -53,6 +53,10 @@ export class LoneChain {
     return this.#pending.size > 0;
   }
 
+  get chain(): StateAt['chain'] {
+    return this.#at.chain;
+  }
+
   world(): World {
     return new World(this.#at.base);
   }

@@ -12,6 +12,8 @@ import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { type Billed, billedIn } from '../../../home/src/run/bill.js';
 import { GridProgram } from '../../../operator/src/grid/program.js';
 import { LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
+import { extractSourcing } from '../../../home/src/agent/chain.js';
+import { readSourcing } from '../../../rpc/src/methods/leaves/account.js';
 import { ACCOUNTS, CLOSED } from '../../../state/src/schema.js';
 import { readerOf } from '../../../state/src/world.js';
 import { Homes, type HomesOptions, type Standing } from '../demo/homes.js';
@@ -110,9 +112,13 @@ export async function trade(trial: Trial): Promise<Traded> {
 }
 
 function standingIn(chain: LoneChain, { id }: Wallet): Standing | undefined {
-  const account = chain.world().get(ACCOUNTS, id);
+  const world = chain.world();
+  const account = world.get(ACCOUNTS, id);
+  const sourcing = extractSourcing(
+    readSourcing({ read: readerOf(world), chain: chain.chain }, id, account),
+  );
   const barred = account?.status === 'suspended' ? 'suspended' : undefined;
-  return account && { credit: account.credit, barred };
+  return account && { credit: account.credit, barred, sourcing };
 }
 
 function billsOf(chain: LoneChain, { genesis, homes }: Founded, period: bigint): Billed[] {

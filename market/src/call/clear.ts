@@ -5,9 +5,10 @@
 import { MAX_AMOUNT, type Price, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import type { Side } from '../../../core/src/tx.js';
+import type { WithGreenRole } from '../green.js';
 import { priceTimeQueue } from './queue.js';
 
-export interface CallOrder {
+export interface CallOrder extends WithGreenRole {
   readonly side: Side;
   readonly energyWh: WattHour;
   /** A multiple of the tick. */
@@ -67,7 +68,7 @@ interface Columns {
   readonly remaining: BigUint64Array;
   /** 1 where the user is of the green class. */
   readonly green: Uint8Array;
-  /** 1 where something remains. */
+  /** 1 where something remains for the second round; never for a buyer who requires green. */
   readonly left: Uint8Array;
 }
 
@@ -90,13 +91,13 @@ function columnsOf(orders: readonly CallOrder[]): Columns {
     left: new Uint8Array(orders.length),
   };
   for (let i = 0; i < orders.length; i++) {
-    const { energyWh, price, green } = orders[i] as CallOrder;
+    const { energyWh, price, green, greenRole } = orders[i] as CallOrder;
     assert(energyWh > 0n && energyWh <= MAX_AMOUNT, 'an order has energy');
     assert(price >= 0n && price <= MAX_AMOUNT, 'a price is in range');
     columns.price[i] = price;
     columns.remaining[i] = energyWh;
     columns.green[i] = green ? 1 : 0;
-    columns.left[i] = 1;
+    columns.left[i] = greenRole === 'requires' ? 0 : 1;
   }
   return columns;
 }

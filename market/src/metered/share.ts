@@ -19,6 +19,7 @@ import {
 } from '../../../core/src/gridOnly.js';
 import type { Traded } from '../../../core/src/traded.js';
 import type { MemberShare } from '../baseline/sharing.js';
+import { type GreenRole, pairShares, restrictShares } from '../green.js';
 import { largestRemainder } from '../shares.js';
 
 /** What a home has said once; an absent limit keeps it off that side. */
@@ -33,6 +34,8 @@ export interface MeteredHome extends PeriodEnergy {
   /** undefined: it shares nothing in this period. */
   readonly terms: Terms | undefined;
   readonly green: boolean;
+  /** By its green preference, which holds in every market. */
+  readonly buyerRole?: GreenRole | undefined;
   /** What it can pay neighbours with. */
   readonly available: Money;
 }
@@ -95,44 +98,20 @@ export function share(homes: readonly MeteredHome[], rules: ShareRules): Shared 
   // A home on its own shares nothing: that would be netting by another name (market-metered 8).
   const hasNeighbours = offers.filter((wh, i) => wh > 0n || needs[i] !== 0n).length > 1;
   const sharedWh = hasNeighbours ? least(sumOf(offers), sumOf(needs)) : 0n;
-  const sold = largestRemainder(sharedWh, offers);
-  const bought = largestRemainder(sharedWh, needs);
+  const sellers = homes.map(({ green }): GreenRole | undefined => (green ? 'sells' : undefined));
+  const buyers = homes.map(findBuyerRole);
+  const { sold, bought } = restrictShares(
+    { mostWh: offers, sharesWh: largestRemainder(sharedWh, offers), roles: sellers },
+    { mostWh: needs, sharesWh: largestRemainder(sharedWh, needs), roles: buyers },
+  );
   return {
     traded: sold.map((soldWh, i) => ({ soldWh, boughtWh: present(bought[i], 'a need per home') })),
-    pairs: pair(homes, sold, bought),
+    pairs: pairShares({ sold, bought }, { sellers, buyers }),
   };
 }
 
-/** Green sellers and those who prefer them first, then by id: origin moves, no quantity does. */
-function pair(
-  homes: readonly MeteredHome[],
-  sold: readonly bigint[],
-  bought: readonly bigint[],
-): readonly Pair[] {
-  const buyers = queueOf(bought, (i) => homes[i]?.terms?.preferGreen === true);
-  const pairs: Pair[] = [];
-  let next = 0;
-  for (const { home: seller, wh } of queueOf(sold, (i) => homes[i]?.green === true)) {
-    let rest = wh;
-    while (rest > 0n) {
-      const buyer = present(buyers[next], 'as much is bought as is sold');
-      const energyWh = least(rest, buyer.wh);
-      pairs.push({ seller, buyer: buyer.home, energyWh: energyWh as WattHour });
-      rest -= energyWh;
-      buyer.wh -= energyWh;
-      if (buyer.wh === 0n) next++;
-    }
-  }
-  return pairs;
-}
-
-function queueOf(
-  energies: readonly bigint[],
-  isFirst: (home: number) => boolean,
-): readonly { readonly home: number; wh: bigint }[] {
-  const all = energies.flatMap((wh, home) => (wh === 0n ? [] : [{ home, wh }]));
-  return [...all.filter(({ home }) => isFirst(home)), ...all.filter(({ home }) => !isFirst(home))];
-}
+const findBuyerRole = ({ buyerRole, terms }: MeteredHome): GreenRole | undefined =>
+  buyerRole ?? (terms?.preferGreen === true ? 'prefers' : undefined);
 
 /** As sharing by coefficients tells it, to set the bills of both side by side. */
 export const sharesOf = (traded: readonly Traded[]): readonly MemberShare[] =>

@@ -4,6 +4,7 @@
 // Requests come in ascending order of their ids and are named by their index; nodes likewise.
 import type { Price, WattHour } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
+import { listPasses } from '../green.js';
 import { booksOf, energiesOf, energyColumn, type OpenOrder } from '../openBook.js';
 import {
   type AuctionOptions,
@@ -150,10 +151,11 @@ interface Place {
 
 function auctionAt(work: Work, members: readonly number[], place: Place): void {
   const matched = new Map<number, bigint>();
-  for (const of of typesOf(work, members)) {
-    const input = { members: of, remaining: work.remaining };
-    take(work, runAuction(input, work.quotes, work.options), { ...place, matched });
-  }
+  for (const book of typesOf(work, members))
+    for (const pass of listPasses(book, work.requests, work.remaining)) {
+      const input = { members: pass, remaining: work.remaining };
+      take(work, runAuction(input, work.quotes, work.options), { ...place, matched });
+    }
   if (work.options.log === false || matched.size === 0) return;
   for (const request of members) {
     const energyWh = matched.get(request);

@@ -5,9 +5,10 @@ import type { Price, WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import type { Side } from '../../../core/src/tx.js';
 import { priceTimeQueue } from '../call/queue.js';
+import type { WithGreenRole } from '../green.js';
 import type { Grade } from './reputation.js';
 
-export interface StandingQuote {
+export interface StandingQuote extends WithGreenRole {
   readonly side: Side;
   /** What is left of it; 0: no quote in this bidding round. */
   readonly energyWh: WattHour;

@@ -2,6 +2,7 @@
 // its allowed sellers in its own order of choice, else by rising ask; nobody with more partners
 // than lambda. Ends after fewer matches than there are quotes: each uses one of its two up.
 import type { WattHour } from '../../../core/src/amount.js';
+import { wantsGreen } from '../green.js';
 import { type Board, isFeasible, type StandingQuote } from './board.js';
 import { type Choices, offeredWh } from './choose.js';
 import type { PriceSum } from './quote.js';
@@ -34,7 +35,15 @@ export function matchRound(
   const rest = quotes.map(({ energyWh }, i): bigint => offeredWh(energyWh, choices[i]));
   const left = [...board.range];
   const isOpen = (i: number): boolean => (rest[i] as bigint) > 0n && (left[i] as number) > 0;
-  const candidates = candidatesOf(board, choices, isOpen);
+  const all = candidatesOf(board, choices, { isOpen, isWanted: () => true });
+  const isWanted = (sell: number): boolean => quotes[sell]?.greenRole === 'sells';
+  const green = candidatesOf(board, choices, { isOpen, isWanted });
+  // A buyer who wants green energy tries green sellers first (energy-sources 3).
+  function* candidates(buy: number): Iterable<number> {
+    const role = quotes[buy]?.greenRole;
+    if (wantsGreen(role)) yield* green(buy);
+    if (role !== 'requires') yield* all(buy);
+  }
   const matches: Match[] = [];
   for (const buy of board.buyers) {
     if (!isOpen(buy)) continue;
@@ -72,16 +81,16 @@ type Candidates = (buy: number) => Iterable<number>;
 function candidatesOf(
   board: Board,
   choices: Choices,
-  isOpen: (index: number) => boolean,
+  { isOpen, isWanted }: Readonly<Record<'isOpen' | 'isWanted', (index: number) => boolean>>,
 ): Candidates {
   const wooers = new Map<number, number[]>();
   for (const { sellers } of board.books)
-    for (const sell of sellers)
+    for (const sell of sellers.filter(isWanted))
       for (const buy of namedBy(choices, sell))
         if (isFeasible(board, buy, sell)) listIn(wooers, buy).push(sell);
   const silent = board.books.map(({ sellers }) =>
     createWalk(
-      sellers.filter((sell) => namedBy(choices, sell).length === 0),
+      sellers.filter((sell) => isWanted(sell) && namedBy(choices, sell).length === 0),
       isOpen,
     ),
   );
@@ -89,7 +98,7 @@ function candidatesOf(
     const own = namedBy(choices, buy);
     const wooing = wooers.get(buy) ?? [];
     const allows = (sell: number): boolean =>
-      namedBy(choices, sell).length === 0 || wooing.includes(sell);
+      isWanted(sell) && (namedBy(choices, sell).length === 0 || wooing.includes(sell));
     if (own.length > 0) return own.filter((sell) => isFeasible(board, buy, sell) && allows(sell));
     return merged(board, buy, { wooing, walk: silent[board.bookOf[buy] as number] as Walk });
   };

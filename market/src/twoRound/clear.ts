@@ -3,8 +3,9 @@
 // chain, by rule 7 from the reservation prices in files. Decides who trades how much at which
 // price; knows no accounts, money or time. Orders come in the order of their time and are named by
 // their index.
-import { type Price, type WattHour } from '../../../core/src/amount.js';
+import { largest, least, type Price, type WattHour } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
+import { listPasses } from '../green.js';
 import {
   type Book,
   booksOf,
@@ -64,20 +65,22 @@ export function clearRound1(orders: readonly OpenOrder[], options: Round1Options
   const at = (i: number): OpenOrder => orders[i] as OpenOrder;
   const references = booksOf(orders).map((book): References => {
     const from = trades.length;
-    pairHeads(queuesOf(book.members, at), {
-      remaining,
-      meets: (sell, buy) => at(sell).price <= at(buy).price,
-      take: (sell, buy, energyWh) => {
-        const price = floorMean(at(sell).price, at(buy).price, tick);
-        trades.push({ sell, buy, energyWh, price, biddingRound: 1 });
-      },
-    });
+    for (const pass of listPasses(book.members, orders, remaining))
+      pairHeads(queuesOf(pass, at), {
+        remaining,
+        meets: (sell, buy) => at(sell).price <= at(buy).price,
+        take: (sell, buy, energyWh) => {
+          const price = floorMean(at(sell).price, at(buy).price, tick);
+          trades.push({ sell, buy, energyWh, price, biddingRound: 1 });
+        },
+      });
     const counts = (i: number): boolean => options.mode === 'single' || remaining[i] === 0n;
     const of = trades.slice(from);
     const asks = of.filter(({ sell }) => counts(sell)).map(({ sell }) => at(sell).price);
     const bids = of.filter(({ buy }) => counts(buy)).map(({ buy }) => at(buy).price);
-    // Matching goes from the best to the worst of each side.
-    return { type: book.type, askMax: asks.at(-1), bidMin: bids.at(-1) };
+    const askMax = asks.length === 0 ? undefined : asks.reduce((a, b) => largest(a, b));
+    const bidMin = bids.length === 0 ? undefined : bids.reduce((a, b) => least(a, b));
+    return { type: book.type, askMax, bidMin };
   });
   return { trades, remainingWh: energiesOf(remaining), references };
 }
@@ -154,7 +157,7 @@ function adjustBook(work: Work, { members }: Book): void {
     const quotes = steps[step - 1] ?? [];
     for (const order of open) quotes.push({ order, quote: standing[order] as bigint });
     steps[step - 1] = quotes;
-    matchStep(work, open);
+    for (const pass of listPasses(open, orders, remaining)) matchStep(work, pass);
     open = open.filter(hasRest);
   }
 }

@@ -4,8 +4,8 @@
 // Orders come in the order of their transactions and are named by their index.
 import type { Price, WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
+import { listPasses } from '../green.js';
 import {
-  type Book,
   booksOf,
   energiesOf,
   energyColumn,
@@ -50,7 +50,8 @@ export function clearUniform(
   const trades: OpenTrade[] = [];
   const remaining = energyColumn(orders);
   const work: Work = { ...options, orders, price: priceColumn(orders), remaining, trades };
-  for (const book of booksOf(orders)) clearBook(work, book);
+  for (const { members } of booksOf(orders))
+    for (const pass of listPasses(members, orders, remaining)) clearBook(work, pass);
   return { trades, remainingWh: energiesOf(remaining) };
 }
 
@@ -62,7 +63,7 @@ interface Margin {
   readonly bid: Price;
 }
 
-function clearBook(work: Work, { members }: Book): void {
+function clearBook(work: Work, members: readonly number[]): void {
   const { orders, remaining, trades, tick } = work;
   const queues = queuesOf(members, (i) => orders[i] as OpenOrder);
   const margin = marginOf(work, queues);

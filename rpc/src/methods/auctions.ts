@@ -15,11 +15,13 @@ import {
 } from '../../../state/src/markets/neighbourhood/contracts.js';
 import { linesOf } from '../../../state/src/markets/neighbourhood/lines.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
+import { findGreenRole } from '../../../state/src/sources/lookUp.js';
 import {
   accountText,
   count,
   cursor,
   feederLine,
+  greenRole,
   hash,
   integer,
   list,
@@ -52,6 +54,7 @@ const opening = z.object({
   side,
   energyWh: integer('maximum energy'),
   price: integer("limit price per kWh: a seller's minimum or a buyer's maximum"),
+  greenRole: greenRole.optional(),
 });
 
 const line = feederLine.extend({
@@ -141,9 +144,9 @@ function bidsOf(view: NodeView, market: MarketConfig, period: PeriodIndex): read
     .flatMap(({ kind, sender: account, body }) => {
       if (kind !== 'revealBid') return [];
       const { side: of, energyWh, price } = body;
-      return [
-        { account, node: world.get(ACCOUNTS, account)?.node ?? '', side: of, energyWh, price },
-      ];
+      const node = world.get(ACCOUNTS, account)?.node ?? '';
+      const role = findGreenRole({ world, market, period }, account, of);
+      return [{ account, node, side: of, energyWh, price, ...(role && { greenRole: role }) }];
     })
     .sort((a, b) => compareBytes(a.account, b.account));
   if (period > (newest?.period ?? -1n)) newestOf(view).set(market.id, { period, bids });

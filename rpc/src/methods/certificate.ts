@@ -5,6 +5,9 @@ import { keyText } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
+import { supports } from '../../../core/src/rules.js';
+import { type Chain, marketOf } from '../../../state/src/chain.js';
+import { findSource } from '../../../state/src/sources/lookUp.js';
 import { certifiedOf } from '../../../state/src/certificates/certify.js';
 import { queueOf } from '../../../state/src/certificates/queue.js';
 import {
@@ -22,6 +25,7 @@ import {
   account,
   accountText,
   cursor,
+  energySource,
   flag,
   integer,
   list,
@@ -42,6 +46,7 @@ const origin = z.object({
   number: text('the number printed on the meter'),
   market: marketId,
   period: integer('delivery period'),
+  source: energySource.describe('what the meter counted').optional(),
   from: integer('first serial number within the meter; each stands for one kWh'),
   to: integer('last serial number'),
 });
@@ -122,7 +127,7 @@ function certificatesView(view: NodeView, query: Question) {
   const certificates: Certificate[] = [];
   let [ranges, next]: [number, { cursor?: string }] = [0, {}];
   for (const serial of serialsOf(world, query)) {
-    const one = certificateView(world, serial) ?? notHere('the certificate');
+    const one = certificateView(view, serial) ?? notHere('the certificate');
     ranges += one.origin.length;
     const isFull = certificates.length >= RPC_PAGE || ranges > MAX_RANGES;
     if (isFull && certificates.length > 0) {
@@ -164,9 +169,12 @@ function* serialsOf(
   for (let next = after + 1n; next <= made; next++) yield next;
 }
 
-function certificateView(world: World, serial: bigint): Certificate | undefined {
+function certificateView(view: NodeView, serial: bigint): Certificate | undefined {
+  const world = view.world();
   const found = world.get(CERTIFICATES, serial);
-  const ranges = (world.get(ORIGINS, serial)?.ranges ?? []).map((one) => originView(world, one));
+  const ranges = (world.get(ORIGINS, serial)?.ranges ?? []).map((one) =>
+    originView(world, view.chain, one),
+  );
   return (
     found && {
       serial,
@@ -179,9 +187,20 @@ function certificateView(world: World, serial: bigint): Certificate | undefined 
   );
 }
 
-function originView(world: World, { meter, market, period, from, to }: Range) {
-  const number = world.get(METERS, meter)?.number ?? '';
-  return { meter: printAccount(meter), number, market, period, from, to };
+function originView(world: World, chain: Chain, { meter, market, period, from, to }: Range) {
+  const { number = '', participant } = world.get(METERS, meter) ?? {};
+  const config = supports(chain.version, 'source') ? marketOf(chain, market) : undefined;
+  const source =
+    participant && config && findSource({ world, market: config, period }, participant);
+  return {
+    meter: printAccount(meter),
+    number,
+    market,
+    period,
+    from,
+    to,
+    ...(source && { source }),
+  };
 }
 
 function labelsView(world: World, of: AccountId): z.output<typeof labels> {

@@ -2,6 +2,8 @@
 // What a schema takes in is JSON, as rpc.discover shows it; what it gives out is what code has.
 import { z } from 'zod';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
+import { ENERGY_SOURCES } from '../../../core/src/sources.js';
+import { GREEN_ROLES } from '../../../market/src/green.js';
 import { type AccountId, accountIn, printAccount } from '../../../core/src/ids.js';
 
 const MAX_U64 = (1n << 64n) - 1n;
@@ -124,3 +126,8 @@ export const next = {
 
 /** An answer that is one. */
 export const paged = <T extends z.ZodRawShape>(fields: T) => stated({ ...fields, ...next });
+
+export const energySource = z.enum(ENERGY_SOURCES).describe("the seller's energy source");
+export const greenRole = z
+  .enum(GREEN_ROLES)
+  .describe('sells: a seller of green energy; prefers, requires: a buyer who wants it');

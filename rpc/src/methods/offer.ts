@@ -3,13 +3,19 @@
 import { z } from 'zod';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
-import { ACCOUNT_ID_BYTES, printAccount } from '../../../core/src/ids.js';
+import { ACCOUNT_ID_BYTES, type AccountId, printAccount } from '../../../core/src/ids.js';
 import { contractIdOf } from '../../../core/src/listing.js';
+import { supports } from '../../../core/src/rules.js';
+import type { Side } from '../../../core/src/tx.js';
+import { marketOf } from '../../../state/src/chain.js';
+import { findGreenRole, findSource } from '../../../state/src/sources/lookUp.js';
 import { offerGroup, OFFERS, RIGHTS } from '../../../state/src/markets/bilateral/tables.js';
 import {
   account,
   accountText,
   bytes,
+  energySource,
+  greenRole,
   hash,
   integer,
   list,
@@ -20,6 +26,7 @@ import {
 import { method } from './method.js';
 import { pageAfter } from './page.js';
 import { atTip } from './read.js';
+import type { NodeView } from './view.js';
 
 const filter = {
   market: marketId.optional(),
@@ -40,6 +47,8 @@ const offer = z.object({
   firstPeriod: integer('first delivery period'),
   lastPeriod: integer('last delivery period'),
   until: integer('end of the offer, chain ms'),
+  source: energySource.optional(),
+  greenRole: greenRole.optional(),
 });
 
 const right = z.object({
@@ -52,6 +61,22 @@ const right = z.object({
   price: integer('asking price'),
   until: integer('end of the offer, chain ms'),
 });
+
+/** An open request shows whether its buyer wants green energy: sellers have to know. */
+function describeSourcing(
+  view: NodeView,
+  by: AccountId,
+  of: { readonly market: string; readonly side: Side; readonly period: bigint },
+): Pick<z.output<typeof offer>, 'source' | 'greenRole'> {
+  const market = marketOf(view.chain, of.market);
+  if (market === undefined || !supports(view.chain.version, 'source')) return {};
+  const at = { world: view.world(), market, period: of.period };
+  const role = findGreenRole(at, by, of.side);
+  return {
+    ...(of.side === 'sell' && { source: findSource(at, by) }),
+    ...(role && { greenRole: role }),
+  };
+}
 
 export const offerMethods = {
   offer_list: method({
@@ -79,6 +104,7 @@ export const offerMethods = {
       const offers = page.map(({ key, value: { price, ...rest } }) => ({
         ...{ id: key.id, account: printAccount(key.account) },
         ...{ ...rest, price: price ?? null },
+        ...describeSourcing(view, key.account, { ...rest, period: period ?? rest.lastPeriod }),
       }));
       return { offers, ...next, at: atTip(view) };
     },

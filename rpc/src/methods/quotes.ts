@@ -9,7 +9,8 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { Side, Tx } from '../../../core/src/tx.js';
 import { hasCleared } from '../../../state/src/boundary/phase.js';
 import { tradingPeriod } from '../../../state/src/boundary/timing.js';
-import { ACCOUNTS, CLOSED, type PeriodKey, PERIODS } from '../../../state/src/schema.js';
+import { CLOSED, type PeriodKey, PERIODS } from '../../../state/src/schema.js';
+import { findGreenRole, type InPeriod, isInGreenClass } from '../../../state/src/sources/lookUp.js';
 import { account, flag, integer, list, marketId, side, stated } from './forms.js';
 import { method } from './method.js';
 import { txsOfPhase } from './phaseTxs.js';
@@ -21,6 +22,7 @@ const quote = z.object({
   price: integer("limit price per kWh: a seller's minimum or a buyer's maximum"),
   energyWh: integer('energy of all orders at this price'),
   green: flag('whether the orders came from green users'),
+  onlyGreen: flag('true: the buyers require green energy').optional(),
   own: flag("whether this is the account's order"),
 });
 type Quote = z.output<typeof quote>;
@@ -87,7 +89,10 @@ function quotesView(view: NodeView, query: z.output<typeof question>) {
   if (stood === undefined) return { ...answer, quotes: null };
   if (kept.size >= MAX_KEPT) kept.clear();
   kept.set(name, stood);
-  return { ...answer, quotes: merged(view, stood, query.account) };
+  return {
+    ...answer,
+    quotes: merged({ world: view.world(), market, period }, stood, query.account),
+  };
 }
 
 function isCleared(view: NodeView, market: MarketConfig, key: PeriodKey): boolean {
@@ -143,18 +148,25 @@ function take(orders: Map<string, Stood>, { kind, id, sender, body }: Tx): void 
 
 /** One line a price: who is behind it is nobody's business. */
 function merged(
-  view: NodeView,
+  at: InPeriod,
   stood: readonly Stood[],
   owner: AccountId | undefined,
 ): readonly Quote[] {
-  const world = view.world();
   const quotes = new Map<string, Quote>();
   for (const { account: of, side: on, energyWh, price } of stood) {
-    const green = world.get(ACCOUNTS, of)?.green ?? false;
+    const green = isInGreenClass(at, of, on);
+    const onlyGreen = findGreenRole(at, of, on) === 'requires';
     const own = owner !== undefined && equalBytes(of, owner);
-    const name = `${on}/${price}/${green}/${own}`;
+    const name = `${on}/${price}/${green}/${onlyGreen}/${own}`;
     const sum = (quotes.get(name)?.energyWh ?? 0n) + energyWh;
-    quotes.set(name, { side: on, price, energyWh: sum, green, own });
+    quotes.set(name, {
+      side: on,
+      price,
+      energyWh: sum,
+      green,
+      own,
+      ...(onlyGreen && { onlyGreen }),
+    });
   }
   const rising = [...quotes.values()].sort((a, b) => (a.price < b.price ? -1 : 1));
   const of = (on: Side): Quote[] => rising.filter((one) => one.side === on);

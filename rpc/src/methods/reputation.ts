@@ -18,8 +18,20 @@ import {
   type PeriodKey,
   PERIODS,
 } from '../../../state/src/schema.js';
+import { supports } from '../../../core/src/rules.js';
+import { findSource } from '../../../state/src/sources/lookUp.js';
 import type { World } from '../../../state/src/world.js';
-import { accountText, count, flag, hash, integer, list, next, text } from './forms.js';
+import {
+  accountText,
+  count,
+  energySource,
+  flag,
+  hash,
+  integer,
+  list,
+  next,
+  text,
+} from './forms.js';
 import { createQuotePricer, lineFee, quotePrices, showSubsidies, subsidies } from './gridPrices.js';
 import { signedContract } from './leaves/schemas.js';
 import { pageFrom } from './page.js';
@@ -34,6 +46,7 @@ const quote = z.object({
     "percentile from the top of the ranking; 0 before the account's first bidding round",
   ),
   range: count('number of partners allowed in this bidding round'),
+  source: energySource.optional(),
   ...quotePrices,
 });
 
@@ -132,6 +145,8 @@ const concerns = (
 function boardView(at: PeriodAt) {
   const entries = quotesOf(at.world, at.key).filter((entry) => stands(entry.quote));
   const showPrices = createQuotePricer(at);
+  const hasSources = supports(at.leaves.chain.version, 'source');
+  const inPeriod = { world: at.world, market: at.market, period: at.key.period };
   const side = (name: 'sell' | 'buy') =>
     entries
       .filter((entry) => entry.quote.side === name)
@@ -140,7 +155,9 @@ function boardView(at: PeriodAt) {
       .map((entry) => {
         const { restWh: energyWh, price, grade, range } = entry.quote;
         const account = printAccount(entry.key.account);
-        return { account, energyWh, price, grade, range, ...showPrices(entry) };
+        const source = name === 'sell' &&
+          hasSources && { source: findSource(inPeriod, entry.key.account) };
+        return { account, energyWh, price, grade, range, ...source, ...showPrices(entry) };
       });
   return { buyers: side('buy'), sellers: side('sell') };
 }

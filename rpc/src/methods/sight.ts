@@ -75,6 +75,8 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   limits: 'meter',
   unbindMeter: 'meter',
   nickname: 'public',
+  source: 'public',
+  greenPreference: 'home',
   approve: 'public',
   withdrawProposal: 'public',
   upgrade: 'public',
@@ -119,6 +121,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[30, 31],
   // Keys that are announced.
   33,
+  // Energy sources.
+  155,
   // The chain, its rules and its markets; keys, credit.
   ...[3, 4, 5, 6, 7, 8, 15, 20, 22, 23, 26, 85, 97, 98, 99, 100, 101, 102],
   // What markets publish: trades, open books, references, boards, prices, standings, feeder.
@@ -145,6 +149,8 @@ const HOME_LEAVES: ReadonlySet<number> = new Set([
   ...[1, 2, 16, 18, 21, 27, 40, 41, 42, 49, 52, 53, 60, 61, 62, 63, 77, 81, 114],
   // Whether a household verifies. Its duties (141) tell of other meters, and are its own alone.
   140,
+  // Green preferences.
+  156,
 ]);
 
 /** Deliveries, disputes, what a contract is beside a trade: they have its key, and name nobody. */

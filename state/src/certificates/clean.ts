@@ -9,7 +9,7 @@ import { wholeKwh } from '../../../market/src/settle/labels.js';
 import type { Chain } from '../chain.js';
 import { findGrantingMarket, grant, grantAmount, grantPair } from '../points/grants.js';
 import { PACKED } from '../points/tables.js';
-import { ACCOUNTS } from '../schema.js';
+import { makesGreen } from '../sources/lookUp.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import type { World } from '../world.js';
 import type { CertifyAt } from './certify.js';
@@ -37,12 +37,11 @@ function packs(chain: Chain, market: MarketConfig, period: PeriodIndex): boolean
 export const hasCleanStep = (chain: Chain, market: MarketConfig, period: PeriodIndex): boolean =>
   countsPairs(market) || packs(chain, market, period);
 
-const isGreen = (world: World, account: AccountId): boolean =>
-  world.get(ACCOUNTS, account)?.green === true;
-
 /** Labels of what a home fed in, or of the difference that a correction makes. */
 export function produce(at: CleanAt, metered: Omit<Metered, 'market'>): void {
-  if (!at.market.params.certificates || !isGreen(at.world, metered.account)) return;
+  const { world, market } = at;
+  const { account, period } = metered;
+  if (!market.params.certificates || !makesGreen({ world, market, period }, account)) return;
   makeLabels(at, { ...metered, market: at.market.id });
 }
 
@@ -57,7 +56,7 @@ export interface Delivered {
 /** Clean energy delivered by one contract. */
 export function deliverClean(at: CleanAt, { seller, buyer, period, wh }: Delivered): void {
   const { world, market } = at;
-  if (wh === 0n || !countsPairs(market) || !isGreen(world, seller)) return;
+  if (wh === 0n || !countsPairs(market) || !makesGreen({ world, market, period }, seller)) return;
   const key = { market: market.id, seller, buyer };
   const before = world.get(CLEAN_PAIRS, key)?.openWh ?? 0n;
   const { kwh: count, openWh } = wholeKwh(before as WattHour, wh as WattHour);

@@ -159,13 +159,13 @@ function readParam(source: Source, name: ParamName, parts: Map<string, Fields>):
   }
 }
 
-/** Ids of markets; whether they exist, checkBeside says. */
+/** Ids of markets or energy sources; checkBeside and checkMarket say whether they exist. */
 function readNames(f: Fields, key: string): readonly string[] {
   const names = f.list(key, MAX_MARKETS).map(({ value }) => value);
   const isName = (value: unknown): value is string =>
     typeof value === 'string' && /^[a-z][a-z0-9-]{0,31}$/.test(value);
   if (!names.every(isName) || new Set(names).size !== names.length)
-    return f.refuse(key, 'expected a list of market ids without duplicates');
+    return f.refuse(key, 'expected a list of lower-case ids without duplicates');
   return names;
 }
 

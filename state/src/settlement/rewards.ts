@@ -16,9 +16,10 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { accuracy, rewardOf } from '../../../market/src/call/reward.js';
 import { type ContractPrice, halfCost } from '../../../market/src/settle/rules.js';
 import { cumulativeFloor } from '../../../market/src/shares.js';
+import { isInGreenClass, selectPeriod } from '../sources/lookUp.js';
 import { payArrears } from '../ledger/arrears.js';
 import { available } from '../ledger/ledger.js';
-import { ACCOUNTS, type Position, SETTLEMENTS, type Settling } from '../schema.js';
+import { type Position, SETTLEMENTS, type Settling } from '../schema.js';
 import { charge, type Energy, orderKey } from './homes.js';
 import type { MarketStep } from '../boundary/step.js';
 
@@ -27,12 +28,13 @@ export type Declared = Pick<Position, 'side' | 'declaredWh' | 'amount'>;
 
 /** Formula 7 over the declared energy; a substitute reading earns nothing, but may be fined. */
 export function dueReward(
-  { world, market }: MarketStep,
+  step: MarketStep,
   account: AccountId,
   { declared, energy }: { readonly declared: Declared | undefined; readonly energy: Energy },
 ): Money {
+  const { market } = step;
   if (!market.params.reward || declared === undefined || declared.amount === 0n) return NO_MONEY;
-  const { green } = present(world.get(ACCOUNTS, account), 'a home has its account');
+  const green = isInGreenClass(selectPeriod(step), account, declared.side);
   const { rewardFactorPpm, greenFactorPpm, coefficientFloorPpm } = market.params;
   const { side, declaredWh, amount } = declared;
   const meteredWh = side === 'sell' ? energy.exportWh : energy.importWh;

@@ -12,6 +12,8 @@ import { type Chain, marketOf } from '../../src/chain.js';
 import { SHARES } from '../../src/markets/metered/tables.js';
 import { PARKED, UNWOUND } from '../../src/parking/tables.js';
 import type { GrantCause } from '../../src/points/tables.js';
+import { isGreenSource } from '../../../core/src/sources.js';
+import { SOURCES } from '../../src/sources/tables.js';
 import {
   ACCOUNTS,
   BALANCES,
@@ -40,6 +42,12 @@ interface Delivery {
   readonly seller: AccountId;
   readonly buyer: AccountId;
   readonly wh: bigint;
+}
+
+function isAlwaysGreen(world: World, account: AccountId): boolean {
+  const history = world.get(SOURCES, account);
+  if (history === undefined) return world.get(ACCOUNTS, account)?.green === true;
+  return [history.before, ...history.changes.map(({ value }) => value)].every(isGreenSource);
 }
 
 const findAmount = (market: MarketConfig | undefined, cause: GrantCause): bigint =>
@@ -192,7 +200,7 @@ export class GrantCheck implements Check {
     }
     for (const { market, seller, buyer, wh } of pairs.values())
       if (
-        world.get(ACCOUNTS, seller)?.green &&
+        isAlwaysGreen(world, seller) &&
         !equalBytes(seller, buyer) &&
         !this.#withoutCleanGrant.has(market)
       )

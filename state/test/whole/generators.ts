@@ -21,6 +21,7 @@ import { MANDATE_GENERATORS } from './drawMandates.js';
 import { METER_GENERATORS } from './drawMeters.js';
 import { ORDER_GENERATORS } from './drawOrders.js';
 import { SHARING_GENERATORS } from './drawSharing.js';
+import { SOURCE_GENERATORS } from './drawSources.js';
 import { PARKING_GENERATORS } from './parking.js';
 import type { Random } from './random.js';
 import type { Draft, Generators, Scene } from './scene.js';
@@ -37,6 +38,7 @@ const GENERATORS: Generators<TxKind> = {
   ...GOVERNANCE_GENERATORS,
   ...PARKING_GENERATORS,
   ...SHARING_GENERATORS,
+  ...SOURCE_GENERATORS,
 };
 
 /** How often one seed sends each kind, and how often it distorts a transaction. */

@@ -138,6 +138,7 @@ function drawValue(style: MarketStyle, { params }: MarketConfig, name: ParamName
   if (param.kind === 'tariffs') return drawTariffs(style);
   if (param.kind === 'edges')
     return NODES.slice(1).map((to, i) => [NODES[random.below(i + 1)], to]);
+  if (name === 'sources') return random.shuffle(['solar', 'wind', 'hydro']).slice(1);
   // `beside` names other markets, so the genesis generator sets it.
   if (param.kind === 'names') return [];
   const value = drawNumber(style, param, BigInt(params[name] as bigint | number));

@@ -18,6 +18,7 @@ import { admissionRefusal } from '../../src/kinds.js';
 import { chainIn, upgraded } from '../../src/versions/versions.js';
 import { type LeafWrite, World } from '../../src/world.js';
 import { readOnce } from '../harness.js';
+import { GreenCheck } from './drawSources.js';
 import { BillingCheck } from './checkBilling.js';
 import { BoundsCheck } from './checkBounds.js';
 import { ElectionCheck } from './checkElection.js';
@@ -65,6 +66,7 @@ export class Run {
       this.#billing,
       this.#grants,
       new PaymentCheck(this),
+      new GreenCheck(),
       this.coverage,
     ];
   }

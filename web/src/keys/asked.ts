@@ -71,8 +71,7 @@ export async function answerOf(
       method !== 'my_send' && typeof value === 'string' ? (READ[name]?.(value) ?? value) : value,
     ]);
   const answer = await keeper[method](Object.fromEntries(read) as never);
-  if (method === 'my_terms')
-    await terms.send(async (body) => keeper.my_send({ kind: 'limits', body }));
+  if (method === 'my_terms') await terms.send(async (kind, body) => keeper.my_send({ kind, body }));
   if (method === 'my_plan') return wishesIn(answer as Plans);
   return method === 'my_periods' ? knownIn(answer as Periods) : answer;
 }

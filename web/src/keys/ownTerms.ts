@@ -2,10 +2,14 @@
 // page is open or not (market-metered 1). Elsewhere it bids nothing by itself, so it has none.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { extractSourcing, type Sourcing } from '../../../home/src/agent/chain.js';
+import { findPendingPreference } from '../../../home/src/agent/green.js';
 import { limitsIn, limitsText, termsFrom } from '../../../home/src/agent/markets/metered.js';
 import { DEFAULT_TERMS, type Terms } from '../../../home/src/agent/terms.js';
 import type { Trading } from '../../../home/src/run/trading.js';
 import { type Json, toJson } from '../../../rpc/src/protocol/encode.js';
+
+type Body = Readonly<Record<string, Json>>;
 
 export class OwnTerms {
   readonly #trading: Pick<Trading, 'market' | 'known'>;
@@ -19,9 +23,12 @@ export class OwnTerms {
   readonly read = (): Terms => {
     const { market, known } = this.#trading;
     if (market?.mechanism !== 'metered') return DEFAULT_TERMS;
-    const onChain = termsFrom(market, known?.limits);
+    const sourcing = this.#sourcing;
+    const onChain = termsFrom(market, known?.limits, sourcing);
+    const describe = (terms: Terms): string => limitsText(limitsIn(market, terms, { sourcing }));
     const isThere = (wanted: Terms): boolean =>
-      limitsText(limitsIn(market, wanted)) === limitsText(limitsIn(market, onChain));
+      describe(wanted) === describe(onChain) &&
+      findPendingPreference(wanted, { sourcing }) === undefined;
     if (this.#wanted !== undefined && isThere(this.#wanted)) this.#wanted = undefined;
     return this.#wanted ?? onChain;
   };
@@ -31,15 +38,25 @@ export class OwnTerms {
     this.#wanted = { ...this.read(), ...changes };
   };
 
-  /** `hand`: signs limits and hands them in. What is refused has changed nothing. */
-  async send(hand: (body: Readonly<Record<string, Json>>) => Promise<unknown>): Promise<void> {
-    const body = toJson(limitsIn(this.#metered(), this.read()));
+  /** `hand`: signs a transaction and hands it in. What is refused has changed nothing. */
+  async send(hand: (kind: string, body: Body) => Promise<unknown>): Promise<void> {
+    const [terms, before] = [this.read(), this.#sourcing];
+    const preference = findPendingPreference(terms, { sourcing: before });
+    // The preference goes first, and both hold from the next period on.
+    const sourcing = before && { ...before, preference: preference ?? before.preference };
+    const limits = toJson(limitsIn(this.#metered(), terms, { sourcing }));
     try {
-      await hand(body as Readonly<Record<string, Json>>);
+      if (preference !== undefined) await hand('greenPreference', { market: '', preference });
+      await hand('limits', limits as Body);
     } catch (error) {
       this.#wanted = undefined;
       throw error;
     }
+  }
+
+  get #sourcing(): Sourcing | undefined {
+    const { known } = this.#trading;
+    return known && extractSourcing(known.profile);
   }
 
   #metered(): MarketConfig {

@@ -26,6 +26,10 @@ const en = {
     'Your grid connection cannot carry that much energy in one period. Nothing was locked. ' +
     'Choose less.',
   DUST: 'That amount is too small to trade. Nothing was locked. Choose more.',
+  WRONG_SOURCE:
+    'The buyer takes only green energy, or another source than this one. Nothing was locked. ' +
+    'Choose another offer.',
+  SOURCE_LIMIT: 'You have changed this too often. The last choice stays. Try again tomorrow.',
   WRONG_SIDE:
     'You cannot both buy and sell in one period. Nothing was changed. Cancel your other order ' +
     'first, or choose another time.',
@@ -79,6 +83,8 @@ const zh: Sentences = {
   PRICE_BOUNDS: '没有人需要这个价格：电网对其中一方更划算。请选择电网收购价与售价之间的价格。',
   QUANTITY_LIMIT: '您的线路在这么短的时间内送不了这么多电。没有锁定任何金额。请减少电量。',
   DUST: '电量太少，无法交易。没有锁定任何金额。请增加电量。',
+  WRONG_SOURCE: '买方只接受绿色电力或其他能源类型。没有锁定任何金额。请选择其他供求。',
+  SOURCE_LIMIT: '您更改得太频繁。上一次的选择仍然有效。请明天再试。',
   WRONG_SIDE: '您在这个时段已经在做相反的交易。没有任何改变。请先撤回，或选择其他时段。',
   WRONG_PERIOD: '市场不接受这个时段：已经过去，或者太远。没有锁定任何金额。请选择其他时段。',
   RIGHT_SOLD: '别人更快：这已经卖出。没有锁定任何金额。请选择其他供应。',
@@ -127,6 +133,11 @@ const de: Sentences = {
     'So viel trägt Ihr Anschluss in so kurzer Zeit nicht. Nichts wurde gebunden. Wählen Sie ' +
     'weniger.',
   DUST: 'Das ist zu wenig, um es zu handeln. Nichts wurde gebunden. Wählen Sie mehr.',
+  WRONG_SOURCE:
+    'Der Käufer nimmt nur grünen Strom oder eine andere Quelle als diese. Nichts wurde ' +
+    'gebunden. Wählen Sie ein anderes Angebot.',
+  SOURCE_LIMIT:
+    'Sie haben das zu oft geändert. Die letzte Wahl bleibt. Versuchen Sie es morgen wieder.',
   WRONG_SIDE:
     'In dieser Zeit handeln Sie schon andersherum. Nichts wurde geändert. Nehmen Sie das ' +
     'zuerst zurück, oder wählen Sie eine andere Zeit.',

@@ -7,6 +7,7 @@ import { parseAccount } from '../../../../core/src/ids.js';
 import type { ListingTerms } from '../../../../core/src/listing.js';
 import { offsetOf } from '../../../../state/src/boundary/schedule.js';
 import { type PeriodWork, idOf } from '../periodWork.js';
+import { describeOffer, mustAvoidOthers } from '../green.js';
 import type { Habit } from '../habit.js';
 import { tradeRights } from '../rights.js';
 import { meetsMs, pairsOf } from '../meeting.js';
@@ -25,7 +26,8 @@ export const bilateral: Habit = {
     // Later on the others may have met already. Who wants nothing any more agrees with nobody.
     if (nowMs >= meetsMs(market, period) || energyWh === 0n) return;
     const { account } = home.wallet;
-    home.meeting?.put({ market: market.id, period }, { account, side, energyWh, price });
+    const offer = { account, side, energyWh, price, ...describeOffer(home.account(), side) };
+    home.meeting?.put({ market: market.id, period }, offer);
   },
 
   go(work, bid) {
@@ -58,10 +60,11 @@ function agree({ home, promises, market, period }: PeriodWork, bid: Promised): v
   const { account } = home.wallet;
   const offers = home.meeting?.offers({ market: market.id, period });
   if (offers === undefined) return;
-  const { onlyGreen } = home.terms();
+  const onlyGreen = mustAvoidOthers(home.terms(), home.account());
   const isWanted = (seller: string) => !onlyGreen || home.isGreen?.(seller) === true;
+  const { tick, sources } = market.params;
   let restWh = bid.energyWh;
-  for (const { seller, buyer, energyWh, price } of pairsOf(offers, market.params.tick)) {
+  for (const { seller, buyer, energyWh, price } of pairsOf(offers, tick, sources)) {
     if ((seller !== account && buyer !== account) || energyWh > restWh) continue;
     if (buyer === account && !isWanted(seller)) continue;
     restWh -= energyWh;

@@ -4,7 +4,8 @@
 import type { Price } from '../../../../core/src/amount.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { BodyOf } from '../../../../core/src/tx.js';
-import type { StoredLimits } from '../chain.js';
+import type { OwnAccount, Sourcing, StoredLimits } from '../chain.js';
+import { mustAvoidOthers } from '../green.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Terms } from '../terms.js';
 
@@ -20,7 +21,7 @@ export class StandingLimits {
   turn(work: PeriodWork): void {
     const account = work.home.account();
     if (account === undefined) return;
-    const body = limitsIn(work.market, work.home.terms());
+    const body = limitsIn(work.market, work.home.terms(), account);
     const wanted = limitsText(body);
     if (wanted === limitsText(account.limits ?? unsaid(work.market)) || !work.once(NAME)) return;
     if (wanted !== this.#told)
@@ -45,28 +46,40 @@ const unsaid = ({ id, params }: MarketConfig): Body => ({
   preferGreen: false,
 });
 
-/** Green energy comes first to who prefers it, but others may bring the rest: "only" buys none. */
+/** Limits alone cannot keep other energy out: until the chain does, "only green" buys nothing. */
 export function limitsIn(
   market: MarketConfig,
-  { sellFrom, buyUpTo, onlyGreen, paused }: Terms,
+  terms: Terms,
+  account: Pick<OwnAccount, 'sourcing'> | undefined,
 ): Body {
+  const { sellFrom, buyUpTo, onlyGreen, preferGreen, paused } = terms;
   const usual = unsaid(market);
   return {
     market: usual.market,
     sellFrom: paused ? undefined : ((sellFrom as Price | undefined) ?? usual.sellFrom),
-    buyUpTo: paused || onlyGreen ? undefined : ((buyUpTo as Price | undefined) ?? usual.buyUpTo),
-    preferGreen: onlyGreen,
+    buyUpTo:
+      paused || mustAvoidOthers(terms, account)
+        ? undefined
+        : ((buyUpTo as Price | undefined) ?? usual.buyUpTo),
+    preferGreen: onlyGreen || preferGreen === true,
   };
 }
 
 /** The terms that limits on the chain come from, as far as they tell. */
-export function termsFrom(market: MarketConfig, limits: StoredLimits = unsaid(market)): Terms {
+export function termsFrom(
+  market: MarketConfig,
+  limits: StoredLimits = unsaid(market),
+  sourcing?: Sourcing,
+): Terms {
   const { sellFrom, buyUpTo, preferGreen } = limits;
   const { feedIn, retail } = market.params;
+  const byLimits = buyUpTo === undefined ? 'only' : 'prefer';
+  const preference = sourcing?.preference ?? (preferGreen ? byLimits : undefined);
   return {
     sellFrom: sellFrom === feedIn ? undefined : sellFrom,
     buyUpTo: buyUpTo === retail ? undefined : buyUpTo,
-    onlyGreen: preferGreen,
+    onlyGreen: preference === 'only',
+    ...(preference !== undefined && { preferGreen: preference === 'prefer' }),
     paused: sellFrom === undefined && buyUpTo === undefined,
     reserve: 0n,
   };

@@ -5,6 +5,7 @@ import { largest, type WattHour } from '../../../../core/src/amount.js';
 import { parseAccount } from '../../../../core/src/ids.js';
 import { MAX_PARTNERS } from '../../../../core/src/limits.js';
 import { type PeriodWork, idOf } from '../periodWork.js';
+import { acceptsSeller, mustAvoidOthers, rankSellers } from '../green.js';
 import type { Habit } from '../habit.js';
 import type { ContractNews, PeriodNews, QuoteNews } from '../news.js';
 import type { Promised } from '../promises.js';
@@ -30,13 +31,13 @@ export const reputation: Habit = {
 };
 
 const isWanted = ({ home }: PeriodWork, seller: string): boolean =>
-  !home.terms().onlyGreen || home.isGreen?.(seller) === true;
+  !mustAvoidOthers(home.terms(), home.account()) || home.isGreen?.(seller) === true;
 
 function readBoard(work: PeriodWork, { side }: Promised, news: PeriodNews): Board {
   const { sellers = [], buyers = [] } = news;
   const isOwn = ({ account }: QuoteNews): boolean => account === work.home.wallet.account;
   if (side === 'sell') return { own: sellers.find(isOwn), partners: buyers };
-  const partners = sellers.filter(({ account }) => isWanted(work, account));
+  const partners = sellers.filter((seller) => acceptsSeller(work.home, seller));
   return { own: buyers.find(isOwn), partners };
 }
 
@@ -45,12 +46,11 @@ function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
   const within = work.windowAt('choose', timeMs);
   const own = buyers.find(({ account }) => account === work.home.wallet.account);
   if (bid.side !== 'buy' || within === undefined || own === undefined) return;
-  const { onlyGreen } = work.home.terms();
-  const wanted = sellers.filter(
-    ({ account, price }) => price <= own.price && isWanted(work, account),
-  );
+  const affordable = sellers.filter(({ price }) => price <= own.price);
+  const ranked = rankSellers(work, affordable);
+  const wanted = ranked ?? affordable;
   const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);
-  const named = weighFees(work, own, wanted) ?? (onlyGreen ? wanted : undefined);
+  const named = weighFees(work, own, wanted) ?? ranked;
   if (named === undefined && energyWh === undefined) return;
   if (!work.once(`choose/${within.biddingRound}`)) return;
   const partners = (named ?? [])

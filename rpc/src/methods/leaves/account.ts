@@ -4,6 +4,8 @@ import { compareBytes } from '../../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../../core/src/ids.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import { supports } from '../../../../core/src/rules.js';
+import { deriveSource } from '../../../../core/src/sources.js';
+import { GREEN_CHOICES, SOURCES } from '../../../../state/src/sources/tables.js';
 import { tradingPeriod } from '../../../../state/src/boundary/timing.js';
 import { type Chain, marketOf } from '../../../../state/src/chain.js';
 import { NEW_STANDING } from '../../../../state/src/markets/reputation/nodes.js';
@@ -42,6 +44,7 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
     nickname: nicknameOf({ read, chain }, id),
     keyChange: account?.role === 'prosumer' ? announcedKey({ read, chain, timeMs }, id) : null,
     ...balance,
+    ...readSourcing({ read, chain }, id, account),
     ...standingOf(read, id, market === undefined ? undefined : marketOf(chain, market)),
     meter: own ? meterView({ read, chain }, own) : null,
     market: market ?? null,
@@ -51,6 +54,20 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
 /** Chains of earlier versions have none: their nodes know no such leaf. */
 const nicknameOf = ({ read, chain }: Pick<Leaves, 'read' | 'chain'>, id: AccountId): string =>
   !supports(chain.version, 'nickname') ? '' : (read(NICKNAMES, id)?.name ?? '');
+
+/** The newest source and preference, which hold for the coming periods. */
+export function readSourcing(
+  { read, chain }: Pick<Leaves, 'read' | 'chain'>,
+  id: AccountId,
+  account: Account | undefined,
+): Pick<Profile, 'source' | 'greenPreference'> {
+  if (account?.role !== 'prosumer' || !supports(chain.version, 'source'))
+    return { source: null, greenPreference: null };
+  return {
+    source: read(SOURCES, id)?.changes.at(-1)?.value ?? deriveSource(account.green),
+    greenPreference: read(GREEN_CHOICES, id)?.changes.at(-1)?.value ?? null,
+  };
+}
 
 /** Likewise. */
 export const factsOf = (

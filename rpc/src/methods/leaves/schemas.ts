@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { KEY_HOLDERS } from '../../../../core/src/meters.js';
 import { WAITS } from '../../../../state/src/markets/reputation/waits.js';
+import { ENERGY_SOURCES, GREEN_PREFERENCES } from '../../../../core/src/sources.js';
 import {
   accountText,
   bytes,
@@ -82,6 +83,16 @@ export const profile = {
   arrears: own(integer('money that the account owes')),
   credit: credit.nullable(),
   green: flag('whether the household generates green energy; null: a system account').nullable(),
+  source: z
+    .enum(ENERGY_SOURCES)
+    .describe('what the household generates; null: not a household, or rules before version 6')
+    .nullable(),
+  greenPreference: own(
+    z
+      .enum(GREEN_PREFERENCES)
+      .describe('whether the household prefers or requires green energy; null: not stated')
+      .nullable(),
+  ),
   reputation: integer("ppm; null: the account's market does not track it").nullable(),
   activity: signed("null: the account's market does not track it").nullable(),
   connection: own(connection.nullable()),

@@ -9,6 +9,7 @@ import type { TxOf } from '../../../../core/src/tx.js';
 import { checkQuantity } from '../../../../market/src/order.js';
 import { periodTimes, windowOf } from '../../boundary/timing.js';
 import { marketOf } from '../../chain.js';
+import { refusesSeller } from '../../sources/lookUp.js';
 import { ACCOUNTS, PERIODS, type Trade, TRADES } from '../../schema.js';
 import { type Right, RIGHTS } from './tables.js';
 import { type CheckContext, isSuspended, type TxRule } from '../../tx/context.js';
@@ -96,6 +97,9 @@ export const takeRight: TxRule<'takeRight'> = (context, tx) => {
   const isSeller = equalBytes(trade.seller, tx.sender);
   const refusal = checkTaker(context, tx, { market, right, isSeller });
   if (refusal !== undefined) return refusal;
+  const parties = { seller: trade.seller, buyer: tx.sender };
+  if (!isSeller && refusesSeller({ world, market, period: right.period }, parties))
+    return 'WRONG_SOURCE';
   const trades = world.get(PERIODS, tx.body)?.trades ?? 0;
   if (!isSeller && trades >= market.params.maxOrders) return 'BOOK_FULL';
   const lock = isSeller ? payOf(trade, right) : costOf(market, right);

@@ -10,6 +10,7 @@ import { contractKeyOf, type ListingTerms } from '../../../../core/src/listing.j
 import { type MarketConfig, wheelingOf } from '../../../../core/src/markets.js';
 import type { Side } from '../../../../core/src/tx.js';
 import { checkPrice, checkQuantity } from '../../../../market/src/order.js';
+import { refusesSeller } from '../../sources/lookUp.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { type Chain, marketOf } from '../../chain.js';
 import {
@@ -171,6 +172,7 @@ function checkPeriod(
   const parties = [terms.seller, terms.buyer];
   const settler = settlerOf(at, market, { parties, period });
   if (settler === undefined) return 'NOT_ENROLLED';
+  if (refusesSeller({ world: at.world, market, period }, terms)) return 'WRONG_SOURCE';
   const trades = at.world.get(PERIODS, { market: settler.id, period })?.trades ?? 0;
   if (trades >= market.params.maxOrders) return 'BOOK_FULL';
   const replaced = terms.replaces && replacedBy(at, terms, settler);

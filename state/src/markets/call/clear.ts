@@ -5,8 +5,9 @@ import { present } from '../../../../core/src/assert.js';
 import { clearCall } from '../../../../market/src/call/clear.js';
 import { done, type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { periodTimes } from '../../boundary/timing.js';
+import { findGreenRole, isInGreenClass, selectPeriod } from '../../sources/lookUp.js';
 import { payArrears } from '../../ledger/arrears.js';
-import { ACCOUNTS, type Order, ORDERS, periodGroup, PERIODS } from '../../schema.js';
+import { type Order, ORDERS, periodGroup, PERIODS } from '../../schema.js';
 import { collateralOf, releaseLock, returnBond } from '../../tx/locks.js';
 import {
   type Bid,
@@ -47,14 +48,15 @@ export function clear(step: MarketStep): StepResult {
 }
 
 /** The auction over the opened orders, in the order of time. */
-function dealsOf({ world, market }: MarketStep, opened: OpenedBid[]): readonly Deal[] {
+function dealsOf(step: MarketStep, opened: OpenedBid[]): readonly Deal[] {
   opened.sort((a, b) => (a.place < b.place ? -1 : 1));
+  const at = selectPeriod(step);
   const book = opened.map(({ key, side, energyWh, price }) => {
-    const { green } = present(world.get(ACCOUNTS, key.account), 'an order has its account');
-    return { side, energyWh, price, green };
+    const green = isInGreenClass(at, key.account, side);
+    return { side, energyWh, price, green, greenRole: findGreenRole(at, key.account, side) };
   });
   const accountOf = (order: number) => present(opened[order], 'an order of the book').key.account;
-  const { trades } = clearCall(book, { tick: market.params.tick });
+  const { trades } = clearCall(book, { tick: step.market.params.tick });
   return trades.map(({ sell, buy, energyWh, price, biddingRound, queue }) => ({
     seller: accountOf(sell),
     buyer: accountOf(buy),

@@ -26,6 +26,7 @@ import {
 import { keep } from '../../settlement/again.js';
 import { charge, type Energy, energyOf, homesOf, orderKey } from '../../settlement/homes.js';
 import { settleContracts, type Unpaid } from '../../settlement/settle.js';
+import { findGreenRole, makesGreen, selectPeriod } from '../../sources/lookUp.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { ACCOUNTS, periodGroup, type Settlement, SETTLEMENTS } from '../../schema.js';
 import { note } from '../../totals/totals.js';
@@ -83,7 +84,8 @@ function sharerOf(step: MarketStep, { account, energy }: MeteredAccount): Metere
     importWh: energy.importWh,
     exportWh: energy.exportWh,
     terms: isOut ? undefined : limitsAt(readerOf(world), market, { account, period: due.period }),
-    green: owner.green,
+    green: makesGreen(selectPeriod(step), account),
+    buyerRole: findGreenRole(selectPeriod(step), account, 'buy'),
     available: freeOf(world, account) as Money,
   };
 }

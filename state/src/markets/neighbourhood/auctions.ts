@@ -5,6 +5,7 @@ import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import type { Side } from '../../../../core/src/tx.js';
+import type { WithGreenRole } from '../../../../market/src/green.js';
 import { type Flows, securityGate } from '../../../../market/src/grid/flow.js';
 import type { Grid } from '../../../../market/src/grid/tree.js';
 import type { AuctionPair, AuctionRule } from '../../../../market/src/neighbourhood/auction.js';
@@ -12,7 +13,7 @@ import { clearNeighbourhood } from '../../../../market/src/neighbourhood/clear.j
 import { auctionGraph, nodeIn } from '../../../../market/src/neighbourhood/graph.js';
 import type { AuctionDeal } from './contracts.js';
 
-export interface OpenedBid {
+export interface OpenedBid extends WithGreenRole {
   readonly account: AccountId;
   /** Where the account sits. */
   readonly node: string;
@@ -41,8 +42,8 @@ export function runAuctions(
 ): { readonly deals: readonly AuctionDeal[]; readonly limited: readonly Limited[] } {
   const { rule, feedIn, retail, tick, edges } = params;
   const graph = present(auctionGraph(edges), 'genesis refuses a graph that is not connected');
-  const requests = bids.map(({ side, energyWh, price, node }) => {
-    return { side, energyWh, price, node: nodeIn(graph, node) };
+  const requests = bids.map(({ side, energyWh, price, node, greenRole }) => {
+    return { side, energyWh, price, greenRole, node: nodeIn(graph, node) };
   });
   const gate = lines && lineGate(lines, bids);
   const { trades, remainingWh } = clearNeighbourhood(requests, graph.tree, {

@@ -5,11 +5,13 @@ import { type Money, NO_ENERGY, type Price, type WattHour } from '../../../../co
 import { present } from '../../../../core/src/assert.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
-import { gameContracts, playGame } from '../../../../market/src/internalPrice/game.js';
+import { playGame } from '../../../../market/src/internalPrice/game.js';
+import { listGreenContracts } from '../../../../market/src/internalPrice/green.js';
 import { done, type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { offsetOf } from '../../boundary/schedule.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { changePeriod } from '../../tx/orders.js';
+import { findGreenRole, selectPeriod } from '../../sources/lookUp.js';
 import { payArrears } from '../../ledger/arrears.js';
 import { ACCOUNTS, type OrderKey, periodGroup, PERIODS } from '../../schema.js';
 import { returnBond, sellerLockOf } from '../../tx/locks.js';
@@ -72,7 +74,8 @@ function auction(step: MarketStep, bids: readonly (Bid & SealedRequest)[]): read
   const { world, market } = step;
   const opened = bids.map(({ key: { account }, side, energyWh, price }) => {
     const { node } = present(world.get(ACCOUNTS, account), 'a request has its account');
-    return { account, node, side, energyWh, price };
+    const greenRole = findGreenRole(selectPeriod(step), account, side);
+    return { account, node, side, energyWh, price, greenRole };
   });
   const lines = linesOf(step, step.due.period);
   const { deals, limited } = runAuctions(market, opened, lines);
@@ -103,7 +106,11 @@ function clearGame(step: MarketStep, isVoid: boolean): Cleared {
     { sellers: sellers.map((s) => s.value), demand: buyers.map((b) => b.value.demand) },
     { feedIn: feedIn as Price, retail: retail as Price, tick, e1: e1Wh as WattHour },
   );
-  const deals = gameContracts(result).map(({ seller, buyer, energyWh }) => ({
+  const listRoles = (players: typeof flexes) =>
+    players.map(({ key, value }) => findGreenRole(selectPeriod(step), key.account, value.side));
+  const demand = buyers.map(({ value }) => value.demand);
+  const players = { demand, sellers: listRoles(sellers), buyers: listRoles(buyers) };
+  const deals = listGreenContracts(result, players).map(({ seller, buyer, energyWh }) => ({
     seller: present(sellers[seller], 'a contract names players').key.account,
     buyer: present(buyers[buyer], 'a contract names players').key.account,
     energyWh,

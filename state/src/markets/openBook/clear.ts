@@ -1,10 +1,11 @@
 // Steps that clear a book of open orders: what they have in common, and how trades by index become
 // deals between orders. Which orders trade, the market says.
 import { present } from '../../../../core/src/assert.js';
-import type { OpenTrade } from '../../../../market/src/openBook.js';
+import type { OpenOrder, OpenTrade } from '../../../../market/src/openBook.js';
 import { done, type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { payArrears } from '../../ledger/arrears.js';
+import { findGreenRole, selectPeriod } from '../../sources/lookUp.js';
 import type { PeriodRecord } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
 import {
@@ -42,13 +43,18 @@ export const clearBook = (step: MarketStep, clearing: Clearing): StepResult =>
     return { status: 'cleared', void: true, live: 0 };
   });
 
-/** What the pure rules see of an order. */
-export const openOf = ({ order }: BookOrder) => ({
-  side: order.side,
-  energyWh: order.energyWh,
-  price: order.price,
-  type: order.type,
-});
+/** What the pure rules see of the orders. */
+export const listOpenOrders = (
+  step: MarketStep,
+  orders: readonly BookOrder[],
+): readonly OpenOrder[] =>
+  orders.map(({ account, order }) => ({
+    side: order.side,
+    energyWh: order.energyWh,
+    price: order.price,
+    type: order.type,
+    greenRole: findGreenRole(selectPeriod(step), account, order.side),
+  }));
 
 /** Trades by index as deals between orders of the book. */
 export function dealsOf(

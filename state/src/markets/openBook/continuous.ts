@@ -5,14 +5,16 @@ import { supports } from '../../../../core/src/rules.js';
 import { equalBytes } from '../../../../core/src/bytes.js';
 import { present } from '../../../../core/src/assert.js';
 import { matchArrival } from '../../../../market/src/continuous/arrival.js';
+import { findPass, type GreenRole } from '../../../../market/src/green.js';
 import { contractKeyOf } from '../../../../core/src/listing.js';
 import { BOOK, type OpenOrder, type TradeKey } from '../../schema.js';
 import type { MarketStep, StepResult } from '../../boundary/step.js';
 import { byTrades } from '../../settlement/trades.js';
+import { findGreenRole } from '../../sources/lookUp.js';
 import { openLockOf, releaseLock } from '../../tx/locks.js';
 import { changePeriod } from '../../tx/orders.js';
 import { findPeriodVersion } from '../../versions/versions.js';
-import { moveRight } from '../bilateral/rights.js';
+import { moveRight, tradeOf } from '../bilateral/rights.js';
 import {
   type BookAt,
   type BookDeal,
@@ -41,10 +43,35 @@ function crossing(at: BookAt, { order }: BookOrder): readonly BookOrder[] {
     .sort((a, b) => better(a.order, b.order) || (a.order.place < b.order.place ? -1 : 1));
 }
 
+/** A resold contract has the source of its first seller. */
+function findRole(at: BookAt, { account, order }: BookOrder): GreenRole | undefined {
+  const { world, market, key, ledger } = at;
+  const resold =
+    order.right && tradeOf(world, ledger.chain, { market: market.id, contract: order.right });
+  return findGreenRole(
+    { world, market, period: key.period },
+    resold?.trade.seller ?? account,
+    order.side,
+  );
+}
+
+/** The crossing orders that the arriving one may take, green pairs first (energy-sources 3). */
+function listPartners(at: BookAt, one: BookOrder): readonly BookOrder[] {
+  const own = findRole(at, one);
+  const isSale = one.order.side === 'sell';
+  const passes: BookOrder[][] = [[], []];
+  for (const other of crossing(at, one)) {
+    const role = findRole(at, other);
+    const pass = isSale ? findPass(own, role) : findPass(role, own);
+    if (pass !== undefined) passes[pass]?.push(other);
+  }
+  return passes.flat();
+}
+
 /** Trades an order that was just locked for, and rests what is left of it. */
 export function arrive(at: BookAt, one: BookOrder): void {
   const { account, order } = one;
-  const resting = crossing(at, one).map((other) => ({
+  const resting = listPartners(at, one).map((other) => ({
     other,
     price: other.order.price,
     remainingWh: other.order.energyWh,

@@ -11,6 +11,7 @@ import type { TxOf } from '../../../../core/src/tx.js';
 import { checkQuantity } from '../../../../market/src/order.js';
 import { checkStepQuotes, quotesPerPrice } from '../../../../market/src/twoRound/adjust.js';
 import { marketOf } from '../../chain.js';
+import { claimsOtherSource } from '../../sources/lookUp.js';
 import { applyLockPrice, putOrder } from './book.js';
 import { onOfferWh, tradeOf } from '../bilateral/rights.js';
 import { bookIn, checkSize, hasOpenOrders, ownOrder } from './openOrders.js';
@@ -64,6 +65,9 @@ export const order: TxRule<'order'> = (context, { id, body, sender }) => {
     checkEnrolled(context, market, body) ??
     checkSize(market, body, right ? undefined : context.sender);
   if (refusal !== undefined) return refusal;
+  const isOwnSale = side === 'sell' && right === undefined;
+  if (isOwnSale && claimsOtherSource({ world, market, period }, sender, type))
+    return 'WRONG_SOURCE';
   const key = { market: body.market, period, account: sender };
   const orders = world.get(BOOK, key)?.orders ?? [];
   const old = replaced(market, orders);

@@ -9,7 +9,7 @@ import { periodGroup, REFERENCES } from '../../schema.js';
 import { byTrades } from '../../settlement/trades.js';
 import type { ChainMechanism } from '../mechanism.js';
 import { applyLockPrice, type BookOrder, bookTrades, putOrder, tradedOff } from './book.js';
-import { clearBook, closeRest, dealsOf, isLate, openOf, stepBook } from './clear.js';
+import { clearBook, closeRest, dealsOf, isLate, listOpenOrders, stepBook } from './clear.js';
 import { cancel, terms } from './openOrders.js';
 
 const optionsOf = ({ market }: MarketStep) => ({
@@ -19,7 +19,10 @@ const optionsOf = ({ market }: MarketStep) => ({
 
 const clear = (step: MarketStep): StepResult =>
   clearBook(step, (at, orders) => {
-    const { trades, remainingWh, references } = clearRound1(orders.map(openOf), optionsOf(step));
+    const { trades, remainingWh, references } = clearRound1(
+      listOpenOrders(step, orders),
+      optionsOf(step),
+    );
     bookTrades(at, dealsOf(orders, trades));
     orders.forEach((one, i) => {
       const left = present(remainingWh[i], 'a remainder per order');
@@ -53,7 +56,7 @@ const adjust = (step: MarketStep): StepResult =>
 const round2 = (step: MarketStep, orders: readonly BookOrder[]) =>
   clearRound2(
     {
-      orders: orders.map(openOf),
+      orders: listOpenOrders(step, orders),
       remainingWh: orders.map(({ order }) => order.energyWh),
       references: referencesOf(step).map(({ key, value }) => ({
         type: key.type,

@@ -6,13 +6,13 @@ import type { MarketStep, StepResult } from '../../boundary/step.js';
 import { byTrades } from '../../settlement/trades.js';
 import type { ChainMechanism } from '../mechanism.js';
 import { bookTrades } from './book.js';
-import { clearBook, closeRest, dealsOf, openOf } from './clear.js';
+import { clearBook, closeRest, dealsOf, listOpenOrders } from './clear.js';
 import { cancel, terms } from './openOrders.js';
 
 const clear = (step: MarketStep): StepResult =>
   clearBook(step, (at, orders) => {
     const accountOf = (index: number) => present(orders[index], 'an order of the book').account;
-    const { trades, remainingWh } = clearUniform(orders.map(openOf), {
+    const { trades, remainingWh } = clearUniform(listOpenOrders(step, orders), {
       tick: step.market.params.tick,
       compareIds: (a, b) => compareIds(accountOf(a), accountOf(b)),
     });

@@ -15,6 +15,7 @@ import { type CongestionRules, forecastOf } from '../../../../market/src/grid/co
 import type { Grid } from '../../../../market/src/grid/tree.js';
 import { payArrears } from '../../ledger/arrears.js';
 import { done, type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
+import { findGreenRole, selectPeriod } from '../../sources/lookUp.js';
 import { revealLateOf } from '../../boundary/timing.js';
 import type { OrderKey } from '../../schema.js';
 import { orderKey } from '../../settlement/homes.js';
@@ -124,14 +125,17 @@ export interface BoardNow {
 
 export function boardNow(step: MarketStep): BoardNow {
   const entries = quotesOf(step.world, step.due).filter(({ quote }) => stands(quote));
-  const quotes = entries.map(
-    ({ quote }): StandingQuote => ({
-      side: present(quote.side, 'a standing quote has its side'),
+  const quotes = entries.map(({ key, quote }): StandingQuote => {
+    const side = present(quote.side, 'a standing quote has its side');
+    const greenRole = findGreenRole(selectPeriod(step), key.account, side);
+    return {
+      side,
       energyWh: quote.restWh,
       price: quote.price,
       grade: quote.grade as Grade,
-    }),
-  );
+      greenRole,
+    };
+  });
   const { rangeSides } = step.market.params;
   return { entries, quotes, board: boardOf(quotes, rangeSides as 'both' | 'buyers') };
 }

@@ -12,9 +12,10 @@ import { deliverClean } from '../../certificates/clean.js';
 import { marketOf } from '../../chain.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../../boundary/step.js';
 import { mayResolve } from '../../oversight/judges.js';
+import { makesGreen } from '../../sources/lookUp.js';
 import { addLate } from '../../totals/totals.js';
 import type { ApplyContext, CheckContext, TxRule } from '../../tx/context.js';
-import { ACCOUNTS, DELIVERIES } from '../../schema.js';
+import { DELIVERIES } from '../../schema.js';
 import type { World } from '../../world.js';
 import {
   type ContractEntry,
@@ -68,7 +69,8 @@ function payContract(at: Paying, { key, contract }: ContractEntry): void {
 function paySubsidy({ world, ledger, chain }: Paying, contract: Contract): Money {
   const period = deliveryPeriod(world, contract);
   const { subsidy: perKwh, budget } = period;
-  const isClean = world.get(ACCOUNTS, contract.seller)?.green === true;
+  const config = present(marketOf(chain, contract.market, contract.period), 'a market');
+  const isClean = makesGreen({ world, market: config, period: contract.period }, contract.seller);
   if (perKwh === 0n || !isClean) return NO_MONEY;
   const due = subsidyOf(contract.deliveredWh, { perKwh, budget });
   const left = (budget - due) as Money;

@@ -12,8 +12,9 @@ export interface Fill {
   readonly energyWh: bigint;
 }
 
-const orderOf = ({ side, energyWh, price, green }: Quote): CallOrder => ({
+const orderOf = ({ side, energyWh, price, green, onlyGreen }: Quote): CallOrder => ({
   ...{ side, green },
+  greenRole: onlyGreen === true ? 'requires' : undefined,
   energyWh: BigInt(energyWh) as WattHour,
   price: BigInt(price) as Price,
 });

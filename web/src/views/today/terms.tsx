@@ -14,6 +14,7 @@ interface TermsWords {
   readonly sellFrom: string;
   readonly buyUpTo: string;
   readonly whatever: string;
+  readonly preferGreen: string;
   readonly onlyGreen: string;
   readonly reserve: string;
   readonly save: string;
@@ -28,6 +29,7 @@ const tradingWords = wordsOf<TermsWords>({
     sellFrom: 'Minimum selling price per kWh',
     buyUpTo: 'Maximum buying price per kWh',
     whatever: 'whenever better than the grid',
+    preferGreen: 'Prefer green energy',
     onlyGreen: 'Buy green energy only',
     reserve: 'Always leave on my account',
     save: 'Save',
@@ -45,6 +47,7 @@ const tradingWords = wordsOf<TermsWords>({
     sellFrom: '卖给邻居的最低价（每 kWh）',
     buyUpTo: '向邻居购买的最高价（每 kWh）',
     whatever: '只要比电网划算',
+    preferGreen: '优先绿色电力',
     onlyGreen: '只买绿色电力',
     reserve: '账户中始终保留',
     save: '保存',
@@ -62,6 +65,7 @@ const tradingWords = wordsOf<TermsWords>({
     sellFrom: 'An Nachbarn verkaufen ab, je kWh',
     buyUpTo: 'Von Nachbarn kaufen bis, je kWh',
     whatever: 'sobald besser als das Netz',
+    preferGreen: 'Grünen Strom bevorzugen',
     onlyGreen: 'Nur grünen Strom kaufen',
     reserve: 'Immer auf dem Konto lassen',
     save: 'Speichern',
@@ -138,7 +142,11 @@ export function TermsSheet({ terms, onClose }: TermsProps) {
     try {
       const isGreen = form.has('onlyGreen');
       const prices = { sellFrom: from, buyUpTo: upTo, reserve: left ?? '0' };
-      const answer = await my('my_terms', { ...prices, onlyGreen: isGreen });
+      const preferGreen = form.has('preferGreen');
+      // A switch that was never touched says nothing: the chain's default stays.
+      const isStated = preferGreen || terms.preferGreen !== undefined;
+      const green = { onlyGreen: isGreen, ...(isStated && { preferGreen }) };
+      const answer = await my('my_terms', { ...prices, ...green });
       say([saved, ...answer.remarks.map((remark) => remarks[remark])]);
       await findOut();
     } catch (error) {
@@ -151,6 +159,15 @@ export function TermsSheet({ terms, onClose }: TermsProps) {
         <Amount name="sellFrom" label={sellFrom} value={terms.sellFrom} decimals={priceDecimals} />
         <Amount name="buyUpTo" label={buyUpTo} value={terms.buyUpTo} decimals={priceDecimals} />
         <Amount name="reserve" label={reserve} value={terms.reserve} decimals={priceDecimals + 3} />
+        <label class="switch field">
+          <input
+            type="checkbox"
+            role="switch"
+            name="preferGreen"
+            defaultChecked={terms.preferGreen}
+          />
+          {words().preferGreen}
+        </label>
         <label class="switch field">
           <input type="checkbox" role="switch" name="onlyGreen" defaultChecked={terms.onlyGreen} />
           {onlyGreen}

@@ -57,6 +57,8 @@ const KINDS: Names<TxKind> = {
   transferCertificate: ['Certificate transferred', 'Nachweis übertragen', '转让证书'],
   retireCertificate: ['Certificate retired', 'Nachweis entwertet', '注销证书'],
   limits: ['Price limits set', 'Preisgrenzen gesetzt', '设置限价'],
+  source: ['Energy source set', 'Energiequelle festgelegt', '设置能源类型'],
+  greenPreference: ['Green preference set', 'Wunsch nach Grünstrom festgelegt', '设置绿电偏好'],
   nickname: ['Nickname chosen', 'Anzeigename gewählt', '设置昵称'],
   verify: ['Deliveries verified', 'Lieferungen geprüft', '核验交付'],
   volunteer: ['Verification duty set', 'Prüfdienst eingestellt', '设置核验任务'],

@@ -1,0 +1,53 @@
+// `account source`, `account green` and the templates of `contract propose` (energy-sources 6).
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { pairsGenesis } from '../../state/test/bilateral.js';
+import * as account from '../src/commands/account.js';
+import * as contract from '../src/commands/contract.js';
+import { Desk } from './desk.js';
+
+test('energy-sources 6: a template has a source, and its price follows the tariffs', async (t) => {
+  const tariffs = [
+    { season: '01-01', from: '00:00', retail: '0.3', feedIn: '0.1' },
+    { season: '01-01', from: '02:00', retail: '0.6', feedIn: '0.1' },
+  ];
+  const genesis = pairsGenesis({ homes: ['ann', 'bob'], params: { tariffs } });
+  const keys = ['ann', 'bob', 'centre'];
+  const desk = await Desk.open(t, { genesis, modules: [account, contract], keys });
+  const { node } = desk;
+  const propose = (template: string, ...more: readonly string[]): readonly string[] => [
+    ...['contract', 'propose', '--market', 'pairs', '--side', 'sell', '--with', node.idOf('ann')],
+    ...['--out', node.file('deal.json'), '--template', template, '--period', '6', ...more],
+  ];
+  const solar = 'examples/templates/solar-share.json';
+  const findPrice = async (...line: Parameters<typeof propose>): Promise<unknown> =>
+    (await desk.does('bob', ...propose(...line))).price;
+
+  assert.equal(await desk.refused('bob', ...propose(solar)), 'WRONG_SOURCE');
+  await desk.does('centre', 'account', 'source', node.idOf('bob'), 'solar');
+  assert.match(await desk.prints('bob', 'account', 'show'), /^source +solar$/m);
+  assert.equal(await findPrice(solar, '--count', '2'), '200');
+  assert.equal(await findPrice(solar, '--period', '8'), '250');
+  assert.equal(await findPrice(solar, '--price', '0.11'), '110');
+  assert.equal(await desk.refused('bob', ...propose(solar, '--count', '3')), 'USAGE');
+  assert.equal(await desk.refused('bob', ...propose('missing')), 'NOT_FOUND');
+
+  const own = node.file('own.json');
+  writeFileSync(own, JSON.stringify({ source: 'green', price: { fixed: '0.15' } }));
+  assert.equal(await findPrice(own, '--energy', '2'), '150');
+  for (const [price, code] of [
+    [{ between: '1.5' }, 'AMOUNT_RANGE'],
+    [{ cap: '0.2' }, 'FILE_FORMAT'],
+  ] as const) {
+    writeFileSync(own, JSON.stringify({ price, energy: '1' }));
+    assert.equal(await desk.refused('bob', ...propose(own)), code);
+  }
+
+  await desk.does('ann', 'account', 'green', 'only');
+  await desk.does('centre', 'account', 'source', node.idOf('bob'), 'other');
+  assert.equal(
+    await desk.refused('ann', 'contract', 'submit', node.file('deal.json')),
+    'WRONG_SOURCE',
+  );
+});

@@ -1,0 +1,110 @@
+// Homes that prefer or require green energy, in every trading market (energy-sources 3, 4).
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { toHex } from '../../core/src/bytes.js';
+import { SHARES } from '../../state/src/markets/metered/tables.js';
+import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
+import { TRADES } from '../../state/src/schema.js';
+import { repGenesis } from '../../state/test/reputationTrade.js';
+import { DEFAULT_TERMS, type Terms } from '../src/agent/terms.js';
+import { Village, type Villager } from './village.js';
+
+const MARKETS: Readonly<Record<string, { mechanism: string; params?: object }>> = {
+  call: { mechanism: 'call' },
+  'two-round': { mechanism: 'two-round' },
+  uniform: { mechanism: 'uniform' },
+  continuous: { mechanism: 'continuous' },
+  neighbourhood: { mechanism: 'neighbourhood' },
+  'neighbourhood with an internal price': {
+    mechanism: 'neighbourhood',
+    params: { pricing: 'internal' },
+  },
+  reputation: { mechanism: 'reputation' },
+  bilateral: { mechanism: 'bilateral' },
+  metered: { mechanism: 'metered' },
+};
+
+function createHome(name: string, netWh: number, price: number, terms?: Partial<Terms>): Villager {
+  const side = netWh > 0 ? 'sell' : 'buy';
+  return {
+    ...{ name, netWh, isAlone: true },
+    change: {
+      strategy: () => ({ side, energyWh: Math.abs(netWh), price }),
+      terms: () => ({ ...DEFAULT_TERMS, ...terms }),
+    },
+  };
+}
+
+function createVillage(
+  name: string,
+  homes: readonly Villager[],
+  { format, params: more }: { readonly format?: number; readonly params?: object } = {},
+): Village {
+  const { mechanism, params } = MARKETS[name] ?? assert.fail(name);
+  const names = homes.map((home) => home.name);
+  const markets = [
+    { id: 'spot', mechanism, params: { feedIn: '0.08', retail: '0.30', ...params, ...more } },
+  ];
+  const genesis = { ...repGenesis(names, { green: ['sun'], ...(format && { format }) }), markets };
+  return new Village({ genesis }, homes);
+}
+
+/** Runs until `flat` has bought after the first period, and returns the Wh of that period by seller. */
+async function findPurchases(village: Village): Promise<Readonly<Record<string, bigint>>> {
+  const periodMs = Number(village.view.genesis.markets[0]?.periodMs);
+  const flat = toHex(village.walletOf('flat').id);
+  for (let nowMs = 1000; nowMs < 4 * periodMs; nowMs += Math.min(periodMs / 30, 60_000)) {
+    await village.step(nowMs);
+    const world = village.view.world();
+    const all = [...world.entries(TRADES), ...world.entries(SHARES), ...world.entries(CONTRACTS)];
+    const bought = all.filter(({ key, value }) => key.period > 0n && toHex(value.buyer) === flat);
+    const bySeller: Record<string, bigint> = {};
+    for (const name of ['sun', 'coal'])
+      for (const { value } of bought)
+        if (toHex(value.seller) === toHex(village.walletOf(name).id))
+          bySeller[name] = (bySeller[name] ?? 0n) + value.energyWh;
+    if (bought.length > 0) return bySeller;
+  }
+  return {};
+}
+
+for (const name of Object.keys(MARKETS))
+  test(`energy-sources 3: in ${name}, --only-green buys green energy and no other`, async () => {
+    const village = createVillage(name, [
+      createHome('coal', 900, 0.1),
+      createHome('sun', 300, 0.15),
+      createHome('flat', -500, 0.25, { onlyGreen: true }),
+    ]);
+    assert.deepEqual(await findPurchases(village), { sun: 300n });
+  });
+
+for (const name of Object.keys(MARKETS))
+  test(`energy-sources 3: in ${name}, --prefer-green buys green energy first`, async () => {
+    const village = createVillage(name, [
+      createHome('coal', 500, 0.1),
+      createHome('sun', 300, 0.15),
+      createHome('barn', -500, 0.28),
+      createHome('flat', -300, 0.25, { preferGreen: true }),
+    ]);
+    assert.deepEqual(await findPurchases(village), { sun: 300n });
+  });
+
+for (const name of ['reputation', 'bilateral'])
+  test(`energy-sources 5: in ${name}, agents rank sellers by the market's sources`, async () => {
+    const homes = [
+      createHome('coal', 900, 0.1),
+      createHome('sun', 500, 0.15),
+      createHome('flat', -500, 0.25),
+    ];
+    assert.deepEqual(await findPurchases(createVillage(name, homes)), { coal: 500n });
+    const params = { sources: ['wind', 'solar'] };
+    assert.deepEqual(await findPurchases(createVillage(name, homes, { params })), { sun: 500n });
+  });
+
+test('before rules version 6, --only-green buys nothing where it cannot choose', async () => {
+  const homes = [createHome('coal', 900, 0.1), createHome('flat', -500, 0.25, { onlyGreen: true })];
+  const village = createVillage('uniform', homes, { format: 5 });
+  await village.step(1000);
+  const reasons = village.told.flatMap((event) => (event.what === 'quiet' ? [event.why] : []));
+  assert.deepEqual(reasons, ['green']);
+});
