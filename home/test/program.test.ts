@@ -12,7 +12,7 @@ import { type AccountId, printAccount } from '../../core/src/ids.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import type { Method, Methods } from '../../rpc/src/server/method.js';
 import { SETTLEMENTS, TRADES } from '../../state/src/schema.js';
-import { VERIFIERS } from '../../state/src/verification/dutyTables.js';
+import { VERIFIER_DUTIES, VERIFIERS } from '../../state/src/verification/dutyTables.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readSettings, writeSettings } from '../src/folder/settings.js';
@@ -291,10 +291,10 @@ async function twoHeaders(t: TestContext): Promise<void> {
 
 async function verifies(t: TestContext): Promise<void> {
   const community = await opened(t, { homes: ['ann', 'bob', 'cy'] });
-  for (const dir of [community.folder('ann', SUN), community.folder('bob', SHADE)]) {
-    writeSettings(dir, { ...readSettings(dir), verify: false });
-    await community.start(dir);
-  }
+  const [annDir, bobDir] = [community.folder('ann', SUN), community.folder('bob', SHADE)];
+  for (const dir of [annDir, bobDir]) writeSettings(dir, { ...readSettings(dir), verify: false });
+  const ann = await community.start(annDir);
+  await community.start(bobDir);
   const dir = community.folder('cy', { uses: 0, makes: 0 });
   const { url, account } = await community.start(dir);
   const listVerifiers = () => community.view.world().entries(VERIFIERS);
@@ -305,6 +305,11 @@ async function verifies(t: TestContext): Promise<void> {
   );
   const { result } = await ask(url, dir, 'account_duty', { account });
   assert.deepEqual([result.proved, result.wrong], [true, '0']);
+  const [duty = assert.fail('a duty')] = community.view.world().entries(VERIFIER_DUTIES);
+  const leaf = { kind: String(VERIFIER_DUTIES.kind), key: toHex(duty.keyBytes) };
+  assert.ok((await ask(url, dir, 'proof_get', leaf)).result.value);
+  for (const [method, params] of Object.entries({ account_duty: { account }, proof_get: leaf }))
+    assert.match(JSON.stringify(await ask(ann.url, annDir, method, params)), /RPC_TOKEN/);
 }
 
 suite('the program of a home', { concurrency: true }, () => {

@@ -1,4 +1,4 @@
-// A month of verification among 20 households (verification 2, 6). To keep it cheap, the chain's own
+// A month of verification among 20 households (verification 2, 6). To keep it cheap, the chain's
 // draw, ballot rule and judgement run on trades and registers that the test writes, without blocks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
