@@ -244,6 +244,8 @@ export const MARKET_PARAMS = {
     cepFactors: param('flag', 'cepFactors', false, { of: REPUTATION }),
     // Recent periods give the number of bidding rounds, up to `rounds` (market-reputation 1.3).
     adaptiveRounds: param('flag', 'adaptiveRounds', false, { of: REPUTATION }),
+    // Households see their neighbours' orders and trades without accounts.
+    anonymous: param('flag', 'anonymous', false),
   }),
 } as const satisfies Record<string, Param>;
 

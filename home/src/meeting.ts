@@ -9,6 +9,7 @@ import {
   type Price,
   type WattHour,
 } from '../../core/src/amount.js';
+import { computeAlias } from '../../core/src/anonymity.js';
 import { present } from '../../core/src/assert.js';
 import { fromHex, toHex } from '../../core/src/bytes.js';
 import { parseAccount, printAccount } from '../../core/src/ids.js';
@@ -173,15 +174,21 @@ async function offersAt(node: Caller, { market, period, config }: Room): Promise
   do {
     const asked = { market, period: String(period), ...(cursor !== undefined && { cursor }) };
     const page = await node.call('offer_list', asked);
-    for (const { account, side, energyWh, price, ...offer } of page.offers)
+    for (const { id, side, energyWh, price, pairedWith, ...offer } of page.offers) {
+      // In an anonymous market, a node names only the home's partners.
+      const account = printAccount(
+        offer.account === undefined ? computeAlias(idOf(id)) : parseAccount(offer.account),
+      );
       if (offer.firstPeriod === offer.lastPeriod && offer.until === until && price !== null)
-        found.set(printAccount(parseAccount(account)), {
+        found.set(pairedWith === undefined ? account : id, {
+          ...(pairedWith && { id }),
           ...{ account, side },
           energyWh: largest(0n, BigInt(energyWh)),
           price: BigInt(price),
           source: offer.source,
           greenRole: offer.greenRole,
         });
+    }
     cursor = page.cursor;
   } while (cursor !== undefined);
   return [...found.values()];

@@ -8,7 +8,7 @@ import { LIMITS } from '../../state/src/markets/metered/tables.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
 import type { AgentEvent } from '../src/agent/events.js';
 import type { HomeOptions } from '../src/agent/home.js';
-import { pairsOf } from '../src/agent/meeting.js';
+import { pairsOf } from '../../market/src/offerPairs.js';
 import { sentenceOf } from '../src/agent/sentences.js';
 import { DEFAULT_TERMS, type Terms } from '../src/agent/terms.js';
 import { PERIOD_MS, Village, type Villager } from './village.js';

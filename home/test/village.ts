@@ -6,6 +6,7 @@ import { toHex } from '../../core/src/bytes.js';
 import type { Tx } from '../../core/src/tx.js';
 import { nodeBackend } from '../../node/src/crypto/backend.js';
 import { FakeView } from '../../node/test/fakeView.js';
+import type { Session } from '../../rpc/src/server/access.js';
 import type { Methods } from '../../rpc/src/server/method.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { LISTINGS } from '../../state/src/markets/bilateral/tables.js';
@@ -21,7 +22,7 @@ import type { AgentEvent } from '../src/agent/events.js';
 import type { HomeOptions } from '../src/agent/home.js';
 import type { Keep } from '../src/agent/keep.js';
 import { MemoryMeeting } from '../src/agent/meeting.js';
-import { fetchPeriod } from '../src/agent/news.js';
+import { type Caller, fetchPeriod } from '../src/agent/news.js';
 import { Outbox, type Parcel, type Submitted } from '../src/agent/outbox.js';
 import { MeterPast } from '../src/agent/past.js';
 import { ownStrategy } from '../src/agent/strategy.js';
@@ -31,6 +32,9 @@ import { NodeMeeting } from '../src/meeting.js';
 
 /** Of most markets. */
 export const PERIOD_MS = 900_000;
+
+export const createSession = (account: string): Session =>
+  ({ scopes: new Set(['read', 'trade']), accounts: new Set([account]) }) as never;
 
 /** Thrown where a home is killed. */
 export class Killed extends Error {}
@@ -103,14 +107,21 @@ export class Village {
     this.#fuseOf = fuseOf;
   }
 
-  readonly client = {
-    call: async (name: string, asked: object): Promise<unknown> => {
+  readonly client = this.#connect({ scopes: new Set(['operate']) });
+
+  /** Gets what a node gives to that household. */
+  clientOf(name: string): Caller {
+    return this.#connect(createSession(this.accountOf(name)));
+  }
+
+  #connect(session: Pick<Session, 'scopes'>): Caller {
+    const call = async (name: string, asked: object): Promise<unknown> => {
       this.#methods ??= served(this.view).methods;
-      const { params, call } = present(this.#methods[name], name);
-      const caller = { session: { scopes: new Set(['operate']) } } as never;
-      return toJson(await call(caller, params.parse(asked) as never));
-    },
-  } as never as Parameters<typeof fetchPeriod>[0];
+      const method = present(this.#methods[name], name);
+      return toJson(await method.call({ session } as never, method.params.parse(asked) as never));
+    };
+    return { call } as never;
+  }
 
   accountOf(name: string): string {
     return this.walletOf(name).account;
@@ -172,8 +183,9 @@ export class Village {
     const [importWh, exportWh] = villager.netWh < 0 ? [flown, 0n] : [0n, flown];
     agent.count({ endMs, importWh, exportWh }, nowMs);
     const account = this.accountOf(villager.name);
+    const client = villager.isAlone === true ? this.clientOf(villager.name) : this.client;
     for (const at of agent.watched(nowMs))
-      agent.see(await fetchPeriod(this.client, { ...at, account }), nowMs);
+      agent.see(await fetchPeriod(client, { ...at, account }), nowMs);
     await outbox.flush(nowMs);
   }
 
@@ -199,8 +211,8 @@ export class Village {
     const wallet = this.walletOf(name);
     const meeting = new NodeMeeting({
       ...{ wallet, send, markets: genesis.markets },
-      ask: (question) => question(this.client),
-      tellAll: async (message) => void (await message(this.client)),
+      ask: (question) => question(this.clientOf(name)),
+      tellAll: async (message) => void (await message(this.clientOf(name))),
     });
     const agent = new Agent({
       ...{ keep, market, past: new MeterPast(keep), strategy: ownStrategy },

@@ -26,7 +26,8 @@ interface ChooseOptions extends SubmitOptions {
 const HELP = `
 You can choose after the board (the list of quotes) of a bidding round is published and before the
 round is matched. "busbar rpc market_period" shows the board, with the range of each quote. Your
-last choice counts; if you make none, any partner is accepted.
+last choice counts; if you make none, any partner is accepted. In an anonymous market, the board
+shows aliases in place of accounts; give those.
 
 Examples:
   $ busbar choose --market spot --round 1 --partners bb1...,bb1... --key home.json --dir ./net

@@ -58,7 +58,7 @@ async function list(options: FilterOptions): Promise<void> {
     { title: 'period', of: (r) => r.period, right: true },
     { title: 'kWh', of: (r) => printMinimal(BigInt(r.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'price', of: (r) => printMinimal(BigInt(r.price), scale.price), right: true },
-    { title: 'of', of: (r) => r.account },
+    { title: 'of', of: (r) => r.account ?? 'anonymous' },
     { title: 'id', of: (r) => r.id },
   ]);
   printMore(page);

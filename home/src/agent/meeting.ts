@@ -2,26 +2,13 @@
 // buy, so all come to the same pairs, and of each pair one signature has to travel. How: whoever
 // runs the agents.
 import type { ListingTerms } from '../../../core/src/listing.js';
-import { least, type PeriodIndex } from '../../../core/src/amount.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { type EnergySource, rankSource } from '../../../core/src/sources.js';
-import { findPass, type WithGreenRole } from '../../../market/src/green.js';
+import type { Offer, Pair } from '../../../market/src/offerPairs.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
-import type { Bid } from './bid.js';
 
-export interface Offer extends Bid, WithGreenRole {
-  readonly account: string;
-  /** Of a seller. */
-  readonly source?: EnergySource | undefined;
-}
-
-export interface Pair {
-  readonly seller: string;
-  readonly buyer: string;
-  readonly energyWh: bigint;
-  readonly price: bigint;
-}
+export type { Offer, Pair };
 
 export type Place = Pick<ListingTerms, 'market' | 'period'>;
 
@@ -41,41 +28,6 @@ export interface Meeting {
 export function meetsMs(market: MarketConfig, period: bigint): bigint {
   const listing = windowOf(market, period as PeriodIndex, 'listing');
   return present(listing, 'a market of contracts').endMs - (market.periodMs * 3n) / 4n;
-}
-
-/**
- * The largest seller agrees with the largest buyer, until one side has nothing left, at the mean of
- * what both had in mind; the same for everybody who sees the same offers. Sellers of the market's
- * preferred sources come first, and green ones serve those who want them before anybody else.
- */
-export function pairsOf(
-  offers: readonly Offer[],
-  tick: bigint,
-  sources: readonly string[] = [],
-): readonly Pair[] {
-  const rank = ({ source }: Offer): number => rankSource(sources, source);
-  const side = (name: Bid['side']) =>
-    offers
-      .filter((one) => one.side === name)
-      .map((one) => ({ ...one, restWh: one.energyWh }))
-      .sort(
-        (a, b) =>
-          rank(a) - rank(b) || Number(b.restWh - a.restWh) || (a.account < b.account ? -1 : 1),
-      );
-  const [sellers, buyers] = [side('sell'), side('buy')];
-  const pairInPass = (pass: number): readonly Pair[] =>
-    sellers.flatMap((seller) =>
-      buyers.flatMap((buyer): readonly Pair[] => {
-        const energyWh = least(seller.restWh, buyer.restWh);
-        if (energyWh === 0n || seller.price > buyer.price) return [];
-        if (findPass(seller.greenRole, buyer.greenRole) !== pass) return [];
-        seller.restWh -= energyWh;
-        buyer.restWh -= energyWh;
-        const price = ((seller.price + buyer.price) / (2n * tick)) * tick;
-        return [{ seller: seller.account, buyer: buyer.account, energyWh, price }];
-      }),
-    );
-  return [0, 1].flatMap(pairInPass);
 }
 
 /** Of homes in one process. */

@@ -15,7 +15,8 @@ export interface RightNews {
   /** Hex. */
   readonly id: string;
   readonly contract: string;
-  readonly account: string;
+  /** Absent for a neighbour's right in an anonymous market. */
+  readonly account?: string;
   readonly energyWh: bigint;
   readonly price: bigint;
 }

@@ -19,7 +19,7 @@ const sumOf = (trades: readonly Trade[] = []): bigint =>
 function sound(news: PeriodNews): PeriodNews {
   const { contracts = [], rights = [], sellers = [], buyers = [] } = news;
   for (const { id } of [...contracts, ...rights]) idOf(id);
-  for (const { account } of [...sellers, ...buyers, ...rights]) parseAccount(account);
+  for (const { account } of [...sellers, ...buyers]) parseAccount(account);
   return news;
 }
 

@@ -7,7 +7,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Mechanism } from '../../../core/src/markets.js';
+import { hasParam, type Mechanism } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { ALWAYS, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
@@ -134,6 +134,7 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
     ...(minutes !== false && { periodMs: String(minutes * 60_000) }),
     param: Object.entries({
       ...(!isSharing && price !== undefined && { price }),
+      ...(hasParam(mechanism, 'anonymous') && { anonymous: 'true' }),
       // A reading must arrive within the next period.
       ...(!isSharing &&
         minutes !== false &&

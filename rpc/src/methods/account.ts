@@ -66,7 +66,7 @@ export const accountMethods = {
     hidden:
       'For other households, a token without `operate` gets no meter number or registers, and ' +
       "a household's token also gets no `organisation`, `connection`, `available`, `locked` or " +
-      '`arrears`.',
+      '`arrears`; if a market is anonymous, `reputation` and `activity` are null.',
   }),
   account_find: method({
     scope: 'read',
@@ -114,6 +114,8 @@ function accountFor(view: z.output<typeof answer>, sight: Sight) {
   if (sight.meter(view.account)) return view;
   const shown = {
     ...view,
+    // They tell whether the account has bid and traded, and so which quote is whose.
+    ...(!sight.trader(undefined) && { reputation: null, activity: null }),
     meter: view.meter && withoutOwn(view.meter, meter),
   };
   if (sight.home(view.account) || !view.roles.some((role) => HOMES.has(role))) return shown;

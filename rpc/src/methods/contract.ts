@@ -19,6 +19,7 @@ import {
 } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 import { count, flag, hash, integer, list, marketId, paged, stated } from './forms.js';
+import { refused } from './hide.js';
 import { contractAt, listingView, tradeOf } from './leaves/contract.js';
 import { contract, type Contract, credit, listing, signedContract } from './leaves/schemas.js';
 import { method } from './method.js';
@@ -61,13 +62,22 @@ export const contractMethods = {
       const rights = key === undefined || alone ? [] : rightsOf(view.world(), key);
       return { ...found, contract: found.contract && { ...found.contract, rights }, at: leaves.at };
     },
-    forHomes: (answer, sight) => ({
-      ...answer,
-      contract: answer.contract && contractFor(answer.contract, sight),
-      signed: answer.signed && signedFor(answer.signed, sight),
-    }),
+    forHomes(answer, sight) {
+      const maySee = (one: Pick<Contract, 'market' | 'seller' | 'buyer'> | null): boolean =>
+        one === null || sight.trader(one.market, one.seller, one.buyer);
+      const { contract: found, listing: listed, signed } = answer;
+      if (!maySee(found ?? listed ?? signed))
+        throw refused('the contracts of other accounts, which are anonymous');
+      return {
+        ...answer,
+        contract: found && contractFor(found, sight),
+        ...(listed && !maySee(listed) && { listing: null }),
+        signed: signed && signedFor(signed, sight),
+      };
+    },
     hidden:
-      "A household's token gets no `delivery` or `deliveredWh` for other households' contracts.",
+      "A household's token gets no `delivery` or `deliveredWh` for other households' contracts. " +
+      'In an anonymous market it gets only its own contracts.',
   }),
   account_contracts: method({
     scope: 'read',

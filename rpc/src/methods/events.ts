@@ -75,7 +75,8 @@ export const eventMethods = {
         cursor === undefined ? undefined : parseCursor(cursor),
       ),
     forHomes: 'same',
-    hidden: "Other households' events are omitted as in `chain_block`.",
+    hidden:
+      "Other households' events are omitted as in `chain_block`; if a market is anonymous, all are.",
   }),
   events_unsubscribe: method({
     scope: 'read',
@@ -94,7 +95,8 @@ export const eventMethods = {
 export function isEventFor({ topic: of, about, data }: ChainEvent, sight: Sight): boolean {
   if (of !== 'account') return true;
   const { line } = data as { readonly line?: { readonly kind: string } };
-  return line === undefined || sight.line(line.kind, about);
+  // The id of a transaction is also that of its order.
+  return line === undefined ? sight.trader(undefined, about) : sight.line(line.kind, about);
 }
 
 /** Blocks whose events are kept, as far as they were made up: many read the newest ones. */

@@ -28,6 +28,8 @@ import {
   stated,
   text,
 } from './forms.js';
+import { hideAccount } from './anonymous.js';
+import { own } from './hide.js';
 import { marketConfig, marketsNow, marketTerms, termsAhead } from './marketConfig.js';
 import { method } from './method.js';
 import { pageFrom } from './page.js';
@@ -37,7 +39,7 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const openOrder = z.object({
   id: hash('transaction id'),
-  account: accountText("the order's account"),
+  account: own(accountText("the order's account")),
   side,
   energyWh: integer('energy still open'),
   price: integer('per kWh'),
@@ -108,7 +110,11 @@ export const marketMethods = {
       });
       return { ...key, orders, ...next, at: atTip(view) };
     },
-    forHomes: 'same',
+    forHomes: (answer, sight) => ({
+      ...answer,
+      orders: answer.orders.map((one) => hideAccount(one, answer.market, sight)),
+    }),
+    hidden: "In an anonymous market, a household's token gets no `account` of other households.",
   }),
   market_grid: method({
     scope: 'read',

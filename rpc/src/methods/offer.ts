@@ -23,6 +23,9 @@ import {
   paged,
   side,
 } from './forms.js';
+import { hideAccount } from './anonymous.js';
+import { createPartnerFinder, hideAuthor, hideKeyOrder } from './anonymousOffers.js';
+import { own } from './hide.js';
 import { method } from './method.js';
 import { pageAfter } from './page.js';
 import { atTip } from './read.js';
@@ -39,7 +42,7 @@ const cursor = (length: number) =>
 
 const offer = z.object({
   id: hash('transaction id'),
-  account: accountText('the account that offers or requests energy'),
+  account: own(accountText('the account that offers or requests energy')),
   market: marketId,
   side,
   energyWh: integer('energy per period'),
@@ -49,12 +52,15 @@ const offer = z.object({
   until: integer('end of the offer, chain ms'),
   source: energySource.optional(),
   greenRole: greenRole.optional(),
+  pairedWith: list(accountText('account id'))
+    .describe("anonymous markets: the accounts with which a home program's offer is paired")
+    .optional(),
 });
 
 const right = z.object({
   id: hash('transaction id'),
   contract: hash('contract whose energy is offered'),
-  account: accountText("the contract's buyer, who offers the energy"),
+  account: own(accountText("the contract's buyer, who offers the energy")),
   market: marketId,
   period: integer('delivery period'),
   energyWh: integer('energy on offer'),
@@ -100,15 +106,23 @@ export const offerMethods = {
         .filter(({ value: { firstPeriod, lastPeriod } }) => {
           return period === undefined || (firstPeriod <= period && period <= lastPeriod);
         });
-      const { page, ...next } = pageAfter(standing, after);
+      const { page, ...next } = pageAfter(hideKeyOrder(view, standing), after);
+      const findPartners = createPartnerFinder(view);
       const offers = page.map(({ key, value: { price, ...rest } }) => ({
         ...{ id: key.id, account: printAccount(key.account) },
         ...{ ...rest, price: price ?? null },
         ...describeSourcing(view, key.account, { ...rest, period: period ?? rest.lastPeriod }),
+        ...findPartners(key.id, rest),
       }));
       return { offers, ...next, at: atTip(view) };
     },
-    forHomes: 'same',
+    forHomes: (answer, sight) => ({
+      ...answer,
+      offers: answer.offers.map((one) => hideAuthor(one, sight)),
+    }),
+    hidden:
+      "In an anonymous market, a household's token gets the `account` of another home program's " +
+      'offer only if that offer is paired with its own.',
   }),
   right_list: method({
     scope: 'read',
@@ -134,6 +148,10 @@ export const offerMethods = {
       }));
       return { rights, ...next, at: atTip(view) };
     },
-    forHomes: 'same',
+    forHomes: (answer, sight) => ({
+      ...answer,
+      rights: answer.rights.map((one) => hideAccount(one, one.market, sight)),
+    }),
+    hidden: "In an anonymous market, a household's token gets no `account` of other households.",
   }),
 };

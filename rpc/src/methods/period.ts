@@ -43,6 +43,8 @@ import {
   stated,
   text,
 } from './forms.js';
+import { hideParties } from './anonymous.js';
+import { own } from './hide.js';
 import { marketConfig, marketView } from './marketConfig.js';
 import { metered, meteredView, ownLimits } from './metered.js';
 import { method } from './method.js';
@@ -51,17 +53,18 @@ import { pageFrom } from './page.js';
 import { findParking, parking } from './parked.js';
 import { meanPrice } from './prices.js';
 import { checkKept, knownMarket, leavesAt } from './read.js';
-import { type PeriodAt, reputation, reputationView } from './reputation.js';
+import { type PeriodAt, aliasBoard, reputation, reputationView } from './reputation.js';
 import { newestVersion } from './settlement.js';
+import type { Sight } from './sight.js';
 import { signedFor } from './signed.js';
 import { verification, verificationOf } from './verification.js';
 import type { NodeView } from './view.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 const trade = z.object({
-  index: integer('index in matching order'),
-  seller: accountText('the seller'),
-  buyer: accountText('the buyer'),
+  index: own(integer('index in matching order')),
+  seller: own(accountText('the seller')),
+  buyer: own(accountText('the buyer')),
   energyWh: integer('traded'),
   price: integer('per kWh'),
   biddingRound: count('round in which the trade was matched'),
@@ -160,17 +163,31 @@ export const periodMethods = {
       }),
     }),
     run: periodView,
-    forHomes(answer, sight) {
-      const { reputation: own, metered: shared } = answer;
-      if (shared !== undefined) return { ...answer, metered: ownLimits(shared, sight) };
-      if (own === undefined) return answer;
-      const contracts = own.contracts.map((one) => signedFor(one, sight));
-      return { ...answer, reputation: { ...own, contracts } };
+    forHomes(whole, sight) {
+      const { market, reputation: ranked, metered: shared } = whole;
+      if (shared !== undefined) return { ...whole, metered: ownLimits(shared, sight) };
+      const answer = whole.clearing
+        ? { ...whole, clearing: hideBidders(whole.clearing, market, sight) }
+        : whole;
+      if (ranked === undefined) return answer;
+      const contracts = ranked.contracts.map((one) => signedFor(one, sight));
+      const board = aliasBoard(ranked.board, market, sight);
+      return { ...answer, reputation: { ...ranked, board, contracts } };
     },
     hidden:
-      "The same fields are omitted as in `contract_get`, and so are other accounts' `limits`.",
+      "The same fields are omitted as in `contract_get`, and so are other accounts' `limits`. " +
+      "In an anonymous market, other households' trades have no parties or index, and their " +
+      'quotes appear under aliases.',
   }),
 };
+
+type Clearing = z.output<typeof clearing>;
+
+const hideBidders = (all: Clearing, market: string, sight: Sight): Clearing => ({
+  ...all,
+  trades: hideParties(all.trades, market, sight),
+  rejected: all.rejected.filter((one) => sight.trader(market, one.account)),
+});
 
 function periodView(view: NodeView, query: Question) {
   const { account: of } = query;

@@ -2,6 +2,7 @@
 // bids and contracts of an account.
 import { z } from 'zod';
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
+import { computeAlias, isAnonymous } from '../../../core/src/anonymity.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
@@ -32,14 +33,17 @@ import {
   next,
   text,
 } from './forms.js';
+import { compareByPrice } from './anonymous.js';
 import { createQuotePricer, lineFee, quotePrices, showSubsidies, subsidies } from './gridPrices.js';
 import { signedContract } from './leaves/schemas.js';
 import { pageFrom } from './page.js';
 import type { Leaves } from './read.js';
+import type { Sight } from './sight.js';
 import { signedView } from './leaves/signed.js';
 
 const quote = z.object({
-  account: accountText('the quoting account'),
+  account: accountText('the quoting account, or its alias'),
+  alias: accountText('anonymous markets: names this quote in `choose`').optional(),
   energyWh: integer('energy still open'),
   price: integer('per kWh'),
   grade: count(
@@ -147,6 +151,7 @@ function boardView(at: PeriodAt) {
   const showPrices = createQuotePricer(at);
   const hasSources = supports(at.leaves.chain.version, 'source');
   const inPeriod = { world: at.world, market: at.market, period: at.key.period };
+  const hasAliases = isAnonymous(at.leaves.chain, at.market.id);
   const side = (name: 'sell' | 'buy') =>
     entries
       .filter((entry) => entry.quote.side === name)
@@ -157,9 +162,24 @@ function boardView(at: PeriodAt) {
         const account = printAccount(entry.key.account);
         const source = name === 'sell' &&
           hasSources && { source: findSource(inPeriod, entry.key.account) };
-        return { account, energyWh, price, grade, range, ...source, ...showPrices(entry) };
+        const alias = hasAliases && { alias: printAccount(computeAlias(entry.quote.id)) };
+        return { account, energyWh, price, grade, range, ...alias, ...source, ...showPrices(entry) };
       });
   return { buyers: side('buy'), sellers: side('sell') };
+}
+
+type Board = z.output<typeof reputation>['board'];
+
+/** A neighbour's quote stands under its alias, so that it can still be chosen. */
+export function aliasBoard(board: Board, market: string, sight: Sight): Board {
+  if (sight.trader(market)) return board;
+  const rename = (quotes: Board['sellers']) =>
+    quotes
+      .map((one) =>
+        sight.trader(market, one.account) ? one : { ...one, account: one.alias ?? '' },
+      )
+      .sort((a, b) => compareByPrice(a, b) || ((a.alias ?? '') < (b.alias ?? '') ? -1 : 1));
+  return { buyers: rename(board.buyers).reverse(), sellers: rename(board.sellers) };
 }
 
 function roundsView({ world, leaves, market, key }: PeriodAt) {

@@ -1,12 +1,14 @@
 // The answers of one node, as the server of rpc takes them: bound to what the node shows of itself,
 // with what a caller may not see left out.
+import { isAnonymous } from '../../../core/src/anonymity.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { treePath } from '../../../core/src/treeProof.js';
 import type { Method, Methods } from '../server/method.js';
 import type { NodePort } from '../server/ports.js';
-import { TRADES } from '../../../state/src/schema.js';
+import { ACCOUNTS, TRADES } from '../../../state/src/schema.js';
 import { findLeaf } from '../../../state/src/tree/tree.js';
 import { readerOf } from '../../../state/src/world.js';
+import { asksAboutTrader, refuseOtherTrader } from './anonymous.js';
 import { eventsOf, isEventFor } from './events.js';
 import { meterOf } from './leaves/account.js';
 import type { AnyMethod } from './method.js';
@@ -26,9 +28,15 @@ export function served(view: NodeView): Served {
       const newest = view.stateOf(view.tip().height);
       return newest && findLeaf(newest.tree, treePath(TRADES.kind, key))?.value;
     },
+    isAnonymous: (market) => isAnonymous(view.chain, market),
+    overseesTrade(account) {
+      const role = view.world().get(ACCOUNTS, account)?.role;
+      return role === 'grid' || role === 'regulator';
+    },
   };
   const methods = Object.entries(METHODS).map(([name, method]) => {
-    return [name, bound(method, view, meters)] as const;
+    const served = bound(method, view, meters);
+    return [name, asksAboutTrader(name, method.params) ? guard(served, meters) : served] as const;
   });
   return {
     methods: Object.fromEntries(methods),
@@ -45,6 +53,15 @@ export function served(view: NodeView): Served {
     },
   };
 }
+
+const guard = (method: Method, meters: Meters): Method => ({
+  ...method,
+  call(caller, asked) {
+    const sight = sightOf(caller.session, meters);
+    if (sight !== undefined) refuseOtherTrader(asked, sight);
+    return method.call(caller, asked);
+  },
+});
 
 function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
   const { scope, params, isVital, quick, print, forHomes, run } = method;

@@ -7,12 +7,14 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { receiptLine } from './leaves/schemas.js';
 import { marketConfig, marketView } from './marketConfig.js';
 import { keyText } from '../../../core/src/bytes.js';
+import { CHANGE_KINDS } from '../../../core/src/changes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
 import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
 import { decodeTx, systemTxField } from '../../../core/src/tx.js';
 import { stepOf } from '../../../state/src/boundary/step.js';
+import { own, withoutOwn } from './hide.js';
 import { shownField, showLine } from './leaves/line.js';
 import type { Sight } from './sight.js';
 import { accountText, hash, list, named, text } from './forms.js';
@@ -38,7 +40,7 @@ export type ShownValue =
 export const transaction = z.object({
   id: hash('transaction id'),
   kind: text('transaction kind, or `system` for a boundary step'),
-  sender: accountText('null: a boundary step').nullable(),
+  sender: own(accountText('null: a boundary step').nullable()),
   body: named<ShownValue>(
     'fields by kind: see transactions.md; a step that was not executed has `parked`',
   ),
@@ -115,7 +117,16 @@ export function transactionFor(tx: TransactionView, sight: Sight): TransactionVi
   const { kind, sender, body } = tx;
   const named = [sender, body.participant, body.account, body.to, body.meter];
   const accounts = named.filter((one) => typeof one === 'string');
-  if (sight.body(kind, accounts)) return tx;
+  const isAnonymous = hasAnonymousSender(tx, (market) => sight.trader(market, ...accounts));
+  if (!isAnonymous && sight.body(kind, accounts)) return tx;
   const plain = Object.entries(body).filter(([name]) => PLAIN_FIELDS.includes(name));
-  return { ...tx, body: Object.fromEntries(plain) };
+  return { ...(isAnonymous ? withoutOwn(tx, transaction) : tx), body: Object.fromEntries(plain) };
 }
+
+/** Kinds that name a market and that no household sends; every other kind counts as trading. */
+const OF_THE_MARKET: ReadonlySet<string> = new Set(['system', 'gridData', ...CHANGE_KINDS]);
+
+const hasAnonymousSender = (
+  { kind, body: { market } }: TransactionView,
+  seesSender: (market: string) => boolean,
+): boolean => typeof market === 'string' && !OF_THE_MARKET.has(kind) && !seesSender(market);

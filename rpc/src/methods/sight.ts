@@ -153,6 +153,11 @@ const HOME_LEAVES: ReadonlySet<number> = new Set([
   156,
 ]);
 
+/** Public only while no market is anonymous: trades, books, standings, offers, listings, rights. */
+const TRADING_LEAVES: ReadonlySet<number> = new Set([17, 24, 45, 50, 51, 54, 82]);
+/** Those of them whose keys name nobody. A party proves its contract by the absence of others. */
+const NAMELESS_TRADING: ReadonlySet<number> = new Set([17, 51, 54]);
+
 /** Deliveries, disputes, what a contract is beside a trade: they have its key, and name nobody. */
 const OF_TRADES: ReadonlySet<number> = new Set([27, 52, 114]);
 /** By ids that name nobody: that there is none tells nothing of a home. */
@@ -175,6 +180,10 @@ export interface Meters {
   meterOf(participant: Uint8Array): Uint8Array | undefined;
   /** The leaf of a trade, in which its parties stand. */
   tradeAt?(key: Uint8Array): Uint8Array | undefined;
+  /** Whether the market is anonymous; without a market, whether any is. */
+  isAnonymous?(market: string | undefined): boolean;
+  /** The DSO signs and curtails contracts, and the regulator judges them. */
+  overseesTrade?(account: AccountId): boolean;
 }
 
 /** Of a token without the scope `operate` or `oversee`. */
@@ -207,6 +216,13 @@ export class Sight {
     return !this.#isOfHome || this.meter(account);
   }
 
+  /** Who is behind an order or trade of these accounts; `market` undefined: in any market. */
+  trader(market: string | undefined, ...accounts: readonly string[]): boolean {
+    if (!this.#isOfHome || this.#meters.isAnonymous?.(market) !== true) return true;
+    if (accounts.some((one) => this.meter(one))) return true;
+    return this.#ids.some((id) => this.#meters.overseesTrade?.(id as AccountId) === true);
+  }
+
   /** A line of a receipt. */
   line(kind: string, account: string): boolean {
     return this.#sees(LINES[kind as LineKind], [account]);
@@ -219,7 +235,9 @@ export class Sight {
 
   /** A leaf of the state; its own ones name it in key or value. */
   leaf({ kind, key, value }: Leaf): boolean {
-    const closeness = closenessOf(kind);
+    const isWithheld = TRADING_LEAVES.has(kind) && !this.trader(undefined);
+    if (isWithheld && value === null && NAMELESS_TRADING.has(kind)) return true;
+    const closeness = isWithheld ? 'home' : closenessOf(kind);
     if (closeness === 'public' || (closeness === 'home' && !this.#isOfHome)) return true;
     if (value === null && NAMELESS.has(kind)) return true;
     const trade = OF_TRADES.has(kind) ? this.#meters.tradeAt?.(key) : undefined;

@@ -48,6 +48,7 @@ const CHANGING: readonly ParamName[] = [
   'summerTime',
   'fixedPrice',
   'netting',
+  'anonymous',
   'compensationPeriods',
   'deductionMax',
   'suspendBelow',
@@ -128,6 +129,8 @@ export const terms: ChangeRule<'terms'> = {
       return refuseRoom(context, termsFrom(period, config));
     }
     if (!equalBytes(fixedPart(before), fixedPart(config))) return 'NOT_SUPPORTED';
+    // Bids that were made anonymously stay in the blocks.
+    if (before.params.anonymous && !config.params.anonymous) return 'NOT_SUPPORTED';
     if (!isSound(context, config)) return 'PARAM_RANGE';
     return refuseStart(context, before, period) ?? refuseRoom(context, termsFrom(period, config));
   },

@@ -5,12 +5,13 @@ import type { Price, WattHour } from '../../../../core/src/amount.js';
 import { ZERO_HASH } from '../../../../core/src/hash.js';
 import { parseAccount } from '../../../../core/src/ids.js';
 import type { ListingTerms } from '../../../../core/src/listing.js';
+import { pairsOf } from '../../../../market/src/offerPairs.js';
 import { offsetOf } from '../../../../state/src/boundary/schedule.js';
 import { type PeriodWork, idOf } from '../periodWork.js';
 import { describeOffer, mustAvoidOthers } from '../green.js';
 import type { Habit } from '../habit.js';
 import { tradeRights } from '../rights.js';
-import { meetsMs, pairsOf } from '../meeting.js';
+import { meetsMs } from '../meeting.js';
 import { DEAL, dealWith, type Promised } from '../promises.js';
 
 export const bilateral: Habit = {

@@ -1,5 +1,6 @@
 // choose (market-reputation 1.3, 1.6): after the board a node may name partners within its range,
 // offer less, or decline. A later choice replaces it; silence means any feasible partner.
+import { isAnonymous } from '../../../../core/src/anonymity.js';
 import { present } from '../../../../core/src/assert.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { TxOf } from '../../../../core/src/tx.js';
@@ -25,7 +26,9 @@ export const choose: TxRule<'choose'> = (context, tx) => {
   // Without a board nobody has a range.
   const isVoid = world.get(BIDDINGS, body)?.void === true;
   if (quote === undefined || !stands(quote) || isVoid) return 'NO_ORDER';
-  const couldDeal = (place: number): boolean => isFeasible(context, tx, { quote, place });
+  // In an anonymous market, a refusal would tell whether a neighbour has a quote.
+  const couldDeal = (place: number): boolean =>
+    isAnonymous(chain, market.id) || isFeasible(context, tx, { quote, place });
   const named = { ...body, partners: partners.map(keyText) };
   const refusal = refuseChoice(named, { ...quote, couldDeal });
   if (refusal !== undefined) return refusal;

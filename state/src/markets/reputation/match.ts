@@ -9,6 +9,7 @@ import {
   type WattHour,
 } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
+import { computeAlias, isAnonymous } from '../../../../core/src/anonymity.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import { congestionFee, type Forecast } from '../../../../market/src/grid/congestion.js';
 import { securityCheck } from '../../../../market/src/grid/flow.js';
@@ -106,10 +107,15 @@ const tradeIn = (grid: Grid, now: BoardNow, { sell, buy, energyWh }: Match) =>
 /** By quote; partners that named nobody of this board are left out. */
 function choicesOf(step: MarketStep, now: BoardNow): readonly (Choice | undefined)[] {
   const places = new Map(now.entries.map(({ key }, i) => [keyText(key.account), i]));
+  if (isAnonymous(step.chain, step.market.id))
+    for (const [i, { quote }] of now.entries.entries())
+      places.set(keyText(computeAlias(quote.id)), i);
   return now.entries.map(({ quote }): Choice | undefined => {
     const { choice, declinedIn } = quote;
     if (choice === undefined) return undefined;
-    const partners = choice.partners.flatMap((account) => places.get(keyText(account)) ?? []);
+    const named = choice.partners.flatMap((account) => places.get(keyText(account)) ?? []);
+    // One partner may be named by its account and by its alias.
+    const partners = [...new Set(named)];
     const decline = declinedIn === step.due.biddingRound;
     return { energyWh: choice.energyWh, partners, decline };
   });

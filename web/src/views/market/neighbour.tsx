@@ -8,10 +8,16 @@ const words = wordsOf({
   de: (end: string) => `Nachbar ${end}`,
 });
 
+const unnamed = wordsOf({ en: 'A neighbour', zh: '某位邻居', de: 'Ein Nachbar' });
+
 const END = 4;
 
+/** An anonymous market names nobody. */
+export const Neighbour = ({ account }: { readonly account: string | undefined }) =>
+  account === undefined ? unnamed() : <Named account={account} />;
+
 /** Names are typed by others: whatever is in them stays in its place. */
-export function Neighbour({ account }: { readonly account: string }) {
+function Named({ account }: { readonly account: string }) {
   const { nickname = '' } = useTold('account_get', { account }, 0).value?.value ?? {};
   return nickname === '' ? <>{words()(account.slice(-END))}</> : <bdi>{nickname}</bdi>;
 }

@@ -111,7 +111,7 @@ function OfferRow({ offer, periodMs, isOwn, onAnswer }: OfferRowProps) {
           {isOwn ? own : <Neighbour account={offer.account} />}
         </span>
       </span>
-      {!isOwn && onAnswer !== undefined && (
+      {!isOwn && offer.account !== undefined && onAnswer !== undefined && (
         <button class="plain small" onClick={onAnswer}>
           {answer}
         </button>

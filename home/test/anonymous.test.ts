@@ -1,0 +1,177 @@
+// Anonymous trade (interfaces "Anonymous trade"): home programs trade in every market through their
+// own tokens, while households ask every RPC method and read every event. Calls are made from the
+// methods' schemas, so a new method is covered without a line here.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { z } from 'zod';
+import { toHex } from '../../core/src/bytes.js';
+import { ProtocolError } from '../../core/src/errors.js';
+import { printAccount } from '../../core/src/ids.js';
+import { contractIdOf } from '../../core/src/listing.js';
+import { hasParam, type Mechanism, TRADING_MECHANISMS } from '../../core/src/markets.js';
+import { showTx } from '../../rpc/src/methods/show.js';
+import { served } from '../../rpc/src/methods/serve.js';
+import { METHODS } from '../../rpc/src/methods/table.js';
+import { toJson } from '../../rpc/src/protocol/encode.js';
+import { assertFits } from '../../rpc/test/methods/fits.js';
+import { decodeBlock } from '../../core/src/block.js';
+import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
+import { TABLES, TRADES } from '../../state/src/schema.js';
+import type { AnyTable } from '../../state/src/table.js';
+import { person } from '../../state/test/harness.js';
+import { repGenesis } from '../../state/test/reputationTrade.js';
+import { createSession, Village } from './village.js';
+
+/** `flat` buys from `sun` only, so `mill` is a stranger to it; `idle` and `guest` never bid. */
+const NET_WH = { sun: 1700, mill: -1300, flat: -370, idle: 0, guest: 0 };
+type Name = keyof typeof NET_WH;
+
+/** They write, or need a connection. Events are read below. */
+const NOT_READS = /^(events_|tx_submit|listing_sign$|meter_submitLive|rpc\.discover)/;
+/** What the manual lists as public: the member list, keys, credit and energy source. */
+const PUBLIC_METHODS = ['account_get', 'account_find', 'credit_history', 'chain_genesis'];
+const PUBLIC_LEAVES = [7, 26, 155];
+
+type Values = Readonly<Record<string, readonly unknown[]>>;
+type Call = readonly [method: string, params: Readonly<Record<string, unknown>>];
+
+function createVillage(mechanism: Mechanism, anonymous: boolean): Village {
+  // The default auction gives up its least valuable trade, which here would be the only one.
+  const rule = hasParam(mechanism, 'rule') && { rule: 'average' };
+  const params = { feedIn: '0.08', retail: '0.30', anonymous, ...rule };
+  const homes = Object.entries(NET_WH).map(([name, netWh]) => ({ name, netWh, isAlone: true }));
+  const markets = [{ id: 'spot', mechanism, params }];
+  return new Village({ genesis: { ...repGenesis(Object.keys(NET_WH)), markets } }, homes);
+}
+
+/** Values for parameters by their names. Blocks up to `fromHeight` have been read before. */
+function listValues({ view }: Village, accounts: readonly string[], fromHeight: bigint): Values {
+  const [world, { chainId }, { height: tip, timeMs }] = [view.world(), view.chain, view.tip()];
+  const heights = Array.from({ length: Number(tip - fromHeight) }, (_, i) => tip - BigInt(i));
+  const txs = heights
+    .flatMap((height) => decodeBlock(view.blockBytes(height) ?? assert.fail())?.txs ?? [])
+    .map((bytes) => showTx(chainId, bytes))
+    .filter(({ kind }) => kind !== 'reading');
+  const contracts = [
+    ...world.entries(TRADES).map(({ key }) => contractIdOf(chainId, key)),
+    ...world.entries(CONTRACTS).map(({ key }) => key.id),
+  ];
+  const now = timeMs / (view.chain.markets[0]?.periodMs ?? 1n);
+  return {
+    ...{ account: accounts, meter: accounts, market: ['spot'], height: heights.map(String) },
+    period: [-1n, 0n, 1n, 2n, 3n].filter((n) => now + n >= 0n).map((n) => String(now + n)),
+    id: [...txs.map(({ id }) => id), ...contracts].map(toHex),
+    ...{ from: ['0'], to: ['9999999999'], at: [['999999999']], kind: ['entry', 'trade'] },
+    ...{ fromHeight: ['0'], fromHash: [toHex(chainId)], publicKey: [toHex(person('mill').key)] },
+    ...{ name: ['spot'], day: ['1'], run: ['1'] },
+  };
+}
+
+/** Optional parameters that select what an answer is about. */
+const SELECTING = ['account', 'period', 'id', 'kind'];
+
+function listCalls({ view }: Village, values: Values): readonly Call[] {
+  const leaves = (TABLES as readonly AnyTable[]).flatMap(({ kind, keyBytes }, index) =>
+    view
+      .world()
+      .entries(TABLES[index] as AnyTable)
+      .filter(() => !PUBLIC_LEAVES.includes(kind))
+      .map(({ key }) => ({ kind: String(kind), key: toHex(keyBytes(key)) })),
+  );
+  return Object.entries(METHODS).flatMap(([method, { scope, params }]): readonly Call[] => {
+    if (!['read', 'trade'].includes(scope) || NOT_READS.test(method)) return [];
+    if (method === 'proof_get') return leaves.map((leaf) => [method, leaf]);
+    if (method === 'light_leaves') return leaves.map((leaf) => [method, { leaves: [leaf] }]);
+    let all: Record<string, unknown>[] = [{}];
+    for (const [name, field] of Object.entries<z.ZodType>(params.shape)) {
+      const isOptional = field.safeParse(undefined).success;
+      const isBlock = name === 'height' && method.startsWith('chain_');
+      if (isOptional && !SELECTING.includes(name) && !isBlock) continue;
+      const some = values[name] ?? assert.fail(`give values for ${name} of ${method}`);
+      const named = all.flatMap((one) => some.map((value) => ({ ...one, [name]: value })));
+      all = isOptional && method !== 'event_proof' ? [...all, ...named] : named;
+    }
+    return all.map((one) => [method, one]);
+  });
+}
+
+/** What `asker` can learn about the trading of `stranger`, by the route. */
+async function findLeaks(
+  village: Village,
+  [asker, stranger]: readonly [Name, Name],
+  fromHeight: bigint,
+): Promise<readonly string[]> {
+  const { id } = village.walletOf(stranger);
+  const [other, idle] = [printAccount(id), village.accountOf('idle')];
+  const names = (text: string): boolean => text.includes(other) || text.includes(toHex(id));
+  const client = village.clientOf(asker) as { call(name: string, asked: object): Promise<unknown> };
+  const ask = (method: string, params: object): Promise<string> =>
+    client.call(method, params).then(
+      (answer) => {
+        if (method in CHECKED) assertFits(method, answer);
+        return JSON.stringify(answer);
+      },
+      (error: unknown) => (error instanceof ProtocolError ? error.code : Promise.reject(error)),
+    );
+  const leaks: string[] = [];
+  const values = listValues(village, [other, village.accountOf(asker)], fromHeight);
+  for (const [method, params] of listCalls(village, values)) {
+    if (PUBLIC_METHODS.includes(method)) continue;
+    const [question, answer] = [JSON.stringify(params), await ask(method, params)];
+    // A question about the stranger has to get the answer that one about an idle home gets.
+    const isLeak = question.includes(other)
+      ? answer.replaceAll(other, idle) !==
+        (await ask(method, JSON.parse(question.replaceAll(other, idle))))
+      : names(answer);
+    if (isLeak) leaks.push(method === 'proof_get' ? `leaf ${params.kind}` : method);
+  }
+  const { port } = served(village.view);
+  const isShown = port.eventsFor(createSession(village.accountOf(asker))) ?? assert.fail();
+  const events = (values.height as string[]).flatMap(
+    (height) => port.events(BigInt(height))?.upTo('account') ?? [],
+  );
+  if (names(JSON.stringify(toJson(events.filter(isShown))))) leaks.push('events');
+  return leaks;
+}
+
+/** Answers that lose fields, and still have to fit their published schemas. */
+const CHECKED = { market_book: 1, market_period: 1, offer_list: 1, right_list: 1, chain_block: 1 };
+
+const STEPS_PER_PERIOD = 30;
+/** In these steps of the last period, books, boards and results are there to be read. */
+const LOOKS = [2, 10, 29];
+
+async function trade(mechanism: Mechanism, anonymous: boolean) {
+  const village = createVillage(mechanism, anonymous);
+  const periodMs = Number(village.view.chain.markets[0]?.periodMs);
+  const leaks = new Set<string>();
+  let readHeight = 0n;
+  const periods = mechanism === 'bilateral' ? 3 : 2;
+  for (let step = 0; step < periods * STEPS_PER_PERIOD; step++) {
+    await village.step(1000 + (step * periodMs) / STEPS_PER_PERIOD);
+    if (!LOOKS.includes(step - (periods - 1) * STEPS_PER_PERIOD)) continue;
+    const pairs = [['guest', 'sun'] as const, ['flat', 'mill'] as const];
+    for (const pair of pairs)
+      for (const leak of await findLeaks(village, pair, readHeight)) leaks.add(leak);
+    readHeight = village.view.tip().height;
+  }
+  return { village, leaks: [...leaks].sort() };
+}
+
+for (const mechanism of TRADING_MECHANISMS.filter((one) => hasParam(one, 'anonymous')))
+  test(`${mechanism}: homes trade anonymously, and no route names a neighbour's bid`, async () => {
+    const { village, leaks } = await trade(mechanism, true);
+    assert.deepEqual(leaks, []);
+    const world = village.view.world();
+    const deals = [...world.entries(TRADES), ...world.entries(CONTRACTS)];
+    const buyers = new Set(deals.map(({ value }) => printAccount(value.buyer)));
+    assert.deepEqual(buyers, new Set(['mill', 'flat'].map((name) => village.accountOf(name))));
+  });
+
+test('without the parameter, the same walk finds the accounts', async () => {
+  const { leaks } = await trade('uniform', false);
+  const routes = ['account_orders', 'chain_block', 'contract_get', 'event_proof', 'events'];
+  const more = ['leaf 17', 'leaf 24', 'light_leaves', 'market_book', 'market_period'];
+  for (const route of [...routes, ...more, 'market_quotes'])
+    assert.ok(leaks.includes(route), `${route} is not among ${leaks.join(', ')}`);
+});
