@@ -4,23 +4,25 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { z } from 'zod';
+import type { PeriodIndex } from '../../core/src/amount.js';
+import { decodeBlock } from '../../core/src/block.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
-import { printAccount } from '../../core/src/ids.js';
+import { parseAccount, printAccount } from '../../core/src/ids.js';
 import { contractIdOf } from '../../core/src/listing.js';
 import { hasParam, type Mechanism, TRADING_MECHANISMS } from '../../core/src/markets.js';
+import type { Tx } from '../../core/src/tx.js';
 import { showTx } from '../../rpc/src/methods/show.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { METHODS } from '../../rpc/src/methods/table.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { assertFits } from '../../rpc/test/methods/fits.js';
-import { decodeBlock } from '../../core/src/block.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { TABLES, TRADES } from '../../state/src/schema.js';
 import type { AnyTable } from '../../state/src/table.js';
 import { person } from '../../state/test/harness.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
-import { createSession, Village } from './village.js';
+import { createSession, Village, type Villager } from './village.js';
 
 /** `flat` buys from `sun` only, so `mill` is a stranger to it; `idle` and `guest` never bid. */
 const NET_WH = { sun: 1700, mill: -1300, flat: -370, idle: 0, guest: 0 };
@@ -35,19 +37,22 @@ const PUBLIC_LEAVES = [7, 26, 155];
 type Values = Readonly<Record<string, readonly unknown[]>>;
 type Call = readonly [method: string, params: Readonly<Record<string, unknown>>];
 
-function createVillage(mechanism: Mechanism, anonymous: boolean): Village {
+const HOMES = Object.entries(NET_WH).map(([name, netWh]) => ({ name, netWh, isAlone: true }));
+
+function createVillage(mechanism: Mechanism, anonymous: boolean, homes: readonly Villager[] = HOMES): Village {
   // The default auction gives up its least valuable trade, which here would be the only one.
   const rule = hasParam(mechanism, 'rule') && { rule: 'average' };
   const params = { feedIn: '0.08', retail: '0.30', anonymous, ...rule };
-  const homes = Object.entries(NET_WH).map(([name, netWh]) => ({ name, netWh, isAlone: true }));
   const markets = [{ id: 'spot', mechanism, params }];
-  return new Village({ genesis: { ...repGenesis(Object.keys(NET_WH)), markets } }, homes);
+  return new Village({ genesis: { ...repGenesis(homes.map(({ name }) => name)), markets } }, homes);
 }
 
 /** Values for parameters by their names. Blocks up to `fromHeight` have been read before. */
 function listValues({ view }: Village, accounts: readonly string[], fromHeight: bigint): Values {
   const [world, { chainId }, { height: tip, timeMs }] = [view.world(), view.chain, view.tip()];
-  const heights = Array.from({ length: Number(tip - fromHeight) }, (_, i) => tip - BigInt(i));
+  const heights = Array.from({ length: Number(tip - fromHeight) }, (_, i) => tip - BigInt(i)).filter(
+    (height) => (view.receiptsOf(height) ?? []).length > 0,
+  );
   const txs = heights
     .flatMap((height) => decodeBlock(view.blockBytes(height) ?? assert.fail())?.txs ?? [])
     .map((bytes) => showTx(chainId, bytes))
@@ -137,9 +142,9 @@ async function findLeaks(
 /** Answers that lose fields, and still have to fit their published schemas. */
 const CHECKED = { market_book: 1, market_period: 1, offer_list: 1, right_list: 1, chain_block: 1 };
 
-const STEPS_PER_PERIOD = 30;
+const STEPS_PER_PERIOD = 90;
 /** In these steps of the last period, books, boards and results are there to be read. */
-const LOOKS = [2, 10, 29];
+const LOOKS = [10, 30, 89];
 
 async function trade(mechanism: Mechanism, anonymous: boolean) {
   const village = createVillage(mechanism, anonymous);
@@ -174,4 +179,53 @@ test('without the parameter, the same walk finds the accounts', async () => {
   const more = ['leaf 17', 'leaf 24', 'light_leaves', 'market_book', 'market_period'];
   for (const route of [...routes, ...more, 'market_quotes'])
     assert.ok(leaks.includes(route), `${route} is not among ${leaks.join(', ')}`);
+});
+
+test('a buyer chooses a seller by its alias, which changes with each bid', async () => {
+  const createHome = (name: string, netWh: number, price: number): Villager => {
+    const bid = { side: netWh > 0 ? 'sell' : 'buy', energyWh: Math.abs(netWh), price } as const;
+    return { name, netWh, isAlone: true, change: { strategy: () => bid } };
+  };
+  const homes = [createHome('coal', 900, 0.1), createHome('sun', 500, 0.15)];
+  const village = createVillage('reputation', true, [...homes, createHome('flat', -500, 0.25)]);
+  const { view } = village;
+  const readBoard = async (period: bigint) => {
+    const asked = { market: 'spot', period: String(period) };
+    const startMs = Number((period - 1n) * 3_600_000n);
+    for (const ms of [1000, 70_000, 150_000, 241_000, 300_000, 340_000, 361_000])
+      await village.step(startMs + ms);
+    const { reputation } = await village.clientOf('flat').call('market_period', asked);
+    return reputation?.board.sellers.map(({ account }) => account) ?? [];
+  };
+  const [, dearer = assert.fail('no board')] = await readBoard(1n);
+  const choose = (partner: string): Tx =>
+    view.test.tx(person('flat'), 'choose', {
+      ...{ market: 'spot', period: 1n as PeriodIndex, biddingRound: 1, decline: false },
+      ...{ energyWh: undefined, partners: [parseAccount(partner)] },
+    });
+  const { refused } = view.block(370_000n, [choose(village.accountOf('idle')), choose(dearer)]);
+  assert.deepEqual(refused, [], 'no refusal tells who has no quote');
+  await village.step(481_000);
+  const sellers = view.world().entries(CONTRACTS).map(({ value }) => printAccount(value.seller));
+  assert.deepEqual(sellers, [village.accountOf('sun')]);
+  const next = await readBoard(2n);
+  assert.ok(next.length === 2 && !next.includes(dearer));
+});
+
+test('a vote turns anonymity on for past periods too, and never off', async () => {
+  const village = createVillage('uniform', false);
+  const { view } = village;
+  await village.step(1000);
+  const propose = (anonymous: boolean, period: bigint): Tx => {
+    const market = view.chain.markets[0] ?? assert.fail();
+    const config = { ...market, params: { ...market.params, anonymous } };
+    const body = { market: 'spot', period: period as PeriodIndex, config };
+    return view.test.tx(person('v1'), 'terms', body);
+  };
+  view.block(2000n, [propose(true, 4n)]);
+  const asked = { market: 'spot', period: '1' };
+  const { orders } = await village.clientOf('guest').call('market_book', asked);
+  assert.deepEqual(orders.map(({ account }) => account), [undefined, undefined, undefined]);
+  const { refused } = view.block(3000n, [propose(false, 8n)]);
+  assert.deepEqual(refused.map(({ code }) => code), ['NOT_SUPPORTED']);
 });

@@ -54,6 +54,15 @@ test('an unsound answer is refused by its flag, and nothing is written', async (
   }
 });
 
+test('a market with orders is anonymous', async () => {
+  for (const market of ['uniform', 'reputation', 'metered']) {
+    const dir = join(root, `anonymous-${market}`);
+    await createCommunity({ ...SOUND, ...PREPAID, price: undefined, market, dir });
+    const isOn = /"anonymous": true/.test(readFileSync(join(dir, 'genesis.json'), 'utf8'));
+    assert.equal(isOn, market !== 'metered', market);
+  }
+});
+
 test('without a terminal a missing answer is named by its flag', async () => {
   const given = { name: NAME, country: 'US', zone: 'America/Denver', ...PREPAID, price: '0.2' };
   for (const name of Object.keys(given)) {
