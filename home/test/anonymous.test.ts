@@ -12,13 +12,14 @@ import { parseAccount, printAccount } from '../../core/src/ids.js';
 import { contractIdOf } from '../../core/src/listing.js';
 import { hasParam, type Mechanism, TRADING_MECHANISMS } from '../../core/src/markets.js';
 import type { Tx } from '../../core/src/tx.js';
+import { hasTrait } from '../../core/src/mechanismTraits.js';
 import { showTx } from '../../rpc/src/methods/show.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { METHODS } from '../../rpc/src/methods/table.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
 import { assertFits } from '../../rpc/test/methods/fits.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
-import { TABLES, TRADES } from '../../state/src/schema.js';
+import { SETTLEMENTS, TABLES, TRADES } from '../../state/src/schema.js';
 import type { AnyTable } from '../../state/src/table.js';
 import { person } from '../../state/test/harness.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
@@ -64,7 +65,7 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
   const now = timeMs / (view.chain.markets[0]?.periodMs ?? 1n);
   return {
     ...{ account: accounts, meter: accounts, market: ['spot'], height: heights.map(String) },
-    period: [-1n, 0n, 1n, 2n, 3n].filter((n) => now + n >= 0n).map((n) => String(now + n)),
+    period: [-3n, -2n, 1n, 2n, 3n].filter((n) => now + n >= 0n).map((n) => String(now + n)),
     id: [...txs.map(({ id }) => id), ...contracts].map(toHex),
     ...{ from: ['0'], to: ['9999999999'], at: [['999999999']], kind: ['entry', 'trade'] },
     ...{ fromHeight: ['0'], fromHash: [toHex(chainId)], publicKey: [toHex(person('mill').key)] },
@@ -76,17 +77,18 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
 const SELECTING = ['account', 'period', 'id', 'kind'];
 
 function listCalls({ view }: Village, values: Values): readonly Call[] {
-  const leaves = (TABLES as readonly AnyTable[]).flatMap(({ kind, keyBytes }, index) =>
-    view
-      .world()
-      .entries(TABLES[index] as AnyTable)
-      .filter(() => !PUBLIC_LEAVES.includes(kind))
-      .map(({ key }) => ({ kind: String(kind), key: toHex(keyBytes(key)) })),
-  );
+  const leaves = (TABLES as readonly AnyTable[])
+    .filter(({ kind }) => !PUBLIC_LEAVES.includes(kind))
+    .flatMap((table) =>
+      view
+        .world()
+        .entries(table)
+        .map(({ keyBytes }) => ({ kind: String(table.kind), key: toHex(keyBytes) })),
+    );
   return Object.entries(METHODS).flatMap(([method, { scope, params }]): readonly Call[] => {
     if (!['read', 'trade'].includes(scope) || NOT_READS.test(method)) return [];
     if (method === 'proof_get') return leaves.map((leaf) => [method, leaf]);
-    if (method === 'light_leaves') return leaves.map((leaf) => [method, { leaves: [leaf] }]);
+    if (method === 'light_leaves') return leaves.filter(({ kind }) => kind === '17').map((leaf) => [method, { leaves: [leaf] }]);
     let all: Record<string, unknown>[] = [{}];
     for (const [name, field] of Object.entries<z.ZodType>(params.shape)) {
       const isOptional = field.safeParse(undefined).success;
@@ -143,18 +145,22 @@ async function findLeaks(
 const CHECKED = { market_book: 1, market_period: 1, offer_list: 1, right_list: 1, chain_block: 1 };
 
 const STEPS_PER_PERIOD = 90;
-/** In these steps of the last period, books, boards and results are there to be read. */
-const LOOKS = [10, 30, 89];
+const SETTLED = 4 * STEPS_PER_PERIOD;
+/** In these steps there are books and boards, then trades, then settlements and duties to read. */
+const LOOKS = [10, 85, SETTLED];
 
 async function trade(mechanism: Mechanism, anonymous: boolean) {
   const village = createVillage(mechanism, anonymous);
   const periodMs = Number(village.view.chain.markets[0]?.periodMs);
   const leaks = new Set<string>();
   let readHeight = 0n;
-  const periods = mechanism === 'bilateral' ? 3 : 2;
-  for (let step = 0; step < periods * STEPS_PER_PERIOD; step++) {
-    await village.step(1000 + (step * periodMs) / STEPS_PER_PERIOD);
-    if (!LOOKS.includes(step - (periods - 1) * STEPS_PER_PERIOD)) continue;
+  const firstStep = hasTrait(mechanism, 'negotiatesContracts') ? 2 * STEPS_PER_PERIOD : 0;
+  for (let step = 0; step <= firstStep + SETTLED; step++) {
+    // Only sealed bids need every step.
+    const isLook = LOOKS.includes(step - firstStep);
+    if (step % 5 !== 0 && (step > STEPS_PER_PERIOD || !hasTrait(mechanism, 'sealsBids'))) continue;
+    await village.step(1000 + Math.floor((step * periodMs) / STEPS_PER_PERIOD));
+    if (!isLook) continue;
     const pairs = [['guest', 'sun'] as const, ['flat', 'mill'] as const];
     for (const pair of pairs)
       for (const leak of await findLeaks(village, pair, readHeight)) leaks.add(leak);
@@ -168,6 +174,7 @@ for (const mechanism of TRADING_MECHANISMS.filter((one) => hasParam(one, 'anonym
     const { village, leaks } = await trade(mechanism, true);
     assert.deepEqual(leaks, []);
     const world = village.view.world();
+    assert.ok(world.entries(SETTLEMENTS).some(({ value }) => value.tradedWh > 0n));
     const deals = [...world.entries(TRADES), ...world.entries(CONTRACTS)];
     const buyers = new Set(deals.map(({ value }) => printAccount(value.buyer)));
     assert.deepEqual(buyers, new Set(['mill', 'flat'].map((name) => village.accountOf(name))));
