@@ -26,7 +26,7 @@ import { repGenesis } from '../../state/test/reputationTrade.js';
 import { createSession, Village, type Villager } from './village.js';
 
 /** `flat` buys from `sun` only, so `mill` is a stranger to it; `idle` and `guest` never bid. */
-const NET_WH = { sun: 1700, mill: -1300, flat: -370, idle: 0, guest: 0 };
+const NET_WH = { sun: 700, mill: -430, flat: -170, idle: 0, guest: 0 };
 type Name = keyof typeof NET_WH;
 
 /** They write, or need a connection. Events are read below. */
@@ -40,7 +40,11 @@ type Call = readonly [method: string, params: Readonly<Record<string, unknown>>]
 
 const HOMES = Object.entries(NET_WH).map(([name, netWh]) => ({ name, netWh, isAlone: true }));
 
-function createVillage(mechanism: Mechanism, anonymous: boolean, homes: readonly Villager[] = HOMES): Village {
+function createVillage(
+  mechanism: Mechanism,
+  anonymous: boolean,
+  homes: readonly Villager[] = HOMES,
+): Village {
   // The default auction gives up its least valuable trade, which here would be the only one.
   const rule = hasParam(mechanism, 'rule') && { rule: 'average' };
   const params = { feedIn: '0.08', retail: '0.30', anonymous, ...rule };
@@ -51,9 +55,10 @@ function createVillage(mechanism: Mechanism, anonymous: boolean, homes: readonly
 /** Values for parameters by their names. Blocks up to `fromHeight` have been read before. */
 function listValues({ view }: Village, accounts: readonly string[], fromHeight: bigint): Values {
   const [world, { chainId }, { height: tip, timeMs }] = [view.world(), view.chain, view.tip()];
-  const heights = Array.from({ length: Number(tip - fromHeight) }, (_, i) => tip - BigInt(i)).filter(
-    (height) => (view.receiptsOf(height) ?? []).length > 0,
-  );
+  const heights = Array.from(
+    { length: Number(tip - fromHeight) },
+    (_, i) => tip - BigInt(i),
+  ).filter((height) => (view.receiptsOf(height) ?? []).length > 0);
   const txs = heights
     .flatMap((height) => decodeBlock(view.blockBytes(height) ?? assert.fail())?.txs ?? [])
     .map((bytes) => showTx(chainId, bytes))
@@ -88,7 +93,8 @@ function listCalls({ view }: Village, values: Values): readonly Call[] {
   return Object.entries(METHODS).flatMap(([method, { scope, params }]): readonly Call[] => {
     if (!['read', 'trade'].includes(scope) || NOT_READS.test(method)) return [];
     if (method === 'proof_get') return leaves.map((leaf) => [method, leaf]);
-    if (method === 'light_leaves') return leaves.filter(({ kind }) => kind === '17').map((leaf) => [method, { leaves: [leaf] }]);
+    if (method === 'light_leaves')
+      return leaves.filter(({ kind }) => kind === '17').map((leaf) => [method, { leaves: [leaf] }]);
     let all: Record<string, unknown>[] = [{}];
     for (const [name, field] of Object.entries<z.ZodType>(params.shape)) {
       const isOptional = field.safeParse(undefined).success;
@@ -152,8 +158,15 @@ const LOOKS = [10, 85, SETTLED];
 async function trade(mechanism: Mechanism, anonymous: boolean) {
   const village = createVillage(mechanism, anonymous);
   const periodMs = Number(village.view.chain.markets[0]?.periodMs);
+  const { view } = village;
+  const body = { market: '', isWilling: true };
+  view.block(
+    1n,
+    HOMES.map(({ name }) => view.test.tx(person(name), 'volunteer', body)),
+  );
   const leaks = new Set<string>();
-  let readHeight = 0n;
+  // That a household verifies is no secret.
+  let readHeight = view.tip().height;
   const firstStep = hasTrait(mechanism, 'negotiatesContracts') ? 2 * STEPS_PER_PERIOD : 0;
   for (let step = 0; step <= firstStep + SETTLED; step++) {
     // Only sealed bids need every step.
@@ -213,7 +226,10 @@ test('a buyer chooses a seller by its alias, which changes with each bid', async
   const { refused } = view.block(370_000n, [choose(village.accountOf('idle')), choose(dearer)]);
   assert.deepEqual(refused, [], 'no refusal tells who has no quote');
   await village.step(481_000);
-  const sellers = view.world().entries(CONTRACTS).map(({ value }) => printAccount(value.seller));
+  const sellers = view
+    .world()
+    .entries(CONTRACTS)
+    .map(({ value }) => printAccount(value.seller));
   assert.deepEqual(sellers, [village.accountOf('sun')]);
   const next = await readBoard(2n);
   assert.ok(next.length === 2 && !next.includes(dearer));
@@ -232,7 +248,13 @@ test('a vote turns anonymity on for past periods too, and never off', async () =
   view.block(2000n, [propose(true, 4n)]);
   const asked = { market: 'spot', period: '1' };
   const { orders } = await village.clientOf('guest').call('market_book', asked);
-  assert.deepEqual(orders.map(({ account }) => account), [undefined, undefined, undefined]);
+  assert.deepEqual(
+    orders.map(({ account }) => account),
+    [undefined, undefined, undefined],
+  );
   const { refused } = view.block(3000n, [propose(false, 8n)]);
-  assert.deepEqual(refused.map(({ code }) => code), ['NOT_SUPPORTED']);
+  assert.deepEqual(
+    refused.map(({ code }) => code),
+    ['NOT_SUPPORTED'],
+  );
 });
