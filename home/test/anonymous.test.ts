@@ -74,7 +74,7 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
     id: [...txs.map(({ id }) => id), ...contracts].map(toHex),
     ...{ from: ['0'], to: ['9999999999'], at: [['999999999']], kind: ['entry', 'trade'] },
     ...{ fromHeight: ['0'], fromHash: [toHex(chainId)], publicKey: [toHex(person('mill').key)] },
-    ...{ name: ['spot'], day: ['1'], run: ['1'] },
+    ...{ aggregator: accounts, name: ['spot'], day: ['1'], run: ['1'] },
   };
 }
 

@@ -9,6 +9,8 @@ const OF_ANY_ACCOUNT: ReadonlySet<string> = new Set([
   'account_get',
   'certificate_list',
   'credit_history',
+  // It asks for the household's mandate instead.
+  'aggregator_readings',
 ]);
 
 /** A method with the parameter `account` is guarded unless it is listed, so a new one is too. */
