@@ -2,6 +2,7 @@
 // so (market-neighbourhood 1.3.5, 1.3.7).
 import { z } from 'zod';
 import type { PeriodIndex } from '../../../core/src/amount.js';
+import { isAnonymous } from '../../../core/src/anonymity.js';
 import { present } from '../../../core/src/assert.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -112,9 +113,11 @@ function auctionsView(view: NodeView, query: z.output<typeof question>) {
     byPlace.set(place, [...(byPlace.get(place) ?? []), terms]);
   }
   const bids = byPlace.size === 0 ? [] : bidsOf(view, market, period);
+  // Without a trading graph no home runs an auction, so none needs the bids.
+  const hasAuctioneers = market.params.edges.length > 0 || !isAnonymous(chain, market.id);
   const auctions = [...byPlace.values()].map((deals): Auction => {
     const { auctioneer: node, biddingRound } = present(deals[0], 'a deal');
-    const there = bids.filter((bid) => bid.node === node);
+    const there = hasAuctioneers ? bids.filter((bid) => bid.node === node) : [];
     const turn = there.length === 0 ? undefined : there[Number(period % BigInt(there.length))];
     const result = auctionHash(chain, { ...key, node, biddingRound }, deals);
     return { node, biddingRound, result, auctioneer: turn ? printAccount(turn.account) : null };

@@ -171,8 +171,8 @@ export const periodMethods = {
         : whole;
       if (ranked === undefined) return answer;
       const contracts = ranked.contracts.map((one) => signedFor(one, sight));
-      const board = aliasBoard(ranked.board, market, sight);
-      return { ...answer, reputation: { ...ranked, board, contracts } };
+      const aliased = !sight.trader(market) && { board: aliasBoard(ranked.board, market, sight) };
+      return { ...answer, reputation: { ...ranked, ...aliased, contracts } };
     },
     hidden:
       "The same fields are omitted as in `contract_get`, and so are other accounts' `limits`. " +

@@ -172,7 +172,6 @@ type Board = z.output<typeof reputation>['board'];
 
 /** A neighbour's quote stands under its alias, so that it can still be chosen. */
 export function aliasBoard(board: Board, market: string, sight: Sight): Board {
-  if (sight.trader(market)) return board;
   const rename = (quotes: Board['sellers']) =>
     quotes
       .map((one) =>
