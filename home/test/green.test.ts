@@ -101,6 +101,19 @@ for (const name of ['reputation', 'bilateral'])
     assert.deepEqual(await findPurchases(createVillage(name, homes, { params })), { sun: 500n });
   });
 
+for (const name of ['reputation', 'bilateral'])
+  test(`in an anonymous ${name} market, agents still rank sellers and buy only green`, async () => {
+    const sellers = [createHome('coal', 900, 0.1), createHome('sun', 500, 0.15)];
+    const cases = [
+      { terms: {}, params: { anonymous: true, sources: ['solar'] } },
+      { terms: { onlyGreen: true }, params: { anonymous: true } },
+    ];
+    for (const { terms, params } of cases) {
+      const homes = [...sellers, createHome('flat', -500, 0.25, terms)];
+      assert.deepEqual(await findPurchases(createVillage(name, homes, { params })), { sun: 500n });
+    }
+  });
+
 test('before rules version 6, --only-green buys nothing where it cannot choose', async () => {
   const homes = [createHome('coal', 900, 0.1), createHome('flat', -500, 0.25, { onlyGreen: true })];
   const village = createVillage('uniform', homes, { format: 5 });

@@ -40,7 +40,9 @@ export function pairsOf(
       .map((one) => ({ ...one, restWh: one.energyWh }))
       .sort(
         (a, b) =>
-          rank(a) - rank(b) || Number(b.restWh - a.restWh) || ((a.id ?? a.account) < (b.id ?? b.account) ? -1 : 1),
+          rank(a) - rank(b) ||
+          Number(b.restWh - a.restWh) ||
+          ((a.id ?? a.account) < (b.id ?? b.account) ? -1 : 1),
       );
   const [sellers, buyers] = [side('sell'), side('buy')];
   const pairInPass = (pass: number): readonly Pair[] =>

@@ -36,18 +36,16 @@ function pairOffers(
   const until = windowOf(market, period as PeriodIndex, 'listing')?.endMs;
   const accounts = new Map<string, string>();
   const at = { world: view.world(), market, period };
-  const offers = at.world
-    .entries(OFFERS)
-    .flatMap(({ key, value }) => {
-      const { side, energyWh, price, firstPeriod, lastPeriod } = value;
-      const isForPeriod = firstPeriod === period && lastPeriod === period && value.until === until;
-      if (value.market !== market.id || !isForPeriod || price === undefined) return [];
-      const id = toHex(key.id);
-      accounts.set(id, printAccount(key.account));
-      const source = side === 'sell' ? findSource(at, key.account) : undefined;
-      const greenRole = findGreenRole(at, key.account, side);
-      return [{ account: id, side, energyWh, price, source, greenRole }];
-    });
+  const offers = at.world.entries(OFFERS).flatMap(({ key, value }) => {
+    const { side, energyWh, price, firstPeriod, lastPeriod } = value;
+    const isForPeriod = firstPeriod === period && lastPeriod === period && value.until === until;
+    if (value.market !== market.id || !isForPeriod || price === undefined) return [];
+    const id = toHex(key.id);
+    accounts.set(id, printAccount(key.account));
+    const source = side === 'sell' ? findSource(at, key.account) : undefined;
+    const greenRole = findGreenRole(at, key.account, side);
+    return [{ account: id, side, energyWh, price, source, greenRole }];
+  });
   const partners = new Map(offers.map(({ account: id }): [string, string[]] => [id, []]));
   const { tick, sources } = (marketOf(view.chain, market.id, period) ?? market).params;
   for (const { seller, buyer } of pairsOf(offers, tick, sources)) {

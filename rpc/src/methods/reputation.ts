@@ -163,7 +163,16 @@ function boardView(at: PeriodAt) {
         const source = name === 'sell' &&
           hasSources && { source: findSource(inPeriod, entry.key.account) };
         const alias = hasAliases && { alias: printAccount(computeAlias(entry.quote.id)) };
-        return { account, energyWh, price, grade, range, ...alias, ...source, ...showPrices(entry) };
+        return {
+          account,
+          energyWh,
+          price,
+          grade,
+          range,
+          ...alias,
+          ...source,
+          ...showPrices(entry),
+        };
       });
   return { buyers: side('buy'), sellers: side('sell') };
 }
