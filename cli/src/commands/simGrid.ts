@@ -7,6 +7,7 @@ import { TRADING_MECHANISMS } from '../../../core/src/markets.js';
 import { install, PACKAGE, usualEnvironment } from '../../../lab/src/powerFlow/opendss/python.js';
 import type { AgentOptions } from '../../../lab/src/cosim/agents.js';
 import { STEPS_PER_DAY } from '../../../lab/src/cosim/day.js';
+import { addDefaultDevices, listDevices } from '../../../lab/src/cosim/devices.js';
 import {
   GRID_DEFAULTS,
   type GridOptions,
@@ -25,6 +26,11 @@ import { prepareFolder, type ResultOptions } from '../../../lab/src/results/show
 import { showResult } from '../../../lab/src/results/show.js';
 import { addResultOptions } from '../options/results.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
+
+const DEVICES_HELP = `
+With a mechanism as --market, the street "paper" has one heat pump, appliance, generator and
+flexible car unless you give other numbers; otherwise there are none. The paper's auction is
+--market neighbourhood. A whole day then takes minutes: --from and --periods select a part.`;
 
 const whole = (name: string, words: string, [min, max]: readonly [number, number]): Option =>
   new Option(`${name} <n>`, words).argParser(wholeOption(name, { min, max }));
@@ -74,6 +80,10 @@ function gridOptions(): readonly Option[] {
       .choices([INTERNAL_PRICE, ...TRADING_MECHANISMS])
       .default(INTERNAL_PRICE),
     whole('--batteries', 'number of homes with a battery of 10 kWh', some).default(0),
+    whole('--heat-pumps', 'number of homes with a heat pump (6 kWh a day)', some),
+    whole('--appliances', 'number of homes with a shiftable appliance (1.5 kWh a day)', some),
+    whole('--generators', 'number of homes with a controllable generator of 3 kW', some),
+    whole('--flexible-cars', 'number of EVs whose charging the home program plans', some),
     new Option('--chain', 'trade on a real network of node processes; one day takes many minutes'),
     whole('--rate', 'with --chain: speed of chain time (default: by market)', [1, 100_000]),
     new Option(
@@ -103,14 +113,15 @@ function gridOptions(): readonly Option[] {
   ];
 }
 
-async function runGrid(options: GridOptions & AgentOptions & ResultOptions): Promise<void> {
+async function runGrid(given: GridOptions & AgentOptions & ResultOptions): Promise<void> {
+  const options = addDefaultDevices(given);
   if (options.python !== undefined && options.engine !== 'opendss')
     throw new ProtocolError('USAGE', '--python can only be used with --engine opendss');
-  const { market, batteries, chain, rate } = options;
+  const { market, chain, rate } = options;
   if (rate !== undefined && chain !== true)
     throw new ProtocolError('USAGE', '--rate can only be used with --chain');
   // The game alone needs no chain, and is played in watts where a chain has whole Wh.
-  const isGame = market === INTERNAL_PRICE && batteries === 0 && chain !== true;
+  const isGame = market === INTERNAL_PRICE && listDevices(options).length === 0 && chain !== true;
   const agents = isGame
     ? undefined
     : (await import('../../../lab/src/cosim/agents.js')).agentSide(options);
@@ -137,7 +148,7 @@ export function registerGrid(sim: Command): void {
       'simulate power, voltage and losses on a feeder for one day, with and without trading',
     );
   for (const option of gridOptions()) grid.addOption(option);
-  addResultOptions(grid, 'sim-grid').action(runGrid);
+  addResultOptions(grid, 'sim-grid').addHelpText('after', DEVICES_HELP).action(runGrid);
 
   sim
     .command('opendss')

@@ -1,5 +1,5 @@
 // The market side with the homes' own program: any market of a chain, in this process or on a
-// network of processes. Homes change what they draw with batteries, and under the internal price by
+// network of processes. Homes change what they draw with their devices, and under the internal price by
 // using less.
 import { join } from 'node:path';
 import { present } from '../../../core/src/assert.js';
@@ -12,16 +12,16 @@ import { outcomeOf } from '../experiments/outcome.js';
 import { trade } from '../experiments/trade.js';
 import { periodMsOf } from '../network/genesis.js';
 import { Working } from '../results/working.js';
-import { STEP_HOURS } from './day.js';
+import { type Day, STEP_HOURS } from './day.js';
+import { type DeviceCounts, listDevices, planAlone } from './devices.js';
 import { type Tariffs, USE_LESS } from './internalPrice.js';
-import { INTERNAL_PRICE, type MarketSide } from './marketSide.js';
+import { type Drawn, INTERNAL_PRICE, type MarketSide } from './marketSide.js';
 import { tradeOnNetwork } from './network.js';
-import { byThemselves, drawnBy, type Living, profilesOf } from './profiles.js';
+import { drawnBy, type Living, profilesOf, rotateDay } from './profiles.js';
 
-export interface AgentOptions extends Tariffs {
+export interface AgentOptions extends Tariffs, DeviceCounts {
   /** INTERNAL_PRICE, or a mechanism. */
   readonly market: string;
-  readonly batteries: number;
   readonly seed: number;
   readonly chain?: boolean | undefined;
   readonly rate?: number | undefined;
@@ -58,19 +58,27 @@ async function tradeHere(profiles: Profiles, market: MarketSetting, seed: number
 }
 
 export function agentSide(options: AgentOptions) {
-  const { batteries, seed, chain, rate, out } = options;
+  const { seed, chain, rate, out } = options;
   const market = settingOf(options);
   const periodMs = periodMsOf(market.mechanism);
-  const living: Living = { periodMs, batteries, isFlexible: options.market === INTERNAL_PRICE };
+  const living: Living = { ...options, periodMs, isFlexible: options.market === INTERNAL_PRICE };
   const side: MarketSide = async (day) => {
-    const profiles = profilesOf(day, living);
+    const { rotated, restore, restoreHome } = rotateDay(day, options);
+    const profiles = profilesOf(rotated, living);
     const { homes, periods, priceDecimals, notes } =
       chain === true
         ? await tradeOnNetwork(profiles, { market, seed, rate, dir: join(out, 'chain') })
         : await tradeHere(profiles, market, seed);
-    const steps = periods.flatMap((one) => Array<typeof one>(day.steps / periods.length).fill(one));
+    const steps = restore(
+      periods.flatMap((one) => Array<typeof one>(day.steps / periods.length).fill(one)),
+    );
     return {
-      homes: day.homes.map((home, i) => drawnBy(home, present(homes.all[i], 'a home'), periodMs)),
+      homes: rotated.homes.map((home, i) => {
+        const { profile, devices, givenUpWh } = present(homes.all[i], 'a home');
+        devices?.countersAt(profiles.periods);
+        const changes = { devices: profile.devices, taken: devices?.periods, givenUpWh };
+        return restoreHome(drawnBy(home, changes, periodMs));
+      }),
       tradedKw: steps.map(({ tradedWh }) => (Number(tradedWh) / 1000) * (HOUR_MS / periodMs)),
       price: steps.map(({ price }) =>
         price === undefined ? null : Number(price) / 10 ** priceDecimals,
@@ -78,20 +86,32 @@ export function agentSide(options: AgentOptions) {
       notes: [wordsOf(options), ...notes],
     };
   };
-  return { side, alone: (day: Parameters<MarketSide>[0]) => byThemselves(day, living) };
+  const alone = (day: Day): readonly Drawn[] => {
+    const { rotated, restoreHome } = rotateDay(day, options);
+    const { startMs, homes } = profilesOf(rotated, living);
+    return rotated.homes.map((home, i) => {
+      const profile = present(homes[i], 'a home');
+      const taken = planAlone(profile, { ...options, startMs, periodMs });
+      return restoreHome(drawnBy(home, { devices: profile.devices, taken }, periodMs));
+    });
+  };
+  return { side, alone };
 }
 
-function wordsOf({ market, retail, feedIn, batteries }: AgentOptions): string {
+function wordsOf(options: AgentOptions): string {
+  const { market, retail, feedIn } = options;
+  const devices = listDevices(options);
   const parts = [
     `Market: ${market}, with prices between feed-in ${feedIn} and retail ${retail}; homes have ` +
       'perfect forecasts.',
     market === INTERNAL_PRICE && USE_LESS,
-    batteries > 0 &&
-      `Batteries of 10 kWh: ${batteries}. Without trading, each battery keeps its home's net ` +
-        "power at 0; with trading, it follows the home's plan. All start at their reserve level.",
+    devices.length > 0 &&
+      `Homes plan their devices (${devices.join('; ')}) in both scenarios: without trading ` +
+        "against the grid's tariffs, and with trading also by what they buy and sell.",
     market !== INTERNAL_PRICE &&
-      batteries === 0 &&
-      'No home in this run can shift its demand in response to prices: try --batteries.',
+      devices.length === 0 &&
+      'No home in this run can shift its demand in response to prices: try --generators, ' +
+        '--heat-pumps or --batteries.',
   ];
   return parts.filter((part) => part !== false).join(' ');
 }

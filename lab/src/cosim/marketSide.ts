@@ -12,6 +12,10 @@ export interface Drawn {
   readonly carKw: readonly number[];
   /** Above 0 where it charges. Absent: it has none. */
   readonly batteryKw?: readonly number[] | undefined;
+  /** Heat pump and appliance together. Absent: it has neither. */
+  readonly shiftableKw?: readonly number[] | undefined;
+  /** Above 0 where it generates. Absent: it has none. */
+  readonly generatorKw?: readonly number[] | undefined;
 }
 
 export interface Traded {

@@ -21,6 +21,8 @@ export interface Step extends Unbalance {
   readonly pvKw: number;
   readonly carKw: number;
   readonly batteryKw: number;
+  readonly shiftableKw: number;
+  readonly generatorKw: number;
   /** Of each customer, as in a Flow. */
   readonly lowVolts: Float64Array;
   readonly highVolts: Float64Array;
@@ -51,6 +53,7 @@ export interface BranchDay {
 }
 
 export interface Scenario {
+  readonly drawn: readonly Drawn[];
   readonly steps: readonly Step[];
   readonly branches: readonly BranchDay[];
 }
@@ -65,7 +68,10 @@ function demandOf({ day, drawn, pvPowerFactor }: Run, step: number): Demand {
       const scale = at(loadKw) === 0 ? 1 : at(drawn[i]?.loadKw) / at(loadKw);
       return at(loadKvar) * scale - at(drawn[i]?.pvKw) * pvKvarPerKw;
     }),
-    deviceKw: drawn.map(({ pvKw, carKw, batteryKw }) => at(carKw) + at(batteryKw) - at(pvKw)),
+    deviceKw: drawn.map(
+      ({ pvKw, carKw, batteryKw, shiftableKw, generatorKw }) =>
+        at(carKw) + at(batteryKw) + at(shiftableKw) - at(pvKw) - at(generatorKw),
+    ),
   };
 }
 
@@ -133,7 +139,7 @@ export async function runScenario(feeder: Feeder, run: Run): Promise<Scenario> {
     one.loadKw,
     one.pvKw,
     one.carKw,
-    one.batteryKw ?? one.pvKw,
+    ...[one.batteryKw, one.shiftableKw, one.generatorKw].filter((kw) => kw !== undefined),
   ]);
   assert(drawn.length === feeder.customers.length, 'a market side answers for each home');
   assert(lists.every(isWhole), 'a market side has a power for each step');
@@ -150,6 +156,7 @@ export async function runScenario(feeder: Feeder, run: Run): Promise<Scenario> {
     steps.push({
       ...{ sourceKw: flow.sourceKw, sourceKvar: flow.sourceKvar, lossKw: flow.lossKw },
       ...{ loadKw: all('loadKw'), pvKw: all('pvKw'), carKw: all('carKw') },
+      ...{ shiftableKw: all('shiftableKw'), generatorKw: all('generatorKw') },
       ...{ batteryKw: all('batteryKw'), overloads: addToBranches(branches, feeder, flow) },
       ...{ branchKw: kept(flow.branchKw), branchKvar: kept(flow.branchKvar) },
       ...voltagesOf(feeder, flow, limits),
@@ -157,7 +164,7 @@ export async function runScenario(feeder: Feeder, run: Run): Promise<Scenario> {
     });
     onStep?.(step + 1);
   });
-  return { steps, branches };
+  return { drawn, steps, branches };
 }
 
 /** The day of a scenario in a few numbers. */
@@ -165,7 +172,7 @@ export function totalsOf({ steps }: Scenario) {
   const sum = (of: (step: Step) => number): number => steps.reduce((all, s) => all + of(s), 0);
   const most = (of: (step: Step) => number): number => Math.max(...steps.map(of));
   const lossKwh = sum(({ lossKw }) => lossKw) * STEP_HOURS;
-  const demandKwh = sum(({ loadKw, carKw }) => loadKw + carKw) * STEP_HOURS;
+  const demandKwh = sum((step) => step.loadKw + step.carKw + step.shiftableKw) * STEP_HOURS;
   const volts = steps.flatMap(({ minVolts, maxVolts }) => [minVolts ?? [], maxVolts ?? []].flat());
   return {
     netExportKwh: -sum(({ sourceKw }) => sourceKw) * STEP_HOURS,
@@ -173,6 +180,7 @@ export function totalsOf({ steps }: Scenario) {
     peakKva: most(({ sourceKw, sourceKvar }) => Math.hypot(sourceKw, sourceKvar)),
     ...{ lossKwh, demandKwh, lossPercent: demandKwh > 0 ? (100 * lossKwh) / demandKwh : null },
     pvKwh: sum(({ pvKw }) => pvKw) * STEP_HOURS,
+    generatedKwh: sum(({ generatorKw }) => generatorKw) * STEP_HOURS,
     ...{ pvur: most(({ pvur }) => pvur), vuf: most(({ vuf }) => vuf) },
     meanPvur: sum(({ pvur }) => pvur) / steps.length,
     minVolts: volts.length === 0 ? null : Math.min(...volts),

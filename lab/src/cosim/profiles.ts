@@ -1,31 +1,30 @@
 // The day of a co-simulation as the homes of a demo live it, in periods of their market; and back,
 // what they then drew in each step.
+import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
-import { MemoryKeep } from '../../../home/src/agent/keep.js';
-import { equipmentOf } from '../../../home/src/devices/equipment.js';
-import { DemoDevices } from '../demo/devices.js';
 import { equip } from '../demo/equip.js';
 import { GENERATED_START_MS } from '../demo/generate.js';
-import { meterHome, type Profiles, wholeWh } from '../demo/profiles.js';
-import { type Day, type HomeDay, STEP_HOURS } from './day.js';
+import { type HomeProfile, meterHome, type Profiles, wholeWh } from '../demo/profiles.js';
+import { type Day, type HomeDay, STEP_HOURS, STEPS_PER_DAY } from './day.js';
+import { type DeviceCounts, describeFlexibleCars, listDevices, type Taken } from './devices.js';
 import type { Drawn } from './marketSide.js';
 import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
 
 const STEP_MS = STEP_HOURS * HOUR_MS;
 const MIDNIGHT_MS = Math.floor(GENERATED_START_MS / DAY_MS) * DAY_MS;
 
-export interface Living {
+export interface Living extends DeviceCounts {
   readonly periodMs: number;
-  readonly batteries: number;
-  /** Sellers without a battery use less where the internal price is good. */
+  /** Sellers without devices use less where the internal price is good. */
   readonly isFlexible: boolean;
 }
 
 const stepsIn = (periodMs: number): number => Math.round(periodMs / STEP_MS);
 
-/** Throws USAGE where the part of the day is no whole periods, or there are too many batteries. */
-export function profilesOf(day: Day, { periodMs, batteries, isFlexible }: Living): Profiles {
+/** Throws USAGE where the part of the day is no whole periods, or there are too many devices. */
+export function profilesOf(day: Day, living: Living): Profiles {
+  const { periodMs, isFlexible, flexibleCars = 0 } = living;
   const each = stepsIn(periodMs);
   if (day.firstStep % each !== 0 || day.steps % each !== 0) {
     const why = `a period of this market spans ${each} steps of 5 minutes`;
@@ -39,10 +38,11 @@ export function profilesOf(day: Day, { periodMs, batteries, isFlexible }: Living
       for (let i = 0; i < each; i++) kWh += Math.max(0, kwIn(period * each + i)) * STEP_HOURS;
       return BigInt(Math.round(kWh * 10 ** RAW_DECIMALS));
     });
-  const homes = day.homes.map(({ name, loadKw, pvKw, carKw }) => {
+  const cars = describeFlexibleCars(day, flexibleCars, periodMs);
+  const homes = day.homes.map(({ name, loadKw, pvKw, carKw }, i) => {
     const own = (step: number): number => loadKw[step] ?? 0;
     // A load below 0 is generation.
-    const load = raw((step) => Math.max(0, own(step)) + (carKw[step] ?? 0));
+    const load = raw((step) => Math.max(0, own(step)) + (cars.has(i) ? 0 : (carKw[step] ?? 0)));
     const pv = raw((step) => Math.max(0, -own(step)) + (pvKw[step] ?? 0));
     return {
       ...meterHome({ name, load, pv }),
@@ -50,43 +50,59 @@ export function profilesOf(day: Day, { periodMs, batteries, isFlexible }: Living
     };
   });
   const startMs = MIDNIGHT_MS + day.firstStep * STEP_MS;
-  return equip({ source: 'the feeder', startMs, periods, homes }, { batteries, cars: 0 });
+  const all = equip({ source: 'the feeder', startMs, periods, homes }, { ...living, cars: 0 });
+  const addCar = (home: HomeProfile, i: number): HomeProfile =>
+    cars.has(i) ? { ...home, devices: { ...home.devices, car: cars.get(i) } } : home;
+  return { ...all, homes: all.homes.map(addCar) };
 }
 
 /** What a home did differently in each period, Wh. */
 export interface Changes {
-  readonly devices: Pick<DemoDevices, 'periods'> | undefined;
+  readonly taken: readonly Taken[] | undefined;
   readonly givenUpWh?: readonly bigint[];
 }
 
 /** Within a period, evenly. */
-export function drawnBy(home: HomeDay, { devices, givenUpWh }: Changes, periodMs: number): Drawn {
+export function drawnBy(
+  home: HomeDay,
+  { taken, givenUpWh, devices }: Changes & Pick<HomeProfile, 'devices'>,
+  periodMs: number,
+): Drawn {
   const kw = (wh = 0n): number => (Number(wh) / 1000) * (HOUR_MS / periodMs);
   const periodOf = (step: number): number => Math.floor(step / stepsIn(periodMs));
+  const listKw = (findWh: (period: Taken) => bigint): number[] =>
+    home.loadKw.map((_, step) => kw(findWh(present(taken?.[periodOf(step)], 'each period'))));
+  const { battery, car, heatPump, appliance, generator } = devices ?? {};
   return {
-    ...home,
     loadKw: home.loadKw.map(
       (own, step) => own - Math.min(Math.max(0, own), kw(givenUpWh?.[periodOf(step)])),
     ),
-    batteryKw:
-      devices && home.loadKw.map((_, step) => kw(devices.periods[periodOf(step)]?.batteryWh)),
+    pvKw: home.pvKw,
+    carKw: car === undefined ? home.carKw : listKw(({ carWh }) => carWh),
+    batteryKw: battery && listKw(({ batteryWh }) => batteryWh),
+    shiftableKw: (heatPump ?? appliance) && listKw((one) => one.heatPumpWh + one.applianceWh),
+    generatorKw: generator && listKw(({ generatorWh }) => -generatorWh),
   };
 }
 
-/** No price is read where nobody plans. */
-const PRICE_DECIMALS = 3;
+/** A whole day with devices runs from 06:00 to 06:00, so that a night is not cut in two. */
+const MORNING_STEP = 72;
 
-/** Scenario 1 with batteries: each holds the meter of its home at 0, as far as it can. */
-export function byThemselves(day: Day, living: Living): readonly Drawn[] {
-  const { periodMs } = living;
-  const profiles = profilesOf(day, living);
-  return day.homes.map((home, i) => {
-    const profile = profiles.homes[i];
-    if (profile?.devices === undefined) return home;
-    const equipment = equipmentOf(profile.devices, PRICE_DECIMALS);
-    const keep = new MemoryKeep();
-    const devices = new DemoDevices({ equipment, profile, profiles, periodMs, keep });
-    devices.countersAt(profiles.periods);
-    return drawnBy(home, { devices }, periodMs);
+/** The day as its homes live it, and the function that returns their values to its own order. */
+export function rotateDay(day: Day, counts: DeviceCounts) {
+  const by = day.steps === STEPS_PER_DAY && listDevices(counts).length > 0 ? MORNING_STEP : 0;
+  const rotate = <T>(all: readonly T[], at = by): T[] => [...all.slice(at), ...all.slice(0, at)];
+  const homes = day.homes.map((home) => ({
+    ...home,
+    ...{ loadKw: rotate(home.loadKw), loadKvar: rotate(home.loadKvar) },
+    ...{ pvKw: rotate(home.pvKw), carKw: rotate(home.carKw) },
+  }));
+  const restore = <T>(all: readonly T[]): T[] => rotate(all, day.steps - by);
+  const restoreHome = (drawn: Drawn): Drawn => ({
+    ...{ loadKw: restore(drawn.loadKw), pvKw: restore(drawn.pvKw), carKw: restore(drawn.carKw) },
+    batteryKw: drawn.batteryKw && restore(drawn.batteryKw),
+    shiftableKw: drawn.shiftableKw && restore(drawn.shiftableKw),
+    generatorKw: drawn.generatorKw && restore(drawn.generatorKw),
   });
+  return { rotated: { ...day, firstStep: day.firstStep + by, homes }, restore, restoreHome };
 }

@@ -42,8 +42,8 @@ function inputNotes({ feeder, day }: Compared, origins: Origins): string[] {
     generators > 0 &&
       `Generators of the feeder itself: ${generators}. They follow their shapes and do not trade.`,
     `PV and cars are synthetic, ${origins.equipment}: ${roofs.length} roofs with ` +
-      `${ratedKw.toFixed(0)} kW in total under the same clear sky, and ${cars.length} cars that ` +
-      `charge on arrival, with ${cars.length * CHARGER_KW} kW of chargers in total.`,
+      `${ratedKw.toFixed(0)} kW in total under the same clear sky, and ${cars.length} cars with ` +
+      `${cars.length * CHARGER_KW} kW of chargers, which charge on arrival unless they are flexible.`,
     origins.pvPowerFactor < 1 &&
       `PV inverters supply reactive power, at a power factor of ${origins.pvPowerFactor}.`,
     origins.isTuned &&

@@ -4,7 +4,7 @@ import { MAX_COSIM_ROWS } from '../../../core/src/limits.js';
 import { clockOf } from '../powerFlow/feeder.js';
 import { type ColumnOf, type ResultTable, tableOf } from '../results/result.js';
 import { type Part, spanOf } from './day.js';
-import type { Traded } from './marketSide.js';
+import type { Drawn, Traded } from './marketSide.js';
 import { type BranchDay, type Compared, type Step, type Totals, totalsOf } from './physics.js';
 
 type Measure = readonly [title: string, total: keyof Totals, printed?: readonly number[]];
@@ -28,6 +28,7 @@ const MORE: readonly Measure[] = [
   ['highest voltage % of rated', 'maxPercent'],
   ['mean PVUR of the worst bus %', 'meanPvur'],
   ['voltage unbalance VUF %', 'vuf'],
+  ['controllable generators kWh', 'generatedKwh'],
 ];
 
 function compare(
@@ -82,6 +83,7 @@ const twice = <Row>(name: string, of: (row: Row, scenario: 0 | 1) => number | nu
 const OF_STEPS = [
   ...(['sourceKw', 'sourceKvar', 'lossKw', 'loadKw', 'pvKw', 'carKw', 'batteryKw'] as const),
   ...(['minVolts', 'maxVolts', 'pvur', 'vuf', 'under', 'over', 'overloads'] as const),
+  ...(['shiftableKw', 'generatorKw'] as const),
 ] satisfies (keyof Step)[];
 
 /** How many steps, from the first on, the table of the customers holds. */
@@ -101,8 +103,8 @@ function stepTables(compared: Compared, traded: Traded): ResultTable[] {
     .slice(0, stepsOfCustomers(compared))
     .flatMap(({ step }) => feeder.customers.map((_, home) => ({ step, home })));
   type At = (typeof each)[number];
-  const drawn = [day.homes, traded.homes] as const;
-  const batteryOf = ({ step, home }: At) => traded.homes[home]?.batteryKw?.[step] ?? 0;
+  const findDeviceKw = ({ step, home }: At, i: 0 | 1, name: keyof Drawn): number =>
+    scenarios[i].drawn[home]?.[name]?.[step] ?? 0;
   return [
     tableOf({ name: 'steps', title: 'Each step', isLong: true }, steps, [
       ...when,
@@ -119,9 +121,13 @@ function stepTables(compared: Compared, traded: Traded): ResultTable[] {
         twice<At>(name, ({ step, home }, i) => scenarios[i].steps[step]?.[name][home]),
       ),
       ...(['loadKw', 'pvKw', 'carKw'] as const).flatMap((name) =>
-        twice<At>(name, ({ step, home }, i) => drawn[i][home]?.[name][step]),
+        twice<At>(name, ({ step, home }, i) => scenarios[i].drawn[home]?.[name][step]),
       ),
-      column('batteryKw2', batteryOf),
+      column('batteryKw2', (at) => findDeviceKw(at, 1, 'batteryKw')),
+      column('batteryKw1', (at) => findDeviceKw(at, 0, 'batteryKw')),
+      ...(['shiftableKw', 'generatorKw'] as const).flatMap((name) =>
+        twice<At>(name, (at, i) => findDeviceKw(at, i, name)),
+      ),
     ]),
   ];
 }

@@ -1,5 +1,7 @@
 // Papers/003 figures 8 to 11: four plots of one co-simulation, which `busbar sim grid` makes whole.
+import { addDefaultDevices } from '../cosim/devices.js';
 import { GRID_DEFAULTS as USUAL, gridResult, MAX_STREET_HOMES } from '../cosim/grid.js';
+import { INTERNAL_PRICE } from '../cosim/marketSide.js';
 import { STREET_KINDS } from '../cosim/street.js';
 import type { Result } from '../results/result.js';
 import { figure, number, text, type Values, word } from './figure.js';
@@ -12,6 +14,7 @@ const parameters = {
     isWhole: true,
   }),
   street: word("synthetic street, tuned to the paper's figures or not", STREET_KINDS),
+  market: word('the game, or the auction with devices (slow)', [INTERNAL_PRICE, 'neighbourhood']),
   day: text('PV and cars, in the format of `sim grid --day`; default: generated from the seed'),
   seed: number('random seed for the street, PV and cars', USUAL.seed, {
     min: 0,
@@ -25,10 +28,17 @@ const parameters = {
 /** All four are mostly asked for together. */
 let last: { readonly asked: string; readonly result: Promise<Result> } | undefined;
 
-function simulated(values: Values<typeof parameters>): Promise<Result> {
+async function simulate(values: Values<typeof parameters>): Promise<Result> {
   const { retail = USUAL.retail, feedIn = USUAL.feedIn } = values;
+  const options = addDefaultDevices({ ...USUAL, ...values, retail, feedIn, batteries: 0 });
+  if (options.market === INTERNAL_PRICE) return gridResult(options);
+  const { side, alone } = (await import('../cosim/agents.js')).agentSide({ ...options, out: '' });
+  return gridResult(options, side, alone);
+}
+
+function simulated(values: Values<typeof parameters>): Promise<Result> {
   const asked = JSON.stringify(values);
-  if (last?.asked !== asked) last = { asked, result: gridResult({ ...values, retail, feedIn }) };
+  if (last?.asked !== asked) last = { asked, result: simulate(values) };
   return last.result;
 }
 

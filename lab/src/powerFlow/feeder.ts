@@ -49,7 +49,7 @@ export interface Demand {
   readonly minutes: number;
   readonly loadKw: ArrayLike<number>;
   readonly loadKvar: ArrayLike<number>;
-  /** PV, car and battery together, at unity power factor. */
+  /** PV and all devices together, at unity power factor. */
   readonly deviceKw: ArrayLike<number>;
 }
 
