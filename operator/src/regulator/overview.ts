@@ -52,8 +52,9 @@ function printMarket(market: Market, scale: Scale): void {
   const traded = market.periods.filter(({ price }) => price !== null);
   printLine(
     `Market ${market.market} (${market.mechanism}): trades in ${traded.length} of ` +
-      `${market.periods.length} settled periods\n`,
+      `${market.periods.length} settled periods`,
   );
+  printLine();
   printTable('Newest prices per kWh', traded.slice(-PRINTED_PERIODS), [
     start,
     { title: 'kWh', of: ({ energyWh }) => formatKwh(energyWh), right: true },
@@ -79,7 +80,8 @@ function printDispute(dispute: Dispute): void {
     printLine(`  ${side} ${name}: ${counted} on meter ${meter ?? '-'}`);
   };
   const delivered = deliveredWh === null ? '' : `, ${formatKwh(deliveredWh)} kWh delivered`;
-  printLine(`\n${id}`);
+  printLine();
+  printLine(id);
   printLine(`  market ${market}, period ${period}, which ends at ${end} ms`);
   printLine(`  ${formatKwh(dispute.energyWh)} kWh traded${delivered}`);
   printParty('seller', seller);
@@ -105,7 +107,8 @@ export async function printOverview(options: OverviewOptions): Promise<void> {
   const scale = scaleOf(parameters);
   if (options.json === true)
     return printJson({ ...moneyOf(parameters), priceDecimals: String(scale.price), ...overview });
-  printLine(`Regulator: ${overview.regulator ?? 'none; a trading centre decides disputes'}\n`);
+  printLine(`Regulator: ${overview.regulator ?? 'none; a trading centre decides disputes'}`);
+  printLine();
   for (const one of overview.markets) printMarket(one, scale);
   printLine(`Open disputes: ${overview.openDisputes}`);
   overview.disputes.forEach(printDispute);

@@ -37,7 +37,7 @@ function Overview({ periodMs }: { readonly periodMs: number }) {
         {alarms + disputes.length === 0 ? say.calm : say.attention(alarms, openDisputes)}
       </Lead>
       {regulator === null && <p class="quiet">{say.noRegulator}</p>}
-      <div class="span-switch">
+      <div class="span-switch field">
         <div class="choice">
           {(Object.keys(SPAN_DAYS) as Span[]).map((one) => (
             <button

@@ -17,7 +17,7 @@ const en = {
   earlierAlarms: (count: number) => `Earlier alarms: ${count}.`,
   ...{ sellers: 'Market shares of sellers', buyers: 'Market shares of buyers' },
   concentration: (accounts: string, hhi: string) =>
-    `${accounts} in all. Concentration (HHI): ${hhi} of 10,000, which is a monopoly.`,
+    `${accounts} in all. Concentration (HHI): ${hhi}. A monopoly would have 10,000.`,
   disputes: 'Disputes to resolve',
   traded: (kWh: string) => `${kWh} traded`,
   delivered: (kWh: string) => `${kWh} counted as delivered`,
@@ -49,7 +49,7 @@ export const regulatorWords = wordsOf<typeof en>({
     earlierAlarms: (count) => `Frühere Alarme: ${count}.`,
     ...{ sellers: 'Marktanteile der Verkäufer', buyers: 'Marktanteile der Käufer' },
     concentration: (accounts, hhi) =>
-      `Insgesamt ${accounts}. Konzentration (HHI): ${hhi} von 10.000, dem Wert eines Monopols.`,
+      `Insgesamt ${accounts}. Konzentration (HHI): ${hhi}. Ein Monopol hätte 10.000.`,
     disputes: 'Offene Einsprüche',
     traded: (kWh) => `${kWh} gehandelt`,
     delivered: (kWh) => `${kWh} als geliefert gezählt`,
