@@ -101,7 +101,6 @@ const REFUSED: ReadonlySet<string> = new Set([
   'sim market',
   'account replace-key',
   'validator promote',
-  'appoint',
 ]);
 
 /** As printed: a hash may begin alike, and is longer. */

@@ -1,15 +1,7 @@
-// `busbar regulator` (settlement 11) and `busbar appoint` (consensus 8.5j).
+// `busbar regulator`: the regulator's overview (settlement 11).
 import type { Command } from 'commander';
-import { proposeAppointment } from '../../../operator/src/governance/appoint.js';
 import { printOverview } from '../../../operator/src/regulator/overview.js';
 import { withNode } from '../options/node.js';
-import { withSubmit } from '../options/signing.js';
-
-const APPOINT_HELP = `
-Once the validators approve, the new key signs for the role's account and the old key for none.
-
-Example:
-  $ busbar appoint regulator --key-of regulator.json --config node.toml`;
 
 export function register(program: Command): void {
   withNode(program.command('regulator'))
@@ -19,11 +11,4 @@ export function register(program: Command): void {
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', '\nExample:\n  $ busbar regulator --periods 672 --dir ./net')
     .action(printOverview);
-  withSubmit(program.command('appoint'))
-    .description('propose a key for the regulator or the grid company to the validators')
-    .argument('<role>', 'regulator or grid')
-    .option('--public-key <hex>', 'the new public key, which no account has used')
-    .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
-    .addHelpText('after', APPOINT_HELP)
-    .action(proposeAppointment);
 }
