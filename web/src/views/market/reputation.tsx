@@ -126,7 +126,10 @@ export function Reputed({ period, account }: OfPeriod) {
   const { sellers, buyers } = told.board;
   const own = [...sellers, ...buyers].find((quote) => quote.account === account);
   const say = words();
-  const without = told.contracts.length > 0 ? say.found : say.noQuote;
+  const { energyWh, tradedWh = energyWh } = period.order ?? {};
+  // After the close, a quote has left the board even if only a part of it traded.
+  const matched = tradedWh === energyWh ? say.found : '';
+  const without = told.contracts.length > 0 ? matched : say.noQuote;
   // Grades come with the board, once all bids are open.
   const standing =
     own?.grade === '0' ? '' : own && `${say.grade(own.grade)} ${say.range(own.range)}`;
