@@ -120,6 +120,34 @@ test('targets go out, reports come back, and the owner is told what goes wrong',
   assert.ok(!`${log}${JSON.stringify(program.status)}`.includes(SECRET));
 });
 
+test('a heat pump, an appliance and a generator get targets and a plan', async (t) => {
+  const { community, dir, set, run } = await folder(t);
+  // Their hours are the whole day, so the test does not depend on the time.
+  const load = { from: '00:00', readyBy: '00:00', needsKwh: 1, mostKw: 1 };
+  set({ heatPump: load, appliance: load, generator: { mostKw: 3, costPerKwh: '0.001' } });
+  await community.start(dir, []);
+  const reports = {
+    heatPump: { usedKwh: 20 },
+    appliance: { loaded: true, usedKwh: 5 },
+    generator: { generatedKwh: 7 },
+  };
+  const post = async ([device, body]: [string, object]): Promise<SentTarget | null> =>
+    (
+      (await askRunning(homePaths(dir), `/devices/${device}`, body)) as {
+        target: SentTarget | null;
+      }
+    ).target;
+  const planned = async (): Promise<string | undefined> => {
+    const targets = await Promise.all(Object.entries(reports).map(post));
+    const { out } = await run('plan');
+    // The feed-in price exceeds this generator's cost, so it exports.
+    const isWhole = !targets.includes(null) && Number(targets[2]?.powerW) < 0;
+    return isWhole ? /Heat pump\n.*Appliance\n.*Generator\n/s.exec(out)?.[0] : undefined;
+  };
+  await until('targets and a plan of all three', planned, PATIENCE_MS);
+  assert.match((await run('status')).out, /\nappliance +\S.*\nheat pump +\S.*\ngenerator +\S/);
+});
+
 test('settings that cannot be are refused, and a home without devices has no plan', async (t) => {
   const { community, dir, set, secret, run } = await folder(t);
   const plain = readFileSync(homePaths(dir).settings);

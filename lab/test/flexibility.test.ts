@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sumOf } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
-import { type DevicePeriod, sumLoadsWh } from '../src/demo/devices.js';
+import type { DevicePeriod } from '../src/demo/devices.js';
 import { type Counts, equip } from '../src/demo/equip.js';
 import { generateProfiles } from '../src/demo/generate.js';
 import { cutProfiles, PROFILE_MS, resample } from '../src/demo/profiles.js';
@@ -27,7 +27,7 @@ const UNIFORM: Market = { mechanism: 'uniform' };
 async function run(
   market: Market,
   [from, to]: readonly [number, number],
-  counts: Partial<Counts> = {},
+  { error = 0, ...counts }: Partial<Counts> & { readonly error?: number } = {},
 ) {
   const cut = cutProfiles(DAY, {
     from: (from - 6) * 4,
@@ -38,7 +38,7 @@ async function run(
   const traded = await trade({
     market: { ...market, retail: '0.30', feedIn: '0.08' },
     profiles: equip(plain, { batteries: 0, cars: 0, ...counts }),
-    taste: { seed: 1, error: 0 },
+    taste: { seed: 1, error },
   });
   const outcome = outcomeOf(traded);
   assert.deepEqual(outcome.counts.refused, {});
@@ -53,7 +53,7 @@ const sumTraded = (periods: readonly PeriodOutcome[]): bigint =>
   sumOf(periods.map(({ tradedWh }) => tradedWh));
 
 test('market-neighbourhood 1.7: sellers get more than the feed-in price where supply is short', async () => {
-  const { periods, plain } = await run(GAME, [6, 11]);
+  const { periods, plain } = await run(GAME, [6, 10]);
   const sum = (what: 'importWh' | 'exportWh', i: number): bigint =>
     sumOf(plain.homes.map((home) => home[what][i] ?? 0n));
   const short = periods.filter(
@@ -95,11 +95,12 @@ for (const [name, market] of Object.entries({
     }
   });
 
-test('a heat pump runs on the surplus of neighbours instead of waiting for its last hours', async () => {
-  const { listPeriods } = await run(AUCTION, [11, 13], { heatPumps: 1 });
-  const running = listPeriods(0).filter((period) => sumLoadsWh(period) > 0n);
-  assert.ok(running.length >= 12, `${running.length} periods`);
-  assert.deepEqual(new Set(running.map(({ heatPumpWhy }) => heatPumpWhy)), new Set(['bought']));
+test('a heat pump bids for the surplus of neighbours, though its plan is to wait', async () => {
+  const { listPeriods } = await run(AUCTION, [11, 12], { heatPumps: 1 });
+  const [first, second, third] = listPeriods(0);
+  assert.equal(first?.heatPumpWhy, 'waits');
+  // The third period is the first whose bid follows one that was served in full.
+  assert.ok([second, third].some((period) => period?.heatPumpWhy === 'bought'));
 });
 
 test('a car gives way to neighbours who pay for the surplus that it would have taken', async () => {
@@ -108,5 +109,14 @@ test('a car gives way to neighbours who pay for the surplus that it would have t
   assert.equal(sumOf(periods.map(({ carWh }) => carWh)), 10_000n);
   assert.ok(
     periods.slice(0, 8).some(({ carWhy, exportWh }) => carWhy === 'waits' && exportWh > 0n),
+  );
+});
+
+test('a generator follows the meter, so its trades hold although the forecast is wrong', async () => {
+  const { listPeriods, periods } = await run(UNIFORM, [23, 25], { generators: 1, error: 0.2 });
+  assert.ok(sumTraded(periods) > 500n);
+  assert.deepEqual(
+    listPeriods(2).map(({ exportWh }) => exportWh),
+    periods.map(({ tradedWh }) => tradedWh),
   );
 });

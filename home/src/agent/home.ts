@@ -59,7 +59,7 @@ export interface Devices {
   /** What the meter will count of a guess of the house. */
   atMeter(guess: Guess, startMs: number, periodMs: number): Guess;
   /** Wh that they would sell, or buy, beyond their plan if a period had that price. */
-  findFlexibleWh(startMs: number, at: Pick<Bid, 'side' | 'price'>): bigint;
+  findFlexibleWh(startMs: number, at: Pick<Bid, 'side' | 'price'>, house: Guess): bigint;
 }
 
 /** What the agent shows them. */

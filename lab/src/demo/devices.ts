@@ -1,15 +1,20 @@
 // The devices of a demo. The steward of `busbar home` plans them; here stands the made-up
 // hardware that follows its targets, a period at a time, and the meter in front of it.
-import { largest, least } from '../../../core/src/amount.js';
+import { largest, least, sumOf } from '../../../core/src/amount.js';
 import { storedOf } from '../../../home/src/agent/devices/battery.js';
-import { LOAD_NAMES, type LoadName } from '../../../home/src/agent/devices/names.js';
+import {
+  DEVICE_NAMES,
+  type DeviceName,
+  LOAD_NAMES,
+  type LoadName,
+} from '../../../home/src/agent/devices/names.js';
 import {
   type BatteryReason,
   type CarReason,
   following,
   type GeneratorReason,
 } from '../../../home/src/agent/devices/plan.js';
-import { energyOf } from '../../../home/src/agent/devices/slot.js';
+import { energyOf, type Range, within } from '../../../home/src/agent/devices/slot.js';
 import { isWithinHours, utcMinuteAt } from '../../../home/src/agent/devices/stay.js';
 import { type Equipment, Steward } from '../../../home/src/agent/devices/steward.js';
 import { holdIn } from '../../../home/src/agent/devices/targets.js';
@@ -53,6 +58,9 @@ export interface DemoDevicesOptions {
   readonly periodMs: number;
   readonly keep: Keep;
 }
+
+/** What a device takes by its target, within what it can; undefined: it has none. */
+type Follow = (name: DeviceName, ability: Range) => bigint | undefined;
 
 const NAME = 'demo/';
 const written = (period: DevicePeriod): string =>
@@ -137,11 +145,31 @@ export class DemoDevices {
     const [drawn = 0n, fedIn = 0n] = [profile.importWh, profile.exportWh].map(
       (all) => all[index % profiles.periods],
     );
+    const targets = new Map(
+      DEVICE_NAMES.map((name) => [
+        name,
+        hasTargets ? this.steward.target(name, this.#startOf(index)) : undefined,
+      ]),
+    );
+    const { periodMs } = this.#options;
+    // Each device that sees the meter corrects what those before it have left of the house's error.
+    let meterWh =
+      drawn -
+      fedIn +
+      sumOf([...targets.values()].map((one) => energyOf(one?.powerW ?? 0n, periodMs)));
+    const follow: Follow = (name, ability) => {
+      const target = targets.get(name);
+      if (target === undefined) return undefined;
+      const askedWh = energyOf(target.powerW, periodMs);
+      const wh = within(askedWh + within(meterWh, holdIn(target, periodMs)) - meterWh, ability);
+      meterWh += wh - askedWh;
+      return wh;
+    };
     const loads: LoadEnergies & LoadReasons = Object.assign(
       {},
-      ...LOAD_NAMES.map((name) => this.#runLoad(name, before, hasTargets)),
+      ...LOAD_NAMES.map((name) => this.#runLoad(name, before, follow)),
     );
-    const generator = this.#generate(before, hasTargets);
+    const generator = this.#generate(follow);
     const fixedWh = sumLoadsWh(loads) + generator.generatorWh;
     const battery = this.#store(before, drawn - fedIn + fixedWh, hasTargets);
     // What they take is first what would have been fed in, and the other way round.
@@ -156,24 +184,26 @@ export class DemoDevices {
   }
 
   /** Without a target a load runs at once. Its need begins anew when its hours end. */
-  #runLoad(name: LoadName, before: Counters, hasTargets: boolean): Partial<DevicePeriod> {
+  #runLoad(name: LoadName, before: Counters, follow: Follow): Partial<DevicePeriod> {
     const load = this.equipment[name];
     const startMs = this.#startOf(before.ended);
     if (load === undefined || !isWithinHours(load, utcMinuteAt(startMs)))
       return { [`${name}Wh`]: 0n, [`${name}NeedsWh`]: load?.needsWh ?? 0n };
     const isRenewed = utcMinuteAt(startMs) === load.toMinute;
     const needsWh = isRenewed ? load.needsWh : before[`${name}NeedsWh`];
-    const target = hasTargets ? this.steward.target(name, startMs) : undefined;
-    const wh = least(needsWh, energyOf(target?.powerW ?? load.mostW, this.#options.periodMs));
-    const why = target && this.steward.plan?.steps[0]?.[name]?.why;
+    const mostWh = least(needsWh, energyOf(load.mostW, this.#options.periodMs));
+    const followedWh = follow(name, { leastWh: 0n, mostWh });
+    const wh = followedWh ?? mostWh;
+    const why = followedWh === undefined ? undefined : this.steward.plan?.steps[0]?.[name]?.why;
     return { [`${name}Wh`]: wh, [`${name}NeedsWh`]: needsWh - wh, [`${name}Why`]: why };
   }
 
   /** Without a target it is off. */
-  #generate({ ended }: Counters, hasTargets: boolean) {
-    const target = hasTargets ? this.steward.target('generator', this.#startOf(ended)) : undefined;
-    const generatorWhy = target && this.steward.plan?.steps[0]?.generator?.why;
-    return { generatorWh: energyOf(target?.powerW ?? 0n, this.#options.periodMs), generatorWhy };
+  #generate(follow: Follow) {
+    const mostWh = energyOf(this.equipment.generator?.mostW ?? 0n, this.#options.periodMs);
+    const wh = follow('generator', { leastWh: -mostWh, mostWh: 0n });
+    if (wh === undefined) return { generatorWh: 0n };
+    return { generatorWh: wh, generatorWhy: this.steward.plan?.steps[0]?.generator?.why };
   }
 
   /** Without a target it holds the meter at 0. */

@@ -49,7 +49,7 @@ export const storingPays = (battery: Battery, { sell, buy }: Pick<Slot, 'sell' |
  */
 export function worthAtEnd(battery: Battery, slots: readonly Slot[]): bigint {
   const lowest = (of: (slot: Slot) => bigint): bigint => slots.map(of).reduce(least);
-  const saves = lowest(({ buy }) => buy) - battery.wear;
+  const saves = lowest(({ buy, generator }) => least(buy, generator?.cost ?? buy)) - battery.wear;
   const costs = (lowest(({ sell }) => sell) * PERCENT) / keptOf(battery);
   return largest(0n, least(saves, (saves + costs) / 2n));
 }

@@ -15,6 +15,9 @@ import { BID, computeFirmWh, type Promised } from '../promises.js';
 /** The prices that are tried, in quarters of the way from the grid's price to the other tariff. */
 const QUARTERS = [1n, 2n, 3n];
 
+/** A home whose credit has fallen below this stops: its devices may not follow the meter. */
+const LEAST_CREDIT = 90;
+
 /** Adds the devices' flexibility to what the home has decided for a period, where it has any. */
 export function addFlexibility(work: PeriodWork, decision: Decision): Decision {
   const { home, market, promises, period } = work;
@@ -23,6 +26,7 @@ export function addFlexibility(work: PeriodWork, decision: Decision): Decision {
   if (devices === undefined || market.id !== home.market) return decision;
   if (habitOf(market)?.keepsPrice !== true) return decision;
   if ('why' in decision && decision.why !== 'nothing') return decision;
+  if ((home.account()?.credit ?? 0) < LEAST_CREDIT) return decision;
   const last = promises.find(market.id, period - 1n, BID);
   // A buyer in the internal price game names no price, so it needs a sign that energy is cheap.
   const isBlind = (side: Side): boolean => side === 'buy' && market.params.pricing === 'internal';
@@ -55,17 +59,19 @@ function chooseSides(firm: Bid | undefined, last: Promised | undefined): readonl
 
 /** The price most attractive to neighbours at which the devices would move energy, and how much. */
 function findOffer(
-  { home, market, startMs }: PeriodWork,
+  { home, market, startMs, guessed }: PeriodWork,
   devices: Devices,
   { side, quarters }: { readonly side: Side; readonly quarters: readonly bigint[] },
 ): Bid | undefined {
+  const house = guessed?.guess;
+  if (house === undefined) return undefined;
   const { feedIn, retail, minOrderWh } = market.params;
   const { sellFrom = feedIn, buyUpTo = retail } = home.terms();
   const tryAt = (quarter: bigint): Bid | undefined => {
     const margin = ((retail - feedIn) * quarter) / 4n;
     const price =
       side === 'sell' ? largest(sellFrom, feedIn + margin) : least(buyUpTo, retail - margin);
-    const energyWh = devices.findFlexibleWh(startMs, { side, price });
+    const energyWh = devices.findFlexibleWh(startMs, { side, price }, house);
     return energyWh >= largest(1n, minOrderWh) ? { side, energyWh, price } : undefined;
   };
   // Each try is a plan, so the price that is best for the home goes first: it often ends the search.

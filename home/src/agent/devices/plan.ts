@@ -6,7 +6,7 @@ import { least, sumOf } from '../../../../core/src/amount.js';
 import { abilityOf, type Battery, planBattery, storedOf, storingPays } from './battery.js';
 import { isThere, type Stay } from './car.js';
 import { LOAD_PLANNERS } from './loads.js';
-import { DEVICE_NAMES, LOAD_NAMES, type LoadName } from './names.js';
+import { DEVICE_NAMES, type DeviceName, LOAD_NAMES, type LoadName } from './names.js';
 import { computeGeneratedWh, energyOf, type Range, type Slot, within } from './slot.js';
 
 /** A controllable generator, such as a combined heat and power unit. */
@@ -149,6 +149,19 @@ function planGenerator(slot: Slot, batteryWh: bigint): GeneratorStep {
   if (wh === 0n) return { wh, why: 'idle' };
   if (-wh > computeGeneratedWh({ ...slot, promised: {} }, drawnWh)) return { wh, why: 'promise' };
   return { wh, why: drawnWh + wh < 0n ? 'dear' : 'house' };
+}
+
+/**
+ * The range in which a device that sees the meter keeps it, by leaving its planned power: the house
+ * will not do quite as expected, and a trade must not fail for that.
+ */
+export function findHold(step: Step, name: DeviceName): Range {
+  if (name === 'battery') return step.battery?.hold ?? {};
+  if ((step[name]?.wh ?? 0n) === 0n) return {};
+  const meterWh = meterWhOf(step);
+  if (name === 'generator') return { leastWh: meterWh, mostWh: meterWh };
+  const { promised } = step.slot;
+  return name === 'heatPump' && within(meterWh, promised) === meterWh ? promised : {};
 }
 
 /** What a battery that follows its step takes, where house and car draw `restWh` in that time. */

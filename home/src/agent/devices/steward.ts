@@ -24,7 +24,7 @@ import {
   planDevices,
   planMeterWh,
 } from './plan.js';
-import { within } from './slot.js';
+import { energyOf, within } from './slot.js';
 import { type Car, isWithinHours, type MinuteAt, type Moment, nextAt, stayOf } from './stay.js';
 import { type Target, Targets, targetOf } from './targets.js';
 
@@ -127,15 +127,23 @@ export class Steward implements Devices {
 
   atMeter(guess: Guess, startMs: number, periodMs: number): Guess {
     const step = this.#plan?.steps.find(({ slot }) => slot.startMs === startMs);
-    const { battery } = this.#options;
+    const { battery, generator } = this.#options;
     const isPast = startMs + periodMs <= this.#nowMs;
     // A battery without targets holds the meter at 0 while it can, and nobody knows for how long.
     if (this.#isBatterySilent && !isPast) return { low: 0, likely: 0, high: 0 };
     const others = DEVICE_NAMES.filter((name) => name !== 'battery');
     const plannedWh = sumOf(others.map((name) => step?.[name]?.wh ?? 0n));
     const fixedWh = isPast ? (this.#movedIn(startMs, periodMs) ?? 0n) : plannedWh;
+    // A generator that runs follows the meter, as far as its power allows.
+    const adjustGenerator = (restWh: bigint): bigint => {
+      const wh = step?.generator?.wh ?? 0n;
+      if (step === undefined || generator === undefined || wh === 0n || isPast) return 0n;
+      const offWh = meterWhOf(step) - (step.battery?.wh ?? 0n) - restWh;
+      return within(wh + offWh, { leastWh: -energyOf(generator.mostW, periodMs), mostWh: 0n }) - wh;
+    };
     const withDevices = (overWh: number): number => {
-      const restWh = fixedWh - BigInt(Math.round(overWh));
+      const unheldWh = fixedWh - BigInt(Math.round(overWh));
+      const restWh = unheldWh + adjustGenerator(unheldWh);
       const at = { restWh, ms: periodMs };
       return -Number(
         restWh + (battery && step?.battery ? following(battery, step.battery, at) : 0n),
@@ -148,7 +156,11 @@ export class Steward implements Devices {
     };
   }
 
-  findFlexibleWh(startMs: number, { side, price }: Pick<Bid, 'side' | 'price'>): bigint {
+  findFlexibleWh(
+    startMs: number,
+    { side, price }: Pick<Bid, 'side' | 'price'>,
+    house: Guess,
+  ): bigint {
     const plan = this.#plan;
     const index = plan?.slots.findIndex((slot) => slot.startMs === startMs) ?? -1;
     const step = plan?.steps[index];
@@ -169,7 +181,9 @@ export class Steward implements Devices {
     // Only what crosses the meter in the bid's direction can be traded.
     const moreWh =
       side === 'sell' ? least(plannedWh, 0n) - meterWh : meterWh - largest(plannedWh, 0n);
-    return largest(0n, moreWh);
+    // Without a battery, the devices keep back what it takes to make up for the house's error.
+    const errorWh = side === 'sell' ? house.likely - house.low : house.high - house.likely;
+    return largest(0n, moreWh - (plan.battery === undefined ? BigInt(Math.ceil(errorWh)) : 0n));
   }
 
   get #isBatterySilent(): boolean {

@@ -2,7 +2,7 @@
 // place of another in the middle of a period.
 import { largest, magnitude } from '../../../../core/src/amount.js';
 import type { DeviceName } from './names.js';
-import type { Step } from './plan.js';
+import { findHold, type Step } from './plan.js';
 import { energyOf, powerOf, type Range, within } from './slot.js';
 
 export interface Target {
@@ -11,7 +11,7 @@ export interface Target {
   readonly toMs: number;
   /** It takes; below 0 it gives. */
   readonly powerW: bigint;
-  /** A battery that sees the meter leaves its power to keep the meter between these. */
+  /** A device that sees the meter leaves its power to keep the meter between these. */
   readonly meterLeastW: bigint | undefined;
   readonly meterMostW: bigint | undefined;
 }
@@ -21,7 +21,7 @@ export function targetOf(step: Step, name: DeviceName, mostW: bigint): Target | 
   const { startMs, lengthMs } = step.slot;
   const wh = step[name]?.wh;
   if (wh === undefined) return undefined;
-  const { leastWh, mostWh } = (name === 'battery' && step.battery?.hold) || {};
+  const { leastWh, mostWh } = findHold(step, name);
   return {
     fromMs: startMs,
     toMs: startMs + lengthMs,
