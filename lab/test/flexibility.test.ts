@@ -97,19 +97,18 @@ for (const [name, market] of Object.entries({
 
 test('a heat pump bids for the surplus of neighbours, though its plan is to wait', async () => {
   const { listPeriods } = await run(AUCTION, [11, 12], { heatPumps: 1 });
-  const [first, second, third] = listPeriods(0);
+  const [first, second] = listPeriods(0);
   assert.equal(first?.heatPumpWhy, 'waits');
-  // The third period is the first whose bid follows one that was served in full.
-  assert.ok([second, third].some((period) => period?.heatPumpWhy === 'bought'));
+  assert.equal(second?.heatPumpWhy, 'bought');
 });
 
 test('a car gives way to neighbours who pay for the surplus that it would have taken', async () => {
   const { listPeriods } = await run(UNIFORM, [7, 17], { cars: 1 });
   const periods = listPeriods(3);
   assert.equal(sumOf(periods.map(({ carWh }) => carWh)), 10_000n);
-  assert.ok(
-    periods.slice(0, 8).some(({ carWhy, exportWh }) => carWhy === 'waits' && exportWh > 0n),
-  );
+  // Before any trade has taught the plan a price, the car would take all of the surplus.
+  assert.equal(periods[1]?.carWhy, 'waits');
+  assert.ok(present(periods[1], 'a period').exportWh > 0n);
 });
 
 test('a generator follows the meter, so its trades hold although the forecast is wrong', async () => {

@@ -91,6 +91,21 @@ function meanPrice(run: Outcome): number | null {
   return tradedWh === 0n ? null : moneyIn(run, turnover) / kWh(tradedWh);
 }
 
+interface HomeRow {
+  readonly run: Outcome;
+  readonly home: HomeOutcome;
+}
+const FUEL = {
+  name: 'fuel',
+  title: 'fuel',
+  of: ({ run, home }: HomeRow) => moneyIn(run, home.fuel),
+};
+const STORED_KWH = {
+  name: 'storedKwh',
+  title: 'stored kWh',
+  of: ({ home }: HomeRow) => kWh(home.storedWh),
+};
+
 const homesTable = (runs: Runs): ResultTable =>
   tableOf(
     { name: 'homes', title: 'Each home in each run', isLong: true },
@@ -103,8 +118,8 @@ const homesTable = (runs: Runs): ResultTable =>
       { name: 'bill', title: 'bill', of: ({ run, home }) => moneyIn(run, home.bill) },
       { name: 'saved', title: 'saved', of: ({ run, home }) => moneyIn(run, savedBy(home)) },
       { name: 'wear', title: 'wear', of: ({ run, home }) => moneyIn(run, home.wear) },
-      { name: 'fuel', title: 'fuel', of: ({ run, home }) => moneyIn(run, home.fuel) },
-      { name: 'storedKwh', title: 'stored kWh', of: ({ home }) => kWh(home.storedWh) },
+      ...(hasAny(runs, 'fuel') ? [FUEL] : []),
+      ...(hasAny(runs, 'storedWh') ? [STORED_KWH] : []),
     ],
   );
 
