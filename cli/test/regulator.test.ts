@@ -9,6 +9,7 @@ import type { ResultOf } from '../../rpc/src/client/typedClient.js';
 import { ACCOUNTS } from '../../state/src/schema.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
 import { readingOf, revealOf, sealOf } from '../../state/test/trade.js';
+import * as appoint from '../src/commands/appoint.js';
 import * as approve from '../src/commands/approve.js';
 import * as contract from '../src/commands/contract.js';
 import * as correct from '../src/commands/correct.js';
@@ -89,7 +90,7 @@ async function open(t: TestContext, mechanism: Mechanism, exportWh: bigint, hasR
   });
   const desk = await Desk.open(t, {
     genesis,
-    modules: [approve, contract, correct, regulator, rpc],
+    modules: [appoint, approve, contract, correct, regulator, rpc],
     keys: ['sun', 'shade', 'centre', 'regulator', ...VALIDATORS],
   });
   const { view } = desk.node;
