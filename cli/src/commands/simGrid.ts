@@ -40,6 +40,14 @@ function parsePowerFactor(text: string): number {
   throw new ProtocolError('USAGE', '--pv-power-factor: expected a number from 0.8 to 1');
 }
 
+const createDeviceOptions = (some: readonly [number, number]): readonly Option[] => [
+  whole('--batteries', 'number of homes with a battery of 10 kWh', some).default(0),
+  whole('--heat-pumps', 'number of homes with a heat pump (6 kWh a day)', some),
+  whole('--appliances', 'number of homes with a shiftable appliance (1.5 kWh a day)', some),
+  whole('--generators', 'number of homes with a controllable generator of 3 kW', some),
+  whole('--flexible-cars', 'number of EVs whose charging the home program plans', some),
+];
+
 function gridOptions(): readonly Option[] {
   const usual = GRID_DEFAULTS;
   const some = [0, 999_999] as const;
@@ -79,11 +87,7 @@ function gridOptions(): readonly Option[] {
     )
       .choices([INTERNAL_PRICE, ...TRADING_MECHANISMS])
       .default(INTERNAL_PRICE),
-    whole('--batteries', 'number of homes with a battery of 10 kWh', some).default(0),
-    whole('--heat-pumps', 'number of homes with a heat pump (6 kWh a day)', some),
-    whole('--appliances', 'number of homes with a shiftable appliance (1.5 kWh a day)', some),
-    whole('--generators', 'number of homes with a controllable generator of 3 kW', some),
-    whole('--flexible-cars', 'number of EVs whose charging the home program plans', some),
+    ...createDeviceOptions(some),
     new Option('--chain', 'trade on a real network of node processes; one day takes many minutes'),
     whole('--rate', 'with --chain: speed of chain time (default: by market)', [1, 100_000]),
     new Option(

@@ -1,6 +1,6 @@
 // The market side with the homes' own program: any market of a chain, in this process or on a
-// network of processes. Homes change what they draw with their devices, and under the internal price by
-// using less.
+// network of processes. Homes change what they draw with their devices, and under the internal
+// price by using less.
 import { join } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { printMinimal } from '../../../core/src/decimal.js';

@@ -46,8 +46,8 @@ export const listDevices = (counts: DeviceCounts): readonly string[] =>
     .map((name) => `${LABELS[name]}: ${counts[name]}`);
 
 /**
- * A mechanism moves no power unless homes have devices, so on the street `paper` it gets one of each
- * where no count is given. The internal price needs none, because its sellers consume less.
+ * A mechanism moves no power unless homes have devices, so on the street `paper` it gets one of
+ * each where no count is given. The internal price needs none, as its sellers consume less.
  */
 export function addDefaultDevices<Options extends GridOptions & DeviceCounts & { market: string }>(
   options: Options,

@@ -43,7 +43,7 @@ function inputNotes({ feeder, day }: Compared, origins: Origins): string[] {
       `Generators of the feeder itself: ${generators}. They follow their shapes and do not trade.`,
     `PV and cars are synthetic, ${origins.equipment}: ${roofs.length} roofs with ` +
       `${ratedKw.toFixed(0)} kW in total under the same clear sky, and ${cars.length} cars with ` +
-      `${cars.length * CHARGER_KW} kW of chargers, which charge on arrival unless they are flexible.`,
+      `${cars.length * CHARGER_KW} kW of chargers, charging on arrival unless flexible.`,
     origins.pvPowerFactor < 1 &&
       `PV inverters supply reactive power, at a power factor of ${origins.pvPowerFactor}.`,
     origins.isTuned &&

@@ -63,7 +63,8 @@ export function streetOf(seed: number, homes: number, kind: StreetKind): string 
       `New Line.To${name} Bus1=${joint}.${phase} Bus2=${name}.${phase} LineCode=Service ` +
         metres('service', 6, 25),
       `New Loadshape.${name} nPts=${kw.length} mInterval=15 Mult=(${kw.join(' ')})`,
-      `New Load.${name} Phases=1 Bus1=${name}.${phase} kV=0.23 kW=${loadFactor} PF=0.95 Daily=${name}\n`,
+      `New Load.${name} Phases=1 Bus1=${name}.${phase} kV=0.23 ` +
+        `kW=${loadFactor} PF=0.95 Daily=${name}\n`,
     ].join('\n');
   });
   const tail = 'Set VoltageBases=[11 0.416]\nCalcVoltageBases\n';
