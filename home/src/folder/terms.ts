@@ -17,7 +17,7 @@ const form = z.strictObject({
   buyUpTo: limit,
   /** Buys from green sellers or from the grid. */
   onlyGreen: z.boolean().default(false),
-  /** Buys from green sellers first. Absent until it is set, so that earlier releases read the file. */
+  /** Buys from green sellers first. Absent until set, so that earlier releases read the file. */
   preferGreen: z.boolean().optional(),
   paused: z.boolean().default(false),
   /** Money that trading leaves on the account. */

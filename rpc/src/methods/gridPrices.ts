@@ -6,8 +6,9 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { usesOf } from '../../../market/src/grid/tree.js';
 import { checkedGrid, gridDataOf } from '../../../state/src/markets/reputation/network.js';
 import type { QuoteEntry } from '../../../state/src/markets/reputation/quotes.js';
+import { makesGreen } from '../../../state/src/sources/lookUp.js';
 import { BIDDINGS } from '../../../state/src/markets/reputation/tables.js';
-import { ACCOUNTS, periodGroup, type PeriodKey } from '../../../state/src/schema.js';
+import { periodGroup, type PeriodKey } from '../../../state/src/schema.js';
 import type { World } from '../../../state/src/world.js';
 import { flag, integer, list, text } from './forms.js';
 import type { Leaves } from './read.js';
@@ -60,7 +61,7 @@ export function createQuotePricer({ world, leaves, market, key }: At) {
       .map(({ line, fee }) => ({ line: grid.lines[line]?.id ?? '', fee }));
   };
   return ({ key: { account }, quote }: QuoteEntry) => ({
-    clean: quote.side === 'sell' && world.get(ACCOUNTS, account)?.green === true,
+    clean: quote.side === 'sell' && makesGreen({ world, market, period: key.period }, account),
     congested: listCongested(quote),
   });
 }

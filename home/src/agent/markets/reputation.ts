@@ -50,7 +50,8 @@ function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
   const ranked = rankSellers(work, affordable);
   const wanted = ranked ?? affordable;
   const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);
-  const named = weighFees(work, own, wanted) ?? ranked;
+  const weighed = weighFees(work, own, wanted);
+  const named = weighed === undefined ? ranked : (rankSellers(work, weighed) ?? weighed);
   if (named === undefined && energyWh === undefined) return;
   if (!work.once(`choose/${within.biddingRound}`)) return;
   const partners = (named ?? [])
