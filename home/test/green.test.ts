@@ -71,8 +71,8 @@ async function findPurchases(village: Village): Promise<Readonly<Record<string, 
 for (const name of Object.keys(MARKETS))
   test(`energy-sources 3: in ${name}, --only-green buys green energy and no other`, async () => {
     const village = createVillage(name, [
-      createHome('coal', 900, 0.1),
-      createHome('sun', 300, 0.15),
+      createHome('coal', 900, 0.09),
+      createHome('sun', 300, 0.1),
       createHome('flat', -500, 0.25, { onlyGreen: true }),
     ]);
     assert.deepEqual(await findPurchases(village), { sun: 300n });
@@ -81,8 +81,8 @@ for (const name of Object.keys(MARKETS))
 for (const name of Object.keys(MARKETS))
   test(`energy-sources 3: in ${name}, --prefer-green buys green energy first`, async () => {
     const village = createVillage(name, [
-      createHome('coal', 500, 0.1),
-      createHome('sun', 300, 0.15),
+      createHome('coal', 500, 0.09),
+      createHome('sun', 300, 0.1),
       createHome('barn', -500, 0.28),
       createHome('flat', -200, 0.25, { preferGreen: true }),
     ]);

@@ -76,6 +76,9 @@ test('a period of bidding rounds: phases, board, fees, order, contracts', () => 
       price: 100n,
       grade: 10,
       range: 1,
+      source: 'other',
+      clean: false,
+      congested: [],
     },
   ]);
   assert.deepEqual(
