@@ -13,7 +13,7 @@ import * as approve from '../src/commands/approve.js';
 import * as validator from '../src/commands/validator.js';
 import { HOME_TOKEN, TestNode } from './testNode.js';
 
-test('consensus 3.9: a vote begins elections; the winner proposes and earns the grant', async (t) => {
+test('consensus 3.9: after a vote, the winner proposes and earns the grant', async (t) => {
   const keys = ['v1', 'v2', 'v3'];
   const genesis = createElectionGenesis({});
   const node = await TestNode.start({ genesis, modules: [validator, approve], keys });

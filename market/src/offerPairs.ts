@@ -23,6 +23,8 @@ export interface Pair {
   readonly price: bigint;
 }
 
+const compareSize = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);
+
 /**
  * The largest seller agrees with the largest buyer, until one side has nothing left, at the mean of
  * what both had in mind; the same for everybody who sees the same offers. Sellers of the market's
@@ -41,7 +43,7 @@ export function pairsOf(
       .sort(
         (a, b) =>
           rank(a) - rank(b) ||
-          Number(b.restWh - a.restWh) ||
+          compareSize(b.restWh, a.restWh) ||
           ((a.id ?? a.account) < (b.id ?? b.account) ? -1 : 1),
       );
   const [sellers, buyers] = [side('sell'), side('buy')];

@@ -41,7 +41,7 @@ function vote(run: CleanRun, hours: number): void {
 
 const FIRST_RESULT = ['v2 ranked', 'v4 ranked', 'v1 ranked', 'v3 tooLittleEnergy'];
 
-test('consensus 3.9a: the least uncovered import wins, not the least import or an idle home', () => {
+test('consensus 3.9a: the least uncovered import wins, not the least import or none', () => {
   const run = createRun();
   runFirstTerm(run);
   assert.deepEqual(listResult(run), FIRST_RESULT);

@@ -76,7 +76,7 @@ export const eventMethods = {
       ),
     forHomes: 'same',
     hidden:
-      "Other households' events are omitted as in `chain_block`; if a market is anonymous, all are.",
+      "Other households' events are omitted as in `chain_block`; with anonymous trade, all are.",
   }),
   events_unsubscribe: method({
     scope: 'read',

@@ -1,5 +1,6 @@
 // What single leaves tell of a contract or a listing: contract_get without a node (light-clients
 // 4.3).
+import { isAnonymous } from '../../../../core/src/anonymity.js';
 import { asHash, type Hash } from '../../../../core/src/hash.js';
 import { printAccount } from '../../../../core/src/ids.js';
 import { contractIdOf, contractKeyOf } from '../../../../core/src/listing.js';
@@ -37,7 +38,10 @@ export function contractAt(leaves: Leaves, id: Hash): Found {
     if (signed === undefined) return notHere('the contract');
     return { contract: null, listing: null, signed: signedView(leaves, id, signed) };
   }
-  const from = found.listing && read(LISTINGS, { id: asHash(found.listing), startMs: 0n });
+  // The listing behind resold energy is that of other households, so its buyer cannot prove it.
+  const isOfOthers = found.after !== null && isAnonymous(chain);
+  const from =
+    found.listing && !isOfOthers && read(LISTINGS, { id: asHash(found.listing), startMs: 0n });
   const made = found.listing && from ? listingView(found.listing, from) : null;
   return { key, contract: found, listing: made, signed: null };
 }
