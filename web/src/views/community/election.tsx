@@ -33,7 +33,7 @@ const words = wordsOf<Words>({
       signedTwice: 'Signed twice',
       inactive: 'Inactive or penalised',
       tooLittleEnergy: 'Too little energy',
-      notCounted: 'Did not stand',
+      notCounted: 'Not ranked',
     },
   },
   de: {
@@ -51,7 +51,7 @@ const words = wordsOf<Words>({
       signedTwice: 'Doppelt signiert',
       inactive: 'Inaktiv oder bestraft',
       tooLittleEnergy: 'Zu wenig Strom',
-      notCounted: 'Nicht angetreten',
+      notCounted: 'Ohne Rang',
     },
   },
   zh: {
@@ -67,7 +67,7 @@ const words = wordsOf<Words>({
       signedTwice: '重复签名',
       inactive: '不活跃或受罚',
       tooLittleEnergy: '电量不足',
-      notCounted: '未参选',
+      notCounted: '尚未排名',
     },
   },
 });
