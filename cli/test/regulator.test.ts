@@ -133,7 +133,8 @@ for (const mechanism of Object.keys(MARKETS) as Mechanism[]) {
       [dispute?.id, dispute?.by, dispute?.seller.meter, dispute?.seller.meteredWh],
       [id, desk.node.idOf('sun'), meter, '400'],
     );
-    assert.match(await desk.shows('regulator'), /Open disputes: 1\n\n[0-9a-f]{64}\n.*\(disputes\): 0\.4 kWh/s);
+    const printed = await desk.shows('regulator');
+    assert.match(printed, /Open disputes: 1\n\n[0-9a-f]{64}\n.*\(disputes\): 0\.4 kWh/s);
 
     await desk.does('regulator', ...correction);
     view.block(view.tip().timeMs + 10n);
