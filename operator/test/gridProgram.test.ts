@@ -93,18 +93,19 @@ const feeder = {
   lines: [{ id: 'thin', from: 'root', to: 'hill', capacity: '1' }],
 };
 
-test('market-reputation 1.9: a buyer avoids a congestion fee, or declines above its limit', async () => {
+test('market-reputation 1.9: a buyer avoids a fee, or declines above its limit', async () => {
   // 2 kWh want through a branch for 1 kWh: the fee is 0.200 x 1 / 2 per kWh.
   const nodes = { far: 'hill', near: 'root', flat: 'root' };
-  const listSellers = async (others: readonly Villager[], buyUpTo: bigint) => {
-    const homes = [createBidder('far', 2000, 0.1), createBidder('flat', -2000, 0.2, { buyUpTo })];
+  const listSellers = async (others: readonly Villager[], terms: Partial<Terms>) => {
+    const homes = [createBidder('far', 2000, 0.1), createBidder('flat', -2000, 0.2, terms)];
     const genesis = { feeder, nodes, params: { cUp: '0.2' } };
     const { listDeals, findName } = await run([...homes, ...others], genesis, { hours: 0.6 });
     return listDeals(1n).map((one) => [findName(one.seller), one.biddingRound, one.congestion]);
   };
-  assert.deepEqual(await listSellers([createBidder('near', 2000, 0.15)], 300n), [['near', 1, 0n]]);
-  assert.deepEqual(await listSellers([], 250n), [['far', 2, 100n]]);
-  assert.deepEqual(await listSellers([], 249n), []);
+  const near = createBidder('near', 2000, 0.15);
+  assert.deepEqual(await listSellers([near], {}), [['near', 1, 0n]]);
+  assert.deepEqual(await listSellers([], { buyUpTo: 250n }), [['far', 2, 100n]]);
+  assert.deepEqual(await listSellers([], { buyUpTo: 249n }), []);
 });
 
 test('market-reputation 1.9: killed at every turn, the program curtails no Wh twice', async () => {

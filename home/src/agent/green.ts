@@ -56,15 +56,18 @@ export const acceptsSeller = (home: HomeOptions, seller: QuoteNews): boolean =>
 
 /**
  * The sellers that a buyer in a `reputation` market names, best first; undefined: it leaves the
- * choice to the chain. They arrive by rising price, which decides within one source.
+ * choice to the chain. They arrive by rising price, which decides within one source. `mustName`:
+ * the buyer has another reason to name its sellers.
  */
 export function rankSellers(
   { home, market }: Pick<PeriodWork, 'home' | 'market'>,
   sellers: readonly QuoteNews[],
+  mustName = false,
 ): readonly QuoteNews[] | undefined {
   const { sources } = market.params;
   const terms = home.terms();
-  if (sources.length === 0 && !mustAvoidOthers(terms, home.account())) return undefined;
+  if (!mustName && sources.length === 0 && !mustAvoidOthers(terms, home.account()))
+    return undefined;
   const rankGreen = (seller: QuoteNews): number =>
     Number(terms.preferGreen === true && !isGreen(home, seller));
   const rank = ({ source }: QuoteNews): number => rankSource(sources, source);

@@ -47,11 +47,10 @@ function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
   const own = buyers.find(({ account }) => account === work.home.wallet.account);
   if (bid.side !== 'buy' || within === undefined || own === undefined) return;
   const affordable = sellers.filter(({ price }) => price <= own.price);
-  const ranked = rankSellers(work, affordable);
-  const wanted = ranked ?? affordable;
+  const weighed = weighFees(work, own, affordable);
+  const named = rankSellers(work, weighed ?? affordable, weighed !== undefined);
+  const wanted = named ?? affordable;
   const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);
-  const weighed = weighFees(work, own, wanted);
-  const named = weighed === undefined ? ranked : (rankSellers(work, weighed) ?? weighed);
   if (named === undefined && energyWh === undefined) return;
   if (!work.once(`choose/${within.biddingRound}`)) return;
   const partners = (named ?? [])
