@@ -72,7 +72,7 @@ function printMarket(market: Market, scale: Scale): void {
 }
 
 function printDispute(dispute: Dispute): void {
-  const { id, market, period, end, by, seller, buyer, deliveredWh } = dispute;
+  const { id, market, period, end, by, seller, buyer, deliveredWh, verifiers } = dispute;
   const printParty = (side: string, party: Dispute['seller']): void => {
     const { account, meter, meteredWh, isSubstitute } = party;
     const counted = `${formatKwh(meteredWh)} kWh${isSubstitute ? ' (substitute value)' : ''}`;
@@ -84,6 +84,8 @@ function printDispute(dispute: Dispute): void {
   printLine(id);
   printLine(`  market ${market}, period ${period}, which ends at ${end} ms`);
   printLine(`  ${formatKwh(dispute.energyWh)} kWh traded${delivered}`);
+  if (verifiers !== null)
+    printLine(`  its verifiers voted: ${verifiers.fulfilled} fulfilled, ${verifiers.short} short`);
   printParty('seller', seller);
   printParty('buyer ', buyer);
   const remedy = dispute.holdsPayment ? 'add --refund' : 'run busbar correct';

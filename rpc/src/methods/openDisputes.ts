@@ -6,6 +6,7 @@ import { keepMs } from '../../../state/src/boundary/timing.js';
 import { DELIVERY_PERIODS } from '../../../state/src/markets/reputation/tables.js';
 import { ACCOUNTS, DELIVERIES, type PeriodKey, SETTLEMENTS } from '../../../state/src/schema.js';
 import { DISPUTES } from '../../../state/src/verification/tables.js';
+import { countVerdicts, type Votes } from '../../../state/src/verification/votes.js';
 import {
   computeDealId,
   type Deal,
@@ -13,7 +14,7 @@ import {
   listDeals,
   type MarketState,
 } from './deliveries.js';
-import { accountText, flag, hash, integer, marketId } from './forms.js';
+import { accountText, count, flag, hash, integer, marketId } from './forms.js';
 import { knownMarket } from './read.js';
 import type { NodeView } from './view.js';
 
@@ -34,12 +35,16 @@ export const openDispute = z.object({
   deadline: integer('time at which the settlement stands without a decision, chain ms'),
   energyWh: integer('energy of the contract or pair'),
   deliveredWh: integer('energy counted as delivered; null: the market records none').nullable(),
+  verifiers: z
+    .object({ fulfilled: count('ballots for it'), short: count('ballots against it') })
+    .nullable()
+    .describe('how its verifiers voted; null: it was settled unverified'),
   seller: party,
   buyer: party,
 });
 type OpenDispute = z.output<typeof openDispute>;
 
-function describeDispute(state: MarketState, deal: Deal): OpenDispute {
+function describeDispute(state: MarketState, deal: Deal, votes: Votes | undefined): OpenDispute {
   const { world, market } = state;
   const { key, energyWh } = deal;
   const at = { market: key.market, period: key.period };
@@ -64,6 +69,7 @@ function describeDispute(state: MarketState, deal: Deal): OpenDispute {
     ...{ id: computeDealId(state, key), ...at, end, holdsPayment, deadline, energyWh },
     by: by === undefined ? null : printAccount(by),
     deliveredWh: world.get(DELIVERIES, key)?.deliveredWh ?? null,
+    verifiers: votes ?? null,
     seller: describeParty(deal.seller, 'exportWh'),
     buyer: describeParty(deal.buyer, 'importWh'),
   };
@@ -79,9 +85,10 @@ export function listOpenDisputes(view: NodeView, markets: readonly MarketConfig[
     return [...periods].flatMap((period) => {
       const at: PeriodKey = { market: id, period };
       const state = { world, chain: view.chain, market: knownMarket(view, id, period) };
+      const votes = countVerdicts(world, at);
       return listDeals(state, at)
         .filter((deal) => findDisputeState(state, deal) === 'open')
-        .map((deal) => describeDispute(state, deal));
+        .map((deal) => describeDispute(state, deal, votes.get(deal.key.index)));
     });
   });
   return found.sort((a, b) => Number(a.deadline - b.deadline));

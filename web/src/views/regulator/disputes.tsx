@@ -27,7 +27,7 @@ const Command = ({ text }: { readonly text: string }) => (
 
 function DisputeNote({ dispute }: { readonly dispute: Dispute }) {
   const say = regulatorWords();
-  const { id, market, end, by, deliveredWh, holdsPayment } = dispute;
+  const { id, market, end, by, deliveredWh, holdsPayment, verifiers } = dispute;
   const registers = '--import KWH --export KWH --reason TEXT';
   return (
     <div class="note">
@@ -37,6 +37,7 @@ function DisputeNote({ dispute }: { readonly dispute: Dispute }) {
         </b>{' '}
         · {say.traded(energy(dispute.energyWh, 3))}
         {deliveredWh !== null && ` · ${say.delivered(energy(deliveredWh, 3))}`}
+        {verifiers !== null && ` · ${say.voted(verifiers.fulfilled, verifiers.short)}`}
       </p>
       {(['seller', 'buyer'] as const).map((side) => {
         const { account, meter, meteredWh, isSubstitute } = dispute[side];
