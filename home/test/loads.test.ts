@@ -60,7 +60,7 @@ test('an appliance runs in one go, goes on once it has begun, and starts at once
   );
 });
 
-test('a generator runs where it is cheaper than the street, for a sale, and to spare the fuse', () => {
+test('a generator runs where it is cheapest, for a sale, and to spare the fuse', () => {
   const slots = createSlots(
     400,
     1500,

@@ -52,7 +52,7 @@ async function run(
 const sumTraded = (periods: readonly PeriodOutcome[]): bigint =>
   sumOf(periods.map(({ tradedWh }) => tradedWh));
 
-test('market-neighbourhood 1.7: sellers get more than the feed-in price where supply is short', async () => {
+test('market-neighbourhood 1.7: sellers get more than feed-in where supply is short', async () => {
   const { periods, plain } = await run(GAME, [6, 10]);
   const sum = (what: 'importWh' | 'exportWh', i: number): bigint =>
     sumOf(plain.homes.map((home) => home[what][i] ?? 0n));
@@ -68,7 +68,7 @@ test('market-neighbourhood 1.7: sellers get more than the feed-in price where su
   assert.deepEqual(new Set(plentiful.map(({ price }) => price)), new Set([FEED_IN]));
 });
 
-test('batteries lower the bills of a community, and leave it the scarce surplus of the morning', async () => {
+test('batteries lower a community bill, and leave it the scarce morning surplus', async () => {
   const [without, withTwo] = [
     await run(UNIFORM, [6, 30]),
     await run(UNIFORM, [6, 30], { batteries: 2 }),
@@ -111,7 +111,7 @@ test('a car gives way to neighbours who pay for the surplus that it would have t
   assert.ok(present(periods[1], 'a period').exportWh > 0n);
 });
 
-test('a generator follows the meter, so its trades hold although the forecast is wrong', async () => {
+test('a generator follows the meter, so its trades survive a wrong forecast', async () => {
   const { listPeriods, periods } = await run(UNIFORM, [23, 25], { generators: 1, error: 0.2 });
   assert.ok(sumTraded(periods) > 500n);
   assert.deepEqual(

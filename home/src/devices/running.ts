@@ -218,7 +218,8 @@ export class RunningDevices {
     if (heard.standing(nowMs) !== undefined || nowMs - this.#beganMs <= DEVICE_SILENT_MS)
       return undefined;
     const since = timeText(clock.wallAt(heard.last?.atMs ?? this.#beganMs));
-    const what = `the ${labelDevice(name)} has sent no report since ${since}, so it gets no power targets`;
+    const label = labelDevice(name);
+    const what = `the ${label} has sent no report since ${since}, so it gets no power targets`;
     const quiet = name === 'battery' ? '; the home makes no bids meanwhile' : '';
     return `${what}${quiet}. Check the program that sends its reports`;
   }

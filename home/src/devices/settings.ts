@@ -77,5 +77,6 @@ export type DeviceSettings = z.output<typeof devicesForm>;
 export const withoutDevice = (name: string): ProtocolError =>
   new ProtocolError(
     'NOT_FOUND',
-    `this home has no ${labelDevice(name)}: describe it under "devices" in home.json, and start the home again`,
+    `this home has no ${labelDevice(name)}: describe it under "devices" in home.json, ` +
+      'and start the home again',
   );

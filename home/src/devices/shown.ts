@@ -153,8 +153,8 @@ const deedOf = (wh: bigint, [take, give]: readonly [string, string]): string =>
 export function whyAstray({ name, targets: { astray } }: Device): string | undefined {
   if (astray === undefined) return undefined;
   return (
-    `the ${labelDevice(name)} does not follow its power targets: in the last period it was asked to ` +
-    `${deedOf(astray.askedWh, ['take', 'give'])} but ` +
+    `the ${labelDevice(name)} does not follow its power targets: in the last period it was ` +
+    `asked to ${deedOf(astray.askedWh, ['take', 'give'])} but ` +
     `${deedOf(astray.movedWh, ['took', 'gave'])}. Check the program that controls it, because ` +
     'trades that rely on it may fail'
   );

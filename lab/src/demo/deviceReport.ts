@@ -106,8 +106,9 @@ function plotLoad(line: DeviceLine, name: LoadName, label: (i: number) => string
     words: name === 'car' ? CAR_WORDS : LOAD_WORDS,
     of: (period) => [period[`${name}Wh`], period[`${name}Why`]],
   });
+  const verb = name === 'car' ? 'charged' : 'ran';
   return renderFigure({
-    title: `${LOAD_TITLES[name]} of ${line.home}: when it ${name === 'car' ? 'charged' : 'ran'}, and why`,
+    title: `${LOAD_TITLES[name]} of ${line.home}: when it ${verb}, and why`,
     ...{ unit: 'kWh per period', label, isStacked: true, series: [...bars, overOf(line)] },
   });
 }

@@ -74,7 +74,7 @@ function findOffer(
     const energyWh = devices.findFlexibleWh(startMs, { side, price }, house);
     return energyWh >= largest(1n, minOrderWh) ? { side, energyWh, price } : undefined;
   };
-  // Each try is a plan, so the price that is best for the home goes first: it often ends the search.
+  // Each try is a plan, so the home's best price goes first: it often ends the search.
   let offer: Bid | undefined;
   for (const quarter of quarters.toReversed()) {
     const found = tryAt(quarter);

@@ -1,6 +1,6 @@
 // The devices that a home can plan: at most one of each.
 
-/** Devices that need an amount of energy by a time of day, in the order in which they are planned. */
+/** Devices that need an amount of energy by a time of day, in the order of planning. */
 export const LOAD_NAMES = ['car', 'appliance', 'heatPump'] as const;
 export type LoadName = (typeof LOAD_NAMES)[number];
 
