@@ -1,5 +1,8 @@
 // The DSO's program and the agents of homes on one chain with a manual clock.
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
@@ -10,6 +13,7 @@ import { Village, type Villager } from '../../home/test/village.js';
 import { contractsOf } from '../../state/src/markets/reputation/contracts.js';
 import { type RepGenesis, repGenesis } from '../../state/test/reputationTrade.js';
 import type { PeriodEvent } from '../src/grid/events.js';
+import { FlowsFile } from '../src/grid/flowsFile.js';
 import { GridProgram, type GridProgramOptions } from '../src/grid/program.js';
 
 const createHome = (name: string, netWh: number, terms: Partial<Terms>): Villager => ({
@@ -120,5 +124,25 @@ test('market-reputation 1.9: killed at every turn, the program curtails no Wh tw
   assert.deepEqual(
     listDeals(1n).map(({ energyWh, curtailedWh }) => [energyWh, curtailedWh]),
     [[600n, 300n]],
+  );
+});
+
+test('market-reputation 1.9: without a measurement, the forecast of the whole period counts', async () => {
+  const homes = [createBidder('far', 900, 0.1), createBidder('flat', -900, 0.2)];
+  // 400 W for a quarter of an hour leave room for the contract: 100 Wh of 1 kWh.
+  const forecast = [
+    { from: String(HOUR_MS), kW: { hill: 0.4 } },
+    { from: String(1.25 * HOUR_MS), kW: {} },
+  ];
+  const dir = mkdtempSync(join(tmpdir(), 'busbar-flows-'));
+  writeFileSync(join(dir, 'flows.json'), JSON.stringify({ forecast }));
+  const flows = new FlowsFile(join(dir, 'flows.json'), {} as never);
+  flows.refresh();
+  rmSync(dir, { recursive: true });
+  const genesis = { feeder, nodes: { far: 'hill', flat: 'root' } };
+  const { listDeals } = await run(homes, genesis, { hours: 1.2, flows });
+  assert.deepEqual(
+    listDeals(1n).map(({ curtailedWh }) => curtailedWh),
+    [0n],
   );
 });

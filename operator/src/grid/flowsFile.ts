@@ -75,11 +75,10 @@ export class FlowsFile implements FlowSource {
     return averagePower(this.#steps.forecast, startMs, endMs);
   }
 
-  /** Without a measurement in the span, the forecast stands in. */
   measure(startMs: number, endMs: number): BusPower | undefined {
     const { measured } = this.#steps;
     const isFresh = measured.some(({ fromMs }) => fromMs >= startMs && fromMs < endMs);
-    return isFresh ? averagePower(measured, startMs, endMs) : this.forecast(startMs, endMs);
+    return isFresh ? averagePower(measured, startMs, endMs) : undefined;
   }
 
   #sort(steps: readonly z.output<typeof stepForm>[]): readonly Step[] {

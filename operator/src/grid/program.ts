@@ -127,7 +127,8 @@ export class GridProgram {
     const asked = { market: market.id, period: String(period) };
     const pages = await pagesOf((more) => node.call('market_lines', { ...asked, ...more }));
     const lines = pages.flatMap((page) => page.lines);
-    const power = flows?.measure(this.#span(period)[0], nowMs);
+    const [startMs, endMs] = this.#span(period);
+    const power = flows?.measure(startMs, nowMs) ?? flows?.forecast(startMs, endMs);
     const measured = power && computeFlows(createGrid(lines), power, this.#hours);
     this.#checked = check;
     const after = `${period}/${pages[0]?.cuts.curtailedWh}`;
