@@ -101,7 +101,13 @@ function readLimits(form: FormData, nowMs: number): Limits | undefined {
   )
     return undefined;
   const aggregator = String(form.get('aggregator')).trim();
-  return { aggregator, energyWh, sellFrom, buyUpTo, untilMs: String(nowMs + MANDATE_MS) };
+  return {
+    aggregator,
+    energyWh,
+    sellFrom,
+    buyUpTo,
+    untilMs: String(Math.floor(nowMs) + MANDATE_MS),
+  };
 }
 
 function MandateRows({ given }: { readonly given: Given }) {
