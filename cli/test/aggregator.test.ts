@@ -6,7 +6,7 @@ import { ownAccount, lookAt } from '../../home/src/run/look.js';
 import { Aggregator, type AggregatorEvent } from '../../operator/src/aggregator/aggregator.js';
 import { openActor, submitTx } from '../../operator/src/signing/submit.js';
 import { leavesAt } from '../../rpc/src/methods/read.js';
-import { BOOK, TRADES } from '../../state/src/schema.js';
+import { BOOK, ORDERS, TRADES } from '../../state/src/schema.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import * as aggregator from '../src/commands/aggregator.js';
 import * as order from '../src/commands/order.js';
@@ -80,7 +80,7 @@ for (const mechanism of ['call', 'two-round', 'uniform', 'continuous'])
     node.view.block(3n * PERIOD_MS + 250_000n);
     for (const offset of [310_000n, 490_000n, 610_000n]) node.view.block(3n * PERIOD_MS + offset);
     assert.deepEqual(
-      events.filter(({ what }) => what === 'fault'),
+      events.filter(({ what }) => what === 'refused'),
       [],
     );
     const { orders } = await node.json('order', 'list', ...keyOf('seller'));
@@ -145,6 +145,44 @@ test('aggregators 3: a sealed price must be within the limit of its time', async
   node.view.block(200_000n);
   assert.equal(await send('revealFor', bid), 'BEYOND_MANDATE');
   assert.equal(await send('revealFor', { ...bid, price: 150n }), 'COMMITMENT_MISMATCH');
+});
+
+test('aggregators 3: a reveal that the node loses is sent again', async (t) => {
+  const { node, grant, actor } = await start(t, 'call');
+  await grant('seller', '--energy', '1', '--sell-from', '0.10');
+  for (const ended of [1n, 2n, 3n]) reportReadings(node, ended);
+  const said: string[] = [];
+  const program = new Aggregator(({ what }) => said.push(what));
+  await program.turn(actor);
+  node.view.block(3n * PERIOD_MS + 200_000n);
+  const losing = t.mock.method(node.view, 'submitTx', async () => ({ status: 'accepted' }));
+  await program.turn(actor);
+  losing.mock.restore();
+  await program.turn(actor);
+  const bids = node.view.world().entries(ORDERS);
+  assert.deepEqual(
+    [bids.map(({ value }) => value.revealed), said],
+    [[true], ['households', 'bid', 'revealed']],
+  );
+});
+
+test('aggregators 2: no bid is sealed that the household could not cover', async (t) => {
+  const { node, grant, idOf, send } = await start(t, 'call');
+  await grant('buyer', '--energy', '4', '--buy-up-to', '0.50');
+  const { test: chain } = node.view;
+  const bid = { market: 'spot', period: 1n, account: idOf('buyer'), side: 'buy' };
+  const seal = (energyWh: bigint) =>
+    send('sealFor', { ...bid, energyWh, hash: new Uint8Array(32) });
+  // What is left covers the bond, and 3.9 kWh at the retail price.
+  const amount = chain.balance(person('buyer')).available - 3900n * 300n;
+  const gift = chain.tx(person('buyer'), 'transfer', {
+    market: '',
+    to: idOf('agent'),
+    amount,
+    memo: new Uint8Array(),
+  } as never);
+  assert.deepEqual(node.view.block(2000n, [gift]).refused, []);
+  assert.deepEqual([await seal(4000n), await seal(3900n)], ['INSUFFICIENT_FUNDS', 'ok']);
 });
 
 test('market-uniform continuous 5: a market order takes what rests and leaves nothing', async (t) => {

@@ -103,7 +103,7 @@ test('it signs and publishes, says what is wrong, and goes on after an outage', 
   await waitFor(() => count(/^node: .*RPC_UNREACHABLE/) === 1);
   isDown = false;
   await waitFor(() => dealsOf(view.test, 1n)[0]?.contract.signedGrid === true);
-  await waitFor(() => findBaseWh() === -2500n);
+  await waitFor(() => findBaseWh() === -2500n && count(/^node: working again/) === 1);
   isDown = true;
   await waitFor(() => count(/^node: .*RPC_UNREACHABLE/) === 2);
   writeFlows({ valley: 1 });

@@ -1,6 +1,5 @@
 // `busbar aggregator grant|revoke|show|run`: one account bids for many households.
 import type { Command } from 'commander';
-import { timeText } from '../../../home/src/events.js';
 import {
   createMandate,
   describeMandate,
@@ -10,13 +9,12 @@ import {
 } from '../../../operator/src/aggregator/mandate.js';
 import { runAggregator } from '../../../operator/src/aggregator/run.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
-import { untilSignal } from '../../../operator/src/signals.js';
+import { attachTerminal } from '../../../operator/src/connection/service.js';
 import {
   openActor,
   type SubmitOptions,
   submitAndPrint,
 } from '../../../operator/src/signing/submit.js';
-import { toJson } from '../../../rpc/src/protocol/encode.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 
@@ -67,18 +65,5 @@ export function register(program: Command): void {
     .description('bid for every household that has given you a mandate, until Ctrl-C')
     .option('--json', 'one JSON document per event on stdout')
     .addHelpText('after', formatExample('run --key aggregator.json'))
-    .action(run);
-}
-
-async function run(options: SubmitOptions): Promise<void> {
-  const stop = new AbortController();
-  void untilSignal().then(() => stop.abort());
-  await runAggregator({
-    ...options,
-    signal: stop.signal,
-    report(event, text) {
-      if (options.json === true) printJson(toJson(event));
-      else printLine(`${timeText(Date.now())}  ${text}`);
-    },
-  });
+    .action((options: SubmitOptions) => runAggregator({ ...options, ...attachTerminal(options) }));
 }

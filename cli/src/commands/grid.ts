@@ -15,10 +15,8 @@ import {
 } from '../../../operator/src/signing/submit.js';
 import { proposeFeeder } from '../../../operator/src/grid/feederFile.js';
 import type { GridRunOptions } from '../../../operator/src/grid/run.js';
-import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
-import { untilSignal } from '../../../operator/src/signals.js';
-import { timeText } from '../../../home/src/events.js';
-import { toJson } from '../../../rpc/src/protocol/encode.js';
+import { attachTerminal } from '../../../operator/src/connection/service.js';
+import type { JsonOption } from '../../../operator/src/print.js';
 import { withNode } from '../options/node.js';
 import { withKey, withSubmit } from '../options/signing.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -100,16 +98,7 @@ export function register(program: Command): void {
 
 async function run(flags: Omit<GridRunOptions, 'signal' | 'report'> & JsonOption): Promise<void> {
   const { runGrid } = await import('../../../operator/src/grid/run.js');
-  const stop = new AbortController();
-  void untilSignal().then(() => stop.abort());
-  await runGrid({
-    ...flags,
-    signal: stop.signal,
-    report(event, text) {
-      if (flags.json === true) printJson(toJson(event));
-      else printLine(`${timeText(Date.now())}  ${text}`);
-    },
-  });
+  await runGrid({ ...flags, ...attachTerminal(flags) });
 }
 
 /** Of every line, or of those that are named; the others keep theirs. Throws USAGE, NOT_FOUND. */

@@ -4,6 +4,7 @@ import {
   type ChainMs,
   largest,
   least,
+  magnitude,
   type PeriodIndex,
   type Price,
   type WattHour,
@@ -20,23 +21,29 @@ import { middleOf, ownForecast } from '../../../home/src/agent/forecast.js';
 import { MemoryKeep } from '../../../home/src/agent/keep.js';
 import { MeterPast } from '../../../home/src/agent/past.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
-import type { PhaseName } from '../../../state/src/boundary/schedule.js';
 import { selectLimit } from '../../../state/src/mandates/rules.js';
 import { refusePhase } from '../../../state/src/tx/orders.js';
 import { pagesOf } from '../connection/allPages.js';
 import { configOf } from '../connection/marketConfig.js';
 import { fetchMarketFor } from '../connection/marketNow.js';
+import { OUTAGES } from '../connection/service.js';
 import { type Actor, chainNow, submitTx } from '../signing/submit.js';
 
 type Household = ResultOf<'aggregator_mandates'>['households'][number];
 type Bid = Pick<SealedBid, 'market' | 'period' | 'account' | 'side' | 'energyWh' | 'price'>;
 
+interface Step {
+  readonly what: 'bid' | 'revealed';
+  readonly account: string;
+  readonly period: bigint;
+}
+
 export type AggregatorEvent =
   | { readonly what: 'households'; readonly count: number }
-  | ({ readonly what: 'bid' | 'revealed' } & Omit<Bid, 'account'> & { readonly account: string })
+  | ({ readonly what: Step['what'] } & Omit<Bid, 'account'> & { readonly account: string })
   | {
-      readonly what: 'fault';
-      readonly account?: string;
+      readonly what: 'refused';
+      readonly account: string;
       readonly code: ErrorCode;
       readonly text: string;
     };
@@ -48,11 +55,8 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
   'QUOTA',
   'NOT_YET_VALID',
 ]);
-export const OUTAGES: ReadonlySet<ErrorCode> = new Set([
-  'RPC_UNREACHABLE',
-  'NOT_READY',
-  'RPC_LIMIT',
-]);
+/** Refusals that mean that the household, or an earlier attempt, has taken the step. */
+const TAKEN: ReadonlySet<ErrorCode> = new Set(['DUPLICATE_ORDER', 'NO_ORDER']);
 
 /**
  * Half way between the grid's prices, where its own buyers and sellers meet, or the household's
@@ -99,7 +103,7 @@ export class Aggregator {
     this.#count = served.size;
     for (const account of this.#pasts.keys()) if (!served.has(account)) this.#pasts.delete(account);
     this.#markets.clear();
-    const nowMs = await chainNow(actor);
+    const nowMs = (await chainNow(actor)) as ChainMs;
     // Reveals come first: a missed one costs the household its bond.
     for (const one of households) await this.#reveal(actor, one, nowMs);
     for (const one of households) await this.#bid(actor, one, nowMs);
@@ -113,104 +117,86 @@ export class Aggregator {
     return market;
   }
 
-  /** Takes a step once in a period, unless it was refused for a reason that passes. */
-  async #takeOnce(
-    step: string,
-    at: { account: string; period: bigint },
-    take: () => Promise<void>,
-  ): Promise<void> {
-    const name = `${step}/${at.account}`;
-    if (this.#done.get(name) === at.period) return;
+  /** Reports how a step ended, once in a period. A refusal that passes does not end it. */
+  async #take(step: Step, take: () => Promise<Bid | undefined>): Promise<void> {
+    const { what, account, period } = step;
+    let event: AggregatorEvent | undefined;
     try {
-      await take();
+      const bid = await take();
+      event = bid && { ...bid, what, account };
     } catch (error) {
       if (!(error instanceof ProtocolError) || OUTAGES.has(error.code)) throw error;
       if (PASSING.has(error.code)) return;
-      // The household has bid by itself, or this program did before a restart.
-      if (error.code !== 'DUPLICATE_ORDER')
-        this.#tell({ what: 'fault', account: at.account, code: error.code, text: error.message });
+      if (!TAKEN.has(error.code))
+        event = { what: 'refused', account, code: error.code, text: error.message };
     }
-    this.#done.set(name, at.period);
+    if (event !== undefined && !this.#isDone(step)) this.#tell(event);
+    this.#done.set(`${what}/${account}`, period);
   }
 
-  async #reveal(actor: Actor, { account, sealed }: Household, nowMs: bigint): Promise<void> {
+  #isDone({ what, account, period }: Step): boolean {
+    return this.#done.get(`${what}/${account}`) === period;
+  }
+
+  /** Sent in every turn until the chain has it: a node may lose what it has accepted. */
+  async #reveal(actor: Actor, { account, sealed }: Household, nowMs: ChainMs): Promise<void> {
     if (sealed === null) return;
     const period = BigInt(sealed.period) as PeriodIndex;
-    await this.#takeIn(
-      actor,
-      { ...sealed, phase: () => 'reveal', account, period, nowMs },
-      async (market) => {
-        const price = choosePrice(market, sealed.side, BigInt(sealed.limit));
-        if (price === undefined) return;
-        const energyWh = BigInt(sealed.energyWh) as WattHour;
-        const bid = {
-          market: market.id,
-          period,
-          account: parseAccount(account),
-          side: sealed.side,
-          energyWh,
-          price,
-        };
-        await submitTx(
-          actor,
-          { kind: 'revealFor', body: { ...bid, nonce: deriveNonce(actor, bid) } },
-          {},
-        );
-        this.#tell({ ...bid, what: 'revealed', account });
-      },
-    );
+    const market = await this.#fetchMarket(actor, sealed.market, period);
+    if (refusePhase(market, { period, timeMs: nowMs }, 'reveal') !== undefined) return;
+    const { side } = sealed;
+    const price = choosePrice(market, side, BigInt(sealed.limit));
+    if (price === undefined) return;
+    const energyWh = BigInt(sealed.energyWh) as WattHour;
+    const bid = {
+      market: market.id,
+      period,
+      account: parseAccount(account),
+      side,
+      energyWh,
+      price,
+    };
+    await this.#take({ what: 'revealed', account, period }, async () => {
+      const body = { ...bid, nonce: deriveNonce(actor, bid) };
+      await submitTx(actor, { kind: 'revealFor', body }, {});
+      return bid;
+    });
   }
 
-  async #bid(actor: Actor, { account, mandate }: Household, nowMs: bigint): Promise<void> {
+  /** Sent once in a period, so that a bid that the household cancels stays cancelled. */
+  async #bid(actor: Actor, { account, mandate }: Household, nowMs: ChainMs): Promise<void> {
     const periodMs = actor.parameters.markets.find(({ id }) => id === mandate?.market)?.periodMs;
     if (mandate === null || periodMs === undefined) return;
     const period = (nowMs / BigInt(periodMs) + 1n) as PeriodIndex;
-    const isSealed = ({ mechanism }: MarketConfig): boolean => hasTrait(mechanism, 'sealsBids');
-    const phase = (market: MarketConfig): PhaseName => (isSealed(market) ? 'declare' : 'orders');
-    await this.#takeIn(
-      actor,
-      { market: mandate.market, phase, account, period, nowMs },
-      async (market) => {
-        const netWh = await this.#forecast(actor, account, { market, period });
-        const side = netWh > 0n ? 'sell' : 'buy';
-        const limit = selectLimit(mandate, side);
-        const price = limit === null ? undefined : choosePrice(market, side, BigInt(limit));
-        const energyWh = least(netWh > 0n ? netWh : -netWh, BigInt(mandate.energyWh)) as WattHour;
-        if (price === undefined || energyWh === 0n || energyWh < market.params.minOrderWh) return;
-        const bid: Bid = {
-          market: market.id,
-          period,
-          account: parseAccount(account),
-          side,
-          energyWh,
-          price,
-        };
-        if (isSealed(market)) {
-          const nonce = deriveNonce(actor, bid);
-          const hash = sealedBidHash({ ...bid, chainId: actor.chainId, biddingRound: 1, nonce });
-          await submitTx(actor, { kind: 'sealFor', body: { ...bid, hash } }, {});
-        } else await submitTx(actor, { kind: 'orderFor', body: bid }, {});
-        this.#tell({ ...bid, what: 'bid', account });
-      },
-    );
-  }
-
-  async #takeIn(
-    actor: Actor,
-    step: {
-      market: string;
-      account: string;
-      period: PeriodIndex;
-      nowMs: bigint;
-      phase(market: MarketConfig): PhaseName;
-    },
-    take: (market: MarketConfig) => Promise<void>,
-  ): Promise<void> {
-    const { period, nowMs } = step;
-    const market = await this.#fetchMarket(actor, step.market, period);
-    const phase = step.phase(market);
-    if (refusePhase(market, { period, timeMs: nowMs as ChainMs }, phase) === undefined)
-      await this.#takeOnce(phase, step, () => take(market));
+    const step = { what: 'bid', account, period } as const;
+    if (this.#isDone(step)) return;
+    const market = await this.#fetchMarket(actor, mandate.market, period);
+    const isSealed = hasTrait(market.mechanism, 'sealsBids');
+    const phase = isSealed ? 'declare' : 'orders';
+    if (refusePhase(market, { period, timeMs: nowMs }, phase) !== undefined) return;
+    await this.#take(step, async () => {
+      const netWh = await this.#forecast(actor, account, { market, period });
+      const side = netWh > 0n ? 'sell' : 'buy';
+      const limit = selectLimit(mandate, side);
+      const price = limit === null ? undefined : choosePrice(market, side, BigInt(limit));
+      const energyWh = least(magnitude(netWh), BigInt(mandate.energyWh)) as WattHour;
+      if (price === undefined || energyWh === 0n || energyWh < market.params.minOrderWh)
+        return undefined;
+      const bid: Bid = {
+        market: market.id,
+        period,
+        account: parseAccount(account),
+        side,
+        energyWh,
+        price,
+      };
+      if (isSealed) {
+        const nonce = deriveNonce(actor, bid);
+        const hash = sealedBidHash({ ...bid, chainId: actor.chainId, biddingRound: 1, nonce });
+        await submitTx(actor, { kind: 'sealFor', body: { ...bid, hash } }, {});
+      } else await submitTx(actor, { kind: 'orderFor', body: bid }, {});
+      return bid;
+    });
   }
 
   /** Wh fed in less Wh drawn, by the home program's forecast; 0 where it cannot tell. */

@@ -23,9 +23,7 @@ export type PeriodEvent = { readonly market: string; readonly period: bigint } &
 export type GridEvent =
   | PeriodEvent
   | { readonly what: 'serving'; readonly markets: readonly string[] }
-  | { readonly what: 'refused'; readonly kind: string; readonly code: string }
-  | { readonly what: 'fault'; readonly about: string; readonly code: string; readonly text: string }
-  | { readonly what: 'recovered'; readonly about: string };
+  | { readonly what: 'refused'; readonly kind: string; readonly code: string };
 
 const formatKwh = (wh: bigint): string => `${printFixed(magnitude(wh), ENERGY_DECIMALS)} kWh`;
 const countContracts = (count: number): string => `${count} contract${count === 1 ? '' : 's'}`;
@@ -64,10 +62,6 @@ export function describeGridEvent(event: GridEvent, scale: Scale): string {
       const meaning = Object.hasOwn(CODES, event.code) && CODES[event.code as ErrorCode].meaning;
       return `the chain refused a ${event.kind} (${event.code})${meaning ? `: ${meaning}` : ''}`;
     }
-    case 'fault':
-      return `${event.about}: ${event.text} (${event.code}); trying again`;
-    case 'recovered':
-      return `${event.about}: working again`;
     default:
       return `${event.market}, period ${event.period}: ${describePeriodEvent(event, scale)}`;
   }

@@ -1,6 +1,4 @@
-// `busbar grid run`: the DSO's program on a real node and clock. A mistake in its options, key or
-// file stops it at the start. Later faults are reported once, and it goes on trying.
-import { setTimeout as sleep } from 'node:timers/promises';
+// `busbar grid run`: the DSO's program on a real node and clock.
 import type { ChainMs } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -12,65 +10,23 @@ import { Outbox, type Submitted } from '../../../home/src/agent/outbox.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import { moneyIn } from '../arguments.js';
-import { type NodeOptions, openClient, type Parameters, type Scale } from '../connection/client.js';
 import { configOf } from '../connection/marketConfig.js';
 import { marketOf } from '../connection/marketNow.js';
-import { type KeyOptions, openSigner } from '../signing/keystore.js';
-import { accountAt, type Actor, createActor } from '../signing/submit.js';
+import { type Faults, runService, type ServiceOptions } from '../connection/service.js';
+import { accountAt, type Actor } from '../signing/submit.js';
 import { describeGridEvent, type GridEvent } from './events.js';
 import { FlowsFile } from './flowsFile.js';
 import { GridProgram } from './program.js';
 
-export interface GridRunOptions extends NodeOptions, KeyOptions {
+export interface GridRunOptions extends ServiceOptions {
   /** Absent: every market that needs the DSO, also those that open later. */
   readonly market?: string;
   readonly flows?: string;
   readonly budget?: string;
-  readonly signal: AbortSignal;
-  readonly report: (event: GridEvent, text: string) => void;
 }
 
-/** Chain ms between two turns; on a fast chain at least MIN_TURN_MS of real time. */
+/** Chain ms between two turns. */
 const TURN_MS = 2000;
-const MIN_TURN_MS = 25;
-/** Real ms between two attempts to reach a node, and between two looks at the markets. */
-const RECONNECT_MS = 1000;
-const REFRESH_MS = 5000;
-const TRANSIENT: ReadonlySet<string> = new Set(['RPC_UNREACHABLE', 'NOT_READY']);
-
-const pause = (ms: number, signal: AbortSignal): Promise<void> =>
-  sleep(ms, undefined, { signal }).catch(() => undefined);
-
-/** Reports a fault when it begins and when it ends. */
-class Reporter {
-  scale: Scale = { price: 0, money: 0 };
-  readonly #report: GridRunOptions['report'];
-  readonly #faults = new Map<string, string>();
-
-  constructor(report: GridRunOptions['report']) {
-    this.#report = report;
-  }
-
-  readonly tell = (event: GridEvent): void =>
-    this.#report(event, describeGridEvent(event, this.scale));
-
-  /** Returns the error of `work`, if it failed. */
-  async attempt(about: string, work: () => unknown): Promise<ProtocolError | undefined> {
-    try {
-      await work();
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-      // An outage is one fault, whichever call meets it.
-      const subject = TRANSIENT.has(error.code) ? 'node' : about;
-      if (this.#faults.get(subject) !== error.code)
-        this.tell({ what: 'fault', about: subject, code: error.code, text: error.message });
-      this.#faults.set(subject, error.code);
-      return error;
-    }
-    if (this.#faults.delete(about)) this.tell({ what: 'recovered', about });
-    return undefined;
-  }
-}
 
 /** The salt follows from the name, so a restart signs the same bytes. */
 function createWallet({ chainId, account, signer }: Actor): Pick<Wallet, 'account' | 'sign'> {
@@ -99,7 +55,7 @@ async function checkKey({ client, account, signer }: Actor): Promise<void> {
 
 class GridService {
   readonly #options: GridRunOptions;
-  readonly #reporter: Reporter;
+  readonly #faults: Faults;
   readonly #outbox: Outbox;
   readonly #flows: FlowsFile | undefined;
   readonly #budget: bigint | undefined;
@@ -109,13 +65,15 @@ class GridService {
   #served: string | undefined;
   /** A refused transaction is tried again until its deadline, but reported once. */
   #refused = '';
-  #refreshAt = 0;
 
-  constructor(actor: Actor, options: GridRunOptions, reporter: Reporter) {
+  readonly #tell = (event: GridEvent): void =>
+    this.#options.report(event, describeGridEvent(event, this.#actor.scale));
+
+  constructor(actor: Actor, options: GridRunOptions, faults: Faults) {
     const { flows, budget, market } = options;
     this.#actor = actor;
     this.#options = options;
-    this.#reporter = reporter;
+    this.#faults = faults;
     if (market !== undefined && !looksAtLines(configOf(marketOf(actor, market))))
       throw new ProtocolError('WRONG_MECHANISM', `${market} needs nothing from the DSO`);
     this.#budget = budget === undefined ? undefined : moneyIn(budget, actor.scale, 'budget');
@@ -127,58 +85,34 @@ class GridService {
       onRefused: ({ kind, untilMs }, code) => {
         if (this.#refused === `${untilMs}/${code}`) return;
         this.#refused = `${untilMs}/${code}`;
-        reporter.tell({ what: 'refused', kind: kind === 'sign' ? 'signature' : kind, code });
+        this.#tell({ what: 'refused', kind: kind === 'sign' ? 'signature' : kind, code });
       },
     });
+    this.#serve();
   }
 
-  async run(): Promise<void> {
-    const { signal } = this.#options;
-    const { wallStartMs, chainStartMs, rate } = this.#actor.parameters.clock;
+  async turn(actor: Actor): Promise<void> {
+    const isRefreshed = actor !== this.#actor;
+    this.#actor = actor;
+    if (isRefreshed) this.#serve();
+    const { wallStartMs, chainStartMs, rate } = actor.parameters.clock;
     const origin = { wallStartMs: BigInt(wallStartMs), chainStartMs: BigInt(chainStartMs) };
-    const clock = chainClock({ ...origin, rate: Number(rate) });
-    while (!signal.aborted) {
-      const isConnected = await this.#refresh();
-      if (isConnected && clock.now() >= Number(chainStartMs)) await this.#turn(clock.now);
-      await pause(isConnected ? Math.max(MIN_TURN_MS, TURN_MS / clock.rate) : RECONNECT_MS, signal);
-    }
-  }
-
-  async #turn(now: () => number): Promise<void> {
-    const { client } = this.#actor;
-    await this.#reporter.attempt('flows file', () => this.#flows?.refresh());
+    const { now } = chainClock({ ...origin, rate: Number(rate) });
+    if (now() < Number(chainStartMs)) return;
+    await this.#faults.attempt('flows file', () => this.#flows?.refresh());
     // Signatures come first: they have the shortest deadline.
     for (const duty of ['watch', 'publish', 'curtail'] as const) {
       for (const { market, program } of this.#programs.values()) {
         const about = `${market}, ${duty === 'watch' ? 'sign' : duty}`;
-        const error = await this.#reporter.attempt(about, () => program[duty](client, now()));
-        if (error === undefined || !TRANSIENT.has(error.code)) continue;
-        this.#refreshAt = 0;
-        return;
+        await this.#faults.attempt(about, () => program[duty](actor.client, now()));
       }
       await this.#outbox.flush(now());
     }
   }
 
-  /** Follows markets that open or change, a new key, and a node that moved. False: no node. */
-  async #refresh(): Promise<boolean> {
-    if (performance.now() < this.#refreshAt) return true;
-    const error = await this.#reporter.attempt('node', async () => {
-      const client = openClient(this.#options);
-      const parameters = await client.call('chain_parameters', {});
-      if (parameters.chainId !== this.#actor.parameters.chainId)
-        throw new ProtocolError('GENESIS', 'it now runs another chain: restart this program');
-      this.#actor = { ...this.#actor, client, parameters };
-    });
-    if (error !== undefined) return false;
-    this.#refreshAt = performance.now() + REFRESH_MS;
-    this.#serve(this.#actor.parameters);
-    await this.#reporter.attempt('key', () => checkKey(this.#actor));
-    return true;
-  }
-
-  #serve({ markets }: Parameters): void {
-    const { tell } = this.#reporter;
+  #serve(): void {
+    const { markets } = this.#actor.parameters;
+    const tell = this.#tell;
     const wanted = markets.filter(
       (view) => looksAtLines(configOf(view)) && (this.#options.market ?? view.id) === view.id,
     );
@@ -208,33 +142,12 @@ class GridService {
   }
 }
 
-/** Waits for the node: at boot this program may start first. undefined: it was stopped. */
-async function connect(options: GridRunOptions, reporter: Reporter): Promise<Actor | undefined> {
-  while (!options.signal.aborted) {
-    const client = openClient(options);
-    try {
-      const parameters = await client.call('chain_parameters', {});
-      const actor = await createActor(
-        client,
-        parameters,
-        await openSigner(options, parameters.demo),
-      );
-      await checkKey(actor);
-      return actor;
-    } catch (error) {
-      if (!(error instanceof ProtocolError) || !TRANSIENT.has(error.code)) throw error;
-      await reporter.attempt('node', () => Promise.reject(error));
-      await pause(RECONNECT_MS, options.signal);
-    }
-  }
-  return undefined;
-}
-
-/** Runs until `signal` aborts. */
-export async function runGrid(options: GridRunOptions): Promise<void> {
-  const reporter = new Reporter(options.report);
-  const actor = await connect(options, reporter);
-  if (actor === undefined) return;
-  reporter.scale = actor.scale;
-  await new GridService(actor, options, reporter).run();
-}
+export const runGrid = (options: GridRunOptions): Promise<void> =>
+  runService(options, {
+    turnMs: TURN_MS,
+    checkKey,
+    start(first, faults) {
+      const service = new GridService(first, options, faults);
+      return (actor) => service.turn(actor);
+    },
+  });

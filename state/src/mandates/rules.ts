@@ -1,6 +1,6 @@
 // A household's mandate, and an aggregator's bids under it. Such a bid is judged and written by the
 // rule for the household's own bids, so no market knows about aggregators (docs/spec/aggregators.md).
-import type { Price } from '../../../core/src/amount.js';
+import { least, type Price } from '../../../core/src/amount.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -18,6 +18,7 @@ import {
   type TxRule,
   type Writes,
 } from '../tx/context.js';
+import { checkFunds } from '../tx/standing.js';
 import { readerOf } from '../world.js';
 import { findMandate, MANDATED_SEALS, MANDATES } from './tables.js';
 
@@ -89,12 +90,23 @@ export const orderFor: TxRule<'orderFor'> = (context, tx) => {
   return actFor(context, tx, { kind: 'order', rule: order, body });
 };
 
+/** The aggregator cannot see the household's money, and a failed reveal would cost the bond. */
+function checkCover(context: CheckContext, { body }: NewBid, limit: Price): ErrorCode | undefined {
+  const market = marketOf(context.chain, body.market, body.period);
+  if (market === undefined) return 'UNKNOWN_MARKET';
+  // A seller's lock is never more than its bond.
+  const lock = body.side === 'buy' ? body.energyWh * least(limit, market.params.retail) : 0n;
+  return checkFunds(context.world, body.account, { lock });
+}
+
 export const sealFor: TxRule<'sealFor'> = (context, tx) => {
   const limit = checkNewBid(context, tx);
   if (typeof limit === 'string') return limit;
   const body = { ...tx.body, biddingRound: 1 };
   const writes = actFor(context, tx, { kind: 'sealBid', rule: sealBid, body });
   if (typeof writes === 'string') return writes;
+  const uncovered = checkCover(context, tx, limit);
+  if (uncovered !== undefined) return uncovered;
   const { market, period, account, hash } = body;
   return (applying) => {
     writes(applying);
