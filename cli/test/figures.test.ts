@@ -176,7 +176,7 @@ test('004-A5: every price of the vectors, times the price of the contract', asyn
 
 test('what is no figure, no parameter or no value of it is refused with what is', async () => {
   const cases: readonly (readonly [args: string[], says: RegExp])[] = [
-    [['002'], /002: expected "all", or one or more of 000-3/],
+    [['005'], /005: expected "all", or one or more of 000-3/],
     [['--set', 'k1=1'], /name a figure/],
     [['004-1', '--set', 'k1'], /name=value/],
     [['004-1', '--set', 'beta=1'], /beta: expected one of credit, n/],
