@@ -87,12 +87,13 @@ const FILES: Readonly<Record<string, string>> = {
   'meter compare': join('examples', 'books', 'company.csv'),
   'market compare': join('examples', 'guide', 'reputation.json'),
   'upgrade sign': approvals,
-  'validator elect': 'quarter',
   'validator key': node.file('bob.json'),
 };
 /** Of single commands, by the name and the command. */
 const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   file: FILES,
+  term: { 'validator elect': 'quarter' },
+  'min-kwh': { 'validator elect': '100' },
   files: { 'upgrade install': approvals },
   id: { 'genesis add-market': 'beside', 'genesis add-line': 'to-east' },
   // Nothing is sent there.
