@@ -54,7 +54,7 @@ export class TestNode {
   async #listen(): Promise<void> {
     const tokens = [
       { token: 'T', scopes: ['read', 'trade', 'operate'] as const },
-      { token: REGULATOR_TOKEN, scopes: ['read', 'oversee'] as const },
+      { token: REGULATOR_TOKEN, scopes: ['oversee'] as const },
       // What the operator gives to a home that is none of the others.
       { token: HOME_TOKEN, scopes: ['read', 'trade'] as const, accounts: [this.idOf('nobody')] },
     ];

@@ -8,9 +8,11 @@ export const SCOPES = ['read', 'trade', 'operate', 'oversee'] as const;
 
 export type Scope = (typeof SCOPES)[number];
 
-/** `oversee` reads all households' data and changes nothing; `operate` includes it. */
+/** `oversee` reads everything and changes nothing; an operator's token may see its overview. */
 export const hasScope = (scopes: ReadonlySet<Scope>, scope: Scope): boolean =>
-  scopes.has(scope) || (scope === 'oversee' && scopes.has('operate'));
+  scopes.has(scope) ||
+  (scope === 'read' && scopes.has('oversee')) ||
+  (scope === 'oversee' && scopes.has('operate'));
 
 export interface TokenEntry {
   readonly token: string;

@@ -10,7 +10,13 @@ import {
   RPC_MAX_CONNECTIONS,
   RPC_SENDING_MS,
 } from '../../../core/src/limits.js';
-import { createAccess, type FindSession, type Session, type TokenEntry } from './access.js';
+import {
+  createAccess,
+  type FindSession,
+  hasScope,
+  type Session,
+  type TokenEntry,
+} from './access.js';
 import { Budget, Share, type Timing } from './budget.js';
 import { createConnection } from './connection.js';
 import { UNREAD_PATIENCE_MS } from './drain.js';
@@ -222,7 +228,8 @@ function addRoutes(app: FastifyInstance, shared: Shared): void {
   });
   app.get('/metrics', async (request, reply) => {
     const session = sessionOf(shared, request);
-    if (!session?.scopes.has('read')) return refuse(reply, 401, 'no token');
+    if (session === undefined || !hasScope(session.scopes, 'read'))
+      return refuse(reply, 401, 'no token');
     const startedMs = session.vital.now();
     const text = await port.metrics();
     session.vital.spend(session.vital.now() - startedMs);

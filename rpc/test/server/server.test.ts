@@ -43,7 +43,8 @@ test('every method in every scope', async () => {
     for (const other of SCOPES) {
       // A parameter that no method has: who gets to the check of parameters had the scope.
       const { error } = await ask(name, { zz: '1' }, tokens[other]);
-      const isAllowed = other === scope || (other === 'operate' && scope === 'oversee');
+      const isAllowed =
+        other === scope || ['operate oversee', 'oversee read'].includes(`${other} ${scope}`);
       assert.equal(error?.code, isAllowed ? -32602 : -32000, `${name} as ${other}`);
     }
     assert.equal((await ask(name, {}, 'none')).error?.code, -32000, name);
