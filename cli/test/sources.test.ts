@@ -11,8 +11,9 @@ test('energy-sources 6: a template has a source, and its price follows the tarif
   const tariffs = [
     { season: '01-01', from: '00:00', retail: '0.3', feedIn: '0.1' },
     { season: '01-01', from: '02:00', retail: '0.6', feedIn: '0.1' },
+    { season: '01-01', from: '02:30', retail: '0.6', feedIn: '0.105' },
   ];
-  const genesis = pairsGenesis({ homes: ['ann', 'bob'], params: { tariffs } });
+  const genesis = pairsGenesis({ homes: ['ann', 'bob'], params: { tariffs, tick: '0.01' } });
   const keys = ['ann', 'bob', 'centre'];
   const desk = await Desk.open(t, { genesis, modules: [account, contract], keys });
   const { node } = desk;
@@ -36,6 +37,9 @@ test('energy-sources 6: a template has a source, and its price follows the tarif
   const own = node.file('own.json');
   writeFileSync(own, JSON.stringify({ source: 'green', price: { fixed: '0.15' } }));
   assert.equal(await findPrice(own, '--energy', '2'), '150');
+  // Rounded down, this price would lie below the feed-in price, and the chain would refuse it.
+  writeFileSync(own, JSON.stringify({ energy: '1', price: { between: '0' } }));
+  assert.equal(await findPrice(own, '--period', '10'), '110');
   for (const [price, code] of [
     [{ between: '1.5' }, 'AMOUNT_RANGE'],
     [{ cap: '0.2' }, 'FILE_FORMAT'],

@@ -2,7 +2,7 @@
 // takes its energy and price (energy-sources 6). The chain sees only the resulting terms.
 import { join } from 'node:path';
 import { z } from 'zod';
-import { least, PPM, type Price } from '../../core/src/amount.js';
+import { largest, least, PPM, type Price } from '../../core/src/amount.js';
 import { parseDecimal, printMinimal } from '../../core/src/decimal.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { printAccount } from '../../core/src/ids.js';
@@ -52,7 +52,7 @@ function readTemplate(name: string): Template {
   throw new ProtocolError('FILE_FORMAT', `${path}: ${field}: ${issue?.message}`, { path, field });
 }
 
-/** `between` is 0 at the feed-in price and 1 at the retail price; it rounds down to the tick. */
+/** `between` is 0 at the feed-in price and 1 at the retail price, which may lie off the tick. */
 function computePrice(
   rule: Template['price'],
   { feedIn, retail, tick }: MarketParams,
@@ -62,7 +62,8 @@ function computePrice(
   const pointPpm = parseDecimal(rule.between, { decimals: 6, field: 'price.between' });
   if (pointPpm > PPM)
     throw new ProtocolError('AMOUNT_RANGE', 'price.between: expected a number from 0 to 1');
-  const point = feedIn + ((retail - feedIn) * pointPpm) / PPM;
+  const lowest = ((feedIn + tick - 1n) / tick) * tick;
+  const point = largest(lowest, feedIn + ((retail - feedIn) * pointPpm) / PPM);
   const cap = rule.cap === undefined ? point : priceIn(rule.cap, scale, 'price.cap');
   return (least(point, cap) / tick) * tick;
 }
