@@ -6,6 +6,8 @@ import { SHARES } from '../../state/src/markets/metered/tables.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { TRADES } from '../../state/src/schema.js';
 import { repGenesis } from '../../state/test/reputationTrade.js';
+import type { OwnAccount } from '../src/agent/chain.js';
+import { limitsIn, termsFrom } from '../src/agent/markets/metered.js';
 import { DEFAULT_TERMS, type Terms } from '../src/agent/terms.js';
 import { Village, type Villager } from './village.js';
 
@@ -50,10 +52,13 @@ function createVillage(
 }
 
 /** Runs until `flat` has bought after the first period, and returns those Wh by seller. */
-async function findPurchases(village: Village): Promise<Readonly<Record<string, bigint>>> {
+async function findPurchases(
+  village: Village,
+  fromMs = 1000,
+): Promise<Readonly<Record<string, bigint>>> {
   const periodMs = Number(village.view.genesis.markets[0]?.periodMs);
   const flat = toHex(village.walletOf('flat').id);
-  for (let nowMs = 1000; nowMs < 4 * periodMs; nowMs += Math.min(periodMs / 30, 60_000)) {
+  for (let nowMs = fromMs; nowMs < 4 * periodMs; nowMs += Math.min(periodMs / 30, 60_000)) {
     await village.step(nowMs);
     const world = village.view.world();
     const all = [...world.entries(TRADES), ...world.entries(SHARES), ...world.entries(CONTRACTS)];
@@ -120,4 +125,39 @@ test('before rules version 6, --only-green buys nothing where it cannot choose',
   await village.step(1000);
   const reasons = village.told.flatMap((event) => (event.what === 'quiet' ? [event.why] : []));
   assert.deepEqual(reasons, ['green']);
+});
+
+for (const name of ['call', 'reputation', 'bilateral', 'metered'])
+  test(`in ${name}, --only-green from rules version 5 holds through the upgrade`, async () => {
+    const homes = [
+      createHome('coal', 900, 0.09),
+      createHome('sun', 300, 0.1),
+      createHome('flat', -500, 0.25, { onlyGreen: true }),
+    ];
+    const village = createVillage(name, homes, { format: 5 });
+    for (const nowMs of [1000, 2000]) await village.step(nowMs);
+    village.view.test.upgrade();
+    assert.deepEqual(await findPurchases(village, 3000), { sun: 300n });
+  });
+
+test('a suspended home does not send a preference that the chain would refuse', async () => {
+  const flat = createHome('flat', -500, 0.25, { onlyGreen: true });
+  const account = (): OwnAccount => ({
+    ...{ available: 0n, pMaxImportW: 0n, pMaxExportW: 0n, barred: 'suspended' },
+    sourcing: { source: 'other', preference: undefined },
+  });
+  const village = createVillage('uniform', [{ ...flat, change: { ...flat.change, account } }]);
+  await village.step(1000);
+  assert.deepEqual(
+    village.sent.filter(({ kind }) => kind === 'greenPreference'),
+    [],
+  );
+});
+
+test('before rules version 6, a pause does not turn a preference into a requirement', () => {
+  const market = createVillage('metered', [], { format: 5 }).view.chain.markets[0] ?? assert.fail();
+  for (const onlyGreen of [false, true]) {
+    const terms = { ...DEFAULT_TERMS, onlyGreen, preferGreen: true, paused: true };
+    assert.equal(termsFrom(market, limitsIn(market, terms, undefined)).onlyGreen, onlyGreen);
+  }
 });

@@ -30,7 +30,9 @@ export const mustAvoidOthers = (terms: Terms, account: Sourced): boolean =>
 /** `work` is the coming period. */
 export function statePreference(work: PeriodWork): void {
   const { home, market, startMs } = work;
-  const preference = findPendingPreference(home.terms(), home.account());
+  const account = home.account();
+  if (account?.barred === 'suspended') return;
+  const preference = findPendingPreference(home.terms(), account);
   if (preference === undefined || !work.once(`green/${preference}`)) return;
   const body = { market: '', preference };
   work.send({

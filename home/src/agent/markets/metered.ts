@@ -61,7 +61,8 @@ export function limitsIn(
       paused || mustAvoidOthers(terms, account)
         ? undefined
         : ((buyUpTo as Price | undefined) ?? usual.buyUpTo),
-    preferGreen: onlyGreen || preferGreen === true,
+    // Without `buyUpTo`, `termsFrom` reads this flag as "only green".
+    preferGreen: onlyGreen || (preferGreen === true && !paused),
   };
 }
 
