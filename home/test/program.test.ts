@@ -312,10 +312,24 @@ async function verifies(t: TestContext): Promise<void> {
     assert.match(JSON.stringify(await ask(ann.url, annDir, method, params)), /RPC_TOKEN/);
 }
 
+async function mandated(t: TestContext): Promise<void> {
+  const community = await opened(t, {});
+  const { view } = community;
+  const limits = { energyWh: 1000n, sellFrom: 100n, buyUpTo: undefined, untilMs: 1n << 50n };
+  const body = { market: 'spot', aggregator: view.test.id(person('bob')), ...limits };
+  const grant = view.test.tx(person('ann'), 'mandate', body as never);
+  assert.deepEqual(view.block(view.tip().timeMs + 1n, [grant]).refused, []);
+  const log: string[] = [];
+  await community.start(community.folder('ann', SUN), log);
+  const findDecision = () => log.find((line) => /an aggregator bids|the home offers/.test(line));
+  assert.match(await until('a decision', findDecision, PATIENCE_MS), /an aggregator bids/);
+}
+
 suite('the program of a home', { concurrency: true }, () => {
   test('sends what its meter counted, and trades by sealed bids', sealedBids);
   test('shares in a metered market', metered);
   test('verification 1: verifies deliveries with proofs, unless its owner declines', verifies);
+  test('aggregators 1: places no bid while an aggregator has its mandate', mandated);
   test('light-clients 3.3: one honest node among liars is enough', liars);
   test('light-clients 3.3: two chains, both signed: it stops until a person decides', twoHeaders);
   test('settlement 2.2: who cannot open a sealed bid is told in time', atRisk);

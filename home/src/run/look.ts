@@ -36,7 +36,7 @@ export interface Seen {
   readonly limits: StoredLimits | undefined;
   readonly duty: AccountDuty;
   /** An aggregator may bid for the home in its market. */
-  readonly hasMandate?: boolean;
+  readonly hasMandate: boolean;
   readonly periods: readonly ProvenPeriod[];
   /** Transactions that are in the chain. */
   readonly arrived: readonly string[];

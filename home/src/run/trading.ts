@@ -55,7 +55,7 @@ export interface TradingOptions {
 }
 
 /** What was proven last. */
-export interface Known extends Pick<Seen, 'profile' | 'limits'> {
+export interface Known extends Pick<Seen, 'profile' | 'limits' | 'hasMandate'> {
   readonly height: bigint;
   /** Chain ms. */
   readonly timeMs: bigint;
@@ -242,8 +242,8 @@ export class Trading {
     const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
     const wanted = { account, watched, places, bills };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
-    const { profile, limits } = value;
-    this.#known = { profile, limits, height, timeMs };
+    const { profile, limits, hasMandate } = value;
+    this.#known = { profile, limits, hasMandate, height, timeMs };
     return value;
   }
 
