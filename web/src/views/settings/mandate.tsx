@@ -1,5 +1,5 @@
 // The household's mandate for an aggregator: shows it, revokes it, or grants one.
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { refusalOf } from '../../kit/refusal.js';
@@ -182,6 +182,7 @@ export function Mandate({
   const found = useTold('account_mandate', { account }, EVERY_MS).value?.value;
   const nowMs = useNow();
   const [note, setNote] = useState('');
+  useEffect(() => setNote(''), [found?.mandate?.untilMs]);
   const say = words();
   if (found === undefined || (found.mandate === null && (found.market === null || !maySign)))
     return null;
