@@ -280,6 +280,8 @@ export const MY_MAX_CHANGES = 32;
 export const MY_MAX_NEWS = 200;
 /** Chain ms without a report after which a battery or charger is left out of the plan. */
 export const DEVICE_SILENT_MS = 1_200_000;
+/** A home offers no flexibility so long after a device or the network has failed it. */
+export const FLEXIBILITY_PAUSE_MS = 6 * 3_600_000;
 /** Size of one report from a battery or charger. */
 export const DEVICE_MAX_REPORT_BYTES = 4 * KIB;
 /** Largest value of a market's `maxOrders`. */

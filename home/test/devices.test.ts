@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
+import type { OwnAccount } from '../src/agent/chain.js';
 import { Gains } from '../src/agent/devices/gains.js';
 import { Heard } from '../src/agent/devices/heard.js';
 import { utcMinuteAt } from '../src/agent/devices/stay.js';
 import { Steward } from '../src/agent/devices/steward.js';
 import { type Outcome, Targets } from '../src/agent/devices/targets.js';
 import { MemoryKeep } from '../src/agent/keep.js';
+import { DEFAULT_TERMS } from '../src/agent/terms.js';
 import { PERIOD_MS, Village } from './village.js';
 
 const counters = (minute: number, takenWh: bigint, more = {}) => ({
@@ -126,4 +128,69 @@ test('a home offers what its battery leaves, and the battery yields to what was 
   const { powerW, meterMostW } = steward.target('battery', 16 * MINUTE_MS) ?? {};
   assert.ok(powerW !== undefined && powerW > 380n && powerW < 420n, `${powerW}`);
   assert.ok(meterMostW !== undefined && meterMostW <= -2800n, `${meterMostW}`);
+});
+
+/** Ann needs 200 Wh a period and has a generator; Bob needs more than it can supply. */
+function createGeneratorVillage(more: Partial<OwnAccount> = {}) {
+  const generator = { mostW: 3000n, cost: 180n };
+  const steward = new Steward({ generator, keep: new MemoryKeep(), minuteAt: utcMinuteAt });
+  const connection = { pMaxImportW: 17_000n, pMaxExportW: 17_000n };
+  const account = (): OwnAccount => ({ available: 10n ** 7n, credit: 100, ...connection, ...more });
+  const village = new Village(
+    [market],
+    [
+      { name: 'ann', netWh: -200, change: { devices: steward, account } },
+      { name: 'bob', netWh: -900 },
+    ],
+  );
+  /** Returns the periods for which Ann offered energy. The generator reports, but never runs. */
+  const run = async (periods: number, turn: (nowMs: number) => unknown): Promise<number[]> => {
+    for (let minute = 0; minute < periods * 15; minute += 3) {
+      steward.hear('generator', counters(minute, 0n));
+      await turn(minute * MINUTE_MS + 1000);
+    }
+    return village.told.flatMap((one) =>
+      one.what === 'bid' && one.side === 'sell' ? [one.startMs / PERIOD_MS] : [],
+    );
+  };
+  return { village, steward, run };
+}
+
+test('a home that reaches no node stops offering flexibility, and burns no fuel for it', async () => {
+  const { village, steward, run } = createGeneratorVillage();
+  assert.deepEqual(await run(5, (nowMs) => village.agentOf('ann').turn(nowMs)), [1, 2]);
+  assert.equal(steward.plan?.steps[0]?.generator?.why, 'house');
+});
+
+test('a generator that does not follow its targets is not offered any more', async () => {
+  const { village, run } = createGeneratorVillage();
+  assert.deepEqual(await run(6, (nowMs) => village.step(nowMs)), [1, 2, 3]);
+});
+
+test('a generator supplies only the house where the account counts as green', async () => {
+  for (const more of [
+    { green: true },
+    { sourcing: { source: 'wind', preference: 'any' } },
+  ] as const) {
+    const { village, steward, run } = createGeneratorVillage(more);
+    assert.deepEqual(await run(1, (nowMs) => village.step(nowMs)), []);
+    assert.equal(steward.plan?.steps[2]?.generator?.wh, -200n);
+  }
+});
+
+test('a buyer sits out the internal price game after it paid more than its limit', async () => {
+  const params = { ...market.params, pricing: 'internal' };
+  const countPurchases = async (buyUpTo: bigint): Promise<number> => {
+    const terms = () => ({ ...DEFAULT_TERMS, buyUpTo });
+    const village = new Village(
+      [{ ...market, mechanism: 'neighbourhood', params }],
+      [
+        { name: 'ann', netWh: 200 },
+        { name: 'bob', netWh: -900, change: { terms } },
+      ],
+    );
+    for (let nowMs = 1000; nowMs < 15 * MINUTE_MS; nowMs += 20_000) await village.step(nowMs);
+    return village.told.filter(({ home, what }) => home === 'bob' && what === 'traded').length;
+  };
+  assert.deepEqual([await countPurchases(100n), await countPurchases(250n)], [1, 3]);
 });

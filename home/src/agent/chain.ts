@@ -47,6 +47,8 @@ export interface OwnAccount {
   readonly credit?: number | undefined;
   /** The newest that the chain has; undefined: it never got any. */
   readonly limits?: StoredLimits | undefined;
+  /** Whether it was admitted as green; `sourcing` is newer where there is one. */
+  readonly green?: boolean | undefined;
   /** undefined: the chain's rules have no sources and preferences. */
   readonly sourcing?: Sourcing | undefined;
   /** Why it may open nothing new; undefined: it may. */

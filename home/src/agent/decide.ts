@@ -10,6 +10,7 @@ import {
 } from '../../../core/src/amount.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
+import { HOUR_MS } from '../../../core/src/time.js';
 import { refuseTerms } from '../../../state/src/tx/bids.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
 import { bondOf, limitOf, sealedBondOf } from '../../../state/src/tx/locks.js';
@@ -55,10 +56,28 @@ export function decide(deciding: Deciding): Decision {
   if (wish === undefined) return { why: 'nothing' };
   const bid = bidOf(deciding, wish, { terms, account });
   if (typeof bid === 'string') return { why: bid };
+  if (bid.side === 'buy' && wasTooDear(deciding, terms)) return { why: 'terms' };
   // A chain that can ensure green energy has the preference in a moment.
   if (bid.side === 'buy' && mustAvoidOthers(terms, account) && !letsChoose(market))
     return { why: account.sourcing === undefined ? 'green' : 'unknown' };
   return standing(deciding, bid, account);
+}
+
+/**
+ * A buyer cannot name a price in the internal price game (market-neighbourhood 1.7), so it stays
+ * out for an hour after a trade above its owner's limit.
+ */
+function wasTooDear({ market, promises, startMs }: Deciding, terms: Terms): boolean {
+  if (market.params.pricing !== 'internal' || terms.buyUpTo === undefined) return false;
+  const { buyUpTo } = limitsOf(market, terms);
+  return [...promises.all].some(
+    (one) =>
+      one.market === market.id &&
+      one.isOver &&
+      one.energyWh > 0n &&
+      one.price > buyUpTo &&
+      startMs - one.startMs <= HOUR_MS,
+  );
 }
 
 /** What the owner wants by hand: of the terms the reserve alone binds it. */

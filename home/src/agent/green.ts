@@ -27,6 +27,12 @@ export function findPendingPreference(terms: Terms, account: Sourced): GreenPref
 export const mustAvoidOthers = (terms: Terms, account: Sourced): boolean =>
   terms.onlyGreen && account?.sourcing?.preference !== 'only';
 
+/** Whether the chain labels the account's exports as green; an unknown account may be. */
+export function sellsAsGreen(account: OwnAccount | undefined): boolean {
+  if (account === undefined) return true;
+  return account.sourcing ? isGreenSource(account.sourcing.source) : account.green === true;
+}
+
 /** `work` is the coming period. */
 export function statePreference(work: PeriodWork): void {
   const { home, market, startMs } = work;

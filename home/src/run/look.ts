@@ -97,6 +97,7 @@ export function ownAccount({
   const { available, arrears, connection, credit, status } = profile;
   return {
     ...{ available, limits },
+    green: profile.green === true,
     sourcing: extractSourcing(profile),
     pMaxImportW: connection?.pMaxImportW ?? 0n,
     pMaxExportW: connection?.pMaxExportW ?? 0n,

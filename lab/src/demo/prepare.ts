@@ -149,7 +149,9 @@ interface Trading {
 /** What the genesis of a demo takes from its homes. */
 export const genesisFor = ({ retail, feedIn, market }: Trading, { homes, startMs }: Profiles) => ({
   names: homes.map(({ name }) => name),
-  green: (i: number) => homes[i]?.hasPv === true || i % 2 === 0,
+  // One meter cannot tell a generator's exports from the roof's.
+  green: (i: number) =>
+    homes[i]?.devices?.generator === undefined && (homes[i]?.hasPv === true || i % 2 === 0),
   connectionKw: (i: number) =>
     connectionKw(periodMsOf(market), [
       ...(homes[i]?.importWh ?? []),

@@ -2,6 +2,7 @@
 // pay a price that makes it worth while. A home has one bid a period, so the flexible energy joins
 // the bid for its forecast, and the devices then move as much of it as was traded (decision 0042).
 import { largest, least } from '../../../../core/src/amount.js';
+import { FLEXIBILITY_PAUSE_MS } from '../../../../core/src/limits.js';
 import type { Side } from '../../../../core/src/tx.js';
 import type { Bid } from '../bid.js';
 import { type Deciding, type Decision, guessOf } from '../decide.js';
@@ -27,6 +28,7 @@ export function addFlexibility(work: PeriodWork, decision: Decision): Decision {
   if (habitOf(market)?.keepsPrice !== true) return decision;
   if ('why' in decision && decision.why !== 'nothing') return decision;
   if ((home.account()?.credit ?? 0) < LEAST_CREDIT) return decision;
+  if (hasUnansweredOffer(work)) return decision;
   const last = promises.find(market.id, period - 1n, BID);
   // A buyer in the internal price game names no price, so it needs a sign that energy is cheap.
   const isBlind = (side: Side): boolean => side === 'buy' && market.params.pricing === 'internal';
@@ -35,13 +37,26 @@ export function addFlexibility(work: PeriodWork, decision: Decision): Decision {
     // A price beyond the middle would put at risk the energy that flows anyway.
     const quarters = firm !== undefined || isBlind(side) ? QUARTERS.slice(0, 2) : QUARTERS;
     const offer = findOffer(work, devices, { side, quarters });
-    const widened = offer && decideInTime(assumeOffer(work, offer), undefined);
-    if (widened === undefined || !('bid' in widened) || widened.bid.side !== side) continue;
+    if (offer === undefined || (isBlind(side) && last !== undefined && last.price > offer.price))
+      continue;
+    const widened = decideInTime(assumeOffer(work, offer), undefined);
+    if (!('bid' in widened) || widened.bid.side !== side) continue;
     const flexibleWh = widened.bid.energyWh - (firm?.energyWh ?? 0n);
     if (flexibleWh > 0n) return { bid: { ...widened.bid, flexibleWh } };
   }
   return decision;
 }
+
+/**
+ * Devices deliver a bid whose outcome is unknown, since it may have traded. A home that reaches no
+ * node would thus burn fuel and empty its battery for nobody in every period.
+ */
+const hasUnansweredOffer = ({ promises, market, startMs }: PeriodWork): boolean =>
+  [...promises.all].some((one) => {
+    const ageMs = startMs - one.startMs;
+    const isRecent = ageMs > Number(market.periodMs) && ageMs <= FLEXIBILITY_PAUSE_MS;
+    return isRecent && one.flexibleWh !== undefined && !one.isOver;
+  });
 
 /** Whether a bid on that side found partners for all the energy that flows anyway. */
 const wasServed = (last: Promised | undefined, side: Side): boolean =>

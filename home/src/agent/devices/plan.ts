@@ -2,7 +2,7 @@
 // first, since they have to be ready; the battery takes them for a part of the house, and the
 // generator supplies what is then dearer from the street. Whole numbers alone. What a plan starts
 // from: horizon.ts; words for its reasons: words.ts.
-import { least, sumOf } from '../../../../core/src/amount.js';
+import { largest, least, sumOf } from '../../../../core/src/amount.js';
 import { abilityOf, type Battery, planBattery, storedOf, storingPays } from './battery.js';
 import { isThere, type Stay } from './car.js';
 import { LOAD_PLANNERS } from './loads.js';
@@ -14,6 +14,8 @@ export interface Generator {
   readonly mostW: bigint;
   /** Fuel and wear, in base units per kWh. */
   readonly cost: bigint;
+  /** The home's exports count as green, so none of them may come from fuel. */
+  readonly isForHouseOnly?: boolean | undefined;
 }
 
 export type GeneratorReason = 'house' | 'promise' | 'dear' | 'idle';
@@ -93,14 +95,24 @@ export const findStay = (planning: Planning, name: LoadName): Stay | undefined =
 const addToHouse = (slots: readonly Slot[], taken: readonly bigint[]): readonly Slot[] =>
   slots.map((slot, i) => ({ ...slot, houseWh: slot.houseWh + (taken[i] as bigint) }));
 
+/** One that must not export is off during a sale, and never cheaper than the price of exports. */
+function describeGenerator(generator: Generator, slot: Slot): Slot['generator'] {
+  const { mostW, cost, isForHouseOnly } = generator;
+  const mostWh = energyOf(mostW, slot.lengthMs);
+  if (isForHouseOnly !== true) return { mostWh, cost };
+  const isSelling = slot.isForSale === true || (slot.promised.mostWh ?? 0n) < 0n;
+  return isSelling ? undefined : { mostWh, cost: largest(cost, slot.sell) };
+}
+
 /** Plans the loads, and returns the slots with them as a part of the house. */
 function planLoads(planning: Planning) {
   const { generator } = planning;
   const peakWh = planning.slots.reduce((most, { houseWh }) => least(most, houseWh), 0n) / 2n;
-  let slots: readonly Slot[] = planning.slots.map((slot) => {
-    const mostWh = energyOf(generator?.mostW ?? 0n, slot.lengthMs);
-    return { peakWh, generator: generator && { mostWh, cost: generator.cost }, ...slot };
-  });
+  let slots: readonly Slot[] = planning.slots.map((slot) => ({
+    peakWh,
+    generator: generator && describeGenerator(generator, slot),
+    ...slot,
+  }));
   const loads: Partial<Record<LoadName, readonly CarStep[]>> = {};
   for (const name of LOAD_NAMES) {
     const stay = findStay(planning, name);

@@ -24,6 +24,8 @@ export interface Slot {
   readonly connection: Range;
   /** Exports beyond this level (below 0) are the day's peak, which neighbours need least. */
   readonly peakWh?: bigint | undefined;
+  /** A sale is being considered for this slot. */
+  readonly isForSale?: boolean | undefined;
   /** What the home's generator can supply in this slot, and its cost in base units per kWh. */
   readonly generator?: { readonly mostWh: bigint; readonly cost: bigint } | undefined;
 }

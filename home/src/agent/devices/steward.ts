@@ -2,10 +2,12 @@
 // each is to do now. The agent asks it what they add to a forecast. As the agent it has no disk,
 // clock or network: `busbar home` (home/src/devices) and `busbar demo` run the same one.
 import { largest, least, sumOf } from '../../../../core/src/amount.js';
+import { FLEXIBILITY_PAUSE_MS } from '../../../../core/src/limits.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import type { Bid } from '../bid.js';
 import type { AgentEvent } from '../events.js';
 import type { Guess } from '../forecast.js';
+import { sellsAsGreen } from '../green.js';
 import type { Devices, Sight } from '../home.js';
 import type { Keep } from '../keep.js';
 import { type Counted, netOf } from '../past.js';
@@ -165,12 +167,15 @@ export class Steward implements Devices {
     const index = plan?.slots.findIndex((slot) => slot.startMs === startMs) ?? -1;
     const step = plan?.steps[index];
     if (plan === undefined || step === undefined || this.#isBatterySilent) return 0n;
+    // Plans go on from a device's reports, but neighbours must not rely on one that fails.
+    if (this.devices.some(({ targets }) => startMs - targets.astrayMs <= FLEXIBILITY_PAUSE_MS))
+      return 0n;
     const { buy, sell } = step.slot;
     const prices =
       side === 'sell'
         ? { buy: largest(buy, price), sell: price }
         : { buy: price, sell: least(sell, price) };
-    const slots = plan.slots.with(index, { ...step.slot, ...prices });
+    const slots = plan.slots.with(index, { ...step.slot, ...prices, isForSale: side === 'sell' });
     // An appliance cannot run on a part of its bid, so it stays where it was planned.
     const withAppliance = slots.map((slot, i) => ({
       ...slot,
@@ -226,7 +231,9 @@ export class Steward implements Devices {
     const stay = this.#findStay('car', moment);
     const appliance = this.#findStay('appliance', moment);
     const heatPump = this.#findStay('heatPump', moment);
-    const generator = this.#at('generator', fromMs) && this.#options.generator;
+    const heardGenerator = this.#at('generator', fromMs) && this.#options.generator;
+    const isForHouseOnly = sellsAsGreen(sight.home.account());
+    const generator = heardGenerator && { isForHouseOnly, ...heardGenerator };
     const slots = this.#horizon.slots(sight, {
       fromMs,
       toMs: Math.max(startMs + DAY_MS, ...[stay, appliance, heatPump].map((one) => one?.toMs ?? 0)),

@@ -65,6 +65,12 @@ export class Targets {
   #given: Target[] = [];
   #missed: Astray[] = [];
   #judgedMs = Number.NEGATIVE_INFINITY;
+  #astrayMs = Number.NEGATIVE_INFINITY;
+
+  /** Start of the last period in which it was astray, chain ms. */
+  get astrayMs(): number {
+    return this.#astrayMs;
+  }
 
   /** The newest period, where it has not followed for some. */
   get astray(): Astray | undefined {
@@ -103,5 +109,6 @@ export class Targets {
     const isOff = magnitude(offWh) > largest(OFF_WH, magnitude(askedWh) / OFF_PART);
     this.#missed =
       isOff && !isExcused ? [...this.#missed, { askedWh, movedWh }].slice(-IN_A_ROW) : [];
+    if (this.astray !== undefined) this.#astrayMs = startMs;
   }
 }
