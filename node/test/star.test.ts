@@ -90,7 +90,7 @@ test('consensus 3a.5: a star goes on without one validator, and misses only it',
   assert.ok(await cluster.reach(cluster.height(HUB) + 2n));
 });
 
-test('consensus 3a.5: an idle validator that missed the forwarded votes gets them again', async (t) => {
+test('consensus 3a.5: an idle validator that missed forwarded votes gets them', async (t) => {
   const [hub, voters, late] = ['standby', ['v1', 'v2'], 'v3'];
   const spokes = [...voters, late];
   let isLosing = false;

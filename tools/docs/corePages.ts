@@ -1,4 +1,5 @@
 // Reference pages from the core room: error codes, transactions, lines, parameters, limits.
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Field } from '../../core/src/codec/codec.js';
 import { CODES, type CodeEntry } from '../../core/src/errors.js';
 import * as coreLimits from '../../core/src/limits.js';
@@ -14,8 +15,6 @@ import {
   type Param,
   PARAM_NAMES,
 } from '../../core/src/markets.js';
-import { CHANGE_BODIES } from '../../core/src/changes.js';
-import { CONDUCT_BODIES } from '../../core/src/conduct.js';
 import { CONSENSUS_RANGES, isIdleIn, type Range } from '../../core/src/params.js';
 import { LINE_KINDS } from '../../core/src/receipt.js';
 import { NEWEST_VERSION, VERSIONS } from '../../core/src/rules.js';
@@ -35,7 +34,9 @@ const MENDERS: Readonly<Record<CodeEntry['mender'], string>> = {
 };
 
 export function errors(): Page {
-  const groups = headings(ERRORS, 'export const CODES = {');
+  const groups = new Map(
+    ['input', 'node'].flatMap((name) => [...headings(`${ERRORS}/${name}.ts`, '_CODES = {')]),
+  );
   const names = Object.keys(CODES) as (keyof typeof CODES)[];
   const body = [...new Set(groups.values())].flatMap((group) => [
     `## ${group}`,
@@ -51,10 +52,13 @@ export function errors(): Page {
 }
 
 const TX = 'core/src/tx.ts';
-function fileOf(kind: string): string {
-  if (kind in CONDUCT_BODIES) return 'core/src/conduct.ts';
-  return kind in CHANGE_BODIES ? 'core/src/changes.ts' : TX;
-}
+const BODY_FILES = readdirSync('core/src')
+  .filter((name) => name.endsWith('.ts'))
+  .map((name) => ({ path: `core/src/${name}`, text: readFileSync(`core/src/${name}`, 'utf8') }))
+  .filter(({ text }) => text.includes('_BODIES = '));
+
+const fileOf = (kind: string): string =>
+  BODY_FILES.find(({ text }) => text.includes(`\n  ${kind}: {`))?.path ?? TX;
 
 export function transactions(): Page {
   const kinds = Object.entries(BODIES as Readonly<Record<string, unknown>>);

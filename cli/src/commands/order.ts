@@ -72,7 +72,7 @@ export function register(program: Command): void {
     .option('--price <price>', 'currency per kWh; required without --at-market')
     .option(
       '--at-market',
-      'in a continuous market, take resting orders up to --price (default: the grid price) and cancel the rest',
+      'in a continuous market, take resting orders up to --price and cancel the rest',
     )
     .option('--type <type>', 'generation type; only orders of the same type are matched')
     .option(

@@ -69,7 +69,7 @@ export class Relay {
     this.#resend(peer, height);
   }
 
-  /** An idle peer sends no status, for example after it has caught up, but it still sends pulses. */
+  /** An idle peer sends no status, for example after catching up, but it still sends pulses. */
   answerPulse(peer: PublicKey, { tipHeight }: PulseWire): void {
     if (this.#listMembers().has(toHex(peer))) this.#resend(peer, tipHeight + 1n);
   }

@@ -55,7 +55,8 @@ export async function createMandate(
   if (market === null)
     throw new ProtocolError(
       'WRONG_MECHANISM',
-      'a mandate needs rules version 6 and a meter in a call, two-round, uniform or continuous market',
+      'a mandate needs rules version 6, and a meter in a call, two-round, uniform or ' +
+        'continuous market',
     );
   return {
     ...limits,
@@ -78,5 +79,6 @@ export function describeMandate(
   const energy = printMinimal(BigInt(energyWh), ENERGY_DECIMALS);
   const until = new Date(Number(untilMs));
   const end = Number.isNaN(until.getTime()) ? 'revoked' : until.toISOString().slice(0, 10);
-  return `${aggregator} may ${sides.join(' and ') || 'not trade'} in ${market}, at most ${energy} kWh a period, until ${end}.`;
+  const allowed = sides.join(' and ') || 'not trade';
+  return `${aggregator} may ${allowed} in ${market}, at most ${energy} kWh a period, until ${end}.`;
 }

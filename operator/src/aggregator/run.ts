@@ -16,7 +16,8 @@ function describeEvent(event: AggregatorEvent, scale: Scale): string {
   const energy = printMinimal(event.energyWh, ENERGY_DECIMALS);
   const price = printMinimal(event.price, scale.price);
   const verb = event.what === 'bid' ? 'bid' : 'revealed the bid';
-  return `${event.account}: ${verb} to ${event.side} ${energy} kWh at ${price} in period ${event.period}`;
+  const { account, side, period } = event;
+  return `${account}: ${verb} to ${side} ${energy} kWh at ${price} in period ${period}`;
 }
 
 async function checkKey({ client, account, signer }: Actor): Promise<void> {

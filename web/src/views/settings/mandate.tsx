@@ -27,7 +27,8 @@ const words = wordsOf({
   en: {
     title: 'Aggregator',
     about:
-      'An aggregator bids for you within your limits and reads your meter. Its trades are yours, and so are their risks. You can revoke it at any time.',
+      'An aggregator bids for you within your limits and reads your meter. ' +
+      'Its trades are yours, and so are their risks. You can revoke it at any time.',
     grant: 'Grant for one year',
     open: 'Let an aggregator bid for you',
     revoke: 'Revoke',
@@ -43,7 +44,9 @@ const words = wordsOf({
   de: {
     title: 'Aggregator',
     about:
-      'Ein Aggregator bietet innerhalb Ihrer Grenzen für Sie und liest Ihren Zähler. Seine Geschäfte und deren Risiken sind Ihre. Sie können die Vollmacht jederzeit widerrufen.',
+      'Ein Aggregator bietet innerhalb Ihrer Grenzen für Sie und liest Ihren Zähler. ' +
+      'Seine Geschäfte und deren Risiken sind Ihre. ' +
+      'Sie können die Vollmacht jederzeit widerrufen.',
     grant: 'Für ein Jahr erteilen',
     open: 'Einen Aggregator für Sie bieten lassen',
     revoke: 'Widerrufen',
