@@ -1,4 +1,4 @@
-// Mandates and market orders through the commands, and the aggregator's program against a real server.
+// The commands for mandates and market orders, and the aggregator's program, on a real server.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { sealedBidHash } from '../../core/src/seal.js';
@@ -185,7 +185,7 @@ test('aggregators 2: no bid is sealed that the household could not cover', async
   assert.deepEqual([await seal(4000n), await seal(3900n)], ['INSUFFICIENT_FUNDS', 'ok']);
 });
 
-test('market-uniform continuous 5: a market order takes what rests and leaves nothing', async (t) => {
+test('market-uniform continuous 5: a market order takes what rests, and no more', async (t) => {
   const { node, keyOf, listTrades } = await start(t, 'continuous');
   const submit = (name: string, side: string, energy: string, ...more: string[]) => [
     'order',

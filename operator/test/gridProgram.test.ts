@@ -127,7 +127,7 @@ test('market-reputation 1.9: killed at every turn, the program curtails no Wh tw
   );
 });
 
-test('market-reputation 1.9: without a measurement, the forecast of the whole period counts', async () => {
+test('market-reputation 1.9: unmeasured flows are the forecast of the whole period', async () => {
   const homes = [createBidder('far', 900, 0.1), createBidder('flat', -900, 0.2)];
   // 400 W for a quarter of an hour leave room for the contract: 100 Wh of 1 kWh.
   const forecast = [

@@ -1,5 +1,5 @@
 // A household's mandate, and an aggregator's bids under it. Such a bid is judged and written by the
-// rule for the household's own bids, so no market knows about aggregators (docs/spec/aggregators.md).
+// rule for the household's own bids, so no market knows about aggregators (aggregators 2).
 import { least, type Price } from '../../../core/src/amount.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
@@ -68,7 +68,7 @@ function checkNewBid(context: CheckContext, { body, sender }: NewBid): Price | E
   return earlier === undefined ? limit : 'DUPLICATE_ORDER';
 }
 
-/** Applies a rule as if the household had signed `body`, under the id of the aggregator's transaction. */
+/** Applies a rule as if the household had signed `body`, under the id of `tx`. */
 function actFor<K extends TxKind>(
   context: CheckContext,
   tx: NewBid | TxOf<'revealFor'>,
@@ -120,7 +120,7 @@ export const sealFor: TxRule<'sealFor'> = (context, tx) => {
   };
 };
 
-/** It does not depend on the mandate any more: a revocation must not cost the household its bond. */
+/** It no longer depends on the mandate: a revocation must not cost the household its bond. */
 export const revealFor: TxRule<'revealFor'> = (context, tx) => {
   const { world } = context;
   const { market, period, account } = tx.body;
