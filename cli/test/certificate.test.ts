@@ -36,7 +36,7 @@ test('certificate list, show, transfer, retire', async (t) => {
   assert.deepEqual([one?.serial, one?.origin[0]?.number], ['1', '000000000000']);
   const { out } = await node.run(['certificate', 'show', '1', '--dir', node.dir]);
   assert.match(out, /certificate 1 {2}1000 kWh {2}held/);
-  assert.match(out, /000000000000 +spot +1 +1 +1000/);
+  assert.match(out, /000000000000 +solar +spot +1 +1 +1000/);
   const coal = node.idOf('coal');
   assert.equal(
     await node.refused('certificate', 'transfer', '1', coal, ...key('sun')),

@@ -61,7 +61,14 @@ const FILES: Readonly<Record<string, string>> = {
 writeFileSync(node.file('members.csv'), 'name\nMember 1\n');
 
 /** They go on until they are told to stop, or take a day of a market. */
-const LONG: ReadonlySet<string> = new Set(['demo', 'dev', 'watch', 'home start']);
+const LONG: ReadonlySet<string> = new Set([
+  'demo',
+  'dev',
+  'watch',
+  'home start',
+  'grid run',
+  'aggregator run',
+]);
 /** They want what this chain does not have; one that is taken after all has to leave this list. */
 const REFUSED: ReadonlySet<string> = new Set([
   ...[
@@ -82,7 +89,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     'snapshot fetch',
     'snapshot import',
   ],
-  ...['aggregator grant', 'aggregator revoke', 'aggregator show', 'aggregator run'],
+  ...['aggregator grant', 'aggregator revoke'],
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],
@@ -92,7 +99,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['init', 'tariff', 'index', 'supplier', 'status', 'preview', 'close', 'bills'].map(
     (name) => `sharing ${name}`,
   ),
-  ...['meter gateway', 'meter simulate', 'meter try', 'grid run', 'grid feeder'],
+  ...['meter gateway', 'meter simulate', 'meter try', 'grid feeder'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',
   'approve',
@@ -158,7 +165,7 @@ test('admit: the account is the one admitted, or that of the meter', async () =>
   }
 });
 
-for (const leaf of leaves.filter(({ path }) => !LONG.has(path[0] ?? '')))
+for (const leaf of leaves.filter((one) => !goesOn(one)))
   test(`busbar ${leaf.path.join(' ')}: by the token of another home`, async () => {
     if (!leaf.command.options.some(({ long }) => long === '--token')) return;
     // What it may not see is missing in answers: no command falls over that.

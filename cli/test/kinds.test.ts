@@ -13,7 +13,7 @@ const textIn = (paths: readonly string[]): string =>
     .map((path) => readFileSync(path, 'utf8'))
     .join('\n');
 const text = textIn(
-  [SOURCE, join('operator', 'src')].flatMap((folder) =>
+  [SOURCE, join('operator', 'src'), join('home', 'src', 'agent')].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
   ),
 );

@@ -12,7 +12,7 @@ import { person } from '../../state/test/harness.js';
 import { bodyIn } from '../src/my/draft.js';
 
 const BY_HAND = TX_KINDS.filter(
-  (kind) => !['sealBid', 'revealBid', 'reading', 'terms', 'evidence'].includes(kind),
+  (kind) => !['sealBid', 'revealBid', 'reading', 'terms', 'feeder', 'evidence'].includes(kind),
 ).filter((kind) => !(kind in SHARING_BODIES));
 
 test('the JSON form of every body is read as what it was', () => {

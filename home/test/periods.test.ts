@@ -100,7 +100,14 @@ test('terms that do not read end nothing, and who slept looks at once', async ()
   const said: string[] = [];
   let looks = 0;
   const profile = { market: 'spot', status: 'active', arrears: 0n, available: 10n ** 9n };
-  const seen = { profile, periods: [], arrived: [], bills: [], terms: [] };
+  const seen = {
+    profile,
+    duty: { isWilling: false },
+    periods: [],
+    arrived: [],
+    bills: [],
+    terms: [],
+  };
   const events = {
     condition: () => undefined,
     tell: (_: string, about: string, text: string) => said.push(`${about}: ${text}`),

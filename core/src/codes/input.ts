@@ -1,5 +1,9 @@
 // The codes that refuse a file, a command or a transaction.
-import { code } from './entry.js';
+import type { CodeEntry, Mender } from './entry.js';
+
+// The bundler honours this mark only within one file. It drops the texts from pages that show none.
+/* @__NO_SIDE_EFFECTS__ */
+const code = (meaning: string, mender: Mender): CodeEntry => ({ meaning, mender });
 
 export const INPUT_CODES = {
   // Files, commands, numbers

@@ -1,5 +1,9 @@
 // The codes of blocks, proofs, nodes and tools.
-import { code } from './entry.js';
+import type { CodeEntry, Mender } from './entry.js';
+
+// The bundler honours this mark only within one file. It drops the texts from pages that show none.
+/* @__NO_SIDE_EFFECTS__ */
+const code = (meaning: string, mender: Mender): CodeEntry => ({ meaning, mender });
 
 export const NODE_CODES = {
   // Blocks, headers, certificates, proofs

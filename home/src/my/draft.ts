@@ -15,6 +15,7 @@ const BIDS = 'is sent only by the home program: use my_wish to place a manual or
 const NOT_BY_HAND: ReadonlyMap<string, string> = new Map([
   ...['sealBid', 'revealBid', 'reading'].map((kind) => [kind, BIDS] as const),
   ['terms', 'is sent only by validators: use busbar market propose'],
+  ['feeder', 'is sent only by validators: use busbar grid feeder'],
   ['evidence', 'is sent only by nodes, when they detect misbehaviour'],
 ]);
 
