@@ -46,6 +46,7 @@ signContract();
 
 /** What else a command wants, or in place of a file that is of no use to it. */
 const MORE: Readonly<Record<string, readonly string[]>> = {
+  'order submit': ['--price', '0.15'],
   'grid data': ['--c1', '0.01'],
   'market propose': ['--param', 'feedIn=0.09'],
   rpc: ['node_status'],
@@ -89,7 +90,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     'snapshot fetch',
     'snapshot import',
   ],
-  ...['aggregator grant', 'aggregator revoke'],
+  'aggregator grant',
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],

@@ -35,20 +35,31 @@ export const headerWith = (fields: Partial<Header>): Header => ({
   ...fields,
 });
 
+function fits(field: Field<unknown>, value: unknown): boolean {
+  try {
+    field.toWire(value);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Values of a field, by its form. */
 export function valuesOf(field: Field<unknown>): fc.Arbitrary<unknown> {
   if (field.parts !== undefined) {
     const parts = Object.entries(field.parts).map(([name, part]) => [name, valuesOf(part)]);
     return fc.record(Object.fromEntries(parts) as Record<string, fc.Arbitrary<unknown>>);
   }
-  const size = Number(/\d+/.exec(field.name)?.[0]);
   if (field.name.startsWith('list') && field.inner !== undefined)
-    return fc.array(valuesOf(field.inner), { maxLength: Math.min(8, size), size: 'max' });
+    return fc
+      .array(valuesOf(field.inner), { maxLength: 8, size: 'max' })
+      .filter((items) => fits(field, items));
   if (field.inner !== undefined) return fc.option(valuesOf(field.inner), { nil: undefined });
   if (field.name === u32.name) return fc.integer({ min: 0, max: 0xffff_ffff });
   if (field.name === u64.name) return fc.bigInt({ min: 0n, max: (1n << 64n) - 1n });
   if (field.name === i64.name) return fc.bigInt({ min: -(1n << 63n), max: (1n << 63n) - 1n });
   if (field.name === bool.name) return fc.boolean();
+  const size = Number(/\d+/.exec(field.name)?.[0]);
   if (field.name.startsWith('str'))
     return fc.string({ unit: 'binary-ascii', maxLength: size, size: 'max' });
   if (field.name.startsWith('bin of at most')) return fc.uint8Array({ maxLength: size });
