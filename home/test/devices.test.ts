@@ -156,7 +156,7 @@ function createGeneratorVillage(more: Partial<OwnAccount> = {}) {
   return { village, steward, run };
 }
 
-test('a home that reaches no node stops offering flexibility, and burns no fuel for it', async () => {
+test('a home that reaches no node stops offering flexibility', async () => {
   const { village, steward, run } = createGeneratorVillage();
   assert.deepEqual(await run(5, (nowMs) => village.agentOf('ann').turn(nowMs)), [1, 2]);
   assert.equal(steward.plan?.steps[0]?.generator?.why, 'house');
