@@ -59,7 +59,7 @@ export function validatorsOf(
     const credit = isOver ? 0 : credited.credit;
     const eligible = isEligible({ suspended, credit }, chain.consensus.validatorMinCredit);
     // What a household earns as a verifier counts for its validator (verification 6).
-    const home = credited !== own && addsRecords ? credited : { correct: 0, wrong: 0 };
+    const home = addsRecords && !equalBytes(v.creditOf, v.id) ? credited : { correct: 0, wrong: 0 };
     const [correct, wrong] = [own.correct + home.correct, own.wrong + home.wrong];
     const greenPpm = greenRaise(world, chain, v.creditOf);
     return { ...v, credit, correct, wrong, suspended, eligible, greenPpm };

@@ -180,6 +180,18 @@ test('verification 5: only the drawn household votes, once and before the deadli
   assert.deepEqual([street.duty?.outcome, street.votes], ['wrong', []]);
 });
 
+test('verification 5: the right verdict is wrong without the delivered energy', () => {
+  const street = new Street('metered');
+  street.deliver(700n);
+  const { chain, at, eve: account } = street;
+  const { salt, checks } = street.duty ?? assert.fail('eve is not drawn');
+  const voter = { chainId: chain.at.chain.chainId, account, salt, ...at };
+  const seals = checks.map((one) => sealVerdict(voter, { ...one, deliveredWh: 1n }, 'fulfilled'));
+  street.send(chain.tx(person('eve'), 'attest', { seals, ...at }));
+  street.settle();
+  assert.equal(street.duty?.outcome, 'wrong');
+});
+
 test('verification 6: a correction or a late reading makes no honest verifier wrong', () => {
   const street = new Street('call');
   const { chain } = street;

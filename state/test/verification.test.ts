@@ -87,6 +87,19 @@ test('who verifies rightly gains, who errs or is silent loses', () => {
   assert.equal(chain.world().entries(VERIFYING).length, 0);
 });
 
+test('validators finish a verification that is under way at the upgrade to version 6', () => {
+  const chain = settled();
+  const now = chain.at.parent.timeMs;
+  chain.block(now + 1000n);
+  chain.upgrade();
+  const [asked] = unanswered(chain.world(), { id: chain.id(person('v1')), timeMs: now + 2000n });
+  const { market, period, result } = asked ?? assert.fail('v1 is not asked');
+  chain.block(now + 2000n, [chain.tx(person('v1'), 'verify', { market, period, result })]);
+  chain.block(now + 4n * PERIOD + 1000n);
+  assert.deepEqual(recordOf(chain, 'v1'), [1, 0, 1]);
+  assert.deepEqual(chain.world().entries(VERIFYING), []);
+});
+
 test('who could not answer while the chain stood still is not judged', () => {
   const chain = settled();
   chain.block(chain.at.parent.timeMs + 6n * PERIOD);

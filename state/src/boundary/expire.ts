@@ -116,6 +116,8 @@ function* idRemovals(world: World, group: bigint): Iterable<Removal> {
 
 function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
   const group = periodGroup(key);
+  // Ballots go first: counting them reads the settlements and trades (verification 7).
+  yield* removals(world, VERIFIER_DUTIES, group);
   yield* removals(world, POSITIONS, group);
   yield* removals(world, SETTLEMENTS, group);
   yield* removals(world, OLD_SETTLEMENTS, group);
@@ -128,7 +130,6 @@ function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
   yield* removals(world, DEDUCTIONS, group);
   yield* removals(world, EQUILIBRIA, group);
   yield* removals(world, VERIFIED, group);
-  yield* removals(world, VERIFIER_DUTIES, group);
   yield* removals(world, CONTRACTS, group);
   yield* removals(world, SHARES, group);
   if (world.get(UNWOUND, key) !== undefined) yield () => world.delete(UNWOUND, key);
