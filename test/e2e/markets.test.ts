@@ -10,7 +10,7 @@ import { test } from 'node:test';
 import { PROGRAM } from '../../operator/src/installation.js';
 
 interface Summary {
-  readonly validators: readonly { readonly right: number }[];
+  readonly verification: { readonly homesDrawn: readonly number[]; readonly wrong: number };
   readonly energy: { readonly traded: string; readonly bound: string };
   readonly checks: readonly {
     readonly name: string;
@@ -42,8 +42,8 @@ interface Part {
 
 const USUAL: Part = { from: 45, periods: 3 };
 const PARTS: Readonly<Record<string, Part>> = {
-  // Until what validators said of its first deliveries is counted.
-  uniform: { ...USUAL, periods: 12, rate: 360 },
+  // Households are drawn only in periods whose readings arrive early; one such period is enough.
+  uniform: { ...USUAL, periods: 6 },
   continuous: USUAL,
   'two-round': { ...USUAL, rate: 180 },
   // Its listings are approved by the validators' own nodes.
@@ -97,12 +97,13 @@ function assertAuctioned({ auctioneers = [] }: Summary): void {
 for (const [market, part] of Object.entries(PARTS))
   test(`${market}: ${part.periods} periods of a community on four processes`, async () => {
     const summary = await demo(market, part);
-    const { checks, energy, periods, validators } = summary;
+    const { checks, energy, periods, verification } = summary;
     const failed = checks.filter(({ ok }) => !ok);
     assert.deepEqual(failed, []);
     assert.equal(periods.length, part.periods);
     assert.ok(Number(energy.traded) > 0, `${energy.traded} of ${energy.bound} kWh`);
-    if (market === 'uniform') assert.ok(validators.some(({ right }) => right > 0));
+    assert.equal(verification.wrong, 0);
+    if (market === 'uniform') assert.ok(verification.homesDrawn.some((homes) => homes > 0));
     if (market === 'reputation') assertCongested(summary);
     if (market === 'neighbourhood') assertAuctioned(summary);
   });
