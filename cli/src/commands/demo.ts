@@ -270,6 +270,7 @@ interface Setting {
 
 const wantedOf = (options: Options, profiles: Profiles): LocalOptions => ({
   kind: 'demo',
+  paysVerifiers: true,
   ...{ market: options.market, rate: options.rate, validators: options.validators },
   // Lines are built for what homes do, not for what a reversed meter says.
   layout: layoutOf(options, withReversed(profiles, options.reversedMeter)),

@@ -44,6 +44,8 @@ export interface Collected {
   readonly settled: ReadonlyMap<bigint, readonly SettledLine[]>;
   /** Available and locked money by account. */
   readonly balances: ReadonlyMap<string, bigint>;
+  /** Grants by account. They are part of the balance, but of no bill. */
+  readonly earned?: ReadonlyMap<string, bigint>;
   /** Bonds that were forfeited by account, where the journal says so and not the clearing. */
   readonly forfeits?: ReadonlyMap<string, bigint>;
   readonly supply: Supply;
@@ -57,6 +59,7 @@ export interface CollectOptions {
   readonly market: string;
   /** The grid company, where contracts are signed: waits until every contract is paid, too. */
   readonly signer?: string | undefined;
+  readonly hasAuctioneers?: boolean;
   readonly periods: readonly bigint[];
   readonly accounts: readonly string[];
   /** Periods that were seen while they ran. */
@@ -69,7 +72,7 @@ const STEP_MS = 200;
 
 export async function collect(options: CollectOptions): Promise<Collected> {
   const { pool, market, accounts, signer } = options;
-  const { settled, balances } = await moneyOf(options);
+  const money = await moneyOf(options);
   const periods = new Map(options.seen);
   for (const period of options.periods)
     if (signer !== undefined || !periods.has(period))
@@ -90,22 +93,37 @@ export async function collect(options: CollectOptions): Promise<Collected> {
   const forfeits = new Map<string, bigint>();
   if (signer !== undefined)
     for (const account of accounts)
-      forfeits.set(account, await untilDone(options, (one) => forfeitsOf(one, account)));
+      forfeits.set(
+        account,
+        -(await untilDone(options, (one) => sumJournal(one, account, 'forfeit'))),
+      );
   const { roots, height } = await rootsOf(options);
-  return { periods, settled, balances, forfeits, supply, roots, height };
+  return { ...money, periods, forfeits, supply, roots, height };
 }
 
+/** The journal is slow to read, but only it has the grants of auctioneers. */
+const readGrants = (options: CollectOptions, account: string): Promise<bigint> =>
+  untilDone(options, async (client) =>
+    options.hasAuctioneers === true
+      ? sumJournal(client, account, 'grant')
+      : BigInt((await client.call('account_duty', { account })).earned),
+  );
+
+type Money = Pick<Collected, 'settled' | 'balances' | 'earned'>;
+
 /** Lines and balances of one moment: readings that come late still correct what was settled. */
-async function moneyOf(options: CollectOptions): Promise<Pick<Collected, 'settled' | 'balances'>> {
+async function moneyOf(options: CollectOptions): Promise<Money> {
   const { pool, accounts } = options;
   for (let settled = await settledOf(options); ; ) {
     const balances = new Map<string, bigint>();
+    const earned = new Map<string, bigint>();
     for (const account of accounts) {
       const { available, locked } = await pool.reader().call('account_get', { account });
       balances.set(account, BigInt(available) + BigInt(locked));
+      earned.set(account, await readGrants(options, account));
     }
     const after = await settledOf(options);
-    if (isDeepStrictEqual(after, settled)) return { settled, balances };
+    if (isDeepStrictEqual(after, settled)) return { settled, balances, earned };
     settled = after;
   }
 }
@@ -148,8 +166,12 @@ async function paidPeriod(client: RpcClient, of: PeriodOf): Promise<PeriodNews |
   return news.contracts?.some(({ waits }) => waits !== null) ? undefined : news;
 }
 
-/** What an account lost of its bonds in the blocks of a run. */
-async function forfeitsOf(client: RpcClient, account: string): Promise<bigint> {
+/** What the journal entries of one type added to an account's balance. */
+async function sumJournal(
+  client: RpcClient,
+  account: string,
+  wanted: 'forfeit' | 'grant',
+): Promise<bigint> {
   let sum = 0n;
   let cursor: string | undefined;
   do {
@@ -158,7 +180,7 @@ async function forfeitsOf(client: RpcClient, account: string): Promise<bigint> {
       ...(cursor !== undefined && { cursor }),
     });
     for (const { type, available, locked } of page.entries)
-      if (type === 'forfeit') sum -= BigInt(available) + BigInt(locked);
+      if (type === wanted) sum += BigInt(available) + BigInt(locked);
     cursor = page.cursor;
   } while (cursor !== undefined);
   return sum;

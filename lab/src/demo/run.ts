@@ -168,6 +168,7 @@ async function finish(run: Run): Promise<Summary> {
     endpoints,
     market: MARKET_ID,
     signer: grid?.account,
+    hasAuctioneers: market.params.edges.length > 0,
     periods,
     accounts,
     seen,

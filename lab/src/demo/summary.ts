@@ -394,11 +394,12 @@ function moneyConserved({ collected }: SummaryInput): Check {
   return { name: 'money is conserved', ok, detail };
 }
 
-/** A home's balance fell by its bill, to the last unit. */
+/** A home's balance fell by its bill and rose by its grants, to the last unit. */
 function billsAreBalances({ collected, startBalances }: SummaryInput, { homes }: Lines): Check {
-  const wrong = homes.filter(
-    ({ account, bill }, i) => collected.balances.get(account) !== (startBalances[i] ?? 0n) - bill,
-  );
+  const wrong = homes.filter(({ account, bill }, i) => {
+    const earned = collected.earned?.get(account) ?? 0n;
+    return collected.balances.get(account) !== (startBalances[i] ?? 0n) - bill + earned;
+  });
   const ok = wrong.length === 0;
   const detail = ok ? `${homes.length} homes` : wrong.map(({ name }) => name).join(', ');
   return { name: 'balances moved by the bills', ok, detail };

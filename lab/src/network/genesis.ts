@@ -49,6 +49,10 @@ const CROWD_CONSENSUS = {
 /** Who covers its use with green energy checks up to half as often again (consensus 4.3a). */
 const GREEN_WEIGHTS = { greenWeightPpm: 500_000, greenFromKwh: 1 } as const;
 
+/** Currency: for one verified delivery, and in the pool, which lasts 20 homes about two months. */
+const VERIFICATION_GRANT = '0.002';
+const GRANT_POOL = '100';
+
 export const MARKET_ID = 'spot';
 
 /** kW, both ways, where a home needs no more. */
@@ -123,6 +127,8 @@ export interface GenesisOptions {
   readonly homes: readonly GenesisHome[];
   /** Where they are; absent: on lines that carry anything, or nowhere. */
   readonly layout?: Layout | undefined;
+  /** Households get a grant for each delivery that they verify. */
+  readonly paysVerifiers?: boolean | undefined;
 }
 
 /** The file as a JSON value. */
@@ -155,7 +161,7 @@ export function makeGenesis(options: GenesisOptions): object {
     ...(hasTrait(options.mechanism, 'needsFeeder') && { feeder: feederOf(homes) }),
     ...(options.layout?.lines && { feeder: feederJson(options.layout.lines) }),
     accounts: homes.map((home, i) => accountOf(home, options, i)),
-    pools: { reward: '100' },
+    pools: { reward: '100', ...(options.paysVerifiers && { grants: GRANT_POOL }) },
     markets: [marketOf(options)],
   };
 }
@@ -235,7 +241,7 @@ function placeParams({ mechanism, layout, homes, feedIn }: GenesisOptions): obje
 }
 
 function marketOf(options: GenesisOptions): object {
-  const { mechanism, retail, feedIn, minOrder, params, layout } = options;
+  const { mechanism, retail, feedIn, minOrder, params, layout, paysVerifiers } = options;
   // The Demo offsets of parameters 4.
   const offsets = Object.fromEntries(
     OFFSETS[mechanismOf(mechanism)].flatMap(({ name, demo, isIdle }) =>
@@ -243,12 +249,16 @@ function marketOf(options: GenesisOptions): object {
     ),
   );
   const takesOrders = hasParam(mechanismOf(mechanism), 'minOrderWh');
+  const modules = {
+    ...(layout?.lines && { security: true }),
+    ...(paysVerifiers && { points: true }),
+  };
   return {
     id: MARKET_ID,
     mechanism,
     periodMs: periodMsOf(mechanism),
     offsets,
-    ...(layout?.lines && { modules: { security: true } }),
+    ...(Object.keys(modules).length > 0 && { modules }),
     params: {
       ...(hasParam(mechanismOf(mechanism), 'retail') && { retail, feedIn }),
       ...(takesOrders && minOrder !== undefined && { minOrder }),
@@ -256,6 +266,7 @@ function marketOf(options: GenesisOptions): object {
       ...(hasTrait(mechanism, 'paysByContract') && { creditOnly: true }),
       ...listNewMarketParams(mechanism, options.format ?? NEWEST_VERSION),
       ...placeParams(options),
+      ...(paysVerifiers && { grants: { verification: VERIFICATION_GRANT } }),
       ...params,
     },
   };

@@ -23,6 +23,8 @@ export interface LocalOptions {
   readonly rules?: Version | undefined;
   /** A feeder; absent: lines that carry anything, or the streets of a neighbourhood. */
   readonly layout?: Layout | undefined;
+  /** Households get a grant for each delivery that they verify. */
+  readonly paysVerifiers?: boolean;
 }
 
 export const DEFAULT_VALIDATORS = 4;
@@ -132,6 +134,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         name: kind,
         mechanism: market,
         format: wanted.rules,
+        paysVerifiers: wanted.paysVerifiers,
         layout,
         centres: peers.filter(({ node }) => node.role !== 'validator'),
         // Each on the credit of a home that trades, as long as there are some.
