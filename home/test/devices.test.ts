@@ -131,9 +131,14 @@ test('a home offers what its battery leaves, and the battery yields to what was 
 });
 
 /** Ann needs 200 Wh a period and has a generator; Bob needs more than it can supply. */
-function createGeneratorVillage(more: Partial<OwnAccount> = {}) {
+function createGeneratorVillage(more: Partial<OwnAccount> = {}, withholdsFlexibility = false) {
   const generator = { mostW: 3000n, cost: 180n };
-  const steward = new Steward({ generator, keep: new MemoryKeep(), minuteAt: utcMinuteAt });
+  const steward = new Steward({
+    generator,
+    keep: new MemoryKeep(),
+    minuteAt: utcMinuteAt,
+    withholdsFlexibility,
+  });
   const connection = { pMaxImportW: 17_000n, pMaxExportW: 17_000n };
   const account = (): OwnAccount => ({ available: 10n ** 7n, credit: 100, ...connection, ...more });
   const village = new Village(

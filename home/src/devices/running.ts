@@ -87,6 +87,7 @@ export class RunningDevices {
     const { settings, home, keep } = options;
     const given = {
       ...equipmentOf(settings, home.chain.priceDecimals),
+      withholdsFlexibility: settings.flexible !== true,
       minuteAt: minuteAtIn(home),
     };
     this.#options = options;

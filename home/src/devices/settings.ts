@@ -62,6 +62,8 @@ export const devicesForm = z
     heatPump: load.optional(),
     appliance: load.optional(),
     generator: generator.optional(),
+    /** Whether the devices also trade what they would do at a better price; absent: no. */
+    flexible: z.boolean().optional(),
     mqtt: mqtt.optional(),
     /** File whose first line is the address that targets are posted to. */
     webhookFile: file.optional(),

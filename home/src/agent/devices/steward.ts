@@ -41,6 +41,8 @@ export interface Equipment {
 export interface StewardOptions extends Equipment {
   readonly keep: Keep;
   readonly minuteAt: MinuteAt;
+  /** The owner has not allowed bids for what the devices would do at a better price. */
+  readonly withholdsFlexibility?: boolean;
 }
 
 export interface Device {
@@ -163,6 +165,7 @@ export class Steward implements Devices {
     { side, price }: Pick<Bid, 'side' | 'price'>,
     house: Guess,
   ): bigint {
+    if (this.#options.withholdsFlexibility === true) return 0n;
     const plan = this.#plan;
     const index = plan?.slots.findIndex((slot) => slot.startMs === startMs) ?? -1;
     const step = plan?.steps[index];
