@@ -167,6 +167,11 @@ test('a home that reaches no node stops offering flexibility', async () => {
   assert.equal(steward.plan?.steps[0]?.generator?.why, 'house');
 });
 
+test('devices offer nothing unless their owner allows it', async () => {
+  const { village, run } = createGeneratorVillage({}, true);
+  assert.deepEqual(await run(2, (nowMs) => village.step(nowMs)), []);
+});
+
 test('a generator that does not follow its targets is not offered any more', async () => {
   const { village, run } = createGeneratorVillage();
   assert.deepEqual(await run(6, (nowMs) => village.step(nowMs)), [1, 2, 3]);
