@@ -73,6 +73,18 @@ function clearTable1(preferences: Readonly<Record<string, GreenPreference>>): Te
   return chain;
 }
 
+/** Load A takes what it declared, and drops its preference during delivery. Returns its reward. */
+function settleLoadA(chain: TestChain): bigint {
+  const read = (end: bigint, wh: bigint) => readingOf(chain, 'A', { end, imp: wh, exp: 0n });
+  chain.block(PERIOD);
+  chain.block(PERIOD + 1000n, [read(PERIOD, 0n), want(chain, 'A', 'any')]);
+  chain.block(2n * PERIOD);
+  chain.block(2n * PERIOD + 1000n, [read(2n * PERIOD, 125_000n)]);
+  for (const offsetMs of [300_000n, 600_000n, 800_000n]) chain.block(2n * PERIOD + offsetMs);
+  const key = { market: 'spot', period: 1n as PeriodIndex, account: chain.id(person('A')) };
+  return chain.world().get(SETTLEMENTS, key)?.rewardDue ?? assert.fail('not settled');
+}
+
 test('energy-sources 3: table 2 of papers/000 on a chain where load A has no generation', () => {
   const chain = clearTable1({ A: 'prefer' });
   assert.deepEqual(listTrades(chain, NAMES), [
@@ -83,15 +95,14 @@ test('energy-sources 3: table 2 of papers/000 on a chain where load A has no gen
     'CPS B 121000 476',
     'CPS EV 16000 439',
   ]);
-  const read = (end: bigint, wh: bigint) => readingOf(chain, 'A', { end, imp: wh, exp: 0n });
-  chain.block(PERIOD);
-  chain.block(PERIOD + 1000n, [read(PERIOD, 0n), want(chain, 'A', 'any')]);
-  chain.block(2n * PERIOD);
-  chain.block(2n * PERIOD + 1000n, [read(2n * PERIOD, 125_000n)]);
-  for (const offsetMs of [300_000n, 600_000n, 800_000n]) chain.block(2n * PERIOD + offsetMs);
-  const key = { market: 'spot', period: 1n as PeriodIndex, account: chain.id(person('A')) };
   // Table 3: 2.16 % of 66.146, by the preference that held for the period.
-  assert.equal(chain.world().get(SETTLEMENTS, key)?.rewardDue, 1_428_753n);
+  assert.equal(settleLoadA(chain), 1_428_753n);
+});
+
+test('energy-sources 2: a preference that is stated after the orders close earns no reward', () => {
+  const [late, never] = [clearTable1({}), clearTable1({})];
+  assert.deepEqual(listRefusals(late, 400_000n, [want(late, 'A', 'prefer')]), []);
+  assert.equal(settleLoadA(late), settleLoadA(never));
 });
 
 test('energy-sources 3: a buyer who requires green energy stays out of the second pass', () => {

@@ -3,6 +3,7 @@
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { type PhaseName, startOf, type Window } from './schedule.js';
 import { scheduleOf } from '../schedules.js';
 
@@ -29,6 +30,13 @@ export function periodTimes(market: MarketConfig, period: PeriodIndex): PeriodTi
     readingLate: deliveryEnd + (reading * 3n) / 4n,
     settle: deliveryEnd + reading,
   };
+}
+
+/** No trade of the period is made before this time. */
+export function findMatchingStart(market: MarketConfig, period: PeriodIndex): bigint {
+  const [first] = scheduleOf(market, period).windows;
+  if (first === undefined) return startOf(market, period);
+  return hasTrait(market.mechanism, 'tradesAtOnce') ? first.startMs : first.endMs;
 }
 
 /** The phase of that name, or undefined where the mechanism has none. */

@@ -16,7 +16,8 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { accuracy, rewardOf } from '../../../market/src/call/reward.js';
 import { type ContractPrice, halfCost } from '../../../market/src/settle/rules.js';
 import { cumulativeFloor } from '../../../market/src/shares.js';
-import { isInGreenClass, selectPeriod } from '../sources/lookUp.js';
+import { findMatchingStart } from '../boundary/timing.js';
+import { earnsGreenFactor, selectPeriod } from '../sources/lookUp.js';
 import { payArrears } from '../ledger/arrears.js';
 import { available } from '../ledger/ledger.js';
 import { type Position, SETTLEMENTS, type Settling } from '../schema.js';
@@ -34,9 +35,10 @@ export function dueReward(
 ): Money {
   const { market } = step;
   if (!market.params.reward || declared === undefined || declared.amount === 0n) return NO_MONEY;
-  const green = isInGreenClass(selectPeriod(step), account, declared.side);
   const { rewardFactorPpm, greenFactorPpm, coefficientFloorPpm } = market.params;
   const { side, declaredWh, amount } = declared;
+  const matchingMs = findMatchingStart(market, step.due.period);
+  const green = earnsGreenFactor(selectPeriod(step), account, { side, matchingMs });
   const meteredWh = side === 'sell' ? energy.exportWh : energy.importWh;
   const coefficient = accuracy({ declaredWh, meteredWh, floorPpm: coefficientFloorPpm });
   const due = rewardOf({ amount, coefficient, green, rewardFactorPpm, greenFactorPpm });

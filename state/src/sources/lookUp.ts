@@ -58,12 +58,30 @@ export function findGreenRole(at: InPeriod, account: AccountId, side: Side): Gre
 }
 
 /**
- * The class of the call auction and of the accuracy reward (market-call 6, 19). A buyer that has
- * stated no preference is in the class of its own generation, as before rules version 6.
+ * The class of the call auction (market-call 6). A buyer that has stated no preference is in the
+ * class of its own generation, as before rules version 6.
  */
 export function isInGreenClass(at: InPeriod, account: AccountId, side: Side): boolean {
   const preference = side === 'buy' ? findPreference(at, account) : undefined;
   return preference === undefined ? makesGreen(at, account) : preference !== 'any';
+}
+
+/**
+ * Whether the accuracy reward has the green factor (energy-sources 2). A buyer has to be in the
+ * green class from `matchingMs` on: a later preference could not influence what it bought.
+ */
+export function earnsGreenFactor(
+  at: InPeriod,
+  account: AccountId,
+  { side, matchingMs }: { readonly side: Side; readonly matchingMs: bigint },
+): boolean {
+  const history = side === 'buy' ? at.world.get(GREEN_CHOICES, account) : undefined;
+  if (history === undefined) return makesGreen(at, account);
+  const changes = history.changes.filter(({ atMs }) => atMs < at.period * at.market.periodMs);
+  const earlier = changes.filter(({ atMs }) => atMs < matchingMs).length;
+  return [history.before, ...changes.map(({ value }) => value)]
+    .slice(earlier)
+    .every((one) => (one === undefined ? makesGreen(at, account) : one !== 'any'));
 }
 
 /** Whether the buyer requires green energy that the seller does not have. */
