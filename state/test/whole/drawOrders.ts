@@ -1,5 +1,6 @@
 // Generators for what homes send before a market clears: sealed bids, open orders, quotes for a
 // second round, flexibility, forecasts, choices of partners, and price limits.
+import { computeAlias, isAnonymous } from '../../../core/src/anonymity.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { type SealedBid, sealBody } from '../../../core/src/seal.js';
 import type { TxKind } from '../../../core/src/tx.js';
@@ -148,7 +149,12 @@ const choose: Generator<'choose'> = {
       const quotes = scene.world.entries(QUOTES, periodGroup(key));
       return random.some(quotes, 0.3).map(({ key: { account }, value }): Draft<'choose'> => {
         const others = quotes.filter((other) => other.value.side !== value.side);
-        const partners = random.some(others.slice(0, 8), 0.4).map((other) => other.key.account);
+        // Only an anonymous market accepts an alias. A partner may be named in both ways.
+        const names = others.slice(0, 8).flatMap((other) => {
+          const { account: id } = other.key;
+          return isAnonymous(scene.chain, key.market) ? [id, computeAlias(other.value.id)] : [id];
+        });
+        const partners = random.some(names, 0.4);
         const energyWh = random.chance(0.5) ? random.amount(1n, value.restWh) : undefined;
         const choice = random.chance(0.15)
           ? { partners: [], energyWh: undefined, decline: true }
