@@ -5,6 +5,8 @@ import { type Entry, stepsOf } from '../src/views/trade/steps.js';
 const PHASES = [
   { name: 'declare', start: '0', end: '100' },
   { name: 'reveal', start: '100', end: '200' },
+  // In `reputation`, bids for the next round can be sealed from the start.
+  { name: 'declare', start: '0', end: '400' },
 ];
 
 const line = (place: string, time: string, fields: Entry['fields'], kind = 'entry'): Entry => ({

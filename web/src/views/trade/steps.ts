@@ -63,12 +63,13 @@ interface Phase {
   readonly end: string;
 }
 
-/** Whether bids were still sealed then: who had its deposit back took the bid away. */
-const isSealing = (phases: readonly Phase[], time: string): boolean =>
-  phases.some(
-    ({ name, start, end }) =>
-      name === 'declare' && Number(start) <= Number(time) && Number(time) < Number(end),
-  );
+/** Whether no bid could be revealed then, so that a returned bond means a cancelled bid. */
+function isSealing(phases: readonly Phase[], time: string): boolean {
+  const names = phases
+    .filter(({ start, end }) => Number(start) <= Number(time) && Number(time) < Number(end))
+    .map(({ name }) => name);
+  return names.includes('declare') && !names.includes('reveal');
+}
 
 function stepOf(lines: readonly Entry[], phases: readonly Phase[]): Step | undefined {
   for (const { name, tells } of RULES) {
