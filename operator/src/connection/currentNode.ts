@@ -1,28 +1,31 @@
-// Waits until a node has the chain's newest blocks, before work that must not rest on older ones.
+// Waits until a restored node has the chain's newest blocks, before work that needs them.
 import { setTimeout } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { quorumOf } from '../../../core/src/validators.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 
 /** Nodes that only dial out may take this long to find a centre that was away. */
 const CURRENT_WITHIN_MS = 120_000;
 const POLL_MS = 200;
 
+/** A node that has lost its record of signatures may also lack blocks that it once made. */
 async function isCurrent(client: RpcClient): Promise<boolean> {
-  const { peers } = await client.call('node_peers', {}).catch((error: unknown) => {
-    // Without the scope `operate`, the node's own account of itself has to do.
-    if (error instanceof ProtocolError && error.code === 'RPC_TOKEN') return { peers: [] };
-    throw error;
-  });
-  const { height, syncing, trouble } = await client.call('node_status', {});
-  const own = BigInt(height.final);
-  const heights = peers.flatMap((peer) => (peer.role === 'validator' ? [BigInt(peer.height)] : []));
-  // A peer that has not yet reported its height is listed with 0. One peer alone may be wrong.
-  const agreeing = heights.filter((one) => one <= own && (one > 0n || own === 0n));
-  const isConfirmed = heights.length === 0 || agreeing.length * 2 > heights.length;
-  return !syncing && trouble === undefined && isConfirmed;
+  if (!(await client.call('node_status', {})).degraded.includes('SIGN_STATE')) return true;
+  const { peers } = await client.call('node_peers', {});
+  const { height } = await client.call('node_status', {});
+  const { validators } = await client.call('chain_validators', {});
+  // A peer that has not yet reported its height is listed with 0.
+  const level = peers.filter(
+    (peer) =>
+      peer.role === 'validator' &&
+      peer.height !== '0' &&
+      BigInt(peer.height) <= BigInt(height.final),
+  );
+  // So many include one that has signed the newest block.
+  return level.length > validators.length - quorumOf(validators.length);
 }
 
-/** Throws NOT_READY if the node stays cut off or behind, or the chain has halted. */
+/** Throws NOT_READY if too few validators confirm in time that they are not ahead. */
 export async function awaitCurrentNode(client: RpcClient): Promise<void> {
   const endMs = performance.now() + CURRENT_WITHIN_MS;
   while (!(await isCurrent(client))) {
