@@ -210,7 +210,8 @@ test('market-uniform continuous 5: a market order takes what rests, and no more'
 
   for (const price of ['0.12', '0.20'])
     await node.json(...submit('seller', 'sell', '1', '--price', price));
-  await node.json(...submit('buyer', 'buy', '3', '--at-market', '--price', '0.15'));
+  const limited = submit('buyer', 'buy', '3', '--at-market', '--price', '0.15', '--wait');
+  assert.equal((await node.json(...limited)).tradedKwh, '1');
   assert.deepEqual([listTrades(), listResting()], [[[1000n, 120n]], [200n]]);
   await node.json(...submit('buyer', 'buy', '3', '--at-market'));
   assert.deepEqual(

@@ -62,6 +62,15 @@ test('reputation: a seal for each bidding round, opened and cancelled by its rou
   assert.deepEqual([first?.state, first?.price], ['revealed', '160']);
 });
 
+test('reputation: --when-open finds the short window that is open', {
+  timeout: 60_000,
+}, async (t) => {
+  const node = await nodeOf(t, repGenesis(['ann', 'bob']));
+  const ann = ['--key', node.file('ann.json'), '--market', 'spot'];
+  const { period } = await node.json('order', 'submit', ...TERMS, '0.2', '--when-open', ...ann);
+  assert.equal(period, '1');
+});
+
 test('uniform: the order is open at once, is lowered and taken back', async (t) => {
   const market = { id: 'spot', mechanism: 'uniform', params: { feedIn: '0.08', retail: '0.30' } };
   const node = await nodeOf(t, testGenesis(['ann'], { markets: [market] }));

@@ -1,10 +1,11 @@
 // `busbar order submit|reveal|reduce|adjust|cancel|list`. What is sealed, and how it is opened:
 // ../sealedOrder.ts. In an open market the order stands in the book at once.
 import type { Command } from 'commander';
-import type { PeriodIndex } from '../../../core/src/amount.js';
+import { type PeriodIndex, sumOf } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
+import { printAccount } from '../../../core/src/ids.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import {
@@ -156,11 +157,16 @@ async function submitAtMarket(
   if (options.right !== undefined)
     throw new ProtocolError('USAGE', 'give --at-market or --right, not both');
   const price = options.price === undefined ? undefined : priceIn(options.price, actor.scale);
-  await submitAndPrint(
-    actor,
-    { kind: 'marketOrder', body: { ...bid, price, type: options.type ?? '' } },
-    options,
-  );
+  const body = { ...bid, price, type: options.type ?? '' };
+  const fetchOutcome = async (id: string) => {
+    const { lines = [] } = (await actor.client.call('tx_get', { id })).receipt ?? {};
+    const own = lines.filter(
+      (line) => line.kind === 'trade' && line.account === printAccount(actor.account),
+    );
+    const tradedWh = sumOf(own.map(({ fields }) => BigInt(String(fields.energyWh))));
+    return { tradedKwh: printMinimal(tradedWh, ENERGY_DECIMALS) };
+  };
+  await submitAndPrint(actor, { kind: 'marketOrder', body, fetchOutcome }, options);
 }
 
 async function reveal(options: OrderOptions): Promise<void> {

@@ -112,7 +112,11 @@ export function registerParty(contract: Command): void {
     (actor, found, options) => {
       const settled = (options as { readonly refund?: boolean }).refund !== true;
       const body = { ...placeOf(found), contract: idOf(found.id), settled };
-      return submitAndPrint(actor, { kind: 'resolve', body }, options);
+      return submitAndPrint(actor, { kind: 'resolve', body }, options).catch((error: unknown) => {
+        if (!(error instanceof ProtocolError) || error.code !== 'NOT_SUPPORTED' || settled)
+          throw error;
+        throw new ProtocolError(error.code, 'this contract is already paid: run busbar correct');
+      });
     },
   ).option(
     '--refund',

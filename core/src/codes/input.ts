@@ -174,7 +174,10 @@ export const INPUT_CODES = {
   UNKNOWN_SENDER: code('The sending account was never admitted to this chain.', 'sender'),
   UNKNOWN_ACCOUNT: code('An account named in the transaction does not exist.', 'sender'),
   SUSPENDED: code('The account is suspended, or its admission has expired.', 'centre'),
-  NOT_ALLOWED: code('The sender does not have the role that this transaction requires.', 'sender'),
+  NOT_ALLOWED: code(
+    'The sender does not have the role that this transaction requires, or is not a party to it.',
+    'sender',
+  ),
   NOT_YET_VALID: code(
     'The transaction is not valid yet: its validFrom time is too far in the future.',
     'sender',

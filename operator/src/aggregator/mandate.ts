@@ -1,5 +1,6 @@
 // `busbar aggregator grant|revoke|show`: a household's mandate, from and to the words of a command.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
+import { equalBytes } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { printAccount } from '../../../core/src/ids.js';
@@ -51,6 +52,8 @@ export async function createMandate(
     sellFrom: readPrice(sellFrom, 'sell-from'),
     buyUpTo: readPrice(buyUpTo, 'buy-up-to'),
   };
+  if (equalBytes(limits.aggregator, actor.account))
+    throw new ProtocolError('USAGE', "this is your own account: name the aggregator's");
   const { market } = await fetchMandate(actor);
   if (market === null)
     throw new ProtocolError(

@@ -12,7 +12,9 @@ const POLL_MS = 200;
 async function isCurrent(client: RpcClient): Promise<boolean> {
   if (!(await client.call('node_status', {})).degraded.includes('SIGN_STATE')) return true;
   const { peers } = await client.call('node_peers', {});
-  const { height } = await client.call('node_status', {});
+  const { height, trouble } = await client.call('node_status', {});
+  // Transactions are dated by the newest block, so they would expire on a chain that has halted.
+  if (trouble !== undefined) return false;
   const { validators } = await client.call('chain_validators', {});
   // A peer that has not yet reported its height is listed with 0.
   const level = peers.filter(

@@ -1,4 +1,5 @@
 // Markets by their names in commands, and the period that takes orders unless another is named.
+import { least } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { chainNow, type Actor, pause } from '../signing/submit.js';
@@ -63,7 +64,12 @@ export async function periodWhenOpen(actor: Actor, market: string): Promise<stri
     const [first] = phases;
     if (first === undefined) return period;
     const left = BigInt(first.end) - (await chainNow(actor));
-    if (left * LATE_PARTS < BigInt(periodMs)) period = (BigInt(period) + 1n).toString();
+    // A window may be shorter than the usual margin, as in `reputation`.
+    const marginMs = least(
+      BigInt(periodMs) / LATE_PARTS,
+      (BigInt(first.end) - BigInt(first.start)) / 2n,
+    );
+    if (left < marginMs) period = (BigInt(period) + 1n).toString();
     else if ((await chainNow(actor)) < BigInt(first.start)) await pause(LOOK_MS);
     else return period;
   }

@@ -116,6 +116,8 @@ export interface NewTx<K extends TxKind> {
    * `account` is the one that the command acts on, where that is not the sender.
    */
   readonly about?: Readonly<Record<string, string>>;
+  /** What came of it, printed in the same way if the command has waited for its block. */
+  readonly fetchOutcome?: (id: string) => Promise<Readonly<Record<string, string>>>;
   /** For what must not happen twice: made again with the same, it is the same transaction. */
   readonly once?: { readonly salt: Uint8Array; readonly fromMs: ChainMs };
 }
@@ -264,7 +266,8 @@ export async function submitAndPrint<K extends TxKind>(
   options: SubmitOptions,
 ): Promise<Submitted> {
   const done = await submitTx(actor, tx, options);
-  const about = { ...placeOf(tx.body), ...tx.about };
+  const outcome = done.status === 'final' ? await tx.fetchOutcome?.(done.id) : undefined;
+  const about = { ...placeOf(tx.body), ...tx.about, ...outcome };
   const sender = printAccount(actor.account);
   if (options.json === true) printJson({ ...done, account: sender, sender, ...about });
   else {
