@@ -40,8 +40,8 @@ function boasting(links: OpenLinks): OpenLinks {
 class Town {
   readonly cluster: Cluster;
 
-  constructor(t: TestContext, validators: number, liars: ClusterOptions['liars'] = {}) {
-    this.cluster = new Cluster({ validators, liars });
+  constructor(t: TestContext, validators: number, liars: ClusterOptions['liars'] = {}, more = {}) {
+    this.cluster = new Cluster({ validators, liars, ...more });
     t.after(() => this.cluster.close());
   }
 
@@ -145,6 +145,24 @@ test('who comes votes without a restart, who goes follows on', async (t) => {
   }
   assert.ok(await cluster.reach(cluster.height('centre') + 2n), 'consensus 1.5');
   assert.deepEqual(cluster.refusals, []);
+});
+
+test('a node whose first new block makes it a validator has lost no sign-state', async (t) => {
+  const town = new Town(t, 1, {}, { rate: 1, maxIdleMs: 600_000 });
+  const { cluster } = town;
+  await cluster.startAll();
+  await town.send('centre', 'admit', {
+    ...{ market: '', publicKey: person('v2').key, role: 'full', organisation: 'v2' },
+    ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '' },
+    ...{ expiresMs: 0n as never, commitment: undefined },
+  });
+  const names = { name: 'v2', organisation: 'v2', creditOf: undefined, consent: undefined };
+  const change = await town.send('v2', 'join', { market: '', ...names, ...NO_KEY });
+  const { signer } = await cluster.start('v2');
+  assert.ok(await cluster.reach(cluster.height('centre')));
+  await town.send('v1', 'approve', { market: '', change: change as never, yes: true });
+  // A restart takes a blank sign-state of a validator for a lost one.
+  assert.equal(signer.isBlank, false);
 });
 
 test('a peer that tells a height that nobody has keeps no validator from its vote', async (t) => {

@@ -147,6 +147,13 @@ test('consensus 8.5i: growing to four validators that dial out keeps every bill'
     (await neighbour.call('node_why', {})).causes.find(({ code }) => code === 'missing')?.detail;
   await waitUntil('nobody is missing', async () => (await findMissing()) === undefined);
   assert.equal((await neighbour.call('node_peers', {})).peers.length, 1);
+  // A node that never saw its promotion would take its sign-state for lost (consensus 8.3).
+  const { height } = await site.useOffice(({ client }) => client.call('node_status', {}));
+  const third = openClient({ config: join(findPath('node2'), 'node.toml') });
+  await waitUntil(
+    'the third has the blocks',
+    async () => BigInt((await third.call('node_status', {})).height.final) >= BigInt(height.final),
+  );
   nodes[2]?.kill('SIGKILL');
   await waitUntil('one is missing', async () => (await findMissing()) !== undefined);
   await closeDay('2025-03-04');

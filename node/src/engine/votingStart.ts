@@ -190,6 +190,8 @@ export class VotingStart {
       void this.#waitForSafeHeight(height);
       return;
     }
+    // Otherwise a restart before its first vote would take the sign-state for lost.
+    this.#caughtUp(height);
     const decided = (this.#listener.decidedHeight() ?? 0n) + 1n;
     if (decided > this.#signsFrom) this.#signsFrom = decided;
   }
