@@ -1,17 +1,15 @@
-// Homes that trade every quarter of an hour, without a network: the executor and the committer of a
-// node make the blocks and store them. Signatures are not checked, but they, salts and amounts are
-// as random as real ones, so that the disk takes what it would. Every run makes the same chain.
-import { createCipheriv } from 'node:crypto';
+// Homes that trade in every period, without a network: the executor and the committer of a node
+// make the blocks and store them. Signatures are not checked. Every run makes the same chain.
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ChainMs, PeriodIndex, Price, WattHour } from '../../../core/src/amount.js';
+import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { assert, present } from '../../../core/src/assert.js';
 import type { Block } from '../../../core/src/block.js';
 import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { sha256 } from '../../../core/src/hash.js';
-import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
-import { sealedBidHash } from '../../../core/src/seal.js';
-import { type BodyOf, buildTx, decodeTx, type Tx, type TxKind } from '../../../core/src/tx.js';
+import type { PublicKey } from '../../../core/src/ids.js';
+import { DEFAULT_PERIOD_MS, hasParam, type Mechanism } from '../../../core/src/markets.js';
+import { decodeTx } from '../../../core/src/tx.js';
 import { encodeCertificate, packCertificate, PRECOMMIT, PREVOTE } from '../../../core/src/vote.js';
 import { type CommitNeeds, Committer } from '../../../node/src/engine/commit.js';
 import { nodeBackend, sodiumBackend } from '../../../node/src/crypto/backend.js';
@@ -24,18 +22,20 @@ import { cursorOf } from '../../../state/src/boundary/cursor.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import type { HeldState } from '../../../state/src/image.js';
-import { HOUR, PERIOD, person, testGenesis } from '../../../state/test/harness.js';
+import type { Executed } from '../../../state/src/transition.js';
+import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';
+import { Filler } from './filler.js';
+import { type Activity, Traders } from './traders.js';
 
 export const PERIODS_OF_DAY = 96;
 /** In 2027: times and periods take as many bytes as on a real chain. */
 export const FIRST_PERIOD = 2_000_000n;
-const [BLOCK_MS, IDLE_MS] = [1000n, 15_000n];
+const BLOCK_MS = 1000n;
 /** What a proposer begins with (pace.ts). */
 const BLOCK_TXS = 1000;
+/** A larger community gets larger blocks, so that its transactions fit the shortest phase. */
+const MAX_BLOCKS_OF_ACTIVITY = 20;
 const VALIDATORS = 4;
-const OFFSETS = { close: 300_000, clear: 600_000, pay: 780_000 };
-/** Apart from `clear`, so that each has its own blocks. */
-const SETTLE_MS = 690_000;
 
 export const fatal = (error: Error): never => {
   throw error;
@@ -55,16 +55,27 @@ export function signatureUs(): number {
   return Math.round(cpuMs() - before);
 }
 
+/** What differs from the default genesis file, with a `call` market. */
+export interface ChainChoices {
+  readonly mechanism?: Mechanism;
+  readonly layout?: string | undefined;
+  /** As in a genesis file. */
+  readonly consensus?: object;
+  readonly params?: object;
+}
+
 /** Homes are added after the file is read: to make and check real keys takes 3 ms a home. */
-export function genesisOf(homes: number, consensus: object = {}): Genesis {
-  const params = { feedIn: '0.08', retail: '0.30', maxOrders: homes, readingDeadlineMs: SETTLE_MS };
-  const markets = [{ id: 'spot', mechanism: 'call', params, offsets: OFFSETS }];
-  const time = Number(FIRST_PERIOD * PERIOD);
+export function genesisOf(homes: number, choices: ChainChoices = {}): Genesis {
+  const { mechanism = 'call', layout, consensus = {} } = choices;
+  const room = hasParam(mechanism, 'maxOrders') && { maxOrders: homes };
+  const params = { feedIn: '0.08', retail: '0.30', ...room, ...choices.params };
+  const markets = [{ id: 'spot', mechanism, params }];
+  const start = Number(FIRST_PERIOD * PERIOD);
+  const time = start - (start % DEFAULT_PERIOD_MS[mechanism]);
   const clock = { wallStartMs: time, chainStartMs: time, rate: 1 };
   const pools = { reward: `${100 * homes}` };
-  const genesis = readGenesis(
-    testGenesis(['green', 'grey'], { markets, time, clock, pools, consensus }),
-  );
+  const file = { markets, time, clock, pools, consensus, ...(layout === 'sheets' && { layout }) };
+  const genesis = readGenesis(testGenesis(['green', 'grey'], file));
   const keyOf = (name: string) => sha256(utf8ToBytes(name)) as Uint8Array as PublicKey;
   const accounts = Array.from({ length: homes }, (_, i) => {
     const like = present(genesis.accounts[i % 2], 'two homes');
@@ -75,27 +86,20 @@ export function genesisOf(homes: number, consensus: object = {}): Genesis {
   return { ...genesis, accounts };
 }
 
-export type Step = 'read' | 'seal' | 'reveal' | 'clear' | 'settle' | 'pay' | 'idle';
-
-export interface CommunityOptions {
-  readonly homes: number;
-  /** As in a genesis file. */
-  readonly consensus?: object;
-  /** In place of the state of the genesis file; the store has its leaves. */
-  readonly state?: HeldState;
-  /** False leaves out the empty block that a quiet chain makes every 15 s. */
-  readonly idle: boolean;
-  /** With the CPU time that it took to build and store. */
-  readonly onBlock?: (step: Step, ms: number) => void;
+/** Watches each block from the bytes of its transactions until it is stored. */
+export interface BlockObserver {
+  onStart(): void;
+  onDecoded(): void;
+  onStored(activity: string, executed: Executed): void;
 }
 
-interface Home {
-  readonly account: AccountId;
-  readonly meter: AccountId;
-  readonly side: 'sell' | 'buy';
-  registerWh: bigint;
-  /** Of the periods that are not read yet. */
-  readonly bidsWh: bigint[];
+export interface CommunityOptions extends ChainChoices {
+  readonly homes: number;
+  /** In place of the state of the genesis file; the store has its leaves. */
+  readonly state?: HeldState;
+  /** False leaves out the empty blocks that a quiet chain makes after `maxIdleMs`. */
+  readonly idle: boolean;
+  readonly observer?: BlockObserver;
 }
 
 /** Does not sync: that would be most of the time, and depends on the disk alone. */
@@ -109,14 +113,13 @@ export class Community {
   readonly executor: Executor;
   readonly #committer: Committer;
   readonly #options: CommunityOptions;
-  readonly #homes: readonly Home[];
-  readonly #chance = createCipheriv('aes-128-ctr', new Uint8Array(16), new Uint8Array(16));
-  #drawn = Buffer.alloc(0);
-  #period = FIRST_PERIOD;
+  readonly #filler = new Filler();
+  readonly #traders: Traders;
+  #period: bigint;
   #parentCertificate: Uint8Array = new Uint8Array(0);
 
   constructor(store: BlockStore, options: CommunityOptions) {
-    const genesis = genesisOf(options.homes, options.consensus);
+    const genesis = genesisOf(options.homes, options);
     const { writes: genesisWrites, ...at } = genesisState(genesis);
     this.#options = options;
     this.executor = new Executor({ ...at, ...options.state }, { verify: () => true });
@@ -125,104 +128,54 @@ export class Community {
       clock: { monotonicMs: () => 0 } as CommitNeeds['clock'],
       counters: { finalBlock: () => undefined, diskWrite: () => undefined },
     });
-    this.#homes = genesis.accounts.map(({ publicKey, meter }, i) => ({
-      account: accountIdOf(genesis.chainId, publicKey),
-      meter: accountIdOf(genesis.chainId, present(meter, 'a meter').publicKey),
-      side: i % 2 === 0 ? 'sell' : 'buy',
-      registerWh: 0n,
-      bidsWh: [0n],
-    }));
+    this.#traders = new Traders(genesis, this.#filler);
+    this.#period = this.#traders.firstPeriod;
   }
 
-  /** A quarter of an hour: the next one is traded, the one before is read and settled. */
+  /** One period: the next one is traded, the one before is read and settled. */
   async period(): Promise<void> {
-    const begin = this.#period * PERIOD;
-    const readings = this.#period === FIRST_PERIOD ? [] : this.#homes.map((h) => this.#reading(h));
-    await this.#step('read', begin + BLOCK_MS, readings);
-    const bids = this.#homes.map((home) => this.#bid(home));
-    const [seals, reveals] = [bids.map(({ seal }) => seal), bids.map(({ reveal }) => reveal)];
-    await this.#step('seal', begin + 120_000n, seals);
-    await this.#step('reveal', begin + BigInt(OFFSETS.close), reveals);
-    // Without a block here the chain would count as having stood still (consensus 5a.6).
-    await this.#step('idle', begin + 450_000n, []);
-    await this.#step('clear', begin + BigInt(OFFSETS.clear), []);
-    await this.#step('settle', begin + BigInt(SETTLE_MS), []);
-    await this.#step('pay', begin + BigInt(OFFSETS.pay), []);
+    for (const activity of this.#traders.listActivities(this.#period as PeriodIndex))
+      await this.#perform(activity);
     this.#period += 1n;
   }
 
-  #random(length: number): Buffer {
-    if (this.#drawn.length < length) this.#drawn = this.#chance.update(new Uint8Array(65_536));
-    const bytes = this.#drawn.subarray(0, length);
-    this.#drawn = this.#drawn.subarray(length);
-    return bytes;
-  }
-
-  #below(limit: number): bigint {
-    return BigInt(this.#random(4).readUInt32BE() % limit);
-  }
-
-  #tx<K extends TxKind>(sender: AccountId, kind: K, body: BodyOf<K>): Tx {
-    const { chain, parent } = this.executor.at;
-    const [validFrom, validUntil] = [parent.timeMs, (parent.timeMs + HOUR) as ChainMs];
-    const draft = { kind, sender, validFrom, validUntil, salt: this.#random(8), body };
-    const { bytes } = buildTx(chain.chainId, draft, () => this.#random(64));
-    return present(decodeTx(chain.chainId, bytes), 'a transaction decodes');
-  }
-
-  #bid({ account, side, bidsWh }: Home): { seal: Tx; reveal: Tx } {
-    const energyWh = (100n + this.#below(900)) as WattHour;
-    const price = ((side === 'sell' ? 100n : 180n) + this.#below(50)) as Price;
-    const period = (this.#period + 1n) as PeriodIndex;
-    const open = { market: 'spot', period, biddingRound: 1, side, energyWh };
-    const [nonce, { chainId }] = [this.#random(16), this.executor.at.chain];
-    const hash = sealedBidHash({ price, nonce, chainId, account, ...open });
-    bidsWh.push(energyWh);
-    return {
-      seal: this.#tx(account, 'sealBid', { hash, ...open }),
-      reveal: this.#tx(account, 'revealBid', { price, nonce, activate: false, ...open }),
-    };
-  }
-
-  /** Up to a tenth off what was bid. */
-  #reading(home: Home): Tx {
-    home.registerWh += ((home.bidsWh.shift() ?? 0n) * (90n + this.#below(21))) / 100n;
-    return this.#tx(home.meter, 'reading', {
-      market: '',
-      endMs: (this.#period * PERIOD) as ChainMs,
-      importWh: (home.side === 'buy' ? home.registerWh : 0n) as WattHour,
-      exportWh: (home.side === 'sell' ? home.registerWh : 0n) as WattHour,
-      sequence: this.#period - FIRST_PERIOD,
-    });
-  }
-
-  /** Blocks from a time on, until they have all transactions and all that is due. */
-  async #step(step: Step, fromMs: bigint, txs: readonly Tx[]): Promise<void> {
+  /** Makes blocks until they have all transactions of the activity and all steps that are due. */
+  async #perform({ name, timeMs, createTxs }: Activity): Promise<void> {
     const { executor } = this;
-    while (this.#options.idle && executor.at.parent.timeMs + IDLE_MS + BLOCK_MS < fromMs)
-      await this.#block('idle', executor.at.parent.timeMs + IDLE_MS, []);
-    let [timeMs, taken] = [fromMs, 0];
+    const tipMs = (): bigint => executor.at.parent.timeMs;
+    const idleMs = BigInt(executor.at.chain.consensus.maxIdleMs);
+    while (this.#options.idle && tipMs() + idleMs + BLOCK_MS < timeMs)
+      await this.#block('idle', tipMs() + idleMs, []);
+    const txs = createTxs?.() ?? [];
+    const size = Math.max(BLOCK_TXS, Math.ceil(txs.length / MAX_BLOCKS_OF_ACTIVITY));
+    let taken = 0;
     do {
-      taken += await this.#block(step, timeMs, txs.slice(taken, taken + BLOCK_TXS));
-      timeMs += BLOCK_MS;
+      const nextMs = timeMs > tipMs() + BLOCK_MS ? timeMs : tipMs() + BLOCK_MS;
+      taken += await this.#block(name, nextMs, txs.slice(taken, taken + size));
     } while (taken < txs.length || cursorOf(executor.world()).unfinished);
   }
 
-  async #block(step: Step, timeMs: bigint, candidates: readonly Tx[]): Promise<number> {
-    const before = cpuMs();
-    const { block, refused } = this.executor.build({
+  async #block(activity: string, timeMs: bigint, txs: readonly Uint8Array[]): Promise<number> {
+    const { observer } = this.#options;
+    const { chainId } = this.executor.at.chain;
+    observer?.onStart();
+    const candidates = txs.map((bytes) => present(decodeTx(chainId, bytes), 'a transaction'));
+    observer?.onDecoded();
+    const { block, refused, faults } = this.executor.build({
       round: 0,
-      timeMs: (timeMs + this.#below(20)) as ChainMs,
+      timeMs: (timeMs + BigInt(this.#filler.drawBelow(20))) as ChainMs,
       proposer: person('centre').key,
       parentCertificate: this.#parentCertificate,
       candidates,
     });
-    assert(refused.length === 0, `${step}: ${refused[0]?.code}`);
+    if (faults[0] !== undefined) throw faults[0];
+    assert(refused.length === 0, `${activity}: ${refused[0]?.code}`);
+    const executed = present(this.executor.outcomeOf(block.hash), 'a built block was executed');
     this.#committer.confirmed(this.#quorums(block, PREVOTE)());
     const quorum = this.#quorums(block, PRECOMMIT);
     await this.#committer.commit(block, quorum());
     this.#parentCertificate = encodeCertificate(quorum());
-    this.#options.onBlock?.(step, cpuMs() - before);
+    observer?.onStored(activity, executed);
     return block.txs.length;
   }
 
@@ -231,10 +184,10 @@ export class Community {
     const subject = { step, height: head.height, round: 0, blockHash: hash };
     const votes = Array.from({ length: VALIDATORS }, (_, index) => ({
       index,
-      signature: this.#random(64),
+      signature: this.#filler.drawBytes(64),
     }));
     return () => {
-      const late = Number(this.#below(VALIDATORS));
+      const late = this.#filler.drawBelow(VALIDATORS);
       const first = votes.filter(({ index }) => index !== late);
       return packCertificate(subject, VALIDATORS, first);
     };

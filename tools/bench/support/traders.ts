@@ -1,0 +1,195 @@
+// What the homes of a benchmark send in each period, and when. Every second home sells and the
+// others buy, at prices that always cross; each meter then counts nearly what its home bid.
+import type { ChainMs, PeriodIndex, Price, WattHour } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import type { Hash } from '../../../core/src/hash.js';
+import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
+import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { sealBody } from '../../../core/src/seal.js';
+import { type BodyOf, buildTx, type Side, type TxKind } from '../../../core/src/tx.js';
+import { periodTimes, windowOf } from '../../../state/src/boundary/timing.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { scheduleOf } from '../../../state/src/schedules.js';
+import type { Filler } from './filler.js';
+
+export const DRIVEN_MECHANISMS: readonly Mechanism[] = [
+  'call',
+  'metered',
+  'uniform',
+  'continuous',
+  'two-round',
+  'neighbourhood',
+];
+
+/** Transactions that all homes send at a time, or a boundary step that is due then. */
+export interface Activity {
+  readonly name: string;
+  readonly timeMs: bigint;
+  readonly createTxs?: () => readonly Uint8Array[];
+}
+
+/** Signs with the key of home `index`, or with that of its meter. */
+export type SignAs = (index: number, isMeter: boolean, bytes: Uint8Array) => Uint8Array;
+
+interface Home {
+  readonly index: number;
+  readonly account: AccountId;
+  readonly meter: AccountId;
+  readonly side: Side;
+  registerWh: number;
+}
+
+/** The bids of all homes for one period, in columns: the benchmark's own memory must stay small. */
+interface Bids {
+  readonly energiesWh: Uint16Array;
+  readonly prices: Uint16Array;
+  readonly nonces: Uint8Array;
+}
+
+const NONCE_BYTES = 16;
+const VALID_MS = 3_600_000n;
+
+export class Traders {
+  readonly firstPeriod: bigint;
+  readonly #chainId: Hash;
+  readonly #market: MarketConfig;
+  readonly #homes: readonly Home[];
+  readonly #filler: Filler;
+  readonly #sign: SignAs;
+  readonly #bids = new Map<bigint, Bids>();
+
+  /** Without `sign`, signatures are filler. */
+  constructor(genesis: Genesis, filler: Filler, sign: SignAs = () => filler.drawBytes(64)) {
+    this.#chainId = genesis.chainId;
+    this.#market = present(genesis.markets[0], 'a market');
+    this.#filler = filler;
+    this.#sign = sign;
+    this.firstPeriod = genesis.time / this.#market.periodMs;
+    this.#homes = genesis.accounts.map(({ publicKey, meter }, index) => ({
+      index,
+      account: accountIdOf(genesis.chainId, publicKey),
+      meter: accountIdOf(genesis.chainId, present(meter, 'a meter').publicKey),
+      side: index % 2 === 0 ? 'sell' : 'buy',
+      registerWh: 0,
+    }));
+  }
+
+  /** In order of time. Call `createTxs` once for each, in that order. */
+  listActivities(now: PeriodIndex): readonly Activity[] {
+    const [ended, next] = [(now - 1n) as PeriodIndex, (now + 1n) as PeriodIndex];
+    const { deliveryEnd, markReading, settle } = periodTimes(this.#market, ended);
+    const read = (home: Home) => this.#createReading(home, ended);
+    const steps = scheduleOf(this.#market, next).steps;
+    const activities = [
+      ...(now > this.firstPeriod ? [this.#planForAll('read', deliveryEnd, read)] : []),
+      ...this.#planBidding(next),
+      ...steps.map(({ step, timeMs }) => ({ name: step, timeMs })),
+      { name: 'markReading', timeMs: markReading },
+      { name: 'settle', timeMs: settle },
+    ];
+    // Steps that are due together share their blocks; the transactions of that time follow them.
+    const byTime = new Map<bigint, Activity>();
+    for (const { name, timeMs } of activities.filter((one) => !('createTxs' in one))) {
+      const other = byTime.get(timeMs);
+      byTime.set(timeMs, { name: other ? `${other.name}+${name}` : name, timeMs });
+    }
+    return [...byTime.values(), ...activities.filter((one) => 'createTxs' in one)].sort((a, b) =>
+      Number(a.timeMs - b.timeMs),
+    );
+  }
+
+  #planForAll(name: string, timeMs: bigint, create: (home: Home) => Uint8Array): Activity {
+    return { name, timeMs, createTxs: () => this.#homes.map(create) };
+  }
+
+  #planBidding(period: PeriodIndex): readonly Activity[] {
+    const { mechanism, id: market, periodMs } = this.#market;
+    if (hasTrait(mechanism, 'sharesByMeter')) return [];
+    const openMs = (period - 1n) * periodMs;
+    const send = <K extends TxKind>(kind: K, timeMs: bigint, toBody: (home: Home) => BodyOf<K>) =>
+      this.#planForAll(kind, timeMs, (home) =>
+        this.#createTx(home, { kind, timeMs, body: toBody(home) }),
+      );
+    const findBid = (home: Home) => this.#findBid(home, period);
+    if (!hasTrait(mechanism, 'sealsBids'))
+      return [
+        send('order', openMs, (home) => {
+          const { side, energyWh, price } = findBid(home);
+          const plain = { type: '', reserve: undefined, right: undefined };
+          return { market, period, side, energyWh, price, ...plain };
+        }),
+      ];
+    const revealMs = present(windowOf(this.#market, period, 'reveal'), 'a reveal phase').startMs;
+    const activate = hasTrait(mechanism, 'hasAuctioneers');
+    return [
+      send('sealBid', openMs, (home) => sealBody(mechanism, findBid(home))),
+      send('revealBid', revealMs, (home) => {
+        const { biddingRound, side, energyWh, price, nonce } = findBid(home);
+        return { market, period, biddingRound, side, energyWh, price, nonce, activate };
+      }),
+    ];
+  }
+
+  #findBid({ index, account, side }: Home, period: PeriodIndex) {
+    const { energiesWh, prices, nonces } = this.#bids.get(period) ?? this.#drawBids(period);
+    return {
+      chainId: this.#chainId,
+      market: this.#market.id,
+      period,
+      biddingRound: 1,
+      account,
+      side,
+      energyWh: BigInt(energiesWh[index] ?? 0) as WattHour,
+      price: BigInt(prices[index] ?? 0) as Price,
+      nonce: nonces.subarray(index * NONCE_BYTES, (index + 1) * NONCE_BYTES),
+    };
+  }
+
+  #drawBids(period: bigint): Bids {
+    const { length } = this.#homes;
+    const [energiesWh, prices] = [new Uint16Array(length), new Uint16Array(length)];
+    const bids = { energiesWh, prices, nonces: new Uint8Array(length * NONCE_BYTES) };
+    for (const { index, side } of this.#homes) {
+      energiesWh[index] = 100 + this.#filler.drawBelow(900);
+      prices[index] = (side === 'sell' ? 100 : 180) + this.#filler.drawBelow(50);
+      bids.nonces.set(this.#filler.drawBytes(NONCE_BYTES), index * NONCE_BYTES);
+    }
+    // A period is read two periods after its bids.
+    this.#bids.delete(period - 4n);
+    this.#bids.set(period, bids);
+    return bids;
+  }
+
+  #createReading(home: Home, period: PeriodIndex): Uint8Array {
+    // Where deviations cost credit, they stay within the tolerance, or homes would be suspended.
+    const offPercent = this.#market.params.credit ? 4 : 10;
+    const percent = 100 - offPercent + this.#filler.drawBelow(2 * offPercent + 1);
+    home.registerWh += Math.floor((Number(this.#findBid(home, period).energyWh) * percent) / 100);
+    const endMs = ((period + 1n) * this.#market.periodMs) as ChainMs;
+    const body = {
+      market: '',
+      endMs,
+      importWh: BigInt(home.side === 'buy' ? home.registerWh : 0) as WattHour,
+      exportWh: BigInt(home.side === 'sell' ? home.registerWh : 0) as WattHour,
+      sequence: period + 1n - this.firstPeriod,
+    };
+    return this.#createTx(home, { kind: 'reading', timeMs: endMs, body });
+  }
+
+  #createTx<K extends TxKind>(
+    home: Home,
+    { kind, timeMs, body }: { kind: K; timeMs: bigint; body: BodyOf<K> },
+  ): Uint8Array {
+    const isMeter = kind === 'reading';
+    const draft = {
+      kind,
+      sender: isMeter ? home.meter : home.account,
+      validFrom: timeMs as ChainMs,
+      validUntil: (timeMs + VALID_MS) as ChainMs,
+      salt: this.#filler.drawBytes(8),
+      body,
+    };
+    return buildTx(this.#chainId, draft, (bytes) => this.#sign(home.index, isMeter, bytes)).bytes;
+  }
+}

@@ -1,0 +1,35 @@
+// The work of one home-period, as `npm run bench -- period` counts it. The counts are the same on
+// every machine. Lower a ceiling when a change saves work; raise one only for a stated reason.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+const BENCHMARK = fileURLToPath(new URL('../bench/period.js', import.meta.url));
+/** Few blocks, whose own leaves and hashes would hide those of the homes. */
+const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --json'.split(' ');
+
+const CEILINGS = [
+  { market: 'call', layout: 'tree', leaves: 16.5, lines: 13.5, hashes: 190 },
+  { market: 'metered', layout: 'tree', leaves: 7.5, lines: 6.5, hashes: 80 },
+];
+
+const runBenchmark = (...args: string[]) =>
+  promisify(execFile)(process.execPath, [BENCHMARK, ...args]);
+
+for (const { market, layout, ...ceilings } of CEILINGS)
+  test(`a home-period of ${market} in the ${layout} layout stays within its counts`, async () => {
+    const { stdout } = await runBenchmark('--market', market, '--layout', layout, ...SMALL_RUN);
+    const figures = JSON.parse(stdout);
+    for (const [name, ceiling] of Object.entries(ceilings)) {
+      assert.ok(figures[name] <= ceiling, `${name}: ${figures[name]} exceeds ${ceiling}`);
+      // A count far below its ceiling means that homes stopped trading, or an outdated ceiling.
+      assert.ok(figures[name] >= 0.8 * ceiling, `${name}: ${figures[name]}, far below ${ceiling}`);
+    }
+  });
+
+test('the benchmark names the markets that it can drive', async () => {
+  const refusal = { code: 2, stderr: /--market: expected one of call, metered/ };
+  await assert.rejects(runBenchmark('--market', 'sharing'), refusal);
+});
