@@ -350,6 +350,10 @@ export const MAX_LISTING_PERIODS = 96;
 export const MAX_RESOLUTION_WH = 1000n;
 /** Smallest value at which a register may roll over, Wh. */
 export const MIN_WRAP_WH = 1_000_000n;
+/** Meters in one `readings` transaction; it then takes 10.4 kB. */
+export const MAX_READINGS_PER_TX = 256;
+/** Periods since a meter's last reading, up to which a `readings` transaction carries its next. */
+export const MAX_CARRIED_PERIODS = 8n;
 /** Enrolments of one meter that corrections can still reach: more than one move a day. */
 export const MAX_ENROLMENTS = 512;
 /** Chain ms in which a household's old key can object to its replacement: three days. */

@@ -70,6 +70,8 @@ export const LINE_KINDS = {
   },
   // Reputation (ppm) and activity of a period that entered the window.
   standing: { kind: 9, fields: ['market', 'period', 'reputation', 'activity', 'attitude'] },
+  // A reading that a `readings` transaction carried in vain; row: its place there, from 0.
+  refusedReading: { kind: 10, fields: ['endMs', 'row', 'code'] },
   // Labels of one meter and period (market-reputation 1.12); event: made, sold, bought.
   label: {
     kind: 20,

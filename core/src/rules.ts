@@ -87,6 +87,7 @@ const FEATURES = {
       ...(['volunteer', 'attest'] as const),
       'appoint',
       'feeder',
+      ...(['appointGateway', 'readings'] as const),
     ],
     rules: [
       // Running totals compare a netted period with a grid that nets too (settlement 9.3).

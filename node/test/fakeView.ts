@@ -60,7 +60,7 @@ export class FakeView implements NodeView {
   private readonly index = new BlockStore(new MemoryKv(), () => undefined);
   private readonly totalLines = new TotalLines(this.index);
   private indexed = Promise.resolve();
-  private readonly pending = new Map<string, Tx>();
+  readonly pending = new Map<string, Tx>();
   private readonly listeners = new Set<(final: FinalBlock) => void>();
   isSyncing = false;
   homes: NodeView['homes'];

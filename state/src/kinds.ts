@@ -46,6 +46,7 @@ import { issue, redeem, transfer } from './tx/points.js';
 import { adjust, order, reduce } from './markets/openBook/order.js';
 import { marketOrder } from './markets/openBook/marketOrder.js';
 import { mandate, orderFor, revealFor, sealFor } from './mandates/rules.js';
+import { appointGateway, readings } from './tx/gateway.js';
 import { reading } from './tx/reading.js';
 import { disputeIn, resolveIn } from './verification/disputes.js';
 import { attest, volunteer } from './verification/households.js';
@@ -78,6 +79,8 @@ const RULES: Rules = {
   adjust,
   cancel,
   reading,
+  readings,
+  appointGateway,
   correct,
   activate,
   forecast,

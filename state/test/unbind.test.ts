@@ -282,6 +282,7 @@ test('at random, in markets side by side: money, locks and leaves hold after eve
       txs.forEach((tx, n) => {
         const meter = meters[doings[n]?.home ?? 0];
         if (refused.has(tx) || meter === undefined || !('importWh' in tx.body)) return;
+        if (tx.kind === 'readings') return;
         const { importWh } = tx.body;
         if (tx.kind === 'bindMeter') bound++;
         else meter.counted += importWh - meter.shows;

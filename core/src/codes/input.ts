@@ -311,6 +311,16 @@ export const INPUT_CODES = {
     'A different reading for this period was already accepted and stays valid.',
     'sender',
   ),
+  READING_GAP: code(
+    'The reading ends a long gap or follows a change of market: send it alone, as a `reading`.',
+    'sender',
+  ),
+  NO_GATEWAY: code(
+    'The meter has not appointed the signing key as its gateway, or the two keys have different ' +
+      "holders: sign the reading with the meter's own key.",
+    'sender',
+  ),
+  GATEWAY_APPOINTED: code('The meter has already appointed this key as its gateway.', 'sender'),
   READING_ORDER: code(
     "The reading's sequence number or period is not later than that of the previous reading.",
     'sender',

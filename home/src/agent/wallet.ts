@@ -97,7 +97,7 @@ export interface WalletOptions {
 }
 
 /** A reading has a number above that of the one before it: seconds, whatever a period lasts. */
-const SECOND_MS = 1000;
+export const computeSequence = (endMs: number): bigint => BigInt(Math.floor(endMs / 1000));
 
 export function walletOf(home: WalletKeys, { chainId, backend }: WalletOptions): Wallet {
   const signerOf = ({ publicKey, seed, account }: Secret): Signer => ({
@@ -122,7 +122,7 @@ export function walletOf(home: WalletKeys, { chainId, backend }: WalletOptions):
     },
     read(market, { endMs, importWh, exportWh }, window) {
       const registers = { importWh: importWh as WattHour, exportWh: exportWh as WattHour };
-      const sequence = BigInt(Math.floor(endMs / SECOND_MS));
+      const sequence = computeSequence(endMs);
       const body = { market, endMs: BigInt(endMs) as ChainMs, ...registers, sequence };
       return signed(meter, { kind: 'reading', body, name: String(endMs) }, window);
     },

@@ -30,6 +30,7 @@ export interface ReadingsOptions {
 
 export interface Reading extends Parcel {
   readonly endMs: number;
+  readonly registers: Registers;
 }
 
 export const canFollow = (
@@ -60,5 +61,12 @@ export function nextReading(
   const fromMs = Math.max(next.endMs, Math.floor(nowMs / maxTxWindowMs) * maxTxWindowMs);
   const untilMs = fromMs + maxTxWindowMs;
   const signed = wallet.read(market.id, next, { from: BigInt(fromMs), until: BigInt(untilMs) });
-  return { ...signed, kind: 'reading', fromMs: fromMs + 1, untilMs, endMs: next.endMs };
+  return {
+    ...signed,
+    kind: 'reading',
+    fromMs: fromMs + 1,
+    untilMs,
+    endMs: next.endMs,
+    registers: next,
+  };
 }

@@ -3,6 +3,7 @@
 // final state has a later one. Sending again is safe: the chain takes a moment once.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import type { ChainClock } from '../../../home/src/agent/clock.js';
@@ -16,11 +17,14 @@ import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { Gauge } from '../../../home/src/run/gauge.js';
 import { findLiveMarket, LiveSender } from '../../../home/src/run/live.js';
 import { type ChainRegisters, nextReading, type Reading } from '../../../home/src/run/readings.js';
+import { periodTimes } from '../../../state/src/boundary/timing.js';
 import type { Parameters } from '../connection/client.js';
 import { configOf } from '../connection/marketConfig.js';
+import { hasKind } from '../connection/rulesOfChain.js';
+import type { Batcher, Member } from './batcher.js';
 import { countsText, registersText } from './words.js';
 
-type MeterWallet = Pick<Wallet, 'account' | 'read' | 'signLive'>;
+type MeterWallet = Pick<Wallet, 'account' | 'id' | 'read' | 'sign' | 'signLive'>;
 
 export interface ForwarderOptions {
   readonly dir: string;
@@ -30,6 +34,8 @@ export interface ForwarderOptions {
   readonly clock: ChainClock;
   /** A node knows for which account its key signs: it may have replaced a lost one. */
   readonly wallet: () => Promise<MeterWallet>;
+  readonly batcher: Batcher;
+  readonly entry: Pick<Member, 'place' | 'publicKey'>;
   readonly keep: Keep;
   readonly say: (weight: Weight, text: string) => void;
 }
@@ -39,7 +45,10 @@ interface Binding extends ChainMeter {
   readonly known: ChainRegisters;
   readonly market: MarketConfig;
   readonly maxTxWindowMs: number;
+  readonly maxTxBytes: number;
   readonly wallet: MeterWallet;
+  /** undefined: the chain takes its readings only one by one. */
+  readonly member: Member | undefined;
   /** The readings go to the register of a sharing market, and never to the chain. */
   readonly isLive: boolean;
 }
@@ -49,6 +58,8 @@ const READINGS = 'meter/';
 const TURN = { parts: 20, leastMs: 20, mostMs: 1000 };
 /** A node that took a reading may have died with it: turns until it is handed in again. */
 const PATIENCE_TURNS = 5;
+/** A reading waits for those of other meters for this part of the time until its deadline. */
+const GATHERING_PARTS = 20;
 /** The chain will never take these registers; it may take the next, which end the gap. */
 const WRONG_VALUE = new Set(['READING_IMPLAUSIBLE', 'READING_FALLING', 'AMOUNT_RANGE']);
 /** It has this reading or a later one, as the next look shows, or wants it signed anew. */
@@ -65,6 +76,8 @@ export class Forwarder {
   #sent: { readonly id: string; turns: number } | undefined;
   #live: LiveSender | undefined;
   #refusedMs = 0;
+  /** The newest reading that was offered to the batcher, and whether it went with others. */
+  #offered = { endMs: 0, isCarried: false };
   #hasFallen = false;
 
   constructor(options: ForwarderOptions) {
@@ -145,12 +158,39 @@ export class Forwarder {
     const binding = await this.#look();
     this.#binding = binding;
     if (binding.isLive) return this.#sendLive(binding);
+    if (binding.member !== undefined) this.#options.batcher.join(binding.member);
     const { known, market, maxTxWindowMs, wallet } = binding;
     this.#deleteBefore(Number(known.endMs));
     const options = { past: this.#past, wallet, market, maxTxWindowMs, refusedMs: this.#refusedMs };
     const next = nextReading(options, known, clock.now());
     this.#hasFallen = next === 'fallen';
-    if (typeof next === 'object') await this.#send(next);
+    if (typeof next === 'object' && !(await this.#carry(next, binding))) await this.#send(next);
+  }
+
+  /** Whether the reading went with those of other meters. */
+  async #carry(next: Reading, { member, market, maxTxBytes }: Binding): Promise<boolean> {
+    if (member === undefined) return false;
+    const { batcher, clock } = this.#options;
+    const { endMs, registers, fromMs, untilMs } = next;
+    if (this.#offered.endMs === endMs) {
+      if (this.#offered.isCarried) batcher.doubt(member);
+      return false;
+    }
+    const { settle } = periodTimes(market, (BigInt(endMs) / market.periodMs - 1n) as PeriodIndex);
+    const leftMs = endMs + (Number(settle) - endMs) / GATHERING_PARTS - clock.now();
+    const turnMs = this.#turnMs;
+    const waitMs = Math.max(2 * turnMs, leftMs / clock.rate);
+    const window = { from: BigInt(fromMs - 1), until: BigInt(untilMs) };
+    const isCarried = await batcher.carry({
+      member,
+      registers,
+      window,
+      maxTxBytes,
+      waitMs,
+      turnMs,
+    });
+    this.#offered = { endMs, isCarried };
+    return isCarried;
   }
 
   async #sendLive({ wallet }: Binding): Promise<void> {
@@ -164,7 +204,8 @@ export class Forwarder {
     const { client, parameters } = this.#options;
     const wallet = this.#binding?.wallet ?? (await this.#options.wallet());
     const { account } = wallet;
-    const { markets, consensus } = await parameters();
+    const chain = await parameters();
+    const { markets, consensus } = chain;
     const found = await client.call('account_get', { account }).catch((error: unknown) => {
       if (error instanceof ProtocolError && error.code === 'NOT_FOUND') return undefined;
       throw error;
@@ -182,8 +223,11 @@ export class Forwarder {
         'RPC_TOKEN',
         "the token has no access to this meter: add the meter's home to the token",
       );
+    const member = { ...this.#options.entry, wallet, keyHolder: meter.keyHolder ?? 'unknown' };
     return {
       wallet,
+      member: hasKind(chain, 'readings') ? member : undefined,
+      maxTxBytes: Number(consensus.maxTxBytes),
       isLive: live !== undefined,
       market: configOf(market),
       maxTxWindowMs: Number(consensus.maxTxWindowMs),

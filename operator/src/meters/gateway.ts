@@ -25,6 +25,7 @@ import { readKeyInfo } from '../signing/keyInfo.js';
 import { type KeyOptions, passwordOf } from '../signing/keystore.js';
 import { readText } from '../files/read.js';
 import { accountOfPublicKey, bytesOf } from '../signing/submit.js';
+import { Batcher } from './batcher.js';
 import { Forwarder } from './forwarder.js';
 import { issueText } from './words.js';
 
@@ -136,10 +137,11 @@ interface Place {
   readonly dir: string;
   readonly state: string;
   readonly client: RpcClient;
+  readonly batcher: Batcher;
 }
 
 async function forwardersOf(entries: readonly Entry[], place: Place, options: GatewayOptions) {
-  const { dir, state, client } = place;
+  const { dir, state, client, batcher } = place;
   const chain = await chainIn(state, client);
   const paths = entries.map(({ key }) => resolve(dir, key));
   const keys = await keysOf(paths, chain.demo, options);
@@ -160,7 +162,8 @@ async function forwardersOf(entries: readonly Entry[], place: Place, options: Ga
     };
     const ofKey = printAccount(accountIdOf(signing.chainId, secret.publicKey));
     return new Forwarder({
-      ...{ dir, settings, client, clock, wallet, parameters },
+      ...{ dir, settings, client, clock, wallet, parameters, batcher },
+      entry: { place: i, publicKey: secret.publicKey },
       keep: notebookAt(join(state, `${ofKey}.jsonl`)),
       say: (weight, text) => options.say(weight, `${name}: ${text}`),
     });
@@ -180,12 +183,18 @@ export async function startGateway(file: string, options: GatewayOptions): Promi
   );
   await hold(lock, join(state, 'running.sock'), taken);
   let forwarders: readonly Forwarder[] = [];
+  const batcher = new Batcher(client);
   const close = async (): Promise<void> => {
+    batcher.close();
     await Promise.all(forwarders.map((one) => one.close()));
     lock.close();
   };
   try {
-    forwarders = await forwardersOf(meters, { dir: dirname(file), state, client }, options);
+    forwarders = await forwardersOf(
+      meters,
+      { dir: dirname(file), state, client, batcher },
+      options,
+    );
   } catch (error) {
     await close();
     throw error;

@@ -8,12 +8,13 @@ import type { TxKind } from '../../../core/src/tx.js';
 import type { Session } from '../server/access.js';
 
 /** How close a thing is to the home it tells of. */
-type Closeness = 'public' | 'home' | 'meter';
+type Closeness = 'public' | 'home' | 'meter' | 'operator';
 
 /** Lines of receipts carry balances: none is public. */
 const LINES: Readonly<Record<LineKind, Closeness>> = {
   trade: 'home',
   reading: 'meter',
+  refusedReading: 'meter',
   settlement: 'meter',
   refused: 'home',
   certificate: 'home',
@@ -47,6 +48,9 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   sealFor: 'home',
   revealFor: 'home',
   reading: 'meter',
+  // The signer's household must not see its neighbours' registers; each sees its own lines.
+  readings: 'operator',
+  appointGateway: 'meter',
   correct: 'meter',
   activate: 'public',
   forecast: 'meter',
@@ -247,6 +251,7 @@ export class Sight {
 
   #sees(closeness: Closeness | undefined, accounts: readonly string[]): boolean {
     if (closeness === 'public') return true;
+    if (closeness === 'operator') return false;
     return accounts.some((one) => (closeness === 'home' ? this.home(one) : this.meter(one)));
   }
 }

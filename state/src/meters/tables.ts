@@ -2,7 +2,7 @@
 // without such a leaf is one of which nothing was said, and that never began again.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
 import { bool, i64, list, optional, record, type ValueOf } from '../../../core/src/codec/codec.js';
-import { account, chainMs, energyWh, market } from '../../../core/src/fields.js';
+import { account, chainMs, energyWh, market, publicKey } from '../../../core/src/fields.js';
 import { MAX_ENROLMENTS } from '../../../core/src/limits.js';
 import { keyHolder } from '../../../core/src/meters.js';
 import { keyIs, table } from '../table.js';
@@ -60,4 +60,12 @@ export const ENROLMENTS = table({
   about:
     "key: the meter's account. Which market bills the meter at which time; absent: the market " +
     "in the meter's record.",
+});
+
+export const GATEWAYS = table({
+  kind: 35,
+  broughtBy: 6,
+  key: keyIs(account),
+  value: record('gateway of a meter', { gatewayKey: publicKey }),
+  about: "key: the meter's account. The key that may sign its readings besides its own.",
 });

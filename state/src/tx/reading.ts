@@ -9,6 +9,7 @@ import {
   type WattHour,
 } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import type { ErrorCode } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import type { TxOf } from '../../../core/src/tx.js';
@@ -24,7 +25,7 @@ import {
   enrolledFromMs,
   isEnrolled,
   isUnbound,
-  type TxRule,
+  type Writes,
 } from './context.js';
 import { openPeriod } from './orders.js';
 
@@ -59,7 +60,10 @@ function startsEnrolment(context: CheckContext, entry: MeterEntry, timeMs: Chain
 /** Cumulative registers at the end of a period. */
 type Reading = Pick<TxOf<'reading'>['body'], 'endMs' | 'importWh' | 'exportWh' | 'sequence'>;
 
-export const reading: TxRule<'reading'> = (context, { body, sender }) => {
+export const reading = (
+  context: CheckContext,
+  { body, sender }: { readonly body: Reading; readonly sender: AccountId },
+): ErrorCode | Writes => {
   const { world, timeMs } = context;
   const meter = world.get(METERS, sender);
   if (meter === undefined) return 'UNKNOWN_METER';

@@ -9,7 +9,7 @@ import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import { KEY_NOTICE_MS } from '../../../core/src/limits.js';
 import { allValidators, validatorIn } from '../changes/set.js';
 import { factsOf } from '../meters/registers.js';
-import { METER_FACTS } from '../meters/tables.js';
+import { GATEWAYS, METER_FACTS } from '../meters/tables.js';
 import { type Account, ACCOUNTS, KEY_CHANGES, KEYS } from '../schema.js';
 import { isKeyUsed } from './admit.js';
 import { accountOf, type CheckContext, isCentre, type TxRule } from './context.js';
@@ -28,6 +28,7 @@ function putKey({ world, timeMs }: CheckContext, { id, account, publicKey }: Rep
   if (account.role !== 'meter') return world.delete(KEY_CHANGES, id);
   // Who held the old key says nothing of the new one, nor the other way round.
   world.set(METER_FACTS, id, { ...factsOf(world, id), keyHolder: 'unknown', heldSinceMs: timeMs });
+  if (world.get(GATEWAYS, id) !== undefined) world.delete(GATEWAYS, id);
 }
 
 export const replaceKey: TxRule<'replaceKey'> = (context, { body: { account: id, publicKey } }) => {

@@ -1,7 +1,7 @@
 // Generators for the life of a meter: readings in time, late and after gaps, rollovers, exchanges,
 // corrections, moves between markets, and the end of a binding.
 import { type ChainMs, largest, least, type PeriodIndex } from '../../../core/src/amount.js';
-import { keyText } from '../../../core/src/bytes.js';
+import { compareBytes, keyText } from '../../../core/src/bytes.js';
 import { computeMeterReference, hashMeterNumber } from '../../../core/src/meterNumber.js';
 import { KEY_HOLDERS } from '../../../core/src/meters.js';
 import type { TxKind } from '../../../core/src/tx.js';
@@ -100,6 +100,29 @@ function drawReadings(scene: Scene, home: MeteredHome): readonly Draft<'reading'
   return ends.map((endMs, i) => {
     shown = advanceMeter(scene, home, { from: shown, endMs });
     return [meter.id, { market: meter.market, ...shown, sequence: meter.sequence + BigInt(i + 1) }];
+  });
+}
+
+const findGatewayKey = ({ world, homes }: Scene) =>
+  homes.flatMap(({ meter }) => (meter && world.get(ACCOUNTS, meter.id)?.publicKey) ?? [])[0];
+
+/** The first meter signs for all that have a reading at one time, appointed or not. */
+function drawBatch(scene: Scene): readonly Draft<'readings'>[] {
+  const homes = listMetered(scene);
+  const drafts = homes.flatMap((home) => drawReadings(scene, home).slice(0, 1));
+  return scene.random.one(drafts).map(([own, { endMs }]) => {
+    const rows = drafts
+      .filter(([, body]) => body.endMs === endMs)
+      .sort(([a], [b]) => compareBytes(a, b));
+    const body = {
+      market: '',
+      endMs,
+      sequence: rows.reduce((most, [, { sequence }]) => largest(most, sequence), 0n),
+      meters: rows.map(([meter]) => meter),
+      importWh: rows.map(([, { importWh }]) => (scene.random.chance(0.1) ? 0n : importWh)),
+      exportWh: rows.map(([, { exportWh }]) => exportWh),
+    };
+    return [homes[0]?.meter.id ?? own, body];
   });
 }
 
@@ -213,6 +236,15 @@ export const METER_GENERATORS = {
     rate: 0.8,
     finishes: true,
     draw: (scene) => listMetered(scene).flatMap((home) => drawReadings(scene, home)),
+  },
+  readings: { rate: 0.2, draw: drawBatch },
+  appointGateway: {
+    rate: 0.05,
+    draw(scene) {
+      const gatewayKey = findGatewayKey(scene) ?? scene.takeKey();
+      const homes = scene.random.some(listMetered(scene), 0.7);
+      return homes.map(({ meter }) => [meter.id, { market: '', gatewayKey }]);
+    },
   },
   enrol: {
     rate: 0.06,

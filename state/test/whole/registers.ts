@@ -159,6 +159,19 @@ export class RegisterLedger {
       this.#count(binding, tx.body.endMs, tx.body);
       this.#keepReading(binding, timeMs);
     }
+    if (tx?.kind === 'readings') {
+      const { meters, endMs, importWh, exportWh } = tx.body;
+      const refused = lines.filter(({ kind }) => kind === 'refusedReading');
+      for (const [row, meter] of meters.entries()) {
+        if (refused.some(({ fields }) => fields.row === row)) continue;
+        const binding = this.#find(meter);
+        this.#count(binding, endMs, {
+          importWh: importWh[row] ?? 0n,
+          exportWh: exportWh[row] ?? 0n,
+        });
+        this.#keepReading(binding, timeMs);
+      }
+    }
     if (tx?.kind === 'unbindMeter') {
       const binding = this.#find(tx.body.participant);
       for (const endMs of periodEnds) {

@@ -19,7 +19,7 @@ const ACCOUNT_FIELDS = new Set([
 ]);
 
 export const shownField = <T>(name: string, value: T): T | string => {
-  if ((name === 'partners' || name === 'accounts') && Array.isArray(value))
+  if ((name === 'partners' || name === 'accounts' || name === 'meters') && Array.isArray(value))
     return value.map(printAccount) as T;
   if (!ACCOUNT_FIELDS.has(name) || !(value instanceof Uint8Array)) return value;
   return value.length === 0 ? '' : printAccount(value as Uint8Array as AccountId);

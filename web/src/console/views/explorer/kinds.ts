@@ -18,6 +18,8 @@ const KINDS: Names<TxKind> = {
   describeMeter: ['Meter described', 'Zählerangaben', '电表信息'],
   replaceMeter: ['Meter replaced', 'Zähler getauscht', '更换电表'],
   reading: ['Meter reading', 'Zählerstand', '电表读数'],
+  readings: ['Meter readings', 'Zählerstände', '多块电表读数'],
+  appointGateway: ['Gateway appointed', 'Gateway beauftragt', '指定网关'],
   correct: ['Reading corrected', 'Zählerstand korrigiert', '更正读数'],
   issue: ['Top-up', 'Aufladung', '充值'],
   redeem: ['Payout', 'Auszahlung', '提现'],
