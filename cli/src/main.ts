@@ -28,6 +28,7 @@ const COMMANDS = {
   demo: () => import('./commands/demo.js'),
   dev: () => import('./commands/dev.js'),
   doctor: () => import('./commands/doctor.js'),
+  export: () => import('./commands/export.js'),
   figures: () => import('./commands/figures.js'),
   flex: () => import('./commands/flex.js'),
   forecast: () => import('./commands/forecast.js'),

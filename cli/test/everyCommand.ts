@@ -74,6 +74,7 @@ const SOUND: Readonly<Record<string, string>> = {
     ...{ number: '0'.repeat(12), 'old-import': '0', 'old-export': '0' },
     terms: '100 EUR by transfer',
     until: '3600000',
+    parquet: node.file('parquet'),
     ...{ member: 'M1', changes: 'group=a', paths: genesis },
   },
 };

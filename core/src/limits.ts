@@ -43,6 +43,16 @@ export const RPC_MAX_BODY_BYTES = 1 * MIB;
 export const RPC_MAX_BATCH = 1000;
 /** Items in one page of a response. */
 export const RPC_PAGE = 100;
+/** Blocks that one call of `chain_events` reads. */
+export const EVENT_PAGE_BLOCKS = 2000n;
+/** Events after which `chain_events` reads no further receipt. */
+export const EVENT_PAGE_LINES = 10_000;
+/** Rows that `busbar export` holds in memory before it writes them. */
+export const EXPORT_BUFFER_ROWS = 50_000;
+/** Rows after which `busbar export` completes its files and saves its position. */
+export const EXPORT_PART_ROWS = 2_000_000;
+/** Size of the file in which `busbar export` saves its position. */
+export const MAX_EXPORT_STATE_BYTES = 256 * MIB;
 /** Settled periods of one market in the regulator's overview. */
 export const OVERVIEW_PERIODS = 3000;
 /** Contracts and pairs after which the regulator's overview reads no earlier period. */

@@ -108,6 +108,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
       from: /^operator\/src\/neighbours\//,
       only: /^node\/src\/(directory|machines\/invitations|net\/libp2p\/guest)\.ts$/,
     },
+    { to: 'node', from: /^operator\/src\/export\//, only: /^node\/src\/directory\.ts$/ },
     { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
     {
       to: 'node',
@@ -165,6 +166,11 @@ export const PACKAGES: readonly PackageRule[] = [
     name: /^nodemailer$/,
     by: /^(home\/src\/alerts|operator\/src\/mail)\//,
     instead: 'import it in home/src/alerts and operator/src/mail only',
+  },
+  {
+    name: /^hyparquet-writer$/,
+    by: /^operator\/src\/export\//,
+    instead: 'import it in operator/src/export only',
   },
   {
     name: /^mqtt$/,

@@ -66,7 +66,7 @@ export const TOPICS: readonly HelpTopic[] = [
     name: 'research',
     summary: 'simulate markets and feeders, analyse your own data',
     heading: 'Research:',
-    commands: ['data', 'sim', 'figures', 'conformance'],
+    commands: ['data', 'export', 'sim', 'figures', 'conformance'],
   },
 ];
 

@@ -7,6 +7,7 @@ import { billMethods } from './bill.js';
 import { blockMethods } from './block.js';
 import { certificateMethods } from './certificate.js';
 import { chainMethods } from './chain.js';
+import { chainEventMethods } from './chainEvents.js';
 import { changeMethods } from './changes.js';
 import { communityMethods } from './community.js';
 import { congestionMethods } from './congestion.js';
@@ -52,6 +53,7 @@ const called = {
   ...sessionMethods,
   ...nodeMethods,
   ...blockMethods,
+  ...chainEventMethods,
   ...chainMethods,
   ...changeMethods,
   ...electionMethods,

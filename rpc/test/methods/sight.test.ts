@@ -129,6 +129,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     node_why: [{}],
     chain_header: both(ofHeights, { raw: true }),
     chain_block: both(ofHeights, { raw: true }),
+    chain_events: [{ kinds: ['reading', 'settlement', 'entry'] }],
     chain_parameters: [{}],
     chain_supply: [{}],
     chain_changes: [{}],

@@ -1,0 +1,53 @@
+// `busbar export`: writes a community's history as Parquet files.
+import { type Command, Option } from 'commander';
+import { addressOf, type NodeOptions } from '../../../operator/src/connection/client.js';
+import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
+import { createClient } from '../../../rpc/src/client/typedClient.js';
+import { withNode } from '../options/node.js';
+
+interface ExportFlags extends NodeOptions {
+  readonly parquet: string;
+  readonly zone?: string;
+  readonly fromHeight?: string;
+  readonly json?: boolean;
+}
+
+const PROGRESS_MS = 2000;
+const HELP = `
+The files are partitioned by month. Run the command again to add what is new.
+
+Example:
+  $ busbar export --parquet history --dir ./net`;
+
+export function register(program: Command): void {
+  const folder = new Option('--parquet [folder]', 'write Parquet files into this folder');
+  withNode(program.command('export'))
+    .description('write all trades, readings and bills for DuckDB or Spark')
+    .addOption(folder.preset('history').makeOptionMandatory())
+    .option('--zone <zone>', "time zone of the months; default: this machine's zone")
+    .option('--from-height <height>', 'first block, for a node without the whole history')
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', HELP)
+    .action(runExport);
+}
+
+async function runExport(flags: ExportFlags): Promise<void> {
+  const { exportParquet } = await import('../../../operator/src/export/exportParquet.js');
+  let printedAt = performance.now();
+  const result = await exportParquet(createClient(addressOf(flags)), {
+    dir: flags.parquet,
+    zone: flags.zone,
+    fromHeight: flags.fromHeight,
+    onProgress({ height, tip, rows }) {
+      if (performance.now() - printedAt < PROGRESS_MS || height >= tip) return;
+      printedAt = performance.now();
+      printDiagnostic(`block ${height} of ${tip}, ${rows} rows`);
+    },
+  });
+  if (flags.json === true) return printJson(result);
+  const { dir, height, rows, zone, currency, moneyDecimals, notes } = result;
+  printLine(`exported   up to block ${height} into ${dir}, by months in ${zone}`);
+  printLine(`added      ${rows.trades} trades, ${rows.readings} readings, ${rows.bills} bills`);
+  printLine(`units      energy in Wh, money in 10^-${moneyDecimals} ${currency}`);
+  for (const note of notes) printLine(`note       ${note}`);
+}

@@ -1,0 +1,234 @@
+// Turns the events of receipts into the rows of the export. A bill is the difference between two
+// consecutive running totals (settlement 9.4), so a correction is a row of differences, no row
+// ever changes, and the rows of a month add up to its statement (settlement 9.5).
+import { z } from 'zod';
+import { present } from '../../../core/src/assert.js';
+import { keyText } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import type { NamedLine } from '../../../core/src/line.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { LineKind } from '../../../core/src/receipt.js';
+import { type Amounts, amountsBy, backOf, netOf, TOTAL_NAMES } from '../../../core/src/totals.js';
+import type { Row, TableName } from './tables.js';
+
+export const EVENT_KINDS = ['trade', 'deal', 'reading', 'settlement', 'total'] as const;
+
+export interface ExportedMarket {
+  readonly id: string;
+  readonly mechanism: string;
+  readonly periodMs: string | bigint;
+}
+
+export interface ReceiptEvents {
+  readonly height: bigint;
+  /** Block time, chain ms. */
+  readonly time: bigint;
+  readonly lines: readonly NamedLine[];
+}
+
+const amount = z.string().regex(/^-?\d+$/);
+const payment = z.tuple([z.string(), z.string(), amount, amount, amount]);
+/** Seller, buyer, money, height and block time. */
+type Payment = z.infer<typeof payment>;
+
+/** What later rows need of earlier events. */
+export const carriedForm = z.object({
+  /** By market and account: the number of settled periods and the net totals, joined by commas. */
+  totals: z.array(z.tuple([z.string(), z.string().regex(/^-?\d+(,-?\d+)+$/)])),
+  /** By market and period: payments of a `metered` market whose price is not known yet. */
+  payments: z.array(z.tuple([z.string(), z.array(payment)])),
+});
+export type Carried = z.infer<typeof carriedForm>;
+
+interface RowMakerOptions {
+  readonly markets: readonly ExportedMarket[];
+  /** UTC less chain time, ms. */
+  readonly aheadMs: bigint;
+  readonly carried: Carried;
+  readonly emit: (table: TableName, row: Row) => void;
+}
+
+const readInteger = (line: NamedLine, name: string): bigint => BigInt(line.fields[name] as bigint);
+const namePeriod = ({ fields }: NamedLine): string => `${fields.market}/${fields.period}`;
+
+function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}
+
+export class RowMaker {
+  /** Settlements without a bill: before running totals began, or the first after a late start. */
+  omittedBills = 0;
+  readonly #options: RowMakerOptions;
+  readonly #totals: Map<string, string>;
+  readonly #payments: Map<string, Payment[]>;
+  readonly #printed = new Map<string, string>();
+  #block: readonly [height: bigint, time: bigint] = [0n, 0n];
+
+  constructor(options: RowMakerOptions) {
+    this.#options = options;
+    this.#totals = new Map(options.carried.totals);
+    this.#payments = new Map(options.carried.payments);
+  }
+
+  getCarried(): Carried {
+    return { totals: [...this.#totals], payments: [...this.#payments] };
+  }
+
+  addReceipt({ height, time, lines }: ReceiptEvents): void {
+    this.#block = [height, time + this.#options.aheadMs];
+    const select = (kind: LineKind) => lines.filter((line) => line.kind === kind);
+    this.#addTrades(select('trade'));
+    for (const line of select('deal')) this.#addContract(line);
+    for (const line of select('entry')) this.#notePayment(line);
+    for (const line of select('reading')) this.#addReading(line);
+    this.#addBills(select('settlement'), select('total'));
+  }
+
+  #print(account: unknown): string {
+    const key = keyText(account as AccountId);
+    const text = this.#printed.get(key) ?? printAccount(account as AccountId);
+    this.#printed.set(key, text);
+    return text;
+  }
+
+  #findMarket({ fields }: NamedLine): ExportedMarket {
+    const market = this.#options.markets.find(({ id }) => id === fields.market);
+    if (market !== undefined) return market;
+    const message = `the market ${fields.market} opened during the export: run the command again`;
+    throw new ProtocolError('UNKNOWN_MARKET', message);
+  }
+
+  /** The cells `period_start`, `market` and `period`. */
+  #describePeriod(line: NamedLine): readonly [bigint, string, bigint] {
+    const { id, periodMs } = this.#findMarket(line);
+    const period = readInteger(line, 'period');
+    return [period * BigInt(periodMs) + this.#options.aheadMs, id, period];
+  }
+
+  #listParties({ account, fields }: NamedLine): readonly [seller: string, buyer: string] {
+    const [own, other] = [this.#print(account), this.#print(fields.counterparty)];
+    return fields.side === 'sell' ? [own, other] : [other, own];
+  }
+
+  /** Each trade has one event for each side, and their prices may differ. */
+  #addTrades(lines: readonly NamedLine[]): void {
+    const nameTrade = (line: NamedLine) => `${namePeriod(line)}/${this.#listParties(line)}`;
+    const sales = new Map<string, NamedLine[]>();
+    for (const line of lines) if (line.fields.side === 'sell') append(sales, nameTrade(line), line);
+    for (const line of lines) {
+      if (line.fields.side === 'sell') continue;
+      const sale = present(sales.get(nameTrade(line))?.shift(), 'a trade has both sides');
+      const energyWh = readInteger(line, 'energyWh');
+      const money = [sale, line].map((side) => energyWh * readInteger(side, 'price'));
+      const cells = [...this.#listParties(line), energyWh, ...money, ...this.#block];
+      this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
+    }
+  }
+
+  /** A contract of `reputation` has an event for each state; it is agreed when it turns active. */
+  #addContract(line: NamedLine): void {
+    if (line.fields.state !== 'ACTIVE' || line.fields.side !== 'buy') return;
+    const energyWh = readInteger(line, 'energyWh');
+    const money = (energyWh * readInteger(line, 'priceSum')) / 2n;
+    const cells = [...this.#listParties(line), energyWh, money, money, ...this.#block];
+    this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
+  }
+
+  /** A `metered` market has no trade events, only payments, which precede the period's bills. */
+  #notePayment(line: NamedLine): void {
+    if (line.fields.type !== 'energy') return;
+    const paid = -readInteger(line, 'available') - readInteger(line, 'locked');
+    if (paid <= 0n || !hasTrait(this.#findMarket(line).mechanism, 'sharesByMeter')) return;
+    const [height, time] = this.#block;
+    const parties = this.#listParties(line);
+    append(this.#payments, namePeriod(line), [...parties, `${paid}`, `${height}`, `${time}`]);
+  }
+
+  /** The chain forgets old prices, but one household's purchase gives that of its period. */
+  #addSharedTrades(settlement: NamedLine, { boughtWh, boughtMoney }: Purchase): void {
+    const payments = this.#payments.get(namePeriod(settlement));
+    if (payments === undefined || boughtWh <= 0n || boughtMoney <= 0n) return;
+    this.#payments.delete(namePeriod(settlement));
+    const period = this.#describePeriod(settlement);
+    for (const [seller, buyer, paid, height, time] of payments) {
+      const money = BigInt(paid);
+      const cells = [(money * boughtWh) / boughtMoney, money, money, BigInt(height), BigInt(time)];
+      this.#options.emit('trades', [...period, seller, buyer, ...cells]);
+    }
+  }
+
+  #addReading(line: NamedLine): void {
+    this.#options.emit('readings', [
+      readInteger(line, 'endMs') + this.#options.aheadMs,
+      String(line.fields.market),
+      this.#print(line.account),
+      ...['importWh', 'exportWh', 'sequence'].map((name) => readInteger(line, name)),
+      ...this.#block,
+    ]);
+  }
+
+  #addBills(settlements: readonly NamedLine[], totals: readonly NamedLine[]): void {
+    const nameHome = (line: NamedLine) => `${line.fields.market}/${this.#print(line.account)}`;
+    const unbilled = new Map<string, NamedLine[]>();
+    for (const line of settlements) append(unbilled, nameHome(line), line);
+    for (const total of totals) {
+      const home = nameHome(total);
+      const change = this.#advanceTotals(home, total);
+      if (change === undefined) continue;
+      const waiting = unbilled.get(home) ?? [];
+      // A reward that is paid after its period changes the totals without a settlement.
+      const isNext = change.isNewPeriod || Number(waiting[0]?.fields.version ?? 1) > 1;
+      this.#addBill(total, change, isNext ? waiting.shift() : undefined);
+    }
+    for (const line of [...unbilled.values()].flat()) {
+      this.omittedBills++;
+      this.#addSharedTrades(line, readPurchase(line));
+    }
+  }
+
+  /** undefined: the export began after the household's previous totals. */
+  #advanceTotals(home: string, total: NamedLine): Change | undefined {
+    const now = [
+      readInteger(total, 'periods'),
+      ...TOTAL_NAMES.map((name) => readInteger(total, name) - readInteger(total, backOf(name))),
+    ];
+    const before = this.#totals.get(home)?.split(',');
+    this.#totals.set(home, now.join());
+    if (before === undefined && readInteger(total, 'number') > 1n) return undefined;
+    const [periods, ...cells] = now.map((sum, i) => sum - BigInt(before?.[i] ?? 0));
+    return { isNewPeriod: periods !== 0n, cells };
+  }
+
+  #addBill(total: NamedLine, { isNewPeriod, cells }: Change, settlement?: NamedLine): void {
+    const amounts = amountsBy((name) => cells[TOTAL_NAMES.indexOf(name)] ?? 0n);
+    const kind = settlement === undefined ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
+    this.#options.emit('bills', [
+      this.#describePeriod(total)[0],
+      ...this.#describePeriod(settlement ?? total),
+      this.#print(total.account),
+      kind,
+      String(settlement?.fields.quality ?? ''),
+      ...cells,
+      netOf(amounts),
+      ...this.#block,
+    ]);
+    if (settlement !== undefined && isNewPeriod) this.#addSharedTrades(settlement, amounts);
+  }
+}
+
+interface Change {
+  readonly isNewPeriod: boolean;
+  /** In the order of `TOTAL_NAMES`. */
+  readonly cells: readonly bigint[];
+}
+
+type Purchase = Pick<Amounts, 'boughtWh' | 'boughtMoney'>;
+
+/** The settlement of a household that both imported and exported may mix a sale into it. */
+const readPurchase = (line: NamedLine): Purchase => ({
+  boughtWh: readInteger(line, 'exportWh') === 0n ? readInteger(line, 'tradedWh') : 0n,
+  boughtMoney: -readInteger(line, 'energyMoney'),
+});
