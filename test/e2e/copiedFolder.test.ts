@@ -12,7 +12,7 @@ import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { freePorts } from '../../lab/src/network/ports.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
-import { SIGN_STATE_FILE } from '../../node/src/signer/signer.js';
+import { SETTLED_HEIGHTS } from '../../node/src/signer/keyWatch.js';
 import { firstBlock, pay } from '../released/pay.js';
 import { Processes } from '../released/processes.js';
 import { releases, unpackNetwork } from '../released/stored.js';
@@ -45,28 +45,53 @@ async function moveAddress(dir: string, name: string): Promise<void> {
 }
 
 const statusOf = (net: Processes, name: string) => net.client(name).call('node_status', {});
-async function stopsAndTells(net: Processes, name: string): Promise<void> {
-  await net.start(name, PROGRAM);
-  await until(`${name} says why it stops`, async () => {
-    // What it goes by is in new blocks.
-    await pay(net, 'standby');
-    const { degraded } = await statusOf(net, name);
-    return degraded.includes('KEY_IN_USE') ? true : undefined;
-  });
-  const { causes } = await net.client(name).call('node_why', {});
-  assert.match(causes.find(({ code }) => code === 'KEY_IN_USE')?.detail ?? '', /stops/);
+
+/**
+ * How often this process has signed or locked. The file of the sign-state does not tell: it also
+ * changes when the node finds its key's signatures in blocks and rules out those heights.
+ */
+async function countSignings(net: Processes, name: string): Promise<number> {
+  const metrics = await net.readMetrics(name);
+  const [, count] = /^busbar_sign_state_seconds_count\S* (\d+)$/m.exec(metrics) ?? assert.fail();
+  return Number(count);
 }
 
-const signStateOf = (net: Processes, name: string): Buffer =>
-  readFileSync(join(nodePaths(net.dir, name).data, SIGN_STATE_FILE));
+/** Makes blocks while it waits. A slow payment must not delay a look: the node soon exits. */
+async function payUntil<T>(
+  net: Processes,
+  what: string,
+  look: () => Promise<T | undefined>,
+): Promise<T> {
+  let isWaiting = true;
+  const keepPaying = async (): Promise<void> => {
+    while (isWaiting) await pay(net, 'standby');
+  };
+  const waiting = until(what, look).finally(() => {
+    isWaiting = false;
+  });
+  return (await Promise.all([waiting, keepPaying()]))[0];
+}
+
+/** Returns how often the node has signed before it stopped. */
+async function stopsAndTells(net: Processes, name: string): Promise<number> {
+  await net.start(name, PROGRAM);
+  return payUntil(net, `${name} says why it stops`, async () => {
+    if (!(await statusOf(net, name)).degraded.includes('KEY_IN_USE')) return undefined;
+    const { causes } = await net.client(name).call('node_why', {});
+    assert.match(causes.find(({ code }) => code === 'KEY_IN_USE')?.detail ?? '', /stops/);
+    return countSignings(net, name);
+  });
+}
 
 async function runBoth(net: Processes): Promise<void> {
   for (const name of ['copy', 'moved']) await copyFolder(net.dir, name);
   await moveAddress(net.dir, 'moved');
-  const before = signStateOf(net, 'copy');
-  await stopsAndTells(net, 'copy');
-  assert.deepEqual(signStateOf(net, 'copy'), before, 'it has signed nothing');
-  assert.deepEqual((await statusOf(net, FIRST)).degraded, ['KEY_IN_USE']);
+  // Only a process that has signed for a while is sure to count as the older one (consensus 8.3).
+  for (let i = 0; i < SETTLED_HEIGHTS; i++) await pay(net, FIRST);
+  assert.equal(await stopsAndTells(net, 'copy'), 0, 'it has signed nothing');
+  await until('the first tells of the copy, and of nothing else', async () =>
+    (await statusOf(net, FIRST)).degraded.join() === 'KEY_IN_USE' ? true : undefined,
+  );
   await stopsAndTells(net, 'moved');
   assert.ok(!net.logOf(FIRST).includes('the node is stopping'));
 }
@@ -76,13 +101,10 @@ async function takesOver(net: Processes): Promise<void> {
   await copyFolder(net.dir, 'heir');
   for (let i = 0; i < 3; i++) await pay(net, FIRST);
   await net.stop(FIRST);
-  const before = signStateOf(net, 'heir');
   await net.start('heir', PROGRAM);
-  await until('the heir votes', async () => {
-    await pay(net, 'standby');
+  await payUntil(net, 'the heir votes', async () => {
     const { degraded } = await statusOf(net, 'heir');
-    const hasSigned = !signStateOf(net, 'heir').equals(before);
-    return hasSigned && degraded.length === 0 ? true : undefined;
+    return degraded.length === 0 && (await countSignings(net, 'heir')) > 0 ? true : undefined;
   });
   assert.ok(!net.logOf('heir').includes('KEY_IN_USE'));
 }

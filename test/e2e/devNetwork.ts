@@ -25,7 +25,8 @@ export interface DevOptions {
 
 /** Wall ms; machines differ, nothing is concluded from being quick. */
 export const GENEROUS_MS = 120_000;
-const CALL_MS = 3000;
+/** A process that has ended refuses at once; one that is merely starved of CPU is waited for. */
+export const CALL_MS = 30_000;
 const POLL_MS = 50;
 const STOP_MS = 30_000;
 const TAIL_LINES = 12;

@@ -3,17 +3,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 
-import { present } from '../../core/src/assert.js';
+import { assert, present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
 import { nodePaths, removeTree } from '../../lab/src/network/files.js';
 import { type HomeKeys, loadHomes } from '../../lab/src/network/keys.js';
 import type { NetworkPlan } from '../../lab/src/network/plan.js';
 import { freePorts } from '../../lab/src/network/ports.js';
-import { until } from '../e2e/devNetwork.js';
+import { CALL_MS, until } from '../e2e/devNetwork.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
 
-const CALL_MS = 3000;
 /** Chain ms per wall ms: a transaction may take a minute on a busy machine. */
 const RATE = 60;
 
@@ -105,11 +104,23 @@ export class Processes {
     return readFileSync(nodePaths(this.dir, name).log, 'utf8');
   }
 
-  client(name: string): RpcClient {
+  #findEndpoint(name: string): { name: string; url: string; token: string } {
     const { config, tokens } = nodePaths(this.dir, name);
     const port = /^port = (\d+)$/m.exec(readFileSync(config, 'utf8'))?.[1];
     const [{ token }] = readJson(tokens) as [{ token: string }];
-    return clientOf({ name, url: `http://127.0.0.1:${port}`, token }, CALL_MS);
+    return { name, url: `http://127.0.0.1:${port}`, token };
+  }
+
+  client(name: string): RpcClient {
+    return clientOf(this.#findEndpoint(name), CALL_MS);
+  }
+
+  async readMetrics(name: string): Promise<string> {
+    const { url, token } = this.#findEndpoint(name);
+    const headers = { authorization: `Bearer ${token}` };
+    const response = await fetch(`${url}/metrics`, { headers });
+    assert(response.ok, 'the node serves its metrics');
+    return response.text();
   }
 
   async close(): Promise<void> {
