@@ -21,6 +21,8 @@ export interface Sha256Backend {
   readonly pairs: Sha256;
   /** What `listRoot` of merkle.ts gives, in one call. */
   readonly listRoot?: (items: readonly Uint8Array[]) => Uint8Array;
+  /** What `computeListRoots` of merkle.ts gives, in one call. */
+  readonly listRoots?: (lists: readonly (readonly Uint8Array[])[]) => Uint8Array;
 }
 
 /** A backend that hashes its pairs one by one. */
@@ -62,6 +64,10 @@ export function sha256Pairs(bytes: Uint8Array): Uint8Array {
 /** The root of a list, where the backend makes it by itself. */
 export const backendListRoot = (items: readonly Uint8Array[]): Hash | undefined =>
   backend.listRoot?.(items) as Hash | undefined;
+
+export const backendListRoots = (
+  lists: readonly (readonly Uint8Array[])[],
+): Uint8Array | undefined => backend.listRoots?.(lists);
 
 /** Room for the joined parts of most hashes, so that they need no memory of their own. */
 const scratch = new Uint8Array(1024);

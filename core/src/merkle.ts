@@ -4,6 +4,7 @@ import { assert, present } from './assert.js';
 import { equalBytes } from './bytes.js';
 import {
   backendListRoot,
+  backendListRoots,
   EMPTY_HASH,
   type Hash,
   HASH_BYTES,
@@ -53,6 +54,15 @@ export function listRoot(items: readonly Uint8Array[]): Hash {
     if (count % 2 === 1) level.copyWithin((count >> 1) * HASH_BYTES, last, last + HASH_BYTES);
   }
   return level.slice(0, HASH_BYTES) as Hash;
+}
+
+/** The roots of many lists, one after the other. */
+export function computeListRoots(lists: readonly (readonly Uint8Array[])[]): Uint8Array {
+  const made = backendListRoots(lists);
+  if (made !== undefined) return made;
+  const roots = new Uint8Array(lists.length * HASH_BYTES);
+  for (const [index, items] of lists.entries()) roots.set(listRoot(items), index * HASH_BYTES);
+  return roots;
 }
 
 export interface Place {

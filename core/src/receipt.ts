@@ -3,9 +3,9 @@
 import { encodeShared, type Wire } from './codec/codec.js';
 import type { Receipt } from './block.js';
 import { compareBytes } from './bytes.js';
-import type { Hash } from './hash.js';
+import { HASH_BYTES, type Hash } from './hash.js';
 import type { AccountId } from './ids.js';
-import { listRoot } from './merkle.js';
+import { computeListRoots, listRoot } from './merkle.js';
 import { backOf, TOTAL_NAMES } from './totals.js';
 
 /** Kinds of lines with the names of the fields between `n` and the balances. */
@@ -116,18 +116,20 @@ export interface LineParts {
 
 export function encodeLine(parts: LineParts): Line {
   const kind = LINE_KINDS[parts.kind].kind;
-  const { before, after } = parts;
-  const bytes = encodeShared([
-    kind,
-    parts.account,
-    parts.n,
-    ...parts.fields,
-    before.available,
-    before.locked,
-    after.available,
-    after.locked,
-    parts.creditAfter ?? null,
-  ]);
+  const { before, after, fields } = parts;
+  // Filled by index: a spread in the middle of an array runs an iterator and grows it in steps.
+  const wire = new Array<Wire>(fields.length + 8);
+  let at = 0;
+  wire[at++] = kind;
+  wire[at++] = parts.account;
+  wire[at++] = parts.n;
+  for (let i = 0; i < fields.length; i++) wire[at++] = fields[i] as Wire;
+  wire[at++] = before.available;
+  wire[at++] = before.locked;
+  wire[at++] = after.available;
+  wire[at++] = after.locked;
+  wire[at] = parts.creditAfter ?? null;
+  const bytes = encodeShared(wire);
   return { kind, account: parts.account, n: parts.n, bytes };
 }
 
@@ -156,5 +158,13 @@ export const receiptLeafOf = (parts: ReceiptLeafParts): Uint8Array =>
 export const receiptLeaf = ({ id, code, lines }: Receipt): Uint8Array =>
   receiptLeafOf({ id, code, lineCount: lines.length, linesRoot: listRoot(lines) });
 
-export const receiptRootOf = (receipts: readonly Receipt[]): Hash =>
-  listRoot(receipts.map(receiptLeaf));
+export function receiptRootOf(receipts: readonly Receipt[]): Hash {
+  const roots = computeListRoots(receipts.map(({ lines }) => lines));
+  // One array for every root in turn: a view of each would cost more than the copy.
+  const linesRoot = new Uint8Array(HASH_BYTES) as Hash;
+  const leaves = receipts.map(({ id, code, lines }, index) => {
+    for (let i = 0; i < HASH_BYTES; i++) linesRoot[i] = roots[index * HASH_BYTES + i] as number;
+    return receiptLeafOf({ id, code, lineCount: lines.length, linesRoot });
+  });
+  return listRoot(leaves);
+}

@@ -7,6 +7,7 @@ import { CHANGE_BODIES } from './changes.js';
 import { concatBytes } from './bytes.js';
 import { CONDUCT_BODIES } from './conduct.js';
 import { VERIFICATION_BODIES } from './verification.js';
+import { readWire } from './codec/read.js';
 import { label } from './codec/text.js';
 import {
   bin,
@@ -22,7 +23,6 @@ import {
   record,
   records,
   str,
-  tryDecode,
   u32,
   u64,
   type ValueOf,
@@ -443,8 +443,10 @@ export function buildTx<K extends TxKind>(
 
 /** The transaction, or undefined where the bytes are not a canonical one of a known kind. */
 export function decodeTx(chainId: Hash, bytes: Uint8Array): Tx | undefined {
-  const fields = tryDecode(envelope, bytes, { maxBytes: MAX_TX_BYTES, maxItems: MAX_TX_ITEMS });
-  if (fields === undefined) return undefined;
+  if (bytes.length > MAX_TX_BYTES) return undefined;
+  // The signature alone is a view of the bytes: the state may keep any other field for years.
+  const fields = envelope.fromWire(readWire(bytes, MAX_TX_ITEMS, bytes.length - SIGNATURE_BYTES));
+  if (fields === MISFIT) return undefined;
   const body = (BODIES[fields.kind] as Field<unknown>).fromWire(fields.body);
   if (body === MISFIT) return undefined;
   const signedBytes = signedBytesOf(chainId, bytes);
@@ -456,7 +458,7 @@ export function decodeTx(chainId: Hash, bytes: Uint8Array): Tx | undefined {
  * its own (STYLE.md), and this one is read in a hundred places.
  */
 function txOver(
-  draft: Omit<TxDraft, 'body'>,
+  draft: Omit<TxDraft, 'body'> & Pick<Tx, 'signature'>,
   body: Tx['body'],
   { bytes, signedBytes, id }: Pick<Tx, 'bytes' | 'signedBytes' | 'id'>,
 ): Tx {
@@ -467,7 +469,7 @@ function txOver(
     validUntil: draft.validUntil,
     salt: draft.salt,
     body,
-    signature: bytes.subarray(bytes.length - SIGNATURE_BYTES),
+    signature: draft.signature,
     bytes,
     signedBytes,
     id,
@@ -476,7 +478,7 @@ function txOver(
 
 /** The same transaction over an equal copy of its bytes; those that it had are let go. */
 export const overBytes = (tx: Tx, bytes: Uint8Array): Tx =>
-  txOver(tx, tx.body, { bytes, signedBytes: tx.signedBytes, id: tx.id });
+  txOver({ ...tx, signature: bytes.subarray(-SIGNATURE_BYTES) }, tx.body, { ...tx, bytes });
 
 /** The id of a transaction by its bytes, which were decoded before. */
 export const txIdOf = (chainId: Hash, bytes: Uint8Array): Hash =>

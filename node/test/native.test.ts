@@ -8,7 +8,7 @@ import { present } from '../../core/src/assert.js';
 import { beaconKeyOf, installBls, verifyBeacon } from '../../core/src/beaconKey.js';
 import { toHex, u32be } from '../../core/src/bytes.js';
 import { sha256 } from '../../core/src/hash.js';
-import { listRoot } from '../../core/src/merkle.js';
+import { computeListRoots, listRoot } from '../../core/src/merkle.js';
 import { gridCases, twelveCases } from '../../test/compliance/ed25519Cases.js';
 import { fastestBackend, moduleBackend, sodiumBackend, verdictsOf } from '../src/crypto/backend.js';
 import { nativeBls } from '../src/crypto/bls.js';
@@ -84,6 +84,15 @@ test('roots of lists are those of the pure code', withModule, () => {
   );
 });
 
+test('roots of many lists in one call are those of the pure code', withModule, () => {
+  const rootsOf = present(nativeSha256().listRoots, 'made by the module');
+  const lists = fc.array(fc.array(fc.uint8Array({ maxLength: 200 })));
+  fc.assert(
+    fc.property(lists, (all) => assert.equal(toHex(rootsOf(all)), toHex(computeListRoots(all)))),
+    { examples: [[[]], [[[], [new Uint8Array(0)]]], [[[new Uint8Array(1 << 20)], []]]] },
+  );
+});
+
 /** The point written in other ways, and points that are none or of another group. */
 function* otherForms(point: Uint8Array): Generator<Uint8Array> {
   for (let bit = 0; bit < 16; bit++) yield flipped(point, bit);
@@ -121,6 +130,7 @@ test('arguments that do not fit are an error, not a crash', withModule, () => {
   assert.throws(() => native().verify(new Uint8Array(99), out), /do not fit/);
   assert.throws(() => native().verify(new Uint8Array(100), new Uint8Array(0)), /do not fit/);
   assert.throws(() => native().listRoot(u32be(0xffff_ffff), out), /do not fit/);
+  assert.throws(() => native().listRoots?.(u32be(0xffff_ffff), out), /do not fit/);
   assert.throws(() => native().sha256(out, new Uint8Array(31)), /do not fit/);
 });
 

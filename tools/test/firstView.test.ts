@@ -42,7 +42,7 @@ const KNOWN: Readonly<Record<string, number>> = {
 
 type Outputs = Metafile['outputs'];
 
-/** dist/core/src/codec/scan.js belongs to core, node_modules/preact/hooks/... to preact. */
+/** dist/core/src/codec/read.js belongs to core, node_modules/preact/hooks/... to preact. */
 function partOf(input: string): string {
   const [, name = input] =
     /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input) ??

@@ -1,33 +1,10 @@
 // Canonical bytes (conventions "Bytes"): MessagePack arrays of fixed fields, behind a schema.
-// Reading: size limit, scan, decode, schema check. Because the scanner admits one encoding per
-// value only, encode(decode(b)) = b holds for whatever passes (property-tested).
-import { Unpackr } from 'msgpackr';
+// Reading: size limit, decode, schema check. Because the reader admits one encoding per value only,
+// encode(decode(b)) = b holds for whatever passes (property-tested).
 import { assert } from '../assert.js';
 import { ProtocolError } from '../errors.js';
-import { scan } from './scan.js';
+import { readWire, Unreadable } from './read.js';
 import { encodeWire, type Wire } from './write.js';
-
-/** Reads; what writes is write.ts. */
-const reader = (copyBuffers: boolean): Unpackr =>
-  new Unpackr({
-    useRecords: false,
-    mapsAsObjects: true,
-    variableMapSize: true,
-    int64AsType: 'bigint',
-    copyBuffers,
-  });
-const copying = reader(true);
-const viewing = reader(false);
-
-/** Short bytes are read from here: msgpackr hangs a view of its own on whatever it reads from. */
-const desk = new Uint8Array(4096);
-
-function unpack(bytes: Uint8Array, views: boolean): unknown {
-  if (views) return viewing.unpack(bytes);
-  if (bytes.length > desk.length) return copying.unpack(bytes);
-  desk.set(bytes);
-  return copying.unpack(desk, { end: bytes.length });
-}
 
 export { encodeShared, encodeWire, type Wire } from './write.js';
 
@@ -56,12 +33,13 @@ function field<T>(
   holds: (wire: unknown) => boolean,
   { length, words }: Pick<Field<T>, 'length' | 'words'> = {},
 ): Field<T> {
+  const misuse = `not a ${name}`;
   return {
     name,
     length,
     words,
     toWire(value) {
-      assert(holds(value), `not a ${name}`);
+      assert(holds(value), misuse);
       return value as Wire;
     },
     fromWire: (wire) => (holds(wire) ? (wire as T) : MISFIT),
@@ -70,13 +48,14 @@ function field<T>(
 
 const isInt = (v: unknown, from: number, to: number): boolean =>
   typeof v === 'number' && Number.isInteger(v) && v >= from && v <= to && !Object.is(v, -0);
-const isBig = (v: unknown, from: bigint, to: bigint): boolean =>
-  typeof v === 'bigint' && v >= from && v <= to;
 
 export const u32 = field<number>('u32', (v) => isInt(v, 0, 0xffff_ffff));
 export const i32 = field<number>('i32', (v) => isInt(v, -0x8000_0000, 0x7fff_ffff));
-export const u64 = field<bigint>('u64', (v) => isBig(v, 0n, (1n << 64n) - 1n));
-export const i64 = field<bigint>('i64', (v) => isBig(v, -(1n << 63n), (1n << 63n) - 1n));
+export const u64 = field<bigint>(
+  'u64',
+  (v) => typeof v === 'bigint' && BigInt.asUintN(64, v) === v,
+);
+export const i64 = field<bigint>('i64', (v) => typeof v === 'bigint' && BigInt.asIntN(64, v) === v);
 export const bool = field<boolean>('bool', (v) => typeof v === 'boolean');
 
 /** A u64 under a brand (Wh, money, price, chain ms, period). */
@@ -97,18 +76,27 @@ export function bin<T extends Uint8Array = Uint8Array>(size: {
   );
 }
 
+export function isAscii(text: string): boolean {
+  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) >= 0x80) return false;
+  return true;
+}
+
 /** ASCII text of at most `maxLength` characters. */
 export function str(maxLength: number): Field<string> {
   return field<string>(
     `str of at most ${maxLength}`,
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: ASCII includes them
-    (v) => typeof v === 'string' && v.length <= maxLength && /^[\x00-\x7f]*$/.test(v),
+    (v) => typeof v === 'string' && v.length <= maxLength && isAscii(v),
   );
 }
 
 /** One of a closed list of words. */
 export function oneOf<const T extends string>(...words: readonly T[]): Field<T> {
-  return field<T>(`one of ${words.join(', ')}`, (v) => words.includes(v as T), { words });
+  const known = new Map<unknown, T>(words.map((word) => [word, word]));
+  return {
+    ...field<T>(`one of ${words.join(', ')}`, (v) => known.has(v), { words }),
+    // The program's own string compares and looks up faster than an equal one that was read.
+    fromWire: (wire) => known.get(wire) ?? MISFIT,
+  };
 }
 
 /** nil or the field; nil stands only for an absent optional. */
@@ -123,11 +111,12 @@ export function optional<T>(inner: Field<T>): Field<T | undefined> {
 
 /** A list of at most `max` items of one type. */
 export function list<T>(inner: Field<T>, max: number): Field<readonly T[]> {
+  const misuse = `list longer than ${max}`;
   return {
     name: `list of ${inner.name}`,
     inner: inner as Field<unknown>,
     toWire(values) {
-      assert(values.length <= max, `list longer than ${max}`);
+      assert(values.length <= max, misuse);
       return values.map((value) => inner.toWire(value));
     },
     fromWire(wire) {
@@ -182,6 +171,8 @@ export function records<const T extends Readonly<Record<string, Record<string, u
 export const encode = <T>(schema: Field<T>, value: T): Uint8Array =>
   encodeWire(schema.toWire(value));
 
+const MAX_ITEMS = 100_000;
+
 export interface ReadLimits {
   readonly maxBytes: number;
   /** Scalars and arrays together; default 100,000. */
@@ -197,8 +188,9 @@ export function tryDecode<T>(
   limits: ReadLimits,
 ): T | undefined {
   if (bytes.length > limits.maxBytes) return undefined;
-  if (scan(bytes, limits.maxItems ?? 100_000) !== undefined) return undefined;
-  const value = schema.fromWire(unpack(bytes, limits.views === true));
+  const wire = readWire(bytes, limits.maxItems ?? MAX_ITEMS, limits.views ? 0 : undefined);
+  if (wire instanceof Unreadable) return undefined;
+  const value = schema.fromWire(wire);
   return value === MISFIT ? undefined : value;
 }
 
@@ -208,8 +200,8 @@ export function decode<T>(schema: Field<T>, bytes: Uint8Array, limits: ReadLimit
     throw new ProtocolError('TOO_LARGE', `${schema.name}: more than ${limits.maxBytes} bytes`);
   const value = tryDecode(schema, bytes, limits);
   if (value === undefined) {
-    const why =
-      scan(bytes, limits.maxItems ?? 100_000) ?? 'the fields do not match the expected type';
+    const wire = readWire(bytes, limits.maxItems ?? MAX_ITEMS);
+    const why = wire instanceof Unreadable ? wire.why : 'the fields do not match the expected type';
     throw new ProtocolError('BAD_ENCODING', `${schema.name}: ${why}`);
   }
   return value;

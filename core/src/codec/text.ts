@@ -2,11 +2,8 @@
 // other letters is written as its UTF-8 bytes, a form that no ASCII text has, so each text has one
 // encoding. Whether a chain takes them, its version says (core/rules).
 import { utf8ToBytes } from '../bytes.js';
-import { type Field, MISFIT, str } from './codec.js';
+import { type Field, isAscii, MISFIT, str } from './codec.js';
 import type { Wire } from './write.js';
-
-// biome-ignore lint/suspicious/noControlCharactersInRegex: ASCII includes them
-const isAscii = (text: string): boolean => /^[\x00-\x7f]*$/.test(text);
 
 /**
  * Control characters, and those that turn the direction of what stands beside them, or that nobody

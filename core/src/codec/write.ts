@@ -1,4 +1,4 @@
-// Writes canonical bytes (conventions "Bytes"): the counterpart of scan.ts, for values that this
+// Writes canonical bytes (conventions "Bytes"): the counterpart of read.ts, for values that this
 // program made itself. A third of the time of a general encoder, because it knows our grammar alone
 // and needs no memory of its own for each value (docs/decisions/0017). test/codec holds it to what
 // msgpackr writes.
@@ -10,9 +10,13 @@ export type Wire = number | bigint | boolean | null | string | Uint8Array | read
 /** Memory is taken in pieces of this size; a longer value gets a piece of its own. */
 const PIECE_BYTES = 8192;
 /** Up to here a loop is faster than the call that copies. */
-const LOOP_BYTES = 64;
-const MOST = (1n << 64n) - 1n;
-const LEAST = -(1n << 63n);
+const LOOP_BYTES = 20;
+/** V8 compiles a store into these to one instruction, where DataView's takes a call. */
+const WIDE = new BigInt64Array(1);
+const HALVES = new Int32Array(WIDE.buffer);
+WIDE[0] = 1n;
+/** Which half holds the low bits on this processor. */
+const LOW = HALVES[0] === 1 ? 0 : 1;
 
 let piece = new Uint8Array(new ArrayBuffer(PIECE_BYTES));
 let view = new DataView(piece.buffer);
@@ -125,12 +129,15 @@ function signed(n: number): void {
 
 /** 64 bits always, unsigned only where signed cannot hold it. */
 function wide(n: bigint): void {
-  assert(n <= MOST && n >= LEAST, 'within 64 bits');
+  const isSigned = BigInt.asIntN(64, n) === n;
+  assert(isSigned || BigInt.asUintN(64, n) === n, 'within 64 bits');
   room(9);
-  view.setBigUint64(at + 1, n);
-  const high = (piece[at + 1] as number) >= 0x80;
-  piece[at] = high && n > 0n ? 0xcf : 0xd3;
-  at += 9;
+  WIDE[0] = n;
+  const to = at;
+  piece[to] = isSigned ? 0xd3 : 0xcf;
+  view.setInt32(to + 1, HALVES[1 - LOW] as number);
+  view.setInt32(to + 5, HALVES[LOW] as number);
+  at = to + 9;
 }
 
 function text(t: string): void {
@@ -138,20 +145,27 @@ function text(t: string): void {
   room(5 + length);
   if (length < 32) piece[at++] = 0xa0 | length;
   else unsigned(length, 0xd9);
+  const out = piece;
+  const to = at;
+  let bits = 0;
   for (let i = 0; i < length; i++) {
     const code = t.charCodeAt(i);
-    assert(code < 0x80, 'ASCII');
-    piece[at++] = code;
+    bits |= code;
+    out[to + i] = code;
   }
+  assert(bits < 0x80, 'ASCII');
+  at = to + length;
 }
 
 function bin(bytes: Uint8Array): void {
   const { length } = bytes;
   room(5 + length);
   unsigned(length, 0xc4);
-  if (length <= LOOP_BYTES) for (let i = 0; i < length; i++) piece[at + i] = bytes[i] as number;
-  else piece.set(bytes, at);
-  at += length;
+  const out = piece;
+  const to = at;
+  if (length <= LOOP_BYTES) for (let i = 0; i < length; i++) out[to + i] = bytes[i] as number;
+  else out.set(bytes, to);
+  at = to + length;
 }
 
 function list(items: readonly Wire[]): void {

@@ -12,8 +12,9 @@ type Key = [u8; 32];
 /// small order.
 pub type Points = [EdwardsPoint; 2];
 
-/// Of 400 bytes each. Further keys are verified as at their first signature.
-const MAX_KEYS: usize = 50_000;
+/// Of 400 bytes each: room for 100,000 homes and their meters. Further keys are verified as at
+/// their first signature.
+const MAX_KEYS: usize = 225_000;
 
 fn known() -> MutexGuard<'static, HashMap<Key, &'static Points>> {
     static KNOWN: LazyLock<Mutex<HashMap<Key, &'static Points>>> = LazyLock::new(Mutex::default);

@@ -76,6 +76,17 @@ pub fn list_root(packed: &[u8], root: Out) -> Result<()> {
     put(root, &list::root(&unpack(packed, take_counted)?))
 }
 
+/// Lists are number of items (u32, big-endian) | items as for `list_root`.
+#[napi]
+pub fn list_roots(packed: &[u8], roots: Out) -> Result<()> {
+    let found = unpack(packed, |rest| {
+        let count = u32::from_be_bytes(*take(rest)?);
+        let items: Option<Vec<_>> = (0..count).map(|_| take_counted(rest)).collect();
+        Some(list::root(&items?))
+    })?;
+    put(roots, found.as_flattened())
+}
+
 #[napi]
 pub fn sign_beacon(secret: &[u8], message: &[u8], suite: &[u8], signature: Out) -> Result<()> {
     put(

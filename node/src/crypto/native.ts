@@ -10,6 +10,8 @@ export interface NativeModule {
   sha256(bytes: Uint8Array, hash: Uint8Array): void;
   /** Each item has its length before it: u32, big-endian. */
   listRoot(packed: Uint8Array, root: Uint8Array): void;
+  /** Each list has the number of its items before it. Absent from a module of an earlier build. */
+  listRoots?(packed: Uint8Array, roots: Uint8Array): void;
   signBeacon(secret: Uint8Array, message: Uint8Array, suite: Uint8Array, out: Uint8Array): void;
   verifyBeacon(key: Uint8Array, message: Uint8Array, value: Uint8Array, suite: Uint8Array): boolean;
   /** Each term is the seed of its generator (64 bytes) and its value (i64, big-endian). */

@@ -45,18 +45,47 @@ function withShort(hash: NativeModule['sha256'], mostBytes: number): Sha256Backe
   };
 }
 
-const withModule = (native: NativeModule): Sha256Backend => ({
-  ...withShort(native.sha256, MODULE_BYTES),
+/** Lists are packed here, unless they are longer: fresh memory costs more than hashing it. */
+const packing = Buffer.allocUnsafeSlow(1 << 20);
+const reserve = (bytes: number): Buffer =>
+  bytes <= packing.length ? packing.subarray(0, bytes) : Buffer.allocUnsafe(bytes);
+
+function countPackedBytes(items: readonly Uint8Array[]): number {
+  let bytes = 4 * items.length;
+  for (const item of items) bytes += item.length;
+  return bytes;
+}
+
+/** Writes each item after its length; returns where the next byte goes. */
+function packList(items: readonly Uint8Array[], packed: Buffer, from: number): number {
+  let at = from;
+  for (const item of items) {
+    packed.set(item, packed.writeUInt32BE(item.length, at));
+    at += 4 + item.length;
+  }
+  return at;
+}
+
+const withModule = ({ sha256, listRoot, listRoots }: NativeModule): Sha256Backend => ({
+  ...withShort(sha256, MODULE_BYTES),
   listRoot(items) {
-    const packed = Buffer.allocUnsafe(items.reduce((sum, item) => sum + 4 + item.length, 0));
-    let at = 0;
-    for (const item of items) {
-      packed.set(item, packed.writeUInt32BE(item.length, at));
-      at += 4 + item.length;
-    }
-    native.listRoot(packed, output);
+    const packed = reserve(countPackedBytes(items));
+    packList(items, packed, 0);
+    listRoot(packed, output);
     return new Uint8Array(output);
   },
+  ...(listRoots && {
+    listRoots(lists) {
+      const roots = Buffer.allocUnsafe(lists.length * HASH_BYTES);
+      if (lists.length === 0) return roots;
+      const packed = reserve(lists.reduce((sum, items) => sum + 4 + countPackedBytes(items), 0));
+      let at = 0;
+      for (const items of lists)
+        at = packList(items, packed, packed.writeUInt32BE(items.length, at));
+      listRoots(packed, roots);
+      return roots;
+    },
+  }),
 });
 
 /** False leaves a library out: for machines where its binary does not load, and for tests. */
