@@ -433,3 +433,6 @@ assert(
   2 * MAX_SHARING_PARTS + 4 * MAX_DAY_INTERVALS < MAX_SHARING_WORK,
   'the largest day fits a block',
 );
+
+/** Accounts that one block numbers and moves after a switch to the layout `sheets`. */
+export const SWITCH_ACCOUNTS_PER_BLOCK = 1024;

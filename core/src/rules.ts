@@ -118,6 +118,8 @@ const FEATURES = {
       'restoresCredit',
       // The CEP of each period is kept for the regulator (settlement 11).
       'recordsEquilibria',
+      // A chain may hold its households' data as rows of sheets (light-clients 2.3).
+      'hasSheets',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -1,6 +1,15 @@
 // Whether a leaf is in the state, or is not, by a proof under a state root (light-clients 2.2).
 import { equalBytes } from '../../core/src/bytes.js';
+import { tryDecode } from '../../core/src/codec/codec.js';
 import { type Hash, sha256, ZERO_HASH } from '../../core/src/hash.js';
+import {
+  findRowAddress,
+  MAX_SHEETS_PROOF_BYTES,
+  type ProvenLeaf,
+  type SheetsProof,
+  sheetsProofField,
+  wrapTreeRoot,
+} from '../../core/src/sheets.js';
 import {
   decodeTreeProof,
   pathBit,
@@ -10,6 +19,7 @@ import {
   treePath,
   type TreeProof,
 } from '../../core/src/treeProof.js';
+import { verifyRow } from './row.js';
 
 /** A leaf of the state by its kind and key (docs/reference/state.md). */
 export interface LeafKey {
@@ -25,12 +35,32 @@ export interface TreeClaim extends LeafKey {
 
 /** Whether the proof shows exactly what is claimed. */
 export function verifyTreeProof(claim: TreeClaim, bytes: Uint8Array): boolean {
+  const proof = tryDecode(sheetsProofField, bytes, { maxBytes: MAX_SHEETS_PROOF_BYTES });
+  return proof === undefined ? isUnderRoot(claim, bytes) : verifySheetsProof(claim, proof);
+}
+
+/** The root of a state tree in which the claim holds; undefined where the proof shows no such. */
+function foldClaim(claim: Omit<TreeClaim, 'root'>, bytes: Uint8Array): Hash | undefined {
   const proof = decodeTreeProof(bytes);
-  if (proof === undefined) return false;
   const path = treePath(claim.kind, claim.key);
-  if (!endFits(proof, path, claim.value)) return false;
-  const root = foldProof(proof, path);
+  return proof && endFits(proof, path, claim.value) ? foldProof(proof, path) : undefined;
+}
+
+function isUnderRoot(claim: TreeClaim, bytes: Uint8Array): boolean {
+  const root = foldClaim(claim, bytes);
   return root !== undefined && equalBytes(root, claim.root);
+}
+
+/** In the layout `sheets` a key is in the state tree, in a row, or in neither (light-clients 2.3). */
+function verifySheetsProof(claim: TreeClaim, proof: SheetsProof): boolean {
+  const value = proof.row === undefined ? claim.value : undefined;
+  const root = foldClaim({ ...claim, value }, proof.own);
+  if (root === undefined || !equalBytes(wrapTreeRoot(root), claim.root)) return false;
+  const address = value === undefined ? findRowAddress(claim.kind, claim.key) : undefined;
+  if (address === undefined) return !proof.number && !proof.sheet && !proof.row;
+  const isInTree = (kind: number, key: Uint8Array, leaf: ProvenLeaf): boolean =>
+    isUnderRoot({ root, kind, key, value: leaf.value }, leaf.proof);
+  return verifyRow({ address, value: claim.value, isInTree }, proof);
 }
 
 function endFits(proof: TreeProof, path: Hash, value: Uint8Array | undefined): boolean {

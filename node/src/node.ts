@@ -88,7 +88,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     known: (bytes) => mempool.known(bytes),
     onWrite: options.onWrite,
   });
-  if (stored.tip !== undefined) executor.rememberTip({ ...stored.tip, tree: stored.at.tree });
+  if (stored.tip !== undefined) executor.rememberTip(stored.tip);
   const verify: VerifySignature = (k, m, s) => backend.verify(k, m, s);
   return {
     store,

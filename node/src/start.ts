@@ -7,7 +7,7 @@ import { NEWEST_VERSION } from '../../core/src/rules.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
 import { Restoring } from '../../state/src/restore.js';
-import { rootOf } from '../../state/src/tree/tree.js';
+import { computeStateRoot } from '../../state/src/sheets/prove.js';
 import { parentOf, type StateAt } from '../../state/src/transition.js';
 import { chainIn } from '../../state/src/versions/versions.js';
 import { type LeafWrite, World } from '../../state/src/world.js';
@@ -61,7 +61,7 @@ export async function openStoredState(
   const imaged =
     dataDir === undefined ? undefined : await loadImage({ store, dataDir }, block.head, log);
   const restored = imaged ?? (await restoredFrom(store));
-  if (restored === undefined || !equalBytes(rootOf(restored.tree), block.head.stateRoot))
+  if (restored === undefined || !equalBytes(computeStateRoot(restored.tree), block.head.stateRoot))
     throw new ProtocolError('STORE_DAMAGED', 'the stored state does not match the newest block');
   const chain = chainIn(new World(restored.base), fresh.chain);
   if (chain === undefined)
@@ -70,6 +70,7 @@ export async function openStoredState(
       `the chain uses rules version ${block.head.version}, but this program supports versions ` +
         `up to ${NEWEST_VERSION}: install a newer busbar`,
     );
+  await store.sheets.open(restored.base.sheets);
   const at: StateAt = { ...fresh, ...restored, chain, parent: parentOf(block) };
   return { at, genesisWrites: writes, tip: { headerBytes: block.header, certificateBytes } };
 }

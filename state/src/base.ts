@@ -7,6 +7,9 @@ import { decode } from '../../core/src/codec/codec.js';
 import { MAX_LEAF_BYTES } from '../../core/src/limits.js';
 import { treePath } from '../../core/src/treeProof.js';
 import { type KeyList, keysIn, packKeys } from './keyList.js';
+import type { SheetsUpdate } from './sheets/change.js';
+import type { Sheet } from './sheets/sheet.js';
+import { decodeRow, Sheets } from './sheets/sheets.js';
 import { EMPTY_TREE, findLeaf, type TreeNode } from './tree/tree.js';
 import type { AnyTable, Entry } from './table.js';
 
@@ -64,6 +67,8 @@ const groupIn = (table: AnyTable, text: string): string => groupOfKey(table, key
 export const byKey = (a: AnyEntry, b: AnyEntry): number => compareBytes(a.keyBytes, b.keyBytes);
 
 export class BaseState {
+  /** The rows of the layout `sheets`. A key has a row or a leaf, never both. */
+  readonly sheets = new Sheets();
   private readonly tables = new Map<number, TableData>();
   /** Has the leaves of all quiet groups. */
   private tree = EMPTY_TREE;
@@ -87,6 +92,7 @@ export class BaseState {
     return data;
   }
 
+  /** The leaf of a key; rows are read from `sheets`. */
   find(table: AnyTable, text: string): AnyEntry | undefined {
     const data = this.data(table);
     const entry = data.entries.get(text);
@@ -108,7 +114,7 @@ export class BaseState {
       yield [text, present(this.read(table, text), 'a leaf of a quiet group is in the tree')];
   }
 
-  /** Of a group or the whole table, without those whose keys are `hidden`. */
+  /** Leaves of a group or the whole table, without those whose keys are `hidden`. */
   entries(
     table: AnyTable,
     group: string | undefined,
@@ -128,11 +134,39 @@ export class BaseState {
     return found;
   }
 
+  /** Rows of some sheets of a table, without those whose keys are `hidden`. */
+  listRows(
+    table: AnyTable,
+    sheets: readonly Sheet[],
+    hidden?: ReadonlyMap<string, unknown>,
+  ): AnyEntry[] {
+    const found: AnyEntry[] = [];
+    for (const sheet of sheets)
+      for (const [text, row] of this.sheets.listRows(sheet)) {
+        if (hidden?.has(text)) continue;
+        const [bytes, value] = [keyBytes(text), decodeRow(table, row)];
+        found.push({ key: table.readKey(bytes, value), keyBytes: bytes, value });
+      }
+    return found;
+  }
+
+  /** Takes over a block's rows, before its leaves. */
+  applyRows(update: SheetsUpdate): void {
+    this.sheets.apply(update);
+    for (const { key } of [...update.removed, ...update.changes.map(({ sheet }) => sheet)]) {
+      const data = this.tables.get(key.charCodeAt(0));
+      if (data !== undefined) data.listed = undefined;
+    }
+  }
+
   /** Of a group or the whole table, in ascending key bytes. Each part of a long step asks again. */
   sorted(table: AnyTable, group: string | undefined): readonly AnyEntry[] {
     const data = this.data(table);
-    if (data.listed === undefined || data.listed.group !== group)
-      data.listed = { group, entries: this.entries(table, group, undefined).sort(byKey) };
+    if (data.listed === undefined || data.listed.group !== group) {
+      const rows = this.listRows(table, this.sheets.listSheets(table, group));
+      const entries = this.entries(table, group, undefined).concat(rows).sort(byKey);
+      data.listed = { group, entries };
+    }
     return data.listed.entries;
   }
 
@@ -163,9 +197,11 @@ export class BaseState {
     }
     if (table.group !== undefined) this.written(data, table.group(entry.key)).add(text);
     data.entries.set(text, entry);
+    this.sheets.noteLeaf(table.kind, text, entry.value);
   }
 
   remove(table: AnyTable, text: string): void {
+    this.sheets.noteLeaf(table.kind, text, undefined);
     const data = this.data(table);
     data.listed = undefined;
     if (data.quiet.size > 0 && !data.entries.has(text)) {

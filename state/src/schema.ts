@@ -23,6 +23,7 @@ import { DISPUTES, VERIFYING } from './verification/tables.js';
 import { DUTY_TABLES } from './verification/dutyTables.js';
 import { OVERSIGHT_TABLES } from './oversight/tables.js';
 import { MANDATE_TABLES } from './mandates/tables.js';
+import { SHEET_TABLES } from './sheets/tables.js';
 import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
 
@@ -86,4 +87,5 @@ export const TABLES = [
   ...MANDATE_TABLES,
   ...SHARING_TABLES,
   ...DUTY_TABLES,
+  ...SHEET_TABLES,
 ] as const;

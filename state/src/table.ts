@@ -18,6 +18,8 @@ export interface Table<K, V> {
   readonly broughtBy: Version;
   readonly name: string;
   readonly keyBytes: (key: K) => Uint8Array;
+  /** `keyText` of those bytes, without making them. */
+  readonly keyText: (key: K) => string;
   /** The key of a stored leaf; with a second parameter where the bytes do not say all of it. */
   readonly readKey: (bytes: Uint8Array, value: V) => K;
   readonly value: Field<V>;
@@ -31,8 +33,9 @@ export interface Table<K, V> {
 export type AnyTable = Table<unknown, unknown>;
 export type KeyOf<T> = T extends Table<infer K, infer _> ? K : never;
 
-type Key<K, V = unknown> = Pick<Table<K, V>, 'keyBytes' | 'readKey'>;
-interface Described<K, V> extends Omit<Table<K, V>, 'name' | 'keyBytes' | 'readKey'> {
+type Key<K, V = unknown> = Pick<Table<K, V>, 'keyBytes' | 'readKey'> &
+  Partial<Pick<Table<K, V>, 'keyText'>>;
+interface Described<K, V> extends Omit<Table<K, V>, 'name' | 'keyBytes' | 'keyText' | 'readKey'> {
   /** That of its record unless given. */
   readonly name?: string;
   readonly key: Key<K, V>;
@@ -44,6 +47,7 @@ export const table = <K, V>({ key, ...of }: Described<K, V>): Table<K, V> => ({
   broughtBy: of.broughtBy,
   name: of.name ?? of.value.name,
   keyBytes: key.keyBytes,
+  keyText: key.keyText ?? ((of) => keyText(key.keyBytes(of))),
   readKey: key.readKey,
   value: of.value,
   group: of.group,
@@ -60,7 +64,7 @@ export const single = <V>(
 ): Table<'', V> => table({ kind, broughtBy, name, key: NO_KEY, value, about });
 
 const NO_BYTES = new Uint8Array(0);
-const NO_KEY: Key<''> = { keyBytes: () => NO_BYTES, readKey: () => '' };
+const NO_KEY: Key<''> = { keyBytes: () => NO_BYTES, keyText: () => '', readKey: () => '' };
 
 /** How a field stands in a key: in `size` bytes, or preceded by their number. */
 interface Form {
@@ -99,14 +103,33 @@ function formOf(field: Field<unknown>): Form {
     : { write: textBytes, read: keyText };
 }
 
+/** A field of a key as text. Markets, periods and times are nearly always those of the key before. */
+function makeTextWriter({ size, write }: Form): (value: unknown) => string {
+  let [last, text]: [unknown, string] = [undefined, ''];
+  return (value) => {
+    if (typeof value === 'object') return keyText(value as Uint8Array);
+    if (value !== last) {
+      const bytes = write(value as never);
+      text = keyText(size === undefined ? concatBytes(Uint8Array.of(bytes.length), bytes) : bytes);
+      last = value;
+    }
+    return text;
+  };
+}
+
 type Parts = Readonly<Record<string, unknown>>;
 
 /** A key of several fields, in their order. */
 export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
   const parts = Object.entries(fields as Readonly<Record<string, Field<unknown>>>).map(
-    ([name, field]) => ({ name, ...formOf(field) }),
+    ([name, field]) => ({ name, ...formOf(field), writeText: makeTextWriter(formOf(field)) }),
   );
   return {
+    keyText(key) {
+      let text = '';
+      for (const { name, writeText } of parts) text += writeText(key[name]);
+      return text;
+    },
     keyBytes(key) {
       const all: Uint8Array[] = [];
       for (const { name, size, write } of parts) {

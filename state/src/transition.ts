@@ -39,7 +39,10 @@ import { holdElection } from './election/election.js';
 import { ELECTION } from './election/tables.js';
 import { drawDuties } from './markets/bilateral/duty.js';
 import { HISTORY, KEYS } from './schema.js';
-import { rootOf, type TreeNode, updateOf, updateTree } from './tree/tree.js';
+import type { SheetsUpdate } from './sheets/change.js';
+import { mixSecret, moveAccounts } from './sheets/layout.js';
+import { computeStateRoot } from './sheets/prove.js';
+import { type TreeNode, updateOf, updateTree } from './tree/tree.js';
 import { BlockIds } from './tx/replay.js';
 import type { VerifyTx } from './kinds.js';
 import { drawVerifiers } from './verification/deliveries.js';
@@ -78,6 +81,7 @@ export interface Executed {
   readonly world: World;
   readonly tree: TreeNode;
   readonly writes: readonly LeafWrite[];
+  readonly sheets: SheetsUpdate;
   readonly receipts: readonly Receipt[];
   readonly txs: readonly Tx[];
   /** The steps that the block parks. */
@@ -153,6 +157,7 @@ function beginBlock(world: World, at: StateAt, proposer: PublicKey): Hash {
       : appendPeak({ count: history.count, roots: history.peaks }, at.parent.hash);
   world.set(HISTORY, '', { count: grown.count, peaks: grown.roots });
   noteUpgrade(world, at.chain, at.parent.height + 1n);
+  moveAccounts(world, at.chain);
   const { height, timeMs } = at.parent;
   const bookkeeper =
     world.get(ELECTION, '') && findBookkeeper(world, validatorsOf(world, at.chain, timeMs));
@@ -267,13 +272,14 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
   const { world } = opening.supervisor;
   s.ids.writeTo(world, height);
   moveOn(world, at.chain, height);
-  const writes = checkChanges(world, at.chain.version);
-  const tree = updateTree(at.tree, writes.map(updateOf));
   const body = {
     parentCertificate: s.parentCertificate,
     systemTxs: run.systemTxs,
     txs: s.txs.map((tx) => tx.bytes),
   };
+  mixSecret(world, body.txs);
+  const writes = checkChanges(world, at.chain.version);
+  const tree = updateTree(at.tree, writes.map(updateOf));
   const head: Header = {
     tag: 'header',
     version: at.chain.version,
@@ -286,7 +292,7 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     commitHash: commitHashOf(s.parentCertificate),
     txRoot: txRootOf(body),
     receiptRoot: receiptRootOf(s.receipts),
-    stateRoot: rootOf(tree),
+    stateRoot: computeStateRoot(tree),
     ...setRootsOf(new World(at.base), at.chain, at.parent.timeMs),
     paramsRoot: at.chain.paramsRoot,
     historyRoot: opening.historyRoot,
@@ -294,7 +300,17 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     beaconProof: s.heraldValue,
   };
   const block = encodeBlock({ ...body, header: encodeHeader(head) }, head);
-  return { block, world, tree, writes, receipts: s.receipts, txs: s.txs, parked: run.parked };
+  const { receipts, txs } = s;
+  return {
+    block,
+    world,
+    tree,
+    writes,
+    sheets: world.placeRows(),
+    receipts,
+    txs,
+    parked: run.parked,
+  };
 }
 
 /** v of a height that has no herald, or whose herald is silent. */

@@ -1,18 +1,15 @@
 // A typed view of the key space: tables over a base, with an overlay that a block writes and that
 // is either taken over whole or forgotten. Iteration is always sorted by key bytes (reliability
 // D6).
-import { keyText } from '../../core/src/bytes.js';
+import { keyBytes } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { assert, present } from '../../core/src/assert.js';
 import { type BaseState, byKey } from './base.js';
+import type { SheetsUpdate } from './sheets/change.js';
+import { type Change, placeRows } from './sheets/place.js';
+import type { Sheet } from './sheets/sheet.js';
+import { LAYOUT, SHEETS } from './sheets/tables.js';
 import type { AnyTable, Entry, Table } from './table.js';
-
-interface Change {
-  readonly table: AnyTable;
-  readonly key: unknown;
-  readonly keyBytes: Uint8Array;
-  readonly value: unknown;
-}
 
 /** Reads single leaves: of a World, of an older tree, or of those that somebody has proofs of. */
 export type ReadLeaf = <K, V>(table: Table<K, V>, key: NoInfer<K>) => V | undefined;
@@ -51,9 +48,11 @@ export interface Monitor {
 /** Entries of a list that count as one operation: lists are mostly cached. */
 const ENTRIES_PER_OPERATION = 64;
 
-const encodeChange = ({ table, keyBytes, value }: Change): LeafWrite => ({
+const NO_ROWS: SheetsUpdate = { changes: [], removed: [] };
+
+const encodeChange = (text: string, { table, value }: Change): LeafWrite => ({
   kind: table.kind,
-  key: keyBytes,
+  key: keyBytes(text),
   value: value === undefined ? undefined : encode(table.value, value),
 });
 
@@ -72,6 +71,7 @@ export class World {
   private readonly base: BaseState;
   /** Undo list while a transaction is tried. */
   private journal: { text: string; kind: number; before: Change | undefined }[] | undefined;
+  private rows: SheetsUpdate | undefined;
   monitor: Monitor | undefined;
 
   constructor(base: BaseState) {
@@ -80,10 +80,40 @@ export class World {
 
   get<K, V>(table: Table<K, V>, key: NoInfer<K>): V | undefined {
     this.monitor?.onRead(1);
-    const text = keyText(table.keyBytes(key));
+    const text = table.keyText(key);
     const change = this.changes.get(table.kind)?.get(text);
-    if (change !== undefined) return change.value as V | undefined;
-    return this.base.find(table as AnyTable, text)?.value as V | undefined;
+    return (change === undefined ? this.readBase(table as AnyTable, text) : change.value) as V;
+  }
+
+  /** The value that a key has without this world's write to it. */
+  private readBase(table: AnyTable, text: string): unknown {
+    const { sheets } = this.base;
+    const row = sheets.read(table, text);
+    if (row === undefined) return this.base.find(table, text)?.value;
+    const isDropped =
+      this.changes.has(SHEETS.kind) &&
+      this.isDropped(sheets.findSheetOf(table.kind, text) as Sheet);
+    return isDropped ? undefined : row;
+  }
+
+  private isDropped({ key, leaf }: Sheet): boolean {
+    const change = this.changes.get(SHEETS.kind)?.get(key);
+    return change !== undefined && (change.value as Sheet['leaf'])?.serial !== leaf.serial;
+  }
+
+  /** Rows of a group that `dropSheet` can delete at once; none if this world has written to it. */
+  countDroppable<K, V>(table: Table<K, V>, group: string): number {
+    const [sheet] = this.base.sheets.listSheets(table as AnyTable, group);
+    if (sheet === undefined || this.isDropped(sheet)) return 0;
+    const changes = this.changes.get(table.kind);
+    for (const text of this.writtenIn(table as AnyTable, group)) if (changes?.has(text)) return 0;
+    return sheet.leaf.rows;
+  }
+
+  /** Deletes all rows of a group without reading them. The invariants do not see these rows. */
+  dropSheet<K, V>(table: Table<K, V>, group: string): void {
+    for (const { key } of this.base.sheets.listSheets(table as AnyTable, group))
+      this.delete(SHEETS, keyBytes(key));
   }
 
   /** Whether a decided leaf of the table has the member: not those that this world writes. */
@@ -101,15 +131,14 @@ export class World {
 
   private write(table: AnyTable, key: unknown, value: unknown): void {
     this.monitor?.onWrite(table);
-    const keyBytes = table.keyBytes(key);
-    const text = keyText(keyBytes);
+    const text = table.keyText(key);
     let changes = this.changes.get(table.kind);
     if (changes === undefined) {
       changes = new Map();
       this.changes.set(table.kind, changes);
     }
     this.journal?.push({ text, kind: table.kind, before: changes.get(text) });
-    changes.set(text, { table, key, keyBytes, value });
+    changes.set(text, { table, key, value, isRow: false });
     const groups = this.grouped?.get(table.kind);
     if (groups !== undefined) addTo(groups, table.group?.(key), text);
   }
@@ -137,15 +166,18 @@ export class World {
   private collect<K, V>(table: Table<K, V>, group: string | undefined): readonly Entry<K, V>[] {
     assert(group === undefined || table.group !== undefined, 'a table without groups');
     const changes = this.changes.get(table.kind);
-    if (changes === undefined)
+    const sheets = this.base.sheets.listSheets(table as AnyTable, group);
+    const kept = sheets.filter((sheet) => !this.isDropped(sheet));
+    if (changes === undefined && kept.length === sheets.length)
       return this.base.sorted(table as AnyTable, group) as readonly Entry<K, V>[];
     const found = this.base.entries(table as AnyTable, group, changes);
-    const texts = group === undefined ? changes.keys() : this.writtenIn(table as AnyTable, group);
-    for (const text of texts) {
-      const change = changes.get(text);
+    for (const row of this.base.listRows(table as AnyTable, kept, changes)) found.push(row);
+    const texts = group === undefined ? changes?.keys() : this.writtenIn(table as AnyTable, group);
+    for (const text of texts ?? []) {
+      const change = changes?.get(text);
       if (change?.value === undefined) continue;
       if (group !== undefined && table.group?.(change.key as K) !== group) continue;
-      found.push({ key: change.key, keyBytes: change.keyBytes, value: change.value });
+      found.push({ key: change.key, keyBytes: keyBytes(text), value: change.value });
     }
     found.sort(byKey);
     return found as unknown as readonly Entry<K, V>[];
@@ -171,7 +203,14 @@ export class World {
         break;
       }
     }
-    return old.sort((a, b) => (a < b ? -1 : 1));
+    for (const [name, sheet] of this.base.sheets.listGroups(table as AnyTable)) {
+      const group = BigInt(name);
+      if (group >= limit || this.isDropped(sheet)) continue;
+      if (this.countDroppable(table, name) > 0) old.push(group);
+      else if ([...this.base.sheets.listRows(sheet)].some(([text]) => stands(text)))
+        old.push(group);
+    }
+    return [...new Set(old)].sort((a, b) => (a < b ? -1 : 1));
   }
 
   /**
@@ -203,12 +242,12 @@ export class World {
 
   /** What the running attempt has changed so far. */
   collectAttempt(): ChangeSet {
-    const leaves = new Map<string, { readonly change: Change; readonly before: unknown }>();
+    const leaves = new Map<string, { text: string; change: Change; before: unknown }>();
     for (const { text, kind, before } of present(this.journal, 'an attempt is running')) {
       if (leaves.has(`${kind}/${text}`)) continue;
       const change = present(this.changes.get(kind)?.get(text), 'a journalled write');
-      const old = before ?? this.base.find(change.table, text);
-      leaves.set(`${kind}/${text}`, { change, before: old?.value });
+      const old = before === undefined ? this.readBase(change.table, text) : before.value;
+      leaves.set(`${kind}/${text}`, { text, change, before: old });
     }
     const all = [...leaves.values()];
     return {
@@ -216,19 +255,26 @@ export class World {
         all
           .filter(({ change }) => change.table.kind === kind)
           .map(({ change, before }) => ({ before, after: change.value }) as ValueChange<V>),
-      leafWrites: () => all.map(({ change }) => encodeChange(change)),
+      leafWrites: () => all.map(({ text, change }) => encodeChange(text, change)),
     };
+  }
+
+  /** What the writes do to sheets. The world must not be written afterwards. */
+  placeRows(): SheetsUpdate {
+    const { base, changes } = this;
+    this.rows ??= this.get(LAYOUT, '') && placeRows({ world: this, sheets: base.sheets, changes });
+    return this.rows ?? NO_ROWS;
   }
 
   /** Changed leaves with their canonical values; those that end as they began are left out. */
   leafWrites(): readonly LeafWrite[] {
+    this.placeRows();
     const writes: LeafWrite[] = [];
     for (const changes of this.changes.values()) {
       for (const [text, change] of changes) {
         const old = this.base.find(change.table, text);
-        if (change.value === undefined && old === undefined) continue;
-        if (old !== undefined && old.value === change.value) continue;
-        writes.push(encodeChange(change));
+        const value = change.isRow ? undefined : change.value;
+        if (old?.value !== value) writes.push(encodeChange(text, { ...change, value }));
       }
     }
     return writes;
@@ -238,18 +284,19 @@ export class World {
   changed<K, V>(table: Table<K, V>): readonly { before: V | undefined; after: V | undefined }[] {
     const out: { before: V | undefined; after: V | undefined }[] = [];
     for (const [text, change] of this.changes.get(table.kind) ?? []) {
-      const old = this.base.find(table as AnyTable, text);
-      out.push({ before: old?.value as V | undefined, after: change.value as V | undefined });
+      const before = this.readBase(table as AnyTable, text) as V | undefined;
+      out.push({ before, after: change.value as V | undefined });
     }
     return out;
   }
 
   /** Makes the writes part of the base. The world must not be used afterwards. */
   takeOver(): void {
+    this.base.applyRows(this.placeRows());
     for (const changes of this.changes.values()) {
-      for (const [text, change] of changes) {
-        if (change.value === undefined) this.base.remove(change.table, text);
-        else this.base.put(change.table, change);
+      for (const [text, { table, key, value, isRow }] of changes) {
+        if (value === undefined || isRow) this.base.remove(table, text);
+        else this.base.put(table, { key, keyBytes: keyBytes(text), value });
       }
     }
     this.changes.clear();

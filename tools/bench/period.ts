@@ -31,7 +31,7 @@ const { values } = parseArgs({
   options: {
     homes: { type: 'string', default: '200' },
     market: { type: 'string', default: 'call' },
-    layout: { type: 'string', default: 'tree' },
+    layout: { type: 'string', default: 'sheets' },
     periods: { type: 'string', default: '4' },
     days: { type: 'string' },
     warmup: { type: 'string' },

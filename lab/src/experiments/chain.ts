@@ -13,7 +13,7 @@ import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import { buildBlock, type Built, nextAt, type StateAt } from '../../../state/src/transition.js';
-import { rootOf } from '../../../state/src/tree/tree.js';
+import { computeStateRoot } from '../../../state/src/sheets/prove.js';
 import { checkTx } from '../../../state/src/kinds.js';
 import { World } from '../../../state/src/world.js';
 
@@ -40,7 +40,7 @@ export class LoneChain {
     this.#at = genesisState(genesis);
     this.#view = {
       chain: this.#at.chain,
-      tip: () => ({ ...this.#at.parent, stateRoot: rootOf(this.#at.tree) }),
+      tip: () => ({ ...this.#at.parent, stateRoot: computeStateRoot(this.#at.tree) }),
       world: () => this.world(),
       forgotten: { newest: () => undefined },
       blockBytes: (height) => this.#blocks.get(height)?.bytes,

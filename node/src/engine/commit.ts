@@ -84,7 +84,10 @@ export class Committer {
     const started = clock.monotonicMs();
     const writes =
       block.head.height === 1n ? overlaid(genesisWrites, executed.writes) : executed.writes;
+    const { height, time: timeMs } = block.head;
+    const rows = store.sheets.prepare(executor.at.base.sheets, executed.sheets, { height, timeMs });
     await store.commitBlock({
+      sheetWrites: rows.writes,
       height: block.head.height,
       hash: block.hash,
       stateRoot: block.head.stateRoot,
@@ -104,6 +107,7 @@ export class Committer {
       ],
     });
     counters.diskWrite(clock.monotonicMs() - started);
+    rows.finish();
     executor.advance(block.hash, certificateBytes);
     this.tipCertificate = certificateBytes;
     for (const tx of executed.txs) mempool.remove(tx.id);

@@ -187,7 +187,7 @@ export class Executor {
     const { parent } = this.#decided;
     this.#at = this.#withRules();
     const { header: headerBytes } = executed.block;
-    this.#recent.set(parent.height, { tree: executed.tree, headerBytes, certificateBytes });
+    this.rememberTip({ headerBytes, certificateBytes });
     this.#recent.delete(parent.height - BigInt(PROOF_HEIGHTS));
     return executed;
   }
@@ -198,7 +198,8 @@ export class Executor {
   }
 
   /** After a restart the tip is the only height with its tree. */
-  rememberTip(state: StateOfHeight): void {
-    this.#recent.set(this.#at.parent.height, state);
+  rememberTip(anchor: Pick<StateOfHeight, 'headerBytes' | 'certificateBytes'>): void {
+    const { parent, tree, base } = this.#at;
+    this.#recent.set(parent.height, { ...anchor, tree, sheets: base.sheets.version });
   }
 }

@@ -7,7 +7,7 @@ import { equalBytes, keyBytes, readU64be, u64be } from '../../../core/src/bytes.
 import type { Header } from '../../../core/src/header.js';
 import { caughtUp, type HeldState, imageOf, stateOfImage } from '../../../state/src/image.js';
 import type { StateAt } from '../../../state/src/transition.js';
-import { rootOf } from '../../../state/src/tree/tree.js';
+import { computeStateRoot } from '../../../state/src/sheets/prove.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
 import { imageIn, partOf, PieceReader, writePieces } from './file.js';
@@ -81,7 +81,7 @@ async function read({ store, dataDir }: ImagePlace, tip: Header): Promise<HeldSt
     });
     const old = stateOfImage(() => reader.next());
     const state = caughtUp(old, writes);
-    if (!equalBytes(rootOf(state.tree), tip.stateRoot))
+    if (!equalBytes(computeStateRoot(state.tree), tip.stateRoot))
       return 'the checkpoint gives a different state root';
     store.changes.count = changes.count;
     return state;

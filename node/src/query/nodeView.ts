@@ -9,7 +9,7 @@ import { decodeHeader } from '../../../core/src/header.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { networkOf, type ValidatorView, validatorsOf } from '../../../state/src/draw.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
-import { rootOf } from '../../../state/src/tree/tree.js';
+import { computeStateRoot } from '../../../state/src/sheets/prove.js';
 import { firstBeacon } from '../../../core/src/draw.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Role } from '../config.js';
@@ -96,7 +96,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
 function tipOf({ executor }: NodeParts): Tip {
   const { parent, tree } = executor.at;
   const { height, hash, timeMs } = parent;
-  return { height, hash, stateRoot: rootOf(tree), timeMs };
+  return { height, hash, stateRoot: computeStateRoot(tree), timeMs };
 }
 
 function peerView(parts: NodeParts, options: ViewOptions, publicKey: PublicKey): PeerView {

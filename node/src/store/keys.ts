@@ -26,6 +26,11 @@ export const SPACE = {
   archiveWanted: 0x10,
   /** Keys of the leaves that a block wrote (changes.ts). */
   changes: 0x11,
+  /** Rows of the layout `sheets` (sheets.ts). */
+  sheetPage: 0x20,
+  sheetIndex: 0x21,
+  rowLog: 0x22,
+  sheetRemoved: 0x23,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 

@@ -14,6 +14,7 @@ import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
 import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
 import { Settling } from './settling.js';
+import { SheetStore } from './sheets.js';
 import { readTip, type Tip, tipWrite } from './tip.js';
 
 export interface BlockBatch {
@@ -26,6 +27,8 @@ export interface BlockBatch {
   readonly receiptsBytes: Uint8Array;
   /** Keys as the state names them (kind byte and key); absent value: deleted. */
   readonly stateWrites: readonly KvWrite[];
+  /** From `sheets.prepare`. */
+  readonly sheetWrites?: readonly KvWrite[];
   /** In the order of the block. */
   readonly txIds: readonly Uint8Array[];
   /** Free-form: account journals and the like. */
@@ -78,6 +81,7 @@ export type OnFatal = (error: ProtocolError) => void;
 export class BlockStore {
   readonly archive: Archive;
   readonly changes: Changes;
+  readonly sheets: SheetStore;
   /** Told the key of each leaf that a block is about to write. */
   readonly beforeLeafWrite = new Set<(key: Uint8Array) => void>();
   readonly #kv: Kv;
@@ -103,6 +107,7 @@ export class BlockStore {
     this.#bodiesFrom = this.#get(SPACE.pruned)?.height ?? 0n;
     this.archive = new Archive(kv, (...batch) => this.#write(...batch));
     this.changes = new Changes(kv, (...batch) => this.#write(...batch));
+    this.sheets = new SheetStore(kv, onFatal);
     this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
   }
 
@@ -127,6 +132,7 @@ export class BlockStore {
     const settled = this.#tip && this.#settling?.before(this.#tip.height);
     const writes = [
       ...this.#blockWrites(batch),
+      ...(batch.sheetWrites ?? []),
       ...this.changes.notesOf(height, batch.stateWrites),
       ...this.archive.notesOf(height),
       tipWrite(tip, this.archive.end > 0n),

@@ -123,10 +123,10 @@ function accountFor(view: z.output<typeof answer>, sight: Sight) {
   return withoutOwn(shown, answer);
 }
 
-function proofOf(id: AccountId, { tree, headerBytes, certificateBytes }: StateOfHeight) {
+function proofOf(id: AccountId, { headerBytes, certificateBytes, ...state }: StateOfHeight) {
   return {
-    account: proveLeaf(tree, ACCOUNTS.kind, id),
-    balance: proveLeaf(tree, BALANCES.kind, id),
+    account: proveLeaf(state, ACCOUNTS.kind, id),
+    balance: proveLeaf(state, BALANCES.kind, id),
     headerBytes,
     certificateBytes,
   };

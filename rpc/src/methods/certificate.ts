@@ -19,7 +19,7 @@ import {
   type Range,
 } from '../../../state/src/certificates/tables.js';
 import { ACCOUNTS, METERS } from '../../../state/src/schema.js';
-import type { TreeNode } from '../../../state/src/tree/tree.js';
+import type { PastState } from '../../../state/src/sheets/prove.js';
 import type { World } from '../../../state/src/world.js';
 import {
   account,
@@ -134,7 +134,7 @@ function certificatesView(view: NodeView, query: Question) {
       next = { cursor: String(certificates.at(-1)?.serial) };
       break;
     }
-    certificates.push(proven ? { ...one, proof: proofOf(proven.tree, serial) } : one);
+    certificates.push(proven ? { ...one, proof: proofOf(proven, serial) } : one);
   }
   const { headerBytes, certificateBytes } = proven ?? {};
   return {
@@ -147,9 +147,9 @@ function certificatesView(view: NodeView, query: Question) {
   };
 }
 
-function proofOf(tree: TreeNode, serial: bigint): Certificate['proof'] {
+function proofOf(state: PastState, serial: bigint): Certificate['proof'] {
   const prove = (table: typeof CERTIFICATES | typeof ORIGINS) =>
-    proveLeaf(tree, table.kind, table.keyBytes(serial));
+    proveLeaf(state, table.kind, table.keyBytes(serial));
   return { certificate: prove(CERTIFICATES), origin: prove(ORIGINS) };
 }
 

@@ -107,8 +107,8 @@ export const lightMethods = {
       ...anchor.shape,
     }),
     run(view, { leaves: asked, height = view.tip().height }) {
-      const { tree, headerBytes, certificateBytes } = provable(view, height);
-      const leaves = asked.map(({ kind, key }) => proveLeaf(tree, kind, key));
+      const { headerBytes, certificateBytes, ...state } = provable(view, height);
+      const leaves = asked.map(({ kind, key }) => proveLeaf(state, kind, key));
       return { leaves, headerBytes, certificateBytes, at: { height, status: 'final' as const } };
     },
     forHomes(answer, sight) {

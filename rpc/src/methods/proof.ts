@@ -1,9 +1,7 @@
 // proof_get: a leaf of the state tree with its proof, which needs no trust in the node that sends
 // it (light-clients 2.2).
 import { z } from 'zod';
-import { treePath } from '../../../core/src/treeProof.js';
-import { proveTree } from '../../../state/src/tree/prove.js';
-import { findLeaf, type TreeNode } from '../../../state/src/tree/tree.js';
+import { type PastState, proveValue, readValue } from '../../../state/src/sheets/prove.js';
 import { bytes, count, integer, stated } from './forms.js';
 import { refused } from './hide.js';
 import { method } from './method.js';
@@ -23,12 +21,12 @@ export const anchor = z.object({
 });
 
 export const proveLeaf = (
-  tree: TreeNode,
+  state: PastState,
   kind: number,
   key: Uint8Array,
 ): z.output<typeof leafProof> => {
-  const path = treePath(kind, key);
-  return { kind, key, value: findLeaf(tree, path)?.value ?? null, proof: proveTree(tree, path) };
+  const value = readValue(state, kind, key) ?? null;
+  return { kind, key, value, proof: proveValue(state, kind, key) };
 };
 
 export const proofMethods = {
@@ -43,9 +41,9 @@ export const proofMethods = {
     }),
     result: stated({ ...leafProof.shape, ...anchor.shape }),
     run(view, { kind, key, height = view.tip().height }) {
-      const { tree, headerBytes, certificateBytes } = provable(view, height);
+      const { headerBytes, certificateBytes, ...state } = provable(view, height);
       const at = { height, status: 'final' as const };
-      return { ...proveLeaf(tree, kind, key), headerBytes, certificateBytes, at };
+      return { ...proveLeaf(state, kind, key), headerBytes, certificateBytes, at };
     },
     forHomes(answer, sight) {
       if (sight.leaf(answer)) return answer;

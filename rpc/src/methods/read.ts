@@ -5,8 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, type Hash } from '../../../core/src/hash.js';
 import { decodeHeader, type Header, headerHash } from '../../../core/src/header.js';
 import { present } from '../../../core/src/assert.js';
-import { treePath } from '../../../core/src/treeProof.js';
-import { findLeaf } from '../../../state/src/tree/tree.js';
+import { readValue } from '../../../state/src/sheets/prove.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { CLOSED, type PeriodKey } from '../../../state/src/schema.js';
@@ -124,10 +123,10 @@ export function leavesAt(view: NodeView, height?: bigint): Leaves & { readonly a
   const at = { height: height ?? tip.height, status: 'final' as const };
   if (at.height === tip.height)
     return { read: readerOf(view.world()), chain, timeMs: tip.timeMs, at };
-  const { tree } = provable(view, at.height);
+  const state = provable(view, at.height);
   const read: ReadLeaf = (table, key) => {
-    const leaf = findLeaf(tree, treePath(table.kind, table.keyBytes(key)));
-    return leaf && tryDecode(table.value, leaf.value, { maxBytes: MAX_LEAF_BYTES });
+    const leaf = readValue(state, table.kind, table.keyBytes(key));
+    return leaf && tryDecode(table.value, leaf, { maxBytes: MAX_LEAF_BYTES });
   };
   return { read, chain, timeMs: headerOf(view, at.height).head.time, at };
 }

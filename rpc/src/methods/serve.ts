@@ -2,11 +2,10 @@
 // with what a caller may not see left out.
 import { isAnonymous } from '../../../core/src/anonymity.js';
 import type { AccountId } from '../../../core/src/ids.js';
-import { treePath } from '../../../core/src/treeProof.js';
 import type { Method, Methods } from '../server/method.js';
 import type { NodePort } from '../server/ports.js';
 import { ACCOUNTS, TRADES } from '../../../state/src/schema.js';
-import { findLeaf } from '../../../state/src/tree/tree.js';
+import { readValue } from '../../../state/src/sheets/prove.js';
 import { readerOf } from '../../../state/src/world.js';
 import { asksAboutTrader, refuseOtherTrader } from './anonymous.js';
 import { eventsOf, isEventFor } from './events.js';
@@ -26,7 +25,7 @@ export function served(view: NodeView): Served {
     meterOf: (participant) => meterOf(readerOf(view.world()), participant as AccountId)?.id,
     tradeAt(key) {
       const newest = view.stateOf(view.tip().height);
-      return newest && findLeaf(newest.tree, treePath(TRADES.kind, key))?.value;
+      return newest && readValue(newest, TRADES.kind, key);
     },
     isAnonymous: (market) => isAnonymous(view.chain, market),
     overseesTrade(account) {

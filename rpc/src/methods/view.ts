@@ -13,7 +13,7 @@ import type { Chain } from '../../../state/src/chain.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { ValidatorView } from '../../../state/src/draw.js';
 import type { TotalsKey } from '../../../state/src/totals/tables.js';
-import type { TreeNode } from '../../../state/src/tree/tree.js';
+import type { PastState } from '../../../state/src/sheets/prove.js';
 import type { Table } from '../../../state/src/table.js';
 import type { World } from '../../../state/src/world.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
@@ -81,8 +81,7 @@ export interface FinalBlock {
 }
 
 /** State of one of the newest PROOF_HEIGHTS heights. */
-export interface StateOfHeight {
-  readonly tree: TreeNode;
+export interface StateOfHeight extends PastState {
   readonly headerBytes: Uint8Array;
   readonly certificateBytes: Uint8Array;
 }

@@ -94,15 +94,20 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
     if (!retention.keepsTime(group)) yield* removals(world, REGISTERS, group.toString());
 }
 
-function* ofOneLeaf(actions: Iterable<() => void>): Iterable<Removal> {
+/** Removes one leaf, or as many rows as it says. */
+type Action = (() => void) & { readonly rows?: number };
+
+function* ofOneLeaf(actions: Iterable<Action>): Iterable<Removal> {
   for (const remove of actions)
     yield () => {
       remove();
-      return 1;
+      return Math.min(remove.rows ?? 1, PART_LEAVES);
     };
 }
 
-function* removals<K, V>(world: World, table: Table<K, V>, group: string): Iterable<() => void> {
+function* removals<K, V>(world: World, table: Table<K, V>, group: string): Iterable<Action> {
+  const rows = world.countDroppable(table, group);
+  if (rows > 0) yield Object.assign(() => world.dropSheet(table, group), { rows });
   for (const { key } of world.entries(table, group)) yield () => world.delete(table, key);
 }
 

@@ -3,7 +3,7 @@
 import { MAX_AMOUNT } from '../../../core/src/amount.js';
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from '../../../core/src/beaconBytes.js';
 import type { isOwnBeaconKey } from '../../../core/src/beaconKey.js';
-import { toHex } from '../../../core/src/bytes.js';
+import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import {
   bin,
   bool,
@@ -19,7 +19,7 @@ import {
 import { label } from '../../../core/src/codec/text.js';
 import { market, publicKey } from '../../../core/src/fields.js';
 import { checkKey } from '../../../core/src/ed25519.js';
-import { type Hash, sha256 } from '../../../core/src/hash.js';
+import { type Hash, sha256Of } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import {
   MAX_ACCOUNTS_AT_GENESIS,
@@ -42,6 +42,7 @@ import {
   MAX_ADDRESS_CHARS,
 } from '../../../core/src/peerAddress.js';
 import { isVersion, RULES, supports, type Version, VERSIONS } from '../../../core/src/rules.js';
+import { type Layout, LAYOUTS } from '../../../core/src/sheets.js';
 import { checkBeside, checkMarket } from '../../../core/src/checkMarket.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -111,6 +112,8 @@ export interface Genesis extends Omit<ValueOf<typeof genesisField>, 'params' | '
   readonly idle: readonly string[];
   readonly consensus: ConsensusParams;
   readonly markets: readonly MarketConfig[];
+  /** Absent: `tree`. */
+  readonly layout?: Layout;
   readonly chainId: Hash;
 }
 
@@ -133,6 +136,7 @@ const TOP = [
   'pools',
   'markets',
   'feeder',
+  'layout',
 ] as const;
 
 export interface GenesisOptions {
@@ -169,12 +173,23 @@ export function readGenesis(json: unknown, options: GenesisOptions = {}): Genesi
   // Before the encoding: it asserts what these refuse by name.
   checkGenesis(top, parts);
   const params = paramsBytes({ version, consensus, markets });
-  const chainId = sha256(encode(genesisField, { format: version, ...head, ...rest, params }));
-  const genesis: Genesis = { ...parts, chainId };
+  const bytes = encode(genesisField, { format: version, ...head, ...rest, params });
+  const layout = readLayout(top, version);
+  const chainId = sha256Of(bytes, utf8ToBytes(layout === 'tree' ? '' : layout));
+  const genesis: Genesis = { ...parts, ...(layout !== 'tree' && { layout }), chainId };
   if (toHex(chainId) === options.checkedBefore) return genesis;
   checkKeys(top, genesis);
   checkBeaconKeys(top, genesis, options);
   return genesis;
+}
+
+function readLayout(top: Fields, version: Version): Layout {
+  const given = top.text('layout', 'tree');
+  const layout = LAYOUTS.find((name) => name === given);
+  if (layout === undefined) return top.refuse('layout', `expected ${LAYOUTS.join(' or ')}`);
+  if (layout === 'sheets' && !supports(version, 'hasSheets'))
+    top.refuse('layout', `requires format 6, not ${version}`);
+  return layout;
 }
 
 function readHead(top: Fields, version: Version) {

@@ -26,6 +26,7 @@ import { type TreeNode, updateOf, updateTree } from '../tree/tree.js';
 import { gridsOf } from '../markets/reputation/network.js';
 import { registerNode } from '../markets/reputation/nodes.js';
 import { FEEDER } from '../markets/reputation/tables.js';
+import { beginSheets } from '../sheets/layout.js';
 import { openAccount } from '../tx/admit.js';
 import { bind } from '../tx/meters.js';
 import { type LeafWrite, World } from '../world.js';
@@ -71,6 +72,7 @@ export function genesisState(genesis: Genesis): StateAt & { writes: readonly Lea
   const chain = chainOf(genesis);
   const base = new BaseState();
   const world = new World(base);
+  if (genesis.layout === 'sheets') beginSheets(world);
   writeSingles(world, genesis);
   writeNetwork(world, genesis);
   genesis.accounts.forEach((account, i) => {

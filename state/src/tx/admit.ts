@@ -10,11 +10,13 @@ import { findGrantingMarket, grant } from '../points/grants.js';
 import { registerNode } from '../markets/reputation/nodes.js';
 import type { World } from '../world.js';
 import { accountOf, type CheckContext, isCentre, type TxRule } from './context.js';
+import { giveNumber } from '../sheets/layout.js';
 import { connectionFits } from './locks.js';
 
 /** Opens an account with nothing on it. */
 export function openAccount(world: World, id: AccountId, account: Account): void {
   world.set(ACCOUNTS, id, account);
+  giveNumber(world, id, account.role);
   world.set(KEYS, account.publicKey, { account: id });
   world.set(BALANCES, id, { available: 0n, locked: 0n, arrears: 0n });
 }

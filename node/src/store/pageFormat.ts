@@ -1,0 +1,77 @@
+// The bytes of rows on disk (decision 0050). Rows that are soon replaced are stored as they are. A
+// page of a past period is stored in columns, byte i of every row after byte i - 1 of every row, and
+// compressed: its rows have one shape, so most columns are constant.
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { readRow, type Rows } from '../../../state/src/sheets/rows.js';
+
+const PLAIN = 0;
+const COLUMNS = 1;
+
+/** A form (u8), the count of rows (u32), each row's number and end (u32 each), and the rows. */
+const HEAD_BYTES = 5;
+
+export const measureRows = ({ numbers, bytes }: Rows): number =>
+  HEAD_BYTES + 8 * numbers.length + bytes.length;
+
+export function writeRows({ numbers, ends, bytes }: Rows, out: Buffer, at: number): void {
+  out[at] = PLAIN;
+  out.writeUInt32BE(numbers.length, at + 1);
+  numbers.forEach((number, i) => {
+    out.writeUInt32BE(number, at + HEAD_BYTES + 8 * i);
+    out.writeUInt32BE(ends[i] as number, at + HEAD_BYTES + 8 * i + 4);
+  });
+  out.set(bytes, at + HEAD_BYTES + 8 * numbers.length);
+}
+
+export function encodeRows(rows: Rows): Uint8Array {
+  const out = Buffer.allocUnsafe(measureRows(rows));
+  writeRows(rows, out, 0);
+  return out;
+}
+
+/** Each row stands behind its number and length, and is padded to the longest. */
+export function encodeColumns(rows: Rows): Uint8Array {
+  const count = rows.numbers.length;
+  const all = Array.from(rows.numbers, (_, i) => readRow(rows, i) ?? new Uint8Array(0));
+  const columns = new Uint8Array(count * (8 + Math.max(0, ...all.map(({ length }) => length))));
+  all.forEach((row, i) => {
+    for (let k = 0; k < 4; k++) {
+      columns[k * count + i] = (rows.numbers[i] as number) >>> (8 * k);
+      columns[(4 + k) * count + i] = row.length >>> (8 * k);
+    }
+    for (let k = 0; k < row.length; k++) columns[(8 + k) * count + i] = row[k] as number;
+  });
+  const head = Buffer.of(COLUMNS, 0, 0, 0, 0);
+  head.writeUInt32BE(count, 1);
+  return Buffer.concat([head, deflateRawSync(columns, { level: 1 })]);
+}
+
+function decodeColumns(columns: Uint8Array, count: number): Rows {
+  const readNumber = (column: number, i: number): number => {
+    let number = 0;
+    for (let k = 3; k >= 0; k--) number = number * 256 + (columns[(column + k) * count + i] ?? 0);
+    return number;
+  };
+  const numbers = new Uint32Array(count).map((_, i) => readNumber(0, i));
+  const ends = new Uint32Array(count);
+  const bytes = new Uint8Array(columns.length);
+  let end = 0;
+  for (let i = 0; i < count; i++) {
+    for (let k = 0, length = readNumber(4, i); k < length; k++)
+      bytes[end++] = columns[(8 + k) * count + i] as number;
+    ends[i] = end;
+  }
+  return { numbers, ends, bytes: bytes.subarray(0, end) };
+}
+
+/** For bytes that this node wrote and whose checksum matches. More may follow plain rows. */
+export function decodeRows(stored: Uint8Array): Rows {
+  const view = new DataView(stored.buffer, stored.byteOffset, stored.length);
+  const count = view.getUint32(1);
+  if (stored[0] === COLUMNS)
+    return decodeColumns(inflateRawSync(stored.subarray(HEAD_BYTES)), count);
+  const numbers = new Uint32Array(count).map((_, i) => view.getUint32(HEAD_BYTES + 8 * i));
+  const ends = new Uint32Array(count).map((_, i) => view.getUint32(HEAD_BYTES + 8 * i + 4));
+  const from = HEAD_BYTES + 8 * count;
+  return { numbers, ends, bytes: stored.subarray(from, from + (ends.at(-1) ?? 0)) };
+}

@@ -1,0 +1,200 @@
+// The rows of the layout `sheets` on disk (decision 0050). Each block's batch holds one log record
+// with the rows that it changes. A changed page is written some minutes later, in the batch of
+// another block, and the log records that no page needs any more are deleted with it.
+import { concatBytes, u32be, u64be } from '../../../core/src/bytes.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { PROOF_HEIGHTS } from '../../../core/src/limits.js';
+import type { SheetChange, SheetsUpdate } from '../../../state/src/sheets/change.js';
+import { type Page, PAGE_LEVELS } from '../../../state/src/sheets/page.js';
+import type { Rows } from '../../../state/src/sheets/rows.js';
+import type { PageSource, Sheet } from '../../../state/src/sheets/sheet.js';
+import { isPermanent, type Sheets } from '../../../state/src/sheets/sheets.js';
+import { readSealed, seal, unseal } from './envelope.js';
+import { heightKey, heightOfKey, keyIn, rangeOf, SPACE } from './keys.js';
+import type { Kv, KvWrite } from './kv.js';
+import { decodeRows, encodeColumns, encodeRows, measureRows, writeRows } from './pageFormat.js';
+
+/** Chain ms after which a changed page is written. It bounds the log that a start replays. */
+const WRITE_AFTER_MS = 600_000n;
+/** A block writes so many overdue pages, and one more for each page that it changes. */
+const PAGES_PER_BLOCK = 64;
+
+const formatPageKey = (serial: number, page: number): Uint8Array =>
+  keyIn(SPACE.sheetPage, concatBytes(u32be(serial), u32be(page)));
+const formatIndexKey = (serial: number): Uint8Array => keyIn(SPACE.sheetIndex, u32be(serial));
+
+interface BlockAt {
+  readonly height: bigint;
+  readonly timeMs: bigint;
+}
+
+interface Logged extends BlockAt {
+  readonly tick: number;
+}
+
+/** A sheet that has left the state. Its pages stay while its last heights can be proved. */
+interface Removed {
+  readonly height: bigint;
+  readonly serial: number;
+  readonly pages: number;
+}
+
+const formatRemovedKey = ({ height, serial }: Removed): Uint8Array =>
+  keyIn(SPACE.sheetRemoved, concatBytes(u64be(height), u32be(serial)));
+
+export interface SheetBatch {
+  readonly writes: readonly KvWrite[];
+  /** Call it when the writes are durable, before the block is applied. */
+  readonly finish: () => void;
+}
+
+function encodeLog(changes: readonly SheetChange[]): Uint8Array {
+  const out = Buffer.allocUnsafe(changes.reduce((sum, { rows }) => sum + 4 + measureRows(rows), 0));
+  let at = 0;
+  for (const { sheet, rows } of changes) {
+    writeRows(rows, out, out.writeUInt32BE(sheet.leaf.serial, at));
+    at += 4 + measureRows(rows);
+  }
+  return out;
+}
+
+function* decodeLog(record: Uint8Array): Generator<readonly [serial: number, rows: Rows]> {
+  const view = new DataView(record.buffer, record.byteOffset, record.length);
+  for (let at = 0; at < record.length; ) {
+    const rows = decodeRows(record.subarray(at + 4));
+    yield [view.getUint32(at), rows];
+    at += 4 + measureRows(rows);
+  }
+}
+
+export class SheetStore implements PageSource {
+  readonly #kv: Kv;
+  readonly #onFatal: (error: ProtocolError) => void;
+  /** The records of the log, oldest first. */
+  #logged: Logged[] = [];
+  #removed: Removed[] = [];
+  #isOpening = false;
+
+  constructor(kv: Kv, onFatal: (error: ProtocolError) => void) {
+    this.#kv = kv;
+    this.#onFatal = onFatal;
+  }
+
+  readPage(serial: number, page: number): Rows | undefined {
+    const bytes = this.#read(formatPageKey(serial, page));
+    return bytes && decodeRows(bytes);
+  }
+
+  readIndex(serial: number): Uint8Array | undefined {
+    return this.#read(formatIndexKey(serial));
+  }
+
+  #read(key: Uint8Array): Uint8Array | undefined {
+    try {
+      return readSealed(this.#kv, key)?.payload;
+    } catch (cause) {
+      // Any other error would count as a bug of the rules, and park a period on this node alone.
+      return this.refuse(`a page of rows cannot be read: ${(cause as Error).message}`);
+    }
+  }
+
+  refuse(detail: string): never {
+    const error = new ProtocolError('STORE_DAMAGED', detail);
+    if (!this.#isOpening) this.#onFatal(error);
+    throw error;
+  }
+
+  /** Brings the sheets of a restored state tree up to the tip. Throws STORE_DAMAGED. */
+  async open(sheets: Sheets): Promise<void> {
+    const { residency } = sheets;
+    residency.source = this;
+    this.#isOpening = true;
+    this.#logged = [];
+    this.#removed = [];
+    const replayed = new Set<Sheet>();
+    for await (const page of this.#kv.pages(rangeOf(SPACE.rowLog)))
+      for (const [key, value] of page) {
+        residency.tick += 1;
+        this.#logged.push({ tick: residency.tick, height: heightOfKey(key), timeMs: 0n });
+        for (const [serial, rows] of decodeLog(unseal(key, value).payload)) {
+          const sheet = sheets.bySerial.get(serial);
+          sheet?.replay(rows);
+          if (sheet !== undefined) replayed.add(sheet);
+        }
+      }
+    for (const sheet of replayed) sheet.finishReplay();
+    for await (const page of this.#kv.pages(rangeOf(SPACE.sheetRemoved)))
+      for (const [key, value] of page) {
+        const { height, payload } = unseal(key, value);
+        const note = Buffer.from(payload);
+        this.#removed.push({ height, serial: note.readUInt32BE(0), pages: note.readUInt32BE(4) });
+      }
+    this.#isOpening = false;
+  }
+
+  /** The records for the batch of a block. `sheets` are those from before the block. */
+  prepare(sheets: Sheets, { changes, removed }: SheetsUpdate, block: BlockAt): SheetBatch {
+    const { residency } = sheets;
+    const { height } = block;
+    const { due, neededFrom } = this.#choosePages(sheets, changes, block);
+    const spent = this.#logged.filter(({ tick }) => tick < neededFrom);
+    const gone = this.#removed.filter((one) => one.height + BigInt(PROOF_HEIGHTS) < height);
+    const notes = removed.map(({ leaf, pageCount }) => ({
+      height,
+      serial: leaf.serial,
+      pages: pageCount,
+    }));
+    const writes = [
+      ...[...due].map(([page, sheet]) => writePage(sheet, page, height)),
+      ...[...new Set(due.values())].map((sheet) =>
+        seal(formatIndexKey(sheet.leaf.serial), height, sheet.copyIndex()),
+      ),
+      ...spent.map((one) => ({ key: heightKey(SPACE.rowLog, one.height) })),
+      ...gone.flatMap(deleteSheet),
+      ...notes.map((one) =>
+        seal(formatRemovedKey(one), height, concatBytes(u32be(one.serial), u32be(one.pages))),
+      ),
+    ];
+    if (changes.length > 0)
+      writes.push(seal(heightKey(SPACE.rowLog, height), height, encodeLog(changes)));
+    const finish = (): void => {
+      residency.source = this;
+      for (const page of due.keys()) residency.noteStored(page);
+      this.#logged.splice(0, spent.length);
+      if (changes.length > 0) this.#logged.push({ ...block, tick: residency.tick + 1 });
+      this.#removed = [...this.#removed.slice(gone.length), ...notes];
+    };
+    return { writes, finish };
+  }
+
+  /** The pages to write now, and the oldest tick of the log that the others still need. */
+  #choosePages(
+    { residency }: Sheets,
+    changes: readonly SheetChange[],
+    { height, timeMs }: BlockAt,
+  ): { readonly due: ReadonlyMap<Page, Sheet>; readonly neededFrom: number } {
+    const firstYoung = this.#logged.find((one) => one.timeMs + WRITE_AFTER_MS > timeMs);
+    let most = PAGES_PER_BLOCK;
+    for (const { levels } of changes) most += levels[PAGE_LEVELS]?.positions.length ?? 0;
+    const due = new Map<Page, Sheet>();
+    for (const [page, { sheet, since }] of residency.unstored) {
+      // The rows of the genesis state are in no log record, so block 1 writes all of them.
+      const waits = since >= (firstYoung?.tick ?? Infinity) || (due.size >= most && height > 1n);
+      if (waits) return { due, neededFrom: since };
+      due.set(page, sheet);
+    }
+    return { due, neededFrom: Infinity };
+  }
+}
+
+function writePage(sheet: Sheet, page: Page, height: bigint): KvWrite {
+  const [key, rows] = [formatPageKey(sheet.leaf.serial, page.number), page.listRows()];
+  if (rows.numbers.length === 0) return { key };
+  return seal(key, height, isPermanent(sheet) ? encodeRows(rows) : encodeColumns(rows));
+}
+
+const deleteSheet = (sheet: Removed): readonly KvWrite[] => [
+  ...Array.from({ length: sheet.pages }, (_, page) => ({ key: formatPageKey(sheet.serial, page) })),
+  { key: formatIndexKey(sheet.serial) },
+  { key: formatRemovedKey(sheet) },
+];

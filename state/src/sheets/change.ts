@@ -1,0 +1,100 @@
+// What a block does to its sheets. A change is computed without writing to a sheet, so a block that
+// is not decided costs nothing to forget. Applying it gives the change that undoes it, through
+// which recent heights stay provable.
+import type { Hash } from '../../../core/src/hash.js';
+import { SHEET_LEVELS } from '../../../core/src/sheets.js';
+import { type Page, PAGE_LEVELS, PAGE_ROWS } from './page.js';
+import {
+  copyHash,
+  HASH_WORDS,
+  hashPairs,
+  hashRows,
+  joinRows,
+  readRow,
+  type Rows,
+  viewBytes,
+} from './rows.js';
+import type { Sheet } from './sheet.js';
+
+/** The nodes of one level that change, by ascending position. */
+export interface Nodes {
+  readonly positions: readonly number[];
+  readonly hashes: Int32Array;
+}
+
+export interface SheetChange {
+  readonly sheet: Sheet;
+  readonly rows: Rows;
+  /** From the hashes of the rows up to the root. */
+  readonly levels: readonly Nodes[];
+}
+
+/** Everything that a block does to sheets. */
+export interface SheetsUpdate {
+  readonly changes: readonly SheetChange[];
+  readonly removed: readonly Sheet[];
+}
+
+export const copyRoot = ({ levels }: SheetChange): Hash =>
+  viewBytes((levels[SHEET_LEVELS] as Nodes).hashes).slice() as Hash;
+
+function listParents(positions: readonly number[]): number[] {
+  const parents: number[] = [];
+  for (const position of positions)
+    if (parents[parents.length - 1] !== position >> 1) parents.push(position >> 1);
+  return parents;
+}
+
+/** Writes both children of each parent into `pairs`: the new node if there is one, else the old. */
+function gatherPairs(sheet: Sheet, levels: readonly Nodes[], pairs: Int32Array): void {
+  const level = levels.length - 1;
+  const { positions, hashes } = levels[level] as Nodes;
+  for (let i = 0, to = 0; i < positions.length; to += 2) {
+    const left = (positions[i] as number) & ~1;
+    for (let side = 0; side < 2; side++)
+      if (positions[i] === left + side) copyHash(hashes, i++, pairs, to + side);
+      else sheet.copyNode(level, left + side, pairs, to + side);
+  }
+}
+
+/** Hashes the new rows of all sheets, and then each level above them in one call. */
+export function computeChanges(
+  writes: readonly Pick<SheetChange, 'sheet' | 'rows'>[],
+): readonly SheetChange[] {
+  const changes = writes.map(({ sheet, rows }) => {
+    const levels: Nodes[] = [{ positions: Array.from(rows.numbers), hashes: hashRows(rows) }];
+    return { sheet, rows, levels };
+  });
+  for (let level = 0; level < SHEET_LEVELS && changes.length > 0; level++) {
+    const parents = changes.map(({ levels }) => listParents((levels[level] as Nodes).positions));
+    const starts = [0];
+    for (const { length } of parents) starts.push((starts.at(-1) as number) + length * HASH_WORDS);
+    const pairs = new Int32Array(2 * (starts.at(-1) as number));
+    changes.forEach(({ sheet, levels }, i) => {
+      gatherPairs(sheet, levels, pairs.subarray(2 * (starts[i] as number)));
+    });
+    const hashes = hashPairs(pairs);
+    changes.forEach(({ levels }, i) => {
+      const positions = parents[i] as number[];
+      levels.push({ positions, hashes: hashes.subarray(starts[i], starts[i + 1]) });
+    });
+  }
+  return changes;
+}
+
+/** Writes the change into its sheet, and returns its inverse. The change is used up. */
+export function applyChange({ sheet, rows, levels }: SheetChange): SheetChange {
+  const pages = new Map<number, Page>();
+  for (const number of (levels[PAGE_LEVELS] as Nodes).positions)
+    pages.set(number, sheet.openPage(number));
+  const findPage = (row: number): Page => pages.get(row >> PAGE_LEVELS) as Page;
+  const old = Array.from(rows.numbers, (row) => findPage(row).read(row % PAGE_ROWS));
+  const before = joinRows(rows.numbers, old);
+  rows.numbers.forEach((row, i) => {
+    findPage(row).write(row % PAGE_ROWS, readRow(rows, i));
+  });
+  levels.forEach(({ positions, hashes }, level) => {
+    sheet.swapNodes(level, positions, hashes);
+  });
+  return { sheet, rows: before, levels };
+}

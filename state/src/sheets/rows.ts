@@ -1,0 +1,85 @@
+// Some rows of one sheet in three arrays, and their hashes. A row is its salt and then the canonical
+// bytes of its value. Hashes are held as eight words each, which copy faster than bytes.
+import { HASH_BYTES, sha256Into, sha256Pairs } from '../../../core/src/hash.js';
+
+export interface Rows {
+  /** Ascending. */
+  readonly numbers: Uint32Array;
+  /** Where each row ends in `bytes`. A row without bytes is absent. */
+  readonly ends: Uint32Array;
+  readonly bytes: Uint8Array;
+}
+
+export const HASH_WORDS = HASH_BYTES / 4;
+
+export function readRow({ ends, bytes }: Rows, index: number): Uint8Array | undefined {
+  const [from, to] = [index === 0 ? 0 : (ends[index - 1] as number), ends[index] as number];
+  return from === to ? undefined : bytes.subarray(from, to);
+}
+
+/** The index of a number in an ascending list, or -1. */
+export function findSorted(numbers: ArrayLike<number>, number: number): number {
+  let [low, high] = [0, numbers.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((numbers[middle] as number) < number) low = middle + 1;
+    else high = middle;
+  }
+  return numbers[low] === number ? low : -1;
+}
+
+/** Joins rows, each behind `gap` bytes that the caller fills; undefined is an absent row. */
+export function joinRows(
+  numbers: ArrayLike<number>,
+  rows: readonly (Uint8Array | undefined)[],
+  gap = 0,
+): Rows {
+  const ends = new Uint32Array(rows.length);
+  let end = 0;
+  rows.forEach((row, i) => {
+    end += row === undefined ? 0 : gap + row.length;
+    ends[i] = end;
+  });
+  const bytes = new Uint8Array(end);
+  rows.forEach((row, i) => {
+    if (row !== undefined) bytes.set(row, (ends[i] as number) - row.length);
+  });
+  return { numbers: Uint32Array.from(numbers), ends, bytes };
+}
+
+export const viewBytes = (words: Int32Array): Uint8Array =>
+  new Uint8Array(words.buffer, words.byteOffset, words.byteLength);
+
+/** Copies the hash with index `from` of one array to index `to` of another. */
+// biome-ignore lint/complexity/useMaxParams: called for every node; an object would be garbage
+export function copyHash(source: Int32Array, from: number, target: Int32Array, to: number): void {
+  for (let i = 0; i < HASH_WORDS; i++)
+    target[to * HASH_WORDS + i] = source[from * HASH_WORDS + i] as number;
+}
+
+export function isEmptyHash(words: Int32Array, index: number): boolean {
+  for (let i = index * HASH_WORDS; i < (index + 1) * HASH_WORDS; i++)
+    if (words[i] !== 0) return false;
+  return true;
+}
+
+/** One hash for each row; zeros for an absent one. */
+export function hashRows(rows: Rows): Int32Array {
+  const words = new Int32Array(rows.numbers.length * HASH_WORDS);
+  const out = viewBytes(words);
+  for (let i = 0; i < rows.numbers.length; i++) {
+    const row = readRow(rows, i);
+    if (row !== undefined) sha256Into(row, out, i * HASH_BYTES);
+  }
+  return words;
+}
+
+/** The node above each two nodes; zeros above two empty ones. */
+export function hashPairs(pairs: Int32Array): Int32Array {
+  const words = new Int32Array(pairs.length / 2);
+  viewBytes(words).set(sha256Pairs(viewBytes(pairs)));
+  for (let i = 0; i < words.length / HASH_WORDS; i++)
+    if (isEmptyHash(pairs, 2 * i) && isEmptyHash(pairs, 2 * i + 1))
+      words.fill(0, i * HASH_WORDS, (i + 1) * HASH_WORDS);
+  return words;
+}

@@ -1,0 +1,190 @@
+// The decided rows of the layout `sheets`, found by the same tables and keys as leaves, so that the
+// rules do not know the layout (decision 0050). Which sheets and numbers exist follows from leaves
+// of the state tree.
+import { present } from '../../../core/src/assert.js';
+import { keyBytes } from '../../../core/src/bytes.js';
+import { decode } from '../../../core/src/codec/codec.js';
+import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
+import {
+  ROW_FORMS,
+  type RowForm,
+  type RowNumber,
+  SALT_BYTES,
+  SHEET_ROWS,
+  type SheetLeaf,
+} from '../../../core/src/sheets.js';
+import type { AnyTable } from '../table.js';
+import { applyChange, type SheetsUpdate } from './change.js';
+import { PAGE_ROWS } from './page.js';
+import { Residency } from './residency.js';
+import { Sheet } from './sheet.js';
+import { NUMBERS, SHEETS } from './tables.js';
+import { SheetsVersion } from './version.js';
+
+/** Balances, meters, recent imports and totals: every period reads and writes them. */
+const PERMANENT_KINDS: ReadonlySet<number> = new Set([2, 10, 13, 95]);
+
+export const isPermanent = ({ key }: Sheet): boolean => PERMANENT_KINDS.has(key.charCodeAt(0));
+
+const LIMITS = { maxBytes: MAX_LEAF_BYTES };
+
+export const decodeRow = (table: AnyTable, row: Uint8Array): unknown =>
+  decode(table.value, row.subarray(SALT_BYTES), LIMITS);
+
+/** `findRowAddress` for keys as text: the account or index, and the rest. */
+export const cutId = ({ isFirst, bytes }: RowForm, text: string): string =>
+  isFirst ? text.slice(0, bytes) : text.slice(-bytes);
+export const cutRest = ({ isFirst, bytes }: RowForm, text: string): string =>
+  isFirst ? text.slice(bytes) : text.slice(0, -bytes);
+
+const joinKey = ({ isFirst }: RowForm, rest: string, id: string): string =>
+  isFirst ? id + rest : rest + id;
+
+const formatIndex = (index: number): string =>
+  String.fromCharCode(0, 0, 0, 0, 0, index >> 16, (index >> 8) & 255, index & 255);
+
+function parseIndex(id: string): number | undefined {
+  let index = 0;
+  for (let i = 0; i < id.length; i++) index = index * 256 + id.charCodeAt(i);
+  return index < SHEET_ROWS ? index : undefined;
+}
+
+interface TableSheets {
+  readonly form: RowForm;
+  /** By the part of the key that names a sheet. */
+  readonly byRest: Map<string, Sheet>;
+  /** Built on demand, because only a table can name its groups. */
+  readonly byGroup: Map<string, Sheet>;
+  readonly groups: Map<Sheet, string>;
+  /** The row that was read last: a rule reads the same one several times. */
+  last: { readonly text: string; readonly value: unknown } | undefined;
+}
+
+export class Sheets {
+  readonly residency = new Residency(isPermanent);
+  readonly bySerial = new Map<number, Sheet>();
+  version = new SheetsVersion(this.bySerial);
+  /** By kind; none for a table that has never had a sheet. */
+  readonly #tables: (TableSheets | undefined)[] = new Array(256).fill(undefined);
+  readonly #numbers = { home: new Map<string, number>(), meter: new Map<string, number>() };
+  readonly #ids = { home: new Array<string>(), meter: new Array<string>() };
+
+  /** Follows a write to the state tree; undefined removes the leaf. */
+  noteLeaf(kind: number, text: string, value: unknown): void {
+    if (kind === NUMBERS.kind && value !== undefined) {
+      const { owner, number } = value as RowNumber;
+      this.#numbers[owner].set(text, number);
+      this.#ids[owner][number] = text;
+    } else if (kind === SHEETS.kind) {
+      const [known, leaf] = [this.findSheet(text), value as SheetLeaf | undefined];
+      if (known !== undefined && known.leaf.serial === leaf?.serial) known.leaf = leaf;
+      else {
+        if (known !== undefined) this.#remove(known);
+        if (leaf !== undefined) this.#add(new Sheet(text, leaf, this.residency));
+      }
+    }
+  }
+
+  #add(sheet: Sheet): void {
+    const kind = sheet.key.charCodeAt(0);
+    const form = present(ROW_FORMS.get(kind), 'a sheet is of a table with rows');
+    const [byRest, byGroup, groups] = [new Map(), new Map(), new Map()];
+    this.#tables[kind] ??= { form, byRest, byGroup, groups, last: undefined };
+    this.#tables[kind].byRest.set(sheet.key.slice(1), sheet);
+    this.bySerial.set(sheet.leaf.serial, sheet);
+  }
+
+  #remove(sheet: Sheet): void {
+    const sheets = this.#tables[sheet.key.charCodeAt(0)] as TableSheets;
+    const group = sheets.groups.get(sheet);
+    if (group !== undefined) sheets.byGroup.delete(group);
+    sheets.groups.delete(sheet);
+    sheets.byRest.delete(sheet.key.slice(1));
+    sheets.last = undefined;
+    this.bySerial.delete(sheet.leaf.serial);
+    this.residency.forget(sheet);
+  }
+
+  findSheet(key: string): Sheet | undefined {
+    return this.#tables[key.charCodeAt(0)]?.byRest.get(key.slice(1));
+  }
+
+  findNumber({ owner }: RowForm, id: string): number | undefined {
+    return owner === 'index' ? parseIndex(id) : this.#numbers[owner].get(id);
+  }
+
+  /** The sheet that would have the row of a key. */
+  findSheetOf(kind: number, text: string): Sheet | undefined {
+    const sheets = this.#tables[kind];
+    return sheets?.byRest.get(cutRest(sheets.form, text));
+  }
+
+  /** The value of a key's row; undefined where it has none. */
+  read(table: AnyTable, text: string): unknown {
+    const sheets = this.#tables[table.kind];
+    if (sheets === undefined) return undefined;
+    if (sheets.last?.text === text) return sheets.last.value;
+    const { form } = sheets;
+    const sheet = sheets.byRest.get(cutRest(form, text));
+    const number = sheet && this.findNumber(form, cutId(form, text));
+    const row = number === undefined ? undefined : sheet?.read(number);
+    const value = row && decodeRow(table, row);
+    sheets.last = { text, value };
+    return value;
+  }
+
+  /** The sheets of a table by the names of their groups. */
+  listGroups(table: AnyTable): ReadonlyMap<string, Sheet> {
+    const sheets = this.#tables[table.kind];
+    if (sheets === undefined) return new Map();
+    const { form, byRest, byGroup, groups } = sheets;
+    for (const [rest, sheet] of groups.size < byRest.size ? byRest : []) {
+      if (groups.has(sheet)) continue;
+      const key = table.readKey(keyBytes(joinKey(form, rest, '\0'.repeat(form.bytes))), undefined);
+      const name = table.group?.(key) ?? rest;
+      groups.set(sheet, name);
+      byGroup.set(name, sheet);
+    }
+    return byGroup;
+  }
+
+  /** The sheet of a group, or all sheets of the table. */
+  listSheets(table: AnyTable, group: string | undefined): readonly Sheet[] {
+    const sheets = this.#tables[table.kind];
+    if (sheets === undefined) return [];
+    if (group === undefined) return [...sheets.byRest.values()];
+    const sheet = this.listGroups(table).get(group);
+    return sheet === undefined ? [] : [sheet];
+  }
+
+  /** The key, as text, and the bytes of each row, by ascending number. */
+  *listRows(sheet: Sheet): Generator<readonly [string, Uint8Array]> {
+    const { form } = this.#tables[sheet.key.charCodeAt(0)] as TableSheets;
+    const rest = sheet.key.slice(1);
+    for (let number = 0, pages = sheet.pageCount; number < pages; number++) {
+      const page = sheet.findPage(number);
+      for (let slot = 0; page !== undefined && slot < PAGE_ROWS; slot++) {
+        const row = page.read(slot);
+        if (row === undefined) continue;
+        const at = number * PAGE_ROWS + slot;
+        const id = form.owner === 'index' ? formatIndex(at) : this.#ids[form.owner][at];
+        yield [joinKey(form, rest, present(id, 'a row has an owner')), row];
+      }
+    }
+  }
+
+  /** Takes over what a decided block does, before its leaves are noted. */
+  apply({ changes, removed }: SheetsUpdate): void {
+    if (changes.length + removed.length === 0) return;
+    if (changes.length > 0) this.residency.tick += 1;
+    for (const sheet of removed) this.#remove(sheet);
+    for (const { sheet } of changes) {
+      this.#add(sheet);
+      (this.#tables[sheet.key.charCodeAt(0)] as TableSheets).last = undefined;
+    }
+    this.version = this.version.advance({
+      changes: new Map(changes.map((change) => [change.sheet.leaf.serial, applyChange(change)])),
+      removed: new Map(removed.map((sheet) => [sheet.leaf.serial, sheet])),
+    });
+  }
+}

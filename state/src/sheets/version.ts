@@ -1,0 +1,72 @@
+// The sheets as they were after one block: the present ones, seen through the changes that undo
+// each later block. A version refers only to newer ones, so it is freed with its last reader.
+import { present } from '../../../core/src/assert.js';
+import type { Hash } from '../../../core/src/hash.js';
+import type { Nodes, SheetChange } from './change.js';
+import { copyHash, findSorted, HASH_WORDS, readRow, viewBytes } from './rows.js';
+import type { Sheet } from './sheet.js';
+
+export interface Undo {
+  /** By serial. */
+  readonly changes: ReadonlyMap<number, SheetChange>;
+  readonly removed: ReadonlyMap<number, Sheet>;
+}
+
+export class SheetsVersion {
+  readonly #live: ReadonlyMap<number, Sheet>;
+  #later: (Undo & { readonly version: SheetsVersion }) | undefined;
+
+  constructor(live: ReadonlyMap<number, Sheet>) {
+    this.#live = live;
+  }
+
+  /** Returns the version after a block that `undo` reverses. */
+  advance(undo: Undo): SheetsVersion {
+    this.#later = { ...undo, version: new SheetsVersion(this.#live) };
+    return this.#later.version;
+  }
+
+  /** A sheet that the state tree of this version names, with its later changes, oldest first. */
+  open(serial: number): PastSheet {
+    const undone: SheetChange[] = [];
+    let sheet = this.#live.get(serial);
+    for (let later = this.#later; later !== undefined; later = later.version.#later) {
+      const change = later.changes.get(serial);
+      if (change !== undefined) undone.push(change);
+      sheet ??= later.removed.get(serial);
+    }
+    return new PastSheet(present(sheet, 'the sheet of a recent height is kept'), undone);
+  }
+}
+
+/** Valid until the next block is applied. */
+export class PastSheet {
+  readonly #sheet: Sheet;
+  readonly #undone: readonly SheetChange[];
+
+  constructor(sheet: Sheet, undone: readonly SheetChange[]) {
+    this.#sheet = sheet;
+    this.#undone = undone;
+  }
+
+  read(number: number): Uint8Array | undefined {
+    for (const { rows } of this.#undone) {
+      const index = findSorted(rows.numbers, number);
+      if (index >= 0) return readRow(rows, index);
+    }
+    return this.#sheet.read(number);
+  }
+
+  readNode(level: number, position: number): Hash {
+    const node = new Int32Array(HASH_WORDS);
+    for (const { levels } of this.#undone) {
+      const { positions, hashes } = levels[level] as Nodes;
+      const index = findSorted(positions, position);
+      if (index < 0) continue;
+      copyHash(hashes, index, node, 0);
+      return viewBytes(node) as Hash;
+    }
+    this.#sheet.copyNode(level, position, node, 0);
+    return viewBytes(node) as Hash;
+  }
+}
