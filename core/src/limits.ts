@@ -27,8 +27,10 @@ export const MAX_GOSSIP_BYTES = 1 * MIB;
 export const MAX_GOSSIP_BATCH = 500;
 /** Ids in one Open message. */
 export const MAX_OPEN_IDS = 64;
-/** Transactions in a node's mempool. */
-export const MEMPOOL_MAX_TXS = 20_000;
+/** Transactions in a node's mempool: a bid of each of 100,000 homes, and half as many more. */
+export const MEMPOOL_MAX_TXS = 150_000;
+/** Transactions in a mempool above which a validator objects to no omission (consensus 6.3c). */
+export const MEMPOOL_BUSY_TXS = 10_000;
 /** Total size of the transactions in a node's mempool. */
 export const MEMPOOL_MAX_BYTES = 32 * MIB;
 /** Markets of a chain. */

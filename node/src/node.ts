@@ -73,7 +73,7 @@ export async function layFoundation(options: FoundationOptions): Promise<Foundat
     await store.close();
     throw withWayOut(error, dataDir);
   });
-  const mempool = new Mempool(genesis.consensus.senderQuota);
+  const mempool = new Mempool(genesis.consensus.senderQuota, genesis.chainId);
   // Once per transaction, whether it comes first by itself or in a block.
   const verifyTx = (key: PublicKey, tx: Tx): boolean => {
     if (mempool.isVerified(key, tx)) return true;

@@ -68,7 +68,7 @@ test('what a block made final while its signature was verified does not wait', a
       memo: new Uint8Array(0),
     }),
   ) as [ReturnType<typeof chain.tx>, ReturnType<typeof chain.tx>];
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, chain.at.chain.chainId);
   let added = 0;
   const intake = intakeOf(chain, {
     mempool,
@@ -98,7 +98,7 @@ test('what was verified by a key that a block replaced meanwhile does not wait',
   const [old, other] = ['ann', 'bob'].map((name) =>
     readingOf(chain, name, { end: PERIOD, imp: 5n, exp: 0n }),
   ) as [Tx, Tx];
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, chain.at.chain.chainId);
   const intake = intakeOf(chain, { mempool, onVerify: () => chain.block(PERIOD + 2n, [replace]) });
   const [answer] = await Promise.all([old, other].map(({ bytes }) => intake.submit(bytes)));
   assert.deepEqual(answer, { id: old.id, status: 'rejected', code: 'BAD_SIGNATURE' });
@@ -110,7 +110,7 @@ test('what was verified by a key that a block replaced meanwhile does not wait',
 
 test('a listing that the other party has not signed goes no further', async () => {
   const pairs = new Pairs({ homes: ['a', 'b'], signing: REAL });
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, pairs.chain.at.chain.chainId);
   const verify = ({ publicKey, message, signature }: VerifyItem): boolean =>
     verifyStrict(publicKey, message, signature);
   const intake = intakeOf(pairs.chain, { mempool, verify });
@@ -129,7 +129,7 @@ test('not offered any more: refused to a client, taken of a peer and in a block'
     ...{ pMaxImportW: 0n, pMaxExportW: 0n, green: false, node: '', expiresMs: 0n as ChainMs },
     commitment: undefined,
   });
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, chain.at.chain.chainId);
   const intake = intakeOf(chain, { mempool });
   const answer = await intake.submit(admit.bytes);
   assert.deepEqual(answer, { id: admit.id, status: 'rejected', code: 'VALIDATORS_FIXED' });
@@ -162,7 +162,9 @@ test('a correction is taken for the markets of its meter alone', async () => {
       importWh,
       exportWh: 0n,
     } as never);
-    const result = await intakeOf(chain, { mempool: new Mempool(10) }).submit(tx.bytes);
+    const result = await intakeOf(chain, {
+      mempool: new Mempool(10, chain.at.chain.chainId),
+    }).submit(tx.bytes);
     return result.status === 'rejected' && result.code;
   };
   assert.deepEqual([await codeIn('other'), await codeIn('spot')], ['NOT_ENROLLED', false]);
@@ -189,7 +191,7 @@ test('a stop waits for what is being verified, and the rest is told to ask later
   });
   let isBegun = false;
   const intake = intakeOf(chain, {
-    mempool: new Mempool(1000),
+    mempool: new Mempool(1000, chain.at.chain.chainId),
     onVerify() {
       isBegun = true;
       return verifying;
@@ -229,7 +231,7 @@ test('a slow disk holds back the answer and a stop, not peers or the next slice'
   const writes: (() => void)[] = [];
   const happened: string[] = [];
   const intake = intakeOf(chain, {
-    mempool: new Mempool(10),
+    mempool: new Mempool(10, chain.at.chain.chainId),
     journalTxs: () => new Promise((done) => writes.push(done)),
     publish: async () => happened.push('spread'),
   });

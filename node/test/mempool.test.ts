@@ -3,9 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs, Money } from '../../core/src/amount.js';
-import { u64be } from '../../core/src/bytes.js';
+import { concatBytes, u64be } from '../../core/src/bytes.js';
 import type { Hash } from '../../core/src/hash.js';
 import { accountIdOf } from '../../core/src/ids.js';
+import { MAX_TXS_PER_BLOCK, MEMPOOL_MAX_TXS } from '../../core/src/limits.js';
 import { buildTx, decodeTx, overBytes, type Tx } from '../../core/src/tx.js';
 import { person } from '../../state/test/harness.js';
 import { Mempool } from '../src/mempool/mempool.js';
@@ -36,7 +37,7 @@ function transferOf(salt: bigint, r: number): Tx {
 }
 
 test('a transaction that waits is known by its bytes, and verified under its key alone', () => {
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, CHAIN);
   const tx = transferOf(1n, 1);
   mempool.add(tx, ann.key);
   assert.equal(mempool.known(tx.bytes.slice()), tx);
@@ -48,7 +49,7 @@ test('a transaction that waits is known by its bytes, and verified under its key
 });
 
 test('half a signature in common proves nothing for other bytes', () => {
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, CHAIN);
   const [one, other] = [transferOf(1n, 1), transferOf(2n, 1)];
   mempool.add(one, ann.key);
   assert.equal(mempool.known(other.bytes), undefined);
@@ -62,7 +63,7 @@ test('half a signature in common proves nothing for other bytes', () => {
 });
 
 test('what a block brought is known until the height is over, and does not wait', () => {
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, CHAIN);
   const tx = transferOf(1n, 1);
   mempool.addGuest(tx, ann.key);
   assert.equal(mempool.known(tx.bytes.slice()), tx);
@@ -76,6 +77,34 @@ test('what a block brought is known until the height is over, and does not wait'
   assert.equal(mempool.isVerified(ann.key, tx), false);
 });
 
+test('more than a block holds wait as bytes, and are the same to every caller', () => {
+  const mempool = new Mempool(MEMPOOL_MAX_TXS, CHAIN);
+  const filler = transferOf(0n, 0);
+  const idOf = (n: number) => concatBytes(u64be(BigInt(n)), new Uint8Array(24)) as Hash;
+  for (let n = 0; n < MAX_TXS_PER_BLOCK; n++) mempool.add({ ...filler, id: idOf(n) }, ann.key);
+  const [last, other] = [transferOf(1n, 1), transferOf(2n, 1)];
+  assert.equal(mempool.refusal(last), undefined);
+  mempool.add(last, ann.key);
+  assert.notEqual(mempool.get(last.id), last);
+  assert.deepEqual(mempool.known(last.bytes), last);
+  assert.deepEqual([...mempool.candidates('transfer')].at(-1), last);
+  assert.deepEqual([...mempool.candidates('reading')], []);
+  assert.equal(mempool.isVerified(ann.key, last), true);
+  assert.equal(mempool.isVerified(bob.key, last), false);
+  assert.equal(mempool.isVerified(ann.key, other), false);
+  assert.equal(mempool.isVerified(ann.key, { ...last, signedBytes: last.bytes }), false);
+  mempool.remove(idOf(0));
+  assert.equal(mempool.get(last.id), mempool.get(last.id), 'it takes the place that is free');
+  mempool.expire(1000n);
+  assert.equal(mempool.size, MAX_TXS_PER_BLOCK);
+  mempool.expire(1001n);
+  assert.deepEqual([mempool.size, mempool.bytes], [0, 0]);
+  assert.deepEqual(
+    [idOf(1), last.id].map((id) => mempool.refusedWith(id)),
+    [undefined, 'EXPIRED'],
+  );
+});
+
 test('a transaction over a copy of its bytes is the same, and keeps nothing of the first', () => {
   const first = transferOf(1n, 1);
   const bytes = first.bytes.slice();
@@ -87,7 +116,7 @@ test('a transaction over a copy of its bytes is the same, and keeps nothing of t
 });
 
 test('a signature that a transaction carries is remembered whole, and is no transaction', () => {
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, CHAIN);
   const tx = transferOf(1n, 1);
   const carried = { ...tx, signedBytes: tx.bytes };
   mempool.addGuest(carried, bob.key);

@@ -9,7 +9,7 @@ import { dropOldSignatures } from '../src/mempool/replacedKeys.js';
 test('a reading of the old key is given up; an objection to a key that is announced stays', () => {
   const street = new MeterStreet();
   const { chain } = street;
-  const mempool = new Mempool(10);
+  const mempool = new Mempool(10, chain.at.chain.chainId);
   const [reading, objection] = [street.reads(1n, 5n), chain.tx(ann, 'keepKey', { market: '' })];
   mempool.add(reading, person('ann meter').key);
   mempool.add(objection, ann.key);

@@ -6,6 +6,7 @@ import { keyText } from '../../core/src/bytes.js';
 import type { Hash } from '../../core/src/hash.js';
 import { LEAST_BLOCK_TXS, REVEAL_NOTICE_MS } from '../../core/src/limits.js';
 import type { Tx } from '../../core/src/tx.js';
+import { weighTxs } from '../../core/src/txWeight.js';
 import { nextDue } from './boundary/cursor.js';
 import { missedReveal } from './boundary/stamp.js';
 import { type Executed, roomIn, type StateAt } from './transition.js';
@@ -35,6 +36,9 @@ export interface JudgedBlock {
   readonly onWrite?: OnWrite | undefined;
 }
 
+/** `heldMs` of each transaction of the block, in its order. */
+type HeldTimes = readonly (number | undefined)[];
+
 /** Most that are named, and most that are tried in vain: a block is judged quickly. */
 const MOST = 16;
 const MOST_TRIED = 64;
@@ -47,8 +51,8 @@ const MOST_BUSY = 4;
  * How far the proposer was behind this validator, wall ms: what it took last had been here so long
  * by the time the proposal came. On busy machines that is more than a transaction may wait.
  */
-function behindOf({ at, executed, heldMs, ageMs }: JudgedBlock): number {
-  const held = executed.txs.flatMap(({ id }) => heldMs(id) ?? []);
+function behindOf({ at, ageMs }: JudgedBlock, heldInBlock: HeldTimes): number {
+  const held = heldInBlock.filter((ms) => ms !== undefined);
   const newest = held.reduce((least, ms) => Math.min(least, ms), Number.POSITIVE_INFINITY);
   const behind = held.length === 0 ? ageMs : Math.max(ageMs, newest);
   return Math.min(behind, MOST_BEHIND * at.chain.consensus.inclusionMs);
@@ -58,16 +62,23 @@ function behindOf({ at, executed, heldMs, ageMs }: JudgedBlock): number {
 export function leftOutOf(judged: JudgedBlock, waiting: Iterable<Waiting>): readonly Tx[] {
   const { at, executed } = judged;
   const { inclusionMs } = at.chain.consensus;
-  const included = new Set(executed.txs.map(({ id }) => keyText(id)));
-  const overdueMs = inclusionMs + behindOf(judged);
-  const out: Tx[] = [];
-  let tried = 0;
+  const old: Waiting[] = [];
   for (const one of waiting) {
     if (one.heldMs < Math.min(inclusionMs, REVEAL_NOTICE_MS)) break;
+    old.push(one);
+  }
+  if (old.length === 0) return [];
+  const included = new Set(executed.txs.map(({ id }) => keyText(id)));
+  const held = executed.txs.map(({ id }) => judged.heldMs(id));
+  const overdueMs = inclusionMs + behindOf(judged, held);
+  const out: Tx[] = [];
+  let tried = 0;
+  for (const one of old) {
     if (out.length >= MOST || tried >= MOST_TRIED) break;
     if (included.has(keyText(one.tx.id))) continue;
     tried += 1;
-    const isMissing = isLastCall(judged, one) || (one.heldMs >= overdueMs && fits(judged, one));
+    const isMissing =
+      isLastCall(judged, one) || (one.heldMs >= overdueMs && fits(judged, one, held));
     if (isMissing) out.push(one.tx);
   }
   return out.length > 0 && hasRoom(judged) ? out : [];
@@ -96,17 +107,17 @@ function succeeds(judged: JudgedBlock, tx: Tx, on: { world: World; timeMs: Chain
  * a proposer may have its hands full, or have got quite other transactions than this validator.
  * Then only those take its room that were here before it was overdue, or came with the block.
  */
-function fits(judged: JudgedBlock, { tx, heldMs }: Waiting): boolean {
+function fits(judged: JudgedBlock, { tx, heldMs }: Waiting, held: HeldTimes): boolean {
   const { at, executed } = judged;
   const { head } = executed.block;
   const { inclusionMs } = at.chain.consensus;
   const isPatient = heldMs < MOST_BUSY * inclusionMs;
-  const strangers = executed.txs.filter(({ id }) => judged.heldMs(id) === undefined).length;
+  const strangers = held.filter((ms) => ms === undefined).length;
   if (isPatient && 2 * strangers > executed.txs.length) return false;
   const latest = isPatient ? 0 : heldMs - inclusionMs;
-  const before = executed.txs.filter(({ id }) => (judged.heldMs(id) ?? latest) >= latest);
+  const before = executed.txs.filter((_, i) => (held[i] ?? latest) >= latest);
   const bytes = before.reduce((sum, other) => sum + other.bytes.length, tx.bytes.length);
-  if (before.length >= LEAST_BLOCK_TXS || bytes > roomIn(at.chain, head.round)) return false;
+  if (weighTxs(before) >= LEAST_BLOCK_TXS || bytes > roomIn(at.chain, head.round)) return false;
   const timeMs = head.time;
   return (
     succeeds(judged, tx, { world: executed.world, timeMs }) &&

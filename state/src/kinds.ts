@@ -247,8 +247,8 @@ export function admissionRefusal(a: Admission, tx: Tx): ErrorCode | undefined {
   const soon = tx.validFrom > nowMs && tx.validFrom <= nowMs + a.driftMs;
   const timeMs = (soon ? tx.validFrom : nowMs) as ChainMs;
   const { isScreening = false } = a;
-  const signatures = { verify: believed, verifyBeacon: a.verifyBeacon ?? believed };
-  const env = { world: a.world, chain: a.chain, ...signatures, timeMs, isScreening };
+  const { world, chain, verifyBeacon = believed } = a;
+  const env = { world, chain, verify: believed, verifyBeacon, timeMs, isScreening };
   const refusal = checkTx(env, tx);
   if (refusal !== undefined) return refusal;
   if (!isReveal(tx)) return undefined;

@@ -20,6 +20,7 @@ import { MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
 import { appendPeak, rootOfPeaks } from '../../core/src/merkle.js';
 import { receiptRootOf } from '../../core/src/receipt.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
+import { weighTx } from '../../core/src/txWeight.js';
 import type { BaseState } from './base.js';
 import {
   type BoundaryRequest,
@@ -94,7 +95,7 @@ export interface BuildRequest {
   readonly proposer: PublicKey;
   readonly parentCertificate: Uint8Array;
   readonly candidates: Iterable<Tx>;
-  /** How many of them at most; default: as many as a block holds. */
+  /** None is added once they weigh so much (`weighTx`); default: as many as a block holds. */
   readonly maxTxs?: number;
   readonly verify: VerifyTx;
   readonly verifyBeacon?: VerifyBeacon | undefined;
@@ -232,9 +233,9 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
   const refused: { tx: Tx; code: ErrorCode }[] = [];
   const dropped: Fault[] = [];
   let room = run.leftOver ? 0 : limitsOf(at.chain, round).maxBytes;
-  const most = Math.min(request.maxTxs ?? MAX_TXS_PER_BLOCK, MAX_TXS_PER_BLOCK);
+  let weightLeft = Math.min(request.maxTxs ?? MAX_TXS_PER_BLOCK, MAX_TXS_PER_BLOCK);
   for (const tx of request.candidates) {
-    if (tx.bytes.length > room || txs.length >= most) break;
+    if (tx.bytes.length > room || weightLeft <= 0) break;
     if (supervisor.isExhausted) break;
     const result = performTx(env, tx, placeOf(opening.height, run.systemTxs.length + txs.length));
     if (result === 'BLOCK_FULL') continue;
@@ -246,6 +247,7 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
       txs.push(tx);
       receipts.push(result);
       room -= tx.bytes.length;
+      weightLeft -= weighTx(tx);
     }
   }
   const faults = [...run.parked.flatMap(({ fault }) => fault ?? []), ...dropped];

@@ -1,11 +1,13 @@
 // One signature for the readings of many meters (meters-and-grid "Readings of many meters").
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { ChainMs } from '../../core/src/amount.js';
 import { compareBytes, equalBytes } from '../../core/src/bytes.js';
 import { MAX_READINGS_PER_TX } from '../../core/src/limits.js';
 import { countReadingsThatFit } from '../../core/src/meters.js';
 import type { Tx } from '../../core/src/tx.js';
 import { METERS } from '../src/schema.js';
+import { buildBlock } from '../src/transition.js';
 import { PERIOD, person } from './harness.js';
 import { centre, MeterStreet } from './meterStreet.js';
 import { linesOf, readingOf } from './trade.js';
@@ -126,6 +128,18 @@ test('a batch names each meter once, with two registers', () => {
   for (const change of [{ meters: [id, id] }, { exportWh: [0n] }, { importWh: [0n] }])
     street.refuses('BAD_ENCODING', street.batch(1n, { ann: 1n, ben: 1n }, change));
   street.refuses('BAD_ENCODING', street.batch(1n, {}));
+});
+
+test("each reading counts towards a proposer's limit on transactions", () => {
+  const street = new Building();
+  const candidates = [street.batch(1n, ALL), street.batch(2n, ALL)];
+  const { proposer } = street.chain.build(2n * PERIOD + 1n, []).block.head;
+  const request = {
+    ...{ round: 0, timeMs: (2n * PERIOD + 1n) as ChainMs, proposer, candidates },
+    ...{ parentCertificate: new Uint8Array(0), verify: () => true },
+  };
+  const count = (maxTxs: number) => buildBlock(street.chain.at, { ...request, maxTxs }).txs.length;
+  assert.deepEqual([count(3), count(4)], [1, 2]);
 });
 
 test('as many readings as are said to fit do fit', () => {

@@ -88,7 +88,7 @@ const store = await openStore(dir, (error) => {
   throw error;
 });
 const { writes, ...at } = genesisState(genesis);
-const mempool = new Mempool(1_000_000);
+const mempool = new Mempool(1_000_000, genesis.chainId);
 const executor = new Executor(at, {
   verify: (key, tx) =>
     mempool.isVerified(key, tx) || backend.verify(key, tx.signedBytes, tx.signature),

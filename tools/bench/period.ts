@@ -1,6 +1,7 @@
 // What one home costs a node in one period: CPU, disk, memory, and counts of the work done.
 //   npm run bench -- period [--homes 200] [--market call] [--layout tree|sheets] [--json]
 //       [--periods 4 | --days N] [--warmup PERIODS] [--correction-days 1] [--max-idle-ms 15000]
+//       [--gateways: readings come in one transaction for 256 meters]
 // The warm-up lasts until settled periods expire, unless --warmup shortens it. docs/performance.md
 // says what each figure means. `tip` tells whether two programs made the same chain.
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -37,6 +38,7 @@ const { values } = parseArgs({
     warmup: { type: 'string' },
     'correction-days': { type: 'string', default: '1' },
     'max-idle-ms': { type: 'string', default: `${DEFAULT_CONSENSUS.maxIdleMs}` },
+    gateways: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
 });
@@ -152,7 +154,13 @@ async function runMeasuredPeriods(community: Community, tally: Tally) {
 async function measure(store: BlockStore): Promise<object> {
   const tally = new Tally();
   const choices = { mechanism, layout, consensus: { maxIdleMs }, params: { correctionDays } };
-  const community = new Community(store, { homes, idle: true, observer: tally, ...choices });
+  const community = new Community(store, {
+    homes,
+    idle: true,
+    observer: tally,
+    hasGateways: values.gateways,
+    ...choices,
+  });
   for (let done = 1; done <= warmup; done++) {
     await community.period();
     // LevelDB drops overwritten values only when it merges tables, so it needs a first one.

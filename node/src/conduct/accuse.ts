@@ -31,7 +31,7 @@ export function accuse({ executor, mempool, witness, ownTxs }: AccuseNeeds): voi
 }
 
 function isWaiting(mempool: Pick<Mempool, 'candidates'>, { publicKey }: Evidence): boolean {
-  for (const tx of mempool.candidates())
+  for (const tx of mempool.candidates('evidence'))
     if (tx.kind === 'evidence' && equalBytes(tx.body.publicKey, publicKey)) return true;
   return false;
 }

@@ -9,7 +9,7 @@ import { isReveal, type Tx } from '../../../core/src/tx.js';
 import { leftOutOf } from '../../../state/src/inclusion.js';
 import type { Heralds } from '../beacon/heralds.js';
 import type { Executor } from '../engine/executor.js';
-import type { Mempool } from '../mempool/mempool.js';
+import { type Mempool, takeFirst } from '../mempool/mempool.js';
 import type { Links, Log, NodeClock } from '../ports.js';
 import { FRAMES, txsMessage } from '../net/wire.js';
 
@@ -128,7 +128,7 @@ export class Inclusion {
     };
     const ageMs = Math.max(0, Number(arrival.chainMs - head.time) / rate);
     const judged = { at, executed, heldMs, nowMs: arrival.chainMs, ageMs, rate, onWrite };
-    const waiting = firstOf(mempool.waiting(arrival.monotonicMs), MOST_WAITING + 1);
+    const waiting = [...takeFirst(mempool.waiting(arrival.monotonicMs), MOST_WAITING + 1)];
     const { inclusionMs } = at.chain.consensus;
     if (waiting.filter((one) => one.heldMs >= inclusionMs).length > MOST_WAITING) return false;
     const missing = leftOutOf(judged, waiting).filter((tx) => this.#isOwed(tx, arrival));
@@ -138,13 +138,4 @@ export class Inclusion {
     log.warn({ ...facts, ids }, 'did not vote for a block that omits long-pending transactions');
     return true;
   }
-}
-
-function firstOf<T>(all: Iterable<T>, count: number): readonly T[] {
-  const first: T[] = [];
-  for (const one of all) {
-    if (first.length >= count) break;
-    first.push(one);
-  }
-  return first;
 }

@@ -65,8 +65,8 @@ export class OwnTxs {
   }
 
   #waits(kind: TxKind, sender: Uint8Array): boolean {
-    for (const tx of this.#needs.mempool.candidates())
-      if (tx.kind === kind && equalBytes(tx.sender, sender)) return true;
+    for (const tx of this.#needs.mempool.candidates(kind))
+      if (equalBytes(tx.sender, sender)) return true;
     return false;
   }
 }

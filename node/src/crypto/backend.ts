@@ -34,6 +34,9 @@ export interface CryptoBackend {
   keyPair(seed: Uint8Array): KeyPair;
 }
 
+/** Memory that every call of the module uses again; fresh memory costs a microsecond a call. */
+const PACKING_BYTES = 64 * 1024;
+
 /** The verdict of each item, in their order. */
 export const verdictsOf = (backend: CryptoBackend, items: readonly VerifyItem[]): boolean[] =>
   backend.verifyMany?.(items) ??
@@ -47,9 +50,10 @@ export const verdictsOf = (backend: CryptoBackend, items: readonly VerifyItem[])
 export function moduleBackend(native = nativeModule()): CryptoBackend | undefined {
   if (native === undefined) return undefined;
   const other = sodiumBackend() ?? nodeBackend();
+  const room = new ArrayBuffer(PACKING_BYTES);
   const verifyMany = (items: readonly VerifyItem[]): boolean[] => {
     const verdicts = Buffer.allocUnsafe(items.length);
-    native.verify(packItems(items), verdicts);
+    native.verify(packItems(items, room), verdicts);
     return items.map(
       ({ publicKey, message, signature }, i) =>
         verdicts[i] === 1 || other.verify(publicKey, message, signature),

@@ -11,11 +11,20 @@ export interface VerifyItem {
 
 const FIXED = PUBLIC_KEY_BYTES + SIGNATURE_BYTES;
 
-/** What fails `precheck` travels with all bits set: an S so large that nobody accepts it. */
-export function packItems(items: readonly VerifyItem[]): Uint8Array<ArrayBuffer> {
+/**
+ * What fails `precheck` travels with all bits set: an S so large that nobody accepts it. `room` is
+ * used where it is large enough.
+ */
+export function packItems(
+  items: readonly VerifyItem[],
+  room?: ArrayBuffer,
+): Uint8Array<ArrayBuffer> {
   let size = 0;
   for (const item of items) size += FIXED + 4 + item.message.length;
-  const packed = new Uint8Array(size);
+  const packed =
+    room !== undefined && size <= room.byteLength
+      ? new Uint8Array(room, 0, size)
+      : new Uint8Array(size);
   const view = new DataView(packed.buffer);
   let at = 0;
   for (const { publicKey, message, signature } of items) {

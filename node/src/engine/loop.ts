@@ -10,9 +10,10 @@ import { assert, present, unreachable } from '../../../core/src/assert.js';
 import { type Block, decodeBlock } from '../../../core/src/block.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { equalBytes } from '../../../core/src/bytes.js';
+import { MAX_TXS_PER_BLOCK } from '../../../core/src/limits.js';
+import { weighTxs } from '../../../core/src/txWeight.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import type { Tx } from '../../../core/src/tx.js';
 import type { Certificate, VerifySignature } from '../../../core/src/vote.js';
 import type {
   Alarm,
@@ -31,7 +32,7 @@ import type { Inclusion } from '../conduct/inclusion.js';
 import type { Executor } from './executor.js';
 import { BlockFetch } from './fetch.js';
 import { type HeightContext, nextHeight, placeOf, timingOf } from './height.js';
-import type { Mempool } from '../mempool/mempool.js';
+import { type Mempool, takeFirst } from '../mempool/mempool.js';
 import { type Outbound, summaryOf } from './outbound.js';
 import { Pace } from './pace.js';
 import type { Counters, Log, NodeClock, Stop, Timers } from '../ports.js';
@@ -279,14 +280,16 @@ export class Loop {
     if (height !== parent.height + 1n || executor.isOver) return undefined;
     const graceMs = BigInt(chain.consensus.proposeTimeoutMs * rate);
     const stamp = { chain, parentMs: parent.timeMs, nowMs: clock.chainNowMs(), graceMs };
-    const timeMs = stampOf({ ...stamp, pending: mempool.candidates() });
+    // A reveal that waits behind more than any block holds cannot be saved by an earlier time.
+    const pending = takeFirst(mempool.candidates(), MAX_TXS_PER_BLOCK);
+    const timeMs = stampOf({ ...stamp, pending });
     const startedMs = clock.monotonicMs();
     const wish = {
       round,
       timeMs,
       proposer: outbound.publicKey,
       parentCertificate: committer.tipCertificate,
-      candidates: firstOf(mempool.candidates(), this.#pace.limit + MAX_FAILING),
+      candidates: takeFirst(mempool.candidates(), this.#pace.limit + MAX_FAILING),
       maxTxs: this.#pace.limit,
       heraldValue: heralds.next,
     };
@@ -298,7 +301,7 @@ export class Loop {
     for (const fault of built.faults)
       faults.report(fault.unit.kind === 'tx' ? 'transaction' : 'step', fault);
     this.#needs.counters.took('build', clock.monotonicMs() - startedMs);
-    this.#pace.built(height, block.txs.length);
+    this.#pace.built(height, weighTxs(executor.outcomeOf(block.hash)?.txs ?? []));
     for (const { tx, code } of refused) mempool.failed(tx.id, code);
     blocks.put(block);
     return this.#feed({ kind: 'built', height, round, header: summaryOf(block) });
@@ -473,13 +476,5 @@ export class Loop {
     if (block.head.height !== height) return 'BAD_BLOCK';
     const claim = { ...by, set: this.#context.set, height, blockHash: block.hash };
     return commitRefusal(certificate, claim);
-  }
-}
-
-function* firstOf(txs: Iterable<Tx>, count: number): Iterable<Tx> {
-  let left = count;
-  for (const tx of txs) {
-    if (left-- <= 0) return;
-    yield tx;
   }
 }

@@ -72,7 +72,7 @@ export class ReviewDuty {
   #waiting(own: AccountId): ReadonlySet<string> {
     const isOwn = (tx: Tx): tx is TxOf<'ballot'> =>
       tx.kind === 'ballot' && equalBytes(tx.sender, own);
-    const ballots = [...this.#needs.mempool.candidates()].filter(isOwn);
+    const ballots = [...this.#needs.mempool.candidates('ballot')].filter(isOwn);
     return new Set(ballots.map(({ body }) => toHex(body.contract)));
   }
 

@@ -7,7 +7,7 @@ import { Fault } from '../../../state/src/containment/fault.js';
 import { Supervisor } from '../../../state/src/containment/supervisor.js';
 import { simulateTx } from '../../../state/src/tx/perform.js';
 import type { Executor } from '../engine/executor.js';
-import type { Mempool } from '../mempool/mempool.js';
+import { type Mempool, takeFirst } from '../mempool/mempool.js';
 import type { FaultLog } from './faultLog.js';
 
 export interface ScreenDependencies {
@@ -45,7 +45,9 @@ function dropFailing({ executor, mempool, faults }: ScreenDependencies, txs: rea
   for (const tx of txs) screen(tx);
   if (failedKinds.size === 0) return;
   // A bug in a common kind, such as readings, would otherwise fill the mempool.
-  const suspects = [...mempool.candidates()].filter(({ kind }) => failedKinds.has(kind));
+  const suspects = [...failedKinds].flatMap((kind) => [
+    ...takeFirst(mempool.candidates(kind), MAX_SUSPECTS),
+  ]);
   for (const tx of suspects.slice(0, MAX_SUSPECTS)) screen(tx);
 }
 

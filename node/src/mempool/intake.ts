@@ -8,10 +8,15 @@ import { contradictionIn } from '../../../core/src/conduct.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import { MAX_GOSSIP_BATCH, MAX_GOSSIP_BYTES } from '../../../core/src/limits.js';
+import {
+  MAX_GOSSIP_BATCH,
+  MAX_GOSSIP_BYTES,
+  MEMPOOL_MAX_BYTES,
+  MEMPOOL_MAX_TXS,
+} from '../../../core/src/limits.js';
 import { SHARING_BODIES } from '../../../core/src/sharing.js';
 import { Slab } from '../../../core/src/slab.js';
-import { decodeTx, overBytes, type Tx } from '../../../core/src/tx.js';
+import { decodeTx, overBytes, type Tx, type TxKind } from '../../../core/src/tx.js';
 import { consentIn } from '../../../state/src/changes/consent.js';
 import { countersignatureOf } from '../../../state/src/markets/bilateral/list.js';
 import { notOffered, payeeOf, strayCorrection } from '../../../state/src/tx/offered.js';
@@ -23,7 +28,7 @@ import { KeyProofs } from '../beacon/proofs.js';
 import type { Verifier, VerifyItem } from '../crypto/verifier.js';
 import type { Executor } from '../engine/executor.js';
 import { Journal } from './journal.js';
-import type { Mempool } from './mempool.js';
+import { type Mempool, takeFirst } from './mempool.js';
 import type { Counters, Links, NodeClock } from '../ports.js';
 import { hasOldSignature, otherKeyOf, type Signed } from './replacedKeys.js';
 import type { SignatureMemory } from '../engine/signatures.js';
@@ -66,14 +71,15 @@ const SLICE = 128;
 const MAX_GREETING = 2000;
 /** Transactions of about this many bytes share their memory while they wait. */
 const SLAB_BYTES = 4096;
-/** Offers that may wait; more are refused at once. */
-const MAX_WAITING = 20_000;
+
+const CARRY_SIGNATURES: ReadonlySet<TxKind> = new Set(['evidence', 'list', 'join', 'newKey']);
 
 export class Intake {
   readonly #needs: IntakeNeeds;
   readonly #slab = new Slab(SLAB_BYTES);
   readonly #keyProofs: KeyProofs;
   #waiting: Offer[] = [];
+  #waitingBytes = 0;
   #busy = false;
   #stopped = false;
   /** The run under way. */
@@ -102,7 +108,7 @@ export class Intake {
    */
   greet(peer: PublicKey): void {
     const { mempool, links } = this.#needs;
-    const waiting = [...mempool.candidates()].slice(0, MAX_GREETING);
+    const waiting = [...takeFirst(mempool.candidates(), MAX_GREETING)];
     for (const batch of batchesOf(waiting)) {
       const txs = batch.map(({ bytes }) => bytes);
       links.send(peer, FRAMES.txs, encode(txsMessage, { txs }));
@@ -122,9 +128,12 @@ export class Intake {
 
   #offer(offer: Offer): void {
     if (this.#stopped) return turnAway(offer, 'NOT_READY');
-    if (this.#waiting.length + this.#passing.size >= MAX_WAITING)
+    // As much may wait here as a mempool holds: all homes may bid within a few seconds.
+    const count = this.#waiting.length + this.#passing.size;
+    if (count >= MEMPOOL_MAX_TXS || this.#waitingBytes >= MEMPOOL_MAX_BYTES)
       return turnAway(offer, 'MEMPOOL_FULL');
     this.#waiting.push(offer);
+    this.#waitingBytes += offer.bytes.length;
     if (this.#busy) return;
     this.#busy = true;
     this.#run = this.#drain();
@@ -144,8 +153,10 @@ export class Intake {
   async #takeSlice(slice: readonly Offer[]): Promise<void> {
     const candidates: Candidate[] = [];
     const world = this.#needs.executor.world();
+    const admission = { world, isScreening: true, ...this.#times() };
     for (const offer of slice) {
-      const candidate = this.#screen(offer, world);
+      this.#waitingBytes -= offer.bytes.length;
+      const candidate = this.#screen(offer, admission);
       if (candidate !== undefined) candidates.push(candidate);
     }
     if (candidates.length === 0) return;
@@ -177,29 +188,33 @@ export class Intake {
   async #verified(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
     const { mempool, verifier, clock, counters } = this.#needs;
     const fresh = candidates.filter(({ tx, key }) => !mempool.isVerified(key, tx));
-    const signed: { candidate: Candidate; signature: VerifyItem }[] = [];
-    for (const candidate of fresh)
-      for (const signature of this.#signaturesOf(candidate)) signed.push({ candidate, signature });
+    if (fresh.length === 0) return candidates;
+    const signatures: VerifyItem[] = [];
+    const signers: Candidate[] = [];
+    for (const candidate of fresh) {
+      const { tx, key } = candidate;
+      signatures.push({ publicKey: key, message: tx.signedBytes, signature: tx.signature });
+      if (CARRY_SIGNATURES.has(tx.kind)) signatures.push(...this.#listCarriedSignatures(tx));
+      while (signers.length < signatures.length) signers.push(candidate);
+    }
     const startedMs = clock.monotonicMs();
-    const verdicts = await verifier.verifyBatch(signed.map(({ signature }) => signature));
-    if (fresh.length > 0) counters.took('verify', clock.monotonicMs() - startedMs);
-    const bad = new Set(
-      signed.filter((_, i) => verdicts[i] !== true).map(({ candidate }) => candidate),
-    );
+    const verdicts = await verifier.verifyBatch(signatures);
+    counters.took('verify', clock.monotonicMs() - startedMs);
+    const bad = new Set(signers.filter((_, i) => verdicts[i] !== true));
     for (const candidate of bad) this.#refuse(candidate, 'BAD_SIGNATURE', candidate.tx);
     return bad.size === 0 ? candidates : candidates.filter((candidate) => !bad.has(candidate));
   }
 
-  /** Its own, and the one of somebody else that it may carry. */
-  #signaturesOf({ tx, key }: Candidate): readonly VerifyItem[] {
-    const own = { publicKey: key, message: tx.signedBytes, signature: tx.signature };
+  /** The signatures of others that a transaction carries. */
+  #listCarriedSignatures(tx: Tx): readonly VerifyItem[] {
     const { executor } = this.#needs;
-    if (tx.kind === 'evidence')
-      return [own, ...(contradictionIn(executor.at.chain.chainId, tx.body) ?? [])];
-    if (!['list', 'join', 'newKey'].includes(tx.kind)) return [own];
-    const state = { world: executor.world(), chain: executor.at.chain };
-    if (tx.kind !== 'list') return [own, consentIn(state, tx) ?? own];
-    return [own, present(countersignatureOf(state, tx), 'its parties were looked at')];
+    const { chain } = executor.at;
+    if (tx.kind === 'evidence') return contradictionIn(chain.chainId, tx.body) ?? [];
+    const state = { world: executor.world(), chain };
+    if (tx.kind === 'list')
+      return [present(countersignatureOf(state, tx), 'its parties were looked at')];
+    const consent = consentIn(state, tx);
+    return consent === undefined ? [] : [consent];
   }
 
   /** The costly checks, after the signature: proofs of beacon keys, and sums of commitments. */
@@ -237,9 +252,9 @@ export class Intake {
   }
 
   /** Everything but the signature; undefined where it goes no further. */
-  #screen(offer: Offer, world: World): Candidate | undefined {
-    const { executor, mempool } = this.#needs;
-    const { chain } = executor.at;
+  #screen(offer: Offer, admission: Admission): Candidate | undefined {
+    const { mempool } = this.#needs;
+    const { chain, world } = admission;
     if (offer.bytes.length > chain.consensus.maxTxBytes)
       return this.#refuse(offer, 'TOO_LARGE', undefined);
     // Its own bytes: those of the message, or of a block that came first, are many transactions.
@@ -257,7 +272,7 @@ export class Intake {
       tx,
       () =>
         (offer.answer && withdrawn(world, tx)) ??
-        admissionRefusal({ world, isScreening: true, ...this.#times() }, tx) ??
+        admissionRefusal(admission, tx) ??
         (offer.answer && strayCorrection(world, tx)) ??
         mempool.refusal(tx),
     );

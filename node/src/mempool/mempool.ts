@@ -1,22 +1,33 @@
 // Transactions that wait for a block: bounded in number, bytes and per sender. Every signature is
-// verified once, here, off the block's path; blocks then find it in `verified`.
+// verified once, here, off the block's path; blocks then find it in `verified`. As many as
+// one block can take are kept decoded; the rest wait as bytes alone, in a third of the memory.
 import { randomInt } from 'node:crypto';
-import { equalBytes, keyText } from '../../../core/src/bytes.js';
+import { present } from '../../../core/src/assert.js';
+import { equalBytes, keyBytes, keyText } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import {
   MAX_OPEN_IDS,
   MAX_TXS_PER_BLOCK,
+  MEMPOOL_BUSY_TXS,
   MEMPOOL_MAX_BYTES,
   MEMPOOL_MAX_TXS,
 } from '../../../core/src/limits.js';
 import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
-import type { Tx } from '../../../core/src/tx.js';
+import { decodeTx, type Tx, type TxKind } from '../../../core/src/tx.js';
 
-interface Pending {
-  readonly tx: Tx;
+interface Verified {
+  /** A string holds the bytes: unlike a view, it keeps no larger piece of memory alive. */
+  tx: Tx | string;
   readonly key: PublicKey;
+}
+
+interface Pending extends Verified {
+  readonly kind: TxKind;
+  readonly sender: string;
+  readonly validUntil: bigint;
+  readonly mark: number;
   /** On the clock for durations; infinite: nobody asks how long it has waited. */
   readonly sinceMs: number;
   /** Heights at which it did not succeed in a block of this node. */
@@ -50,16 +61,24 @@ export class Mempool {
   /** By the mark of the signature, so that a block's bytes need not be decoded again. */
   readonly #bySignature = new Map<number, Pending>();
   /** Verified in a block that is tried: they do not wait, and are forgotten with its height. */
-  readonly #guests = new Map<number, Pending>();
+  readonly #guests = new Map<number, Verified>();
   readonly #bySender = new Map<string, number>();
   readonly #refused = new Map<string, ErrorCode>();
+  /** Kept, because a new iterator would walk over every entry that was deleted before. */
+  readonly #oldestRefused = this.#refused.keys();
   /** Refused after they had waited, since the last `takeGivenUp`. */
   #givenUp: Hash[] = [];
   readonly #senderQuota: number;
+  readonly #chainId: Hash;
   #bytes = 0;
+  /** How many of those that wait are kept decoded. */
+  #decoded = 0;
+  /** No window of those that wait ends before this; undefined: none waits. */
+  #firstEndMs: bigint | undefined;
 
-  constructor(senderQuota: number) {
+  constructor(senderQuota: number, chainId: Hash) {
     this.#senderQuota = senderQuota;
+    this.#chainId = chainId;
   }
 
   get size(): number {
@@ -75,7 +94,20 @@ export class Mempool {
   }
 
   get(id: Hash): Tx | undefined {
-    return this.#pending.get(keyText(id))?.tx;
+    const pending = this.#pending.get(keyText(id));
+    return pending && this.#decode(pending);
+  }
+
+  #decode(entry: Verified): Tx {
+    if (typeof entry.tx !== 'string') return entry.tx;
+    const bytes = Buffer.from(entry.tx, 'latin1');
+    const plain = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+    const tx = present(decodeTx(this.#chainId, plain), 'it was decoded before');
+    if (this.#decoded < MAX_TXS_PER_BLOCK) {
+      entry.tx = tx;
+      this.#decoded += 1;
+    }
+    return tx;
   }
 
   /** Why it is not taken: it has hit a bug before, or there is no room. Else undefined. */
@@ -92,30 +124,29 @@ export class Mempool {
   add(tx: Tx, key: PublicKey, sinceMs = Number.POSITIVE_INFINITY): void {
     const id = keyText(tx.id);
     if (this.#pending.has(id)) return;
-    const pending = { tx, key, sinceMs, failures: 0 };
+    const isDecoded = this.#decoded < MAX_TXS_PER_BLOCK;
+    const { kind, validUntil, bytes } = tx;
+    const [sender, mark] = [keyText(tx.sender), markOf(bytes)];
+    const kept = isDecoded ? tx : keyText(bytes);
+    const pending = { tx: kept, key, kind, sender, validUntil, mark, sinceMs, failures: 0 };
     this.#pending.set(id, pending);
-    this.#bySignature.set(markOf(tx.signature), pending);
-    this.#bytes += tx.bytes.length;
-    const sender = keyText(tx.sender);
+    this.#bySignature.set(mark, pending);
+    this.#bytes += bytes.length;
+    if (isDecoded) this.#decoded += 1;
+    this.#noteEnd(validUntil);
     this.#bySender.set(sender, (this.#bySender.get(sender) ?? 0) + 1);
   }
 
   /** Remembers that the signature verified under `key`, until `forgetGuests`. */
   addGuest(tx: Tx, key: PublicKey): void {
-    if (this.#guests.size < MAX_TXS_PER_BLOCK)
-      this.#guests.set(markOf(tx.signature), {
-        tx,
-        key,
-        sinceMs: Number.POSITIVE_INFINITY,
-        failures: 0,
-      });
+    if (this.#guests.size < MAX_TXS_PER_BLOCK) this.#guests.set(markOf(tx.signature), { tx, key });
   }
 
   forgetGuests(): void {
     this.#guests.clear();
   }
 
-  #find(bytes: Uint8Array): Pending | undefined {
+  #find(bytes: Uint8Array): Verified | undefined {
     const mark = markOf(bytes);
     return this.#bySignature.get(mark) ?? this.#guests.get(mark);
   }
@@ -123,8 +154,8 @@ export class Mempool {
   /** The transaction of exactly these bytes, if it waits or was verified in a block. */
   known(bytes: Uint8Array): Tx | undefined {
     const found = this.#find(bytes);
-    if (found === undefined || isCarried(found.tx)) return undefined;
-    return equalBytes(found.tx.bytes, bytes) ? found.tx : undefined;
+    const tx = found && this.#decode(found);
+    return tx !== undefined && !isCarried(tx) && equalBytes(tx.bytes, bytes) ? tx : undefined;
   }
 
   /** Whether this very signature was verified under this key. */
@@ -132,6 +163,7 @@ export class Mempool {
     const known = this.#find(tx.signature);
     if (known === undefined || !equalBytes(known.key, key)) return false;
     if (known.tx === tx) return true;
+    if (typeof known.tx === 'string') return !isCarried(tx) && known.tx === keyText(tx.bytes);
     return (
       equalBytes(known.tx.signature, tx.signature) &&
       equalBytes(known.tx.signedBytes, tx.signedBytes)
@@ -144,9 +176,10 @@ export class Mempool {
     const pending = this.#pending.get(name);
     if (pending === undefined) return false;
     this.#pending.delete(name);
-    this.#bySignature.delete(markOf(pending.tx.signature));
-    this.#bytes -= pending.tx.bytes.length;
-    const sender = keyText(pending.tx.sender);
+    const { tx, mark, sender } = pending;
+    this.#bySignature.delete(mark);
+    this.#bytes -= typeof tx === 'string' ? tx.length : tx.bytes.length;
+    if (typeof tx !== 'string') this.#decoded -= 1;
     const left = (this.#bySender.get(sender) ?? 1) - 1;
     if (left === 0) this.#bySender.delete(sender);
     else this.#bySender.set(sender, left);
@@ -156,7 +189,7 @@ export class Mempool {
   refuse(id: Hash, code: ErrorCode): void {
     if (this.remove(id)) this.#givenUp.push(id);
     if (this.#refused.size >= MAX_REFUSED) {
-      const oldest = this.#refused.keys().next();
+      const oldest = this.#oldestRefused.next();
       if (!oldest.done) this.#refused.delete(oldest.value);
     }
     this.#refused.set(keyText(id), code);
@@ -184,13 +217,23 @@ export class Mempool {
 
   /** Drops what can no longer stand in a block. */
   expire(chainNowMs: bigint): void {
-    for (const { tx } of this.#pending.values())
-      if (tx.validUntil < chainNowMs) this.refuse(tx.id, 'EXPIRED');
+    if (this.#firstEndMs === undefined || this.#firstEndMs >= chainNowMs) return;
+    this.#firstEndMs = undefined;
+    for (const [id, { validUntil }] of this.#pending) {
+      if (validUntil < chainNowMs) this.refuse(keyBytes(id) as Hash, 'EXPIRED');
+      else this.#noteEnd(validUntil);
+    }
   }
 
-  /** In order of arrival. */
-  *candidates(): Iterable<Tx> {
-    for (const { tx } of this.#pending.values()) yield tx;
+  #noteEnd(validUntil: bigint): void {
+    if (this.#firstEndMs === undefined || validUntil < this.#firstEndMs)
+      this.#firstEndMs = validUntil;
+  }
+
+  /** In order of arrival. Name the kind that is sought: others then need not be decoded. */
+  *candidates(kind?: TxKind): Iterable<Tx> {
+    for (const pending of this.#pending.values())
+      if (kind === undefined || pending.kind === kind) yield this.#decode(pending);
   }
 
   /** When it came, if it waits here. */
@@ -203,20 +246,24 @@ export class Mempool {
    * for: a node with a full mempool, or full of one sender, refuses what comes last.
    */
   *waiting(nowMs: number): Iterable<{ readonly tx: Tx; readonly heldMs: number }> {
-    if (this.#pending.size > MEMPOOL_MAX_TXS / 2 || this.#bytes > MEMPOOL_MAX_BYTES / 2) return;
-    for (const { tx, sinceMs } of this.#pending.values()) {
-      const held = this.#bySender.get(keyText(tx.sender)) ?? 0;
-      if (held <= this.#senderQuota / 2) yield { tx, heldMs: nowMs - sinceMs };
+    if (this.#pending.size > MEMPOOL_BUSY_TXS || this.#bytes > MEMPOOL_MAX_BYTES / 2) return;
+    for (const pending of this.#pending.values()) {
+      if ((this.#bySender.get(pending.sender) ?? 0) <= this.#senderQuota / 2)
+        yield { tx: this.#decode(pending), heldMs: nowMs - pending.sinceMs };
     }
   }
 
   /** Ids for an Open message: the first that wait. */
   waitingIds(): readonly Hash[] {
-    const ids: Hash[] = [];
-    for (const { tx } of this.#pending.values()) {
-      if (ids.length >= MAX_OPEN_IDS) break;
-      ids.push(tx.id);
-    }
-    return ids;
+    return [...takeFirst(this.#pending.keys(), MAX_OPEN_IDS)].map((id) => keyBytes(id) as Hash);
+  }
+}
+
+/** The first items, of which none is read before it is asked for. */
+export function* takeFirst<T>(items: Iterable<T>, count: number): Iterable<T> {
+  let left = count;
+  for (const item of items) {
+    if (left-- <= 0) return;
+    yield item;
   }
 }

@@ -28,11 +28,17 @@ export class Verbatim {
   }
 }
 
+/** Asking a short array for its `buffer` moves it out of V8's heap, so it is copied here. */
+const shortBytes = typeof Buffer === 'undefined' ? undefined : Buffer.alloc(64);
+
 /** Browsers have no Buffer; where there is one it is many times as fast. */
-export const hexOf = (bytes: Uint8Array): string =>
-  typeof Buffer === 'undefined'
-    ? toHex(bytes)
-    : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('hex');
+export function hexOf(bytes: Uint8Array): string {
+  if (shortBytes === undefined) return toHex(bytes);
+  if (bytes.length > shortBytes.length)
+    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('hex');
+  shortBytes.set(bytes);
+  return shortBytes.toString('hex', 0, bytes.length);
+}
 
 const HEX = /^[0-9a-f]+$/;
 

@@ -99,6 +99,8 @@ export interface CommunityOptions extends ChainChoices {
   readonly state?: HeldState;
   /** False leaves out the empty blocks that a quiet chain makes after `maxIdleMs`. */
   readonly idle: boolean;
+  /** Gateways send the readings of many meters in one transaction. */
+  readonly hasGateways?: boolean;
   readonly observer?: BlockObserver;
 }
 
@@ -124,11 +126,17 @@ export class Community {
     this.#options = options;
     this.executor = new Executor({ ...at, ...options.state }, { verify: () => true });
     this.#committer = new Committer({
-      ...{ store, genesisWrites, executor: this.executor, mempool: new Mempool(1) },
+      ...{
+        store,
+        genesisWrites,
+        executor: this.executor,
+        mempool: new Mempool(1, genesis.chainId),
+      },
       clock: { monotonicMs: () => 0 } as CommitNeeds['clock'],
       counters: { finalBlock: () => undefined, diskWrite: () => undefined },
     });
     this.#traders = new Traders(genesis, this.#filler);
+    if (options.hasGateways) this.#traders.useGateways(genesis);
     this.#period = this.#traders.firstPeriod;
   }
 

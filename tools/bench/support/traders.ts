@@ -2,10 +2,12 @@
 // others buy, at prices that always cross; each meter then counts nearly what its home bid.
 import type { ChainMs, PeriodIndex, Price, WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
+import { compareBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { type AccountId, accountIdOf } from '../../../core/src/ids.js';
+import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
 import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { countReadingsThatFit } from '../../../core/src/meters.js';
 import { sealBody } from '../../../core/src/seal.js';
 import { type BodyOf, buildTx, type Side, type TxKind } from '../../../core/src/tx.js';
 import { periodTimes, windowOf } from '../../../state/src/boundary/timing.js';
@@ -40,6 +42,12 @@ interface Home {
   registerWh: number;
 }
 
+interface Gateway {
+  readonly signer: Home;
+  readonly key: PublicKey;
+  readonly homes: readonly Home[];
+}
+
 /** The bids of all homes for one period, in columns: the benchmark's own memory must stay small. */
 interface Bids {
   readonly energiesWh: Uint16Array;
@@ -57,6 +65,7 @@ export class Traders {
   readonly #homes: readonly Home[];
   readonly #filler: Filler;
   readonly #sign: SignAs;
+  readonly #gateways: Gateway[] = [];
   readonly #bids = new Map<bigint, Bids>();
 
   /** Without `sign`, signatures are filler. */
@@ -75,14 +84,54 @@ export class Traders {
     }));
   }
 
+  /** From now on gateways send the readings, each for as many meters as one transaction holds. */
+  useGateways(genesis: Genesis): void {
+    const size = countReadingsThatFit(genesis.consensus.maxTxBytes);
+    for (let first = 0; first < this.#homes.length; first += size) {
+      const homes = this.#homes.slice(first, first + size);
+      const key = present(genesis.accounts[first]?.meter, 'a meter').publicKey;
+      const signer = present(homes[0], 'a home');
+      homes.sort((a, b) => compareBytes(a.meter, b.meter));
+      this.#gateways.push({ signer, key, homes });
+    }
+  }
+
+  #planAppointments(timeMs: bigint): Activity {
+    const appoint = ({ key: gatewayKey, homes }: Gateway) =>
+      homes.map((home) =>
+        this.#createTx(home, { kind: 'appointGateway', timeMs, body: { market: '', gatewayKey } }),
+      );
+    return { name: 'appoint', timeMs, createTxs: () => this.#gateways.flatMap(appoint) };
+  }
+
+  #planReadings(period: PeriodIndex, timeMs: bigint): Activity {
+    if (this.#gateways.length === 0)
+      return this.#planForAll('read', timeMs, (home) =>
+        this.#createTx(home, { kind: 'reading', timeMs, body: this.#drawReading(home, period) }),
+      );
+    const carry = ({ signer, homes }: Gateway): Uint8Array => {
+      const rows = homes.map((home) => this.#drawReading(home, period));
+      const body = {
+        ...present(rows[0], 'a reading'),
+        meters: homes.map(({ meter }) => meter),
+        importWh: rows.map(({ importWh }) => importWh),
+        exportWh: rows.map(({ exportWh }) => exportWh),
+      };
+      return this.#createTx(signer, { kind: 'readings', timeMs, body });
+    };
+    return { name: 'read', timeMs, createTxs: () => this.#gateways.map(carry) };
+  }
+
   /** In order of time. Call `createTxs` once for each, in that order. */
   listActivities(now: PeriodIndex): readonly Activity[] {
     const [ended, next] = [(now - 1n) as PeriodIndex, (now + 1n) as PeriodIndex];
     const { deliveryEnd, markReading, settle } = periodTimes(this.#market, ended);
-    const read = (home: Home) => this.#createReading(home, ended);
     const steps = scheduleOf(this.#market, next).steps;
     const activities = [
-      ...(now > this.firstPeriod ? [this.#planForAll('read', deliveryEnd, read)] : []),
+      ...(now > this.firstPeriod ? [this.#planReadings(ended, deliveryEnd)] : []),
+      ...(now === this.firstPeriod && this.#gateways.length > 0
+        ? [this.#planAppointments(deliveryEnd)]
+        : []),
       ...this.#planBidding(next),
       ...steps.map(({ step, timeMs }) => ({ name: step, timeMs })),
       { name: 'markReading', timeMs: markReading },
@@ -161,27 +210,26 @@ export class Traders {
     return bids;
   }
 
-  #createReading(home: Home, period: PeriodIndex): Uint8Array {
+  #drawReading(home: Home, period: PeriodIndex): BodyOf<'reading'> {
     // Where deviations cost credit, they stay within the tolerance, or homes would be suspended.
     const offPercent = this.#market.params.credit ? 4 : 10;
     const percent = 100 - offPercent + this.#filler.drawBelow(2 * offPercent + 1);
     home.registerWh += Math.floor((Number(this.#findBid(home, period).energyWh) * percent) / 100);
     const endMs = ((period + 1n) * this.#market.periodMs) as ChainMs;
-    const body = {
+    return {
       market: '',
       endMs,
       importWh: BigInt(home.side === 'buy' ? home.registerWh : 0) as WattHour,
       exportWh: BigInt(home.side === 'sell' ? home.registerWh : 0) as WattHour,
       sequence: period + 1n - this.firstPeriod,
     };
-    return this.#createTx(home, { kind: 'reading', timeMs: endMs, body });
   }
 
   #createTx<K extends TxKind>(
     home: Home,
     { kind, timeMs, body }: { kind: K; timeMs: bigint; body: BodyOf<K> },
   ): Uint8Array {
-    const isMeter = kind === 'reading';
+    const isMeter = kind === 'reading' || kind === 'readings' || kind === 'appointGateway';
     const draft = {
       kind,
       sender: isMeter ? home.meter : home.account,
