@@ -14,7 +14,7 @@ const MAX_CALL_CHARACTERS = 4096;
  * are written out: without a list of arguments it takes a sixth.
  */
 export function keyText(bytes: Uint8Array): string {
-  if (bytes.length === 20) return text20(bytes as unknown as Twenty);
+  if (bytes.length === 20) return findIdText(bytes);
   if (bytes.length === 32) return hashText(bytes, 0);
   if (bytes.length <= MAX_CALL_CHARACTERS)
     return String.fromCharCode.apply(null, bytes as unknown as number[]);
@@ -42,6 +42,20 @@ const text20 = (b: Twenty): string =>
     b[8], b[9], b[10], b[11], b[12], b[13], b[14], b[15],
     b[16], b[17], b[18], b[19],
   );
+
+/** The last id with each first byte. Rules name one account many times in a row. */
+const recentIds = new Array<string>(256).fill('\u0100'.repeat(20));
+
+/** A string that is used again keeps its hash, and makes no garbage. */
+function findIdText(id: Uint8Array): string {
+  const known = recentIds[id[0] as number] as string;
+  let same = 1;
+  while (same < 20 && known.charCodeAt(same) === id[same]) same++;
+  if (same === 20) return known;
+  const text = text20(id as unknown as Twenty);
+  recentIds[id[0] as number] = text;
+  return text;
+}
 
 const textOfCodes = String.fromCharCode as (...codes: (number | undefined)[]) => string;
 

@@ -438,3 +438,6 @@ assert(
 
 /** Accounts that one block numbers and moves after a switch to the layout `sheets`. */
 export const SWITCH_ACCOUNTS_PER_BLOCK = 1024;
+
+/** Boundary work after which a block ends in the layout `sheets`: a fraction of a second. */
+export const SHEETS_BOUNDARY_WORK = 2048;

@@ -120,6 +120,8 @@ const FEATURES = {
       'recordsEquilibria',
       // A chain may hold its households' data as rows of sheets (light-clients 2.3).
       'hasSheets',
+      // Of a meter's recent imports, only those are kept that can still be the highest.
+      'keepsPeaks',
     ],
   },
 } as const satisfies Record<Version, Features<string>>;

@@ -44,7 +44,7 @@ const BY_INDEX: RowForm = { owner: 'index', bytes: 8, isFirst: false };
 /** By kind of table (docs/reference/state.md). */
 export const ROW_FORMS: ReadonlyMap<number, RowForm> = new Map([
   ...[2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95].map((kind) => [kind, BY_HOME] as const),
-  ...[10, 12, 13].map((kind) => [kind, BY_METER] as const),
+  ...[10, 12, 184].map((kind) => [kind, BY_METER] as const),
   ...[17, 27, 52, 91].map((kind) => [kind, BY_INDEX] as const),
 ]);
 

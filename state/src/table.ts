@@ -124,11 +124,20 @@ export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
   const parts = Object.entries(fields as Readonly<Record<string, Field<unknown>>>).map(
     ([name, field]) => ({ name, ...formOf(field), writeText: makeTextWriter(formOf(field)) }),
   );
+  // The same string again has its hash already.
+  const texts = parts.map(() => '');
+  let whole = '';
   return {
     keyText(key) {
-      let text = '';
-      for (const { name, writeText } of parts) text += writeText(key[name]);
-      return text;
+      let isNew = false;
+      for (let i = 0; i < parts.length; i++) {
+        const { name, writeText } = parts[i] as (typeof parts)[number];
+        const text = writeText(key[name]);
+        isNew ||= text !== texts[i];
+        texts[i] = text;
+      }
+      if (isNew) whole = texts.join('');
+      return whole;
     },
     keyBytes(key) {
       const all: Uint8Array[] = [];
@@ -155,7 +164,8 @@ export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
 /** A key that is one field. */
 export function keyIs<K>(field: Field<K>): Key<K> {
   const { write, read } = formOf(field as Field<unknown>);
-  return { keyBytes: write as Key<K>['keyBytes'], readKey: read as Key<K>['readKey'] };
+  const key = { keyBytes: write, readKey: read } as unknown as Key<K>;
+  return field.length === undefined ? key : { ...key, keyText: keyText as (key: K) => string };
 }
 
 /**

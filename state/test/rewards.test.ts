@@ -5,7 +5,8 @@ import { test } from 'node:test';
 import { compareBytes } from '../../core/src/bytes.js';
 import { printFixed } from '../../core/src/decimal.js';
 import type { Tx } from '../../core/src/tx.js';
-import { ARREARS, arrearGroup, RECENT } from '../src/schema.js';
+import { findHighestImport } from '../src/meters/peaks.js';
+import { ARREARS, arrearGroup, METERS } from '../src/schema.js';
 import type { Built } from '../src/transition.js';
 import { type Person, PERIOD, person, QUICK, TestChain, testGenesis } from './harness.js';
 import {
@@ -170,8 +171,8 @@ test('the largest import is remembered for 96 valid periods', () => {
     settle(chain, k, { ann: { imp, exp: 0n }, bob: zero });
     if (k !== 95n) continue;
 
-    const seen = chain.world().entries(RECENT);
-    assert.ok(seen.some(({ value }) => value.importsWh.includes(4000n as never)));
+    const world = chain.world();
+    assert.ok(world.entries(METERS).some(({ key }) => findHighestImport(world, key) === 4000n));
   }
   const built = settle(chain, 97n, { bob: zero });
   assert.equal(settlements(chain, built, ['ann']).ann?.importWh, 10n);

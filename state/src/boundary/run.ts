@@ -6,10 +6,12 @@ import type { Receipt } from '../../../core/src/block.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { encodeSystemTx, type SystemTx } from '../../../core/src/tx.js';
 import { equalBytes } from '../../../core/src/bytes.js';
+import { SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../chain.js';
 import { Ledger } from '../ledger/ledger.js';
 import { CURSOR } from '../schema.js';
+import { findLayout } from '../sheets/layout.js';
 import { correctPeriod } from '../settlement/correct.js';
 import type { World } from '../world.js';
 import { hasPassed, nextDue } from './cursor.js';
@@ -81,13 +83,17 @@ export function runBoundaries(
   const systemTxs: Uint8Array[] = [];
   const receipts: Receipt[] = [];
   const parked: ParkedStep[] = [];
+  // With sheets a block ends after the step that reaches a lower limit, so none is done twice.
+  const isShort =
+    limits.maxWork > SHEETS_BOUNDARY_WORK && findLayout(supervisor.world) === 'sheets';
+  const maxWork = isShort ? SHEETS_BOUNDARY_WORK : limits.maxWork;
   let work = 0;
   for (;;) {
     const due = nextDue(supervisor.world, chain, { parentMs, upTo: timeMs });
     if (due === undefined) return { systemTxs, receipts, parked, leftOver: false };
     const index = systemTxs.length;
-    const room = index === 0 ? undefined : limits.maxWork - work;
-    const isFull = index >= limits.maxSteps || work >= limits.maxWork;
+    const room = index === 0 || isShort ? undefined : maxWork - work;
+    const isFull = index >= limits.maxSteps || work >= maxWork;
     const at = { supervisor, chain, due, timeMs, beacon: request.beacon };
     const taken = isFull ? undefined : takeOrPark(at, request, { index, room });
     if (taken === undefined) return { systemTxs, receipts, parked, leftOver: true };

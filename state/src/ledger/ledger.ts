@@ -5,7 +5,7 @@ import { assert } from '../../../core/src/assert.js';
 import { compareBytes, equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { Wire } from '../../../core/src/codec/codec.js';
 import type { AccountId } from '../../../core/src/ids.js';
-import { encodeLine, type Line, type LineKind } from '../../../core/src/receipt.js';
+import { encodeLine, type Line, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
 import type { Chain } from '../chain.js';
 import { type Account, ACCOUNTS, type Balance, BALANCES, SUPPLY } from '../schema.js';
 import type { World } from '../world.js';
@@ -58,6 +58,8 @@ export interface Cause {
 }
 
 const ZERO: Balance = { available: 0n, locked: 0n, arrears: 0n };
+const KIND_PLACES = new Map(Object.keys(LINE_KINDS).map((kind, place) => [kind, place]));
+const NO_LINES: readonly number[] = Array.from(KIND_PLACES, () => 0);
 const NOBODY = new Uint8Array(0);
 const NO_ACCOUNTS: readonly AccountId[] = [];
 
@@ -67,8 +69,8 @@ export class Ledger {
   readonly world: World;
   readonly chain: Chain;
   readonly cause: Cause;
-  /** Lines so far, by kind and account together. */
-  private readonly counts = new Map<string, number>();
+  /** By account: its lines so far, by the place of their kind. */
+  private readonly counts = new Map<string, number[]>();
   private readonly gainers = new Map<string, AccountId>();
 
   constructor(world: World, chain: Chain, cause: Cause) {
@@ -202,10 +204,12 @@ export class Ledger {
   }
 
   private count(kind: LineKind, account: string): number {
-    const name = kind + account;
-    const n = this.counts.get(name) ?? 0;
-    this.counts.set(name, n + 1);
-    return n;
+    let counts = this.counts.get(account);
+    if (counts === undefined) {
+      counts = NO_LINES.slice();
+      this.counts.set(account, counts);
+    }
+    return (counts[KIND_PLACES.get(kind) as number] as number)++;
   }
 
   /** Counts an account among the gainers: it gained in an earlier part of the same step. */

@@ -1,7 +1,7 @@
 // What the chain knows of a meter besides its binding, since version 5 of the rules. A meter
 // without such a leaf is one of which nothing was said, and that never began again.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
-import { bool, i64, list, optional, record, type ValueOf } from '../../../core/src/codec/codec.js';
+import { bool, i64, list, optional, record, u32, type ValueOf } from '../../../core/src/codec/codec.js';
 import { account, chainMs, energyWh, market, publicKey } from '../../../core/src/fields.js';
 import { MAX_ENROLMENTS } from '../../../core/src/limits.js';
 import { keyHolder } from '../../../core/src/meters.js';
@@ -68,4 +68,20 @@ export const GATEWAYS = table({
   key: keyIs(account),
   value: record('gateway of a meter', { gatewayKey: publicKey }),
   about: "key: the meter's account. The key that may sign its readings besides its own.",
+});
+
+/** Metered periods whose imports a substitute value looks back on. */
+export const RECENT_PERIODS = 96;
+
+const importPeak = record('import peak', { importWh: energyWh, age: u32 });
+export type ImportPeak = ValueOf<typeof importPeak>;
+
+export const PEAKS = table({
+  kind: 184,
+  broughtBy: 6,
+  key: keyIs(account),
+  value: record('import peaks', { peaks: list(importPeak, RECENT_PERIODS) }),
+  about:
+    'key: meter. Those imports of the last 96 metered periods that no later one has reached, ' +
+    'oldest first, each with the number of periods after it. Replaces `recent imports`.',
 });

@@ -22,11 +22,11 @@ import {
   type OrderKey,
   type Position,
   POSITIONS,
-  RECENT,
   type Settlement,
   SETTLEMENTS,
 } from '../schema.js';
 import { addSettled } from '../totals/totals.js';
+import { findHighestImport, noteImport } from '../meters/peaks.js';
 import { findRegisterRange, isSettledBy } from '../meters/periods.js';
 import { meteredOf } from '../tx/reading.js';
 import { limitOf, releaseLock } from '../tx/locks.js';
@@ -38,9 +38,6 @@ export interface Home {
   readonly account: AccountId;
   readonly meterId: AccountId;
 }
-
-/** Periods whose imports a substitute looks back on. */
-const RECENT_PERIODS = 96;
 
 type MeterEntry = Entry<AccountId, Meter>;
 
@@ -84,15 +81,13 @@ export function energyOf(step: MarketStep, home: Home, position: Position | unde
   const at = { market: step.market, period: step.due.period };
   const ends = findRegisterRange(step, home.meterId, at);
   const metered = meteredOf(step, home.meterId, ends);
-  const recent = step.world.get(RECENT, home.meterId)?.importsWh ?? [];
   if (metered !== undefined) {
-    const importsWh = [...recent, metered.importWh].slice(-RECENT_PERIODS);
-    step.world.set(RECENT, home.meterId, { importsWh });
+    noteImport(step, home.meterId, metered.importWh);
     const { importWh, exportWh, spread } = metered;
     return { importWh, exportWh, quality: spread ? 'corrected' : 'metered' };
   }
   const bought = position?.side === 'buy' ? position.tradedWh : NO_ENERGY;
-  const most = recent.reduce((so, wh) => largest(so, wh), bought);
+  const most = largest(findHighestImport(step.world, home.meterId), bought);
   // Periods of a market before this one may have been longer.
   const owner = present(step.world.get(ACCOUNTS, home.account), 'a home has its account');
   const importWh = least(most, limitOf(owner, step.market, 'buy'));

@@ -1,5 +1,5 @@
 // What a block does to its sheets. A change is computed without writing to a sheet, so a block that
-// is not decided costs nothing to forget. Applying it gives the change that undoes it, through
+// is not decided costs nothing to forget. Applying it gives what it has replaced, through
 // which recent heights stay provable.
 import type { Hash } from '../../../core/src/hash.js';
 import { SHEET_LEVELS } from '../../../core/src/sheets.js';
@@ -82,8 +82,15 @@ export function computeChanges(
   return changes;
 }
 
-/** Writes the change into its sheet, and returns its inverse. The change is used up. */
-export function applyChange({ sheet, rows, levels }: SheetChange): SheetChange {
+/** What a change has replaced. The hashes within a page are cheaper to compute again than to keep. */
+export interface Replaced {
+  readonly rows: Rows;
+  /** From the roots of the pages up. */
+  readonly upper: readonly Nodes[];
+}
+
+/** Writes the change into its sheet. The change is used up. */
+export function applyChange({ sheet, rows, levels }: SheetChange): Replaced {
   const pages = new Map<number, Page>();
   for (const number of (levels[PAGE_LEVELS] as Nodes).positions)
     pages.set(number, sheet.openPage(number));
@@ -96,5 +103,5 @@ export function applyChange({ sheet, rows, levels }: SheetChange): SheetChange {
   levels.forEach(({ positions, hashes }, level) => {
     sheet.swapNodes(level, positions, hashes);
   });
-  return { sheet, rows: before, levels };
+  return { rows: before, upper: levels.slice(PAGE_LEVELS) };
 }

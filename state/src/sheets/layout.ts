@@ -8,7 +8,8 @@ import type { Role } from '../../../core/src/tx.js';
 import type { Chain } from '../chain.js';
 import { CONDUCT } from '../markets/neighbourhood/tables.js';
 import { STANDINGS } from '../markets/reputation/tables.js';
-import { ACCOUNTS, BALANCES, CREDITS, METERS, RECENT } from '../schema.js';
+import { PEAKS } from '../meters/tables.js';
+import { ACCOUNTS, BALANCES, CREDITS, METERS } from '../schema.js';
 import type { Table } from '../table.js';
 import { TOTALS } from '../totals/tables.js';
 import type { World } from '../world.js';
@@ -52,7 +53,7 @@ export function moveAccounts(world: World, chain: Chain): void {
     rewrite(world, BALANCES, account);
     rewrite(world, CREDITS, account);
     rewrite(world, METERS, account);
-    rewrite(world, RECENT, account);
+    rewrite(world, PEAKS, account);
     for (const { id: market } of chain.markets) {
       rewrite(world, TOTALS, { market, account });
       rewrite(world, STANDINGS, { market, account });

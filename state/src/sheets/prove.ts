@@ -10,7 +10,6 @@ import {
   type ProvenLeaf,
   type RowPath,
   SALT_BYTES,
-  SHEET_LEVELS,
   sheetsProofField,
   wrapTreeRoot,
 } from '../../../core/src/sheets.js';
@@ -73,8 +72,7 @@ export function readValue(state: PastState, kind: number, key: Uint8Array): Uint
 function proveRow(sheet: PastSheet, number: number): RowPath {
   const siblings: Hash[] = [];
   let bitmap = 0;
-  for (let level = 0; level < SHEET_LEVELS; level++) {
-    const sibling = sheet.readNode(level, (number >> level) ^ 1);
+  for (const [level, sibling] of sheet.listSiblings(number).entries()) {
     if (equalBytes(sibling, ZERO_HASH)) continue;
     siblings.push(sibling);
     bitmap |= 1 << level;

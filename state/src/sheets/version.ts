@@ -2,13 +2,15 @@
 // each later block. A version refers only to newer ones, so it is freed with its last reader.
 import { present } from '../../../core/src/assert.js';
 import type { Hash } from '../../../core/src/hash.js';
-import type { Nodes, SheetChange } from './change.js';
+import { SHEET_LEVELS } from '../../../core/src/sheets.js';
+import type { Nodes, Replaced } from './change.js';
+import { Page, PAGE_LEVELS, PAGE_ROWS } from './page.js';
 import { copyHash, findSorted, HASH_WORDS, readRow, viewBytes } from './rows.js';
 import type { Sheet } from './sheet.js';
 
 export interface Undo {
   /** By serial. */
-  readonly changes: ReadonlyMap<number, SheetChange>;
+  readonly changes: ReadonlyMap<number, Replaced>;
   readonly removed: ReadonlyMap<number, Sheet>;
 }
 
@@ -28,7 +30,7 @@ export class SheetsVersion {
 
   /** A sheet that the state tree of this version names, with its later changes, oldest first. */
   open(serial: number): PastSheet {
-    const undone: SheetChange[] = [];
+    const undone: Replaced[] = [];
     let sheet = this.#live.get(serial);
     for (let later = this.#later; later !== undefined; later = later.version.#later) {
       const change = later.changes.get(serial);
@@ -42,9 +44,9 @@ export class SheetsVersion {
 /** Valid until the next block is applied. */
 export class PastSheet {
   readonly #sheet: Sheet;
-  readonly #undone: readonly SheetChange[];
+  readonly #undone: readonly Replaced[];
 
-  constructor(sheet: Sheet, undone: readonly SheetChange[]) {
+  constructor(sheet: Sheet, undone: readonly Replaced[]) {
     this.#sheet = sheet;
     this.#undone = undone;
   }
@@ -57,16 +59,28 @@ export class PastSheet {
     return this.#sheet.read(number);
   }
 
-  readNode(level: number, position: number): Hash {
-    const node = new Int32Array(HASH_WORDS);
-    for (const { levels } of this.#undone) {
-      const { positions, hashes } = levels[level] as Nodes;
+  /** The siblings of a row's path, from the row up. */
+  listSiblings(number: number): readonly Hash[] {
+    const page = new Page(number >> PAGE_LEVELS);
+    for (let slot = 0; slot < PAGE_ROWS; slot++)
+      page.write(slot, this.read(page.number * PAGE_ROWS + slot));
+    page.rehash();
+    return Array.from({ length: SHEET_LEVELS }, (_, level) => {
+      const node = new Int32Array(HASH_WORDS);
+      if (level >= PAGE_LEVELS) this.#copyUpper(level, (number >> level) ^ 1, node);
+      else copyHash(page.hashes, ((PAGE_ROWS + (number % PAGE_ROWS)) >> level) ^ 1, node, 0);
+      return viewBytes(node) as Hash;
+    });
+  }
+
+  #copyUpper(level: number, position: number, out: Int32Array): void {
+    for (const { upper } of this.#undone) {
+      const { positions, hashes } = upper[level - PAGE_LEVELS] as Nodes;
       const index = findSorted(positions, position);
       if (index < 0) continue;
-      copyHash(hashes, index, node, 0);
-      return viewBytes(node) as Hash;
+      copyHash(hashes, index, out, 0);
+      return;
     }
-    this.#sheet.copyNode(level, position, node, 0);
-    return viewBytes(node) as Hash;
+    this.#sheet.copyNode(level, position, out, 0);
   }
 }

@@ -15,6 +15,7 @@ import type { BodyOf } from '../../../core/src/tx.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
 import { type ChainAt, checkEnrolmentRoom, recordEnrolment } from '../meters/enrolments.js';
+import { forgetImports } from '../meters/peaks.js';
 import { MAX_REGISTER_WH } from '../meters/registers.js';
 import { METER_FACTS } from '../meters/tables.js';
 import {
@@ -27,7 +28,6 @@ import {
   METERS,
   PERIODS,
   POSITIONS,
-  RECENT,
   REGISTERS,
 } from '../schema.js';
 import type { World } from '../world.js';
@@ -76,7 +76,7 @@ export function bind({ world, chain, timeMs }: ChainAt, b: Binding): void {
   };
   if (isNew) openAccount(world, id, meterAccount);
   // Substitutes are of what it counts from now on.
-  else if (world.get(RECENT, id) !== undefined) world.delete(RECENT, id);
+  else forgetImports(world, id);
   // What was said of the meter before it does not hold for this one.
   if (world.get(METER_FACTS, id) !== undefined) world.delete(METER_FACTS, id);
   world.set(ACCOUNTS, b.participant, { ...owner, partner: id });
