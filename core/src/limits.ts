@@ -441,3 +441,6 @@ export const SWITCH_ACCOUNTS_PER_BLOCK = 1024;
 
 /** Boundary work after which a block ends in the layout `sheets`: a fraction of a second. */
 export const SHEETS_BOUNDARY_WORK = 2048;
+
+/** With sheets, the proposal timeout grows by 1 ms for so many meters of the largest market. */
+export const METERS_PER_TIMEOUT_MS = 4;

@@ -95,7 +95,7 @@ export class BaseState {
   /** The leaf of a key; rows are read from `sheets`. */
   find(table: AnyTable, text: string): AnyEntry | undefined {
     const data = this.data(table);
-    const entry = data.entries.get(text);
+    const entry = data.entries.size === 0 ? undefined : data.entries.get(text);
     if (entry !== undefined || data.quiet.size === 0) return entry;
     return data.quiet.has(groupIn(table, text)) ? this.read(table, text) : undefined;
   }
@@ -204,6 +204,7 @@ export class BaseState {
     this.sheets.noteLeaf(table.kind, text, undefined);
     const data = this.data(table);
     data.listed = undefined;
+    if (data.entries.size + data.quiet.size === 0) return;
     if (data.quiet.size > 0 && !data.entries.has(text)) {
       const name = groupIn(table, text);
       if (data.quiet.has(name)) this.written(data, name);

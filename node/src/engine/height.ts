@@ -1,6 +1,7 @@
 // What consensus is told about a height, from the decided state: the set, the proposers, the draw.
 import { equalBytes } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
+import { METERS_PER_TIMEOUT_MS } from '../../../core/src/limits.js';
 import { faultyOf, type Validator } from '../../../core/src/validators.js';
 import type { DrawData, Timing } from '../../../consensus/src/input.js';
 import { proposerList } from '../../../consensus/src/proposer.js';
@@ -9,6 +10,8 @@ import type { Chain } from '../../../state/src/chain.js';
 import { validatorsAfterNext, validatorsBefore } from '../../../state/src/changes/set.js';
 import { validatorsOf, type ValidatorView } from '../../../state/src/draw.js';
 import { findBookkeeper } from '../../../state/src/election/bookkeeper.js';
+import { ENROLLED } from '../../../state/src/schema.js';
+import { findLayout } from '../../../state/src/sheets/layout.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { World } from '../../../state/src/world.js';
 
@@ -64,15 +67,24 @@ export function drawOf(
   return { beacon, records, committeeRatioPpm, validatorMinCredit };
 }
 
+/** Wall ms that a proposal may take longer, because clearing cannot be split (consensus 3.6b). */
+function computeAllowanceMs({ base, chain }: StateAt): number {
+  const world = new World(base);
+  if (findLayout(world) === 'tree') return 0;
+  const meters = chain.markets.map(({ id }) => world.get(ENROLLED, id)?.meters ?? 0);
+  return Math.floor(Math.max(0, ...meters) / METERS_PER_TIMEOUT_MS);
+}
+
 export function timingOf(at: StateAt, rate: number): Timing {
   const c = at.chain.consensus;
+  const allowanceMs = computeAllowanceMs(at);
   return {
     minBlockMs: c.minBlockMs,
     maxIdleMs: c.maxIdleMs,
-    proposeTimeoutMs: c.proposeTimeoutMs,
+    proposeTimeoutMs: c.proposeTimeoutMs + allowanceMs,
     voteTimeoutMs: c.voteTimeoutMs,
     timeoutGrowthMs: c.timeoutGrowthMs,
-    timeoutCapMs: c.timeoutCapMs,
+    timeoutCapMs: c.timeoutCapMs + allowanceMs,
     driftMs: c.driftMs,
     rate,
   };

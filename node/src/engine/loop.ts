@@ -300,8 +300,10 @@ export class Loop {
     const { block, refused } = built;
     for (const fault of built.faults)
       faults.report(fault.unit.kind === 'tx' ? 'transaction' : 'step', fault);
-    this.#needs.counters.took('build', clock.monotonicMs() - startedMs);
-    this.#pace.built(height, weighTxs(executor.outcomeOf(block.hash)?.txs ?? []));
+    const tookMs = clock.monotonicMs() - startedMs;
+    this.#needs.counters.took('build', tookMs);
+    const weight = weighTxs(executor.outcomeOf(block.hash)?.txs ?? []);
+    this.#pace.built(height, weight, tookMs > chain.consensus.proposeTimeoutMs / 4);
     for (const { tx, code } of refused) mempool.failed(tx.id, code);
     blocks.put(block);
     return this.#feed({ kind: 'built', height, round, header: summaryOf(block) });

@@ -10,7 +10,7 @@ import type { AnyTable, Table } from '../table.js';
 import { computeChanges, copyRoot, type SheetsUpdate } from './change.js';
 import { joinRows, type Rows } from './rows.js';
 import { Sheet } from './sheet.js';
-import { cutId, cutRest, type Sheets } from './sheets.js';
+import { cutId, cutRest, hasRest, type Sheets } from './sheets.js';
 import { NUMBERS, SHEET_SEED, SHEETS } from './tables.js';
 
 /** A key that a block has written. */
@@ -39,10 +39,10 @@ export interface Placing {
 
 type Numbered = Map<number, Change>;
 
-function findNumber({ world, sheets }: Placing, form: RowForm, id: string): number | undefined {
-  const known = sheets.findNumber(form, id);
+function findNumber({ world, sheets }: Placing, form: RowForm, text: string): number | undefined {
+  const known = sheets.findNumber(form, text);
   if (known !== undefined || form.owner === 'index') return known;
-  const given = world.get(NUMBERS, keyBytes(id) as never);
+  const given = world.get(NUMBERS, keyBytes(cutId(form, text)) as never);
   return given?.owner === form.owner ? given.number : undefined;
 }
 
@@ -50,11 +50,12 @@ function findNumber({ world, sheets }: Placing, form: RowForm, id: string): numb
 function groupBySheet(placing: Placing): Map<string, Numbered> {
   const bySheet = new Map<string, Numbered>();
   for (const [kind, form] of ROW_FORMS) {
-    let [rest, numbered]: [string?, Numbered?] = [];
+    let rest = '';
+    let numbered: Numbered | undefined;
     for (const [text, change] of placing.changes.get(kind) ?? []) {
-      const number = findNumber(placing, form, cutId(form, text));
+      const number = findNumber(placing, form, text);
       if (number === undefined) continue;
-      if (numbered === undefined || cutRest(form, text) !== rest) {
+      if (numbered === undefined || !hasRest(form, text, rest)) {
         rest = cutRest(form, text);
         const key = String.fromCharCode(kind) + rest;
         numbered = bySheet.get(key) ?? new Map();

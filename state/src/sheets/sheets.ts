@@ -15,6 +15,7 @@ import {
 } from '../../../core/src/sheets.js';
 import type { AnyTable } from '../table.js';
 import { applyChange, type SheetsUpdate } from './change.js';
+import { Numbers } from './numbers.js';
 import { PAGE_ROWS } from './page.js';
 import { Residency } from './residency.js';
 import { Sheet } from './sheet.js';
@@ -43,10 +44,27 @@ const joinKey = ({ isFirst }: RowForm, rest: string, id: string): string =>
 const formatIndex = (index: number): string =>
   String.fromCharCode(0, 0, 0, 0, 0, index >> 16, (index >> 8) & 255, index & 255);
 
-function parseIndex(id: string): number | undefined {
+/** Whether `rest` is what `cutRest` gives, without making a string. */
+export function hasRest({ isFirst, bytes }: RowForm, text: string, rest: string): boolean {
+  if (text.length !== rest.length + bytes) return false;
+  const at = isFirst ? bytes : 0;
+  for (let i = rest.length - 1; i >= 0; i--)
+    if (text.charCodeAt(at + i) !== rest.charCodeAt(i)) return false;
+  return true;
+}
+
+function parseIndex(text: string, at: number): number | undefined {
   let index = 0;
-  for (let i = 0; i < id.length; i++) index = index * 256 + id.charCodeAt(i);
+  for (let i = at; i < text.length; i++) index = index * 256 + text.charCodeAt(i);
   return index < SHEET_ROWS ? index : undefined;
+}
+
+/** Rules stay with one sheet for long, and read the same row several times. */
+interface LastRead {
+  readonly rest: string;
+  readonly sheet: Sheet | undefined;
+  number: number;
+  value: unknown;
 }
 
 interface TableSheets {
@@ -56,8 +74,7 @@ interface TableSheets {
   /** Built on demand, because only a table can name its groups. */
   readonly byGroup: Map<string, Sheet>;
   readonly groups: Map<Sheet, string>;
-  /** The row that was read last: a rule reads the same one several times. */
-  last: { readonly text: string; readonly value: unknown } | undefined;
+  last: LastRead | undefined;
 }
 
 export class Sheets {
@@ -66,15 +83,13 @@ export class Sheets {
   version = new SheetsVersion(this.bySerial);
   /** By kind; none for a table that has never had a sheet. */
   readonly #tables: (TableSheets | undefined)[] = new Array(256).fill(undefined);
-  readonly #numbers = { home: new Map<string, number>(), meter: new Map<string, number>() };
-  readonly #ids = { home: new Array<string>(), meter: new Array<string>() };
+  readonly #numbers = { home: new Numbers(), meter: new Numbers() };
 
   /** Follows a write to the state tree; undefined removes the leaf. */
   noteLeaf(kind: number, text: string, value: unknown): void {
     if (kind === NUMBERS.kind && value !== undefined) {
       const { owner, number } = value as RowNumber;
-      this.#numbers[owner].set(text, number);
-      this.#ids[owner][number] = text;
+      this.#numbers[owner].add(text, number);
     } else if (kind === SHEETS.kind) {
       const [known, leaf] = [this.findSheet(text), value as SheetLeaf | undefined];
       if (known !== undefined && known.leaf.serial === leaf?.serial) known.leaf = leaf;
@@ -90,6 +105,7 @@ export class Sheets {
     const form = present(ROW_FORMS.get(kind), 'a sheet is of a table with rows');
     const [byRest, byGroup, groups] = [new Map(), new Map(), new Map()];
     this.#tables[kind] ??= { form, byRest, byGroup, groups, last: undefined };
+    this.#tables[kind].last = undefined;
     this.#tables[kind].byRest.set(sheet.key.slice(1), sheet);
     this.bySerial.set(sheet.leaf.serial, sheet);
   }
@@ -109,8 +125,11 @@ export class Sheets {
     return this.#tables[key.charCodeAt(0)]?.byRest.get(key.slice(1));
   }
 
-  findNumber({ owner }: RowForm, id: string): number | undefined {
-    return owner === 'index' ? parseIndex(id) : this.#numbers[owner].get(id);
+  /** The row of a key, by the numbers that were given before this block. */
+  findNumber({ owner, isFirst, bytes }: RowForm, text: string): number | undefined {
+    const at = isFirst ? 0 : text.length - bytes;
+    if (owner === 'index') return parseIndex(text, at);
+    return (owner === 'home' ? this.#numbers.home : this.#numbers.meter).find(text, at);
   }
 
   /** The sheet that would have the row of a key. */
@@ -123,14 +142,20 @@ export class Sheets {
   read(table: AnyTable, text: string): unknown {
     const sheets = this.#tables[table.kind];
     if (sheets === undefined) return undefined;
-    if (sheets.last?.text === text) return sheets.last.value;
     const { form } = sheets;
-    const sheet = sheets.byRest.get(cutRest(form, text));
-    const number = sheet && this.findNumber(form, cutId(form, text));
-    const row = number === undefined ? undefined : sheet?.read(number);
-    const value = row && decodeRow(table, row);
-    sheets.last = { text, value };
-    return value;
+    if (sheets.last === undefined || !hasRest(form, text, sheets.last.rest)) {
+      const rest = cutRest(form, text);
+      sheets.last = { rest, sheet: sheets.byRest.get(rest), number: -1, value: undefined };
+    }
+    const { last } = sheets;
+    const number = last.sheet && this.findNumber(form, text);
+    if (number === undefined) return undefined;
+    if (number !== last.number) {
+      const row = last.sheet?.read(number);
+      last.value = row && decodeRow(table, row);
+      last.number = number;
+    }
+    return last.value;
   }
 
   /** The sheets of a table by the names of their groups. */
@@ -167,8 +192,8 @@ export class Sheets {
         const row = page.read(slot);
         if (row === undefined) continue;
         const at = number * PAGE_ROWS + slot;
-        const id = form.owner === 'index' ? formatIndex(at) : this.#ids[form.owner][at];
-        yield [joinKey(form, rest, present(id, 'a row has an owner')), row];
+        const id = form.owner === 'index' ? formatIndex(at) : this.#numbers[form.owner].readId(at);
+        yield [joinKey(form, rest, id), row];
       }
     }
   }
@@ -178,10 +203,7 @@ export class Sheets {
     if (changes.length + removed.length === 0) return;
     if (changes.length > 0) this.residency.tick += 1;
     for (const sheet of removed) this.#remove(sheet);
-    for (const { sheet } of changes) {
-      this.#add(sheet);
-      (this.#tables[sheet.key.charCodeAt(0)] as TableSheets).last = undefined;
-    }
+    for (const { sheet } of changes) this.#add(sheet);
     this.version = this.version.advance({
       changes: new Map(changes.map((change) => [change.sheet.leaf.serial, applyChange(change)])),
       removed: new Map(removed.map((sheet) => [sheet.leaf.serial, sheet])),
