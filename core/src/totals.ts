@@ -32,11 +32,25 @@ export type Amounts = { readonly [F in TotalField]: bigint };
 /** A total line as far as sums go: what was added in all, and what was taken back of it. */
 export type Totals = Amounts & { readonly [F in BackField]: bigint };
 
-export const amountsBy = (amountOf: (name: TotalField) => bigint): Amounts => {
-  const amounts: Partial<Record<TotalField, bigint>> = {};
-  for (const name of TOTAL_NAMES) amounts[name] = amountOf(name);
-  return amounts as Amounts;
-};
+/** Written out, because settlement makes several for each home. */
+export const amountsBy = (amountOf: (name: TotalField) => bigint): Amounts => ({
+  importWh: amountOf('importWh'),
+  exportWh: amountOf('exportWh'),
+  soldWh: amountOf('soldWh'),
+  boughtWh: amountOf('boughtWh'),
+  soldMoney: amountOf('soldMoney'),
+  boughtMoney: amountOf('boughtMoney'),
+  gridCharge: amountOf('gridCharge'),
+  gridCredit: amountOf('gridCredit'),
+  reward: amountOf('reward'),
+  fine: amountOf('fine'),
+  penalty: amountOf('penalty'),
+  penaltyShare: amountOf('penaltyShare'),
+  fees: amountOf('fees'),
+  forfeited: amountOf('forfeited'),
+  gridOnlyCharge: amountOf('gridOnlyCharge'),
+  gridOnlyCredit: amountOf('gridOnlyCredit'),
+});
 
 /** What came to a home between two of its lines; without an older one, since its first period. */
 export const between = (newer: Totals, older?: Totals): Amounts =>

@@ -9,7 +9,7 @@ import { treePath } from '../../core/src/treeProof.js';
 import { type KeyList, keysIn, packKeys } from './keyList.js';
 import type { SheetsUpdate } from './sheets/change.js';
 import type { Sheet } from './sheets/sheet.js';
-import { decodeRow, Sheets } from './sheets/sheets.js';
+import { decodeValue, Sheets } from './sheets/sheets.js';
 import { EMPTY_TREE, findLeaf, type TreeNode } from './tree/tree.js';
 import type { AnyTable, Entry } from './table.js';
 
@@ -144,7 +144,7 @@ export class BaseState {
     for (const sheet of sheets)
       for (const [text, row] of this.sheets.listRows(sheet)) {
         if (hidden?.has(text)) continue;
-        const [bytes, value] = [keyBytes(text), decodeRow(table, row)];
+        const [bytes, value] = [keyBytes(text), decodeValue(table, row)];
         found.push({ key: table.readKey(bytes, value), keyBytes: bytes, value });
       }
     return found;

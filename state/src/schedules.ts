@@ -25,5 +25,13 @@ const SCHEDULES: { readonly [M in Mechanism]: Scheduler } = {
   sharing: () => ({ windows: [], steps: [] }),
 };
 
-export const scheduleOf = (market: MarketConfig, period: PeriodIndex): Schedule =>
-  SCHEDULES[market.mechanism](market, period);
+/** The schedules made last. Every transaction of a period asks for the same one. */
+const made: { market: MarketConfig; period: PeriodIndex; schedule: Schedule }[] = [];
+const MOST_KEPT = 8;
+
+export function scheduleOf(market: MarketConfig, period: PeriodIndex): Schedule {
+  for (const one of made) if (one.market === market && one.period === period) return one.schedule;
+  const schedule = SCHEDULES[market.mechanism](market, period);
+  if (made.unshift({ market, period, schedule }) > MOST_KEPT) made.pop();
+  return schedule;
+}

@@ -271,11 +271,11 @@ export class World {
     this.placeRows();
     const writes: LeafWrite[] = [];
     for (const changes of this.changes.values()) {
-      for (const [text, change] of changes) {
+      changes.forEach((change, text) => {
         const old = this.base.find(change.table, text);
         const value = change.isRow ? undefined : change.value;
         if (old?.value !== value) writes.push(encodeChange(text, { ...change, value }));
-      }
+      });
     }
     return writes;
   }
@@ -283,10 +283,10 @@ export class World {
   /** Old and new value of everything this world changed in one table. */
   changed<K, V>(table: Table<K, V>): readonly { before: V | undefined; after: V | undefined }[] {
     const out: { before: V | undefined; after: V | undefined }[] = [];
-    for (const [text, change] of this.changes.get(table.kind) ?? []) {
+    this.changes.get(table.kind)?.forEach((change, text) => {
       const before = this.readBase(table as AnyTable, text) as V | undefined;
       out.push({ before, after: change.value as V | undefined });
-    }
+    });
     return out;
   }
 
@@ -294,10 +294,10 @@ export class World {
   takeOver(): void {
     this.base.applyRows(this.placeRows());
     for (const changes of this.changes.values()) {
-      for (const [text, { table, key, value, isRow }] of changes) {
+      changes.forEach(({ table, key, value, isRow }, text) => {
         if (value === undefined || isRow) this.base.remove(table, text);
         else this.base.put(table, { key, keyBytes: keyBytes(text), value });
-      }
+      });
     }
     this.changes.clear();
   }

@@ -95,7 +95,8 @@ export function applyChange({ sheet, rows, levels }: SheetChange): Replaced {
   for (const number of (levels[PAGE_LEVELS] as Nodes).positions)
     pages.set(number, sheet.openPage(number));
   const findPage = (row: number): Page => pages.get(row >> PAGE_LEVELS) as Page;
-  const old = Array.from(rows.numbers, (row) => findPage(row).read(row % PAGE_ROWS));
+  const old: (Uint8Array | undefined)[] = [];
+  for (const row of rows.numbers) old.push(findPage(row).read(row % PAGE_ROWS));
   const before = joinRows(rows.numbers, old);
   rows.numbers.forEach((row, i) => {
     findPage(row).write(row % PAGE_ROWS, readRow(rows, i));

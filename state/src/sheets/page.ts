@@ -1,5 +1,6 @@
 // A page: 128 consecutive rows of a sheet in one array of equal slots, with the Merkle tree above
 // them. It is the unit in which rows are stored, leave memory and come back.
+import { SALT_BYTES } from '../../../core/src/sheets.js';
 import { copyHash, HASH_WORDS, hashPairs, hashRows, joinRows, type Rows } from './rows.js';
 
 export const PAGE_LEVELS = 7;
@@ -25,10 +26,24 @@ export class Page {
     return this.#cells.length + this.hashes.byteLength;
   }
 
-  /** A view that is valid until the page is next written. */
-  read(slot: number): Uint8Array | undefined {
-    const [from, length] = [slot * this.#slotBytes, this.#lengths[slot] as number];
-    return length === 0 ? undefined : this.#cells.subarray(from, from + length);
+  /** A view, without its first `skip` bytes, that is valid until the page is next written. */
+  read(slot: number, skip = 0): Uint8Array | undefined {
+    const from = slot * this.#slotBytes;
+    const length = this.#lengths[slot] as number;
+    return length === 0 ? undefined : this.#cells.subarray(from + skip, from + length);
+  }
+
+  /** 0 for an absent row. */
+  measure(slot: number): number {
+    return this.#lengths[slot] as number;
+  }
+
+  /** Whether the row is a salt and then this value. */
+  hasValue(slot: number, value: Uint8Array): boolean {
+    if (this.#lengths[slot] !== SALT_BYTES + value.length) return false;
+    const from = slot * this.#slotBytes + SALT_BYTES;
+    for (let i = 0; i < value.length; i++) if (this.#cells[from + i] !== value[i]) return false;
+    return true;
   }
 
   /** Leaves the hashes as they are. */

@@ -8,6 +8,7 @@ import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
 import { ROW_FORMS, type RowForm, SALT_BYTES } from '../../../core/src/sheets.js';
 import type { AnyTable, Table } from '../table.js';
 import { computeChanges, copyRoot, type SheetsUpdate } from './change.js';
+import { PAGE_LEVELS, PAGE_ROWS } from './page.js';
 import { joinRows, type Rows } from './rows.js';
 import { Sheet } from './sheet.js';
 import { cutId, cutRest, hasRest, type Sheets } from './sheets.js';
@@ -52,9 +53,9 @@ function groupBySheet(placing: Placing): Map<string, Numbered> {
   for (const [kind, form] of ROW_FORMS) {
     let rest = '';
     let numbered: Numbered | undefined;
-    for (const [text, change] of placing.changes.get(kind) ?? []) {
+    placing.changes.get(kind)?.forEach((change, text) => {
       const number = findNumber(placing, form, text);
-      if (number === undefined) continue;
+      if (number === undefined) return;
       if (numbered === undefined || !hasRest(form, text, rest)) {
         rest = cutRest(form, text);
         const key = String.fromCharCode(kind) + rest;
@@ -63,16 +64,9 @@ function groupBySheet(placing: Placing): Map<string, Numbered> {
       }
       change.isRow = true;
       numbered.set(number, change);
-    }
+    });
   }
   return bySheet;
-}
-
-function isSameValue(row: Uint8Array | undefined, value: Uint8Array | undefined): boolean {
-  if (row === undefined || value === undefined) return row === value;
-  if (row.length !== SALT_BYTES + value.length) return false;
-  for (let i = 0; i < value.length; i++) if (row[SALT_BYTES + i] !== value[i]) return false;
-  return true;
 }
 
 /** The rows that really change, still without salt, and how many the sheet then has. */
@@ -80,13 +74,14 @@ function encodeRows(sheet: Sheet | undefined, numbered: Numbered): { rows: Rows;
   const numbers: number[] = [];
   const values: (Uint8Array | undefined)[] = [];
   let count = sheet?.leaf.rows ?? 0;
-  for (const number of Uint32Array.from(numbered.keys()).sort()) {
+  for (const number of new Uint32Array([...numbered.keys()]).sort()) {
     const { table, value } = numbered.get(number) as Change;
     const bytes = value === undefined ? undefined : encodeShared(table.value.toWire(value));
     assert((bytes?.length ?? 0) <= MAX_LEAF_BYTES, 'a row is small enough to be read again');
-    const old = sheet?.read(number);
-    if (isSameValue(old, bytes)) continue;
-    count += (bytes === undefined ? 0 : 1) - (old === undefined ? 0 : 1);
+    const page = sheet?.findPage(number >> PAGE_LEVELS);
+    const isThere = page !== undefined && page.measure(number % PAGE_ROWS) > 0;
+    if (bytes === undefined ? !isThere : page?.hasValue(number % PAGE_ROWS, bytes)) continue;
+    count += (bytes === undefined ? 0 : 1) - (isThere ? 1 : 0);
     numbers.push(number);
     values.push(bytes);
   }

@@ -44,7 +44,7 @@ export function joinRows(
   rows.forEach((row, i) => {
     if (row !== undefined) bytes.set(row, (ends[i] as number) - row.length);
   });
-  return { numbers: Uint32Array.from(numbers), ends, bytes };
+  return { numbers: new Uint32Array(numbers), ends, bytes };
 }
 
 export const viewBytes = (words: Int32Array): Uint8Array =>

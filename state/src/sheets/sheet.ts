@@ -130,8 +130,8 @@ export class Sheet {
   }
 
   /** A view that is valid until the next block is applied. */
-  read(number: number): Uint8Array | undefined {
-    return this.findPage(number >> PAGE_LEVELS)?.read(number % PAGE_ROWS);
+  read(number: number, skip = 0): Uint8Array | undefined {
+    return this.findPage(number >> PAGE_LEVELS)?.read(number % PAGE_ROWS, skip);
   }
 
   /** Copies the node at a position of a level, counted from the rows, to index `to` of `out`. */

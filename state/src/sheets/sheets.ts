@@ -29,8 +29,8 @@ export const isPermanent = ({ key }: Sheet): boolean => PERMANENT_KINDS.has(key.
 
 const LIMITS = { maxBytes: MAX_LEAF_BYTES };
 
-export const decodeRow = (table: AnyTable, row: Uint8Array): unknown =>
-  decode(table.value, row.subarray(SALT_BYTES), LIMITS);
+export const decodeValue = (table: AnyTable, bytes: Uint8Array): unknown =>
+  decode(table.value, bytes, LIMITS);
 
 /** `findRowAddress` for keys as text: the account or index, and the rest. */
 export const cutId = ({ isFirst, bytes }: RowForm, text: string): string =>
@@ -151,8 +151,8 @@ export class Sheets {
     const number = last.sheet && this.findNumber(form, text);
     if (number === undefined) return undefined;
     if (number !== last.number) {
-      const row = last.sheet?.read(number);
-      last.value = row && decodeRow(table, row);
+      const bytes = last.sheet?.read(number, SALT_BYTES);
+      last.value = bytes && decodeValue(table, bytes);
       last.number = number;
     }
     return last.value;
@@ -182,14 +182,14 @@ export class Sheets {
     return sheet === undefined ? [] : [sheet];
   }
 
-  /** The key, as text, and the bytes of each row, by ascending number. */
+  /** The key, as text, and the bytes of the value of each row, by ascending number. */
   *listRows(sheet: Sheet): Generator<readonly [string, Uint8Array]> {
     const { form } = this.#tables[sheet.key.charCodeAt(0)] as TableSheets;
     const rest = sheet.key.slice(1);
     for (let number = 0, pages = sheet.pageCount; number < pages; number++) {
       const page = sheet.findPage(number);
       for (let slot = 0; page !== undefined && slot < PAGE_ROWS; slot++) {
-        const row = page.read(slot);
+        const row = page.read(slot, SALT_BYTES);
         if (row === undefined) continue;
         const at = number * PAGE_ROWS + slot;
         const id = form.owner === 'index' ? formatIndex(at) : this.#numbers[form.owner].readId(at);

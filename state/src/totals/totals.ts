@@ -129,19 +129,21 @@ interface Writing {
 }
 
 /** Sums are for reading: at the end of their range they stay there (settlement 3.4). */
-const grown = (sum: bigint, more: bigint): bigint => least(sum + positive(more), MAX_AMOUNT);
+const grown = (sum: bigint, more: bigint): bigint =>
+  more > 0n ? least(sum + more, MAX_AMOUNT) : sum;
 
 function write(ledger: Ledger, { market, account }: TotalsKey, { changes, period }: Writing): void {
   const { world } = ledger;
   const key = { market, account };
   const old = world.get(TOTALS, key) ?? NEW;
+  const takesBack = Object.values(changes).some((amount) => amount < 0n);
   const next: TotalsRecord = {
     period: period === undefined ? old.period : largest(old.period, period),
     number: old.number + 1n,
     periods: old.periods + (period === undefined ? 0n : 1n),
     late: old.late + (period !== undefined && period < old.period ? 1n : 0n),
     added: amountsBy((name) => grown(old.added[name], changes[name])),
-    back: amountsBy((name) => grown(old.back[name], -changes[name])),
+    back: takesBack ? amountsBy((name) => grown(old.back[name], -changes[name])) : old.back,
   };
   world.set(TOTALS, key, next);
   ledger.line({
