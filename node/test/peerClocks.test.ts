@@ -14,3 +14,14 @@ test('the median of the connected peers, in wall ms', () => {
   assert.equal(clocks.offsetMs(keys.slice(0, 3), 60), 40n, 'one that lies far off moves nothing');
   assert.equal(clocks.offsetMs(keys.slice(3), 60), 30n, 'only those that are connected');
 });
+
+test('consensus 5.3: one message that is read late is no wrong clock, but two in a row are', () => {
+  const clocks = new PeerClocks();
+  const { key } = person('a');
+  const isOff = (aheadMs: bigint): boolean => {
+    clocks.note(key, { ownMs: 10_000n + aheadMs, peerMs: 10_000n });
+    return clocks.fault([key], { rate: 1, mostMs: 1000 }) !== undefined;
+  };
+  const offsets = [5n, 3000n, 5n, -3000n, -3000n, 5n, 3000n, 3000n];
+  assert.deepEqual(offsets.map(isOff), [false, false, false, false, true, false, false, true]);
+});

@@ -21,13 +21,21 @@ const median = (values: readonly bigint[]): bigint | undefined =>
 export class PeerClocks {
   /** Own clock less the peer's, chain ms, by peer. */
   readonly #ahead = new Map<string, bigint>();
+  /** The same by the newest message alone. */
+  readonly #newest = new Map<string, bigint>();
 
+  /** The smaller of the last two differences counts: a busy node reads a message late. */
   note(peer: PublicKey, clocks: { readonly ownMs: bigint; readonly peerMs: bigint }): void {
-    this.#ahead.set(toHex(peer), clocks.ownMs - clocks.peerMs);
+    const name = toHex(peer);
+    const now = clocks.ownMs - clocks.peerMs;
+    const before = this.#newest.get(name) ?? now;
+    this.#newest.set(name, now);
+    this.#ahead.set(name, magnitude(before) < magnitude(now) ? before : now);
   }
 
   forget(peer: PublicKey): void {
     this.#ahead.delete(toHex(peer));
+    this.#newest.delete(toHex(peer));
   }
 
   /** Own clock against the median of these peers', wall ms; undefined where none has told. */
