@@ -42,6 +42,9 @@ const END_TO_END = /^dist\/test\/e2e\//;
 /** Many cases of pure rules: a quarter of the time, and the same on every engine. */
 const MANY_CASES = /naive|-properties|model\.test|settlements|conformance\.test|parking|whole/;
 
+/** Help texts, and one wrong value for each option: `jsonSays` runs every command there too. */
+const TEXTS = /^dist.cli.test.(help|longText)\.test/;
+
 /** What runs in a browser, or is no part of the program. */
 const NOT_ON_NODE = /^dist.(web|tools)./;
 
@@ -56,7 +59,9 @@ function listStages(suites: readonly Suite[]): readonly Stage[] {
     .filter(({ suite }) => suites.includes(suite))
     .map(({ path }) => `dist/${path.replace(/\.tsx?$/, '.js')}`);
   const unit = files.filter((file) => !END_TO_END.test(file));
-  const onEngine = unit.filter((file) => !MANY_CASES.test(file) && !NOT_ON_NODE.test(file));
+  const onEngine = unit.filter(
+    (file) => ![MANY_CASES, TEXTS, NOT_ON_NODE].some((x) => x.test(file)),
+  );
   const checks = [
     { name: 'tidy', tools: [['dist/tools/tidy.js']] },
     { name: 'lint', tools: [['dist/tools/lint.js']] },

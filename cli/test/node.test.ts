@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { toHex } from '../../core/src/bytes.js';
 import { ZERO_HASH } from '../../core/src/hash.js';
 import { SCRYPT_N_DEMO, writeKeyFile } from '../../node/src/signer/keyfile.js';
@@ -23,7 +23,6 @@ import * as verify from '../src/commands/verify.js';
 import { TestNode } from './testNode.js';
 
 const MODULES = [account, admit, genesis, init, keys, meter, order, points, rpc, status, verify];
-const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 
 let node: TestNode;
 let view: TestNode['view'];
@@ -49,7 +48,7 @@ after(() => node.stop());
 /** The program itself: its exit status and what it prints. */
 const program = (...args: readonly string[]): Promise<{ status: number; out: string }> =>
   new Promise((resolve) => {
-    execFile(process.execPath, [MAIN, ...args], (error, out) => {
+    execFile(process.execPath, [PROGRAM, ...args], (error, out) => {
       resolve({ status: error ? Number(error.code) : 0, out });
     });
   });

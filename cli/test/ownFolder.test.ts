@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { loadOptions } from '../../node/src/config.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { person, testGenesis } from '../../state/test/harness.js';
@@ -15,7 +15,6 @@ import { addressOf } from '../../operator/src/connection/client.js';
 import { centreKeyIn } from '../../operator/src/connection/ownNode.js';
 import { freePorts } from '../../lab/src/network/ports.js';
 
-const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 const dir = mkdtempSync(join(tmpdir(), 'busbar-own-'));
 let node: ChildProcess | undefined;
 after(async () => {
@@ -32,7 +31,7 @@ const write = (name: string, text: string): void =>
 
 const status = (): Promise<string | undefined> =>
   new Promise((done) => {
-    execFile(process.execPath, [MAIN, 'status', '--config', config], (error, out) =>
+    execFile(process.execPath, [PROGRAM, 'status', '--config', config], (error, out) =>
       done(error === null ? out : undefined),
     );
   });
@@ -52,7 +51,7 @@ test('it starts from anywhere, and its operator asks it by its options', async (
   lines.push(`listen = "/ip4/127.0.0.1/tcp/${p2p}"`, '[keys]', 'file = "key.json"');
   write('node.toml', [...lines, '[rpc]', `port = ${rpc}`, 'tokens = "tokens.json"'].join('\n'));
   const password = ['--password-file', join(dir, 'secret.txt')];
-  node = spawn(process.execPath, [MAIN, 'start', '--config', config, ...password]);
+  node = spawn(process.execPath, [PROGRAM, 'start', '--config', config, ...password]);
   const said = await until('it answers', status);
   assert.match(said, /^c\b|centre/m);
   assert.equal(addressOf({ config }).token, 'that-of-the-operator');
@@ -71,7 +70,7 @@ test('paths that were found from where the node is started still are', () => {
 
 test('a folder of `init` that is copied or moved is a folder of its own', () => {
   const [first, second] = [join(dir, 'first'), join(dir, 'second')];
-  const made = spawnSync(process.execPath, [MAIN, 'init', first, '--name', 'v', '--plain']);
+  const made = spawnSync(process.execPath, [PROGRAM, 'init', first, '--name', 'v', '--plain']);
   assert.equal(made.status, 0, String(made.stderr));
   cpSync(first, second, { recursive: true });
   const { dataDir, genesis, keys, rpc } = loadOptions(join(second, 'node.toml'));
@@ -82,7 +81,7 @@ test('a folder of `init` that is copied or moved is a folder of its own', () => 
 test('what a centre signs takes its key from the folder of its node', () => {
   const folder = join(dir, 'net', 'centre');
   const asked = ['init', folder, '--name', 'c', '--role', 'centre', '--plain'];
-  assert.equal(spawnSync(process.execPath, [MAIN, ...asked]).status, 0);
+  assert.equal(spawnSync(process.execPath, [PROGRAM, ...asked]).status, 0);
   const { file } = loadOptions(join(folder, 'node.toml')).keys;
   assert.ok(file?.startsWith(folder));
   assert.equal(centreKeyIn({ dir: folder }), file);

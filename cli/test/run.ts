@@ -17,12 +17,26 @@ export interface CommandModule {
   register(program: Command): void;
 }
 
+const NAMES = new WeakMap<CommandModule, readonly string[]>();
+
+function listNames(module: CommandModule): readonly string[] {
+  const known = NAMES.get(module);
+  if (known !== undefined) return known;
+  const program = new Command();
+  module.register(program);
+  const names = program.commands.map((command) => command.name());
+  NAMES.set(module, names);
+  return names;
+}
+
 export async function runCommand(
   modules: readonly CommandModule[],
   args: readonly string[],
 ): Promise<Ran> {
   const program = new Command('busbar').exitOverride();
-  for (const { register } of modules) register(program);
+  // As in the program itself: registering every command costs more than running most of them.
+  const named = modules.filter((module) => listNames(module).includes(args[0] ?? ''));
+  for (const { register } of named.length > 0 ? named : modules) register(program);
   quiet(program);
   let [out, said] = ['', ''];
   const { write } = process.stdout;

@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { stringify } from 'smol-toml';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { loadOptions } from '../../node/src/config.js';
 import { addressOf } from '../../operator/src/connection/client.js';
 import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
@@ -18,7 +18,6 @@ import { nodePaths, writeNodeFiles } from '../../lab/src/network/files.js';
 import { makeNetwork } from '../../lab/src/network/local.js';
 import { type NetworkPlan, rpcUrl } from '../../lab/src/network/plan.js';
 
-const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 const LIMIT_MS = 30_000;
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-start-'));
@@ -49,7 +48,7 @@ after(() => {
 /** Nodes of the network in one process; `ended` gives its status. */
 function startTogether(...names: readonly string[]) {
   const configs = names.flatMap((name) => ['--config', nodePaths(dir, name).config]);
-  const child = spawn(process.execPath, [MAIN, 'start', ...configs], {
+  const child = spawn(process.execPath, [PROGRAM, 'start', ...configs], {
     ...{ stdio: 'ignore', timeout: 4 * LIMIT_MS },
   });
   return { child, ended: once(child, 'exit') };
@@ -63,7 +62,7 @@ function start(change: object): Promise<{ status: unknown; said: string }> {
   return new Promise((resolve) => {
     execFile(
       process.execPath,
-      [MAIN, 'start', '--config', config],
+      [PROGRAM, 'start', '--config', config],
       { timeout: LIMIT_MS },
       (error, _out, said) => resolve({ status: error?.code ?? error?.signal, said }),
     );
