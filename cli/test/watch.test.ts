@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { freePorts } from '../../lab/src/network/ports.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
@@ -89,7 +90,9 @@ test('a node that is started again is gone on with, and its absence told once', 
       tokens: [{ token: 'T', scopes: ['read'] }],
       tcpPort,
     });
-  const first = await serve(0);
+  // A port that the system hands out could go to a connection while the server is away.
+  const [port = 0] = await freePorts(1);
+  const first = await serve(port);
   const url = await first.listen();
   const args = ['watch', '--cursor', '0:0', '--count', '2', '--rpc', url, '--token', 'T'];
   const watched = runCommand([watch], args);
@@ -105,7 +108,7 @@ test('a node that is started again is gone on with, and its absence told once', 
   // Some attempts fail meanwhile.
   await sleep(1200);
   view.block(2000n);
-  const second = await serve(Number(new URL(url).port));
+  const second = await serve(port);
   await second.listen();
   const { out, said } = await watched;
   await second.close();

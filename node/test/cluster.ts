@@ -94,6 +94,8 @@ const otherChain = (genesis: Genesis): Genesis => ({
   chainId: genesis.chainId.map((byte) => byte ^ 1) as Genesis['chainId'],
 });
 
+const POLL_MS = 20;
+
 export class Cluster {
   readonly dir = mkdtempSync(join(tmpdir(), 'busbar-cluster-'));
   readonly genesis: Genesis;
@@ -184,11 +186,14 @@ export class Cluster {
     return node.executor.world();
   }
 
-  /** Waits for a fact about every running node; false when it takes too long. */
+  /**
+   * Waits for a fact about every running node; false when it takes too long. The limit counts
+   * looks, not time, so a stall of the process that all nodes share does not use it up.
+   */
   async until(holds: (node: NodeParts) => boolean, limitMs = 60_000): Promise<boolean> {
-    for (const end = performance.now() + limitMs; performance.now() < end; ) {
+    for (let waitedMs = 0; waitedMs < limitMs; waitedMs += POLL_MS) {
       if ([...this.nodes.values()].every(holds)) return true;
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
     return false;
   }

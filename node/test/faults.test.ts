@@ -96,18 +96,18 @@ test('consensus 5b.9: where no block can be made, nodes keep running and go on a
   withCluster({}, async (cluster) => {
     await cluster.startAll();
     assert.ok(await cluster.reach(1n));
+    const last = cluster.height('centre') + 3n;
     for (const name of cluster.names)
       cluster.bugs.set(name, (unit) => {
-        if (unit.kind === 'block' && findNode(cluster, name).executor.at.parent.height >= 4n)
-          throw new TypeError('injected');
+        if (unit.kind === 'block' && cluster.height(name) >= last) throw new TypeError('injected');
       });
     assert.ok(
       await cluster.until(() => degradedOf(findNode(cluster, 'centre')).includes('OWN_FAULT')),
     );
-    assert.equal(cluster.height('centre'), 4n);
+    assert.equal(cluster.height('centre'), last);
     assert.deepEqual([...cluster.stopped], []);
     cluster.bugs.clear();
-    assert.ok(await cluster.reach(6n));
+    assert.ok(await cluster.reach(last + 2n));
     assert.deepEqual(degradedOf(findNode(cluster, 'centre')), []);
   }));
 

@@ -12,8 +12,9 @@ test('a full node hears of each block from those it is linked with', async () =>
   try {
     await cluster.startAll();
     cluster.isolate('reader', ['centre', 'standby', 'v1', 'v2']);
-    const { links, executor } = await cluster.start('reader');
+    const { links, executor, sync } = await cluster.start('reader');
     assert.ok(await cluster.reach(3n), 'it catches up');
+    assert.ok(await cluster.until(() => !sync.running));
     let asked = 0;
     const { request } = links;
     links.request = (peer, bytes) => {

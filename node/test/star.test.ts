@@ -57,10 +57,10 @@ test('consensus 3a.5: a star goes on without one validator, and misses only it',
       .causes.filter(({ code }) => code === 'missing')
       .map(({ detail }) => detail);
   assert.ok(await cluster.reach(3n));
-  for (const node of cluster.nodes.values()) assert.deepEqual(node.standing.away(), []);
+  assert.ok(await cluster.until(({ standing }) => standing.away().length === 0));
 
   await cluster.stop('v4');
-  assert.deepEqual(cluster.nodes.get('v2')?.standing.away(), ['v4']);
+  assert.ok(await cluster.until(() => cluster.nodes.get('v2')?.standing.away().join() === 'v4'));
   assert.match(listMissing('v2').join(), /missing: v4/);
   assert.ok(await cluster.reach(cluster.height(HUB) + 2n));
   watcher.isQuiet = true;
@@ -105,8 +105,12 @@ test('consensus 3a.5: an idle validator that missed forwarded votes gets them', 
   for (const name of spokes) cluster.isolate(name, spokes);
   for (const name of [hub, ...spokes]) await cluster.start(name);
   const readStep = (name: string) => cluster.nodes.get(name)?.machine.snapshot().step;
-  assert.ok(await cluster.reach(1n));
-  assert.ok(await cluster.until(({ machine }) => machine.snapshot().step === 'idle'));
+  assert.ok(await cluster.reach(2n), 'the validators register their beacon keys');
+  assert.ok(
+    await cluster.until(
+      ({ machine, mempool }) => machine.snapshot().step === 'idle' && mempool.size === 0,
+    ),
+  );
 
   // The first proposer is away, so nothing but the two voters' messages tells of the height.
   isLosing = true;

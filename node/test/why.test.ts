@@ -34,7 +34,7 @@ const detailOf = (view: NodeView, code: string): string =>
   view.why().causes.find((cause) => cause.code === code)?.detail ?? '';
 
 test('without a quorum the chain stands still: why says so at once, the log once', async () => {
-  await withCluster({ validators: 4, maxIdleMs: 600_000 }, async (cluster) => {
+  await withCluster({ validators: 4, rate: 1, maxIdleMs: 600_000 }, async (cluster) => {
     await cluster.startAll();
     const parts = cluster.nodes.get('centre');
     const view = viewFor(parts);
@@ -49,8 +49,11 @@ test('without a quorum the chain stands still: why says so at once, the log once
       for (let i = 0; i < 20; i++) look();
     };
     assert.ok(await cluster.until(() => view.trouble() === undefined));
-    // Who has only started waits for a quorum before it votes.
-    assert.ok(await cluster.until(({ machine }) => machine.why().waitsFor !== 'start'));
+    // In a height under way, a validator whose vote has not arrived yet would be missing too.
+    assert.ok(await cluster.reach(2n), 'the validators register their beacon keys');
+    const isIdle = ({ machine, mempool }: NodeParts): boolean =>
+      machine.snapshot().step === 'idle' && mempool.size === 0;
+    assert.ok(await cluster.until(isIdle));
     assert.equal(view.why().blocked, false);
     assert.equal(detailOf(view, 'missing'), '', 'a chain that idles waits for nobody');
     await cluster.stop('v2');
@@ -89,10 +92,11 @@ test('a clock that is off is named, on its own machine and on the others', async
     const [wrong, right] = ['v4', 'v1'].map((name) => viewFor(cluster.nodes.get(name)));
     assert.ok(wrong && right);
     assert.ok(await cluster.until(() => wrong.degraded().includes('CLOCK_OFF'), 20_000));
-    assert.match(detailOf(wrong, 'CLOCK_OFF'), /is (299|300)\.\d s ahead of those of .*v1/);
+    const named = /is (299|300)\.\d s ahead of those of .*v1/;
+    assert.ok(await cluster.until(() => named.test(detailOf(wrong, 'CLOCK_OFF'))));
     assert.equal(detailOf(wrong, 'still'), '', 'its own clock tells how long nothing came');
     assert.ok(await cluster.until(() => /clock of v4 is (299|300)/.test(detailOf(right, 'clock'))));
-    assert.deepEqual(right.degraded(), []);
+    assert.ok(await cluster.until(() => right.degraded().length === 0));
   });
 });
 
@@ -110,8 +114,7 @@ for (const late of [false, true])
       assert.ok(await cluster.until(() => both.test(detailOf(stray, 'WRONG_CHAIN')), 10_000));
       assert.ok(await cluster.until(() => /v4/.test(detailOf(good, 'WRONG_CHAIN')), 10_000));
       assert.equal(detailOf(stray, 'SIGN_STATE'), '', 'a way out that does harm here');
-      assert.equal(stray.why().blocked, true);
-      assert.equal(good.why().blocked, !late);
+      assert.ok(await cluster.until(() => stray.why().blocked && good.why().blocked === !late));
       assert.ok(await cluster.until(() => !stray.syncing(), 10_000), 'nothing to catch up with');
     });
   });

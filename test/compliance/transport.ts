@@ -58,10 +58,10 @@ export async function makeEar(maker: TransportMaker, i: number): Promise<Ear> {
   return Object.assign(heard, { transport });
 }
 
-/** Polls; fails after 20 s, which only a fault takes. */
-export async function until(what: string, holds: () => boolean): Promise<void> {
-  for (const start = performance.now(); !holds(); ) {
-    assert.ok(performance.now() - start < 20_000, `timed out: ${what}`);
+/** Polls; only a fault reaches the limit. A stall counts as one look. */
+export async function until(what: string, holds: () => boolean, limitMs = 20_000): Promise<void> {
+  for (let waitedMs = 0; !holds(); waitedMs += 5) {
+    assert.ok(waitedMs < limitMs, `timed out: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
 }

@@ -11,7 +11,7 @@ import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { clientOf } from '../../lab/src/network/client.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { until } from './devNetwork.js';
+import { CALL_MS, until } from './devNetwork.js';
 
 const NAMES = ['centre', 'standby', 'validator-1', 'validator-2', 'validator-3', 'validator-4'];
 const dir = mkdtempSync(join(tmpdir(), 'busbar-deploy-'));
@@ -45,7 +45,7 @@ async function start(name: string) {
     if (rpc === undefined) continue;
     const tokens = readFileSync(join(dir, name, 'tokens.json'), 'utf8');
     const [{ token }] = JSON.parse(tokens) as [{ token: string }];
-    return clientOf({ name, url: rpc, token }, 3000);
+    return clientOf({ name, url: rpc, token }, CALL_MS);
   }
   return assert.fail(`${name} ended`);
 }

@@ -49,8 +49,13 @@ export async function settle(client: RpcClient, tx: Made): Promise<string> {
   });
 }
 
-export async function moneyOf(client: RpcClient, account: string): Promise<Money3> {
-  const { available, locked, arrears } = await client.call('account_get', { account });
+export async function moneyOf(
+  client: RpcClient,
+  account: string,
+  height?: bigint,
+): Promise<Money3> {
+  const at = height === undefined ? {} : { height: `${height}` };
+  const { available, locked, arrears } = await client.call('account_get', { account, ...at });
   return { available: BigInt(available), locked: BigInt(locked), arrears: BigInt(arrears) };
 }
 

@@ -12,7 +12,16 @@ import { nodePaths } from '../../lab/src/network/files.js';
 import { readSettings } from '../../home/src/folder/settings.js';
 import { readKeyFile } from '../../node/src/signer/keyfile.js';
 import { genesisOf, replay } from './audit.js';
-import { agreedAt, chainIdOf, finalTime, moneyOf, settle, submit } from './desk.js';
+import {
+  agreedAt,
+  chainIdOf,
+  finalTime,
+  moneyOf,
+  periodOf,
+  settle,
+  submit,
+  untilPhase,
+} from './desk.js';
 import { DevNetwork, reporting, until } from './devNetwork.js';
 import { run, scanned, start } from './household.js';
 import { Hand, Signer, windowFrom } from './hand.js';
@@ -208,6 +217,8 @@ async function tradeOnce(): Promise<Settled> {
   const pool = printAccount(systemAccountId(chainId, 'pool:reward'));
   for (let i = 0; i + 1 < hands.length; i += 2) {
     const pair: Pair = { seller: handOf(i), buyer: handOf(i + 1) };
+    // The rewards of an attempt that was late must not count for this one.
+    if (i > 0) await untilPhase(at.seller, BigInt((await periodOf(at.seller)).period), ['settled']);
     const before = await moneyOf(at.seller, pool);
     const matched = await match(pair, TERMS, at);
     if (matched === 'late') continue;

@@ -17,6 +17,7 @@ import type { BodyOf, TxOf } from '../../core/src/tx.js';
 import type { Signer, Window } from './hand.js';
 import { writeKeyFile } from '../../node/src/signer/keyfile.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
+import { CALL_MS } from './devNetwork.js';
 
 export class Outsider {
   readonly dir: string;
@@ -67,7 +68,7 @@ export class Outsider {
 
   client(): RpcClient {
     const url = `http://127.0.0.1:${this.#rpcPort}`;
-    return clientOf({ name: 'outsider', url, token: this.#token }, 3000);
+    return clientOf({ name: 'outsider', url, token: this.#token }, CALL_MS);
   }
 
   async start(networkDir: string): Promise<void> {

@@ -50,8 +50,6 @@ export interface Matched {
 
 /** Refusals that say no more than that the window had passed. */
 const LATE = new Set(['WRONG_PHASE', 'WRONG_PERIOD', 'EXPIRED', 'NO_ORDER', 'READING_ORDER']);
-/** Chain ms of the declaration that have to be left for a start; at rate 60: 3 s. */
-const ROOM_MS = 180_000n;
 
 async function must(client: RpcClient, made: Parameters<typeof settle>[1]): Promise<void> {
   const fate = await settle(client, made);
@@ -80,12 +78,29 @@ const balancesOf = async (
   buyer: await moneyOf(ofBuyer, buyer.owner.account),
 });
 
-/** A period that still takes orders for a while. */
+const readBalancesAt = async (
+  client: RpcClient,
+  { seller, buyer }: Pair,
+  height: bigint,
+): Promise<Balances> => ({
+  seller: await moneyOf(client, seller.owner.account, height),
+  buyer: await moneyOf(client, buyer.owner.account, height),
+});
+
+/** The state before a step is read at this height: the newest state may be past the step. */
+async function findBlockBefore(client: RpcClient, timeMs: bigint): Promise<bigint> {
+  let height = BigInt((await client.call('node_status', {})).height.final);
+  while (BigInt((await client.call('chain_header', { height: `${height}` })).time) >= timeMs)
+    height--;
+  return height;
+}
+
+/** Waits for the next period: the last block's time does not tell how much of this one is left. */
 export async function openPeriod(client: RpcClient): Promise<bigint> {
+  const current = (await periodOf(client)).period;
   return until('a declaration begins', async () => {
-    const { phase, period, phases, time } = await periodOf(client);
-    const end = BigInt(phases.find(({ name }) => name === 'declare')?.end ?? '0');
-    return phase === 'declare' && BigInt(time) + ROOM_MS <= end ? BigInt(period) : undefined;
+    const { phase, period } = await periodOf(client);
+    return phase === 'declare' && period !== current ? BigInt(period) : undefined;
   });
 }
 
@@ -119,13 +134,16 @@ export function match(
       must(at.seller, pair.seller.reveal(sell, window)),
       must(at.buyer, pair.buyer.reveal(buy, window)),
     ]);
-    const revealed = await balancesOf(client, pair, at.buyer);
     await untilPhase(client, period, ['matched', 'delivery', 'readings', 'settled']);
-    const cleared = await balancesOf(client, pair);
     const { clearing, void: isVoid, steps } = await periodOf(client, period);
     if (isVoid) throw late('void');
     await untilTime(client, BigInt(steps.pay ?? '0'));
     const paid = await balancesOf(client, pair);
+    const beforeClear = await findBlockBefore(client, BigInt(steps.clear ?? '0'));
+    const beforePay = await findBlockBefore(client, BigInt(steps.pay ?? '0'));
+    if (beforeClear === beforePay) throw late('one block cleared and paid');
+    const revealed = await readBalancesAt(client, pair, beforeClear);
+    const cleared = await readBalancesAt(client, pair, beforePay);
     const trades = clearing?.trades ?? [];
     return { period, before, sealed, revealed, cleared, paid, trades };
   });

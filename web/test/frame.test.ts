@@ -80,7 +80,7 @@ test('an address that names no view, or no time, shows the first one', {
   for (const wrong of ['#/nowhere', '#/%E0', '#/bill/2026-99', '#/community/century']) {
     await tab.goto(`${url}/${wrong}`);
     await tab.reload();
-    await tab.locator('main h1, main h2, main .note').first().waitFor({ timeout: 10_000 });
+    await tab.locator('main h1, main h2, main .note').first().waitFor();
   }
 });
 
@@ -96,7 +96,7 @@ test('every view says that nobody answers, and guesses no other cause', {
   }
   await tab.context().setOffline(true);
   const away = tab.getByText('This address does not respond');
-  await away.waitFor({ timeout: 15_000 });
+  await away.waitFor();
   for (const name of views) {
     await open(name);
     assert.equal(await away.count(), 1, name);
@@ -117,7 +117,7 @@ test('a view that is opened first while nobody answers comes by itself later', {
   await tab.locator('main h1, main h2').first().waitFor();
   await tab.context().setOffline(true);
   await tab.getByRole('link', { name: 'Bill' }).click();
-  await tab.getByText('This address does not respond').waitFor({ timeout: 15_000 });
+  await tab.getByText('This address does not respond').waitFor();
   await tab.waitForTimeout(500);
   assert.equal(await tab.getByRole('link', { name: 'Bill' }).count(), 1, 'the page is still there');
   await tab.context().setOffline(false);

@@ -175,11 +175,14 @@ test('fifty clients of a server leave it most of its time', async () => {
   const { server, view } = await fixture({ timing: undefined as never });
   const tip = view.tip.bind(view);
   let usedMs = 0;
+  let longestMs = 0;
   // chain_supply reads the tip: here it takes 20 ms.
   view.tip = () => {
     const startedMs = performance.now();
     while (performance.now() - startedMs < 20);
-    usedMs += performance.now() - startedMs;
+    const tookMs = performance.now() - startedMs;
+    usedMs += tookMs;
+    longestMs = Math.max(longestMs, tookMs);
     return tip();
   };
   const client = createClient({ url: await server.listen(), token: 'reader' });
@@ -190,6 +193,7 @@ test('fifty clients of a server leave it most of its time', async () => {
   };
   await Promise.all(Array.from({ length: 50 }, ask));
   const share = (RPC_SHARE_PERCENT / 100) * (performance.now() - startedMs);
-  assert.ok(usedMs < RPC_BURST_MS + share + 100, `${usedMs} of ${share}`);
+  // A call is paid for afterwards, and on a busy machine the last one may take any time.
+  assert.ok(usedMs - longestMs < RPC_BURST_MS + share + 80, `${usedMs} of ${share}`);
   await server.close();
 });
