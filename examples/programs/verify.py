@@ -15,6 +15,12 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 AHEAD_MS = 10_000
 VERSIONS = (1, 2, 3, 4, 5, 6)
 EMPTY = bytes(32)
+LEAF_FORMS = ([bytes, bytes], [type(None), bytes])
+ROW_KINDS = {
+    "home": (2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95),
+    "meter": (10, 12, 184),
+    "index": (17, 27, 52, 91),
+}
 
 
 class Refused(Exception):
@@ -143,8 +149,8 @@ def fold(leaf, index, count, path):
     return leaf
 
 
-def check_leaf(root, kind, key, value, proof):
-    """Whether a leaf has this value under a state root; None: there is no such leaf (2.2)."""
+def fold_leaf(kind, key, value, proof):
+    """The root of a tree in which a leaf has this value; None: there is no such leaf (2.2)."""
     values = read(proof, "BAD_PROOF")
     forms = ([int, bytes, list, list], [int, bytes, list, type(None)])
     if type(values) is not list or [type(part) for part in values] not in forms:
@@ -167,8 +173,59 @@ def check_leaf(root, kind, key, value, proof):
     for level in reversed(range(depth)):
         other = siblings.pop() if bits >> level & 1 else EMPTY
         node = sha(other, node) if path >> (255 - level) & 1 else sha(node, other)
-    if node != root:
+    return node
+
+
+def require(holds):
+    if not holds:
         raise Refused("BAD_PROOF")
+
+
+def check_leaf(root, kind, key, value, proof):
+    """Whether a key has this value under a state root, in either layout; None: it is absent."""
+    parts = read(proof, "BAD_PROOF")
+    if type(parts) is not list or parts[:1] != ["sheets/1"]:
+        return require(fold_leaf(kind, key, value, proof) == root)
+    require(len(parts) == 5 and type(parts[1]) is bytes)
+    _, own, number_leaf, sheet_leaf, row = parts
+    tree = fold_leaf(kind, key, value if row is None else None, own)
+    require(sha(b"\5", tree) == root)
+
+    def proven(leaf_kind, leaf_key, leaf):
+        require(type(leaf) is list and [type(part) for part in leaf] in LEAF_FORMS)
+        require(fold_leaf(leaf_kind, leaf_key, *leaf) == tree)
+        return leaf[0] and read(leaf[0], "BAD_PROOF")
+
+    owner = next((name for name, kinds in ROW_KINDS.items() if kind in kinds), None)
+    size = 8 if owner == "index" else 20
+    if owner is None or len(key) < size or (value is not None and row is None):
+        return require(parts[2:] == [None] * 3)
+    name, rest = (key[:size], key[size:]) if owner == "meter" else (key[-size:], key[:-size])
+    if owner == "index":
+        require(number_leaf is None)
+        given = [owner, number_of(name)]
+    else:
+        given = proven(181, name, number_leaf)
+    if given is None or given[0] != owner or given[1] >> 20:
+        return require(parts[3:] == [None] * 2)
+    sheet = proven(182, bytes([kind]) + rest, sheet_leaf)
+    require(row is None if sheet is None else fold_row(given[1], value, row) == sheet[2])
+
+
+def fold_row(number, value, row):
+    """The root of a sheet in which a row has this value (2.3)."""
+    salt_type = type(None) if value is None else bytes
+    require(type(row) is list and [type(part) for part in row] == [salt_type, int, list])
+    salt, bits, siblings = row
+    require(all(type(one) is bytes and len(one) == 32 and one != EMPTY for one in siblings))
+    require(not bits >> 20 and bin(bits).count("1") == len(siblings))
+    require(value is None or len(salt) == 16)
+    node = EMPTY if value is None else sha(salt, value)
+    for level in range(20):
+        other = siblings.pop(0) if bits >> level & 1 else EMPTY
+        if node != EMPTY or other != EMPTY:
+            node = sha(other, node) if number >> level & 1 else sha(node, other)
+    return node
 
 
 def number_of(data):

@@ -15,7 +15,7 @@ import {
 } from '../../core/src/vote.js';
 import { type ValidatorView, validatorsOf } from '../../state/src/draw.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
-import { rootOf } from '../../state/src/tree/tree.js';
+import { computeStateRoot } from '../../state/src/sheets/prove.js';
 import type { Built } from '../../state/src/transition.js';
 import { checkTx } from '../../state/src/kinds.js';
 import { person, type Signing, TestChain } from '../../state/test/harness.js';
@@ -99,7 +99,8 @@ export class FakeView implements NodeView {
     const signature = this.test.signBytes(person('v1'), message);
     const certificate = packCertificate(subject, 1, [{ index: 0, signature }]);
     const certificateBytes = encodeCertificate(certificate);
-    const state = { tree: built.tree, headerBytes: header, certificateBytes };
+    const sheets = this.test.at.base.sheets.version;
+    const state = { tree: built.tree, sheets, headerBytes: header, certificateBytes };
     this.stored.push({ built, certificateBytes, state });
     this.forgetState(this.stored.length - 1 - this.statesKept);
     const { block, receipts } = built;
@@ -122,7 +123,7 @@ export class FakeView implements NodeView {
   tip() {
     const { parent, tree } = this.test.at;
     const { hash, height, timeMs } = parent;
-    return { height, hash, stateRoot: rootOf(tree), timeMs };
+    return { height, hash, stateRoot: computeStateRoot(tree), timeMs };
   }
   confirmedHeight() {
     return this.tip().height;
