@@ -158,9 +158,11 @@ export function readGenesis(json: unknown, options: GenesisOptions = {}): Genesi
   const head = readHead(top, version);
   const decimals = { price: head.priceDecimals, money: head.priceDecimals + 3 };
   const consensus = readConsensus(top, rules);
+  const layout = readLayout(top, version);
+  const reading = { rules, priceDecimals: decimals.price, layout };
   const markets = top
     .list('markets', MAX_MARKETS)
-    .map(({ value, path }) => readMarket(value, path, { rules, priceDecimals: decimals.price }));
+    .map(({ value, path }) => readMarket(value, path, reading));
   const people = readPeople(top, decimals.money, version);
   const pools = top.object_('pools', ['reward', 'grants']);
   const rest = {
@@ -174,7 +176,6 @@ export function readGenesis(json: unknown, options: GenesisOptions = {}): Genesi
   checkGenesis(top, parts);
   const params = paramsBytes({ version, consensus, markets });
   const bytes = encode(genesisField, { format: version, ...head, ...rest, params });
-  const layout = readLayout(top, version);
   const chainId = sha256Of(bytes, utf8ToBytes(layout === 'tree' ? '' : layout));
   const genesis: Genesis = { ...parts, ...(layout !== 'tree' && { layout }), chainId };
   if (toHex(chainId) === options.checkedBefore) return genesis;

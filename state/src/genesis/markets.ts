@@ -17,7 +17,9 @@ import {
   type ParamName,
   topOf,
 } from '../../../core/src/markets.js';
-import { MAX_MARKETS } from '../../../core/src/limits.js';
+import { MAX_MARKETS, MAX_ORDERS_PER_MARKET } from '../../../core/src/limits.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { Layout } from '../../../core/src/sheets.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { findFirstVersion, supports, type Version } from '../../../core/src/rules.js';
 import { checkAuctionWork, readEdges } from './edges.js';
@@ -34,6 +36,8 @@ const LATER_PARAMS = ['subsidy'] as const;
 export interface MarketReading {
   readonly rules: FormatRules;
   readonly priceDecimals: number;
+  /** Absent: `tree`. */
+  readonly layout?: Layout;
 }
 
 export function readMarket(value: unknown, path: string, reading: MarketReading): MarketConfig {
@@ -124,6 +128,14 @@ function partOf(given: Fields, top: string, parts: Map<string, Fields>): Fields 
   return part;
 }
 
+/** Sheets hold large communities, except where matching takes more than sorting the orders. */
+function findDefault({ mechanism, rules, layout }: Source, name: ParamName): Param['default'] {
+  const isCostly = hasTrait(mechanism, 'checksBranches');
+  if (name === 'maxOrders' && layout === 'sheets' && hasParam(mechanism, name) && !isCostly)
+    return MAX_ORDERS_PER_MARKET;
+  return defaultOf(mechanism, name, rules.version);
+}
+
 function readParam(source: Source, name: ParamName, parts: Map<string, Fields>): unknown {
   const { given, modules, mechanism, priceDecimals, rules } = source;
   const param = MARKET_PARAMS[name] as Param;
@@ -131,7 +143,7 @@ function readParam(source: Source, name: ParamName, parts: Map<string, Fields>):
   const whole = param.module ? modules : given;
   const f = inner === undefined ? whole : partOf(whole, top, parts);
   const key = inner ?? top;
-  const def = defaultOf(mechanism, name, rules.version);
+  const def = findDefault(source, name);
   if (!f.has(key) && def !== undefined) return def;
   if (!hasParam(mechanism, name)) return f.refuse(key, `not a parameter of ${mechanism} markets`);
   if (!f.has(key) && param.derived !== undefined) return undefined;
