@@ -1,9 +1,11 @@
 // Busbar beside CometBFT on this machine, in turn, with the same client at the same rates: four
-// voting validators each, 1,000 accounts; signed transfers here, sealed orders there.
-// Needs Go and Linux; a round takes some seven minutes.
-//   npm run bench -- peers [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--geth]
-// `--six`: also with centre and standby in processes of their own. `--geth`: also geth with the
-// auction in Solidity. docs/performance.md says what each figure means.
+// voting validators each and 1,000 accounts. CometBFT runs a minimal application, and one with an
+// IAVL tree, receipts and an index. Needs Go and Linux; a round takes some ten minutes.
+//   npm run bench -- peers [--rounds 2] [--seconds 8] [--warmup 50] [--six] [--bank] [--geth]
+//   npm run bench -- peers --quick [--rate 1500]
+// `--quick`: one short round at one rate. `--six`: also with centre and standby in processes of
+// their own. `--bank`: also the bank application of the Cosmos SDK, without a network. `--geth`:
+// also geth with the auction in Solidity. docs/performance.md says what each figure means.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,21 +21,29 @@ import {
   mean,
   offerFor,
 } from './load/offer.js';
+import { measureBank } from './peers/bank.js';
 import { startCometBft } from './peers/cometbft.js';
 import { mostOfGeth } from './peers/geth.js';
 import { GO_TUNED, hasGo } from './peers/go.js';
+import { parseCount } from './support/options.js';
 
 const { values } = parseArgs({
   options: {
-    rounds: { type: 'string', default: '2' },
+    rounds: { type: 'string' },
     seconds: { type: 'string', default: '8' },
-    warmup: { type: 'string', default: '50' },
+    warmup: { type: 'string' },
+    quick: { type: 'boolean', default: false },
+    rate: { type: 'string', default: '1500' },
+    bank: { type: 'boolean', default: false },
     six: { type: 'boolean', default: false },
     geth: { type: 'boolean', default: false },
   },
 });
 const accounts = 1000;
-const seconds = Number(values.seconds);
+const seconds = parseCount('seconds', values.seconds, [1, 600]);
+const rounds = parseCount('rounds', values.rounds ?? (values.quick ? '1' : '2'), [1, 100]);
+const warmup = parseCount('warmup', values.warmup ?? (values.quick ? '20' : '50'), [1, 600]);
+const quickRate = parseCount('rate', values.rate, [20, 100_000]);
 const USUAL_RATE = 1000;
 const BUSY_RATE = 2000;
 const RATE_STEP = 500;
@@ -54,8 +64,12 @@ const busbarOf =
   (processes: 4 | 6): Start =>
   (dir, clockRate) =>
     startBusbar({ dir, accounts, processes, clockRate });
+const YARDSTICKS: Readonly<Record<string, Start>> = {
+  minimal: (dir) => startCometBft(dir, accounts, 'minimal'),
+  IAVL: (dir) => startCometBft(dir, accounts, 'iavl'),
+};
 const SIDES: Readonly<Record<string, Start>> = {
-  CometBFT: (dir) => startCometBft(dir, accounts),
+  ...YARDSTICKS,
   Busbar: busbarOf(4),
   ...(values.six && { 'Busbar, six': busbarOf(6) }),
 };
@@ -72,7 +86,7 @@ async function climb(network: LoadedNetwork): Promise<Omit<Run, 'auction'>> {
     return figures;
   };
   const isHeld = ({ lost, p99Ms }: LoadFigures): boolean => lost === 0 && p99Ms <= HELD_MS;
-  await offerFor(network, BUSY_RATE, Number(values.warmup));
+  await offerFor(network, BUSY_RATE, warmup);
   const usual = await tried(USUAL_RATE, 2 * seconds);
   const all = [usual];
   for (
@@ -119,40 +133,84 @@ const ROWS: Readonly<Record<string, (run: Run) => number>> = {
   'CPU at the most, in signatures': ({ most }) => inSignatures(most.cpuUs, most),
 };
 
+async function runOneRate(start: Start): Promise<LoadFigures> {
+  const network = await start(newDir(), 1);
+  try {
+    await offerFor(network, quickRate, warmup);
+    return await offerFor(network, quickRate, seconds);
+  } finally {
+    await network.stop();
+  }
+}
+
+const QUICK_ROWS: Readonly<Record<string, (figures: LoadFigures) => number>> = {
+  'final, tx/s': ({ perSecond }) => perSecond,
+  lost: ({ lost }) => lost,
+  'p50, ms': ({ p50Ms }) => p50Ms,
+  'memory of a process, MiB': ({ memoryMib }) => memoryMib,
+  'one signature meanwhile, us': ({ signatureUs }) => signatureUs,
+  'CPU a transaction and process, in signatures': (figures) => inSignatures(figures.cpuUs, figures),
+};
+
+/** Runs the sides in turn, prints a table, and returns the runs of each side. */
+async function compareSides<T>(
+  measure: (start: Start) => Promise<T>,
+  rows: Readonly<Record<string, (run: T) => number>>,
+): Promise<Readonly<Record<string, readonly T[]>>> {
+  const runs: Record<string, T[]> = {};
+  for (let round = 1; round <= rounds; round++)
+    for (const [name, start] of Object.entries(SIDES)) {
+      console.error(`${name}, round ${round}: starting and warming up`);
+      runs[name] = [...(runs[name] ?? []), await measure(start)];
+    }
+  type Row = [string, (run: T) => number];
+  const listFigures = (side: string, [, of]: Row): number[] => runs[side]?.map(of) ?? [];
+  const showFigures = (side: string) => (row: Row) =>
+    listFigures(side, row)
+      .map((n) => n.toFixed(n < 10 ? 2 : 0))
+      .join(', ');
+  const showRatio = (side: string, yardstick: string) => (row: Row) => {
+    const ratio = mean(listFigures(side, row)) / mean(listFigures(yardstick, row));
+    return Number.isFinite(ratio) ? ratio.toFixed(2) : '-';
+  };
+  const columns = Object.keys(SIDES).flatMap((side) => [
+    { title: side, of: showFigures(side), right: true },
+    ...Object.keys(side in YARDSTICKS ? {} : YARDSTICKS).map((yardstick) => ({
+      title: `/ ${yardstick}`,
+      of: showRatio(side, yardstick),
+      right: true,
+    })),
+  ]);
+  const settings = `GOGC=${GO_TUNED.GOGC}, GOMAXPROCS=${GO_TUNED.GOMAXPROCS}`;
+  const engine = `Node.js ${process.version}, signatures by ${fastestBackend().name}`;
+  printTable(`Each round, and the ratio of means (${settings}; ${engine})`, Object.entries(rows), [
+    { title: '', of: ([title]) => title },
+    ...columns,
+  ]);
+  return runs;
+}
+
 if (!hasGo()) {
   console.error(
     'The others are written in Go: install it, or measure Busbar alone with network.js.',
   );
   process.exit(1);
 }
-const runs: Record<string, Run[]> = {};
-for (let round = 1; round <= Number(values.rounds); round++)
-  for (const [name, start] of Object.entries(SIDES)) {
-    console.error(`${name}, round ${round}: starting and warming up`);
-    runs[name] = [...(runs[name] ?? []), await runOf(start)];
-  }
-
-const figuresOf = (side: string, of: (run: Run) => number): number[] => runs[side]?.map(of) ?? [];
-const settings = `GOGC=${GO_TUNED.GOGC}, GOMAXPROCS=${GO_TUNED.GOMAXPROCS}`;
-const engine = `Node.js ${process.version}, signatures by ${fastestBackend().name}`;
-type Row = [string, (run: Run) => number];
-printTable(`Each round, and the ratio of means (${settings}; ${engine})`, Object.entries(ROWS), [
-  { title: '', of: ([title]) => title },
-  ...Object.keys(SIDES).flatMap((side) => {
-    const each = ([, of]: Row) =>
-      figuresOf(side, of)
-        .map((n) => n.toFixed(n < 10 ? 2 : 0))
-        .join(', ');
-    const ratio = ([, of]: Row) =>
-      (mean(figuresOf(side, of)) / mean(figuresOf('CometBFT', of))).toFixed(2);
-    const own = { title: side, of: each, right: true };
-    return side === 'CometBFT' ? [own] : [own, { title: 'ratio', of: ratio, right: true }];
-  }),
-]);
+const busbarFigures = values.quick
+  ? (await compareSides(runOneRate, QUICK_ROWS)).Busbar
+  : (await compareSides(runOf, ROWS)).Busbar?.map(({ most }) => most);
+if (values.bank) {
+  console.error('Cosmos SDK: building and running');
+  const { checking, executing } = await measureBank(newDir(), accounts);
+  console.log(
+    `Cosmos SDK, bank application alone, signatures a transfer: ${executing.toFixed(1)} to ` +
+      `execute and store, ${checking.toFixed(1)} more to check it for the mempool`,
+  );
+}
 if (values.geth) {
   console.error('geth: building and running');
   const theirs = mostOfGeth(newDir());
-  const ours = mean(figuresOf('Busbar', ({ most }) => most.perSecond));
+  const ours = mean(busbarFigures?.map(({ perSecond }) => perSecond) ?? []);
   console.log(
     `geth: at most ${theirs.toFixed(0)} tx/s; Busbar ${(ours / theirs).toFixed(1)} times that`,
   );

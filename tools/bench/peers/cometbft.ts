@@ -1,4 +1,5 @@
-// Four validators of CometBFT under load: sealed orders of 145 bytes, as cometbft/app.go has them.
+// Four validators of CometBFT under load, with the 145-byte transactions of cometbft/app.go: sealed
+// orders for the minimal application, transfers for the one with an IAVL tree.
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -17,7 +18,7 @@ import {
 import { buildGo, GO_TUNED } from './go.js';
 
 const DOMAIN = Buffer.from('auctionbench/1');
-const TYPES = { seal: 1, reveal: 2, clear: 3 };
+const TYPES = { seal: 1, reveal: 2, clear: 3, transfer: 4 };
 const targetOf = (i: number): RpcTarget => ({ url: `http://127.0.0.1:${26701 + 10 * i}` });
 const TARGETS = [0, 1, 2, 3].map(targetOf);
 
@@ -42,6 +43,24 @@ function signed(type: keyof typeof TYPES, { key, period, nonce, secret }: CometO
   body.writeUInt32BE(period, 33);
   if (type === 'reveal') body.set(secret, 37);
   else body.set(createHash('sha256').update(secret).digest(), 41);
+  return signBody(body, key, nonce);
+}
+
+/** Of one unit, from each account to the next, as in Busbar's load. */
+function signTransfers(keys: readonly KeyPair[], batch: number, count: number): Submission[] {
+  return Array.from({ length: count }, (_, i) => {
+    const [from, to] = [i, i + 1].map((n) => keys[n % keys.length]) as [KeyPair, KeyPair];
+    const body = Buffer.alloc(81);
+    body.set(from.publicKey);
+    body.writeUInt8(TYPES.transfer, 32);
+    body.writeUInt32BE(batch, 33);
+    body.writeUInt32BE(1, 37);
+    body.set(to.publicKey, 41);
+    return signBody(body, from, i);
+  });
+}
+
+function signBody(body: Buffer, key: KeyPair, nonce: number): Submission {
   body.writeBigUInt64BE(BigInt(nonce), 73);
   const tx = Buffer.concat([body, key.sign(Buffer.concat([DOMAIN, body]))]).toString('base64');
   return { id: tx, call: callOf('broadcast_tx_sync', { tx }) };
@@ -56,6 +75,13 @@ function ordersOf(keys: readonly KeyPair[], period: number, count: number): read
   });
 }
 
+/** A transaction that fails stays in its block, and would be measured as a cheap one. */
+async function readBlock(height: string, hasReceipts: boolean): Promise<readonly string[]> {
+  const receipts = hasReceipts ? await ask(targetOf(0), 'block_results', { height }) : {};
+  for (const { code } of receipts.txs_results ?? []) assert(code === 0, `failed with code ${code}`);
+  return (await ask(targetOf(0), 'block', { height })).block.data.txs;
+}
+
 async function untilLinked(): Promise<void> {
   for (let tries = 0; ; tries++) {
     const all = await askAll('net_info').catch(() => undefined);
@@ -65,12 +91,16 @@ async function untilLinked(): Promise<void> {
   }
 }
 
-export async function startCometBft(dir: string, accounts: number): Promise<LoadedNetwork> {
+export async function startCometBft(
+  dir: string,
+  accounts: number,
+  app: 'minimal' | 'iavl',
+): Promise<LoadedNetwork> {
   const program = buildGo('cometbft');
   execFileSync(program, ['init', dir]);
   const env = { ...process.env, ...GO_TUNED };
   const nodes = TARGETS.map((_, i) =>
-    spawn(program, ['node', dir, `${i}`], { env, stdio: 'ignore' }),
+    spawn(program, ['node', dir, `${i}`, app], { env, stdio: 'ignore' }),
   );
   const ended = Promise.all(nodes.map((node) => once(node, 'exit')));
   const kill = (): void => {
@@ -90,14 +120,16 @@ export async function startCometBft(dir: string, accounts: number): Promise<Load
   const network: LoadedNetwork = {
     pids: nodes.map(({ pid }) => pid as number),
     targets: TARGETS,
-    sign: async (count) => ordersOf(keys, ++period, count).map((order) => signed('seal', order)),
+    sign: async (count) =>
+      app === 'iavl'
+        ? signTransfers(keys, ++period, count)
+        : ordersOf(keys, ++period, count).map((order) => signed('seal', order)),
     isIdle: async () => (await askAll('num_unconfirmed_txs')).every(({ total }) => total === '0'),
     // Blocks are read afterwards, so that it costs the nodes nothing while they are measured.
     async takeFinalTimes() {
       const finalAt = new Map<string, number>();
       for (const { height, at } of heard.splice(0))
-        for (const tx of (await ask(targetOf(0), 'block', { height })).block.data.txs)
-          finalAt.set(tx, at);
+        for (const tx of await readBlock(height, app === 'iavl')) finalAt.set(tx, at);
       return finalAt;
     },
     async auction() {

@@ -1,6 +1,6 @@
 // Builds the programs in this folder that are written in Go, into .cache/peers.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
@@ -22,7 +22,7 @@ export function runGo(args: readonly string[], cwd: string): void {
 
 /** The path of the program. */
 export function buildGo(folder: string): string {
-  const program = join(PEER_PROGRAMS, `${folder}-auction`);
+  const program = join(PEER_PROGRAMS, `${basename(folder)}-auction`);
   runGo(['build', '-buildvcs=false', '-o', program, '.'], join(PEER_SOURCES, folder));
   return program;
 }

@@ -1,7 +1,7 @@
 // Four validators of CometBFT with the auction of app.go. tools/bench/peers.ts starts them and sends the load.
 //
 //	auction init FOLDER
-//	auction node FOLDER INDEX
+//	auction node FOLDER INDEX minimal|iavl
 package main
 
 import (
@@ -30,5 +30,7 @@ func main() {
 	}
 	index, err := strconv.Atoi(os.Args[3])
 	must(err)
-	runNode(os.Args[2], index, validators, tuned)
+	opts := tuned
+	opts.iavl = os.Args[4] == "iavl"
+	runNode(os.Args[2], index, validators, opts)
 }
