@@ -1,7 +1,7 @@
 // What one home costs a node in one period: CPU, disk, memory, and counts of the work done.
 //   npm run bench -- period [--homes 200] [--market call] [--layout tree|sheets] [--json]
 //       [--periods 4 | --days N] [--warmup PERIODS] [--correction-days 1] [--max-idle-ms 15000]
-//       [--gateways: readings come in one transaction for 256 meters]
+//       [--gateways]
 // The warm-up lasts until settled periods expire, unless --warmup shortens it. docs/performance.md
 // says what each figure means. `tip` tells whether two programs made the same chain.
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -11,8 +11,9 @@ import { parseArgs } from 'node:util';
 import { toHex } from '../../core/src/bytes.js';
 import { backendOf, installSha256 } from '../../core/src/hash.js';
 import { MAX_ACCOUNTS_AT_GENESIS } from '../../core/src/limits.js';
-import { DEFAULT_PERIOD_MS } from '../../core/src/markets.js';
+import { DEFAULT_PERIOD_MS, hasParam } from '../../core/src/markets.js';
 import { DEFAULT_CONSENSUS } from '../../core/src/params.js';
+import { LAYOUTS } from '../../core/src/sheets.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { openCrypto } from '../../node/src/crypto/backend.js';
 import { nativeSha256 } from '../../node/src/crypto/sha256.js';
@@ -44,16 +45,17 @@ const { values } = parseArgs({
 });
 const homes = parseCount('homes', values.homes, [2, MAX_ACCOUNTS_AT_GENESIS]);
 const mechanism = parseChoice('market', values.market, DRIVEN_MECHANISMS);
-const layout = parseChoice('layout', values.layout, ['tree', 'sheets']);
+const layout = parseChoice('layout', values.layout, LAYOUTS);
 const correctionDays = parseCount('correction-days', values['correction-days'], [1, 400]);
+const { gateways } = values;
 const maxIdleMs = parseCount('max-idle-ms', values['max-idle-ms'], [1000, 3_600_000]);
 const periodsOfDay = DAY_MS / DEFAULT_PERIOD_MS[mechanism];
 const periods =
   values.days === undefined
     ? parseCount('periods', values.periods, [1, 100_000])
     : parseCount('days', values.days, [1, 1000]) * periodsOfDay;
-/** The first period with trades is the second, and expiry runs every quarter of an hour. */
-const steadyAfter = correctionDays * periodsOfDay + 4;
+/** Trades begin within five periods, and expiry runs every quarter of an hour. */
+const steadyAfter = correctionDays * periodsOfDay + 8;
 const warmup = parseCount('warmup', values.warmup ?? `${steadyAfter}`, [2, 100_000]);
 
 const PROGRESS_EVERY_MS = 5000;
@@ -153,13 +155,16 @@ async function runMeasuredPeriods(community: Community, tally: Tally) {
 
 async function measure(store: BlockStore): Promise<object> {
   const tally = new Tally();
-  const choices = { mechanism, layout, consensus: { maxIdleMs }, params: { correctionDays } };
+  // The time for disputes must fit into `correctionDays`.
+  const disputes = hasParam(mechanism, 'disputeMs') && { disputeMs: DAY_MS / 2 };
+  const params = { correctionDays, ...disputes };
+  const choices = { mechanism, layout, consensus: { maxIdleMs }, params };
   const community = new Community(store, {
+    ...choices,
     homes,
+    gateways,
     idle: true,
     observer: tally,
-    hasGateways: values.gateways,
-    ...choices,
   });
   for (let done = 1; done <= warmup; done++) {
     await community.period();
@@ -177,7 +182,7 @@ async function measure(store: BlockStore): Promise<object> {
     { cpuUs: round(toUs(step.cpuMs), 1), longestMs: round(step.longestMs, 0) },
   ]);
   return {
-    ...{ market: mechanism, layout, homes, periods, steady: warmup >= steadyAfter },
+    ...{ market: mechanism, layout, gateways, homes, periods, steady: warmup >= steadyAfter },
     cpuSignatures: round(toUs(run.cpuMs) / run.unitUs),
     cpuUs: round(toUs(run.cpuMs), 1),
     signatureUs: round(run.unitUs, 0),

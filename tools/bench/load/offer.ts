@@ -71,12 +71,16 @@ export const post = ({ url, headers }: RpcTarget, body: string): Promise<string>
       .end(body);
   });
 
-function cpuUsOf(pid: number): number {
+export function cpuUsOf(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[11]) + Number(fields[12])) * 10_000;
 }
-const memoryMibOf = (pid: number): number =>
-  Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
+
+/** Resident memory: now, or at its peak with `VmHWM`. */
+export function memoryMibOf(pid: number, field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
+  const status = readFileSync(`/proc/${pid}/status`, 'utf8');
+  return Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1]) / 1024;
+}
 
 export const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -124,7 +128,7 @@ export async function offerAll(
     sent.push(post(target, `[${calls.join()}]`).catch(() => undefined));
   }
   await Promise.all(sent);
-  const memoryMib = mean(pids.map(memoryMibOf));
+  const memoryMib = mean(pids.map((pid) => memoryMibOf(pid)));
   const endMs = performance.now() + DRAIN_MS;
   do await sleep(100);
   while (!(await network.isIdle(txs)) && performance.now() < endMs);

@@ -9,6 +9,7 @@ import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { sha256 } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { DEFAULT_PERIOD_MS, hasParam, type Mechanism } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { decodeTx } from '../../../core/src/tx.js';
 import { encodeCertificate, packCertificate, PRECOMMIT, PREVOTE } from '../../../core/src/vote.js';
 import { type CommitNeeds, Committer } from '../../../node/src/engine/commit.js';
@@ -24,8 +25,9 @@ import { genesisState } from '../../../state/src/genesis/start.js';
 import type { HeldState } from '../../../state/src/image.js';
 import type { Executed } from '../../../state/src/transition.js';
 import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';
+import type { Activity } from './contracts.js';
 import { Filler } from './filler.js';
-import { type Activity, Traders } from './traders.js';
+import { Traders } from './traders.js';
 
 export const PERIODS_OF_DAY = 96;
 /** In 2027: times and periods take as many bytes as on a real chain. */
@@ -64,6 +66,18 @@ export interface ChainChoices {
   readonly params?: object;
 }
 
+/** Sellers live in one street and buyers in another, on lines that carry all their energy. */
+function addFeeder(json: object, homes: number): object {
+  const streets = ['east', 'west'];
+  const lines = streets.map((to) => ({ id: to, from: 'grid', to, capacity: `${17 * homes}` }));
+  const { accounts } = json as { readonly accounts: readonly object[] };
+  return {
+    ...json,
+    feeder: { nodes: ['grid', ...streets], lines },
+    accounts: accounts.map((account, i) => ({ ...account, node: streets[i] })),
+  };
+}
+
 /** Homes are added after the file is read: to make and check real keys takes 3 ms a home. */
 export function genesisOf(homes: number, choices: ChainChoices = {}): Genesis {
   const { mechanism = 'call', layout, consensus = {} } = choices;
@@ -75,7 +89,8 @@ export function genesisOf(homes: number, choices: ChainChoices = {}): Genesis {
   const clock = { wallStartMs: time, chainStartMs: time, rate: 1 };
   const pools = { reward: `${100 * homes}` };
   const file = { markets, time, clock, pools, consensus, ...(layout === 'sheets' && { layout }) };
-  const genesis = readGenesis(testGenesis(['green', 'grey'], file));
+  const json = testGenesis(['green', 'grey'], file);
+  const genesis = readGenesis(hasTrait(mechanism, 'needsFeeder') ? addFeeder(json, homes) : json);
   const keyOf = (name: string) => sha256(utf8ToBytes(name)) as Uint8Array as PublicKey;
   const accounts = Array.from({ length: homes }, (_, i) => {
     const like = present(genesis.accounts[i % 2], 'two homes');
@@ -99,8 +114,8 @@ export interface CommunityOptions extends ChainChoices {
   readonly state?: HeldState;
   /** False leaves out the empty blocks that a quiet chain makes after `maxIdleMs`. */
   readonly idle: boolean;
-  /** Gateways send the readings of many meters in one transaction. */
-  readonly hasGateways?: boolean;
+  /** Readings come in one transaction for 256 meters. */
+  readonly gateways?: boolean;
   readonly observer?: BlockObserver;
 }
 
@@ -135,8 +150,7 @@ export class Community {
       clock: { monotonicMs: () => 0 } as CommitNeeds['clock'],
       counters: { finalBlock: () => undefined, diskWrite: () => undefined },
     });
-    this.#traders = new Traders(genesis, this.#filler);
-    if (options.hasGateways) this.#traders.useGateways(genesis);
+    this.#traders = new Traders(genesis, this.#filler, { gateway: options.gateways });
     this.#period = this.#traders.firstPeriod;
   }
 
@@ -154,7 +168,7 @@ export class Community {
     const idleMs = BigInt(executor.at.chain.consensus.maxIdleMs);
     while (this.#options.idle && tipMs() + idleMs + BLOCK_MS < timeMs)
       await this.#block('idle', tipMs() + idleMs, []);
-    const txs = createTxs?.() ?? [];
+    const txs = createTxs?.(executor) ?? [];
     const size = Math.max(BLOCK_TXS, Math.ceil(txs.length / MAX_BLOCKS_OF_ACTIVITY));
     let taken = 0;
     do {

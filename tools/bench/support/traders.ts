@@ -5,31 +5,18 @@ import { present } from '../../../core/src/assert.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { type AccountId, accountIdOf, type PublicKey } from '../../../core/src/ids.js';
-import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import { countReadingsThatFit } from '../../../core/src/meters.js';
+import { MAX_READINGS_PER_TX } from '../../../core/src/limits.js';
+import { CHAIN_MECHANISMS, type MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { sealBody } from '../../../core/src/seal.js';
 import { type BodyOf, buildTx, type Side, type TxKind } from '../../../core/src/tx.js';
 import { periodTimes, windowOf } from '../../../state/src/boundary/timing.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { scheduleOf } from '../../../state/src/schedules.js';
+import { type Activity, type Draft, Negotiations, planMatchedContracts } from './contracts.js';
 import type { Filler } from './filler.js';
 
-export const DRIVEN_MECHANISMS: readonly Mechanism[] = [
-  'call',
-  'metered',
-  'uniform',
-  'continuous',
-  'two-round',
-  'neighbourhood',
-];
-
-/** Transactions that all homes send at a time, or a boundary step that is due then. */
-export interface Activity {
-  readonly name: string;
-  readonly timeMs: bigint;
-  readonly createTxs?: () => readonly Uint8Array[];
-}
+export const DRIVEN_MECHANISMS = CHAIN_MECHANISMS.filter((mechanism) => takesMeters({ mechanism }));
 
 /** Signs with the key of home `index`, or with that of its meter. */
 export type SignAs = (index: number, isMeter: boolean, bytes: Uint8Array) => Uint8Array;
@@ -42,12 +29,6 @@ interface Home {
   registerWh: number;
 }
 
-interface Gateway {
-  readonly signer: Home;
-  readonly key: PublicKey;
-  readonly homes: readonly Home[];
-}
-
 /** The bids of all homes for one period, in columns: the benchmark's own memory must stay small. */
 interface Bids {
   readonly energiesWh: Uint16Array;
@@ -58,22 +39,30 @@ interface Bids {
 const NONCE_BYTES = 16;
 const VALID_MS = 3_600_000n;
 
+export interface TraderOptions {
+  /** Signs bids and readings; absent: signatures are filler. */
+  readonly sign?: SignAs;
+  /** The first home's meter carries the readings of all. */
+  readonly gateway?: boolean | undefined;
+}
+
 export class Traders {
   readonly firstPeriod: bigint;
   readonly #chainId: Hash;
   readonly #market: MarketConfig;
   readonly #homes: readonly Home[];
   readonly #filler: Filler;
-  readonly #sign: SignAs;
-  readonly #gateways: Gateway[] = [];
+  readonly #sign: SignAs | undefined;
+  readonly #gatewayKey: PublicKey | undefined;
   readonly #bids = new Map<bigint, Bids>();
+  readonly #negotiations: Negotiations;
 
-  /** Without `sign`, signatures are filler. */
-  constructor(genesis: Genesis, filler: Filler, sign: SignAs = () => filler.drawBytes(64)) {
+  constructor(genesis: Genesis, filler: Filler, { sign, gateway }: TraderOptions = {}) {
     this.#chainId = genesis.chainId;
     this.#market = present(genesis.markets[0], 'a market');
     this.#filler = filler;
     this.#sign = sign;
+    this.#gatewayKey = gateway ? genesis.accounts[0]?.meter?.publicKey : undefined;
     this.firstPeriod = genesis.time / this.#market.periodMs;
     this.#homes = genesis.accounts.map(({ publicKey, meter }, index) => ({
       index,
@@ -82,88 +71,90 @@ export class Traders {
       side: index % 2 === 0 ? 'sell' : 'buy',
       registerWh: 0,
     }));
-  }
-
-  /** From now on gateways send the readings, each for as many meters as one transaction holds. */
-  useGateways(genesis: Genesis): void {
-    const size = countReadingsThatFit(genesis.consensus.maxTxBytes);
-    for (let first = 0; first < this.#homes.length; first += size) {
-      const homes = this.#homes.slice(first, first + size);
-      const key = present(genesis.accounts[first]?.meter, 'a meter').publicKey;
-      const signer = present(homes[0], 'a home');
-      homes.sort((a, b) => compareBytes(a.meter, b.meter));
-      this.#gateways.push({ signer, key, homes });
-    }
-  }
-
-  #planAppointments(timeMs: bigint): Activity {
-    const appoint = ({ key: gatewayKey, homes }: Gateway) =>
-      homes.map((home) =>
-        this.#createTx(home, { kind: 'appointGateway', timeMs, body: { market: '', gatewayKey } }),
-      );
-    return { name: 'appoint', timeMs, createTxs: () => this.#gateways.flatMap(appoint) };
-  }
-
-  #planReadings(period: PeriodIndex, timeMs: bigint): Activity {
-    if (this.#gateways.length === 0)
-      return this.#planForAll('read', timeMs, (home) =>
-        this.#createTx(home, { kind: 'reading', timeMs, body: this.#drawReading(home, period) }),
-      );
-    const carry = ({ signer, homes }: Gateway): Uint8Array => {
-      const rows = homes.map((home) => this.#drawReading(home, period));
-      const body = {
-        ...present(rows[0], 'a reading'),
-        meters: homes.map(({ meter }) => meter),
-        importWh: rows.map(({ importWh }) => importWh),
-        exportWh: rows.map(({ exportWh }) => exportWh),
-      };
-      return this.#createTx(signer, { kind: 'readings', timeMs, body });
-    };
-    return { name: 'read', timeMs, createTxs: () => this.#gateways.map(carry) };
+    this.#negotiations = new Negotiations(this.#market, filler, (draft) => this.#build(draft));
   }
 
   /** In order of time. Call `createTxs` once for each, in that order. */
   listActivities(now: PeriodIndex): readonly Activity[] {
+    const { periodMs } = this.#market;
     const [ended, next] = [(now - 1n) as PeriodIndex, (now + 1n) as PeriodIndex];
-    const { deliveryEnd, markReading, settle } = periodTimes(this.#market, ended);
-    const steps = scheduleOf(this.#market, next).steps;
-    const activities = [
-      ...(now > this.firstPeriod ? [this.#planReadings(ended, deliveryEnd)] : []),
-      ...(now === this.firstPeriod && this.#gateways.length > 0
-        ? [this.#planAppointments(deliveryEnd)]
-        : []),
-      ...this.#planBidding(next),
-      ...steps.map(({ step, timeMs }) => ({ name: step, timeMs })),
-      { name: 'markReading', timeMs: markReading },
-      { name: 'settle', timeMs: settle },
+    const { markReading, settle } = periodTimes(this.#market, ended);
+    const steps = [
+      ...scheduleOf(this.#market, next).steps,
+      { step: 'markReading', timeMs: markReading },
+      { step: 'settle', timeMs: settle },
     ];
     // Steps that are due together share their blocks; the transactions of that time follow them.
     const byTime = new Map<bigint, Activity>();
-    for (const { name, timeMs } of activities.filter((one) => !('createTxs' in one))) {
+    for (const { step, timeMs: dueMs } of steps) {
+      const timeMs = now * periodMs + (dueMs % periodMs);
       const other = byTime.get(timeMs);
-      byTime.set(timeMs, { name: other ? `${other.name}+${name}` : name, timeMs });
+      byTime.set(timeMs, { name: other ? `${other.name}+${step}` : step, timeMs });
     }
-    return [...byTime.values(), ...activities.filter((one) => 'createTxs' in one)].sort((a, b) =>
-      Number(a.timeMs - b.timeMs),
+    return [...byTime.values(), ...this.#planReading(ended), ...this.#planTrading(now)].sort(
+      (a, b) => Number(a.timeMs - b.timeMs),
     );
   }
 
-  #planForAll(name: string, timeMs: bigint, create: (home: Home) => Uint8Array): Activity {
-    return { name, timeMs, createTxs: () => this.#homes.map(create) };
+  /** One transaction from each home, or from its meter. */
+  #planForAll<K extends TxKind>(
+    kind: K,
+    timeMs: bigint,
+    toBody: (home: Home) => BodyOf<K>,
+  ): Activity {
+    const isMeter = kind === 'reading' || kind === 'appointGateway';
+    const create = (home: Home): Uint8Array => {
+      const sender = isMeter ? home.meter : home.account;
+      const sign = this.#sign?.bind(undefined, home.index, isMeter);
+      return this.#build({ kind, sender, timeMs, body: toBody(home) }, sign).bytes;
+    };
+    return { name: kind, timeMs, createTxs: () => this.#homes.map(create) };
   }
 
-  #planBidding(period: PeriodIndex): readonly Activity[] {
+  #planReading(period: PeriodIndex): readonly Activity[] {
+    const endMs = ((period + 1n) * this.#market.periodMs) as ChainMs;
+    const gatewayKey = this.#gatewayKey;
+    if (period < this.firstPeriod)
+      return gatewayKey === undefined
+        ? []
+        : [this.#planForAll('appointGateway', endMs, () => ({ market: '', gatewayKey }))];
+    const [market, sequence] = ['', period + 1n - this.firstPeriod];
+    if (gatewayKey === undefined)
+      return [
+        this.#planForAll('reading', endMs, (home) => {
+          const { importWh, exportWh } = this.#advanceMeter(home, period);
+          return { market, endMs, importWh, exportWh, sequence };
+        }),
+      ];
+    const sender = present(this.#homes[0], 'a home').meter;
+    const carry = (_: unknown, batch: number): Uint8Array => {
+      const homes = this.#homes
+        .slice(batch * MAX_READINGS_PER_TX, (batch + 1) * MAX_READINGS_PER_TX)
+        .sort((a, b) => compareBytes(a.meter, b.meter));
+      const registers = homes.map((home) => this.#advanceMeter(home, period));
+      const body = {
+        ...{ market, endMs, sequence, meters: homes.map(({ meter }) => meter) },
+        importWh: registers.map(({ importWh }) => importWh),
+        exportWh: registers.map(({ exportWh }) => exportWh),
+      };
+      return this.#build({ kind: 'readings', sender, timeMs: endMs, body }).bytes;
+    };
+    const length = Math.ceil(this.#homes.length / MAX_READINGS_PER_TX);
+    return [{ name: 'readings', timeMs: endMs, createTxs: () => Array.from({ length }, carry) }];
+  }
+
+  #planTrading(now: PeriodIndex): readonly Activity[] {
     const { mechanism, id: market, periodMs } = this.#market;
     if (hasTrait(mechanism, 'sharesByMeter')) return [];
-    const openMs = (period - 1n) * periodMs;
-    const send = <K extends TxKind>(kind: K, timeMs: bigint, toBody: (home: Home) => BodyOf<K>) =>
-      this.#planForAll(kind, timeMs, (home) =>
-        this.#createTx(home, { kind, timeMs, body: toBody(home) }),
+    if (hasTrait(mechanism, 'negotiatesContracts'))
+      return this.#negotiations.plan(now, (period) =>
+        this.#homes.map((home) => this.#findBid(home, period)),
       );
+    const [period, openMs] = [(now + 1n) as PeriodIndex, now * periodMs];
     const findBid = (home: Home) => this.#findBid(home, period);
     if (!hasTrait(mechanism, 'sealsBids'))
       return [
-        send('order', openMs, (home) => {
+        this.#planForAll('order', openMs, (home) => {
           const { side, energyWh, price } = findBid(home);
           const plain = { type: '', reserve: undefined, right: undefined };
           return { market, period, side, energyWh, price, ...plain };
@@ -172,11 +163,14 @@ export class Traders {
     const revealMs = present(windowOf(this.#market, period, 'reveal'), 'a reveal phase').startMs;
     const activate = hasTrait(mechanism, 'hasAuctioneers');
     return [
-      send('sealBid', openMs, (home) => sealBody(mechanism, findBid(home))),
-      send('revealBid', revealMs, (home) => {
+      this.#planForAll('sealBid', openMs, (home) => sealBody(mechanism, findBid(home))),
+      this.#planForAll('revealBid', revealMs, (home) => {
         const { biddingRound, side, energyWh, price, nonce } = findBid(home);
         return { market, period, biddingRound, side, energyWh, price, nonce, activate };
       }),
+      ...(hasTrait(mechanism, 'signsContracts')
+        ? planMatchedContracts(this.#market, now, (draft) => this.#build(draft))
+        : []),
     ];
   }
 
@@ -199,45 +193,36 @@ export class Traders {
     const { length } = this.#homes;
     const [energiesWh, prices] = [new Uint16Array(length), new Uint16Array(length)];
     const bids = { energiesWh, prices, nonces: new Uint8Array(length * NONCE_BYTES) };
+    const isNegotiated = hasTrait(this.#market.mechanism, 'negotiatesContracts');
     for (const { index, side } of this.#homes) {
-      energiesWh[index] = 100 + this.#filler.drawBelow(900);
+      const agreedWh = isNegotiated && side === 'buy' ? energiesWh[index - 1] : undefined;
+      energiesWh[index] = agreedWh ?? 100 + this.#filler.drawBelow(900);
       prices[index] = (side === 'sell' ? 100 : 180) + this.#filler.drawBelow(50);
       bids.nonces.set(this.#filler.drawBytes(NONCE_BYTES), index * NONCE_BYTES);
     }
-    // A period is read two periods after its bids.
-    this.#bids.delete(period - 4n);
+    // A period is read at most five periods after its bids.
+    this.#bids.delete(period - 6n);
     this.#bids.set(period, bids);
     return bids;
   }
 
-  #drawReading(home: Home, period: PeriodIndex): BodyOf<'reading'> {
+  #advanceMeter(home: Home, period: PeriodIndex): Record<'importWh' | 'exportWh', WattHour> {
     // Where deviations cost credit, they stay within the tolerance, or homes would be suspended.
     const offPercent = this.#market.params.credit ? 4 : 10;
     const percent = 100 - offPercent + this.#filler.drawBelow(2 * offPercent + 1);
     home.registerWh += Math.floor((Number(this.#findBid(home, period).energyWh) * percent) / 100);
-    const endMs = ((period + 1n) * this.#market.periodMs) as ChainMs;
     return {
-      market: '',
-      endMs,
       importWh: BigInt(home.side === 'buy' ? home.registerWh : 0) as WattHour,
       exportWh: BigInt(home.side === 'sell' ? home.registerWh : 0) as WattHour,
-      sequence: period + 1n - this.firstPeriod,
     };
   }
 
-  #createTx<K extends TxKind>(
-    home: Home,
-    { kind, timeMs, body }: { kind: K; timeMs: bigint; body: BodyOf<K> },
-  ): Uint8Array {
-    const isMeter = kind === 'reading' || kind === 'readings' || kind === 'appointGateway';
-    const draft = {
-      kind,
-      sender: isMeter ? home.meter : home.account,
-      validFrom: timeMs as ChainMs,
-      validUntil: (timeMs + VALID_MS) as ChainMs,
-      salt: this.#filler.drawBytes(8),
-      body,
-    };
-    return buildTx(this.#chainId, draft, (bytes) => this.#sign(home.index, isMeter, bytes)).bytes;
+  #build<K extends TxKind>(
+    { kind, sender, timeMs, body }: Draft<K>,
+    sign: (bytes: Uint8Array) => Uint8Array = () => this.#filler.drawBytes(64),
+  ) {
+    const [validFrom, validUntil] = [timeMs as ChainMs, (timeMs + VALID_MS) as ChainMs];
+    const salt = this.#filler.drawBytes(8);
+    return buildTx(this.#chainId, { kind, sender, validFrom, validUntil, salt, body }, sign);
   }
 }

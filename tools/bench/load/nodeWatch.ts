@@ -1,0 +1,41 @@
+// Reads the metrics of a running node twice a second, and keeps what a benchmark reports of it.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { present } from '../../../core/src/assert.js';
+import type { EndpointFile } from '../../../lab/src/network/files.js';
+
+/** Half of the default `minBlockMs`, so that two readings are rarely more than a block apart. */
+const READ_EVERY_MS = 500;
+const SPANS = ['busbar_build_seconds', 'busbar_execute_seconds', 'busbar_disk_write_seconds'];
+
+export class NodeWatch {
+  readonly node: EndpointFile;
+  height = 0;
+  finalTxs = 0;
+  /** Most elapsed time spent on building, executing and writing blocks between two readings. */
+  longestBlockMs = 0;
+  #busyMs: number | undefined;
+
+  constructor(node: EndpointFile) {
+    this.node = node;
+  }
+
+  /** Rejects if the node stops answering. */
+  async watch(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) await Promise.all([this.#read(), sleep(READ_EVERY_MS)]);
+  }
+
+  async #read(): Promise<void> {
+    const headers = { authorization: `Bearer ${this.node.token}` };
+    const response = await fetch(new URL('/metrics', this.node.rpc), { headers });
+    const text = await response.text();
+    // A node whose clients have used up their share of its time refuses; the next reading counts.
+    if (!response.ok) return;
+    const findValue = (name: string): number =>
+      Number(present(new RegExp(`^${name}(?:\\{.*\\})? (\\S+)$`, 'm').exec(text)?.[1], name));
+    const busyMs = SPANS.reduce((sum, span) => sum + 1000 * findValue(`${span}_sum`), 0);
+    this.longestBlockMs = Math.max(this.longestBlockMs, busyMs - (this.#busyMs ?? busyMs));
+    this.#busyMs = busyMs;
+    this.height = findValue('busbar_height');
+    this.finalTxs = findValue('busbar_txs_total');
+  }
+}
