@@ -64,5 +64,6 @@ export type Receipt = ValueOf<typeof receiptField>;
 export const receiptsField = list(receiptField, MAX_TXS_PER_BLOCK + MAX_SYSTEM_TXS_PER_BLOCK);
 /** Receipts of the largest block: bounded by its work. */
 export const MAX_RECEIPTS_BYTES = 256 * 1024 * 1024;
-export const decodeReceipts = (bytes: Uint8Array): readonly Receipt[] | undefined =>
-  tryDecode(receiptsField, bytes, { maxBytes: MAX_RECEIPTS_BYTES, maxItems: 10_000_000 });
+/** With `views` the lines are parts of the bytes, not copies. */
+export const decodeReceipts = (bytes: Uint8Array, views = false): readonly Receipt[] | undefined =>
+  tryDecode(receiptsField, bytes, { maxBytes: MAX_RECEIPTS_BYTES, maxItems: 10_000_000, views });

@@ -17,7 +17,7 @@ import { homePaths } from '../src/folder/paths.js';
 import type { Link } from '../src/link/link.js';
 import { Nodes } from '../src/nodes.js';
 
-const GENESIS = testGenesis(['ann'], { consensus: { maxIdleMs: 60_000 } });
+const GENESIS = testGenesis(['ann'], { consensus: { maxIdleMs: 120_000 } });
 const WHOLE = [1, 2, 3, 4, 5];
 const NOW_MS = 10_000;
 
@@ -37,7 +37,8 @@ async function createHome(t: TestContext) {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-shorter-'));
   t.after(() => rmSync(dir, { recursive: true }));
   mkdirSync(join(dir, 'state'));
-  const clock = { rate: 1, now: () => NOW_MS, wallAt: (ms: number) => ms };
+  let nowMs = NOW_MS;
+  const clock = { rate: 1, now: () => nowMs, wallAt: (ms: number) => ms };
   const home = { ...homeChainOf(new FakeView(GENESIS).genesis), clock };
   const events = new HomeEvents();
   const links: Link[] = [];
@@ -55,7 +56,11 @@ async function createHome(t: TestContext) {
     return [...events.standing.keys()];
   };
   assert.deepEqual(await look(WHOLE, WHOLE), []);
-  return { look, events };
+  const readAt = (ms: number) => {
+    nowMs = ms;
+    return belief.newest(-1);
+  };
+  return { look, events, readAt };
 }
 
 test('a chain that is shorter on every node is reported until a node has the block', async (t) => {
@@ -76,4 +81,10 @@ test('a shorter chain with a later block is reported, then its conflict', async 
   const { look } = await createHome(t);
   assert.deepEqual(await look([1, 2, 6], undefined), ['shorterChain']);
   assert.deepEqual(await look([1, 2, 6, 7, 8, 9], undefined), ['twoHeaders']);
+});
+
+test('light-clients 3.6: a chain has stalled after three times its own maxIdleMs', async (t) => {
+  const { readAt } = await createHome(t);
+  await readAt(5000 + 360_000);
+  await assert.rejects(readAt(5001 + 360_000), /no block newer than/);
 });

@@ -14,6 +14,7 @@ const MAX_FILE_BYTES = 256 * 1024;
 
 const text = (most: number) => z.string().min(1).max(most);
 const port = z.int().min(0).max(65_535);
+const days = z.int().min(1).max(36_500).optional();
 const publicKey = z.string().regex(new RegExp(`^[0-9a-f]{${2 * PUBLIC_KEY_BYTES}}$`), {
   error: 'expected 64 lower-case hex digits',
 });
@@ -185,15 +186,24 @@ export const optionsSchema = z.strictObject({
       'Number of worker threads that verify signatures. Default: the number of cores minus 1, ' +
         'or 0 on two cores.',
     ),
-  pruneAfterDays: z
-    .int()
-    .min(1)
-    .max(36_500)
-    .optional()
-    .describe(
-      'Delete the transactions of blocks older than this many days. Headers, certificates and ' +
-        'receipts are kept, so bills and proofs remain available. Default: never delete.',
-    ),
+  pruneAfterDays: days.describe(
+    'Delete the transactions of blocks older than this many days. Headers, certificates and ' +
+      'receipts are kept, so bills and proofs remain available. Default: never delete.',
+  ),
+  retentionDays: z
+    .strictObject({
+      events: days.describe(
+        'Also delete the receipts of pruned blocks older than this many days, except in blocks ' +
+          'that settle or correct a period. Statements remain provable; journals do not reach ' +
+          'that far back. Needs `pruneAfterDays`. Default: never delete.',
+      ),
+      bills: days.describe(
+        'Delete all receipts of pruned blocks older than this many days, so that this node no ' +
+          'longer has their bills. Needs `pruneAfterDays`. Default: never delete.',
+      ),
+    })
+    .prefault({})
+    .describe('How long a pruned node keeps its receipts.'),
   review: z
     .boolean()
     .default(true)
@@ -247,10 +257,19 @@ function freeze<T>(value: T): Frozen<T> {
   return value as Frozen<T>;
 }
 
+/** Only pruned blocks lose their receipts, so a shorter retention would silently not be kept. */
+function checkRetention<T extends NodeOptions>(options: T): T {
+  const { pruneAfterDays = Number.POSITIVE_INFINITY, retentionDays } = options;
+  for (const [name, keepDays] of Object.entries(retentionDays))
+    if (keepDays !== undefined && keepDays < pruneAfterDays)
+      throw refuse(`retentionDays.${name}`, `set pruneAfterDays to ${keepDays} or less`);
+  return options;
+}
+
 /** Options from a parsed file and overrides. Throws CONFIG. */
 export function checkOptions(file: unknown, overrides: Overrides = {}): NodeOptions {
   const parsed = optionsSchema.safeParse(merge(file, overrides));
-  if (parsed.success) return freeze(parsed.data);
+  if (parsed.success) return freeze(checkRetention(parsed.data));
   const [issue] = parsed.error.issues;
   const path = issue?.path.join('.') ?? '';
   if (issue?.code === 'unrecognized_keys') {

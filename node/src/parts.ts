@@ -23,6 +23,7 @@ import { Pulse } from './sync/pulse.js';
 import { SignatureMemory } from './engine/signatures.js';
 import type { Signer } from './signer/signer.js';
 import { Standing } from './health/standing.js';
+import type { RetentionDays } from './store/retention.js';
 import type { BlockStore } from './store/store.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync/sync.js';
@@ -60,6 +61,7 @@ export interface StartOptions {
   readonly approve?: readonly ApprovalRule[];
   /** undefined: blocks keep their transactions for good. */
   readonly pruneAfterDays?: number | undefined;
+  readonly retentionDays?: RetentionDays | undefined;
   /** Another process answers with this node's key; asked before anything is signed. */
   readonly isKeyElsewhere?: () => Promise<boolean>;
   /** No peer can dial this node (consensus 3a.5). */

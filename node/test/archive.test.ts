@@ -14,15 +14,17 @@ import { checkStore } from '../src/store/check.js';
 import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
 import { DAY_MS, pruneSome } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
-import { Both, GENESIS } from './kept.js';
+import { Both } from './kept.js';
 import type { MemoryKv } from './memoryStore.js';
 
-const { chainId } = GENESIS;
 const NOW = { keepMs: 0n, least: 1n };
 const DAMAGED = { code: 'STORE_DAMAGED' };
 const TIP = 270n;
 
-const both = new Both();
+/** The rules whose blocks are stored as release 0.6.0 stores them; newer ones: columns.test.ts. */
+const RULES = 5;
+const both = new Both(RULES);
+const { chainId } = both.chain.at.chain;
 for (let p = 1n; p <= 5n; p++) await both.period(p);
 for (let height = 11n; height <= TIP; height++) {
   const { chain, whole } = both;
@@ -46,13 +48,7 @@ const checkAll = (store: BlockStore) =>
   checkStore(store, { linksOf, depth: Number.POSITIVE_INFINITY });
 
 function told(store: BlockStore) {
-  const names = [
-    'block',
-    'prunedHeader',
-    'certificate',
-    'committeeCertificate',
-    'receipts',
-  ] as const;
+  const names = ['block', 'header', 'certificate', 'committeeCertificate', 'receipts'] as const;
   const parts = Array.from({ length: Number(TIP) + 2 }, (_, height) =>
     names.map((name) => store[name](BigInt(height))).map((bytes) => bytes && toHex(bytes)),
   );
@@ -158,7 +154,7 @@ test('reliability D14: damage in the archive is never an answer', async () => {
 });
 
 test('a running node leaves a week to go back, and the newest 1,000 blocks', async () => {
-  const long = new Both();
+  const long = new Both(RULES);
   const { store } = long.whole;
   for (let height = 1n; height <= 1130n; height++) await long.block(height);
   const ends: bigint[] = [];
@@ -177,7 +173,7 @@ test('a running node leaves a week to go back, and the newest 1,000 blocks', asy
 });
 
 test('the week to go back outlasts a restart, begins anew after an older program', async () => {
-  const long = new Both();
+  const long = new Both(RULES);
   const { store, kv } = long.whole;
   for (let height = 1n; height <= 130n; height++) await long.block(height);
   await long.block(8n * DAY_MS);

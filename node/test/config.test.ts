@@ -120,3 +120,14 @@ test('chain clock: rate and start, waits rounded up, never negative', () => {
   const utc = { wallStartMs: 0n, chainStartMs: 0n, rate: 1n };
   assert.equal(createChainClock(utc, clock).now(), 0n);
 });
+
+test('a retention period needs pruning that begins no later', () => {
+  const retentionDays = { events: 90, bills: 3650 };
+  const options = checkOptions({ ...base, retentionDays, pruneAfterDays: 90 });
+  assert.deepEqual(options.retentionDays, retentionDays);
+  for (const pruneAfterDays of [undefined, 91])
+    assert.throws(
+      () => checkOptions({ ...base, retentionDays, pruneAfterDays }),
+      refusesOption('retentionDays.events'),
+    );
+});

@@ -1,8 +1,9 @@
 // A NodeView over the test chain of state/: blocks are final as soon as they are made, signed by
 // the validators of the test genesis; submitted transactions wait for the next block.
 import type { ChainMs } from '../../core/src/amount.js';
-import { decodeBlock } from '../../core/src/block.js';
+import { decodeBlock, receiptsField } from '../../core/src/block.js';
 import { toHex } from '../../core/src/bytes.js';
+import { encode } from '../../core/src/codec/codec.js';
 import { firstBeacon } from '../../core/src/draw.js';
 import { inclusionPath } from '../../core/src/merkle.js';
 import { decodeTx, type Tx } from '../../core/src/tx.js';
@@ -58,7 +59,12 @@ export class FakeView implements NodeView {
   private readonly notes = new Map<string, Uint8Array>();
   readonly forgotten = new Forgotten({ index: (key) => this.notes.get(toHex(key)) });
   private readonly index = new BlockStore(new MemoryKv(), () => undefined);
-  private readonly totalLines = new TotalLines(this.index);
+  private readonly totalLines = new TotalLines({
+    scanIndex: (options) => this.index.scanIndex(options),
+    tip: () => undefined,
+    receipts: (height) =>
+      encode(receiptsField, this.stored[Number(height) - 1]?.built.receipts ?? []),
+  });
   private indexed = Promise.resolve();
   readonly pending = new Map<string, Tx>();
   private readonly listeners = new Set<(final: FinalBlock) => void>();
@@ -87,7 +93,7 @@ export class FakeView implements NodeView {
     for (const { key, value } of this.forgotten.notesOf(built.writes))
       if (value !== undefined) this.notes.set(toHex(key), value);
     const { hash, head, header } = built.block;
-    const lines = this.totalLines.notesOf(head.height, built.receipts);
+    const lines = this.totalLines.notesOf(head, built.receipts);
     if (lines.length > 0) this.indexed = this.index.noteIndex(lines);
     const subject: VoteSubject = {
       step: PRECOMMIT,

@@ -54,7 +54,7 @@ export class Kept {
       txIds: txs.map(({ id }) => id),
       indexWrites: [
         ...roots,
-        ...this.totals.notesOf(height, receipts),
+        ...this.totals.notesOf(block.head, receipts),
         ...this.forgotten.notesOf(writes),
       ],
     });
@@ -63,10 +63,15 @@ export class Kept {
 
 /** A chain whose blocks go into one store, and from a moment on into a second. */
 export class Both {
-  readonly chain = new TestChain(JSON_FILE, QUICK);
+  readonly chain: TestChain;
   readonly whole = new Kept();
   late: Kept | undefined;
   readonly blocks: Block[] = [];
+
+  /** `format`: the rules version; that of GENESIS unless given. */
+  constructor(format?: number) {
+    this.chain = new TestChain({ ...JSON_FILE, ...(format && { format }) }, QUICK);
+  }
 
   async block(
     timeMs: bigint,

@@ -8,7 +8,6 @@ import { encode } from '../../core/src/codec/codec.js';
 import { TOTALS } from '../../state/src/totals/tables.js';
 import { person } from '../../state/test/harness.js';
 import { FirstBlocks } from '../src/sync/firstBlocks.js';
-import { headerBytesAt } from '../src/query/headers.js';
 import { linksOf } from '../src/start.js';
 import { checkStore, descend } from '../src/store/check.js';
 import { heightKey, SPACE } from '../src/store/keys.js';
@@ -47,7 +46,7 @@ test('a pruned store proves what it proved before', async () => {
   const of = { market: 'spot', account: chain.id(person('ann')) };
   const lines = chain.world().get(TOTALS, of)?.number ?? 0n;
   const told = async () => ({
-    headers: blocks.map((_, i) => headerBytesAt(store, BigInt(i + 1))),
+    headers: blocks.map((_, i) => store.header(BigInt(i + 1))),
     receipts: blocks.map((_, i) => store.receipts(BigInt(i + 1))),
     path: await history.path(1n, tip - 1n),
     total: await totals.newest({ ...of, period: 2n as PeriodIndex }, lines),
@@ -68,7 +67,7 @@ test('a pruned store proves what it proved before', async () => {
   kv.rot(heightKey(SPACE.header, 2n), 30);
   assert.throws(() => [...descend(again, linksOf)], { code: 'STORE_DAMAGED' });
   await kv.write([{ key: heightKey(SPACE.header, 2n) }]);
-  assert.throws(() => headerBytesAt(again, 2n), { code: 'STORE_DAMAGED', message: /its header/ });
+  assert.throws(() => again.header(2n), { code: 'STORE_DAMAGED', message: /its header/ });
 });
 
 for (const [own, theirs, lackedBy] of [

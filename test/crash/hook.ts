@@ -205,6 +205,7 @@ const KINDS: readonly (readonly [space: number, name: string])[] = [
   [SPACE.archiveWanted, 'since when an archive is wanted'],
   [SPACE.tip, 'a block'],
   [SPACE.pruned, 'pruned blocks'],
+  [SPACE.bundle, 'dropped receipts'],
   [SPACE.journal, 'transactions'],
   [SPACE.committeeCertificate, 'a committee certificate'],
   [SPACE.whole, 'what is whole'],

@@ -1,18 +1,25 @@
 // What do the blocks of a year take on the disk, and how long does a new node take to begin?
-//   npm run bench -- snapshot [--homes 200] [--days 7] [--dir DIR] [--phase NAME]
+//   npm run bench -- snapshot [--homes 200] [--days 7] [--max-idle-ms 15000]
+//       [--dir DIR] [--phase NAME]
 // Homes trade for so many days (community.ts). A snapshot is written, another store begins with it,
 // and a node starts on that. Then a copy of the chain is weighed without its state, which stops
-// growing after 30 days (month.ts): as it was written, in the archive, and pruned.
+// growing after 30 days (month.ts): as it was written, in the archive, pruned, with only the
+// receipts of bills, and with none. `commit` stores the blocks once more, without their state.
 import { cpSync, existsSync, mkdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { present } from '../../core/src/assert.js';
+import { decodeBlock, decodeReceipts, receiptsField } from '../../core/src/block.js';
+import { encode } from '../../core/src/codec/codec.js';
+import { TotalLines } from '../../node/src/query/totalLines.js';
 import { exportFrom, importInto } from '../../node/src/snapshot/folder.js';
 import { openStoredState } from '../../node/src/start.js';
 import { archiveSome } from '../../node/src/store/archiving.js';
 import { rangeOf, SPACE } from '../../node/src/store/keys.js';
 import { openLevel } from '../../node/src/store/level.js';
 import { STORE_DIR } from '../../node/src/store/open.js';
-import { pruneSome } from '../../node/src/store/prune.js';
+import { listTxIds } from '../../node/src/store/parts.js';
+import { dropSome, pruneSome } from '../../node/src/store/prune.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import type { BlockStore } from '../../node/src/store/store.js';
 import { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } from './support/community.js';
@@ -22,13 +29,16 @@ const { values } = parseArgs({
   options: {
     homes: { type: 'string', default: '200' },
     days: { type: 'string', default: '7' },
+    'max-idle-ms': { type: 'string', default: '15000' },
     ...PHASE_OPTIONS,
   },
 });
 const [homes, days] = [Number(values.homes), Number(values.days)];
-const genesis = genesisOf(homes);
+const homePeriods = homes * days * PERIODS_OF_DAY;
+const consensus = { maxIdleMs: Number(values['max-idle-ms']) };
+const genesis = genesisOf(homes, { consensus });
 const ALL = { chainId: genesis.chainId, keepMs: 0n, least: 1n };
-const READS = 100n;
+const READS = 10n;
 
 /** After `some` has nothing left to do. `readMs`: the receipts of a block that nobody has read. */
 const weigh = (dir: string, some: (store: BlockStore) => Promise<number>) =>
@@ -38,14 +48,47 @@ const weigh = (dir: string, some: (store: BlockStore) => Promise<number>) =>
     const [before, tip] = [cpuMs(), store.tip()?.height ?? 0n];
     for (let i = 1n; i <= READS; i++) store.receipts((tip * i) / READS);
     const readMs = ((cpuMs() - before) / Number(READS)).toFixed(2);
-    return { GBOfYear: (((store.rawSize() / days) * 365) / 1e9).toFixed(2), readMs };
+    const yearBytes = (store.rawSize() / days) * 365;
+    return {
+      GBOfYear: (yearBytes / 1e9).toFixed(2),
+      MBOfHomeAndYear: (yearBytes / homes / 1e6).toFixed(2),
+      bytesOfHomePeriod: Math.round(store.rawSize() / homePeriods),
+      readMs,
+    };
   });
+
+/** The last bundle may be short, so that a short chain is weighed fairly. */
+function archiveAll(store: BlockStore): Promise<number> {
+  const most = Number((store.tip()?.height ?? 0n) - (store.archive.end || 1n));
+  return most > 0 ? archiveSome(store, { most, ...ALL }) : Promise.resolve(0);
+}
+
+/** CPU time in all threads, ms, of what the committer does for blocks, receipts and indexes. */
+async function commitAgain(from: BlockStore, to: BlockStore): Promise<number> {
+  const totalLines = new TotalLines(to);
+  let spentMs = 0;
+  for (let height = 1n; height <= (from.tip()?.height ?? 0n); height++) {
+    const blockBytes = present(from.block(height), 'a stored block');
+    const { head, hash } = present(decodeBlock(blockBytes), 'a block');
+    const receipts = present(decodeReceipts(present(from.receipts(height), 'bytes')), 'receipts');
+    const certificateBytes = present(from.certificate(height), 'a certificate');
+    const [txIds, before] = [listTxIds(blockBytes), cpuMs()];
+    await to.commitBlock({
+      ...{ height, hash, stateRoot: head.stateRoot, blockBytes, certificateBytes, txIds },
+      receiptsBytes: encode(receiptsField, receipts),
+      stateWrites: [],
+      indexWrites: totalLines.notesOf(head, receipts),
+    });
+    spentMs += cpuMs() - before;
+  }
+  return spentMs;
+}
 
 await runPhases(values, {
   async chain(dir) {
     if (existsSync(join(dir, 'chain'))) return {};
     const store = await openUnsynced(join(dir, 'chain'));
-    const community = new Community(store, { homes, idle: true });
+    const community = new Community(store, { homes, idle: true, consensus });
     for (let i = 0; i < days * PERIODS_OF_DAY; i++) await community.period();
     await store.close();
     return {};
@@ -69,6 +112,13 @@ await runPhases(values, {
     );
     return {};
   },
+  async commit(dir) {
+    rmSync(join(dir, 'again'), { recursive: true, force: true });
+    const again = await openUnsynced(join(dir, 'again'));
+    const ms = await withStore(join(dir, 'chain'), (store) => commitAgain(store, again));
+    await again.close();
+    return { usOfHomePeriod: ((1000 * ms) / homePeriods).toFixed(1) };
+  },
   async written(dir) {
     rmSync(join(dir, 'weighed'), { recursive: true, force: true });
     cpSync(join(dir, 'chain'), join(dir, 'weighed'), { recursive: true });
@@ -80,6 +130,8 @@ await runPhases(values, {
     await kv.close();
     return weigh(dir, async () => 0);
   },
-  archived: (dir) => weigh(dir, (store) => archiveSome(store, ALL)),
+  archived: (dir) => weigh(dir, archiveAll),
   pruned: (dir) => weigh(dir, (store) => pruneSome(store, ALL)),
+  bills: (dir) => weigh(dir, (store) => dropSome(store, { events: 0 })),
+  headers: (dir) => weigh(dir, (store) => dropSome(store, { bills: 0 })),
 });

@@ -19,7 +19,6 @@ import { TYPED_METHODS } from '../../rpc/src/methods/table.js';
 import type { NodeView } from '../../rpc/src/methods/view.js';
 import { verifyEventProof } from '../../light/src/event.js';
 import { openCrypto } from '../../node/src/crypto/backend.js';
-import { headerBytesAt } from '../../node/src/query/headers.js';
 import { HeaderHistory } from '../../node/src/query/history.js';
 import { openLevel } from '../../node/src/store/level.js';
 import { BlockStore } from '../../node/src/store/store.js';
@@ -87,7 +86,7 @@ for (const [i, { head, bytes, hash }] of chain.headers.entries()) {
     blockBytes: encodeBlock({ header: bytes, ...nothing }, head).bytes,
     certificateBytes: new Uint8Array(1),
     receiptsBytes: encode(receiptsField, receipts),
-    indexWrites: totalLines.notesOf(head.height, receipts),
+    indexWrites: totalLines.notesOf(head, receipts),
   });
 }
 // Real blocks leave their roots as they come; these get them with the first question.
@@ -101,7 +100,7 @@ const view = {
   world: () => ({ get: () => undefined }),
   stateOf: () => undefined,
   blockBytes: (height: bigint) => store.block(height),
-  headerBytes: (height: bigint) => headerBytesAt(store, height),
+  headerBytes: (height: bigint) => store.header(height),
   certificateBytes: (height: bigint) => store.certificate(height),
   receiptsOf: (height: bigint) => decodeReceipts(store.receipts(height) ?? new Uint8Array(0)),
   historyPath: (height: bigint, count: bigint) => history.path(height, count),

@@ -22,7 +22,8 @@ The node must be stopped. To let a running node prune a little every day, add th
   pruneAfterDays = 400
 
 Balances, bills, statements and all proofs are kept; only the transactions themselves are deleted,
-permanently. Keep at least two nodes in the community that have all blocks.
+permanently. With [retentionDays] in node.toml, old events and bills are deleted too. Keep at least
+two nodes in the community that have all blocks.
 
 Example:
   $ busbar prune --days 400 --dir /var/lib/busbar/node`;
@@ -58,13 +59,13 @@ async function prune({ dir, config, days, json }: PruneFlags): Promise<void> {
       'USAGE',
       'no node was named: give --dir DIR, the directory that contains its node.toml',
     );
-  const { dataDir, genesis, pruneAfterDays } = loadOptions(path);
+  const { dataDir, genesis, pruneAfterDays, retentionDays } = loadOptions(path);
   const kept = daysOf(days, pruneAfterDays);
   if (!hasStore(dataDir)) throw new ProtocolError('NOT_READY', `${dataDir} has no blocks yet`);
   const { chainId } = readGenesis(readGenesisJson(genesis ?? join(dataDir, 'genesis.json')));
   let toldAt = performance.now();
   const done = await pruneStopped(dataDir, {
-    ...{ chainId, days: kept },
+    ...{ chainId, days: kept, retentionDays },
     onBlocks(blocks) {
       if (performance.now() - toldAt < TELL_MS) return;
       toldAt = performance.now();

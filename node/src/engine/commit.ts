@@ -103,7 +103,7 @@ export class Committer {
         ...this.pastSets.writesAfter(executor.at),
         ...this.forgotten.notesOf(executed.writes),
         ...this.history.writesAfter(executor.at),
-        ...this.totalLines.notesOf(block.head.height, executed.receipts),
+        ...this.totalLines.notesOf(block.head, executed.receipts),
       ],
     });
     counters.diskWrite(clock.monotonicMs() - started);

@@ -21,7 +21,6 @@ import { MAX_VALIDATORS } from '../../../core/src/limits.js';
 import { isSetOf, type ValidatorView, validatorsOf } from '../../../state/src/draw.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { World } from '../../../state/src/world.js';
-import { headerBytesAt } from '../query/headers.js';
 import { INDEX } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
 import type { BlockStore } from '../store/store.js';
@@ -82,7 +81,7 @@ export class PastSets {
     const below = { prefix: PREFIX, after: keyOf(height + 1n), limit: 1, reverse: true };
     const [found] = (await this.#store.scanIndex(below)).items;
     const validators = found && read(found.value);
-    const bytes = headerBytesAt(this.#store, height);
+    const bytes = this.#store.header(height);
     const head = bytes && decodeHeader(bytes);
     if (validators && head && isSetOf(head, validators)) return validators;
     const above = { prefix: PREFIX, after: keyOf(height), limit: 1 };

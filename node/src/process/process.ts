@@ -211,6 +211,7 @@ async function start(
     review: options.review,
     approve: options.approve,
     pruneAfterDays: options.pruneAfterDays,
+    retentionDays: options.retentionDays,
     clock: clockOf(genesis),
     log,
     counters: countersOf(metrics),

@@ -90,6 +90,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     review: options.review,
     approve: options.approve ?? [],
     pruneAfterDays: options.pruneAfterDays,
+    retentionDays: options.retentionDays,
     timers: realTimers,
     log,
     counters,

@@ -8,6 +8,7 @@ import type { Role } from '../config.js';
 import type { Mates } from '../net/mates.js';
 import type { PeerAddress } from '../net/transport.js';
 import type { Counters, Log, NodeClock } from '../ports.js';
+import type { RetentionDays } from '../store/retention.js';
 
 export interface ServiceOptions {
   readonly name: string;
@@ -49,6 +50,7 @@ export interface ServiceOptions {
   readonly approve?: readonly ApprovalRule[];
   /** Blocks keep their transactions so long; undefined: for good. */
   readonly pruneAfterDays?: number | undefined;
+  readonly retentionDays?: RetentionDays | undefined;
   readonly clock: NodeClock;
   readonly log: Log;
   readonly counters: Counters;

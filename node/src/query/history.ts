@@ -19,7 +19,6 @@ import {
 import { HISTORY } from '../../../state/src/schema.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import { World } from '../../../state/src/world.js';
-import { headerBytesAt, type WithHeaders } from './headers.js';
 import { INDEX } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
 import type { BlockStore } from '../store/store.js';
@@ -53,7 +52,7 @@ export function peaksIn(world: World): readonly KvWrite[] {
 /** Headers of an older version's blocks that are read before the node does something else. */
 const AT_ONCE = 64n;
 
-type Store = WithHeaders & Pick<BlockStore, 'index' | 'noteIndex' | 'tip'>;
+type Store = Pick<BlockStore, 'header' | 'index' | 'noteIndex' | 'tip'>;
 
 export class HeaderHistory {
   readonly #store: Store;
@@ -94,7 +93,7 @@ export class HeaderHistory {
 
   /** The next header names it: that of the newest is in no history yet. */
   #hashOf(height: bigint): Hash {
-    const next = headerBytesAt(this.#store, height + 1n);
+    const next = this.#store.header(height + 1n);
     if (next === undefined)
       throw new ProtocolError('HISTORY_PRUNED', 'this node no longer keeps the first blocks');
     return present(decodeHeader(next), 'a stored header decodes').parentHash;

@@ -15,7 +15,6 @@ import type { Version } from '../../../core/src/rules.js';
 import type { Role } from '../config.js';
 import { degradedOf } from '../health/degraded.js';
 import { committeeView } from '../engine/committee.js';
-import { headerBytesAt } from './headers.js';
 import type {
   CommitteeView,
   LiveSink,
@@ -27,6 +26,7 @@ import type {
 import { ownUnvoted } from '../engine/ownVote.js';
 import type { NodeParts } from '../parts.js';
 import { rolesIn } from '../roles.js';
+import { createDroppedError } from '../store/retention.js';
 import { Snapshots } from '../snapshot/snapshots.js';
 import { whyView } from '../health/whyView.js';
 
@@ -74,7 +74,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     stateOf: (height) => executor.stateOf(height),
     forgotten: committer.forgotten,
     blockBytes: (height) => store.block(height),
-    headerBytes: (height) => headerBytesAt(store, height),
+    headerBytes: (height) => store.header(height),
     certificateBytes: (height) => store.certificate(height),
     committeeCertificateBytes: (height) => store.committeeCertificate(height),
     receiptsOf: (height) => receiptsOf(parts, height),
@@ -111,17 +111,20 @@ function peerView(parts: NodeParts, options: ViewOptions, publicKey: PublicKey):
 
 function receiptsOf({ store }: NodeParts, height: bigint): readonly Receipt[] | undefined {
   const bytes = store.receipts(height);
+  // A search that skipped them would give a wrong answer.
+  if (bytes === undefined && store.retention.mayLack(height)) throw createDroppedError(height);
   return bytes && decodeReceipts(bytes);
 }
 
 function txStatus(parts: NodeParts, refused: ErrorCode | undefined, id: Hash): TxStatus {
+  // First, because the search for an id that is in no block is the slowest.
+  if (parts.mempool.has(id)) return { status: 'pending' };
   const location = parts.store.locationOf(id);
   // A block is on the disk a moment before it is the tip: it is final when the state shows it.
   if (location !== undefined && location.height <= parts.executor.at.parent.height) {
     const receipt = receiptsOf(parts, location.height)?.find((r) => equalBytes(r.id, id));
     return { status: 'final', ...location, receipt };
   }
-  if (parts.mempool.has(id)) return { status: 'pending' };
   return refused === undefined ? { status: 'unknown' } : { status: 'rejected', code: refused };
 }
 
@@ -145,7 +148,7 @@ async function committeeAt(
   if (validators === undefined) return undefined;
   const { chain } = parts.executor.at;
   const headOf = (of: bigint) => {
-    const bytes = headerBytesAt(parts.store, of);
+    const bytes = parts.store.header(of);
     return bytes && decodeHeader(bytes);
   };
   const before = headOf(height - 1n);

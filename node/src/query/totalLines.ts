@@ -1,20 +1,42 @@
 // Where the total lines of homes stand (settlement 9), by home and period: the bill of any span is
 // the difference of two of them, and a year has 35,000. Of one period the newest line counts, with
 // the corrections that came before the next period was settled.
-import type { PeriodIndex } from '../../../core/src/amount.js';
+// From rules version 6 a home has an entry only where a streak of consecutive periods begins, and
+// each block notes its periods: the other lines are found in the receipts of those blocks.
+import { least, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { decodeReceipts, type Receipt } from '../../../core/src/block.js';
-import { concatBytes, u32be, u64be, utf8ToBytes } from '../../../core/src/bytes.js';
+import {
+  concatBytes,
+  keyText,
+  readU64be,
+  u32be,
+  u64be,
+  utf8ToBytes,
+} from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readLine } from '../../../core/src/line.js';
+import type { Header } from '../../../core/src/header.js';
+import { ACCOUNT_ID_BYTES } from '../../../core/src/ids.js';
 import { isLineOf, showLine } from '../../../rpc/src/methods/show.js';
 import type { TotalLineAt } from '../../../rpc/src/methods/view.js';
 import type { TotalsKey } from '../../../state/src/totals/tables.js';
+import { asBuffer } from '../store/columns/column.js';
+import { measureSmall } from '../store/columns/small.js';
 import { INDEX } from '../store/keys.js';
 import type { KvWrite } from '../store/kv.js';
+import { FIRST_COMPACT_VERSION } from '../store/parts.js';
+import { createDroppedError } from '../store/retention.js';
 import type { BlockStore } from '../store/store.js';
 
 const ANYBODY = new Uint8Array(0);
+/** Part of the format: no streak crosses a multiple of it. */
+const STREAK_PERIODS = 1024;
+/** After the head of the list, the kind and the head of the account. */
+const ACCOUNT_END = 6 + ACCOUNT_ID_BYTES;
+/** More blocks than can settle or correct one period. */
+const MAX_BLOCKS = 1_000_000;
+/** A query about all homes then reads each block once: two periods of 100,000 homes. */
+const MAX_SEARCHED_PLACES = 200_000;
 
 const prefixOf = ({ account, market }: TotalsKey): Uint8Array =>
   concatBytes(
@@ -23,6 +45,9 @@ const prefixOf = ({ account, market }: TotalsKey): Uint8Array =>
     Uint8Array.of(market.length),
     utf8ToBytes(market),
   );
+
+const createBlocksPrefix = (market: string, period: bigint): Uint8Array =>
+  concatBytes(Uint8Array.of(INDEX.totalBlocks, market.length), utf8ToBytes(market), u64be(period));
 
 type Place = Omit<TotalLineAt, 'isClosed'>;
 
@@ -33,24 +58,64 @@ function placeIn(value: Uint8Array): Place {
 
 type Store = Pick<BlockStore, 'scanIndex' | 'tip' | 'receipts'>;
 
+/** Reads only the start of a total line, [22, account, n, market, period: every home has one. */
+function readStart(bytes: Uint8Array): { account: string; market: string; period: number } {
+  const line = asBuffer(bytes);
+  const tag = ACCOUNT_END + measureSmall(line[ACCOUNT_END] as number);
+  const from = tag + (line[tag] === 0xd9 ? 2 : 1);
+  const to = from + (line[tag] === 0xd9 ? (line[tag + 1] as number) : (line[tag] as number) - 0xa0);
+  return {
+    account: line.toString('latin1', ACCOUNT_END - ACCOUNT_ID_BYTES, ACCOUNT_END),
+    market: line.toString('latin1', from, to),
+    period: line.readUIntBE(to + 3, 6),
+  };
+}
+
+function forEachTotal(
+  receipts: readonly Receipt[],
+  visit: (start: ReturnType<typeof readStart>, receipt: number, line: number) => void,
+): void {
+  receipts.forEach(({ lines }, receipt) => {
+    lines.forEach((bytes, line) => {
+      if (isLineOf(bytes, 'total', ANYBODY)) visit(readStart(bytes), receipt, line);
+    });
+  });
+}
+
 export class TotalLines {
   readonly #store: Store;
+  /** By account and market: the period of the newest line that this process has noted. */
+  readonly #newest = new Map<string, number>();
+  /** The places in the blocks that were searched last, by account, period and market. */
+  readonly #searched = new Map<bigint, ReadonlyMap<string, Place>>();
+  #searchedPlaces = 0;
 
   constructor(store: Store) {
     this.#store = store;
   }
 
   /** For the batch of a block. */
-  notesOf(height: bigint, receipts: readonly Receipt[]): readonly KvWrite[] {
-    return receipts.flatMap(({ lines }, receipt) =>
-      lines.flatMap((bytes, line) => {
-        if (!isLineOf(bytes, 'total', ANYBODY)) return [];
-        const { account, fields } = present(readLine(bytes), 'a line of our own');
-        const of = { account, market: String(fields.market) };
-        const key = concatBytes(prefixOf(of), u64be(fields.period as bigint));
-        return [{ key, value: concatBytes(u64be(height), u32be(receipt), u32be(line)) }];
-      }),
-    );
+  notesOf(
+    { height, version }: Pick<Header, 'height' | 'version'>,
+    receipts: readonly Receipt[],
+  ): readonly KvWrite[] {
+    const notes: KvWrite[] = [];
+    const periods = new Set<string>();
+    forEachTotal(receipts, ({ account, market, period }, receipt, line) => {
+      if (version >= FIRST_COMPACT_VERSION) {
+        if (periods.size < periods.add(`${period}/${market}`).size) {
+          const key = concatBytes(createBlocksPrefix(market, BigInt(period)), u64be(height));
+          notes.push({ key, value: ANYBODY });
+        }
+        const before = this.#newest.get(account + market);
+        this.#newest.set(account + market, period);
+        if (before === period || (before === period - 1 && period % STREAK_PERIODS !== 0)) return;
+      }
+      const prefix = prefixOf({ account: Buffer.from(account, 'latin1') as never, market });
+      const key = concatBytes(prefix, u64be(BigInt(period)));
+      notes.push({ key, value: concatBytes(u64be(height), u32be(receipt), u32be(line)) });
+    });
+    return notes;
   }
 
   /** `lines`: how many the state says that the home has. Throws HISTORY_PRUNED. */
@@ -59,14 +124,68 @@ export class TotalLines {
     lines = 0n,
   ): Promise<TotalLineAt | undefined> {
     const prefix = prefixOf(of);
+    // What is later comes first: a line that is stored meanwhile must not close an older one.
+    const after = concatBytes(prefix, u64be(period));
+    const [later] = (await this.#store.scanIndex({ prefix, after, limit: 1 })).items;
+    const isClosed = later !== undefined || (await this.#findIn(of, period + 1n)) !== undefined;
     const next = concatBytes(prefix, u64be(period + 1n));
     const { items } = await this.#store.scanIndex({ prefix, after: next, limit: 1, reverse: true });
     const [found] = items;
-    const after = concatBytes(prefix, u64be(period));
-    const [later] = (await this.#store.scanIndex({ prefix, after, limit: 1 })).items;
-    if (found !== undefined) return { ...placeIn(found.value), isClosed: later !== undefined };
+    if (found !== undefined) {
+      const place = await this.#findLast(of, readU64be(found.key, prefix.length), period);
+      return { ...(place ?? placeIn(found.value)), isClosed };
+    }
     if ((this.#store.tip()?.base ?? 0n) > 1n) this.#checkFirst(later?.value, lines);
     return undefined;
+  }
+
+  /** The newest line up to a period, in the streak that begins with `first`. */
+  async #findLast(of: TotalsKey, first: bigint, period: bigint): Promise<Place | undefined> {
+    const length = BigInt(STREAK_PERIODS);
+    let [low, high] = [first, least(period, first - (first % length) + length - 1n)];
+    let found: Place | undefined;
+    // Nearly always the first attempt finds it. A streak has no gaps, so bisection finds its end.
+    for (let at = high; low <= high; at = (low + high) / 2n) {
+      const place = await this.#findIn(of, at);
+      if (place === undefined) high = at - 1n;
+      else [found, low] = [place, at + 1n];
+    }
+    return found;
+  }
+
+  /** The newest line of exactly one period, in the blocks that are noted for it. */
+  async #findIn({ account, market }: TotalsKey, period: bigint): Promise<Place | undefined> {
+    const prefix = createBlocksPrefix(market, period);
+    const { items } = await this.#store.scanIndex({ prefix, limit: MAX_BLOCKS, reverse: true });
+    for (const { key } of items) {
+      const places = this.#readPlaces(readU64be(key, prefix.length));
+      const place = places.get(`${keyText(account)}${period}/${market}`);
+      if (place !== undefined) return place;
+    }
+    return undefined;
+  }
+
+  #readPlaces(height: bigint): ReadonlyMap<string, Place> {
+    const known = this.#searched.get(height);
+    if (known !== undefined) return known;
+    const places = new Map<string, Place>();
+    forEachTotal(this.#readReceipts(height), ({ account, market, period }, receipt, line) => {
+      places.set(`${account}${period}/${market}`, { height, receipt, line });
+    });
+    for (const [oldest, { size }] of this.#searched) {
+      if (this.#searchedPlaces <= MAX_SEARCHED_PLACES) break;
+      this.#searched.delete(oldest);
+      this.#searchedPlaces -= size;
+    }
+    this.#searched.set(height, places);
+    this.#searchedPlaces += places.size;
+    return places;
+  }
+
+  #readReceipts(height: bigint): readonly Receipt[] {
+    const bytes = this.#store.receipts(height);
+    if (bytes === undefined) throw createDroppedError(height);
+    return present(decodeReceipts(bytes, true), 'stored receipts decode');
   }
 
   /** A store that begins in the middle of the chain lacks the lines of before. */
@@ -80,8 +199,8 @@ export class TotalLines {
   }
 
   #numberAt({ height, receipt, line }: Place): bigint {
-    const receipts = decodeReceipts(this.#store.receipts(height) ?? ANYBODY);
-    const bytes = present(receipts?.[receipt]?.lines[line], 'the index names a line that is there');
+    const lines = this.#readReceipts(height)[receipt]?.lines;
+    const bytes = present(lines?.[line], 'the index names a line that is there');
     return showLine(bytes).fields.number as bigint;
   }
 }

@@ -80,7 +80,7 @@ async function begin(
     indexWrites: [
       ...peaksIn(world),
       ...notesFrom(world, termsIn(world, chainOf(genesis)), { sinceMs: genesis.time, nowMs: time }),
-      ...new TotalLines(store).notesOf(height, receipts),
+      ...new TotalLines(store).notesOf(block.head, receipts),
     ],
   });
   return { height, hash: block.hash, stateRoot };

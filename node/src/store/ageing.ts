@@ -3,7 +3,8 @@
 import type { Hash } from '../../../core/src/hash.js';
 import type { Log, Timers } from '../ports.js';
 import { archiveSome } from './archiving.js';
-import { DAY_MS, pruneSome } from './prune.js';
+import { DAY_MS, dropSome, pruneSome } from './prune.js';
+import type { RetentionDays } from './retention.js';
 import type { BlockStore } from './store.js';
 
 /** So often it looks for blocks that have become old, wall ms. */
@@ -20,6 +21,7 @@ export interface AgeingNeeds {
   readonly chainId: Hash;
   /** undefined: all blocks stay. */
   readonly pruneAfterDays?: number | undefined;
+  readonly retentionDays?: RetentionDays | undefined;
 }
 
 export class Ageing {
@@ -46,12 +48,12 @@ export class Ageing {
   }
 
   async #step(): Promise<void> {
-    const { store, chainId, pruneAfterDays: days } = this.#needs;
+    const { store, chainId, pruneAfterDays: days, retentionDays = {} } = this.#needs;
     if (days !== undefined)
       this.#sinceCompact += await pruneSome(store, { chainId, keepMs: BigInt(days) * DAY_MS });
     if (this.#rests > 0) this.#rests -= 1;
     else {
-      const blocks = await archiveSome(store);
+      const blocks = (await archiveSome(store)) + (await dropSome(store, retentionDays));
       this.#sinceCompact += blocks;
       if (blocks === 0) this.#rests = RESTS;
     }

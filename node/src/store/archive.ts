@@ -1,20 +1,22 @@
-// Old blocks in half the space (decision 0038): bundles in place of the records of each height, and
-// short records of where transactions lie. One batch writes the new form and deletes the old one,
-// and the store looks for the old one first. When blocks are old: archiving.ts.
+// Old blocks in less space (decision 0038): bundles replace the records of each height, and short
+// records replace those of transactions that have one. One batch writes the new form and deletes
+// the old one, and the store looks for the old one first. archiving.ts says when blocks are old.
+import { setImmediate as pause } from 'node:timers/promises';
 import { present } from '../../../core/src/assert.js';
-import { decodeBlock } from '../../../core/src/block.js';
 import { equalBytes, keyText, readU64be, u64be } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type BlockParts, Bundle, BUNDLE_BLOCKS, packBundle, PART_NAMES } from './bundle.js';
+import { COLUMN_BLOCKS } from './columns/bundle.js';
 import { readSealed, seal } from './envelope.js';
+import { isCompact, openBundle, packBundle } from './formats.js';
 import { heightKey, keyIn, SPACE } from './keys.js';
 import type { Kv, KvWrite, WriteInTurn } from './kv.js';
+import { type BlockParts, type Bundle, PART_NAMES } from './parts.js';
 import { readTip, tipWrite } from './tip.js';
 
 /** Of an id. One that begins like an earlier one keeps its long record. */
 const SHORT_BYTES = 5;
 /** Bundles that stay unpacked: the daily walk, a peer that catches up, some clients. */
-const OPEN_BUNDLES = 4;
+const OPEN_BUNDLES = 3;
 const NOTHING = new Uint8Array(0);
 
 const shortKey = (id: Uint8Array): Uint8Array =>
@@ -68,8 +70,7 @@ export class Archive {
   /** A pruned block stays in its bundle until the last one there is pruned. */
   part(height: bigint, name: keyof BlockParts): Uint8Array | undefined {
     const found = this.#find(height);
-    const part = found?.bundle.part(Number(height - found.first), name);
-    return part ?? (name === 'header' ? headerOf(this.part(height, 'block')) : undefined);
+    return found?.bundle.part(Number(height - found.first), name);
   }
 
   /**
@@ -101,7 +102,7 @@ export class Archive {
       for (const name of PART_NAMES)
         if (block[name] !== undefined) writes.push({ key: heightKey(SPACE[name], height) });
       const value = u64be(height);
-      for (const id of bundle.txIds(place)) {
+      for (const id of isCompact(bundle.part(place, 'header')) ? [] : bundle.txIds(place)) {
         const key = shortKey(id);
         if (taken.has(keyText(key)) || this.#kv.get(key) !== undefined) continue;
         taken.add(keyText(key));
@@ -121,13 +122,32 @@ export class Archive {
     const found = this.#find(height);
     if (found === undefined) return undefined;
     const { first, bundle } = found;
-    const shorts = bundle
-      .txIds(Number(height - first))
+    const isIndexed = isCompact(bundle.part(Number(height - first), 'header'));
+    const shorts = (isIndexed ? [] : bundle.txIds(Number(height - first)))
       .map((id) => ({ key: shortKey(id) }))
       .filter(({ key }) => equalBytes(this.#kv.get(key) ?? NOTHING, u64be(height)));
     if (height + 1n < endOf(found)) return shorts;
-    const { packed } = await packBundle(bundle.parts().map(pruned));
-    return [...shorts, seal(heightKey(SPACE.bundle, first), first, packed)];
+    return [...shorts, await repack(found, (receipts) => receipts)];
+  }
+
+  /** The first height after the bundle that holds a height; undefined if none does. */
+  findBundleEnd(height: bigint): bigint | undefined {
+    const found = this.#find(height);
+    return found && endOf(found);
+  }
+
+  /** Rewrites a pruned bundle with the receipts that `keep` accepts, in one batch with `mark`. */
+  async dropReceipts(
+    height: bigint,
+    keep: (receipts: Uint8Array) => boolean,
+    mark: KvWrite,
+  ): Promise<void> {
+    const found = present(this.#find(height), 'the height is in the archive');
+    const write = await repack(found, (receipts) =>
+      receipts && keep(receipts) ? receipts : undefined,
+    );
+    await this.#write([write, mark], { sync: false });
+    this.#open = this.#open.filter(({ first }) => first !== found.first);
   }
 
   #find(height: bigint): Found | undefined {
@@ -141,20 +161,29 @@ export class Archive {
 
   /** Key by key: readers do not wait, and LevelDB has no other way that does not. */
   #readUpTo(height: bigint): Found | undefined {
-    for (let first = height; first >= 0n && height - first < BUNDLE_BLOCKS; first--) {
+    for (let first = height; first >= 0n && height - first < COLUMN_BLOCKS; first--) {
       const opened = readSealed(this.#kv, heightKey(SPACE.bundle, first));
-      if (opened !== undefined) return { first, bundle: new Bundle(opened.payload) };
+      if (opened !== undefined) return { first, bundle: openBundle(opened.payload) };
     }
     return undefined;
   }
 }
 
-export const headerOf = (block: Uint8Array | undefined): Uint8Array | undefined =>
-  block && decodeBlock(block)?.header;
-
-const pruned = (parts: BlockParts): BlockParts => ({
-  ...parts,
-  header: parts.header ?? present(headerOf(parts.block), 'a stored block decodes'),
-  block: undefined,
-  committeeCertificate: undefined,
-});
+/** The record of a bundle without its transactions, and with the receipts that `choose` gives. */
+async function repack(
+  { first, bundle }: Found,
+  choose: (receipts: Uint8Array | undefined) => Uint8Array | undefined,
+): Promise<KvWrite> {
+  const blocks: BlockParts[] = [];
+  for (let place = 0; place < bundle.length; place++) {
+    blocks.push({
+      block: undefined,
+      header: bundle.part(place, 'header'),
+      certificate: present(bundle.part(place, 'certificate'), 'a block has its certificate'),
+      committeeCertificate: undefined,
+      receipts: choose(bundle.part(place, 'receipts')),
+    });
+    await pause();
+  }
+  return seal(heightKey(SPACE.bundle, first), first, (await packBundle(blocks)).packed);
+}

@@ -2,23 +2,30 @@
 // ones wait another week, in which an operator can still go back to a program that knows none.
 import { present } from '../../../core/src/assert.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
-import { type BlockParts, BUNDLE_BLOCKS, PART_NAMES } from './bundle.js';
+import { BUNDLE_BLOCKS } from './bundle.js';
+import { COLUMN_BLOCKS } from './columns/bundle.js';
+import { isCompact } from './formats.js';
+import { type BlockParts, PART_NAMES } from './parts.js';
 import { DAY_MS, timeOf } from './prune.js';
 import type { BlockStore } from './store.js';
 
 /** Who reads one old block waits until so much is unpacked. A larger block is a bundle alone. */
 const BUNDLE_BYTES = 1536 * 1024;
+/** Columns state each account and its balances once, so they gain from holding many periods. */
+const COLUMN_BYTES = 24 * 1024 * 1024;
 
 export interface ArchiveOptions {
   /** Blocks stay as they are so long, chain ms. */
   readonly keepMs?: bigint;
   /** So many stay, whatever their age. */
   readonly least?: bigint;
+  /** A bundle gets no more blocks than this. */
+  readonly most?: number;
 }
 
 const partsAt = (store: BlockStore, height: bigint): BlockParts => ({
   block: store.block(height),
-  header: store.prunedHeader(height),
+  header: height < (store.firstBlock() ?? 0n) ? store.header(height) : undefined,
   certificate: present(store.certificate(height), 'a stored block has its certificate'),
   committeeCertificate: store.committeeCertificate(height),
   receipts: present(store.receipts(height), 'a stored block has its receipts'),
@@ -27,12 +34,13 @@ const partsAt = (store: BlockStore, height: bigint): BlockParts => ({
 /** Makes one bundle, and gives how many blocks it has; 0: too few are old enough. */
 export async function archiveSome(
   store: BlockStore,
-  { keepMs = 7n * DAY_MS, least = PRUNE_LEAST_BLOCKS }: ArchiveOptions = {},
+  { keepMs = 7n * DAY_MS, least = PRUNE_LEAST_BLOCKS, most = COLUMN_BLOCKS }: ArchiveOptions = {},
 ): Promise<number> {
   const { archive } = store;
   const { height: tip = 0n, base = 0n } = store.tip() ?? {};
   const first = archive.end > base ? archive.end : base;
-  const last = first + BigInt(BUNDLE_BLOCKS - 1);
+  const inColumns = isCompact(store.header(first));
+  const last = first + BigInt(Math.min(most, inColumns ? COLUMN_BLOCKS : BUNDLE_BLOCKS) - 1);
   const isOld = (height: bigint): boolean =>
     height <= tip && timeOf(store, height) + keepMs <= timeOf(store, tip);
   if (last > tip - least || !isOld(last)) return 0;
@@ -42,7 +50,7 @@ export async function archiveSome(
   for (let height = first; height <= last; height++) {
     const parts = partsAt(store, height);
     for (const name of PART_NAMES) bytes += parts[name]?.length ?? 0;
-    if (height > first && bytes > BUNDLE_BYTES) break;
+    if (height > first && bytes > (inColumns ? COLUMN_BYTES : BUNDLE_BYTES)) break;
     blocks.push(parts);
   }
   await archive.add(first, blocks);

@@ -1,10 +1,9 @@
 // Blocks that follow each other in one compressed record (decision 0038): accounts, fields of
 // headers and signatures of certificates then stand there once. The ids of transactions are cut out
 // of the receipts, since the block gives them again. What comes out is byte for byte what went in.
-import { promisify } from 'node:util';
-import { brotliCompress, brotliDecompressSync, constants } from 'node:zlib';
-import { assert, present } from '../../../core/src/assert.js';
-import { decodeBlock } from '../../../core/src/block.js';
+// This is the format that release 0.6.0 reads; blocks of newer rules go into columns/.
+import { brotliDecompressSync } from 'node:zlib';
+import { present } from '../../../core/src/assert.js';
 import {
   bin,
   decode,
@@ -16,13 +15,12 @@ import {
   type ValueOf,
 } from '../../../core/src/codec/codec.js';
 import { HASH_BYTES } from '../../../core/src/hash.js';
-import { txIdOf } from '../../../core/src/tx.js';
+import { compress } from './columns/column.js';
+import { type BlockParts, type Bundle, headerOf, listTxIds } from './parts.js';
 
 /** Part of the form: a reader looks so far back for the bundle of a height. */
 export const BUNDLE_BLOCKS = 128;
 const MOST = 2 ** 30;
-/** 9 saves 1 % in three times the time, 10 saves 3 % in thirty. */
-const QUALITY = 5;
 
 const bytes = bin({ maxLength: MOST });
 const bundleField = record('bundle', {
@@ -44,14 +42,6 @@ const bundleField = record('bundle', {
 });
 type Content = ValueOf<typeof bundleField>;
 type Cut = Content['receipts'][number];
-
-/** All that is stored under a height. */
-export type BlockParts = Content['blocks'][number] & { readonly receipts: Uint8Array };
-
-function idsIn(block: Uint8Array | undefined): readonly Uint8Array[] {
-  const decoded = block && decodeBlock(block);
-  return decoded?.txs.map((tx) => txIdOf(decoded.head.chainId, tx)) ?? [];
-}
 
 /** The receipt of a transaction begins with its id, and its lines name it as their cause. */
 function cutOut(receipts: Uint8Array, ids: readonly Uint8Array[]): Cut {
@@ -85,7 +75,7 @@ function putBack({ rest, cuts }: Cut, ids: readonly Uint8Array[]): Uint8Array {
   return new Uint8Array(Buffer.concat([...pieces, rest.subarray(at)]));
 }
 
-export class Bundle {
+export class WholeBundle implements Bundle {
   readonly #content: Content;
   readonly #ids: (readonly Uint8Array[] | undefined)[] = [];
 
@@ -99,18 +89,14 @@ export class Bundle {
   }
 
   txIds(place: number): readonly Uint8Array[] {
-    return (this.#ids[place] ??= idsIn(this.#content.blocks[place]?.block));
+    return (this.#ids[place] ??= listTxIds(this.#content.blocks[place]?.block));
   }
 
-  /** A copy: what is kept of it must not hold the bundle. */
   part(place: number, name: keyof BlockParts): Uint8Array | undefined {
     if (name === 'receipts') return this.#receipts(place);
-    const found = this.#content.blocks[place]?.[name];
+    const parts = this.#content.blocks[place];
+    const found = parts?.[name] ?? (name === 'header' ? headerOf(parts?.block) : undefined);
     return found && new Uint8Array(found);
-  }
-
-  parts(): readonly BlockParts[] {
-    return this.#content.blocks.map((block, i) => ({ receipts: this.#receipts(i), ...block }));
   }
 
   #receipts(place: number): Uint8Array {
@@ -121,33 +107,9 @@ export class Bundle {
   }
 }
 
-export const PART_NAMES = [
-  'block',
-  'header',
-  'certificate',
-  'committeeCertificate',
-  'receipts',
-] as const;
-
-const same = (a?: Uint8Array, b?: Uint8Array): boolean =>
-  a && b ? Buffer.compare(a, b) === 0 : a === b;
-
-/** Compresses in another thread. It is read back, because the originals go for it. */
-export async function packBundle(
-  blocks: readonly BlockParts[],
-): Promise<{ readonly packed: Uint8Array; readonly bundle: Bundle }> {
-  const receipts = blocks.map((one) => cutOut(one.receipts, idsIn(one.block)));
-  const plain = encode(bundleField, { blocks, receipts });
-  const params = {
-    [constants.BROTLI_PARAM_QUALITY]: QUALITY,
-    [constants.BROTLI_PARAM_SIZE_HINT]: plain.length,
-  };
-  const packed = await promisify(brotliCompress)(plain, { params });
-  const bundle = new Bundle(packed);
-  const back = bundle.parts();
-  const isWhole = blocks.every((one, i) =>
-    PART_NAMES.every((name) => same(one[name], back[i]?.[name])),
+export function packWhole(blocks: readonly BlockParts[]): Promise<Uint8Array> {
+  const receipts = blocks.map((one) =>
+    cutOut(present(one.receipts, 'this format keeps all receipts'), listTxIds(one.block)),
   );
-  assert(isWhole, 'a bundle gives back what went in');
-  return { packed, bundle };
+  return compress(encode(bundleField, { blocks, receipts }));
 }

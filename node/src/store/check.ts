@@ -69,8 +69,11 @@ export function* descend(store: BlockStore, linksOf: LinksOf): Generator<bigint>
   if (tip === undefined) return;
   let wanted: Hash = tip.hash;
   for (let height = tip.height; height >= tip.base; height--) {
-    const bytes = store.block(height);
-    const links = bytes ? linksOf(bytes) : linksIn(store.prunedHeader(height));
+    // The checksum of a bundle covers all its parts, so only its headers are unpacked.
+    const isArchived = height < store.archive.end;
+    const isWhole = !isArchived && height >= (store.firstBlock() ?? 0n);
+    const bytes = isWhole ? store.block(height) : store.header(height);
+    const links = bytes && (isWhole ? linksOf : linksIn)(bytes);
     if (links === undefined) throw damaged(height, 'unreadable');
     if (!same(links.hash, wanted))
       throw damaged(height, 'its hash differs from the one in the next block');
@@ -78,7 +81,7 @@ export function* descend(store: BlockStore, linksOf: LinksOf): Generator<bigint>
       throw damaged(height, 'wrong entry in the index by hash');
     // Throw where they are missing.
     store.certificate(height);
-    store.receipts(height);
+    if (!isArchived) store.receipts(height);
     yield height;
     wanted = links.parentHash;
   }

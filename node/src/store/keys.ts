@@ -31,6 +31,13 @@ export const SPACE = {
   sheetIndex: 0x21,
   rowLog: 0x22,
   sheetRemoved: 0x23,
+  /** The short index of transactions (txIndex.ts). */
+  txNote: 0x18,
+  txPage: 0x19,
+  txRuns: 0x1a,
+  /** Below these heights the archive has dropped receipts (retention.ts). */
+  eventsFrom: 0x1b,
+  billsFrom: 0x1c,
 } as const;
 export type Space = (typeof SPACE)[keyof typeof SPACE];
 
@@ -41,6 +48,7 @@ export const INDEX = {
   history: 0x03,
   totals: 0x04,
   peaks: 0x05,
+  totalBlocks: 0x08,
 } as const;
 
 export function keyIn(space: Space, rest: Uint8Array = new Uint8Array(0)): Uint8Array {

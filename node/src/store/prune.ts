@@ -1,12 +1,13 @@
 // Drops the transactions of old blocks, where the operator wants that (consensus 8.2e). Headers,
 // certificates and receipts stay: they prove bills, statements and all movements of money.
+import { largest } from '../../../core/src/amount.js';
 import { decodeBlock } from '../../../core/src/block.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { decodeHeader } from '../../../core/src/header.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { txIdOf } from '../../../core/src/tx.js';
-import { headerBytesAt } from '../query/headers.js';
+import type { Kept, RetentionDays } from './retention.js';
 import type { BlockStore, PrunedBlock } from './store.js';
 
 export const DAY_MS = 86_400_000n;
@@ -27,7 +28,7 @@ const damaged = (height: bigint): ProtocolError =>
   new ProtocolError('STORE_DAMAGED', `block ${height}: unreadable`, { height: `${height}` });
 
 export function timeOf(store: BlockStore, height: bigint): bigint {
-  const bytes = headerBytesAt(store, height);
+  const bytes = store.header(height);
   const head = bytes && decodeHeader(bytes);
   if (head === undefined) throw damaged(height);
   return head.time;
@@ -60,4 +61,25 @@ export async function pruneSome(store: BlockStore, options: PruneOptions): Promi
   const blocks = due(store, options);
   await store.prune(blocks);
   return blocks.length;
+}
+
+/**
+ * Drops receipts from the next bundle, if all its blocks are pruned and older than `keepMs`.
+ * Returns the number of its blocks, or 0.
+ */
+async function dropFromBundle(store: BlockStore, kept: Kept, keepMs: bigint): Promise<number> {
+  const { height: tip = 0n, base = 0n } = store.tip() ?? {};
+  const first = largest(store.retention.findFirst(kept), base);
+  const end = store.archive.findBundleEnd(first);
+  if (end === undefined || end > (store.firstBlock() ?? 0n)) return 0;
+  if (timeOf(store, end - 1n) + keepMs > timeOf(store, tip)) return 0;
+  await store.retention.drop(kept, first, end);
+  return Number(end - first);
+}
+
+/** Returns how many blocks it has rewritten; 0: no others are old enough. */
+export async function dropSome(store: BlockStore, days: RetentionDays): Promise<number> {
+  const drop = async (kept: Kept, keepDays: number | undefined): Promise<number> =>
+    keepDays === undefined ? 0 : dropFromBundle(store, kept, BigInt(keepDays) * DAY_MS);
+  return (await drop('bills', days.bills)) || drop('events', days.events);
 }

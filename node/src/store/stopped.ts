@@ -7,7 +7,8 @@ import { loadNativeCommitments } from '../crypto/commitments.js';
 import { nativeSha256 } from '../crypto/sha256.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { openStore, STORE_DIR } from './open.js';
-import { DAY_MS, pruneSome } from './prune.js';
+import { DAY_MS, dropSome, pruneSome } from './prune.js';
+import type { RetentionDays } from './retention.js';
 import type { BlockStore } from './store.js';
 
 const fatal = (error: Error): never => {
@@ -45,13 +46,14 @@ export interface PruneStopped {
   readonly chainId: Hash;
   /** Blocks of so many days stay. */
   readonly days: number;
+  readonly retentionDays?: RetentionDays | undefined;
   readonly onBlocks?: (blocks: number) => void;
 }
 
 /** All old blocks at once (prune.ts), and their space back to the disk. */
 export const pruneStopped = (
   dataDir: string,
-  { chainId, days, onBlocks }: PruneStopped,
+  { chainId, days, retentionDays = {}, onBlocks }: PruneStopped,
 ): Promise<Pruned> =>
   withStore(dataDir, async (store) => {
     const bytesBefore = store.rawSize();
@@ -62,6 +64,7 @@ export const pruneStopped = (
       blocks += some;
       onBlocks?.(blocks);
     }
+    while ((await dropSome(store, retentionDays)) > 0) onBlocks?.(blocks);
     await store.compact(true);
     return { blocks, firstBlock: store.firstBlock() ?? 0n, bytesBefore, bytes: store.rawSize() };
   });

@@ -7,15 +7,18 @@ import { concatBytes, keyText, u32be } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { writeFailed } from '../health/trouble.js';
-import { Archive, headerOf, type TxLocation } from './archive.js';
-import { type BlockParts, PART_NAMES } from './bundle.js';
+import { Archive, type TxLocation } from './archive.js';
 import { Changes } from './changes.js';
 import { type Opened, readSealed, seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, restOf, SPACE, type Space } from './keys.js';
 import type { Kv, KvRange, KvWrite, WriteInTurn } from './kv.js';
+import { isCompact } from './formats.js';
+import { type BlockParts, headerOf, listTxIds, PART_NAMES } from './parts.js';
+import { Retention } from './retention.js';
 import { Settling } from './settling.js';
 import { SheetStore } from './sheets.js';
 import { readTip, type Tip, tipWrite } from './tip.js';
+import { TxIndex } from './txIndex.js';
 
 export interface BlockBatch {
   readonly height: bigint;
@@ -82,10 +85,12 @@ export class BlockStore {
   readonly archive: Archive;
   readonly changes: Changes;
   readonly sheets: SheetStore;
+  readonly retention: Retention;
   /** Told the key of each leaf that a block is about to write. */
   readonly beforeLeafWrite = new Set<(key: Uint8Array) => void>();
   readonly #kv: Kv;
   readonly #onFatal: OnFatal;
+  readonly #txIndex: TxIndex;
   #tip: Tip | undefined;
   /** Of older blocks that are here the header, certificate and receipts are left. */
   #bodiesFrom: bigint;
@@ -108,6 +113,8 @@ export class BlockStore {
     this.archive = new Archive(kv, (...batch) => this.#write(...batch));
     this.changes = new Changes(kv, (...batch) => this.#write(...batch));
     this.sheets = new SheetStore(kv, onFatal);
+    this.retention = new Retention(kv, this.archive);
+    this.#txIndex = new TxIndex(kv, this.#tip?.height ?? 0n);
     this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
   }
 
@@ -128,11 +135,16 @@ export class BlockStore {
     );
     for (const tell of this.beforeLeafWrite) for (const { key } of batch.stateWrites) tell(key);
     const tip: Tip = { height, hash, stateRoot, base: this.#tip?.base ?? height };
-    const dropped = batch.txIds.filter((id) => this.#journaled.has(keyText(id)));
+    const journaled = this.#journaled.size === 0 ? [] : batch.txIds;
+    const dropped = journaled.filter((id) => this.#journaled.has(keyText(id)));
+    const indexed = isCompact(headerOf(batch.blockBytes))
+      ? this.#txIndex.prepare(height, batch.txIds)
+      : undefined;
     const settled = this.#tip && this.#settling?.before(this.#tip.height);
     const writes = [
       ...this.#blockWrites(batch),
       ...(batch.sheetWrites ?? []),
+      ...(indexed?.writes ?? batch.txIds.map((id, i) => locationWrite(id, height, i))),
       ...this.changes.notesOf(height, batch.stateWrites),
       ...this.archive.notesOf(height),
       tipWrite(tip, this.archive.end > 0n),
@@ -142,6 +154,7 @@ export class BlockStore {
     await this.#write(writes, { sync: true });
     this.#settling?.wrote(writes.reduce((sum, { value }) => sum + (value?.length ?? 0), 0));
     this.#tip = tip;
+    indexed?.finish();
     for (const id of dropped) this.#journaled.delete(keyText(id));
   }
 
@@ -155,7 +168,6 @@ export class BlockStore {
       at(heightKey(SPACE.certificate, height), batch.certificateBytes),
       at(heightKey(SPACE.receipts, height), batch.receiptsBytes),
       at(keyIn(SPACE.heightOfHash, batch.hash), new Uint8Array(0)),
-      ...batch.txIds.map((id, i) => at(keyIn(SPACE.locationOfTx, id), u32be(i))),
       ...batch.stateWrites.map(within(SPACE.state)),
       ...batch.indexWrites.map(within(SPACE.index)),
     ];
@@ -199,7 +211,9 @@ export class BlockStore {
       ...(archived[i] ?? [seal(heightKey(SPACE.header, height), height, header)]),
       { key: heightKey(SPACE.block, height) },
       { key: heightKey(SPACE.committeeCertificate, height) },
-      ...txIds.map((id) => ({ key: keyIn(SPACE.locationOfTx, id) })),
+      ...(isCompact(header)
+        ? this.#txIndex.prune(height)
+        : txIds.map((id) => ({ key: keyIn(SPACE.locationOfTx, id) }))),
     ]);
     const mark = seal(keyIn(SPACE.pruned), this.#bodiesFrom, new Uint8Array(0));
     await this.#write([...writes, mark], { sync: false });
@@ -214,13 +228,13 @@ export class BlockStore {
       this.#kv.compact({ from: heightKey(space, from), to: heightKey(space, to) });
     if (pruned > archived) await between(SPACE.block, 0n, pruned);
     if (pruned > before.pruned) await between(SPACE.bundle, before.pruned, pruned);
+    for (const [from, to] of this.retention.takeRewritten()) await between(SPACE.bundle, from, to);
     if (archived > before.archived)
       for (const name of PART_NAMES) await between(SPACE[name], 0n, archived);
   }
 
-  /** Of a block that was pruned. */
-  prunedHeader(height: bigint): Uint8Array | undefined {
-    if (height >= this.#bodiesFrom) return undefined;
+  /** Also of a pruned block. It unpacks no archived transactions. */
+  header(height: bigint): Uint8Array | undefined {
     // The block first: the write that puts the header in its place may be under way.
     return headerOf(this.#get(SPACE.block, height)?.payload) ?? this.#part('header', height);
   }
@@ -231,7 +245,9 @@ export class BlockStore {
     return this.#part('certificate', height);
   }
   receipts(height: bigint): Uint8Array | undefined {
-    return this.#part('receipts', height);
+    return this.retention.mayLack(height)
+      ? this.#find('receipts', height)
+      : this.#part('receipts', height);
   }
   committeeCertificate(height: bigint): Uint8Array | undefined {
     return height < this.#bodiesFrom ? undefined : this.#find('committeeCertificate', height);
@@ -241,7 +257,11 @@ export class BlockStore {
   }
   locationOf(txId: Uint8Array): TxLocation | undefined {
     const opened = this.#get(SPACE.locationOfTx, txId);
-    if (opened === undefined) return this.archive.locationOf(txId);
+    if (opened === undefined)
+      return (
+        this.#txIndex.find(txId, this.#bodiesFrom, (height) => listTxIds(this.block(height))) ??
+        this.archive.locationOf(txId)
+      );
     const view = new DataView(opened.payload.buffer, opened.payload.byteOffset, 4);
     return { height: opened.height, index: view.getUint32(0) };
   }
@@ -424,6 +444,9 @@ const missingPart = (name: keyof typeof PARTS, height: bigint): ProtocolError =>
   });
 
 const wholeMark = (height: bigint): KvWrite => seal(keyIn(SPACE.whole), height, new Uint8Array(0));
+
+const locationWrite = (id: Uint8Array, height: bigint, index: number): KvWrite =>
+  seal(keyIn(SPACE.locationOfTx, id), height, u32be(index));
 
 const journalDrop = (id: Uint8Array): KvWrite => ({ key: keyIn(SPACE.journal, id) });
 

@@ -51,7 +51,7 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const isWhole = keepsTotals && (edges[0] ?? 0n) >= (await wholeSince(node, account));
   const { sums, proof } = await (isWhole ? proved : told)(node, facts, edges);
   const neighbours = wish.withNeighbours
-    ? await neighboursOf(node, { facts, edges, sum: sums.all })
+    ? await neighboursOf(node, { facts, edges, sum: sums.all }).catch(omitIfPruned)
     : [];
   const mayShareWithItself =
     sums.all.boughtWh > 0n &&
@@ -61,6 +61,12 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
     );
   const netting = mayShareWithItself && { netting: 'off' };
   return { ...compose({ ...facts, neighbours }, sums), ...netting, proof };
+}
+
+/** A node that has dropped old events still proves the sums, but cannot say who traded. */
+function omitIfPruned(error: unknown): readonly Neighbour[] {
+  if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return [];
+  throw error;
 }
 
 interface Figured extends Pick<Statement, 'proof'> {
@@ -169,7 +175,7 @@ const newestOf = (places: readonly string[]): bigint =>
 
 type Hops = ResultOf<'light_path'>['hops'];
 
-/** How long a quiet chain may take for its next block, and how often it is asked for one. */
+/** How long beyond `maxIdleMs` the next block may take, and how often it is asked for. */
 const PATIENCE_MS = 60_000;
 const PAUSE_MS = 300;
 const pause = (): Promise<void> => new Promise((done) => setTimeout(done, PAUSE_MS));
@@ -180,7 +186,8 @@ export async function wayBeyond(
   { chainId }: Pick<Community, 'chainId'>,
   height: bigint,
 ): Promise<{ readonly hops: Hops; readonly height: bigint }> {
-  for (let waited = 0; waited < PATIENCE_MS; waited += PAUSE_MS) {
+  let idleMs: number | undefined;
+  for (let waited = 0; waited < PATIENCE_MS + (idleMs ?? 0); waited += PAUSE_MS) {
     const hops: Hops[number][] = [];
     let [from, tip] = [{ fromHeight: '0', fromHash: chainId }, 1n];
     while (BigInt(from.fromHeight) < tip) {
@@ -192,6 +199,7 @@ export async function wayBeyond(
       from = standing(last.header);
     }
     if (BigInt(from.fromHeight) > height) return { hops, height: BigInt(from.fromHeight) };
+    idleMs ??= Number((await node.call('chain_parameters', {})).consensus.maxIdleMs);
     await pause();
   }
   throw new ProtocolError('NOT_READY', 'no newer block has arrived: try again in a moment');

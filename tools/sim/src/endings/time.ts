@@ -58,7 +58,7 @@ export const idle: Ending = {
   rules: 'consensus 3.7b',
   promise: 'a block every maxIdleMs, and the next transaction is as quick as ever',
   play(seed) {
-    const town = new Town({ seed, validators: 4, consensus: { maxIdleMs: 30_000 } });
+    const town = new Town({ seed, validators: 4, consensus: { maxIdleMs: 120_000 } });
     const { maxIdleMs } = town.cluster.world.timing;
     const before = town.chain.length;
     town.pass(HOUR_MS);

@@ -1,0 +1,205 @@
+// A bundle of blocks in columns (decision 0038). It has three tables, which are unpacked separately
+// and only as far as a reader needs: headers with certificates, transactions, and receipts.
+import { setImmediate as pause } from 'node:timers/promises';
+import { present } from '../../../../core/src/assert.js';
+import {
+  blockField,
+  commitHashOf,
+  decodeBlock,
+  decodeReceipts,
+  receiptsField,
+} from '../../../../core/src/block.js';
+import { decode, encode, record, str } from '../../../../core/src/codec/codec.js';
+import { hash } from '../../../../core/src/fields.js';
+import type { Hash } from '../../../../core/src/hash.js';
+import { decodeHeader, headerHash } from '../../../../core/src/header.js';
+import { txIdOf } from '../../../../core/src/tx.js';
+import type { BlockParts, Bundle } from '../parts.js';
+import { Column } from './column.js';
+import { ACCOUNT_BYTES } from './form.js';
+import { AccountList, RowReader, RowWriter } from './rows.js';
+import { Seals } from './seals.js';
+
+/** The first byte. No Brotli stream, and so no bundle of the older format, begins with it. */
+export const COLUMNS_MARK = 0x11;
+/** Part of the format: a reader looks so far back for the bundle of a height. */
+export const COLUMN_BLOCKS = 512;
+const [HAS_BODY, HAS_COMMITTEE, HAS_RECEIPTS] = [1, 2, 4];
+
+const receiptHead = record('receipt head', { id: hash, code: str(32) });
+
+function unpackParts(parts: BlockParts) {
+  const block = parts.block && present(decodeBlock(parts.block), 'a stored block decodes');
+  const receipts = parts.receipts && present(decodeReceipts(parts.receipts, true), 'receipts');
+  const header = present(block?.header ?? parts.header, 'a stored block has its header');
+  return { ...parts, block, header, receipts };
+}
+type Unpacked = ReturnType<typeof unpackParts>;
+
+function writeRows(table: RowWriter, rows: readonly Uint8Array[], omit?: Uint8Array): void {
+  table.counts.putCount(rows.length);
+  for (const row of rows) table.write(row, omit);
+}
+
+function readRows(table: RowReader, holes?: Uint8Array[]): readonly Uint8Array[] {
+  const rows: Uint8Array[] = [];
+  for (let left = table.counts.takeCount(); left > 0; left--) rows.push(table.read(holes));
+  return rows;
+}
+
+function writeHead(table: RowWriter, one: Unpacked): void {
+  const { block, header, certificate, committeeCertificate: committee, receipts } = one;
+  table.counts.put(
+    (block ? HAS_BODY : 0) | (committee ? HAS_COMMITTEE : 0) | (receipts ? HAS_RECEIPTS : 0),
+  );
+  if (block !== undefined) {
+    table.write(block.parentCertificate);
+    table.addKnown(commitHashOf(block.parentCertificate));
+    writeRows(table, block.systemTxs);
+  }
+  table.write(header);
+  table.addKnown(headerHash(header));
+  table.write(certificate);
+  if (committee !== undefined) table.write(committee);
+}
+
+function readHead(table: RowReader) {
+  const flags = table.counts.take();
+  const parentCertificate = flags & HAS_BODY ? table.read() : undefined;
+  if (parentCertificate !== undefined) table.addKnown(commitHashOf(parentCertificate));
+  const body = parentCertificate && { parentCertificate, systemTxs: readRows(table) };
+  const header = table.read();
+  table.addKnown(headerHash(header));
+  const certificate = table.read();
+  const committeeCertificate = flags & HAS_COMMITTEE ? table.read() : undefined;
+  return { body, header, certificate, committeeCertificate, hasReceipts: flags & HAS_RECEIPTS };
+}
+
+/** The last receipts are those of the transactions, whose ids the block gives again. */
+function writeReceipts(table: RowWriter, { block, receipts = [] }: Unpacked): void {
+  const first = receipts.length - (block?.txs.length ?? 0);
+  table.counts.putCount(receipts.length);
+  receipts.forEach((receipt, i) => {
+    const tx = block?.txs[i - first];
+    const id = block && tx && txIdOf(block.head.chainId, tx);
+    table.write(encode(receiptHead, receipt), id);
+    writeRows(table, receipt.lines, id);
+  });
+}
+
+const readReceipts = (table: RowReader) =>
+  Array.from({ length: table.counts.takeCount() }, () => {
+    const holes: Uint8Array[] = [];
+    return { head: table.read(holes), lines: readRows(table, holes), holes };
+  });
+
+/** A receipt sorts its lines by account, so numbers in that order rise in small steps. */
+function numberAccounts(blocks: readonly Unpacked[]): AccountList {
+  const ids = new Set<string>();
+  for (const { receipts = [] } of blocks)
+    for (const { lines } of receipts)
+      for (const line of lines) {
+        const at = line.indexOf(0xc4) + 2;
+        if (line[at - 1] !== ACCOUNT_BYTES || at + ACCOUNT_BYTES > line.length) continue;
+        ids.add(Buffer.from(line.buffer, line.byteOffset + at, ACCOUNT_BYTES).toString('latin1'));
+      }
+  const accounts = new AccountList();
+  for (const id of [...ids].sort()) accounts.findNumber(id);
+  return accounts;
+}
+
+const readChainId = (header: Uint8Array | undefined): Hash =>
+  present(header && decodeHeader(header), 'a stored header decodes').chainId;
+
+/** Pauses after each block, so that consensus does not wait for a whole bundle. */
+export async function packColumns(parts: readonly BlockParts[]): Promise<Uint8Array> {
+  const blocks: Unpacked[] = [];
+  const seals = new Seals(readChainId(parts[0] && unpackParts(parts[0]).header));
+  for (const one of parts) {
+    blocks.push(unpackParts(one));
+    for (const tx of blocks.at(-1)?.block?.txs ?? []) seals.note(tx);
+    await pause();
+  }
+  const accounts = numberAccounts(blocks);
+  const [heads, txs] = [new RowWriter(accounts), new RowWriter(accounts)];
+  const receipts = new RowWriter(accounts, true);
+  for (const one of blocks) {
+    writeHead(heads, one);
+    writeRows(txs, one.block?.txs.map((tx) => seals.toggle(tx)) ?? []);
+    writeReceipts(receipts, one);
+    await pause();
+  }
+  const out = new Column();
+  out.put(COLUMNS_MARK);
+  out.putCount(blocks.length);
+  out.putSized(accounts.ids.written);
+  for (const table of [heads, txs, receipts]) out.putSized(await table.pack());
+  return out.written;
+}
+
+/** Reads a table block by block, up to the one that is asked for. */
+function readLazily<T>(open: () => RowReader, read: (table: RowReader) => T): (place: number) => T {
+  const blocks: T[] = [];
+  let table: RowReader | undefined;
+  return (place) => {
+    table ??= open();
+    while (blocks.length <= place) blocks.push(read(table));
+    return blocks[place] as T;
+  };
+}
+
+export class ColumnBundle implements Bundle {
+  readonly length: number;
+  readonly #head: (place: number) => ReturnType<typeof readHead>;
+  readonly #storedTxs: (place: number) => readonly Uint8Array[];
+  readonly #storedReceipts: (place: number) => ReturnType<typeof readReceipts>;
+  readonly #txs: (readonly Uint8Array[] | undefined)[] = [];
+  readonly #ids: (readonly Uint8Array[] | undefined)[] = [];
+  #seals: Seals | undefined;
+
+  constructor(packed: Uint8Array) {
+    const stored = new Column(packed.subarray(1));
+    this.length = stored.takeCount();
+    const accounts = stored.takeSized();
+    const [heads, txs, receipts] = [stored.takeSized(), stored.takeSized(), stored.takeSized()];
+    this.#head = readLazily(() => new RowReader(heads, accounts), readHead);
+    this.#storedTxs = readLazily(() => new RowReader(txs, accounts), readRows);
+    this.#storedReceipts = readLazily(() => new RowReader(receipts, accounts, true), readReceipts);
+  }
+
+  txIds(place: number): readonly Uint8Array[] {
+    const chainId = readChainId(this.#head(place).header);
+    return (this.#ids[place] ??= this.#restoreTxs(place).map((tx) => txIdOf(chainId, tx)));
+  }
+
+  part(place: number, name: keyof BlockParts): Uint8Array | undefined {
+    const head = this.#head(place);
+    if (name === 'receipts') return head.hasReceipts ? this.#restoreReceipts(place) : undefined;
+    if (name !== 'block') return head[name]?.slice();
+    const { body, header } = head;
+    return body && encode(blockField, { header, txs: this.#restoreTxs(place), ...body });
+  }
+
+  #restoreTxs(place: number): readonly Uint8Array[] {
+    return (this.#txs[place] ??= this.#storedTxs(place).map((tx) => this.#findSeals().toggle(tx)));
+  }
+
+  #findSeals(): Seals {
+    if (this.#seals !== undefined) return this.#seals;
+    const seals = new Seals(readChainId(this.#head(0).header));
+    for (let i = 0; i < this.length; i++) for (const tx of this.#storedTxs(i)) seals.note(tx);
+    return (this.#seals = seals);
+  }
+
+  #restoreReceipts(place: number): Uint8Array {
+    const stored = this.#storedReceipts(place);
+    const receipts = stored.map(({ head, lines, holes }, i) => {
+      if (holes.length > 0) {
+        const id = present(this.txIds(place).at(i - stored.length), 'a hole has its transaction');
+        for (const hole of holes.splice(0)) hole.set(id);
+      }
+      return { lines, ...decode(receiptHead, head, { maxBytes: head.length }) };
+    });
+    return encode(receiptsField, receipts);
+  }
+}

@@ -1,0 +1,162 @@
+// Decision 0038 from rules version 6: a store gives the same answers from its columns, through
+// pruning and retention, and after a crash at any write.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import type { PeriodIndex } from '../../core/src/amount.js';
+import { present } from '../../core/src/assert.js';
+import { decodeBlock, decodeReceipts, txRootOf } from '../../core/src/block.js';
+import { toHex, u64be } from '../../core/src/bytes.js';
+import { receiptRootOf } from '../../core/src/receipt.js';
+import { isLineOf } from '../../rpc/src/methods/show.js';
+import { PERIOD, person } from '../../state/test/harness.js';
+import { type Bid, revealOf, sealOf } from '../../state/test/trade.js';
+import { TotalLines } from '../src/query/totalLines.js';
+import { linksOf } from '../src/start.js';
+import { archiveSome } from '../src/store/archiving.js';
+import { checkStore } from '../src/store/check.js';
+import { openBundle } from '../src/store/formats.js';
+import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
+import { DAY_MS, dropSome, pruneSome } from '../src/store/prune.js';
+import type { RetentionDays } from '../src/store/retention.js';
+import { BlockStore } from '../src/store/store.js';
+import { Both, GENESIS } from './kept.js';
+import type { MemoryKv } from './memoryStore.js';
+
+const both = new Both();
+const { chain, whole } = both;
+for (let p = 1n; p <= 4n; p++) {
+  const start = p * PERIOD;
+  const bids: readonly Bid[] = [
+    { who: person('ann'), side: 'sell', wh: 90n + p, price: 100n, period: p + 1n },
+    { who: person('bob'), side: 'buy', wh: 80n * p, price: 200n, period: p + 1n },
+    { who: person('cat'), side: 'buy', wh: 70n, price: 210n, period: p + 1n },
+  ];
+  const seals = bids.map((bid) => sealOf(chain, bid));
+  await both.block(start, [{ end: start, imp: p * 100n, exp: p * 30n }], seals);
+  // Cat reveals no bid, so her hashes cannot be derived.
+  const reveals = bids.slice(0, 2).map((bid) => revealOf(chain, bid));
+  await both.block(start + 300_000n, [], reveals);
+  for (const offset of [450_000n, 600_000n, 780_000n]) await both.block(start + offset);
+  await whole.store.setCommitteeCertificate(3n * p, u64be(p));
+}
+await both.block(3n * DAY_MS);
+const TIP = BigInt(both.blocks.length);
+const HEIGHTS = Array.from({ length: Number(TIP) + 2 }, (_, height) => BigInt(height));
+/** Two bundles, and three blocks outside them. */
+const ARCHIVE = { keepMs: 0n, least: 1n, most: 9 };
+const END = 19n;
+
+const open = (kv: MemoryKv): BlockStore => new BlockStore(kv, () => undefined);
+const checkAll = (store: BlockStore) => checkStore(store, { linksOf, depth: Infinity });
+
+function readAll(store: BlockStore) {
+  const read = (name: 'block' | 'header' | 'certificate' | 'committeeCertificate' | 'receipts') =>
+    HEIGHTS.map((height) => store[name](height)).map((bytes) => bytes && toHex(bytes));
+  return {
+    receipts: read('receipts'),
+    rest: [read('block'), read('header'), read('certificate'), read('committeeCertificate')],
+    places: whole.txIds.map((id) => store.locationOf(id)),
+  };
+}
+
+async function archive(store: BlockStore): Promise<BlockStore> {
+  while ((await archiveSome(store, ARCHIVE)) > 0);
+  assert.equal(store.archive.end, END);
+  return store;
+}
+
+async function pruneTo(store: BlockStore, height: bigint): Promise<void> {
+  const options = { chainId: GENESIS.chainId, keepMs: 0n, least: TIP - height };
+  while ((await pruneSome(store, options)) > 0);
+}
+
+async function drop(store: BlockStore, days: RetentionDays): Promise<void> {
+  while ((await dropSome(store, days)) > 0);
+}
+
+const findTotal = (store: BlockStore) =>
+  new TotalLines(store).newest({
+    ...{ market: 'spot', account: chain.id(person('ann')) },
+    period: 1n as PeriodIndex,
+  });
+
+test('the archive gives the same answers, and no transaction has a record of its own', async () => {
+  const kv = whole.kv.copy();
+  await archive(open(kv));
+  const answers = readAll(open(kv));
+  assert.deepEqual(answers, readAll(whole.store));
+  assert.ok(answers.places.every((place) => place !== undefined));
+  for (const id of whole.txIds)
+    assert.equal(whole.kv.get(keyIn(SPACE.locationOfTx, id)), undefined);
+  await checkAll(open(kv));
+  kv.rot(heightKey(SPACE.bundle, 1n), 100);
+  await assert.rejects(checkAll(open(kv)), { code: 'STORE_DAMAGED' });
+});
+
+test('consensus 8.2e: pruned before, after, and up to the middle of a bundle', async () => {
+  const [kv, plain] = [whole.kv.copy(), open(whole.kv.copy())];
+  await pruneTo(open(kv), 2n);
+  const store = await archive(open(kv));
+  for (const height of [2n, 9n, 12n, 19n]) {
+    for (const one of [store, plain]) await pruneTo(one, height);
+    for (const one of [store, open(kv)]) assert.deepEqual(readAll(one), readAll(plain));
+  }
+});
+
+test('consensus 8.2e: retention drops events, then bills, of pruned and old bundles', async () => {
+  const kv = whole.kv.copy();
+  const store = await archive(open(kv));
+  assert.equal(await dropSome(store, { events: 1, bills: 1 }), 0, 'nothing is pruned');
+  await pruneTo(store, END);
+  assert.equal(await dropSome(store, { events: 3, bills: 3 }), 0, 'nothing is that old');
+  const before = readAll(store);
+  const hasBill = (height: bigint): boolean =>
+    decodeReceipts(whole.store.receipts(height) ?? Uint8Array.of(0x90))?.some(({ lines }) =>
+      lines.some((line) => isLineOf(line, 'total', new Uint8Array(0))),
+    ) === true;
+  const expectReceipts = async (isKept: (height: bigint) => boolean): Promise<void> => {
+    const receipts = HEIGHTS.map((h, i) =>
+      h >= END || isKept(h) ? before.receipts[i] : undefined,
+    );
+    for (const one of [store, open(kv)]) assert.deepEqual(readAll(one), { ...before, receipts });
+    await checkAll(open(kv));
+  };
+  await drop(store, { events: 2, bills: 3 });
+  await expectReceipts(hasBill);
+  assert.deepEqual(await findTotal(store), present(await findTotal(whole.store), 'a total line'));
+  await drop(store, { events: 2, bills: 2 });
+  await expectReceipts(() => false);
+  await assert.rejects(findTotal(store), { code: 'HISTORY_PRUNED' });
+});
+
+test('cut off after any write, the store is whole and reaches the same end', async () => {
+  const age = async (kv: MemoryKv) => {
+    const store = await archive(open(kv));
+    await pruneTo(store, END);
+    await drop(store, { events: 1 });
+    return readAll(open(kv));
+  };
+  const kv = whole.kv.copy();
+  const [write, cuts] = [kv.write.bind(kv), [] as MemoryKv[]];
+  kv.write = (writes) => write(writes).then(() => void cuts.push(kv.copy()));
+  const end = await age(kv);
+  assert.equal(cuts.length, 5);
+  for (const cut of cuts) {
+    await checkAll(open(cut));
+    assert.deepEqual(await age(cut), end);
+  }
+});
+
+// The first program that wrote columns made the file. Never make it again: archives hold the like.
+test('a stored bundle still gives the transactions and receipts that its headers name', () => {
+  const file = new URL('../../../test/vectors/archive/columns.bundle', import.meta.url);
+  const bundle = openBundle(readFileSync(file));
+  assert.equal(bundle.length, 30);
+  for (let place = 0; place < bundle.length; place++) {
+    const block = present(decodeBlock(present(bundle.part(place, 'block'), 'bytes')), 'a block');
+    const receipts = decodeReceipts(present(bundle.part(place, 'receipts'), 'bytes'));
+    assert.equal(toHex(txRootOf(block)), toHex(block.head.txRoot));
+    assert.equal(toHex(receiptRootOf(receipts ?? [])), toHex(block.head.receiptRoot));
+  }
+});
