@@ -19,6 +19,8 @@ export interface Sha256Backend {
   readonly into: (bytes: Uint8Array, out: Uint8Array, at: number) => void;
   /** The hashes of each 64 bytes of the input, one after the other. */
   readonly pairs: Sha256;
+  /** What `sha256Spans` does, in one call. */
+  readonly spans?: (bytes: Uint8Array, ends: Uint32Array, out: Uint8Array) => void;
   /** What `listRoot` of merkle.ts gives, in one call. */
   readonly listRoot?: (items: readonly Uint8Array[]) => Uint8Array;
   /** What `computeListRoots` of merkle.ts gives, in one call. */
@@ -59,6 +61,20 @@ export function sha256Into(bytes: Uint8Array, out: Uint8Array, at: number): void
 export function sha256Pairs(bytes: Uint8Array): Uint8Array {
   assert(bytes.length % PAIR_BYTES === 0, 'pairs of hashes have 64 bytes');
   return backend.pairs(bytes);
+}
+
+/**
+ * Writes SHA-256 of each span of the bytes into `out`, 32 bytes for each. A span ends where `ends`
+ * says and begins where the one before ends. The place of an empty one is left as it is.
+ */
+export function sha256Spans(bytes: Uint8Array, ends: Uint32Array, out: Uint8Array): void {
+  if (bytes.length === 0) return;
+  if (backend.spans !== undefined) return backend.spans(bytes, ends, out);
+  let from = 0;
+  for (const [index, to] of ends.entries()) {
+    if (to > from) backend.into(bytes.subarray(from, to), out, index * HASH_BYTES);
+    from = to;
+  }
 }
 
 /** The root of a list, where the backend makes it by itself. */

@@ -40,11 +40,15 @@ export function readLine(bytes: Uint8Array): NamedLine | undefined {
   if (kind === undefined || typeof n !== 'number') return undefined;
   if (!(account instanceof Uint8Array) || account.length !== ACCOUNT_ID_BYTES) return undefined;
   const names: readonly string[] = LINE_KINDS[kind].fields;
-  const fields = Object.fromEntries(names.map((name, i) => [name, values[3 + i] as LineValue]));
   const rest = values.slice(3 + names.length) as [bigint, bigint, bigint, bigint, number | null];
   if (rest.length !== 5) return undefined;
+  const fields: Record<string, LineValue> = {};
+  for (let i = 0; i < names.length; i++) fields[names[i] as string] = values[3 + i] as LineValue;
   return {
-    ...{ kind, account: account as AccountId, n, fields },
+    kind,
+    account: account as AccountId,
+    n,
+    fields,
     before: { available: rest[0], locked: rest[1] },
     after: { available: rest[2], locked: rest[3] },
     creditAfter: rest[4],

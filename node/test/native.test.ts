@@ -6,8 +6,8 @@ import { bls12_381 } from '@noble/curves/bls12-381.js';
 import fc from 'fast-check';
 import { present } from '../../core/src/assert.js';
 import { beaconKeyOf, installBls, verifyBeacon } from '../../core/src/beaconKey.js';
-import { toHex, u32be } from '../../core/src/bytes.js';
-import { sha256 } from '../../core/src/hash.js';
+import { concatBytes, toHex, u32be } from '../../core/src/bytes.js';
+import { sha256, sha256Spans } from '../../core/src/hash.js';
 import { computeListRoots, listRoot } from '../../core/src/merkle.js';
 import { gridCases, twelveCases } from '../../test/compliance/ed25519Cases.js';
 import { fastestBackend, moduleBackend, sodiumBackend, verdictsOf } from '../src/crypto/backend.js';
@@ -91,6 +91,24 @@ test('roots of many lists in one call are those of the pure code', withModule, (
     fc.property(lists, (all) => assert.equal(toHex(rootsOf(all)), toHex(computeListRoots(all)))),
     { examples: [[[]], [[[], [new Uint8Array(0)]]], [[[new Uint8Array(1 << 20)], []]]] },
   );
+});
+
+test('hashes of spans in one call are those of the pure code', withModule, () => {
+  const spans = present(nativeSha256().spans, 'made by the module');
+  fc.assert(
+    fc.property(fc.array(fc.uint8Array({ maxLength: 3 }), { minLength: 1 }), (rows) => {
+      const bytes = concatBytes(Uint8Array.of(1), ...rows);
+      let end = 1;
+      const ends = Uint32Array.from(rows, ({ length }) => (end += length));
+      const [ours, pure] = [new Uint8Array(32 * rows.length), new Uint8Array(32 * rows.length)];
+      spans(bytes, ends, ours);
+      sha256Spans(bytes, ends, pure);
+      assert.deepEqual(ours, pure);
+    }),
+  );
+  const out = new Uint8Array(64);
+  for (const ends of [[3], [2, 1], [0, 1, 2]])
+    assert.throws(() => spans(new Uint8Array(2), Uint32Array.from(ends), out), /do not fit/);
 });
 
 /** The point written in other ways, and points that are none or of another group. */

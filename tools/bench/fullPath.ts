@@ -1,34 +1,39 @@
-// How many signed transactions per second go through one node's full path: decode, admission rules,
-// signature, mempool, execution with state root and receipts, one synced batch per block.
-//   npm run bench -- fullPath [--txs 20000] [--block 1000] [--accounts 2000]
+// What a signed transaction from a peer costs on one node's full path: intake (decoding, rules,
+// signature, mempool), execution with state root and receipts, one synced batch per block.
+//   npm run bench -- fullPath [--txs 20000] [--block 1000] [--accounts 2000] [--backlog]
+// `--backlog`: all transactions arrive before the first block, as the bids of a period may.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { assert } from '../../core/src/assert.js';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { AssertionFailure } from '../../core/src/assert.js';
 import type { ChainMs, Money } from '../../core/src/amount.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
 import { installSha256 } from '../../core/src/hash.js';
 import { accountIdOf, type PublicKey } from '../../core/src/ids.js';
-import { buildTx, decodeTx } from '../../core/src/tx.js';
+import { buildTx } from '../../core/src/tx.js';
 import { PRECOMMIT } from '../../core/src/vote.js';
 import { Committer } from '../../node/src/engine/commit.js';
 import { type KeyPair, openCrypto } from '../../node/src/crypto/backend.js';
 import { nativeSha256 } from '../../node/src/crypto/sha256.js';
 import { Executor } from '../../node/src/engine/executor.js';
+import { createVerifier } from '../../node/src/crypto/verifier.js';
+import { Intake, type IntakeNeeds } from '../../node/src/mempool/intake.js';
 import { Mempool } from '../../node/src/mempool/mempool.js';
 import { openStore } from '../../node/src/store/open.js';
-import { admissionRefusal } from '../../state/src/kinds.js';
-import { ACCOUNTS } from '../../state/src/schema.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { genesisState } from '../../state/src/genesis/start.js';
+import { cpuMs, signatureUs } from './support/community.js';
 
 const { values } = parseArgs({
   options: {
     txs: { type: 'string', default: '20000' },
     block: { type: 'string', default: '1000' },
     accounts: { type: 'string', default: '2000' },
+    backlog: { type: 'boolean', default: false },
   },
 });
 const [count, perBlock, people] = [values.txs, values.block, values.accounts].map(Number) as [
@@ -104,33 +109,51 @@ const committer = new Committer({
   genesisWrites: writes,
 });
 
-const spent = { admit: 0, build: 0, execute: 0, commit: 0 };
+const spent = { admit: 0, build: 0, commit: 0 };
 const timed = async <T>(name: keyof typeof spent, work: () => T | Promise<T>): Promise<T> => {
-  const started = performance.now();
+  const started = cpuMs();
   const result = await work();
-  spent[name] += performance.now() - started;
+  spent[name] += cpuMs() - started;
   return result;
 };
 
-function admitAll(batch: readonly Uint8Array[]): void {
-  for (const bytes of batch) {
-    const tx = decodeTx(genesis.chainId, bytes);
-    assert(tx !== undefined, 'bench: bad transaction');
-    const world = executor.world();
-    const refusal = admissionRefusal(
-      { world, chain: at.chain, nowMs: 1n, tipMs: executor.at.parent.timeMs, driftMs: 0n },
-      tx,
-    );
-    const key = world.get(ACCOUNTS, tx.sender)?.publicKey;
-    assert(refusal === undefined && key !== undefined, `bench: ${refusal}`);
-    assert(backend.verify(key, tx.signedBytes, tx.signature), 'bench: signature');
-    mempool.add(tx, key);
-  }
+let onAdded = (): void => undefined;
+const intake = new Intake({
+  ...{ executor, mempool, store, clock, driftMs: 0n, onAdded: () => onAdded() },
+  verifier: createVerifier({ backend, workers: 0 }),
+  faults: { contain: (_site, _fallback, action) => action() },
+  counters: {
+    accepted() {},
+    took() {},
+    refused(code: string) {
+      throw new AssertionFailure(`a transaction was refused: ${code}`);
+    },
+  },
+} satisfies Partial<Record<keyof IntakeNeeds, unknown>> & Pick<IntakeNeeds, 'faults'> as never);
+
+const admitAll = (batch: readonly Uint8Array[]): Promise<void> =>
+  new Promise((resolve) => {
+    onAdded = () => void (mempool.size === batch.length && resolve());
+    intake.offer(batch);
+  });
+
+setFlagsFromString('--expose-gc');
+const collectGarbage = runInNewContext('gc') as () => void;
+function measureLiveBytes(): number {
+  collectGarbage();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
 }
 
-const started = performance.now();
+const unitBefore = signatureUs();
+if (values.backlog) {
+  const before = measureLiveBytes();
+  await timed('admit', () => admitAll(wire));
+  const mib = Math.round((measureLiveBytes() - before) / 2 ** 20);
+  console.log(`${mempool.size} transactions wait in ${mib} MiB`);
+}
 for (let from = 0; from < count; from += perBlock) {
-  await timed('admit', () => admitAll(wire.slice(from, from + perBlock)));
+  if (!values.backlog) await timed('admit', () => admitAll(wire.slice(from, from + perBlock)));
   const { block } = await timed('build', () =>
     executor.build({
       round: 0,
@@ -138,20 +161,22 @@ for (let from = 0; from < count; from += perBlock) {
       proposer: genesis.centres[0]?.publicKey as PublicKey,
       parentCertificate: new Uint8Array(0),
       candidates: mempool.candidates(),
+      maxTxs: perBlock,
     }),
   );
   const subject = { step: PRECOMMIT, height: block.head.height, round: 0, blockHash: block.hash };
   const certificate = { ...subject, bitmap: Uint8Array.of(1), signatures: [new Uint8Array(64)] };
   await timed('commit', () => committer.commit(block, certificate));
 }
-const ms = performance.now() - started;
+const ms = spent.admit + spent.build + spent.commit;
+const unitUs = (unitBefore + signatureUs()) / 2;
 const perTx = (part: number): string => ((part * 1000) / count).toFixed(1);
 console.log(
   `${count} transfers, ${perBlock} a block, ${people} accounts, ${backend.name}: ` +
-    `${Math.round((count * 1000) / ms)} tx/s`,
+    `${((ms * 1000) / count / unitUs).toFixed(2)} signature times of ${unitUs} us each`,
 );
 console.log(
-  `us per tx: decode, rules and signature ${perTx(spent.admit)}; execution, receipts and root ` +
+  `us of CPU per tx: intake ${perTx(spent.admit)}; execution, receipts and root ` +
     `${perTx(spent.build)}; synced batch ${perTx(spent.commit)}`,
 );
 console.log(`bytes on disk per tx: ${Math.round(store.rawSize() / count)}`);

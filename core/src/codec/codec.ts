@@ -51,11 +51,24 @@ const isInt = (v: unknown, from: number, to: number): boolean =>
 
 export const u32 = field<number>('u32', (v) => isInt(v, 0, 0xffff_ffff));
 export const i32 = field<number>('i32', (v) => isInt(v, -0x8000_0000, 0x7fff_ffff));
-export const u64 = field<bigint>(
-  'u64',
-  (v) => typeof v === 'bigint' && BigInt.asUintN(64, v) === v,
-);
-export const i64 = field<bigint>('i64', (v) => typeof v === 'bigint' && BigInt.asIntN(64, v) === v);
+
+/** Most fields are of these two, so they check their range without a call through `field`. */
+function wide(name: string, least: bigint, most: bigint): Field<bigint> {
+  const misuse = `not a ${name}`;
+  return {
+    name,
+    length: undefined,
+    words: undefined,
+    toWire(value) {
+      assert(typeof value === 'bigint' && value >= least && value <= most, misuse);
+      return value;
+    },
+    fromWire: (wire) => (typeof wire === 'bigint' && wire >= least && wire <= most ? wire : MISFIT),
+  };
+}
+
+export const u64 = wide('u64', 0n, (1n << 64n) - 1n);
+export const i64 = wide('i64', -(1n << 63n), (1n << 63n) - 1n);
 export const bool = field<boolean>('bool', (v) => typeof v === 'boolean');
 
 /** A u64 under a brand (Wh, money, price, chain ms, period). */
@@ -145,8 +158,14 @@ export function record<const F extends Readonly<Record<string, unknown>>>(
   return {
     name,
     parts: fields as unknown as Readonly<Record<string, Field<unknown>>>,
-    toWire: (value) =>
-      inner.map((field, i) => field.toWire((value as Record<string, unknown>)[names[i] as string])),
+    toWire(value) {
+      const wire = new Array<Wire>(inner.length);
+      for (let i = 0; i < inner.length; i++) {
+        const part = (value as Record<string, unknown>)[names[i] as string];
+        wire[i] = (inner[i] as Field<unknown>).toWire(part);
+      }
+      return wire;
+    },
     fromWire(wire) {
       if (!Array.isArray(wire) || wire.length !== inner.length) return MISFIT;
       const out: Record<string, unknown> = {};

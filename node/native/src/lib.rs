@@ -70,6 +70,21 @@ pub fn sha256(bytes: &[u8], hash: Out) -> Result<()> {
     put(hash, &Sha256::digest(bytes))
 }
 
+/// A span ends where `ends` says. The place of an empty one in `hashes` is left as it is.
+#[napi]
+pub fn sha256_spans(bytes: &[u8], ends: &[u32], hashes: Out) -> Result<()> {
+    let mut from = 0;
+    for (index, end) in ends.iter().enumerate() {
+        let span = bytes.get(from..*end as usize).ok_or_else(misfit)?;
+        if !span.is_empty() {
+            let place = hashes.get_mut(index * 32..).ok_or_else(misfit)?;
+            put(place, &Sha256::digest(span))?;
+        }
+        from = *end as usize;
+    }
+    Ok(())
+}
+
 /// Items are length | bytes.
 #[napi]
 pub fn list_root(packed: &[u8], root: Out) -> Result<()> {

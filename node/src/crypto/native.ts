@@ -8,6 +8,8 @@ export interface NativeModule {
   /** How many keys are remembered, and so verified faster. */
   knownKeys(): number;
   sha256(bytes: Uint8Array, hash: Uint8Array): void;
+  /** As `sha256Spans` of core. Absent from a module of an earlier build. */
+  sha256Spans?(bytes: Uint8Array, ends: Uint32Array, hashes: Uint8Array): void;
   /** Each item has its length before it: u32, big-endian. */
   listRoot(packed: Uint8Array, root: Uint8Array): void;
   /** Each list has the number of its items before it. Absent from a module of an earlier build. */

@@ -66,8 +66,9 @@ function packList(items: readonly Uint8Array[], packed: Buffer, from: number): n
   return at;
 }
 
-const withModule = ({ sha256, listRoot, listRoots }: NativeModule): Sha256Backend => ({
+const withModule = ({ sha256, sha256Spans, listRoot, listRoots }: NativeModule): Sha256Backend => ({
   ...withShort(sha256, MODULE_BYTES),
+  ...(sha256Spans && { spans: sha256Spans }),
   listRoot(items) {
     const packed = reserve(countPackedBytes(items));
     packList(items, packed, 0);

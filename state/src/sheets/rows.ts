@@ -1,6 +1,6 @@
 // Some rows of one sheet in three arrays, and their hashes. A row is its salt and then the canonical
 // bytes of its value. Hashes are held as eight words each, which copy faster than bytes.
-import { HASH_BYTES, sha256Into, sha256Pairs } from '../../../core/src/hash.js';
+import { HASH_BYTES, sha256Pairs, sha256Spans } from '../../../core/src/hash.js';
 
 export interface Rows {
   /** Ascending. */
@@ -66,11 +66,7 @@ export function isEmptyHash(words: Int32Array, index: number): boolean {
 /** One hash for each row; zeros for an absent one. */
 export function hashRows(rows: Rows): Int32Array {
   const words = new Int32Array(rows.numbers.length * HASH_WORDS);
-  const out = viewBytes(words);
-  for (let i = 0; i < rows.numbers.length; i++) {
-    const row = readRow(rows, i);
-    if (row !== undefined) sha256Into(row, out, i * HASH_BYTES);
-  }
+  sha256Spans(rows.bytes, rows.ends, viewBytes(words));
   return words;
 }
 

@@ -35,9 +35,16 @@ export function settledBy(
   entry: MeterEntry,
   endMs: ChainMs,
 ): MarketPeriod | undefined {
-  if (supports(context.chain.version, 'keepsEnrolments'))
-    return listPeriodsAt(context, entry, endMs).find((at) => at.endMs === endMs);
   const { meter } = entry;
+  if (supports(context.chain.version, 'keepsEnrolments')) {
+    const market = marketOf(context.chain, meter.market);
+    // Nearly every period lies after the last move, where the record of the meter is enough.
+    if (market !== undefined && endMs > meter.fromPeriod * market.periodMs) {
+      const period = (endMs / market.periodMs - 1n) as PeriodIndex;
+      return endMs % market.periodMs === 0n ? { market, period } : undefined;
+    }
+    return listPeriodsAt(context, entry, endMs).find((at) => at.endMs === endMs);
+  }
   for (const id of [meter.market, meter.previousMarket]) {
     const market = marketOf(context.chain, id);
     if (market === undefined || endMs % market.periodMs !== 0n || endMs === 0n) continue;
