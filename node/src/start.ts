@@ -5,7 +5,7 @@ import { equalBytes } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import type { Genesis } from '../../state/src/genesis/genesis.js';
-import { genesisState } from '../../state/src/genesis/start.js';
+import { chainOf, genesisState } from '../../state/src/genesis/start.js';
 import { Restoring } from '../../state/src/restore.js';
 import { computeStateRoot } from '../../state/src/sheets/prove.js';
 import { parentOf, type StateAt } from '../../state/src/transition.js';
@@ -18,7 +18,7 @@ import type { BlockStore } from './store/store.js';
 
 export interface StoredState {
   readonly at: StateAt;
-  readonly genesisWrites: readonly LeafWrite[];
+  readonly genesisWrites: LeafWrite[];
   /** Block, certificate of the tip; undefined before block 1. */
   readonly tip:
     | { readonly headerBytes: Uint8Array; readonly certificateBytes: Uint8Array }
@@ -36,9 +36,11 @@ export async function openStoredState(
   store: BlockStore,
   { log, dataDir }: { readonly log: Pick<Log, 'info'>; readonly dataDir?: string },
 ): Promise<StoredState> {
-  const { writes, ...fresh } = genesisState(genesis);
   const stored = store.tip();
-  if (stored === undefined) return { at: fresh, genesisWrites: writes, tip: undefined };
+  if (stored === undefined) {
+    const { writes, ...at } = genesisState(genesis);
+    return { at, genesisWrites: writes, tip: undefined };
+  }
   await checkStore(store, {
     linksOf,
     onProgress: ({ height, tip }) =>
@@ -63,7 +65,7 @@ export async function openStoredState(
   const restored = imaged ?? (await restoredFrom(store));
   if (restored === undefined || !equalBytes(computeStateRoot(restored.tree), block.head.stateRoot))
     throw new ProtocolError('STORE_DAMAGED', 'the stored state does not match the newest block');
-  const chain = chainIn(new World(restored.base), fresh.chain);
+  const chain = chainIn(new World(restored.base), chainOf(genesis));
   if (chain === undefined)
     throw new ProtocolError(
       'UNKNOWN_VERSION',
@@ -71,8 +73,8 @@ export async function openStoredState(
         `up to ${NEWEST_VERSION}: install a newer busbar`,
     );
   await store.sheets.open(restored.base.sheets);
-  const at: StateAt = { ...fresh, ...restored, chain, parent: parentOf(block) };
-  return { at, genesisWrites: writes, tip: { headerBytes: block.header, certificateBytes } };
+  const at: StateAt = { ...restored, chain, parent: parentOf(block) };
+  return { at, genesisWrites: [], tip: { headerBytes: block.header, certificateBytes } };
 }
 
 /** Base and tree of the stored leaves; undefined where one is not of a known form. */

@@ -2,7 +2,7 @@
 // Of a group that nobody has written for a while, as a settled period, only the keys are kept: its
 // leaves are read from the state tree, which has them anyway (1 kB less for each).
 import { assert, present } from '../../core/src/assert.js';
-import { compareBytes, keyBytes, keyText } from '../../core/src/bytes.js';
+import { keyBytes, keyText } from '../../core/src/bytes.js';
 import { decode } from '../../core/src/codec/codec.js';
 import { MAX_LEAF_BYTES } from '../../core/src/limits.js';
 import { treePath } from '../../core/src/treeProof.js';
@@ -13,7 +13,22 @@ import { decodeValue, Sheets } from './sheets/sheets.js';
 import { EMPTY_TREE, findLeaf, type TreeNode } from './tree/tree.js';
 import type { AnyTable, Entry } from './table.js';
 
-type AnyEntry = Entry<unknown, unknown>;
+/** Holds its key as text, which takes a quarter of the memory of bytes and compares faster. */
+export class AnyEntry implements Entry<unknown, unknown> {
+  readonly key: unknown;
+  readonly text: string;
+  readonly value: unknown;
+
+  constructor(key: unknown, text: string, value: unknown) {
+    this.key = key;
+    this.text = text;
+    this.value = value;
+  }
+
+  get keyBytes(): Uint8Array {
+    return keyBytes(this.text);
+  }
+}
 
 /** Blocks without a write after which a group is quiet. */
 const QUIET_BLOCKS = 128;
@@ -64,7 +79,7 @@ export const groupOfKey = (table: AnyTable, bytes: Uint8Array): string =>
 
 const groupIn = (table: AnyTable, text: string): string => groupOfKey(table, keyBytes(text));
 
-export const byKey = (a: AnyEntry, b: AnyEntry): number => compareBytes(a.keyBytes, b.keyBytes);
+export const byKey = (a: AnyEntry, b: AnyEntry): number => (a.text < b.text ? -1 : 1);
 
 export class BaseState {
   /** The rows of the layout `sheets`. A key has a row or a leaf, never both. */
@@ -106,7 +121,7 @@ export class BaseState {
     const leaf = findLeaf(this.tree, treePath(table.kind, bytes));
     if (leaf === undefined) return undefined;
     const value = decode(table.value, leaf.value, { maxBytes: MAX_LEAF_BYTES });
-    return { key: table.readKey(bytes, value), keyBytes: bytes, value };
+    return new AnyEntry(table.readKey(bytes, value), text, value);
   }
 
   private *readGroup(table: AnyTable, keys: KeyList): Generator<readonly [string, AnyEntry]> {
@@ -144,8 +159,8 @@ export class BaseState {
     for (const sheet of sheets)
       for (const [text, row] of this.sheets.listRows(sheet)) {
         if (hidden?.has(text)) continue;
-        const [bytes, value] = [keyBytes(text), decodeValue(table, row)];
-        found.push({ key: table.readKey(bytes, value), keyBytes: bytes, value });
+        const value = decodeValue(table, row);
+        found.push(new AnyEntry(table.readKey(keyBytes(text), value), text, value));
       }
     return found;
   }
@@ -187,10 +202,14 @@ export class BaseState {
     return this.data(table).members.has(member);
   }
 
-  put(table: AnyTable, entry: AnyEntry): void {
+  put(table: AnyTable, given: Entry<unknown, unknown>): void {
     const data = this.data(table);
     data.listed = undefined;
-    const text = keyText(entry.keyBytes);
+    const entry =
+      given instanceof AnyEntry
+        ? given
+        : new AnyEntry(given.key, keyText(given.keyBytes), given.value);
+    const { text } = entry;
     if (table.members !== undefined) {
       assert(!data.entries.has(text), 'a leaf with members is written once');
       for (const member of table.members(entry.value)) data.members.add(member);

@@ -4,7 +4,7 @@
 import { keyBytes } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { assert, present } from '../../core/src/assert.js';
-import { type BaseState, byKey } from './base.js';
+import { AnyEntry, type BaseState, byKey } from './base.js';
 import type { SheetsUpdate } from './sheets/change.js';
 import { type Change, placeRows } from './sheets/place.js';
 import type { Sheet } from './sheets/sheet.js';
@@ -177,7 +177,7 @@ export class World {
       const change = changes?.get(text);
       if (change?.value === undefined) continue;
       if (group !== undefined && table.group?.(change.key as K) !== group) continue;
-      found.push({ key: change.key, keyBytes: keyBytes(text), value: change.value });
+      found.push(new AnyEntry(change.key, text, change.value));
     }
     found.sort(byKey);
     return found as unknown as readonly Entry<K, V>[];
@@ -296,7 +296,7 @@ export class World {
     for (const changes of this.changes.values()) {
       changes.forEach(({ table, key, value, isRow }, text) => {
         if (value === undefined || isRow) this.base.remove(table, text);
-        else this.base.put(table, { key, keyBytes: keyBytes(text), value });
+        else this.base.put(table, new AnyEntry(key, text, value));
       });
     }
     this.changes.clear();

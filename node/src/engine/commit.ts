@@ -23,8 +23,8 @@ export interface CommitNeeds {
   readonly mempool: Mempool;
   readonly clock: NodeClock;
   readonly counters: Pick<Counters, 'finalBlock' | 'diskWrite'>;
-  /** Leaves of genesis: they go to disk with block 1. */
-  readonly genesisWrites: readonly LeafWrite[];
+  /** Leaves of genesis: they go to disk with block 1, which empties the list. */
+  readonly genesisWrites: LeafWrite[];
 }
 
 export class Committer {
@@ -83,7 +83,9 @@ export class Committer {
     const certificateBytes = encodeCertificate(certificate);
     const started = clock.monotonicMs();
     const writes =
-      block.head.height === 1n ? overlaid(genesisWrites, executed.writes) : executed.writes;
+      block.head.height === 1n
+        ? overlaid(genesisWrites.splice(0), executed.writes)
+        : executed.writes;
     const { height, time: timeMs } = block.head;
     const rows = store.sheets.prepare(executor.at.base.sheets, executed.sheets, { height, timeMs });
     await store.commitBlock({

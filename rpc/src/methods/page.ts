@@ -30,7 +30,13 @@ export function pageAfter<T extends Keyed>(
   all: readonly T[],
   after: Uint8Array | undefined,
 ): Page<T> {
-  const rest = all.filter((one) => after === undefined || compareBytes(one.keyBytes, after) > 0);
+  let [low, high] = [0, all.length];
+  while (after !== undefined && low < high) {
+    const middle = (low + high) >> 1;
+    if (compareBytes((all[middle] as T).keyBytes, after) > 0) high = middle;
+    else low = middle + 1;
+  }
+  const rest = all.slice(low, low + RPC_PAGE + 1);
   const page = rest.slice(0, RPC_PAGE);
   const last = rest.length > page.length ? page.at(-1) : undefined;
   return last === undefined ? { page } : { page, cursor: toHex(last.keyBytes) };

@@ -8,6 +8,7 @@ import {
   systemAccountId,
 } from '../../../core/src/ids.js';
 import { paramsRootOf } from '../../../core/src/params.js';
+import { treePath } from '../../../core/src/treeProof.js';
 import type { Role } from '../../../core/src/tx.js';
 import { sortById } from '../../../core/src/validators.js';
 import { BaseState } from '../base.js';
@@ -22,6 +23,7 @@ import {
   NETWORK,
   SUPPLY,
 } from '../schema.js';
+import { packTree } from '../tree/packed.js';
 import { type TreeNode, updateOf, updateTree } from '../tree/tree.js';
 import { gridsOf } from '../markets/reputation/network.js';
 import { registerNode } from '../markets/reputation/nodes.js';
@@ -68,7 +70,7 @@ const genesisParent = (genesis: Genesis): Parent => ({
 });
 
 /** Base state and tree after genesis, with the leaves to store. */
-export function genesisState(genesis: Genesis): StateAt & { writes: readonly LeafWrite[] } {
+export function genesisState(genesis: Genesis): StateAt & { writes: LeafWrite[] } {
   const chain = chainOf(genesis);
   const base = new BaseState();
   const world = new World(base);
@@ -81,12 +83,23 @@ export function genesisState(genesis: Genesis): StateAt & { writes: readonly Lea
     registerNode(world, chain, { account: id, place: BigInt(i) });
   });
   writePools(world, chain, genesis);
-  const writes = world.leafWrites();
+  const writes = [...world.leafWrites()];
   world.takeOver();
   return { base, tree: treeOf(writes), chain, parent: genesisParent(genesis), writes };
 }
 
-const treeOf = (writes: readonly LeafWrite[]): TreeNode => updateTree(null, writes.map(updateOf));
+const PACK_FROM_LEAVES = 10_000;
+
+/** A large tree is packed part by part: as objects, the tree of 20,000 homes takes 130 MB. */
+function treeOf(writes: readonly LeafWrite[]): TreeNode {
+  if (writes.length < PACK_FROM_LEAVES) return updateTree(null, writes.map(updateOf));
+  const parts = Array.from({ length: 256 }, (): LeafWrite[] => []);
+  for (const write of writes) parts[treePath(write.kind, write.key)[0] as number]?.push(write);
+  return parts.reduce<TreeNode>(
+    (tree, part) => packTree(updateTree(tree, part.map(updateOf))),
+    null,
+  );
+}
 
 function writeSingles(world: World, genesis: Genesis): void {
   const issued =
