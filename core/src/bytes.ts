@@ -2,8 +2,19 @@
 import { hexToBytes, utf8ToBytes as encodeText } from '@noble/hashes/utils.js';
 import { assert } from './assert.js';
 
-/** With a type of our own: programs outside have these types, and not the library. */
-export const utf8ToBytes: (text: string) => Uint8Array = encodeText;
+/** Up to this length, copying ASCII characters is faster than a call of the engine's encoder. */
+const SHORT_TEXT = 64;
+
+export function utf8ToBytes(text: string): Uint8Array {
+  if (typeof text !== 'string' || text.length > SHORT_TEXT) return encodeText(text);
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code > 0x7f) return encodeText(text);
+    bytes[i] = code;
+  }
+  return bytes;
+}
 
 /** Arguments of one call that every engine takes. */
 const MAX_CALL_CHARACTERS = 4096;

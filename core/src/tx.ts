@@ -432,13 +432,15 @@ export function buildTx<K extends TxKind>(
   sign: (bytes: Uint8Array) => Uint8Array,
 ): TxOf<K> {
   const schema = BODIES[draft.kind] as unknown as Field<BodyOf<K>>;
-  const fields = { ...draft, body: schema.toWire(draft.body) as never };
-  const unsigned = encode(envelope, { ...fields, signature: new Uint8Array(64) });
+  const { kind, sender, validFrom, validUntil, salt } = draft;
+  const [body, signature] = [schema.toWire(draft.body) as never, new Uint8Array(SIGNATURE_BYTES)];
+  const fields = { kind, sender, validFrom, validUntil, salt, body, signature };
+  const unsigned = encode(envelope, fields);
   const signedBytes = signedBytesOf(chainId, unsigned);
-  const signature = sign(signedBytes);
+  signature.set(sign(signedBytes));
   const bytes = unsigned.slice();
-  bytes.set(signature, bytes.length - 64);
-  return { ...draft, signature, bytes, signedBytes, id: sha256(signedBytes) };
+  bytes.set(signature, bytes.length - SIGNATURE_BYTES);
+  return txOver(fields, draft.body, { bytes, signedBytes, id: sha256(signedBytes) }) as TxOf<K>;
 }
 
 /** The transaction, or undefined where the bytes are not a canonical one of a known kind. */

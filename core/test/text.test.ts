@@ -56,3 +56,8 @@ test('any bytes that are taken are those that are written', () => {
     }),
   );
 });
+
+test('short and long texts, ASCII or not, are encoded as UTF-8', () => {
+  for (const text of ['', 'spot/1', '\x7f', 'a\x80', 'Zähler', '电', '\ud800', 'a'.repeat(65)])
+    assert.deepEqual(utf8ToBytes(text), new Uint8Array(Buffer.from(text)));
+});
