@@ -13,7 +13,7 @@ import { type VerifyBeacon, verifyBeacon } from '../../core/src/beaconKey.js';
 import { equalBytes } from '../../core/src/bytes.js';
 import { nextBeacon } from '../../core/src/draw.js';
 import type { ErrorCode } from '../../core/src/errors.js';
-import type { Hash } from '../../core/src/hash.js';
+import { type Hash, ZERO_HASH } from '../../core/src/hash.js';
 import { encodeHeader, type Header, headerHash } from '../../core/src/header.js';
 import type { PublicKey } from '../../core/src/ids.js';
 import { MAX_TXS_PER_BLOCK } from '../../core/src/limits.js';
@@ -38,6 +38,7 @@ import { setRootsOf, validatorsOf } from './draw.js';
 import { findBookkeeper } from './election/bookkeeper.js';
 import { holdElection } from './election/election.js';
 import { ELECTION } from './election/tables.js';
+import { assertInvariants } from './invariants.js';
 import { drawDuties } from './markets/bilateral/duty.js';
 import { HISTORY, KEYS } from './schema.js';
 import type { SheetsUpdate } from './sheets/change.js';
@@ -101,6 +102,12 @@ export interface BuildRequest {
   readonly verifyBeacon?: VerifyBeacon | undefined;
   /** v of the height before, where its herald has told it (consensus 4.5a). */
   readonly heraldValue?: Uint8Array | undefined;
+  /**
+   * For a simulation that nobody verifies: the state tree is left as it is and the header has no
+   * roots. No rule reads them. If one block of a chain skips them, all its blocks must. Not for
+   * the sheets layout, whose roots are leaves.
+   */
+  readonly skipsRoots?: boolean | undefined;
   readonly onWrite?: OnWrite | undefined;
 }
 
@@ -254,7 +261,7 @@ function fillBlock(at: StateAt, request: BuildRequest, supervision: Supervision)
   return { ...seal(at, opening, { ...request, heraldValue, txs, receipts, ids }), refused, faults };
 }
 
-interface Sealing {
+interface Sealing extends Pick<BuildRequest, 'skipsRoots'> {
   readonly round: number;
   readonly timeMs: ChainMs;
   readonly proposer: PublicKey;
@@ -268,6 +275,8 @@ interface Sealing {
 const seal = (at: StateAt, opening: Opening, sealing: Sealing): Executed =>
   opening.supervisor.run(SEAL, () => finishBlock(at, opening, sealing));
 
+const NO_SET_ROOTS = { setRoot: ZERO_HASH, nextSetRoot: ZERO_HASH, drawRoot: ZERO_HASH, flags: 0 };
+
 /** Invariants, roots, header. */
 function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
   const { run, height } = opening;
@@ -280,8 +289,10 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     txs: s.txs.map((tx) => tx.bytes),
   };
   mixSecret(world, body.txs);
-  const writes = checkChanges(world, at.chain.version);
-  const tree = updateTree(at.tree, writes.map(updateOf));
+  const hasRoots = s.skipsRoots !== true;
+  if (!hasRoots) assertInvariants(world);
+  const writes = hasRoots ? checkChanges(world, at.chain.version) : [];
+  const tree = hasRoots ? updateTree(at.tree, writes.map(updateOf)) : at.tree;
   const head: Header = {
     tag: 'header',
     version: at.chain.version,
@@ -292,10 +303,10 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     proposer: s.proposer,
     parentHash: at.parent.hash,
     commitHash: commitHashOf(s.parentCertificate),
-    txRoot: txRootOf(body),
-    receiptRoot: receiptRootOf(s.receipts),
-    stateRoot: computeStateRoot(tree),
-    ...setRootsOf(new World(at.base), at.chain, at.parent.timeMs),
+    txRoot: hasRoots ? txRootOf(body) : ZERO_HASH,
+    receiptRoot: hasRoots ? receiptRootOf(s.receipts) : ZERO_HASH,
+    stateRoot: hasRoots ? computeStateRoot(tree) : ZERO_HASH,
+    ...(hasRoots ? setRootsOf(new World(at.base), at.chain, at.parent.timeMs) : NO_SET_ROOTS),
     paramsRoot: at.chain.paramsRoot,
     historyRoot: opening.historyRoot,
     beacon: nextBeacon(at.parent.beacon, s.heraldValue),
@@ -417,7 +428,8 @@ function differingField(own: Header, given: Header): string {
 export function nextAt(at: StateAt, { world, tree, block }: Executed): StateAt {
   const chain = chainAfter(world, at.chain);
   world.takeOver();
-  at.base.standOn(tree);
+  // After `skipsRoots` the tree lacks the new leaves, so the base must keep them all.
+  if (!equalBytes(block.head.stateRoot, ZERO_HASH)) at.base.standOn(tree);
   return { ...at, chain, tree, parent: parentOf(block) };
 }
 

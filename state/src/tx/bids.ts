@@ -1,5 +1,6 @@
 // sealBid, revealBid and cancel (settlement 2.2): how a bid is sealed, opened and taken back, the
 // mechanism of its market says (markets/mechanism.ts).
+import { present } from '../../../core/src/assert.js';
 import { checkFloor } from '../../../market/src/reputation/quote.js';
 import { marketOf } from '../chain.js';
 import { reveal } from '../markets/call/reveal.js';
@@ -10,19 +11,18 @@ import type { TxRule } from './context.js';
 import type { TermsRule } from './terms.js';
 
 type Kind = 'sealBid' | 'revealBid' | 'cancel';
-type Rules = Required<Omit<BidRules, 'terms'>>;
 
 /** Where nothing is sealed, the rules of call say why: no phase of the market takes it. */
-const NOTHING_SEALED: Rules = { seal, reveal, cancel: () => 'WRONG_MECHANISM' };
+const NOTHING_SEALED: BidRules = { seal, reveal, cancel: () => 'WRONG_MECHANISM' };
 
 /** The rule of a kind, by the market that a transaction names. */
 const byMarket =
-  <K extends Kind>(ruleIn: (rules: Rules) => MarketRule<K>): TxRule<K> =>
+  <K extends Kind>(ruleIn: (rules: BidRules) => MarketRule<K> | undefined): TxRule<K> =>
   (context, tx) => {
     const market = marketOf(context.chain, tx.body.market, tx.body.period);
     if (market === undefined) return 'UNKNOWN_MARKET';
-    const rules = { ...NOTHING_SEALED, ...CHAIN[market.mechanism].bids };
-    return ruleIn(rules)(context, market, tx);
+    const rule = ruleIn(CHAIN[market.mechanism].bids) ?? present(ruleIn(NOTHING_SEALED), 'a rule');
+    return rule(context, market, tx);
   };
 
 /**

@@ -60,7 +60,7 @@ export const isOpening = (
   { chainId }: Chain,
   { body, sender }: Pick<TxOf<'revealBid'>, 'body' | 'sender'>,
   hash: Hash,
-): boolean => equalBytes(sealedBidHash({ ...body, chainId, account: sender }), hash);
+): boolean => equalBytes(sealedBidHash({ chainId, account: sender, ...body }), hash);
 
 interface Sealed {
   readonly revealed: boolean;

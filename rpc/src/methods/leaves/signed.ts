@@ -13,8 +13,19 @@ export function signedView({ read, chain }: Leaves, id: Uint8Array, one: Contrac
   const { signedBuyer: buyer, signedSeller: seller, signedGrid: grid } = one;
   const config = present(marketOf(chain, market), 'a contract is of a market of the chain');
   return {
-    ...{ id, market, period, number, biddingRound, state, lock },
-    ...{ energyWh, curtailedWh, deliveredWh, priceSum, wheeling, congestion },
+    id,
+    market,
+    period,
+    number,
+    biddingRound,
+    state,
+    lock,
+    energyWh,
+    curtailedWh,
+    deliveredWh,
+    priceSum,
+    wheeling,
+    congestion,
     seller: printAccount(one.seller),
     buyer: printAccount(one.buyer),
     signed: { buyer, seller, grid },
