@@ -39,10 +39,10 @@ export class Agent {
   /** The one that settles the meter, and those in which its homes may agree on contracts. */
   readonly #markets: readonly MarketConfig[];
   readonly #works = new Map<string, PeriodWork>();
-  /** Until when a promise that is over is looked at, chain ms: it is asked at every turn. */
-  readonly #lastsMs = new WeakMap<Promised, number>();
   readonly #lastPrices = new Map<string, LastPrices>();
   #hasBegun = false;
+  /** Chain ms before which a turn finds nothing to do. */
+  #dueMs = Number.NEGATIVE_INFINITY;
   /** End of the newest period that was counted in this life of the program. */
   #countedMs = Number.NEGATIVE_INFINITY;
 
@@ -81,6 +81,7 @@ export class Agent {
     if (promised !== undefined) this.#promises.make(takenBack(promised));
     work.isDecided = false;
     work.quiet = undefined;
+    this.#dueMs = Number.NEGATIVE_INFINITY;
     return undefined;
   }
 
@@ -102,9 +103,8 @@ export class Agent {
   /** Periods of which it wants to see the newest final state, those that hurry first. */
   watched(nowMs: number): readonly Watched[] {
     const found = new Map<string, Watched>();
-    for (const promised of this.#promises.all) {
-      if (promised.isOver && !this.#lasts(promised, nowMs)) continue;
-      const { market, period, startMs } = promised;
+    const current = this.#promises.listCurrent(nowMs, (one) => this.#endOf(one, nowMs));
+    for (const { market, period, startMs } of current) {
       found.set(`${startMs}/${market}`, { market, period });
       // The contracts of any market stand in the one that settles them.
       found.set(`${startMs}/${this.#home.market}`, { market: this.#home.market, period });
@@ -123,12 +123,21 @@ export class Agent {
     return this.#promises.of(market, period).length > 0;
   }
 
+  /**
+   * Whether a turn may find something to do, if the owner's terms and green preference are what
+   * they were at the last turn. A program in which those change takes every turn.
+   */
+  isDue(nowMs: number): boolean {
+    return nowMs >= this.#dueMs;
+  }
+
   /** What time alone makes due. */
   turn(nowMs: number): void {
     if (!this.#hasBegun) this.#beginAgain(nowMs);
     const [home, promises, markets] = [this.#home, this.#promises, this.#markets];
     home.devices?.turn({ home, promises, markets, market: this.#own }, nowMs);
-    for (const market of markets) this.#trade(market, nowMs);
+    const dueMs = Math.min(...markets.map((market) => this.#trade(market, nowMs)));
+    this.#dueMs = home.devices === undefined ? dueMs : nowMs;
     for (const [name, { startMs, market, period }] of this.#works)
       if (startMs + KEPT_PERIODS * Number(market.periodMs) < nowMs) {
         this.#works.delete(name);
@@ -148,6 +157,8 @@ export class Agent {
     else if (news.isSealed === true && this.account?.barred !== 'mandate' && work.once('lost'))
       work.tell({ what: 'lostOpening' });
     if (market.id === this.#home.market && isCleared(news)) this.#close(work, news);
+    // A bid that has changed may have to be said anew.
+    if (this.#promises.find(market.id, news.period, BID) !== bid) this.#dueMs = nowMs;
   }
 
   /** What the meter showed at the end of a period: kept for forecasts, then sent. In order. */
@@ -185,52 +196,57 @@ export class Agent {
     if (nowMs >= untilMs) return;
     const window = { from: BigInt(endMs), until: BigInt(untilMs) };
     const signed = wallet.read(market, registers, window);
-    this.#home.send({ ...signed, kind: 'reading', fromMs: endMs + 1, untilMs });
+    this.#home.send({ kind: 'reading', fromMs: endMs + 1, untilMs, ...signed });
   }
 
   #workOf(of: MarketConfig, period: bigint, nowMs: number): PeriodWork {
-    const market = marketAt(this.#home.chain.terms ?? [], of, period * of.periodMs) ?? of;
-    const name = `${market.id}/${period}`;
-    const { home, promises } = { home: this.#home, promises: this.#promises };
-    const work = this.#works.get(name) ?? new PeriodWork({ home, promises, market, period });
-    work.subsidy = this.#subsidies.find(market.id, period);
-    this.#works.set(name, work);
+    const name = `${of.id}/${period}`;
+    let work = this.#works.get(name);
+    if (work === undefined) {
+      const market = marketAt(this.#home.chain.terms ?? [], of, period * of.periodMs) ?? of;
+      work = new PeriodWork({ home: this.#home, promises: this.#promises, market, period });
+      this.#works.set(name, work);
+      // The next turn forgets it again if it is old.
+      this.#dueMs = Math.min(this.#dueMs, work.startMs + KEPT_PERIODS * Number(of.periodMs));
+    }
+    work.subsidy = this.#subsidies.find(of.id, period);
     work.nowMs = nowMs;
-    work.lastPrices = this.#lastPrices.get(market.id);
+    work.lastPrices = this.#lastPrices.get(of.id);
     return work;
   }
 
-  #lasts(promised: Promised, nowMs: number): boolean {
-    const lastsMs = this.#lastsMs.get(promised) ?? this.#endOf(promised, nowMs);
-    this.#lastsMs.set(promised, lastsMs);
-    return nowMs < lastsMs;
-  }
-
+  /** Until when a promise that is over is looked at, chain ms. */
   #endOf({ market: id, period, energyWh }: Promised, nowMs: number): number {
     const market = this.#markets.find((one) => one.id === id);
     if (market === undefined || energyWh === 0n) return 0;
     return habitOf(market)?.lastsMs?.(this.#workOf(market, period, nowMs)) ?? 0;
   }
 
-  #trade(market: MarketConfig, nowMs: number): void {
+  /** Returns the chain ms at which the market needs the next turn. */
+  #trade(market: MarketConfig, nowMs: number): number {
     const habit = habitOf(market);
     const coming = BigInt(Math.floor(nowMs / Number(market.periodMs))) + 1n;
+    const comingMs = Number(coming * market.periodMs);
     if (market.id === this.#home.market && this.#home.isByHand !== true)
       statePreference(this.#workOf(market, coming, nowMs));
     if (habit === undefined) {
       if (this.#home.isByHand !== true) this.#limits.turn(this.#workOf(market, coming, nowMs));
-      return;
+      return comingMs;
     }
-    if (habit.isOpenTo?.(this.#home) === false) return;
+    if (habit.isOpenTo?.(this.#home) === false) return comingMs;
     const work = this.#workOf(market, coming + (habit.ahead?.({ market }) ?? 0n), nowMs);
     const { startMs, endMs } = work.window(habit.phase);
-    if (nowMs < startMs || nowMs >= endMs) return;
+    if (nowMs < startMs) return Math.min(Number(startMs), comingMs);
+    if (nowMs >= endMs) return comingMs;
     const promised = this.#promises.find(market.id, work.period, BID);
-    const bid = promised === undefined || isTakenBack(promised) ? this.#bid(work) : promised;
-    if (bid === undefined) return;
+    const needsBid = promised === undefined || isTakenBack(promised);
+    const bid = needsBid ? this.#bid(work) : promised;
+    const dueMs = habit.go !== undefined || (needsBid && !work.isDecided) ? nowMs : comingMs;
+    if (bid === undefined) return dueMs;
     if (!bid.isOver && work.once(`say/${bid.earlier?.length ?? 0}/${bid.energyWh}`))
       habit.say(work, bid);
     habit.go?.(work, bid);
+    return dueMs;
   }
 
   /** Decided once for a period; what is not known yet may be known in a moment. */
@@ -248,9 +264,9 @@ export class Agent {
       return before;
     }
     const isWish = wished === undefined ? undefined : true;
-    const promised = { ...decision.bid, market: market.id, period, startMs, isWish };
     const { earlier } = before ?? {};
-    this.#promises.make({ ...promised, earlier, name: BID, isOver: false });
+    const open = { name: BID, isOver: false, isWish, earlier, wantedWh: undefined };
+    this.#promises.make({ market: market.id, period, startMs, ...open, ...decision.bid });
     const { side, energyWh, price } = decision.bid;
     work.tell({ what: 'bid', side, energyWh, price });
     return this.#promises.find(market.id, period, BID);
@@ -259,7 +275,7 @@ export class Agent {
   /** What was traded is known, in whichever market it was promised. */
   #close(work: PeriodWork, news: PeriodNews): void {
     const { account } = this.#home.wallet;
-    const ofPeriod = [...this.#promises.all].filter(({ startMs }) => startMs === work.startMs);
+    const ofPeriod = this.#promises.listAt(work.startMs);
     for (const promised of ofPeriod) {
       const isRight = promised.name.startsWith(RIGHT);
       // What is sold on may still be taken until delivery begins.

@@ -179,7 +179,8 @@ function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wis
   const { feedIn, retail, tick } = market.params;
   const unit = 10 ** home.chain.priceDecimals;
   const situation: Situation = {
-    ...known,
+    guess: known.guess,
+    credit: known.credit,
     mechanism: market.mechanism,
     startMs,
     periodMs: Number(market.periodMs),

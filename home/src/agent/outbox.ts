@@ -132,12 +132,12 @@ export class Outbox {
   add(parcel: Parcel): void {
     if (this.#entries.has(parcel.id)) return;
     const entry: Entry = {
-      ...parcel,
       state: 'waiting',
       nextMs: 0,
       acceptedAt: undefined,
       firstAt: undefined,
       sentAt: 0,
+      ...parcel,
     };
     this.#entries.set(parcel.id, entry);
   }

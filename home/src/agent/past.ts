@@ -75,7 +75,7 @@ export class MeterPast implements Past {
     const old = this.#registers.slice(0, first);
     if (old.length > 0) {
       this.#keep.drop(old.map((one) => `${this.#name}${one.endMs}`));
-      this.#registers = this.#registers.slice(old.length);
+      this.#registers.splice(0, old.length);
     }
     this.#cut &&= movedOn(this.#cut, this.#registers);
   }
@@ -103,7 +103,8 @@ export class MeterPast implements Past {
 function movedOn({ periodMs, counted }: Cut, registers: readonly Registers[]): Cut {
   const [firstMs, lastMs] = [registers[0]?.endMs ?? 0, registers.at(-1)?.endMs ?? 0];
   const since = registers.findLastIndex(({ endMs }) => endMs < lastMs - periodMs) + 1;
-  const kept = counted.filter(({ startMs }) => startMs >= firstMs);
+  const first = counted.findIndex(({ startMs }) => startMs >= firstMs);
+  const kept = first === 0 ? counted : counted.slice(first < 0 ? counted.length : first);
   return { periodMs, counted: kept.concat(countedOf(registers.slice(since), periodMs)) };
 }
 

@@ -108,17 +108,15 @@ export class PeriodWork {
     const signed = this.sign(tx, window);
     const fromMs = Math.max(Number(from), Number(window.from)) + AFTER_MS;
     const about = { market: this.market.id, startMs: this.startMs };
-    this.home.send({
-      ...{ ...signed, kind, fromMs, untilMs: until, about },
-      ...(after !== undefined && { after }),
-    });
+    const parcel = { kind, fromMs, untilMs: until, about, ...signed };
+    this.home.send(after === undefined ? parcel : { after, ...parcel });
     return signed;
   }
 
   /** The same for the same: what was sent before has the id that this gives. */
   sign<K extends TxKind>(tx: Sending<K>['tx'], window: Window = this.#usual): Signed {
-    const named = { ...tx, name: `${this.market.id}/${this.period}/${tx.name ?? ''}` };
-    return this.home.wallet.sign(named, window);
+    const name = `${this.market.id}/${this.period}/${tx.name ?? ''}`;
+    return this.home.wallet.sign({ kind: tx.kind, body: tx.body, name }, window);
   }
 
   /** For a bid and its opening: whoever looks at one learns nothing of the other. */
@@ -129,7 +127,8 @@ export class PeriodWork {
 
   tell(happening: Happening): void {
     const { startMs, nowMs: atMs } = this;
-    this.home.tell({ ...happening, atMs, startMs, market: this.market.id });
+    // A spread that adds fields is slow (STYLE.md).
+    this.home.tell(Object.assign({}, happening, { atMs, startMs, market: this.market.id }));
   }
 }
 

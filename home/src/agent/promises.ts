@@ -84,44 +84,91 @@ function read(key: string, text: string): Promised {
   };
 }
 
-const write = ({ startMs, note, isOver, earlier, wantedWh, isWish, ...bid }: Promised): string =>
+const write = (promised: Promised): string =>
   JSON.stringify({
-    ...{ startMs, note, isOver, isWish, ...written(bid) },
-    laterPrices: bid.laterPrices,
-    earlier: earlier?.map(written),
-    wantedWh: wantedWh === undefined ? undefined : String(wantedWh),
+    startMs: promised.startMs,
+    note: promised.note,
+    isOver: promised.isOver,
+    isWish: promised.isWish,
+    ...written(promised),
+    laterPrices: promised.laterPrices,
+    earlier: promised.earlier?.map(written),
+    wantedWh: promised.wantedWh?.toString(),
   });
 
 /** Settled and corrected by then, or of no use any more. */
 const FORGOTTEN_MS = 2 * 86_400_000;
 
+/** Promises by their keys, in groups. */
+class Index<G> {
+  readonly groups = new Map<G, Map<string, Promised>>();
+
+  list(group: G): Promised[] {
+    return [...(this.groups.get(group)?.values() ?? [])];
+  }
+
+  put(group: G, key: string, promised: Promised): void {
+    this.groups.set(group, (this.groups.get(group) ?? new Map()).set(key, promised));
+  }
+
+  remove(group: G, key: string): void {
+    const members = this.groups.get(group);
+    members?.delete(key);
+    if (members?.size === 0) this.groups.delete(group);
+  }
+}
+
+/** Every list is in the order in which the promises were first made. */
 export class Promises {
   readonly #keep: Keep;
   readonly #all = new Map<string, Promised>();
+  readonly #byStart = new Index<number>();
+  readonly #byPeriod = new Index<bigint>();
+  /** All but those that had ended by `#listedMs`. */
+  #current = new Map<string, Promised>();
+  #listedMs = Number.NEGATIVE_INFINITY;
+  #forgottenMs: number | undefined;
 
   constructor(keep: Keep) {
     this.#keep = keep;
     for (const [key, text] of keep.entries())
-      if (key.startsWith(HEAD)) this.#all.set(key, read(key, text));
+      if (key.startsWith(HEAD)) this.#put(key, read(key, text));
   }
 
   find(market: string, period: bigint, name: string): Promised | undefined {
-    return this.#all.get(keyOf({ market, period, name }));
+    for (const one of this.#byPeriod.groups.get(period)?.values() ?? [])
+      if (one.market === market && one.name === name) return one;
+    return undefined;
   }
 
   of(market: string, period: bigint): readonly Promised[] {
-    return [...this.#all.values()].filter((one) => one.market === market && one.period === period);
+    return this.#byPeriod.list(period).filter((one) => one.market === market);
   }
 
   get all(): Iterable<Promised> {
     return this.#all.values();
   }
 
+  /** For the delivery that begins then, in any market. */
+  listAt(startMs: number): readonly Promised[] {
+    return this.#byStart.list(startMs);
+  }
+
+  /** Those whose outcome is unknown, and those that are over but matter until `findEndMs`. */
+  listCurrent(nowMs: number, findEndMs: (promised: Promised) => number): readonly Promised[] {
+    // A clock that was ahead has ended some too early.
+    if (nowMs < this.#listedMs) this.#current = new Map(this.#all);
+    this.#listedMs = nowMs;
+    for (const [key, promised] of this.#current)
+      if (promised.isOver && nowMs >= findEndMs(promised)) this.#current.delete(key);
+    return [...this.#current.values()];
+  }
+
   /** On the disk when it returns. */
   make(promised: Promised): void {
     const key = keyOf(promised);
     this.#keep.put(key, write(promised));
-    this.#all.set(key, promised);
+    this.#put(key, promised);
     this.#forget(promised.startMs - FORGOTTEN_MS);
   }
 
@@ -133,15 +180,35 @@ export class Promises {
   /** Sold less bought for the delivery that begins then, Wh. */
   soldWh(startMs: number): bigint {
     let sum = 0n;
-    for (const one of this.#all.values())
-      if (one.startMs === startMs) sum += one.side === 'sell' ? one.energyWh : -one.energyWh;
+    for (const one of this.listAt(startMs))
+      sum += one.side === 'sell' ? one.energyWh : -one.energyWh;
     return sum;
   }
 
+  #put(key: string, promised: Promised): void {
+    // One that had ended takes its old place again.
+    if (this.#all.has(key) && !this.#current.has(key)) this.#current = new Map(this.#all);
+    this.#all.set(key, promised);
+    this.#current.set(key, promised);
+    this.#byStart.put(promised.startMs, key, promised);
+    this.#byPeriod.put(promised.period, key, promised);
+  }
+
   #forget(beforeMs: number): void {
-    const old = [...this.#all].filter(([, { startMs }]) => startMs < beforeMs);
-    if (old.length === 0) return;
-    for (const [key] of old) this.#all.delete(key);
-    this.#keep.drop(old.map(([key]) => key));
+    if (beforeMs === this.#forgottenMs) return;
+    this.#forgottenMs = beforeMs;
+    const old: string[] = [];
+    for (const startMs of this.#byStart.groups.keys()) {
+      if (startMs >= beforeMs) continue;
+      for (const promised of this.listAt(startMs)) {
+        const key = keyOf(promised);
+        this.#all.delete(key);
+        this.#current.delete(key);
+        this.#byStart.remove(startMs, key);
+        this.#byPeriod.remove(promised.period, key);
+        old.push(key);
+      }
+    }
+    if (old.length > 0) this.#keep.drop(old);
   }
 }

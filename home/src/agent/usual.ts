@@ -60,7 +60,8 @@ export function differencesOf(asked: ForecastQuery, ahead: number): Differences 
 
 /** Mean of the value at a place and those before it; the first weight is its own. */
 function meanBefore(row: Float64Array, place: number, weights: readonly number[]): number {
-  let [sum, known] = [0, 0];
+  let sum = 0;
+  let known = 0;
   for (let back = 0; back < weights.length && back <= place; back++) {
     const value = row[place - back] as number;
     if (Number.isNaN(value)) continue;
@@ -91,16 +92,23 @@ function usualOf(rows: readonly Float64Array[], near: number): readonly Float64A
   const [sums, weights] = [new Float64Array(slots), new Float64Array(slots)];
   const days = rows.map((row, day) => {
     const own = { sums: new Float64Array(slots), weights: new Float64Array(slots) };
+    const fading = FADING ** day;
     for (let slot = 0; slot < slots; slot++) {
-      for (let off = -near; off <= near; off++) {
-        const wh = row[slot + off];
-        if (wh === undefined || Number.isNaN(wh)) continue;
-        const weight = FADING ** day * (near + 1 - Math.abs(off)) ** 2;
-        own.sums[slot] = (own.sums[slot] as number) + weight * wh;
-        own.weights[slot] = (own.weights[slot] as number) + weight;
+      let sum = 0;
+      let known = 0;
+      const last = Math.min(slots - 1, slot + near);
+      for (let at = Math.max(0, slot - near); at <= last; at++) {
+        const wh = row[at] as number;
+        if (Number.isNaN(wh)) continue;
+        const nearness = near + 1 - Math.abs(at - slot);
+        const weight = fading * (nearness * nearness);
+        sum += weight * wh;
+        known += weight;
       }
-      sums[slot] = (sums[slot] as number) + (own.sums[slot] as number);
-      weights[slot] = (weights[slot] as number) + (own.weights[slot] as number);
+      own.sums[slot] = sum;
+      own.weights[slot] = known;
+      sums[slot] = (sums[slot] as number) + sum;
+      weights[slot] = (weights[slot] as number) + known;
     }
     return own;
   });
@@ -124,17 +132,19 @@ export function lastingOf(
 ): { readonly part: number; readonly rest: readonly Sample[] } {
   const pairs: { readonly then: number; readonly later: number; readonly weight: number }[] = [];
   let [squares, products, weights] = [0, 0, 0];
-  for (let day = 1; day <= DAYS; day++)
+  for (let day = 1; day <= DAYS; day++) {
+    const fading = FADING ** day;
     for (let slot = -around; slot <= around; slot++) {
       const then = lately[day]?.[place + slot - ahead] as number;
       const later = off[day]?.[place + slot] as number;
       if (Number.isNaN(then) || Number.isNaN(later)) continue;
-      const weight = FADING ** day * (1 - Math.abs(slot) / (around + 1));
+      const weight = fading * (1 - Math.abs(slot) / (around + 1));
       pairs.push({ then, later, weight });
       squares += weight * then * then;
       products += weight * then * later;
       weights += weight;
     }
+  }
   // Least squares, drawn to what is expected as if that many samples had shown it.
   const known = (LASTS_WEIGHT * squares) / weights;
   const part = squares > 0 ? (products + known * LASTS) / (squares + known) : LASTS;

@@ -38,7 +38,7 @@ export const saying = ({ kind, phase, txOf, replaces }: Saying): Pick<Habit, 'ph
       if (!tradesAtOnce(work.market)) after = cancelled;
     }
     if (energyWh === 0n) return;
-    const tx = { ...txOf(work, bid, earlier.length), name: versionName(earlier.length) };
+    const tx = { name: versionName(earlier.length), ...txOf(work, bid, earlier.length) };
     work.send({ kind, tx, within, after });
   },
 });

@@ -22,7 +22,7 @@ const openingOf = ({ home, market, period }: PeriodWork, bid: Bid, version: numb
 function sealOf(work: PeriodWork, bid: Bid, version: number) {
   const { home, market } = work;
   const opening = openingOf(work, bid, version);
-  const whole = { ...opening, chainId: home.chain.chainId, account: home.wallet.id };
+  const whole = { chainId: home.chain.chainId, account: home.wallet.id, ...opening };
   return { kind: 'sealBid' as const, body: sealBody(market.mechanism, whole) };
 }
 
@@ -56,7 +56,7 @@ export const sealed: Habit = {
     if (version === undefined || one === undefined) return;
     if (one !== bid) stands(work, bid, one);
     // Read in a neighbourhood market alone: what clears counts as activated.
-    const body = { ...openingOf(work, one, version), activate: true };
+    const body = { activate: true, ...openingOf(work, one, version) };
     work.send({ kind: 'reveal', tx: { kind: 'revealBid', body }, within: work.window('reveal') });
   },
 };
