@@ -141,8 +141,9 @@ function rawOf(home: Home, { seed, first, clouds }: Weather): RawHome {
     const hour = hourOf(i);
     const noise = 1 + 0.12 * bell(seed, home.name, 'load', i);
     const watts = loadW(home, hour) * Math.max(0.4, noise) + applianceW(seed, home, i);
-    const flicker = 1 + 0.04 * bell(seed, home.name, 'sun', i);
-    const sun = Math.round(roofW(home, hour) * light * flicker * HOURS);
+    const clearW = roofW(home, hour);
+    const flicker = clearW === 0 ? 1 : 1 + 0.04 * bell(seed, home.name, 'sun', i);
+    const sun = Math.round(clearW * light * flicker * HOURS);
     const used = Math.round(watts * HOURS);
     load.push(rawWh(Math.abs(used - sun) < LEAST_NET_WH ? sun : used));
     pv.push(rawWh(sun));

@@ -52,6 +52,8 @@ export interface HomesOptions {
   readonly standingOf?: ((account: string) => Standing | undefined) | undefined;
   readonly send: (parcel: Parcel) => void;
   readonly isLate?: (() => boolean) | undefined;
+  /** Nobody changes the terms of a home, so its agent takes a turn only when one is due. */
+  readonly hasFixedTerms?: boolean | undefined;
   /** What a home did and why. */
   readonly tell?: (event: AgentEvent, home: string) => void;
 }
@@ -154,8 +156,9 @@ export class Homes {
 
   /** Periods that somebody has to see, those that hurry first. */
   watched(nowMs: number): readonly bigint[] {
-    const all = this.#homes.flatMap(({ agent }) => agent.watched(nowMs));
-    const periods = new Set(all.map(({ period }) => period));
+    const periods = new Set<bigint>();
+    for (const { agent } of this.#homes)
+      for (const { period } of agent.watched(nowMs)) periods.add(period);
     return [...periods].sort((a, b) => Number(b - a));
   }
 
@@ -165,7 +168,7 @@ export class Homes {
     const ended = this.comingPeriod(nowMs) - 1n;
     for (const next of [ended - 1n, ended]) this.#countAt(next, nowMs);
     for (const { agent, devices } of this.#homes) {
-      agent.turn(nowMs);
+      if (this.#options.hasFixedTerms !== true || agent.isDue(nowMs)) agent.turn(nowMs);
       if (this.indexOf(ended) !== undefined) devices?.follow(Number(ended - this.#first));
     }
   }
@@ -236,6 +239,7 @@ export class Homes {
       ...given,
       available: given.balance,
       credit: FULL_CREDIT,
+      barred: undefined,
       sourcing,
     };
     const forecast = this.#options.forecast ?? foresight(profile, taste, profiles);
@@ -292,8 +296,16 @@ function historyOf({ before }: HomeProfile, startMs: number, periodMs: number): 
   }));
 }
 
-const withHistory = (past: Past, history: readonly Counted[]): Past => ({
-  of: (periodMs) => (history.length === 0 ? past.of(periodMs) : [...history, ...past.of(periodMs)]),
-  since: (atMs) => past.since(atMs),
-  add: (registers) => past.add(registers),
-});
+function withHistory(past: Past, history: readonly Counted[]): Past {
+  if (history.length === 0) return past;
+  let joined: { readonly own: readonly Counted[]; readonly all: readonly Counted[] } | undefined;
+  return {
+    of(periodMs) {
+      const own = past.of(periodMs);
+      if (joined?.own !== own) joined = { own, all: history.concat(own) };
+      return joined.all;
+    },
+    since: (atMs) => past.since(atMs),
+    add: (registers) => past.add(registers),
+  };
+}

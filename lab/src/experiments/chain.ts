@@ -5,11 +5,11 @@ import { METHODS } from '../../../rpc/src/methods/table.js';
 import type { NodeView } from '../../../rpc/src/methods/view.js';
 import type { ChainMs } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
-import { fromHex, toHex } from '../../../core/src/bytes.js';
+import { toHex } from '../../../core/src/bytes.js';
 import { decodeTx, type Tx } from '../../../core/src/tx.js';
 import type { Caller } from '../../../home/src/agent/news.js';
 import type { Submitted } from '../../../home/src/agent/outbox.js';
-import { toJson } from '../../../rpc/src/protocol/encode.js';
+import { bytesIn, toJson } from '../../../rpc/src/protocol/encode.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { genesisState } from '../../../state/src/genesis/start.js';
 import { buildBlock, type Built, nextAt, type StateAt } from '../../../state/src/transition.js';
@@ -33,14 +33,16 @@ export class LoneChain {
   readonly #view: Asked;
   readonly #pending = new Map<string, Tx>();
   readonly #blocks = new Map<bigint, Built['block']>();
+  readonly #skipsRoots: boolean;
   #at: StateAt;
 
-  constructor(genesis: Genesis) {
+  constructor(genesis: Genesis, { skipsRoots }: { readonly skipsRoots: boolean }) {
     this.genesis = genesis;
+    this.#skipsRoots = skipsRoots;
     this.#at = genesisState(genesis);
     this.#view = {
       chain: this.#at.chain,
-      tip: () => ({ ...this.#at.parent, stateRoot: computeStateRoot(this.#at.tree) }),
+      tip: () => ({ stateRoot: computeStateRoot(this.#at.tree), ...this.#at.parent }),
       world: () => this.world(),
       forgotten: { newest: () => undefined },
       blockBytes: (height) => this.#blocks.get(height)?.bytes,
@@ -74,7 +76,7 @@ export class LoneChain {
   submit(bytes: string, nowMs: number): Submitted {
     const { chain } = this.#at;
     const tx = present(
-      decodeTx(chain.chainId, present(fromHex(bytes), 'hex of a wallet')),
+      decodeTx(chain.chainId, present(bytesIn(bytes), 'hex of a wallet')),
       'a transaction of a wallet',
     );
     const timeMs = BigInt(nowMs) as ChainMs;
@@ -87,7 +89,11 @@ export class LoneChain {
   /** A final block with what waits; gives the ids of its transactions, hex. */
   block(timeMs: number): readonly string[] {
     const built = buildBlock(this.#at, {
-      ...{ round: 0, timeMs: BigInt(timeMs) as ChainMs, parentCertificate: NO_BYTES, verify },
+      round: 0,
+      timeMs: BigInt(timeMs) as ChainMs,
+      parentCertificate: NO_BYTES,
+      verify,
+      skipsRoots: this.#skipsRoots,
       proposer: present(this.genesis.centres[0], 'a centre').publicKey,
       candidates: this.#pending.values(),
     });

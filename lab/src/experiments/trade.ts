@@ -1,6 +1,6 @@
 // The homes of a demo trade on a chain in this process, on a clock of its own: the agents and the
 // rules that ship, and nothing that depends on the machine.
-import type { PeriodIndex } from '../../../core/src/amount.js';
+import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
 import { pricedAt } from '../../../core/src/markets.js';
 import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -11,6 +11,7 @@ import { Outbox, type OutboxCounts } from '../../../home/src/agent/outbox.js';
 import type { Wallet } from '../../../home/src/agent/wallet.js';
 import { type Billed, billedIn } from '../../../home/src/run/bill.js';
 import { GridProgram } from '../../../operator/src/grid/program.js';
+import { keepMs, tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
 import { extractSourcing } from '../../../home/src/agent/chain.js';
 import { readSourcing } from '../../../rpc/src/methods/leaves/account.js';
@@ -51,6 +52,12 @@ export interface Traded {
 /** Chain ms from a transaction to its block. */
 const BLOCK_MS = 100;
 
+/**
+ * Nobody verifies this chain, so it needs its state tree only to store settled periods compactly.
+ * A state of up to so many home-periods does without, which is faster and changes no result.
+ */
+const MAX_UNPACKED_HOME_PERIODS = 60_000;
+
 const nameOf = (event: AgentEvent): string =>
   event.what === 'quiet' ? `quiet: ${event.why}` : event.what;
 
@@ -59,8 +66,10 @@ export async function trade(trial: Trial): Promise<Traded> {
   const { profiles, taste } = trial;
   const founded = found(profiles, trial.market, taste.seed);
   const { genesis } = founded;
-  const chain = new LoneChain(genesis);
   const market = present(genesis.markets[0], 'a market');
+  const keptPeriods = Math.min(profiles.periods, Number(keepMs(market) / market.periodMs));
+  const skipsRoots = profiles.homes.length * keptPeriods <= MAX_UNPACKED_HOME_PERIODS;
+  const chain = new LoneChain(genesis, { skipsRoots });
   let nowMs = Number(genesis.chainStartMs);
   const outbox = new Outbox({
     now: () => nowMs,
@@ -70,6 +79,7 @@ export async function trade(trial: Trial): Promise<Traded> {
   const wallets = new Map(founded.homes.map((one) => [one.account, one]));
   const homes = new Homes({
     ...{ ...trial, genesis, market, wallets: founded.homes },
+    hasFixedTerms: true,
     keepOf: () => new MemoryKeep(),
     standingOf: (account) => standingIn(chain, present(wallets.get(account), 'a home')),
     send: (parcel) => outbox.add(parcel),
@@ -133,9 +143,15 @@ function billsOf(chain: LoneChain, { genesis, homes }: Founded, period: bigint):
 const BALLOT_MS = 3_600_000n;
 
 /** The committee of a bilateral market is one validator here, who finds nothing wrong. */
-function review(chain: LoneChain, { validator }: Founded, nowMs: number): void {
+function review(chain: LoneChain, { validator, genesis }: Founded, nowMs: number): void {
   const window = { from: BigInt(nowMs), until: BigInt(nowMs) + BALLOT_MS };
-  for (const { key, value } of chain.world().entries(LISTINGS)) {
+  const usual = present(genesis.markets[0], 'a market');
+  // Ballots are taken for the period whose listings closed last, and homes list for the next one.
+  const closed = tradingPeriod(usual, BigInt(nowMs) as ChainMs);
+  const listings = [closed, closed + 1n].flatMap((period) =>
+    chain.world().entries(LISTINGS, String(period * usual.periodMs)),
+  );
+  for (const { key, value } of listings) {
     const { market, period, state, ballots } = value;
     if (state !== 'LISTED' || ballots.length > 0) continue;
     const vote = { phase: 'A', contract: key.id, bits: 1, readings: undefined } as const;
