@@ -44,6 +44,7 @@ import { HISTORY, KEYS } from './schema.js';
 import type { SheetsUpdate } from './sheets/change.js';
 import { mixSecret, moveAccounts } from './sheets/layout.js';
 import { computeStateRoot } from './sheets/prove.js';
+import { LAYOUT } from './sheets/tables.js';
 import { type TreeNode, updateOf, updateTree } from './tree/tree.js';
 import { BlockIds } from './tx/replay.js';
 import type { VerifyTx } from './kinds.js';
@@ -104,8 +105,8 @@ export interface BuildRequest {
   readonly heraldValue?: Uint8Array | undefined;
   /**
    * For a simulation that nobody verifies: the state tree is left as it is and the header has no
-   * roots. No rule reads them. If one block of a chain skips them, all its blocks must. Not for
-   * the sheets layout, whose roots are leaves.
+   * roots. No rule reads them. If one block of a chain skips them, all its blocks must. A chain with
+   * sheets ignores this, because their roots are leaves.
    */
   readonly skipsRoots?: boolean | undefined;
   readonly onWrite?: OnWrite | undefined;
@@ -289,7 +290,7 @@ function finishBlock(at: StateAt, opening: Opening, s: Sealing): Executed {
     txs: s.txs.map((tx) => tx.bytes),
   };
   mixSecret(world, body.txs);
-  const hasRoots = s.skipsRoots !== true;
+  const hasRoots = s.skipsRoots !== true || world.get(LAYOUT, '') !== undefined;
   if (!hasRoots) assertInvariants(world);
   const writes = hasRoots ? checkChanges(world, at.chain.version) : [];
   const tree = hasRoots ? updateTree(at.tree, writes.map(updateOf)) : at.tree;
