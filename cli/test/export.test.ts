@@ -171,6 +171,14 @@ test('a node without the first blocks names the height to start from', async (t)
   assert.equal(sum(await readTable(dir, 'trades'), 'energy_wh'), 1000n);
 });
 
+test('rules before running totals give trades and readings, and a note', async (t) => {
+  const { node, settle, dir } = await startMetered(t, { version: 3 });
+  settle(1n, 2n);
+  const { rows, notes } = await node.json('export', '--parquet', dir);
+  assert.deepEqual(rows, { trades: 2, readings: 4, bills: 0 });
+  assert.match(String(notes), /^4 settlements have no row/);
+});
+
 test('what cannot be exported is refused with a code', async (t) => {
   const { node, settle, dir } = await startMetered(t);
   settle(1n);

@@ -75,6 +75,7 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
     ...{ from: ['0'], to: ['9999999999'], at: [['999999999']], kind: ['entry', 'trade'] },
     ...{ fromHeight: ['0'], fromHash: [toHex(chainId)], publicKey: [toHex(person('mill').key)] },
     ...{ aggregator: accounts, name: ['spot'], day: ['1'], run: ['1'] },
+    kinds: [['entry', 'trade']],
   };
 }
 
