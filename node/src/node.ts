@@ -55,6 +55,7 @@ import { Standing } from './health/standing.js';
 import { linksOf, openStoredState } from './start.js';
 import { openStore } from './store/open.js';
 import { Ageing } from './store/ageing.js';
+import { startPageWatch } from './store/pageWatch.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync/sync.js';
 import { withWayOut } from './health/trouble.js';
@@ -320,6 +321,7 @@ function endingOf(
   const onDamage = (error: Error): void => storeWatch.found(error, 'the stored state is damaged');
   const images = new ImageKeeper({ ...base, ...options, onDamage });
   images.start();
+  const stopPageWatch = startPageWatch({ ...base, ...options, onDamage });
   const { loop, reasons, votingStart, review, sync, outbound } = peerParts;
   const listeners = [base.committer.onFinal((final) => keyUse.final(final))];
   listeners.push(base.committer.onFinal((final) => base.upgrades.final(final)));
@@ -341,6 +343,7 @@ function endingOf(
     ...options,
     hangUp: async () => {
       storeWatch.stop();
+      stopPageWatch();
       firstBlocks.stop();
       standing.stop();
       pulse.stop();

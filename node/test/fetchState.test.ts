@@ -16,7 +16,8 @@ import type { PeerEvents } from '../src/parts.js';
 import { writeKeyFile } from '../src/signer/keyfile.js';
 import { fetchFromPeers } from '../src/snapshot/fetch.js';
 import { SharedSnapshot } from '../src/snapshot/share.js';
-import type { BlockStore } from '../src/store/store.js';
+import { BlockStore } from '../src/store/store.js';
+import { MemoryKv } from './memoryStore.js';
 import { readMessage, snapshotAnswer, snapshotRequest } from '../src/net/wire.js';
 import { quietLog } from './cluster.js';
 
@@ -70,7 +71,7 @@ test('a node that cannot make its state says so, and does not try again at once'
     throw new Error('the disk is full');
   };
   const shared = new SharedSnapshot(dir, quietLog);
-  shared.store = { stateNow, beforeLeafWrite: new Set() } as unknown as BlockStore;
+  shared.store = Object.assign(new BlockStore(new MemoryKv(), assert.fail), { stateNow });
   try {
     assert.equal(existsSync(left), false);
     const { onRequest } = shared.beside({ onRequest: noOther });

@@ -2,15 +2,19 @@
 // genesis file, the trailer's length (u32) and a magic string. It replays without any other file.
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { z } from 'zod';
-import { u32be } from '../../../core/src/bytes.js';
+import { keyText, u32be } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { chainOf } from '../../../state/src/genesis/start.js';
 import { Restoring } from '../../../state/src/restore.js';
+import type { PageSource } from '../../../state/src/sheets/sheet.js';
 import { parentOf, type StateAt } from '../../../state/src/transition.js';
 import { chainIn } from '../../../state/src/versions/versions.js';
 import { World } from '../../../state/src/world.js';
 import { SnapshotReader } from '../snapshot/read.js';
+import type { SheetPiece } from '../store/pinnedSheets.js';
+import { StoredPages } from '../store/sheetRecords.js';
+import { sealPiece } from '../store/sheets.js';
 
 const MAGIC = Buffer.from('busbar-replay/1');
 const FOOTER_BYTES = 4 + MAGIC.length;
@@ -64,6 +68,16 @@ export function readTrailer(file: string): Trailer & { readonly snapshotBytes: n
   throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`);
 }
 
+/** Keeps pages in their stored form, which is compressed, until a step reads them. */
+function holdPages(pieces: Iterable<SheetPiece>): PageSource {
+  const records = new Map<string, Uint8Array | undefined>();
+  for (const piece of pieces) {
+    const { key, value } = sealPiece(piece, 0n);
+    records.set(keyText(key), value);
+  }
+  return new StoredPages({ get: (key) => records.get(keyText(key)) });
+}
+
 /**
  * Loads the state into memory and checks it against the header in the file. The header's signatures
  * are not checked: a replay stores nothing. Throws FILE_FORMAT, BAD_PROOF, WRONG_CHAIN,
@@ -88,6 +102,7 @@ export function loadState(file: string, snapshotBytes: number, genesis: Genesis)
     for (const leaves of reader.parts(snapshot))
       for (const leaf of leaves) if (!restoring.add(leaf)) throw tooNew;
     const { base, tree } = restoring.finish();
+    base.sheets.residency.source = holdPages(reader.readSheets(snapshot));
     const chain = chainIn(new World(base), chainOf(genesis));
     if (chain === undefined) throw tooNew;
     return { base, tree, chain, parent: parentOf(snapshot.block) };

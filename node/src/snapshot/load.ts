@@ -14,6 +14,8 @@ import { termsIn } from '../../../state/src/versions/versions.js';
 import { World } from '../../../state/src/world.js';
 import { notesFrom } from '../query/forgotten.js';
 import { peaksIn } from '../query/history.js';
+import type { SheetPiece } from '../store/pinnedSheets.js';
+import { sealPiece } from '../store/sheets.js';
 import type { BlockStore } from '../store/store.js';
 import { TotalLines } from '../query/totalLines.js';
 import type { SnapshotLeaf } from './form.js';
@@ -35,6 +37,22 @@ export interface Loaded {
 /** What is read of the state here; the rest goes to the disk as it is. */
 const READ: ReadonlySet<number> = new Set([HISTORY.kind, GRID_DATA.kind]);
 
+/** So many bytes of sheets are one write, and count as one part of the progress. */
+const BATCH_BYTES = 1024 * 1024;
+
+function* batchPieces(pieces: Iterable<SheetPiece>): Generator<readonly SheetPiece[]> {
+  const batch: SheetPiece[] = [];
+  let bytes = 0;
+  for (const piece of pieces) {
+    batch.push(piece);
+    bytes += piece.bytes.length;
+    if (bytes < BATCH_BYTES) continue;
+    yield batch.splice(0);
+    bytes = 0;
+  }
+  if (batch.length > 0) yield batch;
+}
+
 /** Throws NOT_FOUND, FILE_FORMAT, BAD_PROOF with what was altered, and what `believe` throws. */
 export async function loadSnapshot(
   file: string,
@@ -47,6 +65,8 @@ export async function loadSnapshot(
     const { height } = base.block.head;
     const read: SnapshotLeaf[] = [];
     let part = 0;
+    const parts =
+      base.head.parts.length + Math.ceil(Number(base.head.sheetBytes ?? 0n) / BATCH_BYTES);
     for (const leaves of reader.parts(base)) {
       read.push(...leaves.filter(({ kind }) => READ.has(kind)));
       const writes = leaves.map(({ kind, key, value }) => ({
@@ -54,8 +74,13 @@ export async function loadSnapshot(
         value,
       }));
       await store.beginState(height, writes);
-      onPart?.(++part, base.head.parts.length);
+      onPart?.(++part, parts);
     }
+    for (const pieces of batchPieces(reader.readSheets(base))) {
+      await store.beginSheets(pieces.map((piece) => sealPiece(piece, height)));
+      if (part < parts - 1) onPart?.(++part, parts);
+    }
+    if (part < parts) onPart?.(parts, parts);
     return await begin(store, genesis, { ...base, read });
   } finally {
     reader.close();

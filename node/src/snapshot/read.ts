@@ -11,13 +11,21 @@ import {
 } from '../../../core/src/block.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { type Hash, sha256 } from '../../../core/src/hash.js';
+import { type Hash, HASH_BYTES, sha256 } from '../../../core/src/hash.js';
 import { receiptRootOf } from '../../../core/src/receipt.js';
+import { SHEET_ROWS, type SheetLeaf } from '../../../core/src/sheets.js';
 import type { Validator } from '../../../core/src/validators.js';
-import { foldParts, partOf, partRoot } from '../../../state/src/tree/parts.js';
+import { PAGE_ROWS } from '../../../state/src/sheets/page.js';
+import { partOf, partRoot } from '../../../state/src/tree/parts.js';
+import { decodePage, MAX_PAGE_BYTES } from '../store/pageFormat.js';
+import type { SheetPiece } from '../store/pinnedSheets.js';
+import { openSheet } from '../store/sheetRecords.js';
 import {
+  compareSerials,
+  computeRoot,
   decodeHead,
   decodePart,
+  findSheets,
   MAX_HEAD_BYTES,
   MAX_PART_BYTES,
   type SnapshotHead,
@@ -40,7 +48,11 @@ export interface Base {
   readonly receipts: readonly Receipt[];
 }
 
+const MAX_INDEX_BYTES = (SHEET_ROWS / PAGE_ROWS) * HASH_BYTES;
+
 export class SnapshotReader {
+  /** Those that the parts read so far have named. */
+  readonly #sheets: SheetLeaf[] = [];
   readonly #file: string;
   readonly #fd: number;
   readonly #bytes: number | undefined;
@@ -93,7 +105,7 @@ export class SnapshotReader {
     if (length > MAX_HEAD_BYTES || length > end) return undefined;
     const head = decodeHead(this.#take(end - length, length));
     const parts = head?.parts.reduce((sum, { bytes }) => sum + bytes, 0);
-    return parts === end - length ? head : undefined;
+    return parts === end - length - Number(head?.sheetBytes ?? 0n) ? head : undefined;
   }
 
   /** Everything but the parts; `believe` throws where the header is not to be believed. */
@@ -116,7 +128,7 @@ export class SnapshotReader {
     if (receipts === undefined || !equalBytes(receiptRootOf(receipts), receiptRoot))
       throw this.#altered('the list of receipts');
     const isWhole = Number.isInteger(Math.log2(parts.length));
-    if (!isWhole || !equalBytes(foldParts(parts), stateRoot))
+    if (!isWhole || !equalBytes(computeRoot(head), stateRoot))
       throw this.#altered('the list of parts');
     return { head, block, receipts };
   }
@@ -128,9 +140,38 @@ export class SnapshotReader {
       const leaves = isReadable ? decodePart(this.#take(at, part.bytes)) : undefined;
       if (leaves === undefined || !isPart(leaves, part, { part: i, bits: Math.log2(parts.length) }))
         throw this.#altered(`part ${i + 1} of ${parts.length}`);
+      this.#sheets.push(...findSheets(leaves));
       yield leaves;
       at += part.bytes;
     }
+  }
+
+  /** After all parts: the index and the pages with rows of each sheet, checked against its root. */
+  *readSheets({ head }: Base): Generator<SheetPiece> {
+    let at = head.parts.reduce((sum, { bytes }) => sum + bytes, 0);
+    const end = at + Number(head.sheetBytes ?? 0n);
+    for (const leaf of this.#sheets.sort(compareSerials)) {
+      const { serial } = leaf;
+      const refuse = (): never => {
+        throw this.#altered(`sheet ${serial}`);
+      };
+      const takePiece = (maxBytes: number): Uint8Array => {
+        const length =
+          at + 4 > end ? refuse() : new DataView(this.#take(at, 4).buffer).getUint32(0);
+        at += 4 + length;
+        return length > maxBytes || at > end ? refuse() : this.#take(at - length, length);
+      };
+      let bytes = takePiece(MAX_INDEX_BYTES);
+      const readPage = (_: number, page: number) => decodePage(bytes, page) ?? refuse();
+      const sheet = openSheet(leaf, { readIndex: () => bytes, readPage, refuse });
+      yield { serial, page: undefined, bytes: sheet.copyIndex() };
+      for (let page = 0; page < sheet.pageCount; page++) {
+        bytes = takePiece(MAX_PAGE_BYTES);
+        if (sheet.findPage(page) !== undefined) yield { serial, page, bytes };
+        else if (bytes.length > 0) refuse();
+      }
+    }
+    if (at !== end) throw this.#altered('the end of the sheets');
   }
 }
 

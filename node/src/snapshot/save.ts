@@ -9,16 +9,22 @@ import { decode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
+import type { SheetLeaf } from '../../../core/src/sheets.js';
 import { beaconListRoot } from '../../../core/src/validators.js';
 import { BEFORE } from '../../../state/src/changes/setTables.js';
 import { NETWORK, type Network } from '../../../state/src/schema.js';
-import { foldParts, partRoot } from '../../../state/src/tree/parts.js';
+import { LAYOUT } from '../../../state/src/sheets/tables.js';
+import { partRoot } from '../../../state/src/tree/parts.js';
 import type { Table } from '../../../state/src/table.js';
 import { syncDirectory } from '../directory.js';
+import type { PinnedSheets, SheetPiece } from '../store/pinnedSheets.js';
 import type { BlockStore } from '../store/store.js';
 import {
+  compareSerials,
+  computeRoot,
   encodeHead,
   encodePart,
+  findSheets,
   PART_BYTES,
   type SnapshotHead,
   type SnapshotLeaf,
@@ -40,7 +46,9 @@ export async function saveSnapshot(store: BlockStore, file: string): Promise<Sav
   try {
     const sorted = await SortedLeaves.begin(heaps);
     try {
-      const saved = await writeWhole(beside, (out) => write(store, sorted, out));
+      const saved = await writeWhole(beside, (out) =>
+        store.sheets.pin((pinned) => write({ store, sorted, pinned }, out)),
+      );
       // The name is there once the whole file is on the disk.
       await rename(beside, file);
       syncDirectory(dirname(file));
@@ -68,24 +76,52 @@ async function writeWhole<T>(file: string, fill: (out: FileHandle) => Promise<T>
   }
 }
 
-async function write(store: BlockStore, sorted: SortedLeaves, out: FileHandle): Promise<Saved> {
+interface Sources {
+  readonly store: BlockStore;
+  readonly sorted: SortedLeaves;
+  /** Pinned in the same turn of the event loop in which the reading of the leaves begins. */
+  readonly pinned: PinnedSheets;
+}
+
+async function write({ store, sorted, pinned }: Sources, out: FileHandle): Promise<Saved> {
   const found: Found = {};
+  const sheets: SheetLeaf[] = [];
   const tip = await readSteadily(store, async (page) => {
     const leaves = page.map(leafOf);
     found.network ??= leafIn(leaves, NETWORK);
     found.before ??= leafIn(leaves, BEFORE);
+    found.layout ??= leafIn(leaves, LAYOUT);
+    sheets.push(...findSheets(leaves));
     await sorted.add(leaves);
   });
   await sorted.flush();
   const parts = await writeParts(sorted, out);
-  if (!equalBytes(foldParts(parts), tip.stateRoot) || found.network === undefined)
+  const sheetBytes =
+    found.layout && BigInt(await writeSheets(pinned.readPieces(sheets.sort(compareSerials)), out));
+  if (!equalBytes(computeRoot({ parts, sheetBytes }), tip.stateRoot) || found.network === undefined)
     throw damaged('the stored state does not match its block');
   const { validators } = found.before ?? found.network;
-  const head = encodeHead({ ...signedBlock(store, tip.height, validators), parts });
+  const head = encodeHead({ ...signedBlock(store, tip.height, validators), parts, sheetBytes });
   await out.writeFile(head);
   await out.writeFile(u32be(head.length));
   const bytes = parts.reduce((sum, part) => sum + part.bytes, head.length + 4);
-  return { height: tip.height, hash: tip.hash, bytes };
+  return { height: tip.height, hash: tip.hash, bytes: bytes + Number(sheetBytes ?? 0n) };
+}
+
+/** Pages that are checked and written before the node does something else: some 10 ms. */
+const PIECES_AT_ONCE = 16;
+
+/** Writes each piece behind its length, and returns the bytes written. */
+async function writeSheets(pieces: AsyncIterable<SheetPiece>, out: FileHandle): Promise<number> {
+  const waiting: Uint8Array[] = [];
+  let written = 0;
+  for await (const { bytes } of pieces) {
+    waiting.push(u32be(bytes.length), bytes);
+    written += 4 + bytes.length;
+    if (waiting.length >= 2 * PIECES_AT_ONCE) await out.writeFile(Buffer.concat(waiting.splice(0)));
+  }
+  await out.writeFile(Buffer.concat(waiting));
+  return written;
 }
 
 const leafOf = ({ key, value }: StoredPair): SnapshotLeaf => ({
@@ -96,6 +132,7 @@ const leafOf = ({ key, value }: StoredPair): SnapshotLeaf => ({
 interface Found {
   network?: Network | undefined;
   before?: Pick<Network, 'validators'> | undefined;
+  layout?: object | undefined;
 }
 
 function leafIn<V>(leaves: readonly SnapshotLeaf[], table: Table<'', V>): V | undefined {

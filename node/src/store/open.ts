@@ -14,7 +14,7 @@ export async function openStore(dataDir: string, onFatal: OnFatal): Promise<Bloc
     throw withWayOut(error, dataDir);
   });
   try {
-    return new BlockStore(kv, onFatal);
+    return new BlockStore(kv, (error) => onFatal(withWayOut(error, dataDir) as typeof error));
   } catch (error) {
     await kv.close();
     throw withWayOut(error, dataDir);

@@ -2,6 +2,9 @@
 // page of a past period is stored in columns, byte i of every row after byte i - 1 of every row, and
 // compressed: its rows have one shape, so most columns are constant.
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
+import { SALT_BYTES } from '../../../core/src/sheets.js';
+import { PAGE_ROWS } from '../../../state/src/sheets/page.js';
 import { readRow, type Rows } from '../../../state/src/sheets/rows.js';
 
 const PLAIN = 0;
@@ -9,6 +12,8 @@ const COLUMNS = 1;
 
 /** A form (u8), the count of rows (u32), each row's number and end (u32 each), and the rows. */
 const HEAD_BYTES = 5;
+
+export const MAX_PAGE_BYTES = HEAD_BYTES + PAGE_ROWS * (8 + SALT_BYTES + MAX_LEAF_BYTES);
 
 export const measureRows = ({ numbers, bytes }: Rows): number =>
   HEAD_BYTES + 8 * numbers.length + bytes.length;
@@ -46,7 +51,7 @@ export function encodeColumns(rows: Rows): Uint8Array {
   return Buffer.concat([head, deflateRawSync(columns, { level: 1 })]);
 }
 
-function decodeColumns(columns: Uint8Array, count: number): Rows {
+function decodeColumns(columns: Uint8Array, count: number): Rows | undefined {
   const readNumber = (column: number, i: number): number => {
     let number = 0;
     for (let k = 3; k >= 0; k--) number = number * 256 + (columns[(column + k) * count + i] ?? 0);
@@ -57,21 +62,47 @@ function decodeColumns(columns: Uint8Array, count: number): Rows {
   const bytes = new Uint8Array(columns.length);
   let end = 0;
   for (let i = 0; i < count; i++) {
-    for (let k = 0, length = readNumber(4, i); k < length; k++)
-      bytes[end++] = columns[(8 + k) * count + i] as number;
+    const length = readNumber(4, i);
+    if ((8 + length) * count > columns.length) return undefined;
+    for (let k = 0; k < length; k++) bytes[end++] = columns[(8 + k) * count + i] as number;
     ends[i] = end;
   }
   return { numbers, ends, bytes: bytes.subarray(0, end) };
 }
 
-/** For bytes that this node wrote and whose checksum matches. More may follow plain rows. */
+/** Reads what `writeRows` wrote; more may follow it. */
 export function decodeRows(stored: Uint8Array): Rows {
   const view = new DataView(stored.buffer, stored.byteOffset, stored.length);
   const count = view.getUint32(1);
-  if (stored[0] === COLUMNS)
-    return decodeColumns(inflateRawSync(stored.subarray(HEAD_BYTES)), count);
   const numbers = new Uint32Array(count).map((_, i) => view.getUint32(HEAD_BYTES + 8 * i));
   const ends = new Uint32Array(count).map((_, i) => view.getUint32(HEAD_BYTES + 8 * i + 4));
   const from = HEAD_BYTES + 8 * count;
   return { numbers, ends, bytes: stored.subarray(from, from + (ends.at(-1) ?? 0)) };
+}
+
+function tryDecodePage(stored: Uint8Array): Rows | undefined {
+  try {
+    const count = new DataView(stored.buffer, stored.byteOffset, stored.length).getUint32(1);
+    if (count > PAGE_ROWS) return undefined;
+    if (stored[0] !== COLUMNS) return stored[0] === PLAIN ? decodeRows(stored) : undefined;
+    const columns = inflateRawSync(stored.subarray(HEAD_BYTES), {
+      maxOutputLength: MAX_PAGE_BYTES,
+    });
+    return decodeColumns(columns, count);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Takes any bytes; undefined unless they are rows of that page, in ascending order. */
+export function decodePage(stored: Uint8Array, page: number): Rows | undefined {
+  const rows = tryDecodePage(stored);
+  const isInOrder = rows?.numbers.every(
+    (number, i) =>
+      Math.floor(number / PAGE_ROWS) === page &&
+      number > (rows.numbers[i - 1] ?? -1) &&
+      (rows.ends[i] as number) > (rows.ends[i - 1] ?? 0) &&
+      (rows.ends[i] as number) <= rows.bytes.length,
+  );
+  return isInOrder ? rows : undefined;
 }

@@ -2,26 +2,30 @@
 // with the rows that it changes. A changed page is written some minutes later, in the batch of
 // another block, and the log records that no page needs any more are deleted with it.
 import { concatBytes, u32be, u64be } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import type { ProtocolError } from '../../../core/src/errors.js';
 import { PROOF_HEIGHTS } from '../../../core/src/limits.js';
 import type { SheetChange, SheetsUpdate } from '../../../state/src/sheets/change.js';
 import { type Page, PAGE_LEVELS } from '../../../state/src/sheets/page.js';
-import type { Rows } from '../../../state/src/sheets/rows.js';
-import type { PageSource, Sheet } from '../../../state/src/sheets/sheet.js';
+import type { Sheet } from '../../../state/src/sheets/sheet.js';
 import { isPermanent, type Sheets } from '../../../state/src/sheets/sheets.js';
-import { readSealed, seal, unseal } from './envelope.js';
+import { seal, unseal } from './envelope.js';
 import { heightKey, heightOfKey, keyIn, rangeOf, SPACE } from './keys.js';
 import type { Kv, KvWrite } from './kv.js';
-import { decodeRows, encodeColumns, encodeRows, measureRows, writeRows } from './pageFormat.js';
+import { encodeColumns, encodeRows } from './pageFormat.js';
+import { PinnedSheets, type SheetPiece } from './pinnedSheets.js';
+import {
+  decodeLog,
+  encodeLog,
+  formatIndexKey,
+  formatPageKey,
+  openSheet,
+  StoredPages,
+} from './sheetRecords.js';
 
 /** Chain ms after which a changed page is written. It bounds the log that a start replays. */
 const WRITE_AFTER_MS = 600_000n;
 /** A block writes so many overdue pages, and one more for each page that it changes. */
 const PAGES_PER_BLOCK = 64;
-
-const formatPageKey = (serial: number, page: number): Uint8Array =>
-  keyIn(SPACE.sheetPage, concatBytes(u32be(serial), u32be(page)));
-const formatIndexKey = (serial: number): Uint8Array => keyIn(SPACE.sheetIndex, u32be(serial));
 
 interface BlockAt {
   readonly height: bigint;
@@ -48,67 +52,65 @@ export interface SheetBatch {
   readonly finish: () => void;
 }
 
-function encodeLog(changes: readonly SheetChange[]): Uint8Array {
-  const out = Buffer.allocUnsafe(changes.reduce((sum, { rows }) => sum + 4 + measureRows(rows), 0));
-  let at = 0;
-  for (const { sheet, rows } of changes) {
-    writeRows(rows, out, out.writeUInt32BE(sheet.leaf.serial, at));
-    at += 4 + measureRows(rows);
-  }
-  return out;
-}
-
-function* decodeLog(record: Uint8Array): Generator<readonly [serial: number, rows: Rows]> {
-  const view = new DataView(record.buffer, record.byteOffset, record.length);
-  for (let at = 0; at < record.length; ) {
-    const rows = decodeRows(record.subarray(at + 4));
-    yield [view.getUint32(at), rows];
-    at += 4 + measureRows(rows);
-  }
-}
-
-export class SheetStore implements PageSource {
+export class SheetStore {
   readonly #kv: Kv;
   readonly #onFatal: (error: ProtocolError) => void;
+  /** What the state reads. A node cannot go on without a page, so damage stops it. */
+  readonly #pages: StoredPages;
+  readonly #pins = new Set<PinnedSheets>();
   /** The records of the log, oldest first. */
   #logged: Logged[] = [];
   #removed: Removed[] = [];
-  #isOpening = false;
 
   constructor(kv: Kv, onFatal: (error: ProtocolError) => void) {
     this.#kv = kv;
     this.#onFatal = onFatal;
+    this.#pages = new StoredPages(kv);
+    this.#pages.onDamage = onFatal;
   }
 
-  readPage(serial: number, page: number): Rows | undefined {
-    const bytes = this.#read(formatPageKey(serial, page));
-    return bytes && decodeRows(bytes);
-  }
-
-  readIndex(serial: number): Uint8Array | undefined {
-    return this.#read(formatIndexKey(serial));
-  }
-
-  #read(key: Uint8Array): Uint8Array | undefined {
+  /** Lends `read` the sheets of the newest block that has been prepared. */
+  async pin<T>(read: (pinned: PinnedSheets) => Promise<T>): Promise<T> {
+    const pinned = new PinnedSheets(this.#kv);
+    this.#pins.add(pinned);
     try {
-      return readSealed(this.#kv, key)?.payload;
-    } catch (cause) {
-      // Any other error would count as a bug of the rules, and park a period on this node alone.
-      return this.refuse(`a page of rows cannot be read: ${(cause as Error).message}`);
+      return await read(pinned);
+    } finally {
+      this.#pins.delete(pinned);
     }
   }
 
-  refuse(detail: string): never {
-    const error = new ProtocolError('STORE_DAMAGED', detail);
-    if (!this.#isOpening) this.#onFatal(error);
-    throw error;
+  /**
+   * Checks the stored pages of the decided sheets against their roots, one page a step; blocks may
+   * be stored between steps. Throws STORE_DAMAGED, and does not stop the node.
+   */
+  *checkPages({ bySerial, residency }: Sheets): Generator<void> {
+    const stored = new StoredPages(this.#kv);
+    for (const sheet of [...bySerial.values()]) {
+      let copy: Sheet | undefined;
+      for (let number = 0; bySerial.has(sheet.leaf.serial); number++) {
+        const unstored = [...sheet.listLoaded()].filter((page) => residency.unstored.has(page));
+        if (copy?.leaf !== sheet.leaf)
+          copy = openSheet(sheet.leaf, {
+            // The stored index is out of date until all pages of the sheet are written.
+            readIndex: (serial) =>
+              unstored.length > 0 ? sheet.copyIndex() : stored.readIndex(serial),
+            readPage: (serial, page) => stored.readPage(serial, page),
+            refuse: (detail) => stored.refuse(detail),
+          });
+        if (number >= copy.pageCount) break;
+        if (!unstored.some((page) => page.number === number)) copy.findPage(number);
+        yield;
+      }
+    }
   }
 
   /** Brings the sheets of a restored state tree up to the tip. Throws STORE_DAMAGED. */
   async open(sheets: Sheets): Promise<void> {
     const { residency } = sheets;
-    residency.source = this;
-    this.#isOpening = true;
+    residency.source = this.#pages;
+    // A start reports its own errors.
+    this.#pages.onDamage = undefined;
     this.#logged = [];
     this.#removed = [];
     const replayed = new Set<Sheet>();
@@ -129,7 +131,7 @@ export class SheetStore implements PageSource {
         const note = Buffer.from(payload);
         this.#removed.push({ height, serial: note.readUInt32BE(0), pages: note.readUInt32BE(4) });
       }
-    this.#isOpening = false;
+    this.#pages.onDamage = this.#onFatal;
   }
 
   /** The records for the batch of a block. `sheets` are those from before the block. */
@@ -157,8 +159,9 @@ export class SheetStore implements PageSource {
     ];
     if (changes.length > 0)
       writes.push(seal(heightKey(SPACE.rowLog, height), height, encodeLog(changes)));
+    for (const pinned of this.#pins) for (const { key } of writes) pinned.keep(key);
     const finish = (): void => {
-      residency.source = this;
+      residency.source = this.#pages;
       for (const page of due.keys()) residency.noteStored(page);
       this.#logged.splice(0, spent.length);
       if (changes.length > 0) this.#logged.push({ ...block, tick: residency.tick + 1 });
@@ -186,6 +189,10 @@ export class SheetStore implements PageSource {
     return { due, neededFrom: Infinity };
   }
 }
+
+/** The record of a piece of a snapshot that has been checked. */
+export const sealPiece = ({ serial, page, bytes }: SheetPiece, height: bigint): KvWrite =>
+  seal(page === undefined ? formatIndexKey(serial) : formatPageKey(serial, page), height, bytes);
 
 function writePage(sheet: Sheet, page: Page, height: bigint): KvWrite {
   const [key, rows] = [formatPageKey(sheet.leaf.serial, page.number), page.listRows()];

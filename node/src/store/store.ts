@@ -185,6 +185,12 @@ export class BlockStore {
     await this.#write(writes, { sync: true });
   }
 
+  /** The same for pages of sheets, from `sealPiece`. */
+  async beginSheets(writes: readonly KvWrite[]): Promise<void> {
+    assert(this.#tip === undefined, 'a store begins once');
+    await this.#write(writes, { sync: true });
+  }
+
   /** Proves nothing but "confirmed"; not synced. */
   async setCommitteeCertificate(height: bigint, bytes: Uint8Array): Promise<void> {
     const key = heightKey(SPACE.committeeCertificate, height);

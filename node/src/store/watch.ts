@@ -13,6 +13,10 @@ const ROUND_MS = 86_400_000;
 const MOST_MS = 1000;
 const LEAST_MS = 10;
 
+/** The pause between two steps of a round. */
+export const computePauseMs = (steps: number): number =>
+  Math.min(MOST_MS, Math.max(LEAST_MS, Math.floor(ROUND_MS / steps)));
+
 export interface StoreWatchNeeds {
   readonly store: BlockStore;
   readonly linksOf: LinksOf;
@@ -46,7 +50,7 @@ export class StoreWatch {
   #pauseMs(): number {
     const tip = this.#needs.store.tip();
     const blocks = tip === undefined ? 1 : Number(tip.height - tip.base) + 1;
-    return Math.min(MOST_MS, Math.max(LEAST_MS, Math.floor(ROUND_MS / blocks)));
+    return computePauseMs(blocks);
   }
 
   #look(): void {

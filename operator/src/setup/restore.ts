@@ -98,6 +98,7 @@ function inspectChain(options: NodeOptions) {
   const own = toHex(readKeyInfo(keyFileOf(options)).publicKey);
   return withStore(options.dataDir, async (store) => {
     const { at } = await openStoredState(readOwnGenesis(options), store, { log: { info() {} } });
+    for (const _ of store.sheets.checkPages(at.base.sheets));
     const world = new World(at.base);
     const accounts = world.entries(ACCOUNTS).map(({ value }) => value);
     return {
