@@ -13,7 +13,8 @@ import { installSha256 } from '../../core/src/hash.js';
 import { accountIdOf } from '../../core/src/ids.js';
 import { buildTx, decodeTx, type Tx } from '../../core/src/tx.js';
 import { PRECOMMIT, PREVOTE, voteBytes } from '../../core/src/vote.js';
-import { readGenesis } from '../../state/src/genesis/genesis.js';
+import type { Layout } from '../../core/src/sheets.js';
+import { type Genesis, readGenesis } from '../../state/src/genesis/genesis.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { SeededBytes } from '../../test/compliance/ed25519Cases.js';
 import { nodeBackend } from '../src/crypto/backend.js';
@@ -35,7 +36,10 @@ const DEATH_EVERY = 20n;
 /** Of the node, below the root that is watched. */
 export const DATA = join('home', 'node');
 
-const genesis = readGenesis(testGenesis(['ann', 'bob']));
+const readGenesisOf = (layout: Layout): Genesis =>
+  readGenesis(testGenesis(['ann', 'bob'], layout === 'sheets' ? { layout } : {}));
+/** Chain ms between blocks: pages of sheets are written every few blocks, and their log is cut. */
+const BLOCK_MS = 150_000n;
 const backend = nodeBackend();
 installSha256(nativeSha256());
 const keyPair = backend.keyPair(person('v1').seed);
@@ -55,7 +59,7 @@ interface SentVote {
 }
 
 /** As a process starts, up to where it would talk to others (consensus 8.3, 8.4). */
-async function start(root: string): Promise<Foundation> {
+async function start(root: string, genesis: Genesis): Promise<Foundation> {
   const base = await layFoundation({
     genesis,
     dataDir: join(root, DATA),
@@ -77,13 +81,13 @@ async function close({ signer, store }: Foundation): Promise<void> {
 }
 
 let salt = 0n;
-function transfer(): Tx {
+function transfer(genesis: Genesis, timeMs: ChainMs): Tx {
   const [from, to] = [person('ann'), person('bob')];
   const draft = {
     kind: 'transfer' as const,
     sender: accountIdOf(genesis.chainId, from.key),
-    validFrom: 0n as ChainMs,
-    validUntil: 3_000_000n as ChainMs,
+    validFrom: timeMs,
+    validUntil: (timeMs + 3_000_000n) as ChainMs,
     salt: u64be(++salt),
     body: {
       market: '',
@@ -102,9 +106,11 @@ class Writer {
   readonly votes: SentVote[] = [];
   height = 0n;
   readonly #root: string;
+  readonly genesis: Genesis;
   base: Foundation;
 
-  constructor(root: string, base: Foundation) {
+  constructor(root: string, genesis: Genesis, base: Foundation) {
+    this.genesis = genesis;
     this.#root = root;
     this.base = base;
   }
@@ -112,7 +118,7 @@ class Writer {
   /** What a start has read is final for others, too. */
   async restart(): Promise<void> {
     await close(this.base);
-    this.base = await start(this.#root);
+    this.base = await start(this.#root, this.genesis);
     this.height = this.base.executor.at.parent.height;
   }
 
@@ -125,12 +131,13 @@ class Writer {
 
   async block(): Promise<void> {
     const { store, executor, committer, signer, mempool } = this.base;
-    const txs = Array.from({ length: TXS }, transfer);
+    const timeMs = (executor.at.parent.timeMs + BLOCK_MS) as ChainMs;
+    const txs = Array.from({ length: TXS }, () => transfer(this.genesis, timeMs));
     await store.journalTxs(txs);
     for (const tx of txs) mempool.add(tx, person('ann').key);
     const { block } = executor.build({
       round: 0,
-      timeMs: (executor.at.parent.timeMs + 1n) as ChainMs,
+      timeMs,
       proposer: person('centre').key,
       parentCertificate: committer.tipCertificate,
       candidates: txs,
@@ -150,8 +157,9 @@ class Writer {
 
 /** Starts on what a cut left; throws where something is lost that others know of. */
 async function check(root: string, writer: Writer, known: Known): Promise<void> {
-  const base = await start(root);
+  const base = await start(root, writer.genesis);
   try {
+    for (const _ of base.store.sheets.checkPages(base.executor.at.base.sheets));
     const { height, hash } = base.executor.at.parent;
     assert.ok(height >= known.height, `block ${known.height} was final, the tip is ${height}`);
     // The start has followed the links from there to the first block, and compared the state root.
@@ -173,13 +181,14 @@ async function check(root: string, writer: Writer, known: Known): Promise<void> 
 /** Writes blocks under watch, with restarts; every second one after a death in the middle. */
 async function write(
   root: string,
-  isSynced: boolean,
+  { isSynced, layout = 'tree' }: CutOptions,
 ): Promise<{ writer: Writer; watch: DiskWatch<Known> }> {
   let writer: Writer | undefined;
   const known = () => ({ height: writer?.height ?? 0n, votes: writer?.votes.length ?? 0 });
   const watch = new DiskWatch<Known>(root, known, isSynced);
   try {
-    writer = new Writer(root, await start(root));
+    const genesis = readGenesisOf(layout);
+    writer = new Writer(root, genesis, await start(root, genesis));
     for (let height = 1n; height <= BLOCKS; height++) {
       watch.diesBeforeSync = height % DEATH_EVERY === 0n;
       await writer.block();
@@ -232,14 +241,13 @@ export interface CutOptions {
   readonly cuts: number;
   /** False: the disk syncs names alone, and cuts must lose something. */
   readonly isSynced: boolean;
+  readonly layout?: Layout;
 }
 
 /** Writes 70 blocks below `root`, then cuts the power at many moments of that time. */
-export async function* cutOften(
-  root: string,
-  { seed, cuts, isSynced }: CutOptions,
-): AsyncGenerator<Cut> {
-  const { writer, watch } = await write(root, isSynced);
+export async function* cutOften(root: string, options: CutOptions): AsyncGenerator<Cut> {
+  const { seed, cuts } = options;
+  const { writer, watch } = await write(root, options);
   try {
     const trial = {
       root,

@@ -37,6 +37,8 @@ test('after any power cut every final block is there, and nothing is signed twic
     seed: String(SEED),
     cuts: CUTS,
     isSynced: true,
+    // It has leaves as well as rows.
+    layout: 'sheets',
   })) {
     assertKept(cut);
     facts.push(cut.facts);

@@ -1,6 +1,7 @@
 // Processes of the six-process network killed with -9 at random while homes pay and trade: how soon
 // each is back at the tip, whether the chain went on, and that nothing final was lost.
 //   npm run bench -- kills [--kills 30] [--minutes N] [--rate 60] [--homes 8] [--seed N]
+//     [--layout tree|sheets]
 // `--minutes`: no further kills after so long, where a busy machine takes its time.
 // Times are wall ms from the start of the new process: the second for which `busbar dev` leaves a
 // dead process alone is not in them. Ends with 1 where a check failed.
@@ -13,9 +14,12 @@ import { DevNetwork } from '../../test/e2e/devNetwork.js';
 import { killAll, type KillReport, killOne } from '../../test/e2e/kill.js';
 import { Traffic } from '../../test/e2e/traffic.js';
 import { chance } from '../../home/src/agent/draw.js';
+import { LAYOUTS } from '../../core/src/sheets.js';
+import { parseChoice } from './support/options.js';
 
 const { values } = parseArgs({
   options: {
+    layout: { type: 'string', default: 'tree' },
     kills: { type: 'string', default: '30' },
     minutes: { type: 'string', default: '600' },
     rate: { type: 'string', default: '60' },
@@ -24,6 +28,7 @@ const { values } = parseArgs({
     keep: { type: 'boolean', default: false },
   },
 });
+const layout = parseChoice('layout', values.layout, LAYOUTS);
 const seed = Number(values.seed);
 /** Longest pause before a kill. */
 const PAUSE_MS = 3000;
@@ -86,7 +91,11 @@ async function run(net: DevNetwork): Promise<void> {
   console.log(`transactions: ${JSON.stringify(await traffic.audit('validator-1'))}`);
 }
 
-const net = new DevNetwork({ rate: Number(values.rate), homes: Number(values.homes) });
+const net = new DevNetwork({
+  rate: Number(values.rate),
+  homes: Number(values.homes),
+  more: ['--layout', layout],
+});
 try {
   await run(net);
 } catch (error) {

@@ -2,6 +2,7 @@
 // and trade: before each call, while it is under way, after it. Each time: is every final block in
 // the folder, does the next process vote, was anything signed twice?
 //   npm run bench -- writePoints [--situation WORDS] [--only WORDS] [--keep]
+//     [--layout tree|sheets]
 // `--situation`, `--only`: the situations, and the moments, with these words in their names. Ends
 // with 1 where a check failed, or where nobody came to a place.
 import { rmSync } from 'node:fs';
@@ -21,19 +22,27 @@ import { DevNetwork } from '../../test/e2e/devNetwork.js';
 import { Traffic } from '../../test/e2e/traffic.js';
 import { firstBlock } from '../../test/released/pay.js';
 import { Processes } from '../../test/released/processes.js';
+import { LAYOUTS } from '../../core/src/sheets.js';
+import { parseChoice } from './support/options.js';
 
 const { values } = parseArgs({
   options: {
+    layout: { type: 'string', default: 'tree' },
     situation: { type: 'string', default: '' },
     only: { type: 'string', default: '' },
     keep: { type: 'boolean', default: false },
   },
 });
+const layout = parseChoice('layout', values.layout, LAYOUTS);
 const STRANGERS = ['validator-1', 'validator-2'] as const;
 
 async function network(): Promise<Processes> {
   // Makes the files; its processes are replaced by some that can be stopped one by one.
-  const made = new DevNetwork({ rate: 60, homes: 8, more: ['--centres-validate'] });
+  const made = new DevNetwork({
+    rate: 60,
+    homes: 8,
+    more: ['--centres-validate', '--layout', layout],
+  });
   await made.up();
   await made.down();
   const net = await Processes.begin(made.dir);

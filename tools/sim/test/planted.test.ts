@@ -5,10 +5,11 @@ import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { CODE_BUGS } from '../src/planted/code.js';
 import { MUTATIONS, withBug } from '../src/planted/plant.js';
+import { SHEET_BUGS } from '../src/planted/sheetBugs.js';
 
 test('each planted bug has its place in the code, and the checks that look for it exist', () => {
   for (const mutation of MUTATIONS) assert.ok(withBug(mutation).length > 0);
-  for (const bug of CODE_BUGS) {
+  for (const bug of [...CODE_BUGS, ...SHEET_BUGS]) {
     for (const check of bug.checks)
       if (!check.startsWith('simulator '))
         assert.ok(existsSync(new URL(`../../../${check}.test.js`, import.meta.url)), check);

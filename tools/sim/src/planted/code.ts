@@ -3,7 +3,7 @@
 
 export interface CodeBug {
   readonly name: string;
-  readonly room: 'consensus' | 'storage' | 'ledger' | 'auction' | 'sync';
+  readonly room: 'consensus' | 'storage' | 'ledger' | 'auction' | 'sync' | 'sheets';
   /** The promise that is broken. */
   readonly breaks: string;
   /** Compiled, below dist. */

@@ -8,6 +8,7 @@ import { MUTANTS, type Mutant } from '../mutants.js';
 import { runSeeds } from '../seeds.js';
 import { CODE_BUGS, type CodeBug } from './code.js';
 import { environmentOf } from './plant.js';
+import { SHEET_BUGS } from './sheetBugs.js';
 import { STATE_FAULTS, type StateFault } from './stateFaults.js';
 
 const { values } = parseArgs({
@@ -85,7 +86,7 @@ interface Planted {
 
 const all: readonly Planted[] = [
   ...MUTANTS.map((m) => ({ ...m, room: 'consensus', find: () => findBySeeds(m) })),
-  ...CODE_BUGS.map((bug) => ({ ...bug, find: () => findByTests(bug) })),
+  ...[...CODE_BUGS, ...SHEET_BUGS].map((bug) => ({ ...bug, find: () => findByTests(bug) })),
   ...STATE_FAULTS.map((one) => ({ ...one, room: 'state', find: () => findByStateTest(one) })),
 ];
 const chosen = all.filter(

@@ -5,6 +5,7 @@ import { type LoadHook, register } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 import { assert } from '../../../../core/src/assert.js';
 import { CODE_BUGS, type CodeBug } from './code.js';
+import { SHEET_BUGS } from './sheetBugs.js';
 import { STATE_FAULTS } from './stateFaults.js';
 
 const VARIABLE = 'BUSBAR_PLANTED_BUG';
@@ -15,6 +16,7 @@ type Mutation = Pick<CodeBug, 'name' | 'file' | 'edits'>;
 /** One entry for each file that a bug changes. */
 export const MUTATIONS: readonly Mutation[] = [
   ...CODE_BUGS,
+  ...SHEET_BUGS,
   ...STATE_FAULTS.flatMap(({ name, files }) => files.map((file) => ({ name, ...file }))),
 ];
 const fileOf = ({ file }: Mutation): URL => new URL(file, ROOT);
