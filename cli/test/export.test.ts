@@ -172,7 +172,7 @@ test('a node without the first blocks names the height to start from', async (t)
 });
 
 test('rules before running totals give trades and readings, and a note', async (t) => {
-  const { node, settle, dir } = await startMetered(t, { version: 3 });
+  const { node, settle, dir } = await startMetered(t, { format: 3 });
   settle(1n, 2n);
   const { rows, notes } = await node.json('export', '--parquet', dir);
   assert.deepEqual(rows, { trades: 2, readings: 4, bills: 0 });
