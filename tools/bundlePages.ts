@@ -19,6 +19,7 @@ export async function bundlePage(name: 'console' | 'member'): Promise<Metafile> 
       style: `${SOURCES}${name}/style.css`,
       ...(name === 'member' && { worker: `${DIST}web/src/member/check/worker.js` }),
     },
+    alias: { msgpackr: `${DIST}web/src/belief/unpack.js` },
     entryNames: '[name]-[hash]',
     chunkNames: 'part-[hash]',
     outdir: out,

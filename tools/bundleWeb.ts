@@ -8,6 +8,8 @@ import { present } from '../core/src/assert.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const ROOM = fileURLToPath(new URL('../web/src/', import.meta.url));
+/** The page only reads canonical bytes, which takes a tenth of the library. */
+const READER = fileURLToPath(new URL('../web/src/belief/unpack.js', import.meta.url));
 
 /** One text, or several lines of text that are joined with `+`. */
 const ABOUT = /^ +about: (?:['"].*['"] \+\n +)*['"].*['"],?$/gm;
@@ -70,6 +72,7 @@ async function bundleBillCheck(out: string): Promise<{ metafile: Metafile; link:
   const { metafile } = await build({
     ...FOR_BROWSERS,
     entryPoints: { bill: `${ROOM}belief/bill.js` },
+    alias: { msgpackr: READER },
     entryNames: '[name]-[hash]',
     outdir: out,
   });
@@ -95,6 +98,7 @@ export async function bundleDesk(main: string, out: string): Promise<Metafile> {
       belief: `${ROOM}belief/main.js`,
       style: `${ROOT}web/src/kit/style.css`,
     },
+    alias: { msgpackr: READER },
     entryNames: '[name]-[hash]',
     chunkNames: 'part-[hash]',
     outdir: out,

@@ -1,6 +1,6 @@
 // A line of a receipt by the names of its fields (light-clients 4.2). Lines come from this node's
 // own receipts or from event proofs; who believes those: light/src/event.ts.
-import { type Field, tryDecode } from './codec/codec.js';
+import { readWire } from './codec/read.js';
 import { ACCOUNT_ID_BYTES, type AccountId } from './ids.js';
 import { MAX_LINE_BYTES } from './limits.js';
 import { type BalancePair, LINE_KINDS, type LineKind } from './receipt.js';
@@ -19,21 +19,13 @@ export interface NamedLine {
   readonly creditAfter: number | null;
 }
 
-type Wires = readonly (LineValue | null)[];
-
-const wires: Field<Wires> = {
-  name: 'line',
-  toWire: (value) => value,
-  fromWire: (wire) => wire as Wires,
-};
-
 const KIND_NAMES = new Map<unknown, LineKind>(
   Object.entries(LINE_KINDS).map(([name, { kind }]) => [kind, name as LineKind]),
 );
 
 /** undefined: no line, or one of a kind that this program does not know. */
 export function readLine(bytes: Uint8Array): NamedLine | undefined {
-  const values = tryDecode(wires, bytes, { maxBytes: MAX_LINE_BYTES });
+  const values = bytes.length <= MAX_LINE_BYTES && readWire(bytes, MAX_LINE_BYTES);
   if (!Array.isArray(values)) return undefined;
   const [number, account, n] = values as readonly unknown[];
   const kind = KIND_NAMES.get(number);

@@ -1,4 +1,4 @@
-// Canonical bytes (conventions "Bytes"): one encoding per value. Whatever the reader lets through
+// Canonical bytes (conventions "Bytes"): one encoding per value. Whatever the scanner lets through
 // decodes and encodes to the same bytes, also after any mutation; schemas refuse everything else.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +27,8 @@ import {
   u64,
   type Wire,
 } from '../src/codec/codec.js';
-import { MAX_DEPTH, readWire, Unreadable } from '../src/codec/read.js';
+import { readWire, Unreadable } from '../src/codec/read.js';
+import { MAX_DEPTH, scan } from '../src/codec/scan.js';
 import { ProtocolError } from '../src/errors.js';
 
 /** Takes whatever the grammar allows, as a schema would see it. */
@@ -37,12 +38,6 @@ const anything: Field<Wire> = {
   fromWire: (wire) => wire as Wire,
 };
 const LIMITS = { maxBytes: 1 << 20 };
-
-/** Why the reader refuses the bytes, or undefined. */
-function scan(bytes: Uint8Array, maxItems: number): string | undefined {
-  const read = readWire(bytes, maxItems);
-  return read instanceof Unreadable ? read.why : undefined;
-}
 
 const scalar: fc.Arbitrary<Wire> = fc.oneof(
   fc.integer({ min: -0x8000_0000, max: 0xffff_ffff }),
@@ -102,7 +97,10 @@ const plain = (value: Wire): unknown =>
 /** Decoding accepts bytes only where encoding gives them back. */
 function assertCanonical(bytes: Uint8Array): boolean {
   const read = tryDecode(anything, bytes, LIMITS);
+  const inOnePass = readWire(bytes, 100_000);
+  assert.equal(inOnePass instanceof Unreadable, read === undefined, toHex(bytes));
   if (read === undefined) return false;
+  assert.deepEqual(plain(inOnePass as Wire), plain(read));
   assert.equal(toHex(encodeWire(read)), toHex(bytes));
   return true;
 }
@@ -277,16 +275,16 @@ test('what is out of range is our own mistake when we write it', () => {
   assert.throws(() => encode(u32, -0), /not a u32/);
 });
 
-test('what was read keeps its value when the next is read', () => {
+test('what was read keeps its value when the next is read, and short bytes are as before', () => {
   const two = list(bin({ maxLength: 5000 }), 2);
   for (const length of [0, 1, 100, 4080, 5000]) {
     const [one, other] = [1, 2].map((fill) =>
       encode(two, [new Uint8Array(length).fill(fill), Uint8Array.of(fill)]),
     ) as [Uint8Array, Uint8Array];
     const first = decode(two, one, LIMITS);
-    const hex = toHex(one);
     decode(two, other, LIMITS);
-    one.fill(9);
-    assert.equal(toHex(encode(two, first)), hex, `${length}`);
+    assert.equal(toHex(encode(two, first)), toHex(one), `${length}`);
+    // msgpackr hangs a DataView on what it reads from.
+    if (length < 4000) assert.equal('dataView' in one, false);
   }
 });

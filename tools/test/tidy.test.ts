@@ -172,6 +172,7 @@ test('packages and Node in their places', () => {
     ['@fastify/websocket', 'rpc/src/server/a.ts'],
     ['commander', 'cli/src/a.ts'],
     ['@noble/hashes/sha2.js', 'core/src/a.ts'],
+    ['msgpackr', 'core/src/codec/a.ts'],
   ] as const) {
     assert.deepEqual(of(good, name), [], `${name} in ${good}`);
     assert.deepEqual(of('tools/sim/src/a.ts', name), ['1 import'], name);

@@ -1,10 +1,33 @@
 // Canonical bytes (conventions "Bytes"): MessagePack arrays of fixed fields, behind a schema.
-// Reading: size limit, decode, schema check. Because the reader admits one encoding per value only,
-// encode(decode(b)) = b holds for whatever passes (property-tested).
+// Reading: size limit, scan, decode, schema check. Because the scanner admits one encoding per
+// value only, encode(decode(b)) = b holds for whatever passes (property-tested).
+import { Unpackr } from 'msgpackr';
 import { assert } from '../assert.js';
 import { ProtocolError } from '../errors.js';
-import { readWire, Unreadable } from './read.js';
+import { scan } from './scan.js';
 import { encodeWire, type Wire } from './write.js';
+
+/** Reads; what writes is write.ts. */
+const reader = (copyBuffers: boolean): Unpackr =>
+  new Unpackr({
+    useRecords: false,
+    mapsAsObjects: true,
+    variableMapSize: true,
+    int64AsType: 'bigint',
+    copyBuffers,
+  });
+const copying = reader(true);
+const viewing = reader(false);
+
+/** Short bytes are read from here: msgpackr hangs a view of its own on whatever it reads from. */
+const desk = new Uint8Array(4096);
+
+function unpack(bytes: Uint8Array, views: boolean): unknown {
+  if (views) return viewing.unpack(bytes);
+  if (bytes.length > desk.length) return copying.unpack(bytes);
+  desk.set(bytes);
+  return copying.unpack(desk, { end: bytes.length });
+}
 
 export { encodeShared, encodeWire, type Wire } from './write.js';
 
@@ -207,9 +230,8 @@ export function tryDecode<T>(
   limits: ReadLimits,
 ): T | undefined {
   if (bytes.length > limits.maxBytes) return undefined;
-  const wire = readWire(bytes, limits.maxItems ?? MAX_ITEMS, limits.views ? 0 : undefined);
-  if (wire instanceof Unreadable) return undefined;
-  const value = schema.fromWire(wire);
+  if (scan(bytes, limits.maxItems ?? MAX_ITEMS) !== undefined) return undefined;
+  const value = schema.fromWire(unpack(bytes, limits.views === true));
   return value === MISFIT ? undefined : value;
 }
 
@@ -219,8 +241,8 @@ export function decode<T>(schema: Field<T>, bytes: Uint8Array, limits: ReadLimit
     throw new ProtocolError('TOO_LARGE', `${schema.name}: more than ${limits.maxBytes} bytes`);
   const value = tryDecode(schema, bytes, limits);
   if (value === undefined) {
-    const wire = readWire(bytes, limits.maxItems ?? MAX_ITEMS);
-    const why = wire instanceof Unreadable ? wire.why : 'the fields do not match the expected type';
+    const why =
+      scan(bytes, limits.maxItems ?? MAX_ITEMS) ?? 'the fields do not match the expected type';
     throw new ProtocolError('BAD_ENCODING', `${schema.name}: ${why}`);
   }
   return value;

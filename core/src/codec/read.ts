@@ -1,10 +1,10 @@
 // Reads canonical bytes (conventions "Bytes") in one pass, and refuses every other encoding: only
 // the types of our grammar, minimal lengths and integers, bounded depth and item count, exact end.
 // Grammar: arrays; u32/i32 minimal; 64-bit always d3/cf; bool; nil; bin; ASCII str.
+// For transactions, events and rows, which are short and many (docs/decisions/0017).
 import { keyText } from '../bytes.js';
+import { MAX_DEPTH } from './scan.js';
 import type { Wire } from './write.js';
-
-export const MAX_DEPTH = 8;
 
 /** Why bytes are not one canonical value. */
 export class Unreadable {

@@ -1,10 +1,10 @@
 // The decided rows of the layout `sheets`, found by the same tables and keys as leaves, so that the
 // rules do not know the layout (decision 0050). Which sheets and numbers exist follows from leaves
 // of the state tree.
-import { present } from '../../../core/src/assert.js';
+import { assert, present } from '../../../core/src/assert.js';
 import { keyBytes } from '../../../core/src/bytes.js';
-import { decode } from '../../../core/src/codec/codec.js';
-import { MAX_LEAF_BYTES } from '../../../core/src/limits.js';
+import { MISFIT } from '../../../core/src/codec/codec.js';
+import { readWire } from '../../../core/src/codec/read.js';
 import {
   ROW_FORMS,
   type RowForm,
@@ -27,10 +27,11 @@ const PERMANENT_KINDS: ReadonlySet<number> = new Set([2, 10, 95, 184]);
 
 export const isPermanent = ({ key }: Sheet): boolean => PERMANENT_KINDS.has(key.charCodeAt(0));
 
-const LIMITS = { maxBytes: MAX_LEAF_BYTES };
-
-export const decodeValue = (table: AnyTable, bytes: Uint8Array): unknown =>
-  decode(table.value, bytes, LIMITS);
+export function decodeValue(table: AnyTable, bytes: Uint8Array): unknown {
+  const value = table.value.fromWire(readWire(bytes, bytes.length));
+  assert(value !== MISFIT, 'a row holds a value of its table');
+  return value;
+}
 
 /** `findRowAddress` for keys as text: the account or index, and the rest. */
 export const cutId = ({ isFirst, bytes }: RowForm, text: string): string =>
