@@ -179,3 +179,14 @@ test('--rules makes a file of an older version, to which validators can be added
   const refused = await run('new', join(dir, 'rules-0.json'), ...base, ...prices, '--rules', '0');
   assert.equal(refused.code, 'USAGE');
 });
+
+test('--layout sheets stays in the file as parts are added, and needs version 6', async () => {
+  const [file, old] = [join(dir, 'sheets.json'), join(dir, 'old-sheets.json')];
+  await run('new', file, ...base, ...prices, '--layout', 'sheets');
+  const validator = ['--name', 'v1', '--organisation', 'o1', '--public-key'];
+  await run('add-validator', file, ...validator, toHex(person('v1').key));
+  assert.equal(read(file).layout, 'sheets');
+  assert.match((await run('check', file)).out, /^layout +sheets$/m);
+  const refused = await run('new', old, ...base, ...prices, '--layout', 'sheets', '--rules', '5');
+  assert.match(refused.message ?? '', /layout.*requires format 6/);
+});

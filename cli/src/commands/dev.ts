@@ -5,6 +5,7 @@ import { accountIdOf, printAccount } from '../../../core/src/ids.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { Version } from '../../../core/src/rules.js';
+import type { Layout } from '../../../core/src/sheets.js';
 import type { Community } from '../../../lab/src/demo/community.js';
 import { openDesk } from '../../../lab/src/demo/desk.js';
 import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
@@ -25,7 +26,7 @@ import { slownessOf } from '../../../lab/src/network/pace.js';
 import { isValidator } from '../../../lab/src/network/plan.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { createRulesOption } from '../options/rulesOption.js';
+import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 
@@ -46,6 +47,7 @@ Example:
   $ busbar dev --dir town --live --market two-round
   $ busbar dev --dir hill --live --market reputation --feeder thin
   $ busbar dev --dir lot --validators 25
+  $ busbar dev --dir city --homes 1000 --layout sheets
   $ busbar account show --key dev-data/keys/home-1.json --dir dev-data`;
 
 interface Options {
@@ -56,6 +58,7 @@ interface Options {
   readonly homes?: number;
   readonly market?: string;
   readonly rules?: Version;
+  readonly layout?: Layout;
   readonly feeder?: string;
   readonly live?: boolean;
   readonly restart: boolean;
@@ -97,6 +100,7 @@ export function register(program: Command): void {
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
     .addOption(createRulesOption())
+    .addOption(createLayoutOption())
     .option('--feeder <file>', FEEDER_HELP)
     .option(
       '--live',
@@ -170,7 +174,14 @@ async function live(
 
 async function networkOf(dir: string, options: Options): Promise<Network> {
   const { rate: given, validators, centresValidate, homes, market, rules } = options;
-  const network = { validators, centresValidate, homes, market, rules };
+  const network = {
+    validators,
+    centresValidate,
+    homes,
+    market,
+    rules,
+    stateLayout: options.layout,
+  };
   const wanted: LocalOptions = { kind: 'dev', rate: given, ...network };
   const found = findNetwork(dir, wanted);
   const count = found?.plan.homes ?? homes ?? DEFAULT_HOMES;

@@ -7,6 +7,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasParam } from '../../../core/src/markets.js';
 import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
+import type { Layout } from '../../../core/src/sheets.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { toleranceOf } from '../../../operator/src/doctor/community.js';
 import {
@@ -27,12 +28,13 @@ import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
 import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
-import { createRulesOption } from '../options/rulesOption.js';
+import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
 import { withFile, withMarket } from '../options/genesis.js';
 
 interface NewOptions extends JsonOption, MarketOptions {
   readonly name: string;
   readonly rules?: Version;
+  readonly layout?: Layout;
   readonly demo?: boolean;
   readonly rate: string;
   readonly wallStart: string;
@@ -101,6 +103,7 @@ function registerNew(genesis: Command): void {
     .option('--standby-address <multiaddr>', 'address where the standby node listens')
     .option('--regulator <hex>', 'public key of the regulator')
     .addOption(createRulesOption())
+    .addOption(createLayoutOption())
     .option(
       '--demo',
       'make a demo chain, which allows a --rate above 1 and one person to hold all keys',
@@ -141,6 +144,7 @@ function create(file: string, o: NewOptions): void {
   const { rules: format = NEWEST_VERSION } = o;
   const json: GenesisJson = {
     format,
+    ...(o.layout === 'sheets' && { layout: o.layout }),
     name: o.name,
     demo: o.demo === true,
     time: integerIn('--time', o.time),
@@ -191,6 +195,7 @@ function check(file: string, { json }: JsonOption): void {
     accounts: g.accounts.length,
     markets: g.markets.map(({ id, mechanism }) => ({ id, mechanism })),
     format: g.format,
+    layout: g.layout ?? 'tree',
     withoutEffect: g.idle,
   };
   if (json === true) return printJson(report);
@@ -201,6 +206,7 @@ function check(file: string, { json }: JsonOption): void {
   if (largest > report.faulty)
     printLine(`           the largest organisation runs ${largest} of them`);
   printLine(`format     ${g.format}`);
+  printLine(`layout     ${report.layout}`);
   printLine(`accounts   ${report.accounts}`);
   for (const { id, mechanism, params } of g.markets) {
     const prices =

@@ -1,7 +1,8 @@
-// The option --rules of the commands that create a chain.
+// The options --rules and --layout of the commands that create a chain.
 import { Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { NEWEST_VERSION, VERSIONS, type Version } from '../../../core/src/rules.js';
+import { LAYOUTS } from '../../../core/src/sheets.js';
 
 function parseVersion(text: string): Version {
   const version = VERSIONS.find((one) => String(one) === text);
@@ -14,3 +15,9 @@ export const createRulesOption = (): Option =>
     '--rules <version>',
     `rules version; choose an older one to let older releases join (default: ${NEWEST_VERSION})`,
   ).argParser(parseVersion);
+
+export const createLayoutOption = (): Option =>
+  new Option(
+    '--layout <layout>',
+    'how the state is held; sheets needs less CPU, memory and disk for each home (default: tree)',
+  ).choices(LAYOUTS);

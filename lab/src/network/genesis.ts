@@ -12,6 +12,7 @@ import {
   OFFSETS,
 } from '../../../core/src/markets.js';
 import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.js';
+import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import type { BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
 import { listNewMarketParams } from '../../../operator/src/genesis/genesisMarket.js';
@@ -125,6 +126,8 @@ export interface GenesisOptions {
   readonly validators: readonly GenesisValidator[];
   readonly grid: PublicKey;
   readonly homes: readonly GenesisHome[];
+  /** Absent: `tree`. */
+  readonly stateLayout?: StateLayout | undefined;
   /** Where they are; absent: on lines that carry anything, or nowhere. */
   readonly layout?: Layout | undefined;
   /** Households get a grant for each delivery that they verify. */
@@ -139,6 +142,7 @@ export function makeGenesis(options: GenesisOptions): object {
   const hasGreenWeights = format >= CONSENSUS_RANGES.greenWeightPpm.broughtBy;
   return {
     format,
+    ...(options.stateLayout === 'sheets' && { layout: 'sheets' }),
     name,
     demo: true,
     time: chainStartMs,

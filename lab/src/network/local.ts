@@ -4,6 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Version } from '../../../core/src/rules.js';
+import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { beaconJsonOf } from '../../../operator/src/signing/beaconClaim.js';
 import { CONNECTION_KW, type GenesisHome, isCrowd, makeGenesis } from './genesis.js';
 import { type HomeKeys, newHomes, newToken } from './keys.js';
@@ -21,6 +22,8 @@ export interface LocalOptions {
   readonly centresValidate?: boolean | undefined;
   /** Rules version of the genesis file; absent: the newest. */
   readonly rules?: Version | undefined;
+  /** Layout of the state in the genesis file; absent: `sheets` for a demo, otherwise `tree`. */
+  readonly stateLayout?: StateLayout | undefined;
   /** A feeder; absent: lines that carry anything, or the streets of a neighbourhood. */
   readonly layout?: Layout | undefined;
   /** Households get a grant for each delivery that they verify. */
@@ -56,9 +59,11 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
   if (found === undefined) return undefined;
   const { plan } = found;
   const validators = plan.nodes.filter(isValidator).length;
-  const has = { ...plan, validators, rules: found.genesis.format };
-  for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules'] as const)
-    if (wanted[name] !== undefined && wanted[name] !== has[name])
+  const { format: rules, layout = 'tree' } = found.genesis;
+  const has = { ...plan, validators, rules, layout };
+  const asked = { ...wanted, layout: wanted.stateLayout };
+  for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules', 'layout'] as const)
+    if (asked[name] !== undefined && asked[name] !== has[name])
       throw new ProtocolError(
         'CONFIG',
         `${dir} was created with ${name} ${has[name]}: keep that setting, or choose another ` +
@@ -134,6 +139,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         name: kind,
         mechanism: market,
         format: wanted.rules,
+        stateLayout: wanted.stateLayout,
         paysVerifiers: wanted.paysVerifiers,
         layout,
         centres: peers.filter(({ node }) => node.role !== 'validator'),
