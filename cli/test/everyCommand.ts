@@ -108,6 +108,7 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   template: { 'books invoices': join('examples', 'books', 'invoice.toml') },
   way: { 'home alerts off': 'mail' },
   role: { appoint: 'regulator' },
+  layout: { 'upgrade layout': 'sheets' },
 };
 function sound(name: string, command: string): string {
   const value = OWN[name]?.[command] ?? SOUND[name];

@@ -129,6 +129,8 @@ export const CHANGE_BODIES = records({
   },
   /** The community's feeder, until a market uses it (consensus 8.5k). */
   feeder: { market, lines: list(feederLineField, MAX_FEEDER_LINES) },
+  /** The chain holds its households' data as rows of sheets, for good (consensus 8.5l). */
+  layout: { market, layout: oneOf('sheets') },
   terms: {
     market,
     /** First delivery period to which the parameters apply. */
@@ -153,5 +155,6 @@ export const CHANGE_KINDS = [
   ...(['terms', 'closeMarket', 'retry', 'unwind', 'promote', 'appoint'] as const),
   'election',
   'feeder',
+  'layout',
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

@@ -87,6 +87,7 @@ const FEATURES = {
       ...(['volunteer', 'attest'] as const),
       'appoint',
       'feeder',
+      'layout',
       ...(['appointGateway', 'readings'] as const),
     ],
     rules: [

@@ -121,6 +121,7 @@ const RULES: Rules = {
   appoint: proposing('appoint'),
   election: proposing('election'),
   feeder: proposing('feeder'),
+  layout: proposing('layout'),
   evidence,
   reclaim,
   beaconKey,

@@ -13,6 +13,7 @@ import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/signing/keystore.js';
 import { type JsonOption, printJson, printLine } from '../../../operator/src/print.js';
+import { proposeLayout } from '../../../operator/src/governance/layout.js';
 import { openNode, propose as proposeTo } from '../../../operator/src/governance/proposal.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { blocksIn, paceOf } from '../upgrade/height.js';
@@ -36,6 +37,11 @@ export function register(program: Command): void {
     )
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
+  withSubmit(upgrade.command('layout'))
+    .description('propose the layout sheets, which needs less CPU, memory and disk for each home')
+    .argument('<layout>', 'sheets')
+    .addHelpText('after', LAYOUT_HELP)
+    .action(proposeLayout);
   withNode(upgrade.command('prepare'))
     .description('write an approval file for the validators to sign (chains before version 5)')
     .option('--to <version>', `rules version to upgrade to; default: ${NEWEST_VERSION}, the newest`)
@@ -80,6 +86,14 @@ must be updated before the upgrade height.
 
 Example:
   $ busbar upgrade propose --config /etc/busbar/node.toml`;
+
+const LAYOUT_HELP = `
+The switch begins with the last approval that it needs, and cannot be undone. Balances and bills
+stay as they are. Update every program that verifies proofs first: older ones refuse the new
+proofs.
+
+Example:
+  $ busbar upgrade layout sheets --config /etc/busbar/node.toml`;
 
 const INSTALL_HELP = `
 Every node needs the file before the upgrade height, including full nodes and nodes that join later.

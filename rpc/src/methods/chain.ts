@@ -4,9 +4,11 @@ import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
+import { LAYOUTS } from '../../../core/src/sheets.js';
 import { networkOf } from '../../../state/src/draw.js';
 import { grantedOf } from '../../../state/src/points/grants.js';
 import { BALANCES, SUPPLY } from '../../../state/src/schema.js';
+import { findLayout, measureSwitch } from '../../../state/src/sheets/layout.js';
 import type { World } from '../../../state/src/world.js';
 import {
   accountText,
@@ -93,9 +95,18 @@ export const chainMethods = {
       consensus: named<number | boolean>('named as in parameters.md'),
       markets: list(marketConfig),
       paramsRoot: hash('of the parameters, as in headers'),
+      layout: z.enum(LAYOUTS).describe('how the state is held; absent: tree').optional(),
+      layoutSwitch: z
+        .object({
+          moved: count('accounts that the switch has dealt with'),
+          accounts: count('all accounts'),
+        })
+        .describe('present while a switch to sheets is under way')
+        .optional(),
     }),
     run(view) {
       const { genesis, chain } = view;
+      const layoutSwitch = measureSwitch(view.world());
       const { currency, priceDecimals, wallStartMs, chainStartMs, rate } = genesis;
       return {
         version: chain.version,
@@ -107,6 +118,8 @@ export const chainMethods = {
         consensus: chain.consensus,
         markets: marketsNow(view),
         paramsRoot: chain.paramsRoot,
+        layout: findLayout(view.world()),
+        ...(layoutSwitch && { layoutSwitch }),
         at: atTip(view),
       };
     },

@@ -82,6 +82,7 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     const more = lines.length - named.length;
     return `the feeder has the branches ${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
   },
+  layout: ({ body }) => `the chain switches to the layout ${body.layout}, which cannot be undone`,
   newKey: ({ proposer, name }) => `${name(proposer)} switches to a new validator key`,
   terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;

@@ -90,6 +90,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   promote: 'public',
   appoint: 'public',
   feeder: 'public',
+  layout: 'public',
   reinstate: 'public',
   election: 'public',
   evidence: 'public',

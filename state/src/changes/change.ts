@@ -18,6 +18,7 @@ import { election } from '../election/election.js';
 import { feeder } from './feeder.js';
 import { heightIn } from './height.js';
 import { join } from './join.js';
+import { layout } from './layout.js';
 import { leave } from './leave.js';
 import { newKey } from './newKey.js';
 import { promote } from './promote.js';
@@ -38,6 +39,7 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   election,
   appoint,
   feeder,
+  layout,
   terms,
   closeMarket,
   retry,

@@ -66,6 +66,15 @@ export function moveAccounts(world: World, chain: Chain): void {
   world.set(LAYOUT, '', { home, meter, ...progress });
 }
 
+/** How far a switch has come; undefined where none is under way. */
+export function measureSwitch(world: World): { moved: number; accounts: number } | undefined {
+  const { isMoving = false, movedTo } = world.get(LAYOUT, '') ?? {};
+  if (!isMoving) return undefined;
+  const accounts = world.entries(ACCOUNTS);
+  const moved = accounts.filter(({ key }) => movedTo && compareBytes(key, movedTo) <= 0);
+  return { moved: moved.length, accounts: accounts.length };
+}
+
 /**
  * Mixes a block's signed transactions into the secret of the salts. Every node has them, and a
  * household does not see those of its neighbours.

@@ -30,6 +30,8 @@ const REQUIRED: readonly string[] = [
   ...['registration', 'cleanKwh', 'verification', 'block'].map((cause) => `grant ${cause}`),
   'restart',
   'corrected bill',
+  ...['switch under way', 'expired sheet', 'sheet of several pages', 'parked step on sheets'],
+  ...['forgotten block', 'proved value', 'proved absence', 'answer account_bill'],
 ];
 
 export class Coverage implements Check {

@@ -8,6 +8,7 @@ import { firstFreeMs, mayChange } from '../../src/changes/markets.js';
 import { CHANGES, PLANNED } from '../../src/changes/tables.js';
 import { looksAtLines } from '../../src/markets/reputation/network.js';
 import { ACCOUNTS } from '../../src/schema.js';
+import { findLayout } from '../../src/sheets/layout.js';
 import { drawBranches } from './drawFeeder.js';
 import { drawMarket, varyMarket } from './markets.js';
 import type { Body, Generator, Generators, Scene } from './scene.js';
@@ -223,6 +224,15 @@ export const GOVERNANCE_GENERATORS = {
     draw(scene) {
       const role = scene.random.pick(['regulator', 'grid'] as const);
       return [[pickProposer(scene), { market, role, publicKey: scene.takeKey() }]];
+    },
+  },
+  layout: {
+    // Below 0.5, some seeds would never send it.
+    rate: 0.5,
+    draw(scene) {
+      const { memory, random, world } = scene;
+      const chance = findLayout(world) === 'tree' ? memory.switchRate : 0.01;
+      return random.chance(chance) ? [[pickProposer(scene), { market, layout: 'sheets' }]] : [];
     },
   },
   reclaim: { rate: 0.03, draw: (scene) => [[pickProposer(scene), { market }]] },

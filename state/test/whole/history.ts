@@ -32,6 +32,8 @@ export interface History {
   /** The genesis file as parsed JSON. */
   readonly genesis: object;
   readonly blocks: readonly BlockInput[];
+  /** A chain on the layout `tree` gets the same blocks, and has to agree (twin.ts). */
+  readonly hasTwin?: boolean | undefined;
 }
 
 /** A violated check. Shrinking keeps a smaller history only if the same check fails. */

@@ -17,6 +17,7 @@ const { values } = parseArgs({
     seed: { type: 'string' },
     version: { type: 'string' },
     large: { type: 'boolean', default: false },
+    sheets: { type: 'boolean' },
     first: { type: 'boolean', default: false },
     counts: { type: 'boolean', default: false },
   },
@@ -33,10 +34,11 @@ const readNumber = (name: string, text: string): number =>
     : refuse(`--${name} takes a whole number of up to 9 digits, not "${text}".`);
 
 function readOptions(): ScenarioOptions {
-  if (values.version === undefined) return { isLarge: values.large };
+  const common = { isLarge: values.large, hasTwin: values.sheets };
+  if (values.version === undefined) return common;
   const version = readNumber('version', values.version);
   return isVersion(version)
-    ? { isLarge: values.large, version }
+    ? { ...common, version }
     : refuse(`This build has no rules version ${version}.`);
 }
 
@@ -75,6 +77,8 @@ printProgress();
 const abandoned = coverage.counts.get('abandoned');
 if (abandoned !== undefined)
   console.log(`${abandoned} ended early at a cycle of debts before version 6`);
+if (values.sheets)
+  console.log(`${coverage.counts.get('history on sheets') ?? 0} ended on the layout sheets`);
 if (values.counts)
   for (const [name, times] of [...coverage.counts].sort()) console.log(`${name}: ${times}`);
 const missing = isSingle ? [] : coverage.listMissing();

@@ -3,10 +3,12 @@ import type { Outcome, ScenarioOptions } from './scenario.js';
 
 export function describeFailure(
   seed: number,
-  { isLarge, version }: ScenarioOptions,
+  { isLarge, version, hasTwin }: ScenarioOptions,
   { failure }: Outcome,
 ): string {
-  const flags = `${isLarge ? ' --large' : ''}${version ? ` --version ${version}` : ''}`;
+  const flags = [isLarge && ' --large', hasTwin && ' --sheets', version && ` --version ${version}`]
+    .filter(Boolean)
+    .join('');
   const error = failure?.error;
   return [
     `FAILED seed ${seed}: ${error instanceof Error ? error.stack : error}`,

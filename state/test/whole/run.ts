@@ -7,6 +7,7 @@ import type { Genesis } from '../../src/genesis/genesis.js';
 import { chainOf, genesisState } from '../../src/genesis/start.js';
 import { restoreState, type StoredLeaf } from '../../src/restore.js';
 import {
+  type BuildRequest,
   type Built,
   buildBlock,
   executeBlock,
@@ -33,6 +34,8 @@ import { Abandoned, type BlockInput, ensure, Violation } from './history.js';
 import { type Check, type Observed, observe } from './observed.js';
 import { InjectedBug, injectBug } from './parking.js';
 import { checkContainment } from './checkContainment.js';
+import { PageStore } from './pageStore.js';
+import { Twin } from './twin.js';
 
 /** Before version 6, a cycle of debts can write so many lines that the checks run out of memory. */
 const MAX_OLD_LINES = 200_000;
@@ -48,9 +51,12 @@ export class Run {
   readonly #billing: BillingCheck;
   readonly #grants: GrantCheck;
   readonly #checks: readonly Check[];
+  readonly #twin: Twin | undefined;
+  readonly #pages = new PageStore();
 
-  constructor(genesis: object) {
+  constructor(genesis: object, hasTwin = false) {
     this.#genesis = readOnce(genesis);
+    this.#twin = hasTwin ? new Twin(this.#genesis, this.coverage) : undefined;
     const start = genesisState(this.#genesis);
     this.at = start;
     this.#store(start.writes);
@@ -86,7 +92,10 @@ export class Run {
   /** Continues from the stored leaves and the genesis file alone, as a restarted node does. */
   #restart(): StateAt {
     const { parent, tree } = this.at;
+    this.#pages.store(this.at.base.sheets);
+    this.#twin?.forgetPast();
     const restored = restoreState(this.#leaves.values());
+    if (restored !== undefined) this.#pages.store(restored.base.sheets);
     const chain = restored && chainIn(new World(restored.base), chainOf(this.#genesis));
     ensure(
       restored !== undefined && chain !== undefined,
@@ -120,6 +129,16 @@ export class Run {
     if ('code' in verdict) throw new Violation('validation', `${verdict.code}: ${verdict.detail}`);
   }
 
+  /** Builds a block of another round, which is never decided and must leave no trace. */
+  #tryAnother(at: StateAt, request: BuildRequest): void {
+    const random = this.#twin?.random;
+    if (!random?.chance(0.04) || !supports(at.chain.version, 'hasSheets')) return;
+    const timeMs = (request.timeMs + random.magnitude(0n, 3_600_000n)) as ChainMs;
+    const candidates = random.some([...request.candidates], 0.7);
+    buildBlock(at, { ...request, timeMs, candidates });
+    this.coverage.count('forgotten block');
+  }
+
   execute(input: BlockInput): void {
     this.blocks.push(input);
     const { round, proposer, candidates, restarts, isRechecked } = input;
@@ -131,17 +150,18 @@ export class Run {
       candidates,
       timeMs: input.timeMs as ChainMs,
       parentCertificate: new Uint8Array(0),
+      ...ACCEPT_SIGNATURES,
     };
     const onWrite =
       input.bug && supports(at.chain.version, 'parksSteps') ? injectBug(input.bug) : undefined;
-    const built = buildBlock(at, { ...request, ...ACCEPT_SIGNATURES, onWrite });
+    this.#tryAnother(at, request);
+    const built = buildBlock(at, { ...request, onWrite });
     for (const { cause } of built.faults) if (!(cause instanceof InjectedBug)) throw cause;
     const lines = built.receipts.reduce((sum, receipt) => sum + receipt.lines.length, 0);
     if (lines > MAX_OLD_LINES && !supports(at.chain.version, 'setsOffDebts')) throw new Abandoned();
     checkContainment(built, (txs, more) =>
       buildBlock(at, {
         ...request,
-        ...ACCEPT_SIGNATURES,
         candidates: txs,
         onWrite(unit, write) {
           onWrite?.(unit, write);
@@ -150,9 +170,13 @@ export class Run {
       }),
     );
     // After a restart, a node that kept running has to arrive at the same block.
-    if (isRechecked || restarts) this.#recheck(running, built, input);
+    if (isRechecked || restarts || this.#twin?.random.chance(0.1))
+      this.#recheck(running, built, input);
+    this.#tryAnother(at, request);
     this.#store(built.writes);
     this.at = nextAt(at, built);
+    this.#twin?.follow({ before: at, request, built, after: this.at });
+    if (this.#twin?.random.chance(0.05)) this.#pages.store(at.base.sheets);
     this.last = observe(built, this.at);
     for (const check of this.#checks) check.checkBlock(this.last);
   }
@@ -160,6 +184,7 @@ export class Run {
   /** The checks that need every period to be settled. */
   checkEnd(): void {
     if (this.last === undefined) return;
+    this.#twin?.checkEnd(this.at);
     for (const check of this.#checks) check.checkEnd?.(this.last);
     for (const cause of this.#grants.causes) this.coverage.count(`grant ${cause}`);
     for (const [name, count] of Object.entries(this.#billing.intervals))

@@ -21,6 +21,7 @@ import { drawBug } from './parking.js';
 import { createRandom } from './random.js';
 import { Run } from './run.js';
 import { type Memory, Scene } from './scene.js';
+import { straddlePages } from './twin.js';
 
 export interface ScenarioOptions {
   /** The version of the genesis file. Default: the newest in most seeds, else any. */
@@ -31,7 +32,12 @@ export interface ScenarioOptions {
   readonly isLarge?: boolean | undefined;
   /** Whether some seeds inject bugs that park periods. Default: true. */
   readonly injectsBugs?: boolean | undefined;
+  /** Whether the chain has or gets sheets, and a twin without. Default: in some seeds. */
+  readonly hasTwin?: boolean | undefined;
 }
+
+/** Odd, because odd seeds begin with sheets and even ones vote to switch. */
+const TWIN_EVERY = 9;
 
 export interface Failure {
   /** The name of the check, or the message of the exception. */
@@ -67,12 +73,9 @@ const hasCleared = ({ last }: Run): boolean =>
 function drawBlocks(
   run: Run,
   setup: Setup,
-  {
-    highestVersion,
-    isLarge,
-    injectsBugs,
-  }: { highestVersion: Version; isLarge: boolean; injectsBugs: boolean },
+  options: { highestVersion: Version; isLarge: boolean; injectsBugs: boolean; hasTwin: boolean },
 ): void {
+  const { highestVersion, isLarge, injectsBugs, hasTwin } = options;
   const { random } = setup.style;
   const memory: Memory = {
     setup,
@@ -81,6 +84,7 @@ function drawBlocks(
     bids: new Map(),
     silentUntil: new Map(),
     silenceRate: random.pick([0, 0.03, 0.1, 0.3]),
+    switchRate: !hasTwin ? 0 : isLarge ? 0.4 : random.pick([0.03, 0.06, 0.2]),
     serial: 0,
     salt: 0n,
   };
@@ -135,18 +139,20 @@ const describeKind = (error: unknown): string =>
     .replace(/\n.*/s, '')
     .replace(/[0-9a-f]{8,}|\d+/g, '#');
 
-function runChecked(genesis: object, play: (run: Run) => void): Outcome {
-  const run = new Run(genesis);
+function runChecked(start: Omit<History, 'blocks'>, play: (run: Run) => void): Outcome {
+  const run = new Run(start.genesis, start.hasTwin);
   let failure: Failure | undefined;
   try {
-    play(run);
-    drain(run);
+    straddlePages(() => {
+      play(run);
+      drain(run);
+    });
     run.checkEnd();
   } catch (error) {
     if (error instanceof Abandoned) run.coverage.count('abandoned');
     else failure = { check: error instanceof Violation ? error.check : describeKind(error), error };
   }
-  return { history: { genesis, blocks: run.blocks }, coverage: run.coverage, failure };
+  return { history: { ...start, blocks: run.blocks }, coverage: run.coverage, failure };
 }
 
 /** Draws the history of a seed, and checks it. The same seed and options give the same history. */
@@ -159,17 +165,23 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
     highestVersion = options.version ?? NEWEST_VERSION,
   } = options;
   const allowed = VERSIONS.filter((one) => one <= highestVersion);
-  const { version = random.chance(0.65) ? highestVersion : random.pick(allowed) } = options;
+  const hasTwin =
+    (options.hasTwin ?? seed % TWIN_EVERY === 0) && supports(highestVersion, 'hasSheets');
+  const beginsWithSheets = hasTwin && seed % 2 === 1;
+  const {
+    version = beginsWithSheets || random.chance(0.65) ? highestVersion : random.pick(allowed),
+  } = options;
   const setup = drawSetup(random, version, { isLarge, hasDependentParams: seed % 8 === 0 });
-  return runChecked(setup.genesis, (run) =>
-    drawBlocks(run, setup, { highestVersion, isLarge, injectsBugs }),
+  const layout = beginsWithSheets && supports(version, 'hasSheets') && { layout: 'sheets' };
+  return runChecked({ genesis: { ...setup.genesis, ...layout }, hasTwin }, (run) =>
+    drawBlocks(run, setup, { highestVersion, isLarge, injectsBugs, hasTwin }),
   );
 }
 
 /** Executes and checks a given history, and adds the blocks that it needs to settle everything. */
-export function replay({ genesis, blocks }: History): Outcome {
+export function replay({ blocks, ...start }: History): Outcome {
   installFastCrypto();
-  return runChecked(genesis, (run) => {
+  return runChecked(start, (run) => {
     for (const block of blocks) run.execute(block);
   });
 }

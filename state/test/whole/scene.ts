@@ -68,6 +68,8 @@ export interface Memory {
   readonly silentUntil: Map<string, bigint>;
   /** Probability that a meter falls silent instead of sending a reading. */
   readonly silenceRate: number;
+  /** Probability that a block proposes the layout `sheets`. */
+  readonly switchRate: number;
   /** Counts the keys, meter numbers and names that were handed out. */
   serial: number;
   /** Makes each transaction id unique. */

@@ -24,12 +24,11 @@ function removeRuns<T>(items: readonly T[], stillFails: (kept: readonly T[]) => 
 }
 
 export function shrink(failed: Outcome, maxBlocks = MAX_REPLAYED_BLOCKS): Outcome {
-  const { genesis } = failed.history;
   let smallest = failed;
   let budget = maxBlocks;
   const stillFails = (blocks: readonly BlockInput[]): boolean => {
     if (budget <= 0) return false;
-    const outcome = replay({ genesis, blocks });
+    const outcome = replay({ ...failed.history, blocks });
     budget -= outcome.history.blocks.length + 1;
     if (outcome.failure?.check !== failed.failure?.check) return false;
     smallest = outcome;

@@ -78,6 +78,7 @@ const KINDS: Names<TxKind> = {
   appoint: ['Proposal: appoint a key', 'Antrag: Schlüssel einsetzen', '提案：任命密钥'],
   election: ['Proposal: elections', 'Antrag: Wahlen', '提案：记账权选举'],
   feeder: ['Proposal: define the feeder', 'Antrag: Netzstrang festlegen', '提案：定义馈线'],
+  layout: ['Proposal: switch to sheets', 'Antrag: Wechsel auf sheets', '提案：改用 sheets 布局'],
   terms: ['Proposal: new prices or terms', 'Antrag: neue Konditionen', '提案：新价格或条款'],
   closeMarket: ['Proposal: close a market', 'Antrag: Markt schließen', '提案：关闭市场'],
   retry: ['Proposal: retry periods', 'Antrag: Perioden wiederholen', '提案：重试时段'],

@@ -31,6 +31,7 @@ export const voteWords = wordsOf({
       appoint: 'The regulator or the grid company gets a new key',
       election: 'The election of the first proposer begins, changes or ends',
       feeder: 'The branches of the feeder are defined',
+      layout: 'The books switch to the compact layout “sheets”, for good',
       reinstate: 'A centre that signed twice may propose blocks again',
     },
     state: (who: string, missing: number, until: string) =>
@@ -61,6 +62,7 @@ export const voteWords = wordsOf({
       appoint: 'Die Aufsicht oder der Netzbetreiber erhält einen neuen Schlüssel',
       election: 'Die Wahl des Buchführers beginnt, ändert sich oder endet',
       feeder: 'Die Leitungen des Netzstrangs werden festgelegt',
+      layout: 'Die Bücher wechseln dauerhaft auf das kompakte Format „sheets“',
       reinstate: 'Eine Zentrale, die doppelt signiert hat, darf wieder Blöcke vorschlagen',
     },
     state: (who, missing, until) =>
@@ -87,6 +89,7 @@ export const voteWords = wordsOf({
       appoint: '监管方或电网公司启用新密钥',
       election: '开始、修改或结束记账权选举',
       feeder: '定义馈线的各条线路',
+      layout: '账本永久改用紧凑的 sheets 布局',
       reinstate: '曾重复签名的交易中心可重新提议区块',
     },
     state: (who, missing, until) => `由 ${who} 提出。在 ${until} 之前还需 ${missing} 票赞成。`,

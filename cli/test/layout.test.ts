@@ -1,0 +1,35 @@
+// The vote that switches a chain to the layout `sheets`, as an operator sees it.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { asksOf } from '../../rpc/test/methods/asks.js';
+import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
+import * as changes from '../src/commands/changes.js';
+import * as upgrade from '../src/commands/upgrade.js';
+import { TestNode } from './testNode.js';
+
+test('consensus 8.5l: the validators switch to sheets once, and a bill spans it', async (t) => {
+  const genesis = cleanGenesis({});
+  const node = await TestNode.start({ genesis, modules: [upgrade, changes], keys: ['v1'] });
+  t.after(() => node.stop());
+  const { view } = node;
+  const ask = asksOf(view);
+  const run = new CleanRun({}, view);
+  const signed = ['--key', node.file('v1.json')];
+  run.deliver(1n, { shade: [1000n, 0n] });
+  assert.equal(ask.chain_parameters({}).layout, 'tree');
+  assert.equal(await node.refused('upgrade', 'layout', 'tree', ...signed), 'USAGE');
+
+  await node.json('upgrade', 'layout', 'sheets', ...signed);
+  const { layout, layoutSwitch } = ask.chain_parameters({});
+  assert.deepEqual([layout, layoutSwitch?.moved], ['sheets', 0]);
+  assert.match(
+    JSON.stringify(await node.json('changes', '--all')),
+    /switches to the layout sheets/,
+  );
+
+  run.deliver(4n, { shade: [500n, 0n] });
+  assert.equal(ask.chain_parameters({}).layoutSwitch, undefined);
+  assert.equal(await node.refused('upgrade', 'layout', 'sheets', ...signed), 'NOT_SUPPORTED');
+  const bill = ask.account_bill({ account: run.id('shade'), from: 0n, to: view.tip().timeMs });
+  assert.equal(bill.importWh, 1500n);
+});
