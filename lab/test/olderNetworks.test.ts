@@ -35,3 +35,19 @@ for (const rules of VERSIONS.slice(0, -1))
       assert.throws(() => findNetwork(dir, { ...wanted, rules: 6 }), { code: 'CONFIG' });
     }
   });
+
+test('a demo has the layout sheets, a dev network on request, and neither changes it', async () => {
+  const usual = { market: 'call', rate: 1, validators: 1, homes: 2 };
+  for (const [kind, stateLayout, expected] of [
+    ['demo', undefined, 'sheets'],
+    ['dev', undefined, undefined],
+    ['dev', 'sheets', 'sheets'],
+  ] as const) {
+    const dir = join(parent, `${kind}-${stateLayout}`);
+    const { genesis } = await makeNetwork(dir, { ...usual, kind, stateLayout }, FRESH);
+    assert.equal(genesis.layout, expected);
+    assert.ok(findNetwork(dir, { ...usual, kind }));
+    const other = { ...usual, kind, stateLayout: expected ? 'tree' : 'sheets' } as const;
+    assert.throws(() => findNetwork(dir, other), /created with layout/);
+  }
+});

@@ -139,7 +139,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         name: kind,
         mechanism: market,
         format: wanted.rules,
-        stateLayout: wanted.stateLayout,
+        stateLayout: wanted.stateLayout ?? (kind === 'demo' ? 'sheets' : 'tree'),
         paysVerifiers: wanted.paysVerifiers,
         layout,
         centres: peers.filter(({ node }) => node.role !== 'validator'),

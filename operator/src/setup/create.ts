@@ -143,6 +143,7 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
   };
   return {
     format: NEWEST_VERSION,
+    layout: 'sheets',
     name: answers.parseName(given.name),
     time: 0,
     money: {
