@@ -119,6 +119,8 @@ export interface Profile {
   readonly isLarge: boolean;
   /** Sets the parameters that are legal only together with another, which chance rarely draws. */
   readonly hasDependentParams: boolean;
+  /** Long periods and one day for corrections, so that periods expire within the history. */
+  readonly expiresEarly: boolean;
 }
 
 /** `bounds` off needs `penalty` off, and `cDown` must not exceed `cUp`. */
@@ -133,13 +135,21 @@ function varyDependentParams(style: MarketStyle, market: DrawnMarket): DrawnMark
   );
 }
 
-function drawCandidate(style: MarketStyle, { isLarge, hasDependentParams }: Profile): Setup {
+const shortenRetention = ({ version, file, config }: DrawnMarket): DrawnMarket => ({
+  version,
+  file: { ...file, params: { ...(file.params as object), correctionDays: 1 } },
+  config: { ...config, params: { ...config.params, correctionDays: 1 } },
+});
+
+function drawCandidate(style: MarketStyle, profile: Profile): Setup {
+  const { isLarge, hasDependentParams, expiresEarly } = profile;
   const { random, priceDecimals, version } = style;
   // Only a chain on which no market uses the feeder can vote on one.
   const awaitsFeeder = supports(version, 'feeder') && !hasDependentParams && random.chance(0.25);
   const markets = drawMarkets(style)
     .filter(({ config }) => !awaitsFeeder || !looksAtLines(config))
-    .map((one) => (hasDependentParams ? varyDependentParams(style, one) : one));
+    .map((one) => (hasDependentParams ? varyDependentParams(style, one) : one))
+    .map((one) => (expiresEarly ? shortenRetention(one) : one));
   const ids = markets.map(({ config }) => config.id);
   // The first market with points pays the grants for blocks, so it is often a busy one.
   const usual = (random.chance(0.5) ? ids : random.shuffle(ids)).slice(0, random.between(2, 3));
@@ -189,7 +199,9 @@ function drawCandidate(style: MarketStyle, { isLarge, hasDependentParams }: Prof
 /** Draws until the genesis reader accepts the file. */
 export function drawSetup(random: Random, version: Version, profile: Profile): Setup {
   for (let attempt = 1; ; attempt++) {
-    const setup = drawCandidate(drawStyle(random, version), profile);
+    const style = drawStyle(random, version);
+    const periodsMs = profile.expiresEarly ? [720 * MINUTE] : style.periodsMs;
+    const setup = drawCandidate({ ...style, periodsMs }, profile);
     try {
       readOnce(setup.genesis);
       return setup;

@@ -55,6 +55,7 @@ function printProgress(): void {
   const seconds = ((user + system) / 1e6 / done).toFixed(2);
   console.log(
     `${done} of ${count} seeds from ${from}, ${failed} failed; ` +
+      (values.sheets ? `${coverage.counts.get('history on sheets') ?? 0} ended on sheets; ` : '') +
       `${blocks} blocks and ${seconds} s of CPU a seed`,
   );
 }
@@ -74,11 +75,8 @@ while (done < count && !(values.first && failed > 0)) {
   if (done % PROGRESS_EVERY === 0 && done < count) printProgress();
 }
 printProgress();
-const abandoned = coverage.counts.get('abandoned');
-if (abandoned !== undefined)
-  console.log(`${abandoned} ended early at a cycle of debts before version 6`);
-if (values.sheets)
-  console.log(`${coverage.counts.get('history on sheets') ?? 0} ended on the layout sheets`);
+for (const [name, times] of coverage.counts)
+  if (name.startsWith('ended early')) console.log(`${times} ${name}`);
 if (values.counts)
   for (const [name, times] of [...coverage.counts].sort()) console.log(`${name}: ${times}`);
 const missing = isSingle ? [] : coverage.listMissing();

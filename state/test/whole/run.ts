@@ -158,7 +158,8 @@ export class Run {
     const built = buildBlock(at, { ...request, onWrite });
     for (const { cause } of built.faults) if (!(cause instanceof InjectedBug)) throw cause;
     const lines = built.receipts.reduce((sum, receipt) => sum + receipt.lines.length, 0);
-    if (lines > MAX_OLD_LINES && !supports(at.chain.version, 'setsOffDebts')) throw new Abandoned();
+    if (lines > MAX_OLD_LINES && !supports(at.chain.version, 'setsOffDebts'))
+      throw new Abandoned('a cycle of debts before version 6');
     checkContainment(built, (txs, more) =>
       buildBlock(at, {
         ...request,

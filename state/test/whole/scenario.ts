@@ -99,7 +99,7 @@ function drawBlocks(
   let markets = busy;
   let proposer = 'c1';
   let lastCleared = 0;
-  const bugRate = injectsBugs ? random.pick([0, 0, 0, 0.01, 0.04]) : 0;
+  const bugRate = injectsBugs ? random.pick([...(hasTwin ? [0] : [0, 0, 0]), 0.01, 0.04]) : 0;
   let bug: Bug | undefined;
   for (let count = 0; count < length; ) {
     const parentMs = run.at.parent.timeMs;
@@ -149,7 +149,7 @@ function runChecked(start: Omit<History, 'blocks'>, play: (run: Run) => void): O
     });
     run.checkEnd();
   } catch (error) {
-    if (error instanceof Abandoned) run.coverage.count('abandoned');
+    if (error instanceof Abandoned) run.coverage.count(`ended early at ${error.message}`);
     else failure = { check: error instanceof Violation ? error.check : describeKind(error), error };
   }
   return { history: { ...start, blocks: run.blocks }, coverage: run.coverage, failure };
@@ -171,7 +171,11 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   const {
     version = beginsWithSheets || random.chance(0.65) ? highestVersion : random.pick(allowed),
   } = options;
-  const setup = drawSetup(random, version, { isLarge, hasDependentParams: seed % 8 === 0 });
+  const setup = drawSetup(random, version, {
+    isLarge,
+    hasDependentParams: seed % 8 === 0,
+    expiresEarly: hasTwin && [1, 2].includes(seed % 4),
+  });
   const layout = beginsWithSheets && supports(version, 'hasSheets') && { layout: 'sheets' };
   return runChecked({ genesis: { ...setup.genesis, ...layout }, hasTwin }, (run) =>
     drawBlocks(run, setup, { highestVersion, isLarge, injectsBugs, hasTwin }),

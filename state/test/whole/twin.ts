@@ -2,16 +2,19 @@
 // votes to switch. It gets the same inputs, and has to arrive at the same receipts and values.
 import { isDeepStrictEqual } from 'node:util';
 import { keyText, toHex } from '../../../core/src/bytes.js';
-import { encode } from '../../../core/src/codec/codec.js';
+import { decode, encode } from '../../../core/src/codec/codec.js';
 import type { Hash } from '../../../core/src/hash.js';
-import { PROOF_HEIGHTS } from '../../../core/src/limits.js';
+import { PROOF_HEIGHTS, SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { ROW_FORMS } from '../../../core/src/sheets.js';
+import { systemTxField } from '../../../core/src/tx.js';
 import { verifyTreeProof } from '../../../light/src/leaf.js';
+import { stepOf } from '../../src/boundary/step.js';
+import type { Chain } from '../../src/chain.js';
 import { layout } from '../../src/changes/layout.js';
 import type { Unit } from '../../src/containment/fault.js';
 import type { Genesis } from '../../src/genesis/genesis.js';
 import { genesisState } from '../../src/genesis/start.js';
-import { HISTORY, SETTLEMENTS, TABLES } from '../../src/schema.js';
+import { CURSOR, HISTORY, SETTLEMENTS, TABLES } from '../../src/schema.js';
 import { findLayout, measureSwitch } from '../../src/sheets/layout.js';
 import { PAGE_ROWS } from '../../src/sheets/page.js';
 import { type PastState, proveValue, readValue } from '../../src/sheets/prove.js';
@@ -26,7 +29,7 @@ import {
 } from '../../src/transition.js';
 import { type LeafWrite, World } from '../../src/world.js';
 import type { Coverage } from './coverage.js';
-import { ensure } from './history.js';
+import { Abandoned, ensure } from './history.js';
 import { InjectedBug } from './parking.js';
 import { createRandom, type Random } from './random.js';
 import { Answers } from './twinAnswers.js';
@@ -60,6 +63,20 @@ export const straddlePages = <T>(action: () => T): T =>
 const isSameUnit = (a: Unit, b: Unit): boolean =>
   a.kind === 'tx' && b.kind === 'tx' ? a.tx === b.tx : isDeepStrictEqual(a, b);
 
+/** With sheets a block ends after less work, so the twin is told where to end its own. */
+function limitSteps(chain: Chain, { block }: Built): Chain {
+  const limits = { maxBoundarySteps: Math.max(1, block.systemTxs.length), maxBoundaryWork: 1e9 };
+  const isShort = chain.consensus.maxBoundaryWork > SHEETS_BOUNDARY_WORK;
+  return isShort ? { ...chain, consensus: { ...chain.consensus, ...limits } } : chain;
+}
+
+function hasLongExpiry({ block, world }: Built): boolean {
+  const steps = block.systemTxs.map((bytes) => decode(systemTxField, bytes, { maxBytes: 1024 }));
+  const cursor = world.get(CURSOR, '');
+  const parts = [...steps.filter(({ part }) => part > 0), ...(cursor?.unfinished ? [cursor] : [])];
+  return parts.some(({ step }) => stepOf(step)?.step === 'expire');
+}
+
 const describeKey = ({ kind, key }: LeafWrite): string => `key ${toHex(key)} of table ${kind}`;
 
 const listEntries = (world: World, table: AnyTable, group?: string): readonly string[] =>
@@ -88,9 +105,11 @@ export class Twin {
   readonly #coverage: Coverage;
   #at: StateAt;
   #past: Past[] = [];
+  #hasSheets: boolean;
 
   constructor(genesis: Genesis, coverage: Coverage) {
     this.#at = genesisState({ ...genesis, layout: 'tree' });
+    this.#hasSheets = genesis.layout === 'sheets';
     this.#coverage = coverage;
     this.random = createRandom(Number.parseInt(toHex(genesis.chainId).slice(0, 7), 16));
     this.#answers = new Answers(genesis, this.random, coverage);
@@ -103,7 +122,8 @@ export class Twin {
 
   /** Executes what the other chain has built under the rules of `before`, and compares. */
   follow({ before, request, built, after }: Transition): void {
-    const twin = this.#build({ ...this.#at, chain: before.chain }, request, built);
+    const chain = this.#hasSheets ? limitSteps(before.chain, built) : before.chain;
+    const twin = this.#build({ ...this.#at, chain }, request, built);
     this.#at = nextAt({ ...this.#at, chain: before.chain }, twin);
     const own = { tree: after.tree, sheets: after.base.sheets.version };
     const writes = twin.writes.filter(({ kind }) => !OWN_KINDS.has(kind));
@@ -111,7 +131,8 @@ export class Twin {
     for (const write of writes) this.#compareValue(now, write);
     this.#past = [...this.#past.slice(1 - PROOF_HEIGHTS), now];
     this.#answers.addBlock([built, after], [twin, this.#at]);
-    if (findLayout(new World(after.base)) === 'tree') return;
+    this.#hasSheets = findLayout(new World(after.base)) === 'sheets';
+    if (!this.#hasSheets) return;
     this.#count(built, after);
     if (this.random.chance(0.3)) this.#checkProofs();
     if (this.random.chance(0.02)) this.#compareTables(after);
@@ -133,6 +154,8 @@ export class Twin {
       () => undefined,
       () => buildBlock(at, { ...request, candidates, onWrite }),
     );
+    // A sheet expires whole, so a long expiry has other parts, and the chains other heights.
+    if (this.#hasSheets && hasLongExpiry(twin)) throw new Abandoned('a long expiry on sheets');
     const parts = {
       steps: [twin.block.systemTxs, built.block.systemTxs],
       transactions: [twin.block.txs, built.block.txs],
@@ -181,7 +204,7 @@ export class Twin {
   }
 
   checkEnd(at: StateAt): void {
-    if (findLayout(new World(at.base)) === 'tree') return;
+    if (!this.#hasSheets) return;
     this.#compareTables(at);
     this.#answers.compareNow();
     this.#coverage.count('history on sheets');

@@ -2,13 +2,14 @@
 // runs any others.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { Coverage } from './coverage.js';
 import { ensure } from './history.js';
 import { describeFailure } from './report.js';
 import { replay, runSeed, type ScenarioOptions } from './scenario.js';
 import { shrink } from './shrink.js';
 
-const SEEDS = 60;
+const SEEDS = 40;
 /** A change of the rules changes what each seed draws, so rare cases may need further seeds. */
 const MAX_SEEDS = 500;
 
@@ -27,8 +28,8 @@ test('random histories pass every check, and exercise every kind, step and param
   assert.deepEqual(coverage.listMissing(), [], 'Extend the generators in state/test/whole.');
 });
 
-test('a history with more than 512 homes passes every check', () => {
-  assertPasses(3, { isLarge: true });
+test('a history with more than 512 homes passes every check in both layouts', () => {
+  assertPasses(4, { isLarge: true, hasTwin: true, version: NEWEST_VERSION });
 });
 
 test('a failing history shrinks to the transaction that causes the failure', () => {
