@@ -77,7 +77,7 @@ export class GrantCheck implements Check {
   readonly #deliveries = new Map<string, Delivery>();
   /** Markets that settled a period without a grant for clean energy: their sums tell nothing. */
   readonly #withoutCleanGrant = new Set<string>();
-  readonly #verified: { readonly key: PeriodKey; readonly account: AccountId }[] = [];
+  #verified: { readonly key: PeriodKey; readonly account: AccountId }[] = [];
   #pool: bigint;
 
   constructor(genesis: World, chain: Chain) {
@@ -102,6 +102,8 @@ export class GrantCheck implements Check {
       if (isExact) this.#countTransaction(block, receipt);
       this.#countSettlement(block, receipt);
     }
+    // The state forgets that a period was unwound when the period expires.
+    this.#verified = this.#verified.filter(({ key }) => !isUnwound(block.world, key));
     if (isExact && findAmount(findFirstMarket(chain, timeMs), 'block') > 0n)
       this.#waiting.push({
         proposer: accountIdOf(chain.chainId, built.block.head.proposer),
@@ -209,8 +211,7 @@ export class GrantCheck implements Check {
 
   checkEnd({ world }: Observed): void {
     this.#countCleanEnergy(world);
-    for (const { key, account } of this.#verified)
-      if (!isUnwound(world, key)) this.#require('verification', account);
+    for (const { account } of this.#verified) this.#require('verification', account);
     for (const [name, due] of this.#due) {
       const granted = this.#granted.get(name) ?? 0n;
       ensure(granted >= due, 'grants', () => `${name}: ${due} were due, ${granted} were granted`);
