@@ -231,7 +231,7 @@ export const GOVERNANCE_GENERATORS = {
     rate: 0.5,
     draw(scene) {
       const { memory, random, world } = scene;
-      const chance = findLayout(world) === 'tree' ? memory.switchRate : 0.01;
+      const chance = findLayout(world) === 'tree' ? (memory.switchRate ?? 0) : 0.01;
       return random.chance(chance) ? [[pickProposer(scene), { market, layout: 'sheets' }]] : [];
     },
   },

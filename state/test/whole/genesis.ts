@@ -120,7 +120,7 @@ export interface Profile {
   /** Sets the parameters that are legal only together with another, which chance rarely draws. */
   readonly hasDependentParams: boolean;
   /** Long periods and one day for corrections, so that periods expire within the history. */
-  readonly expiresEarly: boolean;
+  readonly expiresEarly?: boolean;
 }
 
 /** `bounds` off needs `penalty` off, and `cDown` must not exceed `cUp`. */

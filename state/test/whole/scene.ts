@@ -69,7 +69,7 @@ export interface Memory {
   /** Probability that a meter falls silent instead of sending a reading. */
   readonly silenceRate: number;
   /** Probability that a block proposes the layout `sheets`. */
-  readonly switchRate: number;
+  readonly switchRate?: number;
   /** Counts the keys, meter numbers and names that were handed out. */
   serial: number;
   /** Makes each transaction id unique. */
