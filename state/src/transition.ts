@@ -105,8 +105,8 @@ export interface BuildRequest {
   readonly heraldValue?: Uint8Array | undefined;
   /**
    * For a simulation that nobody verifies: the state tree is left as it is and the header has no
-   * roots. No rule reads them. If one block of a chain skips them, all its blocks must. A chain with
-   * sheets ignores this, because their roots are leaves.
+   * roots. No rule reads them. If one block of a chain skips them, all its blocks must. A chain
+   * with sheets ignores this, because their roots are leaves.
    */
   readonly skipsRoots?: boolean | undefined;
   readonly onWrite?: OnWrite | undefined;
