@@ -103,7 +103,9 @@ class Simulation {
     const random = this.#random;
     const proposers = random.shuffle(this.#nodes).slice(0, random.pick([1, 1, 2, 3]));
     const proposals = proposers.map((node, round) => {
-      node.bug = random.chance(round === 0 ? 0.1 : 0.5) ? injectBug(drawBug(random)) : undefined;
+      if (random.chance(0.1)) node.bug = injectBug(drawBug(random));
+      // Other nodes run these steps to their end, and then have to undo them.
+      else if (round > 0) node.bug = injectBug({ names: ['clear', 'settle'], part: 0, write: 1 });
       const { block, faults } = node.executor.build({
         round,
         timeMs: (timeMs + BigInt(round)) as ChainMs,
@@ -118,7 +120,7 @@ class Simulation {
     for (const node of this.#nodes)
       for (const block of random.shuffle(random.some(proposals, 0.4))) node.execute(block);
     if (proposals.length > 1) this.#seen.add('undecided');
-    return (random.chance(0.8) ? proposals[0] : random.pick(proposals)) as Block;
+    return (random.chance(0.9) ? proposals[0] : random.pick(proposals)) as Block;
   }
 
   async #commit(block: Block): Promise<void> {

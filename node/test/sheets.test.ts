@@ -101,7 +101,16 @@ function makeHistory() {
   add(expiring, day + 1n, [transferOf(chain, { from: person('home 0'), to, amount: 1n })]);
   for (let i = 1n; i <= PROOF_HEIGHTS + 4; i++) add(expiring, day + 3n * HOUR + i * 10_000n);
   const late = { kind: SETTLEMENTS.kind, key: SETTLEMENTS.keyBytes({ ...CORRECTED, account: to }) };
-  return { settled, settledRows, correcting, correctedRows, expiring, late, end: chain.at };
+  return {
+    settled,
+    settledRows,
+    correcting,
+    correctedRows,
+    expiring,
+    late,
+    lateId: to,
+    end: chain.at,
+  };
 }
 const history = makeHistory();
 
@@ -119,8 +128,8 @@ async function commitAll(node: SheetNode, blocks: readonly Block[]): Promise<She
 
 const openSettled = async (t: TestContext) => commitAll(await openNode(t), history.settled);
 
-const findCorrected = ({ sheets }: SheetNode): Sheet =>
-  present(sheets.listSheets(SETTLEMENTS as AnyTable, periodGroup(CORRECTED))[0], 'a sheet');
+const findSettled = ({ sheets }: SheetNode, period = CORRECTED): Sheet =>
+  present(sheets.listSheets(SETTLEMENTS as AnyTable, periodGroup(period))[0], 'a sheet');
 
 async function countRecords(kv: Kv, space: Space, prefix?: Uint8Array): Promise<number> {
   let count = 0;
@@ -145,7 +154,7 @@ test('a restart at every height gives the same rows, also from a state checkpoin
 
 test('pages of a settled period leave memory, and a correction reads them back', async (t) => {
   const node = await openSettled(t);
-  const sheet = findCorrected(node);
+  const sheet = findSettled(node);
   const { root: before } = sheet.leaf;
   assert.deepEqual([...sheet.listLoaded()], []);
   assert.ok((await countRecords(node.options.kv, SPACE.rowLog)) <= 2, 'the log stays short');
@@ -182,7 +191,7 @@ test('damage stops the node that needs the page, and parks nothing', async (t) =
     for await (const page of kv.pages(all))
       await copy.write(page.map(([key, value]) => ({ key, value: new Uint8Array(value) })));
     const node = await SheetNode.start({ genesis, kv: copy });
-    await copy.write([damage(copy, findCorrected(node).leaf.serial)]);
+    await copy.write([damage(copy, findSettled(node).leaf.serial)]);
     assert.throws(() => node.checkPages(), DAMAGED, name);
     await assert.rejects(saveSnapshot(node.store, join(root, 'damaged')), DAMAGED, name);
     assert.equal(node.fatal.length, 0, 'a check does not stop the node');
@@ -234,7 +243,7 @@ test('the watch finds a missing page in the background, while blocks go on', asy
   }
   fire(200);
   assert.equal(found.length, 0);
-  await node.options.kv.write([{ key: formatPageKey(findCorrected(node).leaf.serial, 1) }], false);
+  await node.options.kv.write([{ key: formatPageKey(findSettled(node).leaf.serial, 1) }], false);
   fire(200);
   assert.match(found.join(), /page 1 of sheet \d+ is missing or damaged$/);
   assert.deepEqual([waiting, node.fatal], [[], []]);
@@ -243,15 +252,21 @@ test('the watch finds a missing page in the background, while blocks go on', asy
 test('an expired sheet stays provable for the recent heights, and is then deleted', async (t) => {
   let node = await commitAll(await openSettled(t), history.correcting);
   const { kv } = node.options;
-  const { serial } = findCorrected(node).leaf;
-  let last: Block | undefined;
+  // No step reads or writes this period again, so its pages are in the store alone.
+  const period = { market: 'spot', period: 0n as PeriodIndex };
+  const { serial } = findSettled(node, period).leaf;
+  const key = {
+    ...history.late,
+    key: SETTLEMENTS.keyBytes({ ...period, account: history.lateId }),
+  };
+  let last = history.correcting.at(-1) as Block;
   for (const block of history.expiring) {
     await node.commit(block);
     if (node.sheets.bySerial.has(serial)) last = block;
-    else assert.equal(node.prove(block, history.late), undefined);
-    const proved = node.prove(present(last, 'a block with the sheet'), history.late);
-    assert.notEqual(proved, undefined);
-    if (proved === false) node = await SheetNode.start(node.options);
+    if (block.head.height !== last.head.height + BigInt(PROOF_HEIGHTS - 1)) continue;
+    assert.ok(node.prove(last, key));
+    assert.equal(node.prove(block, key), undefined);
+    node = await SheetNode.start(node.options);
   }
   for (const space of [SPACE.sheetPage, SPACE.sheetIndex])
     assert.equal(await countRecords(kv, space, u32be(serial)), 0);
