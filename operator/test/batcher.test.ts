@@ -15,7 +15,7 @@ import { Batcher, type Member } from '../src/meters/batcher.js';
 
 const NAMES = ['ann', 'ben', 'cem'];
 
-test('meters appoint the first key, which then signs for all; neighbours stay unseen', async (t) => {
+test('meters appoint the first key, which signs for all; neighbours stay unseen', async (t) => {
   const view = new FakeView(testGenesis(NAMES));
   const accounts = [printAccount(view.test.id(person('ann')))];
   const tokens = [{ token: 'T', scopes: ['read', 'trade'] as const, accounts }];

@@ -1,6 +1,6 @@
-// Gathers the readings of a gateway's meters into `readings` transactions (meters-and-grid "Readings
-// of many meters"). A reading is offered here once. If the chain does not have it afterwards, its
-// forwarder sends it alone, and so learns why.
+// Gathers the readings of a gateway's meters into `readings` transactions (meters-and-grid
+// "Readings of many meters"). A reading is offered here once. If the chain does not have it
+// afterwards, its forwarder sends it alone, and so learns why.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
@@ -36,7 +36,7 @@ interface Batch {
   readonly done: Promise<void>;
 }
 
-/** As the answer to the readings of several meters, these say that a key cannot sign for the others. */
+/** For a batch of several meters, these codes say that its key cannot sign for the others. */
 const UNFIT_SIGNER = new Set(['BAD_SIGNATURE', 'SUSPENDED', 'NO_GATEWAY']);
 
 export class Batcher {

@@ -1,7 +1,15 @@
 // What the chain knows of a meter besides its binding, since version 5 of the rules. A meter
 // without such a leaf is one of which nothing was said, and that never began again.
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
-import { bool, i64, list, optional, record, u32, type ValueOf } from '../../../core/src/codec/codec.js';
+import {
+  bool,
+  i64,
+  list,
+  optional,
+  record,
+  u32,
+  type ValueOf,
+} from '../../../core/src/codec/codec.js';
 import { account, chainMs, energyWh, market, publicKey } from '../../../core/src/fields.js';
 import { MAX_ENROLMENTS } from '../../../core/src/limits.js';
 import { keyHolder } from '../../../core/src/meters.js';
