@@ -51,7 +51,7 @@ function isUnderRoot(claim: TreeClaim, bytes: Uint8Array): boolean {
   return root !== undefined && equalBytes(root, claim.root);
 }
 
-/** In the layout `sheets` a key is in the state tree, in a row, or in neither (light-clients 2.3). */
+/** With sheets, a key is in the state tree, in a row, or in neither (light-clients 2.3). */
 function verifySheetsProof(claim: TreeClaim, proof: SheetsProof): boolean {
   const value = proof.row === undefined ? claim.value : undefined;
   const root = foldClaim({ ...claim, value }, proof.own);

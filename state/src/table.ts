@@ -103,7 +103,7 @@ function formOf(field: Field<unknown>): Form {
     : { write: textBytes, read: keyText };
 }
 
-/** A field of a key as text. Markets, periods and times are nearly always those of the key before. */
+/** A field of a key as text. Market, period and time are nearly always those of the key before. */
 function makeTextWriter({ size, write }: Form): (value: unknown) => string {
   let [last, text]: [unknown, string] = [undefined, ''];
   return (value) => {

@@ -82,7 +82,7 @@ export function computeChanges(
   return changes;
 }
 
-/** What a change has replaced. The hashes within a page are cheaper to compute again than to keep. */
+/** What a change has replaced. Hashes within a page are cheaper to compute than to keep. */
 export interface Replaced {
   readonly rows: Rows;
   /** From the roots of the pages up. */

@@ -1,5 +1,5 @@
-// Some rows of one sheet in three arrays, and their hashes. A row is its salt and then the canonical
-// bytes of its value. Hashes are held as eight words each, which copy faster than bytes.
+// Some rows of one sheet in three arrays, and their hashes. A row is its salt and then the
+// canonical bytes of its value. Hashes are held as eight words each, which copy faster than bytes.
 import { HASH_BYTES, sha256Pairs, sha256Spans } from '../../../core/src/hash.js';
 
 export interface Rows {
