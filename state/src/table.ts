@@ -126,17 +126,17 @@ export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
   );
   // The same string again has its hash already.
   const texts = parts.map(() => '');
-  let whole = '';
+  let whole: string | undefined;
   return {
     keyText(key) {
-      let isNew = false;
       for (let i = 0; i < parts.length; i++) {
         const { name, writeText } = parts[i] as (typeof parts)[number];
         const text = writeText(key[name]);
-        isNew ||= text !== texts[i];
+        // At once, because a later field may be out of range and throw.
+        if (text !== texts[i]) whole = undefined;
         texts[i] = text;
       }
-      if (isNew) whole = texts.join('');
+      whole ??= texts.join('');
       return whole;
     },
     keyBytes(key) {
