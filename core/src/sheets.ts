@@ -58,7 +58,8 @@ export interface RowAddress {
 
 /** Where the row of a key would be; undefined for a key that is always in the state tree. */
 export function findRowAddress(kind: number, key: Uint8Array): RowAddress | undefined {
-  const form = ROW_FORMS.get(kind);
+  // A path of the state tree takes only the lowest byte of a kind.
+  const form = ROW_FORMS.get(kind & 0xff);
   if (form === undefined || key.length < form.bytes) return undefined;
   const cut = form.isFirst ? form.bytes : key.length - form.bytes;
   const [head, tail] = [key.slice(0, cut), key.slice(cut)];

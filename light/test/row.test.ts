@@ -22,6 +22,7 @@ const state = { tree: chain.at.tree, sheets: chain.at.base.sheets.version };
 const trade = (index: bigint) => TRADES.keyBytes({ market: 'spot', period: 1n as never, index });
 const CASES = {
   'a row': [BALANCES.kind, ann, true],
+  'a row whose kind is given beyond one byte': [BALANCES.kind + 256, ann, true],
   "a meter's row": [METERS.kind, chain.id(person('ann meter')), true],
   'a leaf of a table with rows': [BALANCES.kind, chain.at.chain.system.grid, true],
   'a leaf of another table': [ACCOUNTS.kind, ann, true],
