@@ -5,6 +5,11 @@ import type { PageKeeper, PageSource, Sheet } from './sheet.js';
 
 /** Stored pages of past periods that are kept for the next reader. */
 const CACHE_BYTES = 16 * 2 ** 20;
+/**
+ * Above this number of homes the cache grows with them. A settlement reads several sheets in the
+ * order of ids, so it would read a page for nearly each row if they did not fit.
+ */
+const HOMES_PER_CACHE = 20_000;
 
 export interface Unstored {
   readonly sheet: Sheet;
@@ -16,6 +21,8 @@ export class Residency implements PageKeeper {
   /** Without one, no page is ever stored, and none leaves memory. */
   source: PageSource | undefined;
   cacheBytes = CACHE_BYTES;
+  /** Households that have a number. */
+  homes = 0;
   /** Counts the blocks that have written rows. */
   tick = 0;
   /** Oldest first. */
@@ -30,8 +37,9 @@ export class Residency implements PageKeeper {
 
   noteLoaded(sheet: Sheet, page: Page): void {
     if (this.#isPermanent(sheet)) return;
+    const maxBytes = this.cacheBytes * Math.max(1, this.homes / HOMES_PER_CACHE);
     for (const [old, ofSheet] of this.#cached) {
-      if (this.#cachedBytes + page.bytes <= this.cacheBytes) break;
+      if (this.#cachedBytes + page.bytes <= maxBytes) break;
       this.#uncache(old);
       ofSheet.unload(old);
     }

@@ -91,6 +91,7 @@ export class Sheets {
     if (kind === NUMBERS.kind && value !== undefined) {
       const { owner, number } = value as RowNumber;
       this.#numbers[owner].add(text, number);
+      if (owner === 'home') this.residency.homes = Math.max(this.residency.homes, number + 1);
     } else if (kind === SHEETS.kind) {
       const [known, leaf] = [this.findSheet(text), value as SheetLeaf | undefined];
       if (known !== undefined && known.leaf.serial === leaf?.serial) known.leaf = leaf;
