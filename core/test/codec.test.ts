@@ -27,7 +27,7 @@ import {
   u64,
   type Wire,
 } from '../src/codec/codec.js';
-import { readWire, Unreadable } from '../src/codec/read.js';
+import { readWire } from '../src/codec/read.js';
 import { MAX_DEPTH, scan } from '../src/codec/scan.js';
 import { ProtocolError } from '../src/errors.js';
 
@@ -98,7 +98,7 @@ const plain = (value: Wire): unknown =>
 function assertCanonical(bytes: Uint8Array): boolean {
   const read = tryDecode(anything, bytes, LIMITS);
   const inOnePass = readWire(bytes, 100_000);
-  assert.equal(inOnePass instanceof Unreadable, read === undefined, toHex(bytes));
+  assert.equal(inOnePass === undefined, read === undefined, toHex(bytes));
   if (read === undefined) return false;
   assert.deepEqual(plain(inOnePass as Wire), plain(read));
   assert.equal(toHex(encodeWire(read)), toHex(bytes));

@@ -6,15 +6,6 @@ import { keyText } from '../bytes.js';
 import { MAX_DEPTH } from './scan.js';
 import type { Wire } from './write.js';
 
-/** Why bytes are not one canonical value. */
-export class Unreadable {
-  readonly why: string;
-
-  constructor(why: string) {
-    this.why = why;
-  }
-}
-
 /** Up to here a loop is faster than the call that copies. */
 const LOOP_BYTES = 64;
 const NOTHING = new Uint8Array(0);
@@ -27,17 +18,16 @@ let source: Uint8Array = NOTHING;
 let at = 0;
 let itemsLeft = 0;
 let viewsFrom = 0;
-let reason = '';
 
 /**
- * `maxItems` counts scalars and arrays. Byte strings that begin at `firstView` or later are views
- * of `bytes`; earlier ones are copies.
+ * undefined unless the bytes are one canonical value. `maxItems` counts scalars and arrays. Byte
+ * strings that begin at `firstView` or later are views of `bytes`; earlier ones are copies.
  */
 export function readWire(
   bytes: Uint8Array,
   maxItems: number,
   firstView = bytes.length + 1,
-): Wire | Unreadable {
+): Wire | undefined {
   // Views of a subclass, such as Node's Buffer, take several times as long to make.
   const isSubclass = firstView <= bytes.length && bytes.constructor !== Uint8Array;
   source = isSubclass ? new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) : bytes;
@@ -46,19 +36,11 @@ export function readWire(
   viewsFrom = firstView;
   const wire = readValue(0);
   source = NOTHING;
-  if (wire === undefined) return new Unreadable(reason);
-  return at === bytes.length ? wire : new Unreadable('trailing bytes');
-}
-
-function refuse(why: string): undefined {
-  reason = why;
-  return undefined;
+  return at === bytes.length ? wire : undefined;
 }
 
 function readValue(depth: number): Wire | undefined {
-  if (depth > MAX_DEPTH) return refuse('nested too deep');
-  if (itemsLeft-- <= 0) return refuse('too many items');
-  if (at >= source.length) return refuse('truncated');
+  if (depth > MAX_DEPTH || itemsLeft-- <= 0 || at >= source.length) return undefined;
   const type = source[at++] as number;
   if (type <= 0x7f) return type;
   if (type >= 0xe0) return type - 0x100;
@@ -93,7 +75,7 @@ function readValue(depth: number): Wire | undefined {
 }
 
 function readUnsigned(width: number): number | undefined {
-  if (at + width > source.length) return refuse('truncated');
+  if (at + width > source.length) return undefined;
   let value = 0;
   for (let i = 0; i < width; i++) value = value * 256 + (source[at++] as number);
   return value;
@@ -101,7 +83,7 @@ function readUnsigned(width: number): number | undefined {
 
 function readLength(width: number, least: number): number | undefined {
   const length = readUnsigned(width);
-  return length !== undefined && length < least ? refuse('length not minimal') : length;
+  return length !== undefined && length < least ? undefined : length;
 }
 
 /** By width (1, 2, 4 bytes): the values nearest to 0 that no shorter form holds. */
@@ -111,7 +93,7 @@ const MOST_NEGATIVE = [-33, -0x81, -0x8001];
 function readInteger(type: number): number | undefined {
   const isSigned = type >= 0xd0;
   const form = type - (isSigned ? 0xd0 : 0xcc);
-  if (form < 0 || form > 2) return refuse('type not allowed');
+  if (form < 0 || form > 2) return undefined;
   const bits = readUnsigned(1 << form);
   if (bits === undefined) return undefined;
   const unused = 32 - (8 << form);
@@ -119,7 +101,7 @@ function readInteger(type: number): number | undefined {
   const isMinimal = isSigned
     ? value <= (MOST_NEGATIVE[form] as number)
     : value >= (LEAST_UNSIGNED[form] as number);
-  return isMinimal ? value : refuse('integer not minimal');
+  return isMinimal ? value : undefined;
 }
 
 const readWord = (bytes: Uint8Array, from: number): number =>
@@ -129,20 +111,20 @@ const readWord = (bytes: Uint8Array, from: number): number =>
   (bytes[from + 3] as number);
 
 function readWide(type: number): bigint | undefined {
-  if (at + 8 > source.length) return refuse('truncated');
+  if (at + 8 > source.length) return undefined;
   const high = readWord(source, at);
   EIGHT.setInt32(0, high);
   EIGHT.setInt32(4, readWord(source, at + 4));
   at += 8;
   if (type === 0xd3) return EIGHT.getBigInt64(0);
-  return high < 0 ? EIGHT.getBigUint64(0) : refuse('integer not minimal');
+  return high < 0 ? EIGHT.getBigUint64(0) : undefined;
 }
 
 function readBin(length: number | undefined): Uint8Array | undefined {
   if (length === undefined) return undefined;
   const bytes = source;
   const from = at;
-  if (from + length > bytes.length) return refuse('truncated');
+  if (from + length > bytes.length) return undefined;
   at = from + length;
   if (from >= viewsFrom) return bytes.subarray(from, at);
   const copy = new Uint8Array(length);
@@ -155,12 +137,12 @@ function readText(length: number | undefined): string | undefined {
   if (length === undefined) return undefined;
   const bytes = source;
   const from = at;
-  if (from + length > bytes.length) return refuse('truncated');
+  if (from + length > bytes.length) return undefined;
   at = from + length;
   let hash = length;
   for (let i = from; i < at; i++) {
     const code = bytes[i] as number;
-    if (code >= 0x80) return refuse('text not ASCII');
+    if (code >= 0x80) return undefined;
     hash = (hash * 31 + code) & 0xf_ffff;
   }
   if (length >= 32) return keyText(bytes.subarray(from, at));
