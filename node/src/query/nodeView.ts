@@ -112,7 +112,8 @@ function peerView(parts: NodeParts, options: ViewOptions, publicKey: PublicKey):
 function receiptsOf({ store }: NodeParts, height: bigint): readonly Receipt[] | undefined {
   const bytes = store.receipts(height);
   // A search that skipped them would give a wrong answer.
-  if (bytes === undefined && store.retention.mayLack(height)) throw createDroppedError(height);
+  if (bytes === undefined && store.retention.mayLack(height))
+    throw createDroppedError(height, store.retention.findFirst('events'));
   return bytes && decodeReceipts(bytes);
 }
 

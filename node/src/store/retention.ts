@@ -23,11 +23,12 @@ const hasBills = (bytes: Uint8Array): boolean =>
     lines.some((line) => isLineOf(line, 'total', NOTHING) || isLineOf(line, 'settlement', NOTHING)),
   ) ?? true;
 
-export const createDroppedError = (height: bigint): ProtocolError =>
+/** `from`: the first height from which the node has all events. */
+export const createDroppedError = (height: bigint, from?: bigint): ProtocolError =>
   new ProtocolError(
     'HISTORY_PRUNED',
     'this node no longer keeps the events of that time: ask for a later time, or another node',
-    { height: `${height}` },
+    { height: `${height}`, ...(from !== undefined && { from: `${from}` }) },
   );
 
 export class Retention {
