@@ -4,6 +4,7 @@
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { keyText } from '../../../core/src/bytes.js';
 import type { NamedLine } from '../../../core/src/line.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
 import { marketOf } from '../../src/chain.js';
 import { findPeriodVersion } from '../../src/versions/versions.js';
 import type { AuditedChain } from '../harness.js';
@@ -16,13 +17,15 @@ import type { Check, Observed } from './observed.js';
 export class PaymentCheck implements Check {
   /** By market and period, then by home: the newest settlement. */
   readonly #periods = new Map<string, Map<string, NamedLine['fields']>>();
+  /** The market of each period when it was settled: the chain forgets terms that have expired. */
+  readonly #markets = new Map<string, MarketConfig | undefined>();
   readonly #audits: readonly (GrantAudit | TotalsAudit)[];
 
   constructor(chain: AuditedChain) {
     this.#audits = [new GrantAudit(chain), new TotalsAudit(chain)];
   }
 
-  checkBlock({ receipts }: Observed): void {
+  checkBlock({ receipts, chain }: Observed): void {
     // The audit would take a transfer that names a market for the sale of a right.
     const lines = receipts.flatMap(({ tx, lines }) =>
       tx?.kind === 'transfer' ? lines.filter(({ fields }) => fields.type !== 'transfer') : lines,
@@ -32,15 +35,16 @@ export class PaymentCheck implements Check {
     for (const { kind, account, fields } of lines) {
       if (kind !== 'settlement') continue;
       const name = `${fields.market}/${fields.period}`;
+      this.#markets.set(name, marketOf(chain, fields.market as string, fields.period as bigint));
       this.#periods.set(name, (this.#periods.get(name) ?? new Map()).set(keyText(account), fields));
     }
   }
 
   checkEnd({ chain }: Observed): void {
     for (const [name, settlements] of this.#periods) {
-      const [id = '', index = ''] = name.split('/');
+      const [, index = ''] = name.split('/');
       const period = BigInt(index) as PeriodIndex;
-      const market = marketOf(chain, id, period);
+      const market = this.#markets.get(name);
       if (market === undefined || findPeriodVersion(chain, market, period) < EXACT_FROM_VERSION)
         continue;
       const sum = (field: string): bigint =>
