@@ -1,6 +1,14 @@
 // Directories that survive a power cut: a name is durable only once the directory that it stands in
 // is synced (reliability D15).
-import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { writeFailed } from './health/trouble.js';
 
@@ -14,9 +22,27 @@ export function syncDirectory(path: string): void {
   }
 }
 
+/**
+ * Creates a directory and those above it, and returns the first that was missing. The option
+ * `recursive` of Node.js tries for ever where the parent exists and the system still says ENOENT,
+ * as in a working directory that was deleted.
+ */
+export function createDirectories(path: string, mode = 0o700): string | undefined {
+  const isThere = (): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+  if (isThere()) return undefined;
+  const first = dirname(path) === path ? undefined : createDirectories(dirname(path), mode);
+  try {
+    mkdirSync(path, mode);
+  } catch (error) {
+    // Another process may have created it meanwhile.
+    if (!isThere()) throw error;
+  }
+  return first ?? path;
+}
+
 /** A directory that only its owner reads, and those above it; on the disk when it returns. */
 export function makeDirectory(path: string): void {
-  const first = mkdirSync(path, { recursive: true, mode: 0o700 });
+  const first = createDirectories(path);
   if (first === undefined) return;
   const top = dirname(resolve(first));
   for (let at = resolve(path); at !== top; ) {

@@ -36,7 +36,10 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement|sharing)\// },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
   { to: 'node', only: /^node\/src\/(config|query\/tokens|signer\/keyfile|crypto\/backend)\.ts$/ },
-  { to: 'node', only: /^node\/src\/(store\/stopped|upgrades\/(advice|file|install))\.ts$/ },
+  {
+    to: 'node',
+    only: /^node\/src\/(directory|store\/stopped|upgrades\/(advice|file|install))\.ts$/,
+  },
 ];
 
 export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
@@ -101,19 +104,18 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^operator\/src\/(setup|backups)\//,
-      only: /^node\/src\/(backup|process|signer|store)\/|^node\/src\/(directory|start)\.ts$/,
+      only: /^node\/src\/(backup|process|signer|store)\/|^node\/src\/start\.ts$/,
     },
     {
       to: 'node',
       from: /^operator\/src\/neighbours\//,
-      only: /^node\/src\/(directory|machines\/invitations|net\/libp2p\/guest)\.ts$/,
+      only: /^node\/src\/(machines\/invitations|net\/libp2p\/guest)\.ts$/,
     },
-    { to: 'node', from: /^operator\/src\/export\//, only: /^node\/src\/directory\.ts$/ },
     { to: 'node', from: /^operator\/src\/doctor\//, only: /^node\/src\/roles\.ts$/ },
     {
       to: 'node',
       from: /^operator\/src\/register\//,
-      only: /^node\/src\/(directory|process\/owner)\.ts$/,
+      only: /^node\/src\/process\/owner\.ts$/,
     },
   ],
   lab: [

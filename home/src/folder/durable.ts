@@ -1,17 +1,10 @@
 // Small files that survive a power cut: a reader finds the old text or the new one, whole, and what
 // was written is on the disk when the call returns.
-import {
-  closeSync,
-  fdatasyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, fdatasyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
-import { swapText, syncDirectory } from '../../../node/src/directory.js';
+import { createDirectories, swapText, syncDirectory } from '../../../node/src/directory.js';
 
 export const PRIVATE = 0o600;
 
@@ -54,7 +47,7 @@ export function appendDurably(path: string, text: string): void {
 /** A folder that only its owner reads. Throws STORE_WRITE. */
 export function makeFolder(path: string): void {
   try {
-    mkdirSync(path, { recursive: true, mode: 0o700 });
+    createDirectories(path);
     syncDirectory(dirname(path));
   } catch (cause) {
     throw writeFailed(path, cause);

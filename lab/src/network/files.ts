@@ -4,11 +4,12 @@
 //   keys/  HOME.json  HOME-meter.json   the same keys as files, for commands (--key); `dev` only
 //   NAME/  node.toml  node.json (key)  tokens.json  node.log[.1]  data/     of each node
 // Everything but the plan, genesis and keys is written again at each start.
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'smol-toml';
 import { toHex } from '../../../core/src/bytes.js';
 import type { PublicKey } from '../../../core/src/ids.js';
+import { createDirectories } from '../../../node/src/directory.js';
 import { readKeyFile, writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import type { Secret } from '../../../home/src/agent/wallet.js';
 import { type HomeKeys, secretOf } from './keys.js';
@@ -72,7 +73,7 @@ export function writeKeys(
   }
   for (const { name, secret } of nodes) {
     const paths = nodePaths(dir, name);
-    mkdirSync(paths.dir, { recursive: true, mode: 0o700 });
+    createDirectories(paths.dir);
     writeKey(paths.key, secret);
   }
   writeKey(networkPaths(dir).gridKey, grid);
@@ -87,7 +88,7 @@ export const homeKeyPath = (dir: string, { name }: Pick<HomeKeys, 'name'>): stri
 
 /** Key files of homes and meters; those that are there stay. */
 export function writeHomeKeys(dir: string, homes: readonly HomeKeys[]): void {
-  mkdirSync(networkPaths(dir).keys, { recursive: true, mode: 0o700 });
+  createDirectories(networkPaths(dir).keys);
   for (const home of homes) {
     const meter = homeKeyPath(dir, { name: `${home.name}-meter` });
     if (!existsSync(homeKeyPath(dir, home))) writeKey(homeKeyPath(dir, home), home.owner);

@@ -1,9 +1,9 @@
 // Makes the folder of a node out of its backup: whole, or not at all. It has no sign-state, so that
 // its node listens first, and signs when that is safe (consensus 8.3, 8.4).
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { makeDirectory, syncDirectory } from '../directory.js';
+import { createDirectories, makeDirectory, syncDirectory } from '../directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { writeFailed } from '../health/trouble.js';
 import { DATA, isOfNode, isOfRegister, isOfStore, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
@@ -78,7 +78,7 @@ async function unpack(file: string, beside: string): Promise<ReadonlySet<string>
       throw refuse(`${name} is too large, or appears twice in the backup`);
     names.add(name);
     const path = join(beside, name);
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    createDirectories(dirname(path));
     await writeWhole(path, content);
     syncDirectory(dirname(path));
   });

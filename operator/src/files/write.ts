@@ -1,6 +1,7 @@
 // Files and folders that a command makes. What the disk refuses carries a code, as in read.ts.
-import { mkdirSync, type WriteFileOptions, writeFileSync } from 'node:fs';
+import { type WriteFileOptions, writeFileSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { createDirectories } from '../../../node/src/directory.js';
 
 function refuse(path: string, cause: unknown): never {
   const { code = 'unknown' } = cause as NodeJS.ErrnoException;
@@ -29,7 +30,7 @@ export function writeText(
 /** A folder that only its owner reads, and those above it. Throws FILE_FORMAT. */
 export function makeFolder(path: string): void {
   try {
-    mkdirSync(path, { recursive: true, mode: 0o700 });
+    createDirectories(path);
   } catch (error) {
     refuse(path, error);
   }

@@ -1,10 +1,11 @@
 // Installs a community's node as a service of systemd or launchd, so that it survives a restart.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { createDirectories } from '../../../node/src/directory.js';
 import { writeText } from '../files/write.js';
 import { PROGRAM } from '../installation.js';
 import { findDefaultDir } from './defaultDir.js';
@@ -58,7 +59,7 @@ function runCommand(command: readonly string[]): void {
 }
 
 function writeService(file: string, text: string): void {
-  mkdirSync(dirname(file), { recursive: true });
+  createDirectories(dirname(file), 0o777);
   writeText(file, text, { mode: 0o644, flush: true });
 }
 

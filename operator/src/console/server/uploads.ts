@@ -1,10 +1,11 @@
 // Files that an operator has dropped on the console. They hold personal data, so they wait inside
 // the register's folder and are deleted within the hour, or by an erasure.
-import { createWriteStream, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { createWriteStream, readdirSync, rmSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ProtocolError } from '../../../../core/src/errors.js';
+import { createDirectories } from '../../../../node/src/directory.js';
 import { locateRegister, type Register } from '../../register/database.js';
 import { createToken } from '../links.js';
 import type { Upload } from '../route.js';
@@ -53,7 +54,7 @@ export async function saveUpload(
   const folder = join(locateUploads(register), id);
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    createDirectories(folder);
     if (readdirSync(locateUploads(register)).length > MAX_UPLOADS) {
       const why = `more than ${MAX_UPLOADS} files in an hour (MAX_UPLOADS): use a ZIP file`;
       throw new ProtocolError('TOO_LARGE', why);
