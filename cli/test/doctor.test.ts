@@ -1,6 +1,15 @@
 // `busbar doctor` before a start: a sound folder is called sound, and each planted fault is named.
 import assert from 'node:assert/strict';
-import { chmodSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +21,12 @@ import { readGenesis } from '../../state/src/genesis/genesis.js';
 import * as doctor from '../src/commands/doctor.js';
 import { communityFindings } from '../../operator/src/doctor/community.js';
 import type { Finding } from '../../operator/src/doctor/finding.js';
-import { diskFindings, diskLine } from '../../operator/src/doctor/disk.js';
+import {
+  diskFindings,
+  diskLine,
+  firstStartOf,
+  lookAtDisk,
+} from '../../operator/src/doctor/disk.js';
 import { type Speed, speedFindings } from '../../operator/src/doctor/limits.js';
 import { clockFindings, programFindings } from '../../operator/src/doctor/machine.js';
 import { type Drawn, oddsOfBad } from '../../operator/src/doctor/odds.js';
@@ -82,6 +96,20 @@ test('a genesis file that is found from the current folder only is named', async
   });
   const { findings } = await ask('--dir', dir);
   assert.ok(findings.some(({ what }) => what.includes('only in the current folder')));
+});
+
+test("a year's disk space allows for the archive, but not twice", (t) => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'busbar-disk-'));
+  t.after(() => rmSync(dataDir, { recursive: true }));
+  mkdirSync(join(dataDir, 'store'));
+  writeFileSync(join(dataDir, 'store', 'blocks'), new Uint8Array(1000));
+  writeFileSync(firstStartOf(dataDir), '');
+  const estimateAfter = (days: number): number => {
+    utimesSync(firstStartOf(dataDir), 0, Date.now() / 1000 - days * 86_400);
+    const needs = { dataDir, genesis: readGenesis(chain()), speed: undefined, homes: 0 };
+    return Math.round(lookAtDisk(needs).yearBytes / 1000);
+  };
+  assert.deepEqual([5, 365].map(estimateAfter), [44, 1]);
 });
 
 test('a fast clock is told of, and frightens nobody', () => {

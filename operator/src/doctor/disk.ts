@@ -71,6 +71,14 @@ const YEAR_MS = 365 * 86_400_000;
 const BLOCK_BYTES = 700;
 const SIGNATURE_BYTES = 66;
 
+const UNARCHIVED_MS = 7 * DAY_MS;
+/** The most that the archive keeps of a block's size (docs/performance.md "On the disk"). */
+const ARCHIVED_PART = 0.6;
+
+/** The size of a chain of some age, as a part of what its blocks took when they were written. */
+const computeKeptPart = (chainMs: number): number =>
+  ARCHIVED_PART + (1 - ARCHIVED_PART) * Math.min(1, UNARCHIVED_MS / chainMs);
+
 /** Idle blocks, and what homes leave in each period. Trades come on top. */
 function yearBytes(genesis: Genesis, speed: Speed | undefined, homes: number): number {
   const { consensus, markets, rate, validators } = genesis;
@@ -94,11 +102,12 @@ function sizeOf(folder: string): number {
 export const firstStartOf = (dataDir: string): string => join(dataDir, 'genesis-checked');
 
 /** What it took of late is better than any sum; undefined before the first day is over. */
-function grownBytes(dataDir: string): number | undefined {
+function grownBytes(dataDir: string, rate: number): number | undefined {
   const note = firstStartOf(dataDir);
   const store = join(dataDir, 'store');
   const ageMs = existsSync(note) && existsSync(store) ? Date.now() - statSync(note).mtimeMs : 0;
-  return ageMs < DAY_MS ? undefined : (sizeOf(store) * YEAR_MS) / ageMs;
+  if (ageMs < DAY_MS) return undefined;
+  return (sizeOf(store) * YEAR_MS) / ageMs / computeKeptPart(ageMs * rate);
 }
 
 export interface DiskNeeds {
@@ -111,10 +120,11 @@ export interface DiskNeeds {
 export function lookAtDisk({ dataDir, genesis, speed, homes }: DiskNeeds): Disk {
   const folder = existing(dataDir);
   const { bavail, bsize } = statfsSync(folder);
+  const writtenBytes = grownBytes(dataDir, genesis.rate) ?? yearBytes(genesis, speed, homes);
   return {
     freeBytes: bavail * bsize,
     syncedWriteMs: syncedWriteMs(folder),
-    yearBytes: grownBytes(dataDir) ?? yearBytes(genesis, speed, homes),
+    yearBytes: writtenBytes * computeKeptPart(YEAR_MS * genesis.rate),
     rate: genesis.rate,
   };
 }
