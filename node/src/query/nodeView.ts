@@ -14,6 +14,7 @@ import { firstBeacon } from '../../../core/src/draw.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Role } from '../config.js';
 import { degradedOf } from '../health/degraded.js';
+import { ArchiveQueue } from './archiveQueue.js';
 import { committeeView } from '../engine/committee.js';
 import type {
   CommitteeView,
@@ -49,6 +50,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
   const { executor, committer, store, mempool, intake, sync } = parts;
   const { genesis, clock, dataDir } = parts.options;
   const snapshots = new Snapshots({ store, dataDir });
+  const archiveQueue = new ArchiveQueue(store.archive);
   return {
     genesis,
     // An upgrade changes it.
@@ -83,7 +85,9 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     txStatus: (id) => txStatus(parts, mempool.refusedWith(id), id),
     historyPath: (height, count) => committer.history.path(height, count),
     totalLine: (of) =>
-      committer.totalLines.newest(of, executor.world().get(TOTALS, of)?.number ?? 0n),
+      archiveQueue.run(() =>
+        committer.totalLines.newest(of, executor.world().get(TOTALS, of)?.number ?? 0n),
+      ),
     validators: (height) => validatorsAt(parts, height),
     committee: (height, round) => committeeAt(parts, height, round),
     onFinal: (listener) => committer.onFinal(listener),

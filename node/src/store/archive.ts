@@ -35,6 +35,8 @@ interface Found {
 const endOf = ({ first, bundle }: Found): bigint => first + BigInt(bundle.length);
 
 export class Archive {
+  /** How long `part` has held the event loop in all, wall ms. */
+  spentMs = 0;
   readonly #kv: Kv;
   readonly #write: WriteInTurn;
   #end: bigint;
@@ -69,8 +71,12 @@ export class Archive {
 
   /** A pruned block stays in its bundle until the last one there is pruned. */
   part(height: bigint, name: keyof BlockParts): Uint8Array | undefined {
+    if (height >= this.#end) return undefined;
+    const startedMs = performance.now();
     const found = this.#find(height);
-    return found?.bundle.part(Number(height - found.first), name);
+    const bytes = found?.bundle.part(Number(height - found.first), name);
+    this.spentMs += performance.now() - startedMs;
+    return bytes;
   }
 
   /**

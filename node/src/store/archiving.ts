@@ -1,5 +1,6 @@
 // Which blocks go into the archive, and when (decision 0038): those older than a week. The first
 // ones wait another week, in which an operator can still go back to a program that knows none.
+import { setImmediate as pause } from 'node:timers/promises';
 import { present } from '../../../core/src/assert.js';
 import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { BUNDLE_BLOCKS } from './bundle.js';
@@ -52,6 +53,7 @@ export async function archiveSome(
     for (const name of PART_NAMES) bytes += parts[name]?.length ?? 0;
     if (height > first && bytes > (inColumns ? COLUMN_BYTES : BUNDLE_BYTES)) break;
     blocks.push(parts);
+    if (inColumns) await pause();
   }
   await archive.add(first, blocks);
   return blocks.length;

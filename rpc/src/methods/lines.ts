@@ -2,6 +2,7 @@
 // number of blocks; its cursor goes on from there.
 import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
 import { type At, cursor, integer, text } from './forms.js';
 import type { NodeView } from './view.js';
@@ -93,7 +94,15 @@ export function scanLines<T extends LineAt>(
   let read = 0;
   const stop = height > oldest + MAX_BLOCKS ? height - MAX_BLOCKS : oldest;
   for (; height > stop && read < MAX_RECEIPTS; height--) {
-    const receipts = view.receiptsOf(height);
+    let receipts: BlockScan<T>['receipts'] | undefined;
+    try {
+      receipts = view.receiptsOf(height);
+    } catch (error) {
+      // The page ends where a retention period does; only the next one is refused.
+      const isDropped = error instanceof ProtocolError && error.code === 'HISTORY_PRUNED';
+      if (isDropped && height < start.height) break;
+      throw error;
+    }
     if (receipts === undefined) return { entries, at };
     // Most blocks of a quiet chain: nothing else is read of them.
     if (receipts.length === 0) continue;
