@@ -31,6 +31,7 @@ import { VERIFIER_DUTIES } from '../verification/dutyTables.js';
 import { DEDUCTIONS, EQUILIBRIA, UPHELD } from '../oversight/tables.js';
 import { VERIFIED } from '../points/tables.js';
 import { lapsedOffers, oldListings, soldRights } from '../markets/bilateral/forget.js';
+import { hasRights } from '../markets/bilateral/sellOn.js';
 import type { Table } from '../table.js';
 import type { World } from '../world.js';
 import type { StepContext, StepResult } from './step.js';
@@ -79,7 +80,7 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
       if (world.get(DELIVERY_PERIODS, key) !== undefined || retention.keepsPeriod(key)) continue;
       // Before the record of the period: a part that ends here must find the rest again.
       if (supports(chain.version, 'forgetsTerms')) yield* removals(world, TERMS, periodGroup(key));
-      yield* periodRemovals(world, key);
+      yield* periodRemovals(world, market, key);
     }
     yield* emptyPeriods(world, market, now);
   }
@@ -119,14 +120,15 @@ function* idRemovals(world: World, group: bigint): Iterable<Removal> {
     };
 }
 
-function* periodRemovals(world: World, key: PeriodKey): Iterable<() => void> {
+function* periodRemovals(world: World, market: MarketConfig, key: PeriodKey): Iterable<() => void> {
   const group = periodGroup(key);
   // Ballots go first: counting them reads the settlements and trades (verification 7).
   yield* removals(world, VERIFIER_DUTIES, group);
   yield* removals(world, POSITIONS, group);
   yield* removals(world, SETTLEMENTS, group);
   yield* removals(world, OLD_SETTLEMENTS, group);
-  yield* soldRights(world, key);
+  // Finding rights reads every trade, which other markets are spared.
+  if (hasRights(market)) yield* soldRights(world, key);
   yield* removals(world, NEGOTIATED, group);
   yield* removals(world, TRADES, group);
   yield* removals(world, DELIVERIES, group);

@@ -21,6 +21,8 @@ import { checkSide } from './terms.js';
 /** Not where energy is paid by contract, nor where trades passed a check of lines (7.3). */
 const SOLD_ON: readonly Mechanism[] = ['bilateral', 'two-round', 'uniform', 'continuous'];
 
+export const hasRights = ({ mechanism }: MarketConfig): boolean => SOLD_ON.includes(mechanism);
+
 interface At {
   readonly market: string;
   readonly period: TxOf<'offerRight'>['body']['period'];
@@ -30,7 +32,7 @@ interface At {
 function openMarket({ chain, timeMs }: CheckContext, at: At): MarketConfig | ErrorCode {
   const market = marketOf(chain, at.market, at.period);
   if (market === undefined) return 'UNKNOWN_MARKET';
-  if (!SOLD_ON.includes(market.mechanism)) return 'WRONG_MECHANISM';
+  if (!hasRights(market)) return 'WRONG_MECHANISM';
   const { deliveryStart } = periodTimes(market, at.period);
   const gate = tradesAtOnce(market) ? windowOf(market, at.period, 'orders')?.endMs : undefined;
   return timeMs < (gate ?? deliveryStart) ? market : 'WRONG_PHASE';
