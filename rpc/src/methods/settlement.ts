@@ -1,10 +1,10 @@
 // market_settlement: what came of a delivery period for each meter.
 import { z } from 'zod';
 import type { PeriodIndex } from '../../../core/src/amount.js';
-import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
   CLOSED,
+  OLD_SETTLEMENTS,
   periodGroup,
   type PeriodKey,
   PERIODS,
@@ -54,10 +54,11 @@ export const settlementMethods = {
   }),
 };
 
+/** A correction keeps each entry that it replaces, so the entries of all homes need not be read. */
 export const newestVersion = (world: World, key: PeriodKey): number =>
   world
-    .entries(SETTLEMENTS, periodGroup(key))
-    .reduce((most, { value }) => Math.max(most, value.version), 1);
+    .entries(OLD_SETTLEMENTS, periodGroup(key))
+    .reduce((most, { value }) => Math.max(most, value.version + 1), 1);
 
 function settlementView(
   view: NodeView,
@@ -70,9 +71,10 @@ function settlementView(
     if (read(PERIODS, key) === undefined) checkKept(view, key);
     return { ...key, version: 0, lines: [], at };
   }
-  const all = world
-    .entries(SETTLEMENTS, periodGroup(key))
-    .filter((e) => of === undefined || equalBytes(e.key.account, of));
+  const all =
+    of === undefined
+      ? world.entries(SETTLEMENTS, periodGroup(key))
+      : [{ key: { ...key, account: of } }];
   const { page, ...next } = pageFrom(all, from);
   const lines = page.flatMap((entry) => lineOf(read, entry.key, version) ?? []);
   return { ...key, version: newestVersion(world, key), lines, ...next, at };
