@@ -9,7 +9,8 @@ import { TestNode } from './testNode.js';
 
 test('consensus 8.5l: the validators switch to sheets once, and a bill spans it', async (t) => {
   const genesis = cleanGenesis({});
-  const node = await TestNode.start({ genesis, modules: [upgrade, changes], keys: ['v1'] });
+  const keys = ['v1', 'centre'];
+  const node = await TestNode.start({ genesis, modules: [upgrade, changes], keys });
   t.after(() => node.stop());
   const { view } = node;
   const ask = asksOf(view);
@@ -19,7 +20,10 @@ test('consensus 8.5l: the validators switch to sheets once, and a bill spans it'
   assert.equal(ask.chain_parameters({}).layout, 'tree');
   assert.equal(await node.refused('upgrade', 'layout', 'tree', ...signed), 'USAGE');
 
+  // The centre has no vote, so its proposal is still open when the validator's passes.
+  await node.json('upgrade', 'layout', 'sheets', '--key', node.file('centre.json'));
   await node.json('upgrade', 'layout', 'sheets', ...signed);
+  assert.doesNotMatch(JSON.stringify(await node.json('changes', '--all')), /"status":"open"/);
   const { layout, layoutSwitch } = ask.chain_parameters({});
   assert.deepEqual([layout, layoutSwitch?.moved], ['sheets', 0]);
   assert.match(

@@ -352,6 +352,8 @@ def check_file(doc, genesis):
 
 
 if __name__ == "__main__":
+    if len(sys.argv) != 3:
+        sys.exit(__doc__)
     with open(sys.argv[1]) as proofs, open(sys.argv[2]) as trust:
         found = check_file(json.load(proofs), json.load(trust))
     print(f"proved: block {found['height']} of chain {found['chain'].hex()}")

@@ -1,4 +1,4 @@
-// Sheets change in place, so a mistake is a fork (decision 0050). Several nodes follow one random
+// Sheets change in place, so a mistake is a fork (decision 0049). Several nodes follow one random
 // history. Each tries other blocks at a height, parks steps that succeed elsewhere, restarts,
 // evicts pages and joins from a snapshot at its own times; all must agree with a storeless node.
 // More seeds: BUSBAR_SHEET_SEEDS=200. Planted bugs: npm run sim -- mutations --only sheets.

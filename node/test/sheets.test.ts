@@ -1,4 +1,4 @@
-// Decision 0050 on real LevelDB: rows survive restarts, checkpoints, snapshots and pruning; old
+// Decision 0049 on real LevelDB: rows survive restarts, checkpoints, snapshots and pruning; old
 // pages leave memory; and a page that is missing or altered never gives another result.
 import assert from 'node:assert/strict';
 import {

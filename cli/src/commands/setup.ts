@@ -6,7 +6,7 @@ import type { SetUpOptions } from '../../../operator/src/setup/command.js';
 const HELP = `
 At a terminal it asks for what is missing. An existing community is never overwritten: it is started
 again, and only --url, --backups and --service change it. Without a service, the community runs
-until you press Ctrl-C.
+until you press Ctrl-C. Its chain gets the layout sheets, which needs the least memory.
 
 Examples:
   $ busbar setup

@@ -1,4 +1,4 @@
-// The bytes of rows on disk (decision 0050). Rows that are soon replaced are stored as they are. A
+// The bytes of rows on disk (decision 0049). Rows that are soon replaced are stored as they are. A
 // page of a past period is stored in columns, byte i of every row after byte i - 1 of every row,
 // and compressed: its rows have one shape, so most columns are constant.
 import { deflateRawSync, inflateRawSync } from 'node:zlib';

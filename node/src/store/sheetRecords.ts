@@ -1,4 +1,4 @@
-// The records that hold sheets (decision 0050): their keys, the form of the log, and the reading of
+// The records that hold sheets (decision 0049): their keys, the form of the log, and the reading of
 // pages. A `Sheet` checks whatever it reads against its root, so every check of stored or received
 // rows opens a second copy of the sheet.
 import { concatBytes, u32be } from '../../../core/src/bytes.js';

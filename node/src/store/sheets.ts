@@ -1,4 +1,4 @@
-// The rows of the layout `sheets` on disk (decision 0050). Each block's batch holds one log record
+// The rows of the layout `sheets` on disk (decision 0049). Each block's batch holds one log record
 // with the rows that it changes. A changed page is written some minutes later, in the batch of
 // another block, and the log records that no page needs any more are deleted with it.
 import { concatBytes, u32be, u64be } from '../../../core/src/bytes.js';

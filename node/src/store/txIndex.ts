@@ -47,7 +47,8 @@ function createPages(notes: readonly Note[], first: bigint): readonly Buffer[] {
     const offset = Number(height - first);
     for (let at = 0; at < bytes.length; at += ENTRY_BYTES) {
       const page = findPage(bytes, at);
-      const to = ((ends[page] as number) -= ENTRY_BYTES);
+      const to = (ends[page] as number) - ENTRY_BYTES;
+      ends[page] = to;
       pages[page]?.writeInt32BE(bytes.readInt32BE(at + 2), to);
       pages[page]?.writeUInt16BE(offset, to + 4);
     }

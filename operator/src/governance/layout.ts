@@ -6,7 +6,12 @@ import { openNode, propose } from './proposal.js';
 
 export async function proposeLayout(layout: string, options: SubmitOptions): Promise<void> {
   if (layout !== 'sheets')
-    throw new ProtocolError('USAGE', 'the layout must be sheets: a chain cannot return to tree');
+    throw new ProtocolError(
+      'USAGE',
+      layout === 'tree'
+        ? 'a chain can switch only to sheets, and cannot return to tree'
+        : 'unknown layout: run busbar upgrade layout sheets',
+    );
   const actor = await openNode(options);
   if (!hasKind(actor.parameters, 'layout'))
     throw new ProtocolError(

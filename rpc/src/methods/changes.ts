@@ -40,7 +40,7 @@ const change = z.object({
   status: z
     .enum(['open', 'accepted', 'refused', 'called off', 'withdrawn'])
     .describe(
-      'called off: other parameters for the same market were approved first; withdrawn: by its ' +
+      'called off: a rival for the same market or layout was approved first; withdrawn: by its ' +
         'proposer, from rules version 6',
     ),
   rivals: list(hash('id of another proposal')).describe(

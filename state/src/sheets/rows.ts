@@ -51,7 +51,6 @@ export const viewBytes = (words: Int32Array): Uint8Array =>
   new Uint8Array(words.buffer, words.byteOffset, words.byteLength);
 
 /** Copies the hash with index `from` of one array to index `to` of another. */
-// biome-ignore lint/complexity/useMaxParams: called for every node; an object would be garbage
 export function copyHash(source: Int32Array, from: number, target: Int32Array, to: number): void {
   for (let i = 0; i < HASH_WORDS; i++)
     target[to * HASH_WORDS + i] = source[from * HASH_WORDS + i] as number;

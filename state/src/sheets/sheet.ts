@@ -135,7 +135,6 @@ export class Sheet {
   }
 
   /** Copies the node at a position of a level, counted from the rows, to index `to` of `out`. */
-  // biome-ignore lint/complexity/useMaxParams: called for every node; an object would be garbage
   copyNode(level: number, position: number, out: Int32Array, to: number): void {
     if (level >= PAGE_LEVELS) {
       const nodes = this.#getLevel(level);

@@ -1,5 +1,5 @@
 // The decided rows of the layout `sheets`, found by the same tables and keys as leaves, so that the
-// rules do not know the layout (decision 0050). Which sheets and numbers exist follows from leaves
+// rules do not know the layout (decision 0049). Which sheets and numbers exist follows from leaves
 // of the state tree.
 import { assert, present } from '../../../core/src/assert.js';
 import { keyBytes } from '../../../core/src/bytes.js';

@@ -169,7 +169,8 @@ export class ColumnBundle implements Bundle {
 
   txIds(place: number): readonly Uint8Array[] {
     const chainId = readChainId(this.#head(place).header);
-    return (this.#ids[place] ??= this.#restoreTxs(place).map((tx) => txIdOf(chainId, tx)));
+    this.#ids[place] ??= this.#restoreTxs(place).map((tx) => txIdOf(chainId, tx));
+    return this.#ids[place];
   }
 
   part(place: number, name: keyof BlockParts): Uint8Array | undefined {
@@ -181,14 +182,16 @@ export class ColumnBundle implements Bundle {
   }
 
   #restoreTxs(place: number): readonly Uint8Array[] {
-    return (this.#txs[place] ??= this.#storedTxs(place).map((tx) => this.#findSeals().toggle(tx)));
+    this.#txs[place] ??= this.#storedTxs(place).map((tx) => this.#findSeals().toggle(tx));
+    return this.#txs[place];
   }
 
   #findSeals(): Seals {
     if (this.#seals !== undefined) return this.#seals;
     const seals = new Seals(readChainId(this.#head(0).header));
     for (let i = 0; i < this.length; i++) for (const tx of this.#storedTxs(i)) seals.note(tx);
-    return (this.#seals = seals);
+    this.#seals = seals;
+    return seals;
   }
 
   #restoreReceipts(place: number): Uint8Array {

@@ -103,7 +103,9 @@ export class ColumnSet {
   }
 
   nextTriple(): Triple {
-    return (this.#triples[this.#used++] ??= [new Column(), new Column(), new Column()]);
+    const place = this.#used++;
+    this.#triples[place] ??= [new Column(), new Column(), new Column()];
+    return this.#triples[place];
   }
 
   async pack(): Promise<Uint8Array> {

@@ -28,6 +28,11 @@ class Account {
   }
 }
 
+function keepChoice(cell: Cell, choice: number): number {
+  cell.choice = choice;
+  return choice;
+}
+
 export class Predictor {
   readonly #accounts = new Map<number, Account>();
   #form!: Form;
@@ -96,15 +101,15 @@ export class Predictor {
   /** The last choice comes first, because a column of equal choices compresses to nothing. */
   #choose(cell: Cell, own: number, value: number): number {
     if (this.#predict(cell, own, cell.choice) === value) return cell.choice;
-    if (value === own) return (cell.choice = OWN);
-    if (value === cell.last) return (cell.choice = LAST);
-    if (value === own + cell.step) return (cell.choice = STEP);
-    if (value === this.#before + cell.gap) return (cell.choice = GAP);
+    if (value === own) return keepChoice(cell, OWN);
+    if (value === cell.last) return keepChoice(cell, LAST);
+    if (value === own + cell.step) return keepChoice(cell, STEP);
+    if (value === this.#before + cell.gap) return keepChoice(cell, GAP);
     if (cell.role !== SUBJECT && Math.abs(value) >= MIN_RECENT)
       for (let age = 0; age < RECENT_AMOUNTS; age++) {
         const amount = this.#account.recall(age);
         const use = value === amount ? 0 : value === -amount ? 1 : value === own + amount ? 2 : -1;
-        if (use >= 0) return (cell.choice = RECENT + 3 * age + use);
+        if (use >= 0) return keepChoice(cell, RECENT + 3 * age + use);
       }
     const { costs } = cell;
     let best = 0;

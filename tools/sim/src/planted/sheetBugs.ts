@@ -1,4 +1,4 @@
-// Bugs in the layout `sheets`, each of which would let two nodes differ (decision 0050).
+// Bugs in the layout `sheets`, each of which would let two nodes differ (decision 0049).
 import type { CodeBug } from './code.js';
 
 const FORKS = 'node/test/sheetForks';
