@@ -13,8 +13,8 @@ const SMALL_RUN = '--homes 100 --warmup 3 --periods 1 --max-idle-ms 3600000 --js
 const CEILINGS = [
   { market: 'call', layout: 'tree', leaves: 16.5, lines: 13.5, hashes: 190 },
   { market: 'metered', layout: 'tree', leaves: 7.5, lines: 6.5, hashes: 80 },
-  { market: 'call', layout: 'sheets', leaves: 0.6, lines: 13.5, hashes: 110 },
-  { market: 'metered', layout: 'sheets', leaves: 0.3, lines: 6.5, hashes: 48 },
+  { market: 'call', layout: 'sheets', leaves: 0.6, lines: 13.5, hashes: 100 },
+  { market: 'metered', layout: 'sheets', leaves: 0.3, lines: 6.5, hashes: 44 },
 ];
 
 const runBenchmark = (...args: string[]) =>
@@ -30,6 +30,6 @@ for (const { market, layout, ...ceilings } of CEILINGS)
   });
 
 test('the benchmark names the markets that it can drive', async () => {
-  const refusal = { code: 2, stderr: /--market: expected one of call, metered/ };
+  const refusal = { code: 2, stderr: /--market: expected one of call, .*metered, not "sharing"/ };
   await assert.rejects(runBenchmark('--market', 'sharing'), refusal);
 });
