@@ -2,6 +2,7 @@
 // is synced (reliability D15).
 import {
   closeSync,
+  existsSync,
   fsyncSync,
   mkdirSync,
   openSync,
@@ -30,7 +31,8 @@ export function syncDirectory(path: string): void {
 export function createDirectories(path: string, mode = 0o700): string | undefined {
   const isThere = (): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   if (isThere()) return undefined;
-  const first = dirname(path) === path ? undefined : createDirectories(dirname(path), mode);
+  const parent = dirname(path);
+  const first = parent === path || existsSync(parent) ? undefined : createDirectories(parent, mode);
   try {
     mkdirSync(path, mode);
   } catch (error) {
