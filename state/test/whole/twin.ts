@@ -18,7 +18,7 @@ import { CURSOR, HISTORY, SETTLEMENTS, TABLES } from '../../src/schema.js';
 import { findLayout, measureSwitch } from '../../src/sheets/layout.js';
 import { PAGE_ROWS } from '../../src/sheets/page.js';
 import { type PastState, proveValue, readValue } from '../../src/sheets/prove.js';
-import { LAYOUT, SHEET_TABLES } from '../../src/sheets/tables.js';
+import { LAYOUT, SHEET_SEED, SHEET_TABLES } from '../../src/sheets/tables.js';
 import type { AnyTable } from '../../src/table.js';
 import {
   type BuildRequest,
@@ -51,6 +51,13 @@ function replaceSwitch<T>(replacement: typeof carryOut, action: () => T): T {
     Object.assign(layout, { carryOut: before });
   }
 }
+
+/** The twin does all that an approved switch does, except for changing its layout. */
+const stayOnTree: typeof carryOut = (context, ...rest) => {
+  carryOut(context, ...rest);
+  context.world.delete(LAYOUT, '');
+  context.world.delete(SHEET_SEED, '');
+};
 
 /** In `action`, a switch begins to number just below the end of a page: few homes then fill two. */
 export const straddlePages = <T>(action: () => T): T =>
@@ -150,9 +157,8 @@ export class Twin {
     const onWrite = (unit: Unit): void => {
       if (built.faults.some((fault) => isSameUnit(fault.unit, unit))) throw new InjectedBug('twin');
     };
-    const twin = replaceSwitch(
-      () => undefined,
-      () => buildBlock(at, { ...request, candidates, onWrite }),
+    const twin = replaceSwitch(stayOnTree, () =>
+      buildBlock(at, { ...request, candidates, onWrite }),
     );
     // A sheet expires whole, so a long expiry has other parts, and the chains other heights.
     if (this.#hasSheets && hasLongExpiry(twin)) throw new Abandoned('a long expiry on sheets');
