@@ -12,6 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
+import { ProtocolError } from '../../core/src/errors.js';
 import { MAX_ACCOUNTS_AT_GENESIS } from '../../core/src/limits.js';
 import { LAYOUTS } from '../../core/src/sheets.js';
 import { decodeCertificate } from '../../core/src/vote.js';
@@ -138,8 +139,17 @@ async function trade(watches: readonly NodeWatch[], first: bigint): Promise<numb
 /** Waits for the last settlement, and counts the periods in which all homes took part. */
 async function countSettled({ rpc: url, token }: EndpointFile, first: bigint): Promise<number> {
   const client = createClient({ url, token });
-  const readPeriod = (period: bigint) =>
-    client.call('market_period', { market: market.id, period: `${period}` });
+  // One period of many homes uses up a client's share of the node's time for some seconds.
+  async function readPeriod(period: bigint) {
+    for (;;) {
+      try {
+        return await client.call('market_period', { market: market.id, period: `${period}` });
+      } catch (error) {
+        if (!(error instanceof ProtocolError) || error.code !== 'RPC_LIMIT') throw error;
+        await sleep(1000);
+      }
+    }
+  }
   const last = (first + BigInt(periods)) as PeriodIndex;
   await sleepUntil(Number(periodTimes(market, last).settle));
   const untilMs = Date.now() + SETTLE_PATIENCE_MS;
