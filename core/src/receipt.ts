@@ -6,6 +6,7 @@ import { compareBytes } from './bytes.js';
 import { HASH_BYTES, type Hash } from './hash.js';
 import type { AccountId } from './ids.js';
 import { computeListRoots, listRoot } from './merkle.js';
+import { rankBytes, sortByRank } from './sort.js';
 import { backOf, TOTAL_NAMES } from './totals.js';
 
 /** Kinds of lines with the names of the fields between `n` and the balances. */
@@ -138,8 +139,10 @@ export function sortLines(lines: readonly Line[]): readonly Line[] {
   let sorted = true;
   for (let i = 1; i < lines.length && sorted; i++)
     sorted = compareLines(lines[i - 1] as Line, lines[i] as Line) <= 0;
-  return sorted ? lines : [...lines].sort(compareLines);
+  return sorted ? lines : sortByRank(lines, rankLine, compareLines);
 }
+
+const rankLine = ({ kind, account }: Line): number => kind * 2 ** 24 + rankBytes(account);
 
 const compareLines = (a: Line, b: Line): number =>
   a.kind - b.kind || compareBytes(a.account, b.account) || a.n - b.n;

@@ -33,20 +33,26 @@ export type SheetLeaf = ValueOf<typeof sheetField>;
 export interface RowForm {
   readonly owner: RowNumber['owner'] | 'index';
   readonly bytes: number;
-  /** The part stands at the start of the key; otherwise at its end. */
-  readonly isFirst: boolean;
+  /** Bytes of the key after the part; undefined where the part stands at the start of the key. */
+  readonly tail: number | undefined;
 }
 
-const BY_HOME: RowForm = { owner: 'home', bytes: 20, isFirst: false };
-const BY_METER: RowForm = { owner: 'meter', bytes: 20, isFirst: true };
-const BY_INDEX: RowForm = { owner: 'index', bytes: 8, isFirst: false };
+const BY_HOME: RowForm = { owner: 'home', bytes: 20, tail: 0 };
+const BY_HOME_BEFORE_PERIOD: RowForm = { owner: 'home', bytes: 20, tail: 8 };
+const BY_METER: RowForm = { owner: 'meter', bytes: 20, tail: undefined };
+const BY_INDEX: RowForm = { owner: 'index', bytes: 8, tail: 0 };
 
 /** By kind of table (docs/reference/state.md). */
 export const ROW_FORMS: ReadonlyMap<number, RowForm> = new Map([
   ...[2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95].map((kind) => [kind, BY_HOME] as const),
+  [96, BY_HOME_BEFORE_PERIOD],
   ...[10, 12, 184].map((kind) => [kind, BY_METER] as const),
   ...[17, 27, 52, 91].map((kind) => [kind, BY_INDEX] as const),
 ]);
+
+/** Where the part begins in a key of this length. */
+export const locatePart = ({ bytes, tail }: RowForm, keyLength: number): number =>
+  tail === undefined ? 0 : keyLength - bytes - tail;
 
 export interface RowAddress {
   readonly owner: RowForm['owner'];
@@ -60,11 +66,11 @@ export interface RowAddress {
 export function findRowAddress(kind: number, key: Uint8Array): RowAddress | undefined {
   // A path of the state tree takes only the lowest byte of a kind.
   const form = ROW_FORMS.get(kind & 0xff);
-  if (form === undefined || key.length < form.bytes) return undefined;
-  const cut = form.isFirst ? form.bytes : key.length - form.bytes;
-  const [head, tail] = [key.slice(0, cut), key.slice(cut)];
-  const [id, rest] = form.isFirst ? [head, tail] : [tail, head];
-  return { owner: form.owner, id, sheet: concatBytes(Uint8Array.of(kind), rest) };
+  if (form === undefined || key.length < form.bytes + (form.tail ?? 0)) return undefined;
+  const from = locatePart(form, key.length);
+  const to = from + form.bytes;
+  const sheet = concatBytes(Uint8Array.of(kind), key.slice(0, from), key.slice(to));
+  return { owner: form.owner, id: key.slice(from, to), sheet };
 }
 
 /** The row of an address, given the number leaf of its account; undefined: it has no row. */

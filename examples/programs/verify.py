@@ -17,7 +17,7 @@ VERSIONS = (1, 2, 3, 4, 5, 6)
 EMPTY = bytes(32)
 LEAF_FORMS = ([bytes, bytes], [type(None), bytes])
 ROW_KINDS = {
-    "home": (2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95),
+    "home": (2, 16, 18, 19, 24, 26, 40, 41, 45, 60, 61, 63, 95, 96),
     "meter": (10, 12, 184),
     "index": (17, 27, 52, 91),
 }
@@ -198,9 +198,10 @@ def check_leaf(root, kind, key, value, proof):
 
     owner = next((name for name, kinds in ROW_KINDS.items() if kind in kinds), None)
     size = 8 if owner == "index" else 20
-    if owner is None or len(key) < size or (value is not None and row is None):
+    at = 0 if owner == "meter" else len(key) - size - (8 if kind == 96 else 0)
+    if owner is None or not 0 <= at <= len(key) - size or (value is not None and row is None):
         return require(parts[2:] == [None] * 3)
-    name, rest = (key[:size], key[size:]) if owner == "meter" else (key[-size:], key[:-size])
+    name, rest = key[at : at + size], key[:at] + key[at + size :]
     if owner == "index":
         require(number_leaf is None)
         given = [owner, number_of(name)]

@@ -8,6 +8,7 @@ import { ROW_FORMS, SHEET_ROWS, sheetsProofField } from '../../core/src/sheets.j
 import { treePath } from '../../core/src/treeProof.js';
 import { ACCOUNTS, BALANCES, CREDITS, METERS, TABLES, TRADES } from '../../state/src/schema.js';
 import { proveValue, readValue } from '../../state/src/sheets/prove.js';
+import { NOTED } from '../../state/src/totals/tables.js';
 import { proveTree } from '../../state/src/tree/prove.js';
 import { person, QUICK, TestChain, testGenesis } from '../../state/test/harness.js';
 import { verifyTreeProof } from '../src/leaf.js';
@@ -20,6 +21,7 @@ const root = block.head.stateRoot;
 const state = { tree: chain.at.tree, sheets: chain.at.base.sheets.version };
 
 const trade = (index: bigint) => TRADES.keyBytes({ market: 'spot', period: 1n as never, index });
+const noted = NOTED.keyBytes({ market: 'spot', account: ann as never, period: 1n as never });
 const CASES = {
   'a row': [BALANCES.kind, ann, true],
   'a row whose kind is given beyond one byte': [BALANCES.kind + 256, ann, true],
@@ -32,6 +34,8 @@ const CASES = {
   'an absent sheet': [CREDITS.kind, ann, false],
   'an index of an absent sheet': [TRADES.kind, trade(3n), false],
   'an index beyond a sheet': [TRADES.kind, trade(BigInt(SHEET_ROWS)), false],
+  'a key with a period after the account': [NOTED.kind, noted, false],
+  'a key without room for that period': [NOTED.kind, ann, false],
   'a key that is too short': [BALANCES.kind, u64be(1n), false],
 } as Record<string, [number, Uint8Array, boolean]>;
 

@@ -70,10 +70,9 @@ const NO_KEY: Key<''> = { keyBytes: () => NO_BYTES, keyText: () => '', readKey: 
 interface Form {
   readonly size?: number;
   readonly write: (value: never) => Uint8Array;
-  readonly read: (bytes: Uint8Array) => unknown;
+  /** Takes no view: that would move a short key out of V8's heap, which costs far more. */
+  readonly read: (bytes: Uint8Array, from: number, to: number) => unknown;
 }
-
-const viewOf = ({ buffer, byteOffset }: Uint8Array): DataView => new DataView(buffer, byteOffset);
 
 /** Nearly always the market of the key before. */
 let lastText = { text: '', bytes: utf8ToBytes('') };
@@ -85,22 +84,27 @@ function textBytes(text: string): Uint8Array {
 function formOf(field: Field<unknown>): Form {
   const { length, words } = field;
   if (length !== undefined)
-    return { size: length, write: (bytes) => bytes, read: (bytes) => bytes.slice() };
+    return {
+      size: length,
+      write: (bytes) => bytes,
+      read: (bytes, from, to) => bytes.slice(from, to),
+    };
   if (words !== undefined)
     return {
       size: 1,
       write: (word) => Uint8Array.of(words.indexOf(word)),
-      read: ([place = 0]) => words[place],
+      read: (bytes, from) => words[bytes[from] ?? 0],
     };
   if (field === u32)
     return {
       size: 8,
       write: (count) => u64be(BigInt(count)),
-      read: (bytes) => viewOf(bytes).getUint32(4),
+      read: (bytes, from, to) =>
+        bytes.slice(from + 4, to).reduce((sum, byte) => sum * 256 + byte, 0),
     };
   return field === u64
     ? { size: 8, write: u64be, read: readU64be }
-    : { write: textBytes, read: keyText };
+    : { write: textBytes, read: (bytes, from, to) => keyText(bytes.slice(from, to)) };
 }
 
 /** A field of a key as text. Market, period and time are nearly always those of the key before. */
@@ -154,7 +158,7 @@ export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
       for (const { name, size, read } of parts) {
         const from = size === undefined ? at + 1 : at;
         at = from + (size ?? (bytes[at] as number));
-        key[name] = read(bytes.subarray(from, at));
+        key[name] = read(bytes, from, at);
       }
       return key as RecordOf<F>;
     },
@@ -164,7 +168,8 @@ export function keyOf<const F extends Parts>(fields: F): Key<RecordOf<F>> {
 /** A key that is one field. */
 export function keyIs<K>(field: Field<K>): Key<K> {
   const { write, read } = formOf(field as Field<unknown>);
-  const key = { keyBytes: write, readKey: read } as unknown as Key<K>;
+  const readKey = (bytes: Uint8Array): unknown => read(bytes, 0, bytes.length);
+  const key = { keyBytes: write, readKey } as unknown as Key<K>;
   return field.length === undefined ? key : { ...key, keyText: keyText as (key: K) => string };
 }
 

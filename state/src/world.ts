@@ -8,6 +8,7 @@ import { AnyEntry, type BaseState, byKey } from './base.js';
 import type { SheetsUpdate } from './sheets/change.js';
 import { type Change, placeRows } from './sheets/place.js';
 import type { Sheet } from './sheets/sheet.js';
+import { hasTail } from './sheets/sheets.js';
 import { LAYOUT, SHEETS } from './sheets/tables.js';
 import type { AnyTable, Entry, Table } from './table.js';
 
@@ -50,7 +51,16 @@ const ENTRIES_PER_OPERATION = 64;
 
 const NO_ROWS: SheetsUpdate = { changes: [], removed: [] };
 
-const encodeChange = (text: string, { table, value }: Change): LeafWrite => ({
+/** The writes of one attempt to a key: later ones replace the value in place. */
+interface Write extends Change {
+  readonly kind: number;
+  readonly text: string;
+  /** What undoing the attempt restores. */
+  readonly before: Write | undefined;
+  readonly attempt: number;
+}
+
+const encodeWrite = ({ table, text }: Write, value: unknown): LeafWrite => ({
   kind: table.kind,
   key: keyBytes(text),
   value: value === undefined ? undefined : encode(table.value, value),
@@ -62,7 +72,7 @@ function addTo(groups: Map<string, Set<string>>, group: string | undefined, text
 
 /** Reads through to the base; writes stay here until they are taken over. */
 export class World {
-  private readonly changes = new Map<number, Map<string, Change>>();
+  private readonly changes = new Map<number, Map<string, Write>>();
   /**
    * Keys that were written, by table and group, from the first time that a group of the table is
    * asked for. What has since been deleted, or has moved to another group, is still among them.
@@ -70,7 +80,8 @@ export class World {
   private grouped: Map<number, Map<string, Set<string>>> | undefined;
   private readonly base: BaseState;
   /** Undo list while a transaction is tried. */
-  private journal: { text: string; kind: number; before: Change | undefined }[] | undefined;
+  private journal: Write[] | undefined;
+  private attempts = 0;
   private rows: SheetsUpdate | undefined;
   monitor: Monitor | undefined;
 
@@ -137,8 +148,16 @@ export class World {
       changes = new Map();
       this.changes.set(table.kind, changes);
     }
-    this.journal?.push({ text, kind: table.kind, before: changes.get(text) });
-    changes.set(text, { table, key, value, isRow: false });
+    const { journal, attempts: attempt } = this;
+    const before = changes.get(text);
+    if (before !== undefined && (journal === undefined || before.attempt === attempt)) {
+      before.key = key;
+      before.value = value;
+    } else {
+      const write = { table, key, value, isRow: false, kind: table.kind, text, before, attempt };
+      journal?.push(write);
+      changes.set(text, write);
+    }
     const groups = this.grouped?.get(table.kind);
     if (groups !== undefined) addTo(groups, table.group?.(key), text);
   }
@@ -163,8 +182,30 @@ export class World {
     return entries;
   }
 
+  /**
+   * The entries of a key's group up to that key, ascending. For a table whose keys are a group and
+   * then a period: the rows of such a group lie in one sheet for each period, so `entries` would
+   * read the whole table.
+   */
+  entriesUpTo<K, V>(table: Table<K, V>, last: NoInfer<K>): readonly Entry<K, V>[] {
+    const group = present(table.group, 'a table with groups')(last);
+    const lastText = table.keyText(last);
+    const changes = this.changes.get(table.kind);
+    const found = this.base.entries(table as AnyTable, group, changes);
+    for (const text of this.base.sheets.listKeysUpTo(table.kind, lastText)) {
+      const value = changes?.has(text) ? undefined : this.base.sheets.read(table as AnyTable, text);
+      if (value === undefined) continue;
+      found.push(new AnyEntry(table.readKey(keyBytes(text), value as V), text, value));
+    }
+    this.addWritten(found, table as AnyTable, group);
+    this.monitor?.onRead(1 + Math.floor(found.length / ENTRIES_PER_OPERATION));
+    return found.filter(({ text }) => text <= lastText).sort(byKey) as unknown as Entry<K, V>[];
+  }
+
   private collect<K, V>(table: Table<K, V>, group: string | undefined): readonly Entry<K, V>[] {
     assert(group === undefined || table.group !== undefined, 'a table without groups');
+    if (group !== undefined && hasTail(table.kind))
+      return this.collect(table, undefined).filter(({ key }) => table.group?.(key) === group);
     const changes = this.changes.get(table.kind);
     const sheets = this.base.sheets.listSheets(table as AnyTable, group);
     const kept = sheets.filter((sheet) => !this.isDropped(sheet));
@@ -172,15 +213,19 @@ export class World {
       return this.base.sorted(table as AnyTable, group) as readonly Entry<K, V>[];
     const found = this.base.entries(table as AnyTable, group, changes);
     for (const row of this.base.listRows(table as AnyTable, kept, changes)) found.push(row);
-    const texts = group === undefined ? changes?.keys() : this.writtenIn(table as AnyTable, group);
+    this.addWritten(found, table as AnyTable, group);
+    return found.sort(byKey) as unknown as readonly Entry<K, V>[];
+  }
+
+  private addWritten(found: AnyEntry[], table: AnyTable, group: string | undefined): void {
+    const changes = this.changes.get(table.kind);
+    const texts = group === undefined ? changes?.keys() : this.writtenIn(table, group);
     for (const text of texts ?? []) {
       const change = changes?.get(text);
       if (change?.value === undefined) continue;
-      if (group !== undefined && table.group?.(change.key as K) !== group) continue;
+      if (group !== undefined && table.group?.(change.key) !== group) continue;
       found.push(new AnyEntry(change.key, text, change.value));
     }
-    found.sort(byKey);
-    return found as unknown as readonly Entry<K, V>[];
   }
 
   /**
@@ -219,7 +264,8 @@ export class World {
    */
   attempt(action: () => boolean): boolean {
     assert(this.journal === undefined, 'attempts do not nest');
-    const journal: NonNullable<World['journal']> = [];
+    const journal: Write[] = [];
+    this.attempts += 1;
     this.journal = journal;
     let done = false;
     try {
@@ -231,9 +277,9 @@ export class World {
     return done;
   }
 
-  private undo(journal: NonNullable<World['journal']>): void {
+  private undo(journal: readonly Write[]): void {
     this.grouped = undefined;
-    for (const { text, kind, before } of journal.reverse()) {
+    for (const { text, kind, before } of journal) {
       const changes = this.changes.get(kind);
       if (before === undefined) changes?.delete(text);
       else changes?.set(text, before);
@@ -242,20 +288,20 @@ export class World {
 
   /** What the running attempt has changed so far. */
   collectAttempt(): ChangeSet {
-    const leaves = new Map<string, { text: string; change: Change; before: unknown }>();
-    for (const { text, kind, before } of present(this.journal, 'an attempt is running')) {
-      if (leaves.has(`${kind}/${text}`)) continue;
-      const change = present(this.changes.get(kind)?.get(text), 'a journalled write');
-      const old = before === undefined ? this.readBase(change.table, text) : before.value;
-      leaves.set(`${kind}/${text}`, { text, change, before: old });
-    }
-    const all = [...leaves.values()];
+    const all = present(this.journal, 'an attempt is running').map((write) => {
+      const { table, text, before, value: after } = write;
+      return {
+        write,
+        before: before === undefined ? this.readBase(table, text) : before.value,
+        after,
+      };
+    });
     return {
       changed: <K, V>({ kind }: Table<K, V>): readonly ValueChange<V>[] =>
         all
-          .filter(({ change }) => change.table.kind === kind)
-          .map(({ change, before }) => ({ before, after: change.value }) as ValueChange<V>),
-      leafWrites: () => all.map(({ text, change }) => encodeChange(text, change)),
+          .filter(({ write }) => write.kind === kind)
+          .map(({ before, after }) => ({ before, after }) as ValueChange<V>),
+      leafWrites: () => all.map(({ write, after }) => encodeWrite(write, after)),
     };
   }
 
@@ -274,7 +320,7 @@ export class World {
       changes.forEach((change, text) => {
         const old = this.base.find(change.table, text);
         const value = change.isRow ? undefined : change.value;
-        if (old?.value !== value) writes.push(encodeChange(text, { ...change, value }));
+        if (old?.value !== value) writes.push(encodeWrite(change, value));
       });
     }
     return writes;

@@ -113,9 +113,12 @@ const readWord = (bytes: Uint8Array, from: number): number =>
 function readWide(type: number): bigint | undefined {
   if (at + 8 > source.length) return undefined;
   const high = readWord(source, at);
-  EIGHT.setInt32(0, high);
-  EIGHT.setInt32(4, readWord(source, at + 4));
+  const low = readWord(source, at + 4);
   at += 8;
+  // Many amounts are zero, and the constant makes no garbage.
+  if (type === 0xd3 && high === 0 && low === 0) return 0n;
+  EIGHT.setInt32(0, high);
+  EIGHT.setInt32(4, low);
   if (type === 0xd3) return EIGHT.getBigInt64(0);
   return high < 0 ? EIGHT.getBigUint64(0) : undefined;
 }

@@ -217,7 +217,7 @@ function perform(context: StepContext, beacon: Hash): StepResult {
   if (due.step === 'expire') return expire(context);
   if (dropUnopenedPeriod(context)) return done(1);
   const market = present(marketOf(chain, due.market, due.period), 'a due step has its market');
-  const step = { ...context, market };
+  const step = { market, ...context };
   if (due.step === 'markReading')
     return done(markReading(step).work + drawHouseholds(step, beacon));
   const { steps, settle, again } = CHAIN[market.mechanism];

@@ -57,8 +57,14 @@ export function payOrOwe(
     readonly amount: Money;
   },
 ): void {
-  const [from, to] = [available(of.from), available(of.to)];
-  const amount = ledger.payUpTo({ ...of, from, to });
+  if (of.amount === 0n) return;
+  const entry = {
+    type: of.type,
+    from: available(of.from),
+    to: available(of.to),
+    amount: of.amount,
+  };
+  const amount = ledger.payUpTo(entry);
   recordArrears(ledger, { debtor: of.from, creditor: of.to, amount });
 }
 

@@ -230,7 +230,7 @@ export class Ledger {
     const { account, pot } = entry.from;
     const has = pot === 'locked' ? this.balance(account).locked : this.spendable(account);
     const paid = (has < entry.amount ? has : entry.amount) as Money;
-    this.post({ ...entry, amount: paid });
+    this.post({ type: entry.type, from: entry.from, to: entry.to, amount: paid });
     return paid === entry.amount ? NO_MONEY : subMoney(entry.amount, paid);
   }
 }

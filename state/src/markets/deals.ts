@@ -23,13 +23,10 @@ interface At {
 /** One line for each side of a sale; the seller's price may be another than the buyer's. */
 export function saleLines({ ledger, key }: At, sale: Trade, sellPrice: bigint = sale.price): void {
   const { seller, buyer, energyWh, price, biddingRound } = sale;
-  for (const [account, side, other, own] of [
-    [seller, 'sell', buyer, sellPrice],
-    [buyer, 'buy', seller, price],
-  ] as const) {
-    const fields = [key.market, key.period, side, other, energyWh, own, biddingRound];
-    ledger.line({ kind: 'trade', account, fields });
-  }
+  const sold = [key.market, key.period, 'sell', buyer, energyWh, sellPrice, biddingRound];
+  ledger.line({ kind: 'trade', account: seller, fields: sold });
+  const bought = [key.market, key.period, 'buy', seller, energyWh, price, biddingRound];
+  ledger.line({ kind: 'trade', account: buyer, fields: bought });
 }
 
 interface More {

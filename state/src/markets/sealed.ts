@@ -90,7 +90,7 @@ export function storeDeals(step: MarketStep, deals: readonly Deal[]): void {
   deals.forEach((deal, i) => {
     const { seller, buyer, energyWh, buyPrice, sellPrice, biddingRound, green = false } = deal;
     const trade = { seller, buyer, energyWh, price: buyPrice, biddingRound, green };
-    step.world.set(TRADES, { ...key, index: BigInt(i) }, trade);
+    step.world.set(TRADES, { market: key.market, period: key.period, index: BigInt(i) }, trade);
     saleLines({ ledger: step.ledger, key }, trade, sellPrice);
   });
 }
@@ -101,16 +101,17 @@ export function keepLocks(
   bids: readonly Bid[],
   of: { readonly deals: readonly Deal[]; readonly sellerLock: (wh: bigint) => Money },
 ): void {
-  const sums = new Map(bids.map(({ key }) => [keyText(key.account), { wh: 0n, amount: 0n }]));
-  for (const { seller, buyer, energyWh, buyPrice, sellPrice } of of.deals)
-    for (const [account, price] of [
-      [seller, sellPrice],
-      [buyer, buyPrice],
-    ] as const) {
-      const sum = present(sums.get(keyText(account)), 'a deal is between bidders');
-      sum.wh += energyWh;
-      sum.amount += energyWh * price;
-    }
+  const sums = new Map<string, { wh: bigint; amount: bigint }>();
+  for (const { key } of bids) sums.set(keyText(key.account), { wh: 0n, amount: 0n });
+  const add = (account: AccountId, energyWh: bigint, price: bigint): void => {
+    const sum = present(sums.get(keyText(account)), 'a deal is between bidders');
+    sum.wh += energyWh;
+    sum.amount += energyWh * price;
+  };
+  for (const { seller, buyer, energyWh, buyPrice, sellPrice } of of.deals) {
+    add(seller, energyWh, sellPrice);
+    add(buyer, energyWh, buyPrice);
+  }
   for (const bid of bids) {
     const { wh, amount } = present(sums.get(keyText(bid.key.account)), 'a sum per bid');
     const fees = wh * wheelingOf(step.market);
@@ -140,6 +141,14 @@ export function keepBid(
     readonly amount?: Money;
   },
 ): void {
-  const traded = { tradedWh: NO_ENERGY, amount: NO_MONEY, lock: NO_MONEY };
-  world.set(POSITIONS, key, { side, order: id, declaredWh: energyWh, ...traded, ...rest });
+  const { outcome, tradedWh = NO_ENERGY, amount = NO_MONEY, lock = NO_MONEY } = rest;
+  world.set(POSITIONS, key, {
+    side,
+    order: id,
+    declaredWh: energyWh,
+    tradedWh,
+    amount,
+    lock,
+    outcome,
+  });
 }

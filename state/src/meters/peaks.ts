@@ -10,7 +10,9 @@ import { type ImportPeak, PEAKS, RECENT_PERIODS } from './tables.js';
 /** An import that a later one reaches can never be the highest again, so about five are kept. */
 function addImport(peaks: readonly ImportPeak[], importWh: WattHour): readonly ImportPeak[] {
   const kept = peaks.filter((peak) => peak.importWh > importWh && peak.age + 1 < RECENT_PERIODS);
-  return [...kept.map((peak) => ({ ...peak, age: peak.age + 1 })), { importWh, age: 0 }];
+  const aged = kept.map((peak) => ({ importWh: peak.importWh, age: peak.age + 1 }));
+  aged.push({ importWh, age: 0 });
+  return aged;
 }
 
 export function noteImport(

@@ -12,6 +12,7 @@ import {
 import { present } from '../../../core/src/assert.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
+import { rankBytes, sortByRank } from '../../../core/src/sort.js';
 import { payOrOwe } from '../ledger/arrears.js';
 import { available, type EntryType, locked } from '../ledger/ledger.js';
 import {
@@ -42,7 +43,11 @@ export interface Home {
 type MeterEntry = Entry<AccountId, Meter>;
 
 const byParticipant = oncePerList((meters: readonly MeterEntry[]) =>
-  [...meters].sort((a, b) => compareBytes(a.value.participant, b.value.participant)),
+  sortByRank(
+    meters,
+    ({ value }) => rankBytes(value.participant),
+    (a, b) => compareBytes(a.value.participant, b.value.participant),
+  ),
 );
 
 const settledBy =
@@ -103,6 +108,7 @@ export interface Charge {
 
 /** Locks of the period, then available balance, then arrears (settlement 3.1). */
 export function charge(step: MarketStep, { account, creditor, amount, type }: Charge): void {
+  if (amount === 0n) return;
   const { world, ledger } = step;
   const key = orderKey(step, account);
   const position = world.get(POSITIONS, key);

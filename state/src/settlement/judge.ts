@@ -73,9 +73,9 @@ export function judgePeriod(step: MarketStep, { contracts, rules }: Judging): nu
   const settled = settlePeriod({
     accounts: parties.map((party) => periodAccount(step, party)),
     contracts: contracts.map(({ seller, buyer, terms }) => ({
-      ...terms,
       seller: placeOf(seller),
       buyer: placeOf(buyer),
+      ...terms,
     })),
     rules: { ...rules, resolutionsWh: parties.map(({ account }) => resolutionOf(world, account)) },
   });

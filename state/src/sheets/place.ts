@@ -17,9 +17,9 @@ import { NUMBERS, SHEET_SEED, SHEETS } from './tables.js';
 /** A key that a block has written. */
 export interface Change {
   readonly table: AnyTable;
-  readonly key: unknown;
+  key: unknown;
   /** undefined: deleted. */
-  readonly value: unknown;
+  value: unknown;
   /** Set when the block ends: the value belongs to a sheet, and not to the state tree. */
   isRow: boolean;
 }

@@ -6,6 +6,7 @@ import { keyBytes } from '../../../core/src/bytes.js';
 import { MISFIT } from '../../../core/src/codec/codec.js';
 import { readWire } from '../../../core/src/codec/read.js';
 import {
+  locatePart,
   ROW_FORMS,
   type RowForm,
   type RowNumber,
@@ -27,6 +28,9 @@ const PERMANENT_KINDS: ReadonlySet<number> = new Set([2, 10, 95, 184]);
 
 export const isPermanent = ({ key }: Sheet): boolean => PERMANENT_KINDS.has(key.charCodeAt(0));
 
+/** Whether keys go on after the account, whose entries then lie in several sheets. */
+export const hasTail = (kind: number): boolean => (ROW_FORMS.get(kind)?.tail ?? 0) > 0;
+
 export function decodeValue(table: AnyTable, bytes: Uint8Array): unknown {
   const value = table.value.fromWire(readWire(bytes, bytes.length));
   assert(value !== MISFIT, 'a row holds a value of its table');
@@ -34,23 +38,32 @@ export function decodeValue(table: AnyTable, bytes: Uint8Array): unknown {
 }
 
 /** `findRowAddress` for keys as text: the account or index, and the rest. */
-export const cutId = ({ isFirst, bytes }: RowForm, text: string): string =>
-  isFirst ? text.slice(0, bytes) : text.slice(-bytes);
-export const cutRest = ({ isFirst, bytes }: RowForm, text: string): string =>
-  isFirst ? text.slice(bytes) : text.slice(0, -bytes);
+export function cutId(form: RowForm, text: string): string {
+  const at = locatePart(form, text.length);
+  return text.slice(at, at + form.bytes);
+}
 
-const joinKey = ({ isFirst }: RowForm, rest: string, id: string): string =>
-  isFirst ? id + rest : rest + id;
+export function cutRest(form: RowForm, text: string): string {
+  const at = locatePart(form, text.length);
+  return text.slice(0, at) + text.slice(at + form.bytes);
+}
+
+function joinKey(form: RowForm, rest: string, id: string): string {
+  const at = locatePart(form, rest.length + form.bytes);
+  // `join` makes a flat string, which sorts and hashes faster than a sum of strings.
+  return [rest.slice(0, at), id, rest.slice(at)].join('');
+}
 
 const formatIndex = (index: number): string =>
   String.fromCharCode(0, 0, 0, 0, 0, index >> 16, (index >> 8) & 255, index & 255);
 
 /** Whether `rest` is what `cutRest` gives, without making a string. */
-export function hasRest({ isFirst, bytes }: RowForm, text: string, rest: string): boolean {
+export function hasRest(form: RowForm, text: string, rest: string): boolean {
+  const { bytes } = form;
   if (text.length !== rest.length + bytes) return false;
-  const at = isFirst ? bytes : 0;
+  const at = locatePart(form, text.length);
   for (let i = rest.length - 1; i >= 0; i--)
-    if (text.charCodeAt(at + i) !== rest.charCodeAt(i)) return false;
+    if (text.charCodeAt(i < at ? i : i + bytes) !== rest.charCodeAt(i)) return false;
   return true;
 }
 
@@ -64,7 +77,7 @@ function parseIndex(text: string, at: number): number | undefined {
 interface LastRead {
   readonly rest: string;
   readonly sheet: Sheet | undefined;
-  number: number;
+  text: string | undefined;
   value: unknown;
 }
 
@@ -128,8 +141,9 @@ export class Sheets {
   }
 
   /** The row of a key, by the numbers that were given before this block. */
-  findNumber({ owner, isFirst, bytes }: RowForm, text: string): number | undefined {
-    const at = isFirst ? 0 : text.length - bytes;
+  findNumber(form: RowForm, text: string): number | undefined {
+    const { owner } = form;
+    const at = locatePart(form, text.length);
     if (owner === 'index') return parseIndex(text, at);
     return (owner === 'home' ? this.#numbers.home : this.#numbers.meter).find(text, at);
   }
@@ -144,20 +158,34 @@ export class Sheets {
   read(table: AnyTable, text: string): unknown {
     const sheets = this.#tables[table.kind];
     if (sheets === undefined) return undefined;
+    if (sheets.last?.text === text) return sheets.last.value;
     const { form } = sheets;
     if (sheets.last === undefined || !hasRest(form, text, sheets.last.rest)) {
       const rest = cutRest(form, text);
-      sheets.last = { rest, sheet: sheets.byRest.get(rest), number: -1, value: undefined };
+      sheets.last = { rest, sheet: sheets.byRest.get(rest), text: undefined, value: undefined };
     }
     const { last } = sheets;
     const number = last.sheet && this.findNumber(form, text);
     if (number === undefined) return undefined;
-    if (number !== last.number) {
-      const bytes = last.sheet?.read(number, SALT_BYTES);
-      last.value = bytes && decodeValue(table, bytes);
-      last.number = number;
-    }
+    const bytes = last.sheet?.read(number, SALT_BYTES);
+    last.value = bytes && decodeValue(table, bytes);
+    last.text = text;
     return last.value;
+  }
+
+  /** The keys that differ from `text` at most by a lower tail, and whose sheets exist. */
+  listKeysUpTo(kind: number, text: string): readonly string[] {
+    const sheets = this.#tables[kind];
+    if (sheets === undefined) return [];
+    const { form, byRest } = sheets;
+    const own = cutRest(form, text);
+    const head = own.slice(0, locatePart(form, text.length));
+    const keys: string[] = [];
+    for (const rest of byRest.keys())
+      if (rest === own) keys.push(text);
+      else if (rest < own && rest.startsWith(head))
+        keys.push(joinKey(form, rest, cutId(form, text)));
+    return keys;
   }
 
   /** The sheets of a table by the names of their groups. */
@@ -165,6 +193,7 @@ export class Sheets {
     const sheets = this.#tables[table.kind];
     if (sheets === undefined) return new Map();
     const { form, byRest, byGroup, groups } = sheets;
+    assert(!hasTail(table.kind), 'a group of the table lies in one sheet');
     for (const [rest, sheet] of groups.size < byRest.size ? byRest : []) {
       if (groups.has(sheet)) continue;
       const key = table.readKey(keyBytes(joinKey(form, rest, '\0'.repeat(form.bytes))), undefined);

@@ -33,14 +33,13 @@ export const TOTALS = table({
 export type TotalsRecord = ValueOf<typeof TOTALS.value>;
 export type TotalsKey = KeyOf<typeof TOTALS>;
 
-export const notedGroup = (k: TotalsKey): string => k.market + keyText(k.account);
 export const NOTED = table({
   kind: 96,
   broughtBy: 4,
   name: 'noted for totals',
   key: keyOf({ market, account, period }),
   value: amounts('noted', i64),
-  group: notedGroup,
+  group: (k) => k.market + keyText(k.account),
   about:
     'key: market, account, period. Amounts that the next `total` event adds to those of the ' +
     'settlement event.',

@@ -12,7 +12,7 @@ import { marketOf } from '../chain.js';
 import type { Ledger } from '../ledger/ledger.js';
 import type { OrderKey, PeriodKey, Position, Settlement } from '../schema.js';
 import { findPeriodVersion } from '../versions/versions.js';
-import { NOTED, notedGroup, TOTALS, type TotalsKey, type TotalsRecord } from './tables.js';
+import { NOTED, TOTALS, type TotalsKey, type TotalsRecord } from './tables.js';
 import { isParked } from '../parking/hold.js';
 
 /** By field; what is taken back is negative. */
@@ -71,9 +71,9 @@ export function addLate(ledger: Ledger, key: OrderKey, changes: Changes): void {
 
 function takeNoted({ world }: Ledger, key: OrderKey, more: Amounts): Amounts {
   let sum = more;
-  for (const { key: at, value } of world.entries(NOTED, notedGroup(key))) {
+  for (const { key: at, value } of world.entriesUpTo(NOTED, key)) {
     // A parked period keeps its amounts for its own line.
-    if (at.period > key.period || (at.period < key.period && isParked(world, at))) continue;
+    if (at.period < key.period && isParked(world, at)) continue;
     sum = plus(sum, value);
     world.delete(NOTED, at);
   }
@@ -146,17 +146,8 @@ function write(ledger: Ledger, { market, account }: TotalsKey, { changes, period
     back: takesBack ? amountsBy((name) => grown(old.back[name], -changes[name])) : old.back,
   };
   world.set(TOTALS, key, next);
-  ledger.line({
-    kind: 'total',
-    account,
-    fields: [
-      market,
-      next.period,
-      next.number,
-      next.periods,
-      next.late,
-      ...TOTAL_NAMES.map((name) => next.added[name]),
-      ...TOTAL_NAMES.map((name) => next.back[name]),
-    ],
-  });
+  const fields = [market, next.period, next.number, next.periods, next.late];
+  for (const name of TOTAL_NAMES) fields.push(next.added[name]);
+  for (const name of TOTAL_NAMES) fields.push(next.back[name]);
+  ledger.line({ kind: 'total', account, fields });
 }

@@ -59,7 +59,7 @@ export const accountOf = (context: CheckContext, id: AccountId): Account | undef
 export function meterOf(world: World, account: Account): (Meter & { id: AccountId }) | undefined {
   if (account.partner === undefined || account.role === 'meter') return undefined;
   const meter = world.get(METERS, account.partner);
-  return meter && { ...meter, id: account.partner };
+  return meter && { id: account.partner, ...meter };
 }
 
 /** Chain time from which the meter is in its present market, or in none any more. */

@@ -20,7 +20,7 @@ export type TxOutcome = Receipt | ErrorCode | Fault;
 function applyTx(env: TxEnv, tx: Tx, place: bigint): Receipt | ErrorCode {
   const { world } = env;
   const chain = chainAfter(world, env.chain);
-  const write = judgeTx({ ...env, chain }, tx);
+  const write = judgeTx(chain === env.chain ? env : { ...env, chain }, tx);
   if (typeof write === 'string') return write;
   const { market, period } = findCause({ kind: 'tx', tx });
   const ledger = new Ledger(world, chain, { market, period, id: tx.id });

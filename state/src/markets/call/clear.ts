@@ -19,7 +19,7 @@ import {
   storeDeals,
 } from '../sealed.js';
 
-type OpenedBid = Bid & Order;
+type OpenedBid = Bid & Pick<Order, 'price' | 'place'>;
 
 export function clear(step: MarketStep): StepResult {
   const { world, ledger, market, due } = step;
@@ -31,7 +31,8 @@ export function clear(step: MarketStep): StepResult {
   const opened: OpenedBid[] = [];
   for (const { key: at, value } of orders) {
     world.delete(ORDERS, at);
-    const bid = { key: at, ...value };
+    const { id, side, energyWh, lock, price, place } = value;
+    const bid = { key: at, id, side, energyWh, lock, price, place };
     if (value.revealed && !isVoid) opened.push(bid);
     else if (!isVoid) forfeit(step, at.account, value.bond);
     else if (value.revealed) releaseLock(ledger, at.account, addMoney(value.bond, value.lock));

@@ -4,6 +4,7 @@ import { cost, money } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import { compareBytes, keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
+import { rankBytes, sortByRank } from '../../../../core/src/sort.js';
 import { locked } from '../../ledger/ledger.js';
 import { periodGroup, POSITIONS, type Trade, TRADES } from '../../schema.js';
 import { changePeriod } from '../../tx/orders.js';
@@ -36,7 +37,11 @@ const buyersIn = oncePerList((all: readonly { readonly value: Trade }[]) => {
     if (known === undefined) buyers.set(keyText(buyer), { buyer, trades: [value] });
     else known.trades.push(value);
   }
-  return [...buyers.values()].sort((a, b) => compareBytes(a.buyer, b.buyer));
+  return sortByRank(
+    [...buyers.values()],
+    ({ buyer }) => rankBytes(buyer),
+    (a, b) => compareBytes(a.buyer, b.buyer),
+  );
 });
 
 function payTrade(step: MarketStep, { seller, buyer, energyWh, price }: Trade): void {

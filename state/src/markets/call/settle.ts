@@ -32,11 +32,16 @@ export function settle(step: MarketStep): StepResult {
 
 const gridBill = (
   { params }: MarketConfig,
-  of: Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>,
+  {
+    side,
+    tradedWh,
+    importWh,
+    exportWh,
+  }: Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>,
 ): Pick<Settlement, 'gridCharge' | 'gridCredit'> => {
-  const tariff = { feedIn: price(params.feedIn), retail: price(params.retail) };
-  const { charge: gridCharge, credit: gridCredit } = balanceCash({ ...of, ...tariff });
-  return { gridCharge, gridCredit };
+  const [feedIn, retail] = [price(params.feedIn), price(params.retail)];
+  const cash = balanceCash({ side, tradedWh, importWh, exportWh, feedIn, retail });
+  return { gridCharge: cash.charge, gridCredit: cash.credit };
 };
 
 /** Balancing of one home. */
@@ -47,7 +52,8 @@ function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
   const position = world.get(POSITIONS, key);
   const energy = energyOf(step, home, position);
   const tradedWh = position?.tradedWh ?? NO_ENERGY;
-  const bill = gridBill(market, { side: position?.side, tradedWh, ...energy });
+  const { importWh, exportWh } = energy;
+  const bill = gridBill(market, { side: position?.side, tradedWh, importWh, exportWh });
   const { grid } = chain.system;
   payOrOwe(ledger, { type: 'feed-in', from: grid, to: account, amount: bill.gridCredit });
   const rewardDue = dueReward(step, account, { declared: position, energy });

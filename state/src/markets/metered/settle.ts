@@ -100,13 +100,16 @@ function lineOf(step: MarketStep, account: AccountId, { energy, traded }: Matche
   const { soldWh, boughtWh } = traded;
   const tradedWh = largest(soldWh, boughtWh) as WattHour;
   const otherSideWh = least(soldWh, boughtWh) as WattHour;
-  return {
+  const { gridCharge, gridCredit } = gridBill(step, energy, traded);
+  const line: Settlement = {
     side: tradedWh === 0n ? undefined : boughtWh > soldWh ? 'buy' : 'sell',
     declaredWh: NO_ENERGY,
     tradedWh,
-    ...(otherSideWh > 0n && { otherSideWh }),
-    ...energy,
-    ...gridBill(step, energy, traded),
+    importWh: energy.importWh,
+    exportWh: energy.exportWh,
+    quality: energy.quality,
+    gridCharge,
+    gridCredit,
     energyMoney: (soldWh - boughtWh) * price,
     shortfallWh: NO_ENERGY,
     penalty: NO_MONEY,
@@ -117,6 +120,7 @@ function lineOf(step: MarketStep, account: AccountId, { energy, traded }: Matche
     rewardDue: 0n,
     reward: 0n,
   };
+  return otherSideWh > 0n ? { otherSideWh, ...line } : line;
 }
 
 function gridBill(
@@ -133,8 +137,8 @@ function writeShares(step: MarketStep, homes: readonly MeteredAccount[], shared:
   const key = periodKey(step);
   const accountOf = (home: number): AccountId => present(homes[home], 'a home').account;
   shared.pairs.forEach(({ seller, buyer, energyWh }, i) => {
-    const parties = { seller: accountOf(seller), buyer: accountOf(buyer) };
-    world.set(SHARES, { ...key, index: BigInt(i) }, { ...parties, energyWh });
+    const at = { market: key.market, period: key.period, index: BigInt(i) };
+    world.set(SHARES, at, { seller: accountOf(seller), buyer: accountOf(buyer), energyWh });
   });
   changePeriod(world, key, () => ({ trades: shared.pairs.length }));
 }

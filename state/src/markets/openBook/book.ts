@@ -51,7 +51,11 @@ export function bookOf(world: World, key: PeriodKey): readonly BookOrder[] {
     .sort((a, b) => (a.order.place < b.order.place ? -1 : 1));
 }
 
-export const orderKeyOf = ({ key }: BookAt, account: AccountId): OrderKey => ({ ...key, account });
+export const orderKeyOf = ({ key }: BookAt, account: AccountId): OrderKey => ({
+  market: key.market,
+  period: key.period,
+  account,
+});
 
 /** Puts an order of an account in its place, or takes it away (undefined). */
 export function putOrder(at: BookAt, one: BookOrder, next: OpenOrder | undefined): void {
@@ -79,7 +83,11 @@ export function bookTrades(at: BookAt, deals: readonly BookDeal[]): void {
     const { energyWh, price, biddingRound } = deal;
     const [seller, buyer] = [deal.seller.account, deal.buyer.account];
     const trade = { seller, buyer, energyWh, price, biddingRound, green: false };
-    world.set(TRADES, { ...key, index: BigInt(period.trades + i) }, trade);
+    world.set(
+      TRADES,
+      { market: key.market, period: key.period, index: BigInt(period.trades + i) },
+      trade,
+    );
     // The lock of the traded part moves from the order to the position; no money moves.
     for (const { account, order } of [deal.seller, deal.buyer]) {
       const { side, id } = order;
