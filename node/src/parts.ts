@@ -34,7 +34,7 @@ import type { FaultLog } from './faults/faultLog.js';
 export interface PeerEvents {
   onFrame(peer: PublicKey, frame: number, bytes: Uint8Array): boolean;
   onTxs(bytes: Uint8Array): 'accept' | 'ignore' | 'reject';
-  onRequest(peer: PublicKey, bytes: Uint8Array): Uint8Array;
+  onRequest(peer: PublicKey, bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
   onConnected(peer: PublicKey): void;
 }
 

@@ -3,14 +3,20 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { setImmediate as pause } from 'node:timers/promises';
 import type { PeriodIndex } from '../../core/src/amount.js';
 import { present } from '../../core/src/assert.js';
 import { decodeBlock, decodeReceipts, txRootOf } from '../../core/src/block.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
+import { encode } from '../../core/src/codec/codec.js';
 import { receiptRootOf } from '../../core/src/receipt.js';
 import { isLineOf } from '../../rpc/src/methods/show.js';
+import { served } from '../../rpc/src/methods/serve.js';
+import type { NodeView } from '../../rpc/src/methods/view.js';
 import { PERIOD, person } from '../../state/test/harness.js';
 import { type Bid, revealOf, sealOf } from '../../state/test/trade.js';
+import { syncRequest } from '../src/net/wire.js';
+import { ArchiveQueue } from '../src/query/archiveQueue.js';
 import { TotalLines } from '../src/query/totalLines.js';
 import { linksOf } from '../src/start.js';
 import { archiveSome } from '../src/store/archiving.js';
@@ -20,6 +26,7 @@ import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
 import { DAY_MS, dropSome, pruneSome } from '../src/store/prune.js';
 import type { RetentionDays } from '../src/store/retention.js';
 import { BlockStore } from '../src/store/store.js';
+import { Sync, type SyncNeeds } from '../src/sync/sync.js';
 import { Both, GENESIS } from './kept.js';
 import type { MemoryKv } from './memoryStore.js';
 
@@ -92,6 +99,81 @@ test('the archive gives the same answers, and no transaction has a record of its
   await checkAll(open(kv));
   kv.rot(heightKey(SPACE.bundle, 1n), 100);
   await assert.rejects(checkAll(open(kv)), { code: 'STORE_DAMAGED' });
+});
+
+/** An archive of six bundles, twice as many as stay open, none of which is unpacked. */
+async function openCold(): Promise<BlockStore> {
+  const kv = whole.kv.copy();
+  const store = open(kv);
+  while ((await archiveSome(store, { ...ARCHIVE, most: 3 })) > 0);
+  return open(kv);
+}
+
+/** Counts the turns of the event loop until the work is done. */
+async function countTurns(work: unknown): Promise<number> {
+  let [turns, isDone] = [0, false];
+  const done = Promise.resolve(work).finally(() => {
+    isDone = true;
+  });
+  for (; !isDone; turns++) await Promise.race([done, pause()]);
+  return turns;
+}
+
+test('queries give way while bundles are unpacked, and end although they need many', async () => {
+  const store = await openCold();
+  const queue = new ArchiveQueue(store.archive);
+  const answers = Promise.all([
+    store.archive.read(() => readAll(store)),
+    store.archive.read(
+      async () => readAll(store),
+      (work) => queue.run(work),
+    ),
+  ]);
+  assert.ok((await countTurns(answers)) > 6);
+  assert.deepEqual(await answers, [readAll(whole.store), readAll(whole.store)]);
+  await store.archive.read(() => store.receipts(1n));
+  assert.ok(store.archive.read(() => store.block(2n)) instanceof Uint8Array, 'now without a wait');
+});
+
+test('a damaged bundle fails its query, and not the next one', async () => {
+  const kv = whole.kv.copy();
+  await archive(open(kv));
+  kv.rot(heightKey(SPACE.bundle, 1n), 100);
+  const store = open(kv);
+  const read = async (height: bigint) => store.archive.read(() => store.block(height));
+  await assert.rejects(read(1n), { code: 'STORE_DAMAGED' });
+  assert.deepEqual(await read(10n), whole.store.block(10n));
+});
+
+test('a peer that syncs gets archived blocks, and consensus a turn before each', async () => {
+  const executor = { at: { parent: { height: TIP } } };
+  const serve = (store: BlockStore) =>
+    new Sync({ store, executor } as SyncNeeds).serve(encode(syncRequest, { from: 1n, count: 18 }));
+  const answer = serve(await openCold());
+  assert.ok((await countTurns(answer)) >= 18);
+  assert.deepEqual(await answer, await serve(whole.store));
+});
+
+test('RPC methods and subscriptions wait for archived blocks', async () => {
+  const createView = (store: BlockStore) =>
+    ({
+      chain: chain.at.chain,
+      tip: () => ({ height: TIP }),
+      stateOf: () => undefined,
+      blockBytes: (height: bigint) => store.block(height),
+      headerBytes: (height: bigint) => store.header(height),
+      receiptsOf: (height: bigint) => decodeReceipts(present(store.receipts(height), 'receipts')),
+      readArchived: <T>(query: () => T) => store.archive.read(query),
+    }) as unknown as NodeView;
+  const [cold, plain] = [served(createView(await openCold())), served(createView(whole.store))];
+  const caller = { session: { scopes: new Set(['read', 'operate']) } } as never;
+  const answer = cold.methods.chain_events?.call(caller, { kinds: ['total'] });
+  assert.ok((await countTurns(answer)) > 6);
+  assert.deepEqual(await answer, plain.methods.chain_events?.call(caller, { kinds: ['total'] }));
+  const unpacking = cold.port.unpackEvents?.(2n, 'account');
+  assert.ok(unpacking instanceof Promise);
+  await unpacking;
+  assert.deepEqual(cold.port.events(2n)?.upTo('account'), plain.port.events(2n)?.upTo('account'));
 });
 
 test('consensus 8.2e: pruned before, after, and up to the middle of a bundle', async () => {

@@ -262,8 +262,9 @@ export class Inbound {
   #giveBlock(peer: PublicKey, hash: Hash): void {
     const { blocks, store, links } = this.#needs;
     const height = store.heightOf(hash);
-    const bytes =
-      blocks.get(hash)?.bytes ?? (height === undefined ? undefined : store.block(height));
+    // A peer that lacks an archived block gets it by sync, which unpacks it in slices.
+    const isAtHand = height !== undefined && height >= store.archive.end;
+    const bytes = blocks.get(hash)?.bytes ?? (isAtHand ? store.block(height) : undefined);
     if (bytes !== undefined) links.send(peer, FRAMES.block, encode(blockMessage, { bytes }));
   }
 }

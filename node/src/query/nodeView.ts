@@ -80,6 +80,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     certificateBytes: (height) => store.certificate(height),
     committeeCertificateBytes: (height) => store.committeeCertificate(height),
     receiptsOf: (height) => receiptsOf(parts, height),
+    readArchived: (query) => store.archive.read(query, (work) => archiveQueue.run(work)),
     heightOf: (hash) => store.heightOf(hash),
     submitTx: (bytes) => intake.submit(bytes),
     txStatus: (id) => txStatus(parts, mempool.refusedWith(id), id),

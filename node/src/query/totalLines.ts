@@ -56,7 +56,8 @@ function placeIn(value: Uint8Array): Place {
   return { height: view.getBigUint64(0), receipt: view.getUint32(8), line: view.getUint32(12) };
 }
 
-type Store = Pick<BlockStore, 'scanIndex' | 'tip' | 'receipts'>;
+type Store = Pick<BlockStore, 'scanIndex' | 'tip' | 'receipts'> &
+  Partial<Pick<BlockStore, 'archive'>>;
 
 /** Reads only the start of a total line, [22, account, n, market, period: every home has one. */
 function readStart(bytes: Uint8Array): { account: string; market: string; period: number } {
@@ -135,7 +136,7 @@ export class TotalLines {
       const place = await this.#findLast(of, readU64be(found.key, prefix.length), period);
       return { ...(place ?? placeIn(found.value)), isClosed };
     }
-    if ((this.#store.tip()?.base ?? 0n) > 1n) this.#checkFirst(later?.value, lines);
+    if ((this.#store.tip()?.base ?? 0n) > 1n) await this.#checkFirst(later?.value, lines);
     return undefined;
   }
 
@@ -158,18 +159,18 @@ export class TotalLines {
     const prefix = createBlocksPrefix(market, period);
     const { items } = await this.#store.scanIndex({ prefix, limit: MAX_BLOCKS, reverse: true });
     for (const { key } of items) {
-      const places = this.#readPlaces(readU64be(key, prefix.length));
+      const places = await this.#readPlaces(readU64be(key, prefix.length));
       const place = places.get(`${keyText(account)}${period}/${market}`);
       if (place !== undefined) return place;
     }
     return undefined;
   }
 
-  #readPlaces(height: bigint): ReadonlyMap<string, Place> {
+  async #readPlaces(height: bigint): Promise<ReadonlyMap<string, Place>> {
     const known = this.#searched.get(height);
     if (known !== undefined) return known;
     const places = new Map<string, Place>();
-    forEachTotal(this.#readReceipts(height), ({ account, market, period }, receipt, line) => {
+    forEachTotal(await this.#readReceipts(height), ({ account, market, period }, receipt, line) => {
       places.set(`${account}${period}/${market}`, { height, receipt, line });
     });
     for (const [oldest, { size }] of this.#searched) {
@@ -182,15 +183,17 @@ export class TotalLines {
     return places;
   }
 
-  #readReceipts(height: bigint): readonly Receipt[] {
-    const bytes = this.#store.receipts(height);
+  async #readReceipts(height: bigint): Promise<readonly Receipt[]> {
+    const read = (): Uint8Array | undefined => this.#store.receipts(height);
+    const { archive } = this.#store;
+    const bytes = await (archive === undefined ? read() : archive.read(read));
     if (bytes === undefined) throw createDroppedError(height);
     return present(decodeReceipts(bytes, true), 'stored receipts decode');
   }
 
   /** A store that begins in the middle of the chain lacks the lines of before. */
-  #checkFirst(first: Uint8Array | undefined, lines: bigint): void {
-    const before = first === undefined ? lines : this.#numberAt(placeIn(first)) - 1n;
+  async #checkFirst(first: Uint8Array | undefined, lines: bigint): Promise<void> {
+    const before = first === undefined ? lines : (await this.#numberAt(placeIn(first))) - 1n;
     if (before > 0n)
       throw new ProtocolError(
         'HISTORY_PRUNED',
@@ -198,8 +201,8 @@ export class TotalLines {
       );
   }
 
-  #numberAt({ height, receipt, line }: Place): bigint {
-    const lines = this.#readReceipts(height)[receipt]?.lines;
+  async #numberAt({ height, receipt, line }: Place): Promise<bigint> {
+    const lines = (await this.#readReceipts(height))[receipt]?.lines;
     const bytes = present(lines?.[line], 'the index names a line that is there');
     return showLine(bytes).fields.number as bigint;
   }

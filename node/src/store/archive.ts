@@ -7,7 +7,7 @@ import { equalBytes, keyText, readU64be, u64be } from '../../../core/src/bytes.j
 import { ProtocolError } from '../../../core/src/errors.js';
 import { COLUMN_BLOCKS } from './columns/bundle.js';
 import { readSealed, seal } from './envelope.js';
-import { isCompact, openBundle, packBundle } from './formats.js';
+import { isCompact, openBundle, packBundle, unpackInSlices } from './formats.js';
 import { heightKey, keyIn, SPACE } from './keys.js';
 import type { Kv, KvWrite, WriteInTurn } from './kv.js';
 import { type BlockParts, type Bundle, PART_NAMES } from './parts.js';
@@ -33,9 +33,35 @@ interface Found {
 }
 
 const endOf = ({ first, bundle }: Found): bigint => first + BigInt(bundle.length);
+const holds = (found: Found, height: bigint): boolean =>
+  found.first <= height && height < endOf(found);
+
+/** Ends an attempt of `Archive.read` that needs a part which is not unpacked. */
+class ColdRead extends Error {
+  readonly height: bigint;
+  readonly part: keyof BlockParts;
+
+  constructor(height: bigint, part: keyof BlockParts) {
+    super(`block ${height} is not unpacked yet`);
+    this.height = height;
+    this.part = part;
+  }
+}
+
+/** Runs work when its turn has come. */
+export type Pace = <T>(work: () => Promise<T>) => Promise<T>;
+
+interface Reading<T> {
+  readonly query: () => T;
+  readonly pace: Pace;
+  /** What its attempts have read, so that each gets further, whichever bundles are still open. */
+  readonly parts: Map<string, Uint8Array | undefined>;
+}
+
+const namePart = (height: bigint, name: keyof BlockParts): string => `${height}/${name}`;
 
 export class Archive {
-  /** How long `part` has held the event loop in all, wall ms. */
+  /** How long reading has held the event loop in all, wall ms. */
   spentMs = 0;
   readonly #kv: Kv;
   readonly #write: WriteInTurn;
@@ -43,6 +69,11 @@ export class Archive {
   #wantedSince: bigint | undefined;
   /** The one used last comes first. */
   #open: readonly Found[] = [];
+  /** Set while an attempt of `read` runs. */
+  #reading: Reading<unknown> | undefined;
+  #unpacking: Promise<unknown> = Promise.resolve();
+  /** How often receipts were dropped: a bundle that was opened before may be outdated. */
+  #rewrites = 0;
 
   constructor(kv: Kv, write: WriteInTurn) {
     this.#kv = kv;
@@ -72,11 +103,75 @@ export class Archive {
   /** A pruned block stays in its bundle until the last one there is pruned. */
   part(height: bigint, name: keyof BlockParts): Uint8Array | undefined {
     if (height >= this.#end) return undefined;
+    const parts = this.#reading?.parts;
+    if (parts?.has(namePart(height, name))) return parts.get(namePart(height, name));
+    if (parts !== undefined && !this.#isUnpacked(height, name)) throw new ColdRead(height, name);
     const startedMs = performance.now();
     const found = this.#find(height);
     const bytes = found?.bundle.part(Number(height - found.first), name);
     this.spentMs += performance.now() - startedMs;
+    parts?.set(namePart(height, name), bytes);
     return bytes;
+  }
+
+  /**
+   * Runs a query without unpacking a whole bundle in one turn of the event loop, which would hold
+   * up consensus. Where it needs a packed part before its first wait, it is abandoned, and runs
+   * again once that part is unpacked: so it must change nothing before it has read.
+   */
+  read<T>(query: () => T, pace: Pace = (work) => work()): T | Promise<Awaited<T>> {
+    return this.#end === 0n ? query() : this.#attempt({ query, pace, parts: new Map() });
+  }
+
+  #attempt<T>(reading: Reading<T>): T | Promise<Awaited<T>> {
+    const retry = (error: unknown): Promise<Awaited<T>> => {
+      if (error instanceof ColdRead) return this.#retry(reading, error);
+      throw error;
+    };
+    const outer = this.#reading;
+    this.#reading = reading;
+    try {
+      const result = reading.query();
+      return result instanceof Promise ? result.catch(retry) : result;
+    } catch (error) {
+      return retry(error);
+    } finally {
+      this.#reading = outer;
+    }
+  }
+
+  async #retry<T>(reading: Reading<T>, { height, part }: ColdRead): Promise<Awaited<T>> {
+    // The result is boxed, because its turn must not wait for a later turn of the same query.
+    const unpack = async (): Promise<{ readonly result: T | Promise<Awaited<T>> }> => {
+      await pause();
+      let startedMs = performance.now();
+      const [found, rewrites] = [this.#find(height), this.#rewrites];
+      this.spentMs += performance.now() - startedMs;
+      const unpackedMs = found === undefined ? 0 : await unpackInSlices(found.bundle, part);
+      const spentMs = this.spentMs + unpackedMs;
+      startedMs = performance.now();
+      // Other reads may have closed it meanwhile.
+      if (found !== undefined && rewrites === this.#rewrites) this.#keepOpen(found);
+      const bytes = found?.bundle.part(Number(height - found.first), part);
+      reading.parts.set(namePart(height, part), bytes);
+      try {
+        return { result: this.#attempt(reading) };
+      } finally {
+        this.spentMs = spentMs + performance.now() - startedMs;
+      }
+    };
+    // One bundle at a time: each slice delays consensus, and each bundle takes memory.
+    const { result } = await reading.pace(() => {
+      const done = this.#unpacking.then(unpack);
+      this.#unpacking = done.catch(() => undefined);
+      return done;
+    });
+    return await result;
+  }
+
+  #isUnpacked(height: bigint, name: keyof BlockParts): boolean {
+    const found = this.#open.find((one) => holds(one, height));
+    return found !== undefined && found.bundle.findStep(name) === undefined;
   }
 
   /**
@@ -153,16 +248,21 @@ export class Archive {
       receipts && keep(receipts) ? receipts : undefined,
     );
     await this.#write([write, mark], { sync: false });
+    this.#rewrites += 1;
     this.#open = this.#open.filter(({ first }) => first !== found.first);
   }
 
   #find(height: bigint): Found | undefined {
     if (height >= this.#end) return undefined;
-    const has = (one: Found): boolean => one.first <= height && height < endOf(one);
-    const found = this.#open.find(has) ?? this.#readUpTo(height);
-    if (found === undefined || !has(found)) return undefined;
-    this.#open = [found, ...this.#open.filter((one) => one !== found)].slice(0, OPEN_BUNDLES);
+    const found = this.#open.find((one) => holds(one, height)) ?? this.#readUpTo(height);
+    if (found === undefined || !holds(found, height)) return undefined;
+    this.#keepOpen(found);
     return found;
+  }
+
+  #keepOpen(found: Found): void {
+    const others = this.#open.filter(({ first }) => first !== found.first);
+    this.#open = [found, ...others].slice(0, OPEN_BUNDLES);
   }
 
   /** Key by key: readers do not wait, and LevelDB has no other way that does not. */
@@ -180,6 +280,7 @@ async function repack(
   { first, bundle }: Found,
   choose: (receipts: Uint8Array | undefined) => Uint8Array | undefined,
 ): Promise<KvWrite> {
+  await unpackInSlices(bundle, 'receipts');
   const blocks: BlockParts[] = [];
   for (let place = 0; place < bundle.length; place++) {
     blocks.push({

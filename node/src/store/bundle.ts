@@ -99,6 +99,10 @@ export class WholeBundle implements Bundle {
     return found && new Uint8Array(found);
   }
 
+  findStep(): undefined {
+    return undefined;
+  }
+
   #receipts(place: number): Uint8Array {
     return putBack(
       present(this.#content.receipts[place], 'a block of the bundle'),

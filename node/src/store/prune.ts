@@ -58,7 +58,7 @@ function due(store: BlockStore, options: PruneOptions): readonly PrunedBlock[] {
 
 /** Gives how many blocks lost their transactions; 0: no other is old enough. */
 export async function pruneSome(store: BlockStore, options: PruneOptions): Promise<number> {
-  const blocks = due(store, options);
+  const blocks = await store.archive.read(() => due(store, options));
   await store.prune(blocks);
   return blocks.length;
 }

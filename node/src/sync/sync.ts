@@ -1,6 +1,7 @@
 // Block sync (consensus 8.1): a node that is behind asks peers for blocks with their certificates,
 // several after each other; every certificate is verified before its block is executed, so that a
 // lying peer costs time, never correctness.
+import { setImmediate as pause } from 'node:timers/promises';
 import { decodeBlock } from '../../../core/src/block.js';
 import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
@@ -184,7 +185,8 @@ export class Sync {
   }
 
   /** Answer to a peer that is behind. */
-  serve(bytes: Uint8Array): Uint8Array {
+  async serve(bytes: Uint8Array): Promise<Uint8Array> {
+    const { store } = this.#needs;
     const request = readMessage(syncRequest, bytes);
     const blocks: { block: Uint8Array; certificate: Uint8Array }[] = [];
     let size = 0;
@@ -192,8 +194,12 @@ export class Sync {
     for (let i = 0; i < count; i++) {
       const height = (request?.from ?? 0n) + BigInt(i);
       if (height > this.#tip() || height < 1n) break;
-      const block = this.#needs.store.block(height);
-      const certificate = this.#needs.store.certificate(height);
+      // An archived block takes work to restore, so consensus gets a turn before each.
+      if (height < store.archive.end) await pause();
+      const { block, certificate } = await store.archive.read(() => ({
+        block: store.block(height),
+        certificate: store.certificate(height),
+      }));
       if (block === undefined || certificate === undefined) break;
       size += block.length + certificate.length;
       if (blocks.length > 0 && size > SYNC_MAX_BYTES - 64 * 1024) break;

@@ -15,7 +15,7 @@ import { receiptsAt } from './eventProof.js';
 import { count, integer, list, signed, stated } from './forms.js';
 import { method } from './method.js';
 import { sinceOf } from './totals.js';
-import { atTip, keptFor } from './read.js';
+import { atTip, keptFor, readArchived } from './read.js';
 import type { NodeView, TotalLineAt } from './view.js';
 
 /** Of fewer homes each could work out the other. */
@@ -78,7 +78,7 @@ async function sumsAt(view: NodeView, ms: bigint): Promise<Sums | null> {
   const known = kept.get(ms);
   if (known !== undefined) return known;
   const places = await placesAt(view, ms);
-  const sum = sumOf(totalsAt(view, places));
+  const sum = sumOf(await readArchived(view, () => totalsAt(view, places)));
   if (places.length > 0 && places.every(({ isClosed }) => isClosed)) {
     if (kept.size >= MAX_KEPT) kept.clear();
     kept.set(ms, sum);
@@ -95,8 +95,11 @@ interface OfHome {
 /** Homes are settled together: each block is read once. */
 function totalsAt(view: NodeView, places: readonly TotalLineAt[]): readonly OfHome[] {
   const heights = new Map<bigint, TotalLineAt[]>();
-  for (const place of places)
-    heights.set(place.height, [...(heights.get(place.height) ?? []), place]);
+  for (const place of places) {
+    const ofBlock = heights.get(place.height) ?? [];
+    ofBlock.push(place);
+    heights.set(place.height, ofBlock);
+  }
   return [...heights].flatMap(([height, ofBlock]) => {
     const receipts = receiptsAt(view, height);
     return ofBlock.map(({ receipt, line }) => {

@@ -48,6 +48,13 @@ const kept = (bytes: Uint8Array | undefined, height: bigint): Uint8Array => {
   });
 };
 
+/**
+ * Runs a query that may read archived blocks. It runs again after the node has unpacked them in
+ * slices, so it must change nothing before it has read. Only reads before its first wait count.
+ */
+export const readArchived = <T>(view: NodeView, query: () => T): T | Promise<Awaited<T>> =>
+  view.readArchived === undefined ? query() : view.readArchived(query);
+
 export const blockBytesOf = (view: NodeView, height: bigint): Uint8Array =>
   kept(view.blockBytes(height), height);
 

@@ -11,6 +11,7 @@ import { asksAboutTrader, refuseOtherTrader } from './anonymous.js';
 import { eventsOf, isEventFor } from './events.js';
 import { meterOf } from './leaves/account.js';
 import type { AnyMethod } from './method.js';
+import { readArchived } from './read.js';
 import { type Meters, sightOf } from './sight.js';
 import { METHODS } from './table.js';
 import type { NodeView } from './view.js';
@@ -43,6 +44,8 @@ export function served(view: NodeView): Served {
       unready: () => (view.syncing() ? 'behind' : view.trouble()),
       metrics: () => view.metrics(),
       events: (height) => eventsOf(view, height),
+      unpackEvents: (height, last) =>
+        readArchived(view, () => void eventsOf(view, height)?.upTo(last)),
       eventsFor(session) {
         const sight = sightOf(session, meters);
         return sight && ((event) => isEventFor(event, sight));
@@ -63,7 +66,11 @@ const guard = (method: Method, meters: Meters): Method => ({
 });
 
 function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
-  const { scope, params, isVital, quick, print, forHomes, run } = method;
+  const { scope, params, isVital, quick, print, forHomes } = method;
+  // Vital methods read no old blocks, and some change the node.
+  const run: AnyMethod['run'] = isVital
+    ? method.run
+    : (...given) => readArchived(view, () => method.run(...given));
   const common = { scope, params, isVital, quick, print };
   if (forHomes === 'same') return { ...common, call: (caller, asked) => run(view, asked, caller) };
   return {

@@ -18,7 +18,7 @@ import { refused } from './hide.js';
 import { type LineAt, lineAt } from './lines.js';
 import { meterOf } from './leaves/account.js';
 import { method } from './method.js';
-import { atTip, headerOf, knownMarket, notHere } from './read.js';
+import { atTip, headerOf, knownMarket, notHere, readArchived } from './read.js';
 import { showLine } from './show.js';
 import type { NodeView } from './view.js';
 
@@ -101,9 +101,11 @@ async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint)
   const found = await view.totalLine({ market: market.id, account: of, period });
   if (found === undefined) return null;
   const { height, receipt, line, isClosed: closed } = found;
-  const bytes = receiptsAt(view, height)[receipt]?.lines[line];
+  const { bytes, time } = await readArchived(view, () => ({
+    bytes: receiptsAt(view, height)[receipt]?.lines[line],
+    time: headerOf(view, height).head.time,
+  }));
   const { fields } = showLine(present(bytes, 'the index names a line that is there'));
-  const { time } = headerOf(view, height).head;
   const shown = fields as unknown as Omit<z.output<typeof totalLine>, keyof LineAt | 'closed'>;
   return { place: `${height}:${receipt}:${line}`, height, time, closed, ...shown };
 }

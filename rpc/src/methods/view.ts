@@ -153,6 +153,8 @@ export interface NodeView {
   historyPath(height: bigint, count: bigint): Promise<readonly Hash[]>;
   /** undefined: no period of the home up to that one is settled. */
   totalLine(of: TotalsKey & { readonly period: PeriodIndex }): Promise<TotalLineAt | undefined>;
+  /** Of a node with an archive: see `readArchived` in read.ts. */
+  readArchived?<T>(query: () => T): T | Promise<Awaited<T>>;
   submitTx(bytes: Uint8Array): Promise<SubmitResult>;
   txStatus(id: Hash): TxStatus;
   /** As they were at that height; undefined beyond the next one. Throws HISTORY_PRUNED. */

@@ -143,6 +143,12 @@ async function startAll(
   let isTurn = slices.isFree() || (await slices.next(untilMs));
   let size = 0;
   const { maxReplyBytes = RPC_MAX_REPLY_BYTES } = table.options;
+  // Old blocks are answered after a wait, and may be as large as any.
+  const countLate = (request: unknown, text: Answer): Answer => {
+    if (size > maxReplyBytes) return refuse(table, request, tooMuch(maxReplyBytes));
+    size += text?.length ?? 0;
+    return text;
+  };
   const started: (Answer | Promise<Answer>)[] = [];
   for (const request of requests) {
     if (slices.isFull()) isTurn = await slices.next(untilMs);
@@ -152,7 +158,8 @@ async function startAll(
         : performCall(table, request, context)
       : refuse(table, request, context.session.reads.refusal());
     if (typeof answer === 'string') size += answer.length;
-    started.push(answer);
+    const isLate = answer instanceof Promise && methodOf(table, request)?.isVital !== true;
+    started.push(isLate ? answer.then((text) => countLate(request, text)) : answer);
   }
   // At once: who comes next in this turn of the loop is to see it.
   slices.end();

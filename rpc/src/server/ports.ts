@@ -1,6 +1,6 @@
 // What the server asks of a node beside its methods: whether it is fit, its metrics, its events.
 import type { Session } from './access.js';
-import type { ChainEvent, EventsOfBlock } from '../protocol/events.js';
+import type { ChainEvent, EventsOfBlock, Topic } from '../protocol/events.js';
 
 export interface NodePort {
   /** Why the node is not fit to serve: cut off, behind, halted; undefined where it is. */
@@ -9,6 +9,8 @@ export interface NodePort {
   metrics(): Promise<string>;
   /** Everything that a final block tells, in its one order; undefined where it is not kept. */
   events(height: bigint): EventsOfBlock | undefined;
+  /** Makes the events up to a topic ready; a promise where their block has to be unpacked. */
+  unpackEvents?(height: bigint, last: Topic): undefined | Promise<undefined>;
   /** Which events are for a caller, as things stand now; undefined: all of them. */
   eventsFor(session: Session): ((event: ChainEvent) => boolean) | undefined;
   finalHeight(): bigint;

@@ -11,7 +11,7 @@ import type { EventCursor, Filter, Subscriber } from './method.js';
 import type { NodePort } from './ports.js';
 
 export interface SubscriptionNeeds {
-  readonly port: Pick<NodePort, 'events' | 'finalHeight' | 'onFinal'>;
+  readonly port: Pick<NodePort, 'events' | 'unpackEvents' | 'finalHeight' | 'onFinal'>;
   send(text: string): void;
   readonly reader: Reader;
   readonly budget: Budget;
@@ -148,6 +148,8 @@ interface Pump {
 async function advance(pump: Pump, subscription: Subscription): Promise<boolean> {
   const { port, reader } = pump.needs;
   while (pump.active.has(subscription.id) && subscription.height <= port.finalHeight()) {
+    const unpacking = port.unpackEvents?.(subscription.height, subscription.lastTopic);
+    if (unpacking !== undefined) await pump.slices.without(unpacking);
     const block = port.events(subscription.height);
     if (block === undefined && subscription.height > 0n) {
       reader.drop('this node no longer keeps the blocks after this cursor');

@@ -200,3 +200,10 @@ test('limits of batch and depth', async () => {
   assert.equal(faultOf(await ask(deep(RPC_MAX_DEPTH + 2))), -32000);
   assert.equal(faultOf(await ask(deep(300_000))), -32000);
 });
+
+test('answers that come after a wait count towards the size of a batch', async () => {
+  const small = createDispatch({ methods: METHODS, maxReplyBytes: 10 });
+  const batch = [1, 2].map((id) => ({ jsonrpc: '2.0', method: 'update', id }));
+  const [first, second] = JSON.parse((await small(JSON.stringify(batch), context)) ?? '');
+  assert.deepEqual([first.result, second.error.data.code], ['done', 'RPC_LIMIT']);
+});

@@ -138,64 +138,90 @@ export async function packColumns(parts: readonly BlockParts[]): Promise<Uint8Ar
 }
 
 /** Reads a table block by block, up to the one that is asked for. */
-function readLazily<T>(open: () => RowReader, read: (table: RowReader) => T): (place: number) => T {
-  const blocks: T[] = [];
-  let table: RowReader | undefined;
-  return (place) => {
-    table ??= open();
-    while (blocks.length <= place) blocks.push(read(table));
-    return blocks[place] as T;
-  };
+class LazyTable<T> {
+  readonly #blocks: T[] = [];
+  readonly #open: () => RowReader;
+  readonly #read: (table: RowReader) => T;
+  #table: RowReader | undefined;
+
+  constructor(open: () => RowReader, read: (table: RowReader) => T) {
+    this.#open = open;
+    this.#read = read;
+  }
+
+  at(place: number): T {
+    this.#table ??= this.#open();
+    while (this.#blocks.length <= place) this.#blocks.push(this.#read(this.#table));
+    return this.#blocks[place] as T;
+  }
+
+  /** Reads the next block, unless all `count` are read. */
+  findStep(count: number): (() => void) | undefined {
+    return this.#blocks.length < count ? () => this.at(this.#blocks.length) : undefined;
+  }
 }
 
 export class ColumnBundle implements Bundle {
   readonly length: number;
-  readonly #head: (place: number) => ReturnType<typeof readHead>;
-  readonly #storedTxs: (place: number) => readonly Uint8Array[];
-  readonly #storedReceipts: (place: number) => ReturnType<typeof readReceipts>;
+  readonly #heads: LazyTable<ReturnType<typeof readHead>>;
+  readonly #storedTxs: LazyTable<readonly Uint8Array[]>;
+  readonly #storedReceipts: LazyTable<ReturnType<typeof readReceipts>>;
   readonly #txs: (readonly Uint8Array[] | undefined)[] = [];
   readonly #ids: (readonly Uint8Array[] | undefined)[] = [];
   #seals: Seals | undefined;
+  /** Blocks whose transactions `#seals` has noted. */
+  #noted = 0;
 
   constructor(packed: Uint8Array) {
     const stored = new Column(packed.subarray(1));
     this.length = stored.takeCount();
     const accounts = stored.takeSized();
     const [heads, txs, receipts] = [stored.takeSized(), stored.takeSized(), stored.takeSized()];
-    this.#head = readLazily(() => new RowReader(heads, accounts), readHead);
-    this.#storedTxs = readLazily(() => new RowReader(txs, accounts), readRows);
-    this.#storedReceipts = readLazily(() => new RowReader(receipts, accounts, true), readReceipts);
+    this.#heads = new LazyTable(() => new RowReader(heads, accounts), readHead);
+    this.#storedTxs = new LazyTable(() => new RowReader(txs, accounts), readRows);
+    this.#storedReceipts = new LazyTable(
+      () => new RowReader(receipts, accounts, true),
+      readReceipts,
+    );
   }
 
   txIds(place: number): readonly Uint8Array[] {
-    const chainId = readChainId(this.#head(place).header);
+    const chainId = readChainId(this.#heads.at(place).header);
     this.#ids[place] ??= this.#restoreTxs(place).map((tx) => txIdOf(chainId, tx));
     return this.#ids[place];
   }
 
   part(place: number, name: keyof BlockParts): Uint8Array | undefined {
-    const head = this.#head(place);
+    const head = this.#heads.at(place);
     if (name === 'receipts') return head.hasReceipts ? this.#restoreReceipts(place) : undefined;
     if (name !== 'block') return head[name]?.slice();
     const { body, header } = head;
     return body && encode(blockField, { header, txs: this.#restoreTxs(place), ...body });
   }
 
+  findStep(name: keyof BlockParts): (() => void) | undefined {
+    const head = this.#heads.findStep(this.length);
+    if (head !== undefined || (name !== 'block' && name !== 'receipts')) return head;
+    // Receipts need the transactions too, for their ids.
+    if (this.#noted < this.length) return () => this.#findSeals(this.#noted + 1);
+    return name === 'receipts' ? this.#storedReceipts.findStep(this.length) : undefined;
+  }
+
   #restoreTxs(place: number): readonly Uint8Array[] {
-    this.#txs[place] ??= this.#storedTxs(place).map((tx) => this.#findSeals().toggle(tx));
+    this.#txs[place] ??= this.#storedTxs.at(place).map((tx) => this.#findSeals().toggle(tx));
     return this.#txs[place];
   }
 
-  #findSeals(): Seals {
-    if (this.#seals !== undefined) return this.#seals;
-    const seals = new Seals(readChainId(this.#head(0).header));
-    for (let i = 0; i < this.length; i++) for (const tx of this.#storedTxs(i)) seals.note(tx);
-    this.#seals = seals;
-    return seals;
+  /** The seals, with the transactions of the first `count` blocks at least. */
+  #findSeals(count = this.length): Seals {
+    this.#seals ??= new Seals(readChainId(this.#heads.at(0).header));
+    for (; this.#noted < count; this.#noted++)
+      for (const tx of this.#storedTxs.at(this.#noted)) this.#seals.note(tx);
+    return this.#seals;
   }
 
   #restoreReceipts(place: number): Uint8Array {
-    const stored = this.#storedReceipts(place);
+    const stored = this.#storedReceipts.at(place);
     const receipts = stored.map(({ head, lines, holes }, i) => {
       if (holes.length > 0) {
         const id = present(this.txIds(place).at(i - stored.length), 'a hole has its transaction');
