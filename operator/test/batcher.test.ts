@@ -11,7 +11,7 @@ import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import { METERS } from '../../state/src/schema.js';
 import { PERIOD, person, testGenesis } from '../../state/test/harness.js';
-import { Batcher, type Member } from '../src/meters/batcher.js';
+import { Batcher, type Member, type Offer } from '../src/meters/batcher.js';
 
 const NAMES = ['ann', 'ben', 'cem'];
 
@@ -58,4 +58,27 @@ test('meters appoint the first key, which signs for all; neighbours stay unseen'
   const block = await client.call('chain_block', { height: `${view.tip().height}` });
   const seen = block.transactions.find(({ kind }) => kind === 'readings');
   assert.deepEqual(Object.keys(seen?.body ?? {}), ['validFrom', 'validUntil', 'market']);
+});
+
+test('a reading takes no work for the other meters, and the signer follows the group', async () => {
+  let looks = 0;
+  const signers: number[] = [];
+  const batcher = new Batcher({ call: async () => ({}) } as never);
+  const sign = ({ body }: { body: { gatewayKey: number } }) => signers.push(body.gatewayKey);
+  const createMember = (place: number, keyHolder = 'operator') =>
+    ({
+      ...{ place, publicKey: place, wallet: { sign } },
+      get keyHolder() {
+        looks += 1;
+        return keyHolder;
+      },
+    }) as unknown as Member;
+  for (let place = 99; place >= 0; place--) batcher.join(createMember(place));
+  const offer = { member: createMember(50) } as Offer;
+  looks = 0;
+  await batcher.carry(offer);
+  assert.ok(looks < 10, `${looks} looks at meters`);
+  batcher.join(createMember(0, 'home'));
+  await batcher.carry(offer);
+  assert.deepEqual(signers, [0, 1]);
 });

@@ -36,12 +36,19 @@ interface Batch {
   readonly done: Promise<void>;
 }
 
+/** The meters with one key holder. */
+interface Group {
+  readonly members: Map<number, Member>;
+  /** The first that is fit to sign. */
+  signer: Member | undefined;
+}
+
 /** For a batch of several meters, these codes say that its key cannot sign for the others. */
-const UNFIT_SIGNER = new Set(['BAD_SIGNATURE', 'SUSPENDED', 'NO_GATEWAY']);
+const UNFIT_SIGNER = new Set(['BAD_SIGNATURE', 'SUSPENDED', 'NO_GATEWAY', 'METER_ENDED']);
 
 export class Batcher {
   readonly #client: Pick<RpcClient, 'call'>;
-  readonly #members = new Map<number, Member>();
+  readonly #groups = new Map<KeyHolder, Group>();
   /** By place: the place of the key that the chain is known to have as its gateway. */
   readonly #appointed = new Map<number, number>();
   readonly #unfit = new Set<number>();
@@ -54,7 +61,24 @@ export class Batcher {
 
   /** Adds a meter, or renews what is known of it. */
   join(member: Member): void {
-    this.#members.set(member.place, member);
+    const { place, keyHolder } = member;
+    for (const [holder, other] of this.#groups)
+      if (holder !== keyHolder && other.members.delete(place) && other.signer?.place === place)
+        this.#chooseSigner(other);
+    const group = this.#groups.get(keyHolder) ?? { members: new Map(), signer: undefined };
+    this.#groups.set(keyHolder, group);
+    group.members.set(place, member);
+    this.#considerSigner(group, member);
+  }
+
+  #considerSigner(group: Group, member: Member): void {
+    const isFirst = member.place <= (group.signer?.place ?? member.place);
+    if (isFirst && !this.#unfit.has(member.place)) group.signer = member;
+  }
+
+  #chooseSigner(group: Group): void {
+    group.signer = undefined;
+    for (const member of group.members.values()) this.#considerSigner(group, member);
   }
 
   /** A reading was not taken: its meter's appointment is checked again before the next one. */
@@ -74,15 +98,14 @@ export class Batcher {
    */
   async carry(offer: Offer): Promise<boolean> {
     const { keyHolder } = offer.member;
-    const group = [...this.#members.values()].filter((one) => one.keyHolder === keyHolder);
-    const fit = group.filter(({ place }) => !this.#unfit.has(place));
-    const [signer] = fit.sort((a, b) => a.place - b.place);
-    if (keyHolder === 'home' || group.length < 2 || signer === undefined) return false;
+    const group = this.#groups.get(keyHolder);
+    if (keyHolder === 'home' || group?.signer === undefined || group.members.size < 2) return false;
+    const { members, signer } = group;
     if (!(await this.#appoint(offer, signer)) || this.#isClosed) return false;
     const name = `${signer.place}/${offer.registers.endMs}`;
     const batch = this.#gathering.get(name) ?? this.#open(name, signer, offer);
     batch.offers.push(offer);
-    if (batch.offers.length >= Math.min(group.length, countReadingsThatFit(offer.maxTxBytes)))
+    if (batch.offers.length >= Math.min(members.size, countReadingsThatFit(offer.maxTxBytes)))
       batch.sendNow();
     await batch.done;
     return true;
@@ -131,7 +154,10 @@ export class Batcher {
     const { window } = offers.at(-1) ?? first;
     const { id, bytes } = signer.wallet.sign({ kind: 'readings', body, name: `${endMs}` }, window);
     const { status, code = '' } = await this.#client.call('tx_submit', { bytes });
-    if (offers.length > 1 && UNFIT_SIGNER.has(code)) this.#unfit.add(signer.place);
+    if (offers.length > 1 && UNFIT_SIGNER.has(code)) {
+      this.#unfit.add(signer.place);
+      for (const group of this.#groups.values()) this.#chooseSigner(group);
+    }
     let isWaiting = status !== 'rejected';
     while (isWaiting && !this.#isClosed) {
       await pause(first.turnMs);
