@@ -113,6 +113,15 @@ test('a reading is never marked with another key holder than that of its signer'
     street.refuses('NO_GATEWAY', street.batch(2n, { [name]: 40n }));
 });
 
+test('the key of an unbound meter signs for nobody', () => {
+  const street = new Building();
+  const participant = street.chain.id(person('ann'));
+  const body = { market: '', participant, importWh: 0n, exportWh: 0n };
+  street.take([street.chain.tx(centre, 'unbindMeter', body as never)]);
+  street.take([], PERIOD + 1n);
+  street.refuses('METER_ENDED', street.batch(1n, { ben: 20n, cem: 30n }));
+});
+
 test("an appointment ends with the meter's key", () => {
   const street = new Building();
   const body = { market: '', account: street.chain.id(meter('ben')), publicKey: person('new').key };

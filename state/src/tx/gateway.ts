@@ -92,6 +92,8 @@ const isWellFormed = ({ meters, importWh, exportWh }: BodyOf<'readings'>): boole
 
 export const readings: TxRule<'readings'> = (context, { sender, body }) => {
   if (context.sender.role !== 'meter') return 'UNKNOWN_METER';
+  const own = context.world.get(METERS, sender);
+  if (own !== undefined && isUnbound(own)) return 'METER_ENDED';
   if (!isWellFormed(body)) return 'BAD_ENCODING';
   const batch = {
     signer: { id: sender, keyHolder: factsOf(context.world, sender).keyHolder },
