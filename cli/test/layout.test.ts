@@ -4,13 +4,14 @@ import { test } from 'node:test';
 import { asksOf } from '../../rpc/test/methods/asks.js';
 import { CleanRun, cleanGenesis } from '../../state/test/clean.js';
 import * as changes from '../src/commands/changes.js';
+import * as status from '../src/commands/status.js';
 import * as upgrade from '../src/commands/upgrade.js';
 import { TestNode } from './testNode.js';
 
 test('consensus 8.5l: the validators switch to sheets once, and a bill spans it', async (t) => {
   const genesis = cleanGenesis({});
   const keys = ['v1', 'centre'];
-  const node = await TestNode.start({ genesis, modules: [upgrade, changes], keys });
+  const node = await TestNode.start({ genesis, modules: [upgrade, changes, status], keys });
   t.after(() => node.stop());
   const { view } = node;
   const ask = asksOf(view);
@@ -18,6 +19,7 @@ test('consensus 8.5l: the validators switch to sheets once, and a bill spans it'
   const signed = ['--key', node.file('v1.json')];
   run.deliver(1n, { shade: [1000n, 0n] });
   assert.equal(ask.chain_parameters({}).layout, 'tree');
+  assert.match((await node.run(['status', '--dir', node.dir])).out, /^layout +tree$/m);
   assert.equal(await node.refused('upgrade', 'layout', 'tree', ...signed), 'USAGE');
 
   // The centre has no vote, so its proposal is still open when the validator's passes.
@@ -26,6 +28,7 @@ test('consensus 8.5l: the validators switch to sheets once, and a bill spans it'
   assert.doesNotMatch(JSON.stringify(await node.json('changes', '--all')), /"status":"open"/);
   const { layout, layoutSwitch } = ask.chain_parameters({});
   assert.deepEqual([layout, layoutSwitch?.moved], ['sheets', 0]);
+  assert.match(JSON.stringify(await node.json('status')), /"layout":"sheets"/);
   assert.match(
     JSON.stringify(await node.json('changes', '--all')),
     /switches to the layout sheets/,

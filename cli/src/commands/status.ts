@@ -36,6 +36,7 @@ async function status(options: StatusOptions): Promise<void> {
   // Nodes of earlier releases do not tell.
   const { rules, votes = '0' } = s as Partial<typeof s>;
   if (rules !== undefined) printLine(`rules      ${rulesText(rules)}`);
+  printLine(`layout     ${s.layout ?? 'tree'}`);
   printLine(`time       ${new Date(Number(s.time)).toISOString()}`);
   printLine(`peers      ${s.peers}${s.syncing ? '  catching up' : ''}`);
   if (s.clockOffsetMs !== null) printLine(`clock      ${s.clockOffsetMs} ms ahead of its peers`);

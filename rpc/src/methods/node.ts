@@ -1,6 +1,8 @@
 // node_status, node_peers, node_why: how a node is.
 import { z } from 'zod';
+import { LAYOUTS } from '../../../core/src/sheets.js';
 import { centresOf } from '../../../state/src/centres/turns.js';
+import { findLayout } from '../../../state/src/sheets/layout.js';
 import { bytes, count, flag, hash, integer, list, signed, stated, text } from './forms.js';
 import { method } from './method.js';
 import { atTip, keptFor } from './read.js';
@@ -58,6 +60,7 @@ export const nodeMethods = {
             .describe('the approved upgrade; null: there is none'),
         })
         .describe("the chain's rules version"),
+      layout: z.enum(LAYOUTS).describe('how the state is held; absent: tree').optional(),
       roles: list(text('names')).describe("roles of the node's key on the chain"),
       height: z.object({
         final: integer('height of the newest final block'),
@@ -86,6 +89,7 @@ export const nodeMethods = {
         name: view.name,
         version: view.version,
         rules: { version: view.chain.version, next: view.upgrade() ?? null },
+        layout: findLayout(view.world()),
         roles: view.roles,
         height: { final: height, confirmed: view.confirmedHeight() },
         finalHash,
