@@ -1,6 +1,6 @@
-// Two proposals for the terms of one market (consensus 8.5g). Each has all terms as it wants them,
-// so the second would take back what the first has changed: the first to be approved calls off
-// the others.
+// Proposals that exclude each other: the first to be approved calls off the others. Of two for the
+// terms of one market (consensus 8.5g), the second would take back what the first has changed. A
+// second one for the layout could never be approved (8.5l).
 import { equalBytes } from '../../../core/src/bytes.js';
 import { decode } from '../../../core/src/codec/codec.js';
 import type { Hash } from '../../../core/src/hash.js';
@@ -12,30 +12,35 @@ import { type Change, type ChangeKey, CHANGES } from './tables.js';
 
 type Kept = { readonly key: ChangeKey; readonly value: Change };
 
-/** The market whose terms it makes or ends; undefined: it is about something else. */
-function marketIn({ kind, body }: Pick<Change, 'kind' | 'body'>): string | undefined {
+/** A market, by its id, or the chain's layout. */
+type Subject = string | typeof LAYOUT_SUBJECT;
+export const LAYOUT_SUBJECT: unique symbol = Symbol('layout');
+
+/** undefined: a proposal of this kind has no rivals. */
+function findSubject({ kind, body }: Pick<Change, 'kind' | 'body'>): Subject | undefined {
+  if (kind === 'layout') return LAYOUT_SUBJECT;
   if (kind !== 'terms' && kind !== 'closeMarket') return undefined;
   return decode(BODIES[kind], body, { maxBytes: MAX_TX_BYTES }).market;
 }
 
-const termsOpenFor = (world: Pick<World, 'entries'>, market: string): readonly Kept[] =>
+const listOpen = (world: Pick<World, 'entries'>, subject: Subject): readonly Kept[] =>
   world
     .entries(CHANGES)
-    .filter(({ value }) => value.status === 'open' && value.kind === 'terms')
-    .filter(({ value }) => marketIn(value) === market);
+    .filter(({ value }) => value.status === 'open' && value.kind !== 'closeMarket')
+    .filter(({ value }) => findSubject(value) === subject);
 
 /** What it calls off once it is approved. */
 export function rivalsOf(world: Pick<World, 'entries'>, { key, value }: Kept): readonly Hash[] {
-  const market = marketIn(value);
-  if (market === undefined || value.status !== 'open') return [];
-  return termsOpenFor(world, market)
+  const subject = findSubject(value);
+  if (subject === undefined || value.status !== 'open') return [];
+  return listOpen(world, subject)
     .map((one) => one.key.id)
     .filter((id) => !equalBytes(id, key.id));
 }
 
-/** Other terms hold from a period on, or none. */
-export function callOff(world: World, market: string): void {
+/** Call it when a proposal about the subject is carried out. */
+export function callOff(world: World, subject: Subject): void {
   const height = heightIn(world);
-  for (const { key, value } of termsOpenFor(world, market))
+  for (const { key, value } of listOpen(world, subject))
     world.set(CHANGES, key, { ...value, status: 'called off', height });
 }
