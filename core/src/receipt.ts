@@ -171,3 +171,12 @@ export function receiptRootOf(receipts: readonly Receipt[]): Hash {
   });
   return listRoot(leaves);
 }
+
+/** Whether a line is of an account: without decoding, [kind, account, ...] begins every line. */
+export function isLineOf(bytes: Uint8Array, kind: LineKind, account: Uint8Array): boolean {
+  // Array header of 1 or 3 bytes, kind below 128, bin header c4 14.
+  const at = bytes[0] === 0xdc ? 3 : 1;
+  if (bytes[at] !== LINE_KINDS[kind].kind) return false;
+  for (let i = 0; i < account.length; i++) if (bytes[at + 3 + i] !== account[i]) return false;
+  return true;
+}

@@ -17,7 +17,8 @@ import {
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Header } from '../../../core/src/header.js';
 import { ACCOUNT_ID_BYTES } from '../../../core/src/ids.js';
-import { isLineOf, showLine } from '../../../rpc/src/methods/show.js';
+import { isLineOf } from '../../../core/src/receipt.js';
+import { showLine } from '../../../rpc/src/methods/show.js';
 import type { TotalLineAt } from '../../../rpc/src/methods/view.js';
 import type { TotalsKey } from '../../../state/src/totals/tables.js';
 import { asBuffer } from '../store/columns/column.js';

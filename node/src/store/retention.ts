@@ -2,7 +2,7 @@
 // (consensus 8.2e), one bundle of the archive at a time. Headers and certificates always stay.
 import { decodeReceipts } from '../../../core/src/block.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { isLineOf } from '../../../rpc/src/methods/show.js';
+import { isLineOf } from '../../../core/src/receipt.js';
 import type { Archive } from './archive.js';
 import { readSealed, seal } from './envelope.js';
 import { keyIn, SPACE } from './keys.js';

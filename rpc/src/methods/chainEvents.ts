@@ -4,12 +4,12 @@ import { z } from 'zod';
 import { least } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { EVENT_PAGE_BLOCKS, EVENT_PAGE_LINES } from '../../../core/src/limits.js';
-import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
+import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
 import { bytes, cursor, integer, list, stated, text } from './forms.js';
 import { refused } from './hide.js';
 import { method } from './method.js';
 import { atTip, headerOf } from './read.js';
-import { entryType, isLineOf } from './show.js';
+import { entryType } from './show.js';
 import type { NodeView } from './view.js';
 
 const question = z.strictObject({

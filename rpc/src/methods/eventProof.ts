@@ -5,13 +5,13 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { buildEventProof, decodeEventProof } from '../../../core/src/eventProof.js';
 import { asHash } from '../../../core/src/hash.js';
-import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
+import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
 import { account, bytes, count, hash, integer, stated, text } from './forms.js';
 import { refused } from './hide.js';
 import { method } from './method.js';
 import { anchor } from './proof.js';
 import { atTip, headerOf, notHere } from './read.js';
-import { isLineOf, showLine } from './show.js';
+import { showLine } from './show.js';
 import type { NodeView } from './view.js';
 
 const kinds = Object.keys(LINE_KINDS) as [LineKind, ...LineKind[]];

@@ -2,11 +2,12 @@
 // (lines.ts); an index by account would make it one look-up: it belongs to the store.
 import { z } from 'zod';
 import { printAccount } from '../../../core/src/ids.js';
+import { isLineOf } from '../../../core/src/receipt.js';
 import { account, accountText, bytes, integer, list, paged, signed, text } from './forms.js';
 import { refused } from './hide.js';
 import { type LineAt, lineAt, linesOf, scanLines } from './lines.js';
 import { method } from './method.js';
-import { isLineOf, showLine } from './show.js';
+import { showLine } from './show.js';
 
 const entry = lineAt.extend({
   type: text('why money moved'),

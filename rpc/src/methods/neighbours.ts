@@ -11,8 +11,8 @@ import { account, accountText, cursor, integer, list, paged } from './forms.js';
 import { refused } from './hide.js';
 import { scanLines } from './lines.js';
 import { method } from './method.js';
-import { isLineOf } from './show.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { isLineOf } from '../../../core/src/receipt.js';
 
 const SUMS = {
   soldWh: 'contracted energy sold',

@@ -4,14 +4,14 @@ import { z } from 'zod';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
+import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
 import { periodTimes } from '../../../state/src/boundary/timing.js';
 import { account, cursor, hash, integer, list, marketId, named, paged, text } from './forms.js';
 import { refused } from './hide.js';
 import { type LineAt, lineAt, scanLines } from './lines.js';
 import { method } from './method.js';
 import { knownMarket } from './read.js';
-import { isLineOf, showLine } from './show.js';
+import { showLine } from './show.js';
 import type { NodeView } from './view.js';
 
 const line = lineAt.extend({

@@ -11,7 +11,7 @@ import { CHANGE_KINDS } from '../../../core/src/changes.js';
 import { tryDecode } from '../../../core/src/codec/codec.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
 import { printAccount } from '../../../core/src/ids.js';
-import { LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
+import { LINE_KINDS } from '../../../core/src/receipt.js';
 import { decodeTx, systemTxField } from '../../../core/src/tx.js';
 import { stepOf } from '../../../state/src/boundary/step.js';
 import { own, withoutOwn } from './hide.js';
@@ -48,15 +48,6 @@ export const transaction = z.object({
 
 export type ReceiptView = z.output<typeof receipt>;
 export type TransactionView = z.output<typeof transaction>;
-
-/** Whether a line is of an account: without decoding, [kind, account, ...] begins every line. */
-export function isLineOf(bytes: Uint8Array, kind: LineKind, account: Uint8Array): boolean {
-  // Array header of 1 or 3 bytes, kind below 128, bin header c4 14.
-  const at = bytes[0] === 0xdc ? 3 : 1;
-  if (bytes[at] !== LINE_KINDS[kind].kind) return false;
-  for (let i = 0; i < account.length; i++) if (bytes[at + 3 + i] !== account[i]) return false;
-  return true;
-}
 
 /**
  * Type of a journal entry, undefined for other lines: without decoding, [6, account, n, type, ...]
