@@ -94,15 +94,17 @@ const readReceipts = (table: RowReader) =>
   });
 
 /** A receipt sorts its lines by account, so numbers in that order rise in small steps. */
-function numberAccounts(blocks: readonly Unpacked[]): AccountList {
+async function numberAccounts(blocks: readonly Unpacked[]): Promise<AccountList> {
   const ids = new Set<string>();
-  for (const { receipts = [] } of blocks)
+  for (const { receipts = [] } of blocks) {
     for (const { lines } of receipts)
       for (const line of lines) {
         const at = line.indexOf(0xc4) + 2;
         if (line[at - 1] !== ACCOUNT_BYTES || at + ACCOUNT_BYTES > line.length) continue;
         ids.add(Buffer.from(line.buffer, line.byteOffset + at, ACCOUNT_BYTES).toString('latin1'));
       }
+    await pause();
+  }
   const accounts = new AccountList();
   for (const id of [...ids].sort()) accounts.findNumber(id);
   return accounts;
@@ -120,7 +122,7 @@ export async function packColumns(parts: readonly BlockParts[]): Promise<Uint8Ar
     for (const tx of blocks.at(-1)?.block?.txs ?? []) seals.note(tx);
     await pause();
   }
-  const accounts = numberAccounts(blocks);
+  const accounts = await numberAccounts(blocks);
   const [heads, txs] = [new RowWriter(accounts), new RowWriter(accounts)];
   const receipts = new RowWriter(accounts, true);
   for (const one of blocks) {
