@@ -1,4 +1,4 @@
-// Paces queries that read the archive after they have waited for something. A client's budget covers
+// Paces queries that read the archive after a wait. A client's budget covers
 // only the work before the first wait (rpc/src/server/budget.ts), and one archived block can take
 // tenths of a second to unpack, so a batch of old bills would otherwise hold up consensus.
 import { setImmediate as pause, setTimeout as sleep } from 'node:timers/promises';
