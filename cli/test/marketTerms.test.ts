@@ -34,3 +34,16 @@ test('a later change leaves what was approved before it and does not hold yet', 
   const dated = await propose('--param', 'retail=0.4', '--from', '1970-01-12T06:00+02:00');
   assert.equal(dated.from, '1970-01-12 04:00 UTC');
 });
+
+test('a higher order limit needs a new market', async (t) => {
+  const validators = [{ name: 'v1', organisation: 'v1', publicKey: toHex(person('v1').key) }];
+  const genesis = testGenesis(['ann'], { validators });
+  const node = await TestNode.start({ genesis, modules: [market], keys: ['v1'] });
+  t.after(() => node.stop());
+  node.view.block(1000n);
+  const higher = ['--param', 'maxOrders=100000', '--key', node.file('v1.json')];
+  assert.notEqual(await node.refused('market', 'propose', 'spot', ...higher), undefined);
+  const prices = ['--feed-in', '0.08', '--retail', '0.30'];
+  await node.json('market', 'propose', 'large', '--mechanism', 'call', ...prices, ...higher);
+  assert.equal(node.view.chain.terms.at(-1)?.market.params.maxOrders, 100_000);
+});
