@@ -2,7 +2,7 @@
 // is decided in state/src/boundary/phase.ts.
 import { z } from 'zod';
 import type { ChainMs, PeriodIndex } from '../../../core/src/amount.js';
-import { equalBytes } from '../../../core/src/bytes.js';
+import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { hasPassed } from '../../../state/src/boundary/cursor.js';
 import {
@@ -26,6 +26,7 @@ import {
   REFERENCES,
   TRADES,
 } from '../../../state/src/schema.js';
+import type { Entry, Table } from '../../../state/src/table.js';
 import {
   account,
   accountText,
@@ -243,16 +244,38 @@ const referencesView = ({ world, key }: PeriodAt) =>
     bidMin: value.bidMin ?? null,
   }));
 
+type TradeEntry = typeof TRADES extends Table<infer K, infer V> ? Entry<K, V> : never;
+
+interface TradeSummary extends ReturnType<typeof meanPrice> {
+  readonly byParty: ReadonlyMap<string, readonly TradeEntry[]>;
+}
+
+/** Every household asks after a clearing, and the state gives the same list until it is written. */
+const summaries = new WeakMap<readonly TradeEntry[], TradeSummary>();
+
+function summariseTrades(all: readonly TradeEntry[], market: PeriodAt['market']): TradeSummary {
+  const known = summaries.get(all);
+  if (known !== undefined) return known;
+  const byParty = new Map<string, TradeEntry[]>();
+  for (const entry of all)
+    for (const party of new Set([keyText(entry.value.seller), keyText(entry.value.buyer)])) {
+      const ofParty = byParty.get(party) ?? [];
+      ofParty.push(entry);
+      byParty.set(party, ofParty);
+    }
+  const trades = all.map(({ value }) => value);
+  const summary = { ...meanPrice(trades, market), byParty };
+  summaries.set(all, summary);
+  return summary;
+}
+
 function clearingView(
   { world, market, key }: PeriodAt,
   { account: of, cursor: from }: Question,
 ): z.output<typeof clearing> {
-  const all = world
-    .entries(TRADES, periodGroup(key))
-    .map(({ key: k, value }) => ({ ...value, ...k }));
-  const { price, energyWh } = meanPrice(all, market);
-  const own = of ? all.filter((t) => equalBytes(t.seller, of) || equalBytes(t.buyer, of)) : all;
-  const { page, ...more } = pageFrom(own, from);
+  const all = world.entries(TRADES, periodGroup(key));
+  const { price, energyWh, byParty } = summariseTrades(all, market);
+  const { page, ...more } = pageFrom(of ? (byParty.get(keyText(of)) ?? []) : all, from);
   const cleared = world.entries(POSITIONS, periodGroup(key));
   const auctioneers = new Map(
     hasTrait(market.mechanism, 'hasAuctioneers')
@@ -268,15 +291,15 @@ function clearingView(
     price: price ?? null,
     energyWh,
     tradeCount: all.length,
-    trades: page.map((t) => ({
-      index: t.index,
+    trades: page.map(({ key: { index }, value: t }) => ({
+      index,
       seller: printAccount(t.seller),
       buyer: printAccount(t.buyer),
       energyWh: t.energyWh,
       price: t.price,
       biddingRound: t.biddingRound,
       queue: t.green ? 'green' : 'non-green',
-      ...auctioneerOf(t.index),
+      ...auctioneerOf(index),
     })),
     rejected: cleared
       .filter(({ value }) => value.outcome === 'NOT_REVEALED')
