@@ -156,5 +156,6 @@ export const CHANGE_KINDS = [
   'election',
   'feeder',
   'layout',
+  ...(['tie', 'closeTie', 'writeOffTie'] as const),
 ] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];

@@ -2,11 +2,12 @@
 // from it. A rule that says no returns a code; a ProtocolError is thrown at an edge only.
 import { INPUT_CODES } from './codes/input.js';
 import { NODE_CODES } from './codes/node.js';
+import { TIE_CODES } from './codes/ties.js';
 
 export type { CodeEntry, Mender } from './codes/entry.js';
 
 // A call marked as pure, unlike a spread, lets a bundler drop the texts from pages that show none.
-export const CODES = /* @__PURE__ */ Object.assign({}, INPUT_CODES, NODE_CODES);
+export const CODES = /* @__PURE__ */ Object.assign({}, INPUT_CODES, TIE_CODES, NODE_CODES);
 
 export type ErrorCode = keyof typeof CODES;
 

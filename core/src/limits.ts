@@ -444,3 +444,18 @@ export const SHEETS_BOUNDARY_WORK = 2048;
 
 /** With sheets, the proposal timeout grows by 1 ms for so many meters of the largest market. */
 export const METERS_PER_TIMEOUT_MS = 4;
+
+/** Ends of ties on one chain, closed ones included. */
+export const MAX_TIES = 64;
+/** Validators of the other chain of a tie: their keys and a quorum's votes fit a transaction. */
+export const MAX_TIE_VALIDATORS = 128;
+/** Headers of the other chain under which a tie accepts proofs. */
+export const MAX_TIE_HEADERS = 8;
+/** Undecided locks of one end of a tie, and likewise its acceptances without a receipt. */
+export const MAX_OPEN_TIE_CONTRACTS = 20_000;
+/** Locks that one vote writes off. */
+export const MAX_TIE_WRITE_OFFS = 1000;
+/** Offers or contracts in one response of a `tie_` method. */
+export const TIE_PAGE_ITEMS = 250;
+/** Delivery periods in one call of `tie_flows`: a month of quarter hours. */
+export const MAX_TIE_FLOW_PERIODS = 3000;

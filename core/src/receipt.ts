@@ -90,6 +90,12 @@ export const LINE_KINDS = {
       ...[...TOTAL_NAMES, ...TOTAL_NAMES.map(backOf)],
     ],
   },
+  // A contract over a tie (ties 5); event: locked, bought, refunded, writtenOff, sold. The buyer
+  // pays the fee on top of the amount.
+  tie: {
+    kind: 23,
+    fields: ['market', 'period', 'tie', 'contract', 'event', 'energyWh', 'amount', 'fee'],
+  },
 } as const;
 export type LineKind = keyof typeof LINE_KINDS;
 

@@ -89,6 +89,8 @@ const FEATURES = {
       'feeder',
       'layout',
       ...(['appointGateway', 'readings'] as const),
+      ...(['tie', 'closeTie', 'writeOffTie', 'tieHeader', 'tieOffer'] as const),
+      ...(['tieLock', 'tieAccept', 'tieCommit', 'tieRefund', 'tieReceipt'] as const),
     ],
     rules: [
       // Running totals compare a netted period with a grid that nets too (settlement 9.3).

@@ -56,6 +56,7 @@ import { SHARING_BODIES } from './sharing.js';
 import { SIGNATURE_BYTES } from './ed25519.js';
 import { Slab } from './slab.js';
 import { SOURCE_BODIES } from './sources.js';
+import { TIE_BODIES } from './ties.js';
 
 export const side = oneOf('sell', 'buy');
 export type Side = ValueOf<typeof side>;
@@ -356,6 +357,7 @@ export const BODIES = {
   ...SHARING_BODIES,
   ...VERIFICATION_BODIES,
   ...SOURCE_BODIES,
+  ...TIE_BODIES,
 } as const;
 
 export type TxKind = keyof typeof BODIES;
@@ -485,16 +487,3 @@ export const overBytes = (tx: Tx, bytes: Uint8Array): Tx =>
 /** The id of a transaction by its bytes, which were decoded before. */
 export const txIdOf = (chainId: Hash, bytes: Uint8Array): Hash =>
   sha256(signedBytesOf(chainId, bytes));
-
-/** Identity of a boundary transaction (consensus 5a.1d). */
-export const systemTxField = record('system transaction', {
-  /** parked: the step hit a bug and was not executed (from rules version 6). */
-  tag: oneOf('system', 'parked'),
-  chainId: hash,
-  market,
-  period,
-  step: u32,
-  part: u32,
-});
-export type SystemTx = ValueOf<typeof systemTxField>;
-export const encodeSystemTx = (tx: SystemTx): Uint8Array => encode(systemTxField, tx);

@@ -42,6 +42,7 @@ export interface Chain {
   readonly terms: readonly MarketTerms[];
   readonly paramsRoot: Hash;
   readonly gridCreditLimit: Money;
+  readonly currency: string;
   /** p: prices are integers in 10^-p currency per kWh. */
   readonly priceDecimals: number;
   readonly system: SystemAccounts;

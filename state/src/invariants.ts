@@ -10,6 +10,7 @@ import { POINT_OFFERS } from './points/tables.js';
 import { BALANCES, BOOK, ORDERS, POSITIONS, SUPPLY } from './schema.js';
 import { LISTINGS } from './markets/bilateral/tables.js';
 import type { ChangeSet } from './world.js';
+import { TIE_BUYERS, TIE_POSITIONS } from './ties/tables.js';
 
 export function assertInvariants(world: ChangeSet): void {
   let moneyChange = 0n;
@@ -68,6 +69,10 @@ function openLocksChange(world: ChangeSet): bigint {
   for (const { before, after } of world.changed(POSITIONS)) {
     change += (after?.lock ?? 0n) - (before?.lock ?? 0n);
   }
+  for (const { before, after } of world.changed(TIE_POSITIONS))
+    change += (after?.lock ?? 0n) - (before?.lock ?? 0n);
+  for (const { before, after } of world.changed(TIE_BUYERS))
+    change += (after?.lock ?? 0n) - (before?.lock ?? 0n);
   for (const { before, after } of world.changed(POINT_OFFERS))
     change += (after?.amount ?? 0n) - (before?.amount ?? 0n);
   for (const { before, after } of world.changed(QUOTES)) {

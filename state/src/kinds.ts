@@ -54,6 +54,10 @@ import { verify } from './verification/deliveries.js';
 import { type BlockIds, isReplay } from './tx/replay.js';
 import { unbindMeter } from './tx/unbind.js';
 import { refuseForParking } from './parking/hold.js';
+import { tieCommit, tieLock, tieRefund } from './ties/buyer.js';
+import { tieHeader } from './ties/client.js';
+import { tieOffer } from './ties/offers.js';
+import { tieAccept, tieReceipt } from './ties/seller.js';
 
 type Rules = { readonly [K in TxKind]: TxRule<K> };
 
@@ -143,6 +147,16 @@ const RULES: Rules = {
   sharingInvoices,
   sharingSources,
   sharingRun,
+  tie: proposing('tie'),
+  closeTie: proposing('closeTie'),
+  writeOffTie: proposing('writeOffTie'),
+  tieHeader,
+  tieOffer,
+  tieLock,
+  tieAccept,
+  tieCommit,
+  tieRefund,
+  tieReceipt,
 };
 
 const ruleOf = (kind: TxKind): TxRule<TxKind> => RULES[kind] as unknown as TxRule<TxKind>;

@@ -26,6 +26,7 @@ import { MANDATE_TABLES } from './mandates/tables.js';
 import { SHEET_TABLES } from './sheets/tables.js';
 import { UPGRADES } from './versions/tables.js';
 import { PARKING_TABLES } from './parking/tables.js';
+import { TIE_TABLES } from './ties/tables.js';
 
 export * from './tables/accounts.js';
 export * from './tables/chain.js';
@@ -89,4 +90,5 @@ export const TABLES = [
   ...SHARING_TABLES,
   ...DUTY_TABLES,
   ...SHEET_TABLES,
+  ...TIE_TABLES,
 ] as const;

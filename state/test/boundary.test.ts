@@ -6,7 +6,8 @@ import type { ChainMs } from '../../core/src/amount.js';
 import { keyText, toHex, utf8ToBytes } from '../../core/src/bytes.js';
 import { tryDecode } from '../../core/src/codec/codec.js';
 import { sha256 } from '../../core/src/hash.js';
-import { type SystemTx, systemTxField, type Tx } from '../../core/src/tx.js';
+import { type SystemTx, systemTxField } from '../../core/src/systemTx.js';
+import type { Tx } from '../../core/src/tx.js';
 import { cursorOf, nextDue } from '../src/boundary/cursor.js';
 import { STEPS } from '../src/boundary/step.js';
 import {

@@ -17,6 +17,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('bare error', 'node/src/net/libp2p/noiseLengths.ts', 'the kind that Noise catches'),
   exception('number', 'core/src/ed25519.ts', 'bytes of the group order, once at start'),
   exception('number', 'light/src/event.ts', 'places in a list, bounded by its count'),
+  exception('number', 'state/src/ties/client.ts', 'places in the header history, below 2^48'),
   exception('number', 'core/src/tariffs.ts', 'times of a calendar'),
   exception('clock', 'core/src/tariffs.ts', 'days of a given time; no clock is read'),
   exception('number', 'core/src/select.ts', 'a draw below a sum of weights'),

@@ -45,7 +45,7 @@ const CLIENT_IMPORTS: readonly Way[] = [
 export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   core: [],
   market: [{ to: 'core' }],
-  state: [{ to: 'core' }, { to: 'market' }],
+  state: [{ to: 'core' }, { to: 'market' }, { to: 'light', from: /^state\/src\/ties\// }],
   light: [{ to: 'core' }],
   consensus: [{ to: 'core' }],
   rpc: [

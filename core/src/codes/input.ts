@@ -119,7 +119,7 @@ export const INPUT_CODES = {
     'sender',
   ),
   OPEN_LIMIT: code(
-    'The account has reached its limit of open offers, listings or recent enrolments.',
+    'The limit of open offers, listings, recent enrolments, ties or tie contracts is reached.',
     'sender',
   ),
   NOT_APPROVED: code('The proposed contract was not approved, or has expired.', 'sender'),

@@ -83,6 +83,11 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     return `the feeder has the branches ${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
   },
   layout: ({ body }) => `the chain switches to the layout ${body.layout}, which cannot be undone`,
+  tie: ({ body }) => `the market ${body.market} trades over the tie ${body.tie}`,
+  closeTie: ({ body }) => `the tie ${body.tie} of the market ${body.market} takes no new contracts`,
+  writeOffTie: ({ body }) =>
+    `the overdue locks of the tie ${body.tie} in the market ${body.market} are refunded ` +
+    'without a proof, and what the other side delivered for them stays unpaid',
   newKey: ({ proposer, name }) => `${name(proposer)} switches to a new validator key`,
   terms({ body: { market, period, config }, chain, laterTerms }) {
     const fromMs = period * config.periodMs;

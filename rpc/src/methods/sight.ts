@@ -24,6 +24,7 @@ const LINES: Readonly<Record<LineKind, Closeness>> = {
   label: 'meter',
   grant: 'home',
   total: 'meter',
+  tie: 'home',
 };
 
 const BODIES: Readonly<Record<TxKind, Closeness>> = {
@@ -115,6 +116,17 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   sharingInvoices: 'public',
   sharingSources: 'public',
   sharingRun: 'public',
+  tie: 'public',
+  closeTie: 'public',
+  writeOffTie: 'public',
+  tieHeader: 'public',
+  // Its body links a one-time key to the sender.
+  tieOffer: 'meter',
+  tieLock: 'public',
+  tieAccept: 'public',
+  tieCommit: 'public',
+  tieRefund: 'public',
+  tieReceipt: 'public',
 };
 
 /**
@@ -148,6 +160,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[120, 121],
   // The books of `sharing` markets.
   ...[130, 131, 132, 133, 134, 135, 136, 137, 138],
+  // Ties, their light clients, contracts and flows, which name no household.
+  ...[190, 191, 192, 193, 198],
 ]);
 /** Accounts, balances, orders, positions, arrears, deliveries, contracts. */
 const HOME_LEAVES: ReadonlySet<number> = new Set([

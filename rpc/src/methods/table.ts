@@ -48,6 +48,7 @@ import { sharingMethods } from './sharing.js';
 import { signatureMethods } from './signatures.js';
 import { totalsMethods } from './totals.js';
 import { txMethods } from './tx.js';
+import { tieMethods } from './ties.js';
 
 const called = {
   ...sessionMethods,
@@ -57,6 +58,7 @@ const called = {
   ...chainMethods,
   ...changeMethods,
   ...electionMethods,
+  ...tieMethods,
   ...proofMethods,
   ...lightMethods,
   ...eventProofMethods,

@@ -134,6 +134,7 @@ function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
     chain_supply: [{}],
     chain_changes: [{}],
     chain_election: [{}],
+    ...{ tie_list: [{}], tie_offers: [], tie_contracts: [], tie_flows: [], tie_position: [] },
     chain_validators: [{}, ...ofHeights],
     chain_committee: ofHeights,
     proof_get: leaves,

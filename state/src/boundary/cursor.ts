@@ -10,7 +10,6 @@ import {
   type CursorRecord,
   ENROLLED,
   EXPIRE_EVERY_MS,
-  hasSubstance,
   type PeriodKey,
   type PeriodRecord,
   PERIODS,
@@ -29,6 +28,7 @@ import { periodTimes } from './timing.js';
 import { isParked } from '../parking/hold.js';
 import { PARKED } from '../parking/tables.js';
 import { scheduleOf } from '../schedules.js';
+import { needsSettlement } from '../ties/retention.js';
 
 /** Periods back from now for which an outage moves the reading deadline (docs/decisions/0004). */
 const OUTAGE_PERIODS = 96n;
@@ -177,7 +177,7 @@ function stepsOf(
     .map(({ step, timeMs, biddingRound }) => due(step, timeMs, biddingRound));
   steps.push(due('markReading', periodTimes(market, key.period).markReading));
   // Orders are cleared in the period before delivery, so none is open when settle comes.
-  if (hasSubstance(p)) steps.push(due('settle', p.settleAtMs));
+  if (needsSettlement(world, key, p)) steps.push(due('settle', p.settleAtMs));
   return steps;
 }
 

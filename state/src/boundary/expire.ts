@@ -9,7 +9,6 @@ import {
   DELIVERIES,
   OLD_SETTLEMENTS,
   EXPIRE_EVERY_MS,
-  hasSubstance,
   type PeriodKey,
   periodGroup,
   PERIODS,
@@ -38,6 +37,7 @@ import type { StepContext, StepResult } from './step.js';
 import { keepMs, periodTimes } from './timing.js';
 import { findRetention, isParked } from '../parking/hold.js';
 import { UNWOUND } from '../parking/tables.js';
+import { listExpiredPositions, listExpiredTieLeaves, needsSettlement } from '../ties/retention.js';
 
 /** Leaves that one part removes; each is far less work than an order. */
 const PART_LEAVES = 4096;
@@ -93,6 +93,7 @@ function* outdatedLeaves(step: StepContext): Iterable<() => void> {
   const longest = keep.reduce((most, ms) => (ms > most ? ms : most), 0n);
   for (const group of world.oldGroups(REGISTERS, now - longest + 1n))
     if (!retention.keepsTime(group)) yield* removals(world, REGISTERS, group.toString());
+  yield* listExpiredTieLeaves(world, { nowMs: now, keepMs: longest });
 }
 
 /** Removes one leaf, or as many rows as it says. */
@@ -139,6 +140,7 @@ function* periodRemovals(world: World, market: MarketConfig, key: PeriodKey): It
   yield* removals(world, VERIFIED, group);
   yield* removals(world, CONTRACTS, group);
   yield* removals(world, SHARES, group);
+  yield* listExpiredPositions(world, key);
   if (world.get(UNWOUND, key) !== undefined) yield () => world.delete(UNWOUND, key);
   if (world.get(PERIOD_ROUNDS, key) !== undefined) yield () => world.delete(PERIOD_ROUNDS, key);
   yield () => world.delete(CLOSED, key);
@@ -147,7 +149,7 @@ function* periodRemovals(world: World, market: MarketConfig, key: PeriodKey): It
 /** Periods that an outage gave a later deadline, and that no reading reached until then. */
 function* emptyPeriods(world: World, market: MarketConfig, now: bigint): Iterable<() => void> {
   for (const { key, value } of world.entries(PERIODS, market.id)) {
-    if (!hasSubstance(value) && value.settleAtMs < now && !isParked(world, key))
+    if (!needsSettlement(world, key, value) && value.settleAtMs < now && !isParked(world, key))
       yield () => world.delete(PERIODS, key);
   }
 }

@@ -4,7 +4,7 @@ import type { ChainMs } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import type { Receipt } from '../../../core/src/block.js';
 import { type Hash, sha256 } from '../../../core/src/hash.js';
-import { encodeSystemTx, type SystemTx } from '../../../core/src/tx.js';
+import { encodeSystemTx, type SystemTx } from '../../../core/src/systemTx.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';

@@ -81,6 +81,16 @@ export const periodKey = ({ due }: Pick<StepContext, 'due'>): PeriodKey => ({
   period: due.period,
 });
 
+/** Lets a transaction correct a settled period with the functions of the step `correct`. */
+export function createCorrectionStep(
+  { world, chain, ledger, timeMs }: Pick<StepContext, 'world' | 'chain' | 'ledger' | 'timeMs'>,
+  market: MarketConfig,
+  period: PeriodIndex,
+): MarketStep {
+  const due: Due = { market: market.id, period, timeMs, step: 'correct', biddingRound: 1, part: 0 };
+  return { world, chain, ledger, market, timeMs, due };
+}
+
 /** Accounts that one part of a long step touches. */
 export const PART_ACCOUNTS = 512;
 

@@ -28,6 +28,7 @@ import { type Change, CHANGES, endOf } from './tables.js';
 import { closeMarket, terms } from './markets.js';
 import { upgrade } from './upgrade.js';
 import { retry, unwind } from '../parking/votes.js';
+import { closeTie, tie, writeOffTie } from '../ties/votes.js';
 
 const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   upgrade,
@@ -44,6 +45,9 @@ const RULES: { readonly [K in ChangeKind]: ChangeRule<K> } = {
   closeMarket,
   retry,
   unwind,
+  tie,
+  closeTie,
+  writeOffTie,
 };
 
 const ruleOf = (kind: string): ChangeRule<ChangeKind> =>

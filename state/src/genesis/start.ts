@@ -47,6 +47,7 @@ export function chainOf(genesis: Genesis): Chain {
     markets,
     paramsRoot: paramsRootOf({ version, consensus, markets }),
     gridCreditLimit: genesis.gridCreditLimit as Money,
+    currency: genesis.currency,
     priceDecimals: genesis.priceDecimals,
     grids: gridsOf(genesis.feeder, markets),
     system: {

@@ -9,6 +9,7 @@ import { encodeLine, type Line, LINE_KINDS, type LineKind } from '../../../core/
 import type { Chain } from '../chain.js';
 import { type Account, ACCOUNTS, type Balance, BALANCES, SUPPLY } from '../schema.js';
 import type { World } from '../world.js';
+import { TIES } from '../ties/tables.js';
 
 export type EntryType =
   | 'issue'
@@ -91,6 +92,12 @@ export class Ledger {
     return (most > 0n ? most : 0n) as Money;
   }
 
+  /** Only `grid` and the accounts of ties may be negative (settlement 1.2). */
+  private findFloor(account: AccountId): bigint {
+    if (equalBytes(account, this.chain.system.grid)) return -this.chain.gridCreditLimit;
+    return -(this.world.get(TIES, account)?.limit ?? 0n);
+  }
+
   /** Books an entry; entries of nothing are passed over. */
   post(entry: Posting): void {
     const { from, to, amount } = entry;
@@ -127,8 +134,10 @@ export class Ledger {
       locked: addMoney(before.locked as Money, delta.locked as Money),
       arrears: before.arrears,
     };
-    const floor = equalBytes(account, this.chain.system.grid) ? -this.chain.gridCreditLimit : 0n;
-    assert(after.available >= floor && after.locked >= 0n, 'journal: balance below its floor');
+    // A vote may have lowered a tie's limit below its debt, which can then only shrink.
+    const isCovered =
+      after.available >= 0n || delta.available > 0n || after.available >= this.findFloor(account);
+    assert(isCovered && after.locked >= 0n, 'journal: balance below its floor');
     this.world.set(BALANCES, account, after);
     if (delta.available > 0n) this.gainers.set(keyText(account), account);
     this.writeEntryLine(entry, account, { before, after });

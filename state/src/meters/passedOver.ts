@@ -6,10 +6,11 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import { goneBy } from '../boundary/timing.js';
 import { marketOf } from '../chain.js';
-import { CLOSED, hasSubstance, PERIODS } from '../schema.js';
+import { CLOSED, PERIODS } from '../schema.js';
 import type { CheckContext } from '../tx/context.js';
 import { openPeriod } from '../tx/orders.js';
 import { isSettledBy, type MeterEntry } from './periods.js';
+import { needsSettlement } from '../ties/retention.js';
 
 export interface CountedIn extends MeterEntry {
   readonly market: MarketConfig;
@@ -27,7 +28,7 @@ export function settleAfterAll(context: CheckContext, at: CountedIn): void {
   if (marketOf(chain, market.id, period) === undefined || !isSettledBy(context, at, at)) return;
   const record = openPeriod(world, market, key);
   const isPassed = timeMs >= record.settleAtMs;
-  if (hasSubstance(record) || !(isPassed || isSpread)) return;
+  if (needsSettlement(world, key, record) || !(isPassed || isSpread)) return;
   const settleAtMs = isPassed ? timeMs + market.params.readingDeadlineMs : record.settleAtMs;
   // One that is so old may have been settled and forgotten.
   if (period <= (goneBy(market, settleAtMs) ?? -1n)) return;

@@ -33,6 +33,7 @@ import {
 import { type Energy, type Home, lineOf, orderKey } from '../settlement/homes.js';
 import { meteredOf } from '../tx/reading.js';
 import type { Paid } from './paid.js';
+import { billGrid, type GridEnergy } from '../ties/gridBill.js';
 
 const NO_CONTRACTS = {
   soldWh: 0n,
@@ -97,17 +98,16 @@ export function sumPaidContracts(step: MarketStep): PaidContracts {
 }
 
 /** The grid buys energy that was paid for and not used, and sells what was not delivered. */
-function computeGridBill(
+function computeGridEnergy(
   market: MarketConfig,
   energy: Energy,
   { soldWh, boughtWh }: Sums,
-): Pick<Settlement, 'gridCharge' | 'gridCredit'> {
+): GridEnergy {
   const { importWh, exportWh } = applyNetting(energy, hasNetting(market));
   const [restInWh, restOutWh] = [importWh - boughtWh, exportWh - soldWh];
   const drawnWh = largest(restInWh, 0n) + largest(-restOutWh, 0n);
   const fedWh = largest(restOutWh, 0n) + largest(-restInWh, 0n);
-  const { retail, feedIn } = market.params;
-  return { gridCharge: money(drawnWh * retail), gridCredit: money(fedWh * feedIn) };
+  return { drawnWh, fedWh };
 }
 
 /** Without both registers the old figures stand, or nothing is billed until a reading comes. */
@@ -201,7 +201,7 @@ export function billAtGridPrices(
   const next: Settlement = {
     ...(reported ?? draftLine(step, home, { sums, billed })),
     ...energy,
-    ...computeGridBill(market, energy, sums),
+    ...billGrid(step, account, computeGridEnergy(market, energy, sums)),
     // Money that moved by contract, before delivery, stands in the position.
     energyMoney: market.params.payment === 'delivered' ? sums.energyMoney : 0n,
     fees: sums.fees as Money,

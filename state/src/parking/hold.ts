@@ -63,6 +63,7 @@ const NEW_ORDERS: ReadonlySet<TxKind> = new Set([
   'offer',
   'list',
   'offerRight',
+  'tieOffer',
 ]);
 
 /** Kinds that name a period and do not depend on how far its steps have come. */
@@ -73,6 +74,8 @@ const INDEPENDENT: ReadonlySet<TxKind> = new Set([
   'confirmListing',
   'terms',
   'closeMarket',
+  'tieRefund',
+  'tieReceipt',
 ]);
 
 /** Why parked periods keep a transaction out, or undefined. */

@@ -31,6 +31,7 @@ import { declaredOf, dueReward } from './rewards.js';
 import { note } from '../totals/totals.js';
 import { findPeriodVersion, rulesOf } from '../versions/versions.js';
 import type { MarketStep } from '../boundary/step.js';
+import { billGrid, type GridEnergy } from '../ties/gridBill.js';
 
 export interface MeteredWh {
   readonly importWh: WattHour;
@@ -93,8 +94,11 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   if (!isInDefault(account, contracts, defaults))
     Object.assign(changed, { credit: changed.credit + restoreCredit(step, account) });
   const used = sumUsed(contracts, (one) => readDeliveredWh(step, one));
-  for (const [name, id] of touched)
-    keep(step, id, withGrid(step, lineIn(lines, id), used.get(name) ?? UNUSED));
+  for (const [name, id] of touched) {
+    const next = lineIn(lines, id);
+    const rest = subtractUsed(next, used.get(name) ?? UNUSED);
+    keep(step, id, { ...next, ...billGrid(step, id, rest) });
+  }
   return contracts.length + touched.size;
 }
 
@@ -165,8 +169,9 @@ function selectRenewed(
     own.has(contract) ? computeNextWh(contract, index) : readDeliveredWh(step, contract),
   );
   const hasNegativeBill = (party: AccountId): boolean => {
-    const bill = withGrid(step, lineIn(lines, party), used.get(keyText(party)) ?? UNUSED);
-    return bill.gridCharge < 0n || bill.gridCredit < 0n;
+    const { retail, feedIn } = step.market.params;
+    const rest = subtractUsed(lineIn(lines, party), used.get(keyText(party)) ?? UNUSED);
+    return rest.drawnWh * retail < 0n || rest.fedWh * feedIn < 0n;
   };
   return [...own].flatMap(({ seller, buyer }) => [seller, buyer]).some(hasNegativeBill) ? all : own;
 }
@@ -191,14 +196,10 @@ function sumUsed(
   return used;
 }
 
-function withGrid({ market }: MarketStep, line: Settlement, used: MeteredWh): Settlement {
-  const { feedIn, retail } = market.params;
-  return {
-    ...line,
-    gridCharge: money((line.importWh - used.importWh) * retail),
-    gridCredit: money((line.exportWh - used.exportWh) * feedIn),
-  };
-}
+const subtractUsed = (metered: MeteredWh, used: MeteredWh): GridEnergy => ({
+  drawnWh: metered.importWh - used.importWh,
+  fedWh: metered.exportWh - used.exportWh,
+});
 
 /** A fine or a reward that was wrong moves too; that of the home alone whose registers changed. */
 export function rewardAgain(
@@ -314,7 +315,7 @@ interface Move {
 }
 
 /** A difference between two accounts; what cannot be given is owed (settlement 3.2). */
-export function payDifference(step: MarketStep, { from, to, amount }: Move): void {
+export function payDifference(step: Pick<MarketStep, 'ledger'>, { from, to, amount }: Move): void {
   if (amount < 0n) return payDifference(step, { from: to, to: from, amount: -amount });
   payOrOwe(step.ledger, { type: 'correction', from, to, amount: money(amount) });
 }

@@ -1,6 +1,6 @@
 // What a period comes to in markets with payment "delivered" (settlement 5.1-5.6; barrier 0 of
 // their settlement): readings are fixed, market/settle judges the whole period at once, and what is
-// due to everybody is written down with the credit after it. No money moves here.
+// due to everybody is written down with the credit after it. No money changes hands.
 import { type Money, NO_ENERGY, NO_MONEY, type WattHour } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
@@ -29,6 +29,7 @@ import { type Energy, energyOf, homesOf, orderKey } from './homes.js';
 import { declaredOf, dueReward } from './rewards.js';
 import { note } from '../totals/totals.js';
 import type { MarketStep } from '../boundary/step.js';
+import { billGrid } from '../ties/gridBill.js';
 
 /** A contract that the period is judged by. */
 export interface Judged {
@@ -146,10 +147,13 @@ export function periodRules(step: MarketStep): PeriodRules {
 
 /** What is due to a home, and its credit after the period. */
 function keepHome(step: MarketStep, party: Party, line: SettledPeriod['accounts'][number]): void {
-  const { world, market } = step;
+  const { world } = step;
   const { account, position, energy, used, replacing } = party;
   const key = orderKey(step, account);
-  const { feedIn, retail } = market.params;
+  const { gridCharge, gridCredit } = billGrid(step, account, {
+    drawnWh: energy.importWh - used.importWh,
+    fedWh: energy.exportWh - used.exportWh,
+  });
   const rewardDue = dueReward(step, account, { declared: declaredOf(position, replacing), energy });
   world.set(SETTLEMENTS, key, {
     side: position?.side,
@@ -158,8 +162,8 @@ function keepHome(step: MarketStep, party: Party, line: SettledPeriod['accounts'
     importWh: energy.importWh,
     exportWh: energy.exportWh,
     quality: energy.quality,
-    gridCharge: ((energy.importWh - used.importWh) * retail) as Money,
-    gridCredit: ((energy.exportWh - used.exportWh) * feedIn) as Money,
+    gridCharge,
+    gridCredit,
     energyMoney: line.energyMoney,
     shortfallWh: line.shortfallWh as WattHour,
     penalty: line.penalty as Money,

@@ -14,6 +14,7 @@ import { periodTimes, windowOf } from '../boundary/timing.js';
 import { type OrderKey, type PeriodKey, type PeriodRecord, PERIODS } from '../schema.js';
 import type { World } from '../world.js';
 import type { CheckContext } from './context.js';
+import { hasTiePositions } from '../ties/retention.js';
 
 /** Why the time is not in that phase of the period, or undefined where it is. */
 export function refusePhase(
@@ -93,7 +94,7 @@ export function countLive(
   const at = { market: key.market, period: key.period };
   const period = openPeriod(world, market, at);
   const next = { ...period, live: period.live + change, sealed: period.sealed + change };
-  if (next.live === 0 && next.readings === 0 && next.trades === 0) {
+  if (next.live === 0 && next.readings === 0 && next.trades === 0 && !hasTiePositions(world, at)) {
     world.delete(PERIODS, at);
     return undefined;
   }

@@ -6,6 +6,8 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { available } from '../ledger/ledger.js';
 import { BALANCES, SUPPLY } from '../schema.js';
 import { type CheckContext, isCentre, type TxRule } from './context.js';
+import { freeOf } from './standing.js';
+import { TIES } from '../ties/tables.js';
 
 const hasBalance = (context: CheckContext, account: AccountId): boolean =>
   context.world.get(BALANCES, account) !== undefined;
@@ -15,6 +17,10 @@ export const issue: TxRule<'issue'> = (context, { body: { account, amount } }) =
   if (!hasBalance(context, account)) return 'UNKNOWN_ACCOUNT';
   const issued = context.world.get(SUPPLY, '')?.issued ?? 0n;
   if (amount === 0n || issued + amount > MAX_AMOUNT / 2n) return 'AMOUNT_RANGE';
+  // Points for a tie are the other centre's bank payment, which squares it (ties 6.1).
+  const tie = context.world.get(TIES, account);
+  if (tie !== undefined && freeOf(context.world, account) + tie.lockedMoney + amount > tie.limit)
+    return 'TIE_LIMIT';
   const to = available(account);
   return ({ ledger }) => ledger.post({ type: 'issue', from: undefined, to, amount });
 };
@@ -34,6 +40,7 @@ export const transfer: TxRule<'transfer'> = (context, { body, sender }) => {
   if (context.sender.role === 'meter') return 'NOT_ALLOWED';
   if (amount === 0n) return 'AMOUNT_RANGE';
   if (equalBytes(body.to, sender) || !hasBalance(context, body.to)) return 'UNKNOWN_ACCOUNT';
+  if (context.world.get(TIES, body.to) !== undefined) return 'NOT_ALLOWED';
   const balance = context.world.get(BALANCES, sender);
   if (balance === undefined) return 'INSUFFICIENT_FUNDS';
   // Before the funds: whoever owes has nothing available, and this is the reason.

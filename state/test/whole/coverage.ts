@@ -10,7 +10,8 @@ import {
   TRADING_MECHANISMS,
 } from '../../../core/src/markets.js';
 import { NEWEST_VERSION, VERSIONS } from '../../../core/src/rules.js';
-import { systemTxField, TX_KINDS } from '../../../core/src/tx.js';
+import { systemTxField } from '../../../core/src/systemTx.js';
+import { TX_KINDS } from '../../../core/src/tx.js';
 import { STEPS, stepOf } from '../../src/boundary/step.js';
 import { marketOf } from '../../src/chain.js';
 import { ELECTION } from '../../src/election/tables.js';

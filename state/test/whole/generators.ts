@@ -25,6 +25,7 @@ import { SOURCE_GENERATORS } from './drawSources.js';
 import { PARKING_GENERATORS } from './parking.js';
 import type { Random } from './random.js';
 import type { Draft, Generators, Scene } from './scene.js';
+import { TIE_GENERATORS } from './drawTies.js';
 
 const GENERATORS: Generators<TxKind> = {
   ...ACCOUNT_GENERATORS,
@@ -39,6 +40,7 @@ const GENERATORS: Generators<TxKind> = {
   ...PARKING_GENERATORS,
   ...SHARING_GENERATORS,
   ...SOURCE_GENERATORS,
+  ...TIE_GENERATORS,
 };
 
 /** How often one seed sends each kind, and how often it distorts a transaction. */

@@ -6,7 +6,7 @@ import { decode, encode } from '../../../core/src/codec/codec.js';
 import type { Hash } from '../../../core/src/hash.js';
 import { PROOF_HEIGHTS, SHEETS_BOUNDARY_WORK } from '../../../core/src/limits.js';
 import { ROW_FORMS } from '../../../core/src/sheets.js';
-import { systemTxField } from '../../../core/src/tx.js';
+import { systemTxField } from '../../../core/src/systemTx.js';
 import { verifyTreeProof } from '../../../light/src/leaf.js';
 import { stepOf } from '../../src/boundary/step.js';
 import type { Chain } from '../../src/chain.js';

@@ -11,6 +11,7 @@ import { type PeriodKey, type PeriodRecord, PERIODS } from '../../schema.js';
 import { LISTED, type Listing, LISTINGS } from './tables.js';
 import type { World } from '../../world.js';
 import { releaseLock } from '../../tx/locks.js';
+import { hasTiePositions } from '../../ties/retention.js';
 
 /** The start is no part of the key bytes: an id is enough to find a listing. */
 export const listingOf = (world: World, id: Hash): Listing | undefined =>
@@ -53,7 +54,8 @@ export function countListed(world: World, account: AccountId, change: number): v
 /** Writes a period's counts; a record that stands for nothing goes. */
 export function putPeriod(world: World, key: PeriodKey, record: PeriodRecord): void {
   const { sealed, live, revealed, readings, trades } = record;
-  if (sealed + live + revealed + readings + trades > 0) world.set(PERIODS, key, record);
+  if (sealed + live + revealed + readings + trades > 0 || hasTiePositions(world, key))
+    world.set(PERIODS, key, record);
   else if (world.get(PERIODS, key) !== undefined) world.delete(PERIODS, key);
 }
 

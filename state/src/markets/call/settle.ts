@@ -5,7 +5,6 @@
 import { type Money, NO_ENERGY, NO_MONEY, price } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
-import type { MarketConfig } from '../../../../core/src/markets.js';
 import { balanceCash } from '../../../../market/src/call/balance.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { deliverClean, hasCleanStep, produce } from '../../certificates/clean.js';
@@ -17,6 +16,7 @@ import { chargeFine, dueReward } from '../../settlement/rewards.js';
 import { settleHomes } from '../../settlement/settle.js';
 import { judgeConduct, judgeConductAgain, type TradedBy, tradedBy } from './conduct.js';
 import { deliverByContract } from './deliveries.js';
+import { billGrid, type GridBill } from '../../ties/gridBill.js';
 
 export function settle(step: MarketStep): StepResult {
   const traded = tradedBy(step);
@@ -30,30 +30,29 @@ export function settle(step: MarketStep): StepResult {
   });
 }
 
-const gridBill = (
-  { params }: MarketConfig,
-  {
-    side,
-    tradedWh,
-    importWh,
-    exportWh,
-  }: Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>,
-): Pick<Settlement, 'gridCharge' | 'gridCredit'> => {
-  const [feedIn, retail] = [price(params.feedIn), price(params.retail)];
-  const cash = balanceCash({ side, tradedWh, importWh, exportWh, feedIn, retail });
-  return { gridCharge: cash.charge, gridCredit: cash.credit };
-};
+/** At this price, the amounts of a balance are energies. */
+const UNIT = price(1n);
+
+function gridBill(
+  step: MarketStep,
+  account: AccountId,
+  of: Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>,
+): GridBill {
+  const { side, tradedWh, importWh, exportWh } = of;
+  const energy = balanceCash({ side, tradedWh, importWh, exportWh, feedIn: UNIT, retail: UNIT });
+  return billGrid(step, account, { drawnWh: energy.charge, fedWh: energy.credit });
+}
 
 /** Balancing of one home. */
 function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
-  const { world, ledger, market, chain } = step;
+  const { world, ledger, chain } = step;
   const { account } = home;
   const key = orderKey(step, account);
   const position = world.get(POSITIONS, key);
   const energy = energyOf(step, home, position);
   const tradedWh = position?.tradedWh ?? NO_ENERGY;
   const { importWh, exportWh } = energy;
-  const bill = gridBill(market, { side: position?.side, tradedWh, importWh, exportWh });
+  const bill = gridBill(step, account, { side: position?.side, tradedWh, importWh, exportWh });
   const { grid } = chain.system;
   payOrOwe(ledger, { type: 'feed-in', from: grid, to: account, amount: bill.gridCredit });
   const rewardDue = dueReward(step, account, { declared: position, energy });
@@ -88,7 +87,7 @@ function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
 export function again(step: MarketStep, account: AccountId, line: Settlement): number {
   const conduct = judgeConductAgain(step, account, line);
   const reward = rewardAgain(step, account, { line, own: [] });
-  keep(step, account, { ...line, ...gridBill(step.market, line), ...conduct, ...reward });
+  keep(step, account, { ...line, ...gridBill(step, account, line), ...conduct, ...reward });
   if (!hasCleanStep(step.chain, step.market, step.due.period)) return 1;
   const { period } = step.due;
   for (const { trade, differenceWh: wh } of deliverByContract(step))

@@ -6,22 +6,14 @@ import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { keep } from '../../settlement/again.js';
 import { orderKey } from '../../settlement/homes.js';
-import type { MarketStep } from '../../boundary/step.js';
+import { createCorrectionStep, type MarketStep } from '../../boundary/step.js';
 import { marketOf } from '../../chain.js';
 import { releaseLock } from '../../tx/locks.js';
 import { DELIVERIES, type Settlement, SETTLEMENTS } from '../../schema.js';
 import { note } from '../../totals/totals.js';
 import type { ApplyContext } from '../../tx/context.js';
 import { type ContractEntry, NO_WH, putContract, stateAfter } from './contracts.js';
-import type { Contract } from './tables.js';
-
-/** What is settled in a period, at the time of a transaction. */
-function stepOf(context: ApplyContext, { market: id, period }: Contract): MarketStep {
-  const { world, chain, ledger, timeMs } = context;
-  const market = present(marketOf(chain, id, period), 'a contract is of a market');
-  const at = { step: 'correct' as const, biddingRound: 1, part: 0 };
-  return { world, chain, ledger, market, timeMs, due: { market: id, period, timeMs, ...at } };
-}
+import { extendGridBill } from '../../ties/gridBill.js';
 
 export function refund(context: ApplyContext, { key, contract }: ContractEntry): void {
   const { buyer, seller, deliveredWh, congestion, lock } = contract;
@@ -30,7 +22,12 @@ export function refund(context: ApplyContext, { key, contract }: ContractEntry):
   const none = { lock: NO_MONEY, deliveredWh: NO_WH };
   const state = stateAfter(contract, { kind: 'resolve', settled: false });
   putContract(context, key, { ...contract, ...none, state });
-  const step = stepOf(context, contract);
+  const market = marketOf(context.chain, key.market, key.period);
+  const step = createCorrectionStep(
+    context,
+    present(market, 'a contract has its market'),
+    key.period,
+  );
   const at = { market: key.market, period: key.period, index: contract.number };
   const delivery = present(world.get(DELIVERIES, at), 'a delivered contract has its delivery');
   const { energyMoney, wheeling } = delivery;
@@ -38,15 +35,14 @@ export function refund(context: ApplyContext, { key, contract }: ContractEntry):
   world.set(DELIVERIES, at, { ...delivery, ...nothing });
   note(ledger, orderKey(step, buyer), { boughtWh: -deliveredWh });
   note(ledger, orderKey(step, seller), { soldWh: -deliveredWh });
-  const { retail, feedIn } = step.market.params;
   again(step, buyer, (line) => ({
     energyMoney: line.energyMoney + energyMoney,
     fees: (line.fees - wheeling - deliveredWh * congestion) as Money,
-    gridCharge: (line.gridCharge + deliveredWh * retail) as Money,
+    ...extendGridBill(step, buyer, { bill: line, more: { drawnWh: deliveredWh, fedWh: 0n } }),
   }));
   again(step, seller, (line) => ({
     energyMoney: line.energyMoney - energyMoney,
-    gridCredit: (line.gridCredit + deliveredWh * feedIn) as Money,
+    ...extendGridBill(step, seller, { bill: line, more: { drawnWh: 0n, fedWh: deliveredWh } }),
   }));
 }
 

@@ -92,6 +92,20 @@ const KINDS: Names<TxKind> = {
   sharingDay: ['Totals of a day', 'Summen eines Tages', '单日总量'],
   sharingInvoices: ['Invoices sealed', 'Rechnungen versiegelt', '封存账单'],
   sharingSources: ['Data files recorded', 'Datendateien vermerkt', '登记数据文件'],
+  tie: ['Proposal: tie', 'Antrag: Kuppelleitung', '提案：联络线'],
+  closeTie: ['Proposal: close a tie', 'Antrag: Kuppelleitung schließen', '提案：关闭联络线'],
+  writeOffTie: [
+    'Proposal: write off locks',
+    'Antrag: Reservierungen abschreiben',
+    '提案：核销锁定',
+  ],
+  tieHeader: ['Header of another region', 'Blockkopf einer anderen Region', '其他区域的区块头'],
+  tieOffer: ['Offer to another region', 'Angebot an eine andere Region', '跨区域报价'],
+  tieLock: ['Import reserved', 'Import reserviert', '锁定跨区域购电'],
+  tieAccept: ['Export accepted', 'Export angenommen', '接受跨区域售电'],
+  tieCommit: ['Import paid', 'Import bezahlt', '支付跨区域购电'],
+  tieRefund: ['Import refunded', 'Import erstattet', '退还跨区域购电款'],
+  tieReceipt: ['Export completed', 'Export abgeschlossen', '跨区域售电完成'],
   sharingRun: ['Billing run closed', 'Abrechnung abgeschlossen', '结算完成'],
 };
 
