@@ -48,13 +48,20 @@ export function cpuMs(): number {
   return (user + system) / 1000;
 }
 
-/** CPU time of checking one signature, us: the speed of a machine changes by the minute. */
+/**
+ * Time of checking one signature, us: the speed of a machine changes by the minute. It is a median
+ * of elapsed times, because the process's CPU time would include its garbage collector and LevelDB.
+ */
 export function signatureUs(): number {
   const backend = sodiumBackend() ?? nodeBackend();
   const [pair, message] = [backend.keyPair(new Uint8Array(32)), new Uint8Array(200)];
-  const [signature, before] = [pair.sign(message), cpuMs()];
-  for (let i = 0; i < 1000; i++) backend.verify(pair.publicKey, message, signature);
-  return Math.round(cpuMs() - before);
+  const signature = pair.sign(message);
+  const timesMs = Float64Array.from({ length: 1000 }, () => {
+    const before = performance.now();
+    backend.verify(pair.publicKey, message, signature);
+    return performance.now() - before;
+  }).sort();
+  return Math.round(1000 * (timesMs[timesMs.length / 2] as number));
 }
 
 /** What differs from the default genesis file, with a `call` market. */
