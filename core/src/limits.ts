@@ -459,3 +459,5 @@ export const MAX_TIE_WRITE_OFFS = 1000;
 export const TIE_PAGE_ITEMS = 250;
 /** Delivery periods in one call of `tie_flows`: a month of quarter hours. */
 export const MAX_TIE_FLOW_PERIODS = 3000;
+/** A home whose market has no tie asks this often whether it has got one, chain ms. */
+export const NO_TIES_RECHECK_MS = 21_600_000;

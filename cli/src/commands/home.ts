@@ -26,6 +26,7 @@ interface TermsOptions extends HomeOptions {
   readonly buyUpTo?: string;
   readonly onlyGreen?: boolean;
   readonly preferGreen?: boolean;
+  readonly onlyLocal?: boolean;
   readonly reserve?: string;
 }
 
@@ -63,6 +64,8 @@ export function register(program: Command): void {
     .option('--no-prefer-green', 'buy by price alone')
     .option('--only-green', 'buy only from green sellers or from the grid')
     .option('--no-only-green', 'buy from any seller')
+    .option('--only-local', 'do not trade with other regions')
+    .option('--no-only-local', 'offer to other regions what the neighbours leave')
     .option('--reserve <amount>', 'amount that trading must leave in your account')
     .addHelpText('after', TERMS_HELP)
     .action(terms);
@@ -102,12 +105,13 @@ function changed({ dir }: HomeOptions, changes: Partial<WrittenTerms>): WrittenT
 const limitOf = (text: string): string | null => (text === 'any' ? null : pointed(text));
 
 function terms(options: TermsOptions): void {
-  const { sellFrom, buyUpTo, onlyGreen, preferGreen, reserve } = options;
+  const { sellFrom, buyUpTo, onlyGreen, preferGreen, onlyLocal, reserve } = options;
   const changes = {
     ...(sellFrom !== undefined && { sellFrom: limitOf(sellFrom) }),
     ...(buyUpTo !== undefined && { buyUpTo: limitOf(buyUpTo) }),
     ...(onlyGreen !== undefined && { onlyGreen }),
     ...(preferGreen !== undefined && { preferGreen }),
+    ...(onlyLocal !== undefined && { onlyLocal }),
     ...(reserve !== undefined && { reserve: moneyPointed(reserve, 'reserve') }),
   };
   const isChange = Object.keys(changes).length > 0;
@@ -135,6 +139,7 @@ function show({ json }: HomeOptions, found: WrittenTerms): void {
   printLine(`buys        ${buyUpTo === null ? 'below what the grid charges' : `up to ${buyUpTo}`}`);
   const sellers = found.preferGreen === true ? 'green sellers first' : 'any seller';
   printLine(`buys from   ${onlyGreen ? 'green sellers, or the grid' : sellers}`);
+  if (found.onlyLocal === true) printLine('trades      not with other regions');
   if (reserve !== '0') printLine(`reserve     ${reserve} stays in the account`);
 }
 

@@ -6,6 +6,7 @@ import { present } from '../../../core/src/assert.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { marketAt } from '../../../core/src/marketTerms.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import type { Bid } from './bid.js';
 import { addFlexibility } from './devices/flexibility.js';
 import { PeriodWork } from './periodWork.js';
 import { statePreference } from './green.js';
@@ -20,14 +21,23 @@ import { Outlook } from './outlook.js';
 import { gainOf, isCleared, type Traded, tradedOf, tradesFor } from './outcome.js';
 import type { Registers } from './past.js';
 import type { Place } from './meeting.js';
-import { BID, computeFirmWh, type Promised, Promises, RIGHT } from './promises.js';
+import { BID, computeFirmWh, type Promised, Promises, RIGHT, TIE } from './promises.js';
 import { isNeeded } from './spending.js';
+import { closeOffer, decideTieOffer, offerAcross, type TieNews } from './ties.js';
 import { isTakenBack, refuseWish, takenBack, type When, type WishRefusal } from './wish.js';
 import { type Wished, Wishes } from './wishes.js';
 
 export interface Watched {
   readonly market: string;
   readonly period: bigint;
+}
+
+interface Ended {
+  readonly promised: Promised;
+  readonly traded: Traded;
+  readonly news: PeriodNews;
+  /** What the home offers on ties of the energy that is left. */
+  readonly offer: Bid | undefined;
 }
 
 export class Agent {
@@ -95,7 +105,7 @@ export class Agent {
     const { account } = this;
     const bids = [...this.#promises.all].flatMap((promised) => {
       const market = this.#markets.find(({ id }) => id === promised.market);
-      return market === undefined ? [] : [{ market, promised }];
+      return market === undefined || promised.name === TIE ? [] : [{ market, promised }];
     });
     return account !== undefined && isNeeded(amount, bids, account);
   }
@@ -103,8 +113,8 @@ export class Agent {
   /** Periods of which it wants to see the newest final state, those that hurry first. */
   watched(nowMs: number): readonly Watched[] {
     const found = new Map<string, Watched>();
-    const current = this.#promises.listCurrent(nowMs, (one) => this.#endOf(one, nowMs));
-    for (const { market, period, startMs } of current) {
+    for (const { market, period, startMs, name } of this.#listCurrent(nowMs)) {
+      if (name === TIE) continue;
       found.set(`${startMs}/${market}`, { market, period });
       // The contracts of any market stand in the one that settles them.
       found.set(`${startMs}/${this.#home.market}`, { market: this.#home.market, period });
@@ -116,6 +126,18 @@ export class Agent {
       found.set(`${period * periodMs}/${market}`, { market, period });
     }
     return [...found.values()].reverse();
+  }
+
+  /** Periods whose offers on ties are past their deadline, and wait for `seeTies`. */
+  listAwaitedOffers(nowMs: number): readonly bigint[] {
+    return this.#listCurrent(nowMs)
+      .filter(({ name, isOver, startMs }) => name === TIE && !isOver && startMs <= nowMs)
+      .map(({ period }) => period);
+  }
+
+  /** What the final state shows of the home's contracts over ties. */
+  seeTies(news: TieNews, nowMs: number): void {
+    closeOffer(this.#workOf(this.#own, news.period, nowMs), news);
   }
 
   /** Whether the home has, or had, something at stake in a period. */
@@ -215,6 +237,10 @@ export class Agent {
     return work;
   }
 
+  #listCurrent(nowMs: number): readonly Promised[] {
+    return this.#promises.listCurrent(nowMs, (one) => this.#endOf(one, nowMs));
+  }
+
   /** Until when a promise that is over is looked at, chain ms. */
   #endOf({ market: id, period, energyWh }: Promised, nowMs: number): number {
     const market = this.#markets.find((one) => one.id === id);
@@ -234,6 +260,8 @@ export class Agent {
       return comingMs;
     }
     if (habit.isOpenTo?.(this.#home) === false) return comingMs;
+    if (market.id === this.#home.market && this.#home.ties !== undefined)
+      offerAcross(this.#workOf(market, coming, nowMs));
     const work = this.#workOf(market, coming + (habit.ahead?.({ market }) ?? 0n), nowMs);
     const { startMs, endMs } = work.window(habit.phase);
     if (nowMs < startMs) return Math.min(Number(startMs), comingMs);
@@ -276,7 +304,9 @@ export class Agent {
   #close(work: PeriodWork, news: PeriodNews): void {
     const { account } = this.#home.wallet;
     const ofPeriod = this.#promises.listAt(work.startMs);
+    const ended: { readonly promised: Promised; readonly traded: Traded }[] = [];
     for (const promised of ofPeriod) {
+      if (promised.name === TIE) continue;
       const isRight = promised.name.startsWith(RIGHT);
       // What is sold on may still be taken until delivery begins.
       if (promised.isOver || (isRight && news.phase === 'matched')) continue;
@@ -285,20 +315,21 @@ export class Agent {
       const { energyWh, money } = traded;
       const price = energyWh === 0n ? promised.price : money / energyWh;
       this.#promises.end(promised, { energyWh, price });
-      if (!isRight) this.#tellOf(work, { promised, traded, news });
+      if (!isRight) ended.push({ promised, traded });
     }
+    // The owner is told what goes to the grid, which depends on the offer.
+    const offer = ended.length > 0 ? decideTieOffer(work) : undefined;
+    for (const one of ended) this.#tellOf(work, { ...one, news, offer });
+    if (offer !== undefined) offerAcross(work);
   }
 
-  #tellOf(
-    work: PeriodWork,
-    of: { readonly promised: Promised; readonly traded: Traded; readonly news: PeriodNews },
-  ): void {
-    const { promised, traded, news } = of;
+  #tellOf(work: PeriodWork, { promised, traded, news, offer }: Ended): void {
     const { side, energyWh: wanted } = promised;
     const { energyWh, money } = traded;
     if (wanted === 0n) return;
     // Flexible energy that was not traded does not flow, so none of it goes to the grid.
-    const firmWh = computeFirmWh(promised);
+    const offeredWh = promised.name === BID ? (offer?.energyWh ?? 0n) : 0n;
+    const firmWh = computeFirmWh(promised) - offeredWh;
     if (news.isVoid) work.tell({ what: 'void' });
     else if (news.unopened.includes(this.#home.wallet.account))
       work.tell({ what: 'forfeited', wasSent: work.has('reveal') });

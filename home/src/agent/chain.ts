@@ -15,6 +15,16 @@ export interface ChainFacts {
   readonly terms?: readonly MarketTerms[];
 }
 
+/** The terms of a tie that takes offers (ties 2). */
+export interface OpenTie {
+  readonly tie: string;
+  readonly peerChain: Hash;
+  readonly peerMarket: string;
+  readonly exportW: bigint;
+  readonly importW: bigint;
+  readonly fee: bigint;
+}
+
 /** At which prices a home shares in a metered market (market-metered 1). */
 export interface StoredLimits {
   readonly sellFrom?: bigint | undefined;

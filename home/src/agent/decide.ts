@@ -96,14 +96,18 @@ function standing(deciding: Deciding, bid: Bid, account: OwnAccount): Decision {
   return { why: code === 'INSUFFICIENT_FUNDS' ? 'money' : 'terms', wanted: bid };
 }
 
+/** The money that trading may lock; negative if the reserve is not covered. */
+export const computeSpendable = (deciding: Deciding, { available }: OwnAccount): bigint =>
+  available - deciding.home.terms().reserve - billsAhead(deciding);
+
 /** Why a bid could not stand; `freed`: money that comes back with what it takes the place of. */
 export function refuseBid(
   deciding: Deciding,
   bid: Bid,
   { account, freed }: { readonly account: OwnAccount; readonly freed: bigint },
 ): ErrorCode | undefined {
-  const { home, market } = deciding;
-  const free = account.available + freed - home.terms().reserve - billsAhead(deciding);
+  const { market } = deciding;
+  const free = computeSpendable(deciding, account) + freed;
   const asked = { side: bid.side, energyWh: bid.energyWh as WattHour, price: bid.price as Price };
   return (
     refuseTerms(market, asked, { connection: account, free, ...NO_ROUNDS }) ??

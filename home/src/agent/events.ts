@@ -52,7 +52,7 @@ export type Happening =
       readonly price: bigint;
       /** More than with the grid alone. */
       readonly gain: bigint;
-      /** What of the bid found nobody. */
+      /** What of the bid found nobody, and is not offered to other regions. */
       readonly restWh: bigint;
     }
   | { readonly what: 'untraded'; readonly side: Side; readonly energyWh: bigint }
@@ -79,6 +79,22 @@ export type Happening =
       readonly side: Side;
       readonly energyWh: bigint;
       readonly price: bigint;
+    }
+  /** What the neighbours left is offered to other regions. A buyer's price includes the fee. */
+  | {
+      readonly what: 'tieOffer';
+      readonly side: Side;
+      readonly energyWh: bigint;
+      readonly price: bigint;
+    }
+  /** What came of that offer, with the fields of `traded`. 0 Wh: nothing. */
+  | {
+      readonly what: 'tieTraded';
+      readonly side: Side;
+      readonly energyWh: bigint;
+      readonly price: bigint;
+      readonly gain: bigint;
+      readonly restWh: bigint;
     }
   /** The market did not take place; everything locked is free again. */
   | { readonly what: 'void' }

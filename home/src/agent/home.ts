@@ -1,8 +1,9 @@
 // What the agent of a home is handed: it has no disk, clock or network of its own. `busbar home`
 // runs one on a real household, `busbar demo` many in one process.
 import type { MarketConfig } from '../../../core/src/markets.js';
+import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import type { Bid } from './bid.js';
-import type { ChainFacts, OwnAccount } from './chain.js';
+import type { ChainFacts, OpenTie, OwnAccount } from './chain.js';
 import type { AgentEvent } from './events.js';
 import type { Forecast, Guess } from './forecast.js';
 import type { Keep } from './keep.js';
@@ -48,6 +49,15 @@ export interface HomeOptions {
   readonly flexibleWh?: ((startMs: number) => bigint) | undefined;
   /** Absent: it plans no device. */
   readonly devices?: Devices | undefined;
+  /** Absent: it offers nothing to other regions. */
+  readonly ties?: HomeTies | undefined;
+}
+
+export interface HomeTies {
+  /** Of the market that settles the home's meter. */
+  listOpen(): readonly OpenTie[];
+  /** A new random key, which signs one quote and is not kept. */
+  createKeys(): KeyPair;
 }
 
 /** The devices as the agent has them (devices/steward.ts). */

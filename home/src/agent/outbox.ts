@@ -24,6 +24,7 @@ export type Kind =
   | 'limits'
   | 'greenPreference'
   | 'right'
+  | 'tieOffer'
   | 'cancel'
   /** By the owner's hand. */
   | 'transaction'

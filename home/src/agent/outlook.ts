@@ -18,7 +18,7 @@ import type { HomeOptions } from './home.js';
 import { decideInTime } from './inTime.js';
 import type { LastPrices } from './news.js';
 import type { Place } from './meeting.js';
-import { type Promised, type Promises, RIGHT } from './promises.js';
+import { type Promised, type Promises, RIGHT, TIE } from './promises.js';
 import { isTakenBack } from './wish.js';
 import type { Wishes } from './wishes.js';
 
@@ -222,8 +222,11 @@ function promisedPlan(all: readonly Promised[]): Pick<Plan, 'state' | 'bid'> | u
   const [first] = all;
   // What was taken back is nothing.
   if (first === undefined || all.every(isTakenBack)) return undefined;
-  const open = all.filter(({ isOver }) => !isOver);
-  const of = open.length > 0 ? open : all;
+  // An offer on ties must not hide what was traded with neighbours.
+  const hasTraded = all.some(({ name, energyWh }) => name !== TIE && energyWh > 0n);
+  const shown = hasTraded ? all.filter(({ name }) => name !== TIE) : all;
+  const open = shown.filter(({ isOver }) => !isOver);
+  const of = open.length > 0 ? open : shown;
   const sumOf = (pick: (one: Promised) => bigint): bigint =>
     of.reduce((sum, one) => sum + pick(one), 0n);
   const energyWh = sumOf((one) => one.energyWh);

@@ -32,6 +32,8 @@ export const BID = 'bid';
 export const DEAL = 'deal/';
 /** What it sells on of what it bought, or takes of what others sell on. */
 export const RIGHT = 'right/';
+/** What it offers on the ties of its market; a buyer's price includes the fee. */
+export const TIE = 'tie';
 export const soldOn = (name: string): string => `${RIGHT}${name}`;
 export const dealWith = (account: string): string => `${DEAL}${account}`;
 

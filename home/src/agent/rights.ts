@@ -9,7 +9,7 @@ import { type PeriodWork, idOf } from './periodWork.js';
 import { middleOf } from './forecast.js';
 import { limitsOf } from './limits.js';
 import type { PeriodNews, Trade } from './news.js';
-import { soldOn } from './promises.js';
+import { soldOn, TIE } from './promises.js';
 
 /** Asked whenever the chain shows what the home has traded, until delivery begins. */
 export function tradeRights(work: PeriodWork, news: PeriodNews): void {
@@ -23,7 +23,9 @@ export function tradeRights(work: PeriodWork, news: PeriodNews): void {
   const extra = boughtWh - largest(0n, BigInt(Math.ceil(-guess.low)));
   if (boughtWh > 0n && isMuch(work, extra, boughtWh)) offer(work, news, extra);
   // Missing of what the home needs, or of what it sold.
-  const missing = BigInt(Math.ceil(-middleOf(guess))) - boughtWh;
+  const across = work.promises.find(work.market.id, work.period, TIE);
+  const askedWh = across?.side === 'buy' ? across.energyWh : 0n;
+  const missing = BigInt(Math.ceil(-middleOf(guess))) - boughtWh - askedWh;
   if (!terms.onlyGreen && isMuch(work, missing, boughtWh)) take(work, news, missing);
 }
 

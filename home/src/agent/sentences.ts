@@ -52,15 +52,25 @@ export function sentenceOf(event: AgentEvent, writing: Writing): string {
   return `For ${time} UTC: ${said(event, writing)}.`;
 }
 
+type TradeEvent = Extract<AgentEvent, { what: 'traded' | 'tieTraded' }>;
+
 /** Compares a trade with the grid's price. A loss is worded as one, without a minus sign. */
-function describeTradeGain(
-  { side, gain }: Extract<AgentEvent, { what: 'traded' }>,
-  writing: Writing,
-): string {
+function describeTradeGain({ side, gain }: TradeEvent, writing: Writing): string {
   const [isSale, isLoss] = [side === 'sell', gain < 0n];
   const amount = moneyText(isLoss ? -gain : gain, writing);
   const direction = isSale === isLoss ? 'less' : 'more';
   return `${amount} ${direction} than the grid ${isSale ? 'pays' : 'charges'}`;
+}
+
+function describeTrade(event: TradeEvent, price: string, writing: Writing): string {
+  const { what, side, energyWh, restWh } = event;
+  if (what === 'tieTraded' && energyWh === 0n)
+    return `no other region took the offer, so the ${kWh(restWh)} are traded with the grid`;
+  const [did, to] = side === 'sell' ? ['sold', 'to'] : ['bought', 'from'];
+  const where = what === 'tieTraded' ? ` ${to} another region` : '';
+  const gain = describeTradeGain(event, writing);
+  const rest = restWh > 0n ? `; the other ${kWh(restWh)} are traded with the grid` : '';
+  return `the home ${did} ${kWh(energyWh)}${where} at ${price}, ${gain}${rest}`;
 }
 
 const describeBid = ({ side, energyWh }: Bid, price: string): string =>
@@ -85,13 +95,11 @@ function said(event: AgentEvent, writing: Writing): string {
       return describeBadRating(event);
     case 'quiet':
       return `no bid, because ${REASONS[event.why]}`;
-    case 'traded': {
-      const gain = describeTradeGain(event, writing);
-      const rest =
-        event.restWh > 0n ? `; the other ${kWh(event.restWh)} are traded with the grid` : '';
-      const did = event.side === 'sell' ? 'sold' : 'bought';
-      return `the home ${did} ${kWh(event.energyWh)} at ${price(event.price)}, ${gain}${rest}`;
-    }
+    case 'traded':
+    case 'tieTraded':
+      return describeTrade(event, price(event.price), writing);
+    case 'tieOffer':
+      return `in other regions, ${describeBid(event, price(event.price))}`;
     case 'untraded':
       return event.side === 'sell'
         ? `nobody bought the ${kWh(event.energyWh)} on offer, so the energy goes to the grid`

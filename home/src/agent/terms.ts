@@ -12,6 +12,8 @@ export interface Terms {
   readonly onlyGreen: boolean;
   /** Buy of green sellers first; undefined: the owner has never said. */
   readonly preferGreen?: boolean | undefined;
+  /** Trade with neighbours and the grid, and not over ties; undefined: the owner has never said. */
+  readonly onlyLocal?: boolean | undefined;
   /** Open nothing new; what is open is seen through. */
   readonly paused: boolean;
   /** Money that trading leaves free on the account, base units. */
@@ -26,7 +28,7 @@ export const DEFAULT_TERMS: Terms = {
   reserve: 0n,
 };
 
-const NAMES = [...Object.keys(DEFAULT_TERMS), 'preferGreen'];
+const NAMES = [...Object.keys(DEFAULT_TERMS), 'preferGreen', 'onlyLocal'];
 
 const refuse = (why: string): never => {
   throw new ProtocolError('FILE_FORMAT', `terms: ${why}`);
@@ -45,7 +47,7 @@ export function parseTerms(json: unknown, priceDecimals: number): Terms {
     if (typeof value === 'string') return parseDecimal(value, { decimals, field: name });
     return refuse(`${name}: expected an amount in quotes, such as "0.12"`);
   };
-  const flag = (name: 'onlyGreen' | 'preferGreen' | 'paused'): boolean => {
+  const flag = (name: 'onlyGreen' | 'preferGreen' | 'onlyLocal' | 'paused'): boolean => {
     const value = given[name] ?? false;
     return typeof value === 'boolean' ? value : refuse(`${name}: expected true or false`);
   };
@@ -54,6 +56,7 @@ export function parseTerms(json: unknown, priceDecimals: number): Terms {
     buyUpTo: amount('buyUpTo', priceDecimals),
     onlyGreen: flag('onlyGreen'),
     ...(given.preferGreen !== undefined && { preferGreen: flag('preferGreen') }),
+    ...(given.onlyLocal !== undefined && { onlyLocal: flag('onlyLocal') }),
     paused: flag('paused'),
     reserve: amount('reserve', priceDecimals + MONEY_MORE) ?? 0n,
   };

@@ -19,6 +19,8 @@ const form = z.strictObject({
   onlyGreen: z.boolean().default(false),
   /** Buys from green sellers first. Absent until set, so that earlier releases read the file. */
   preferGreen: z.boolean().optional(),
+  /** Does not trade over ties. Absent until set, for the same reason. */
+  onlyLocal: z.boolean().optional(),
   paused: z.boolean().default(false),
   /** Money that trading leaves on the account. */
   reserve: z

@@ -212,7 +212,7 @@ export type MyNews = Encoded<AgentEvent> & { readonly id: string };
 const news = named(
   'id, atMs, startMs, market, and further fields that depend on `what`: bid, quiet, traded, ' +
     'untraded, shared, limits, right, void, forfeited, lostOpening, auction, auctionDiffers, ' +
-    'refused, ownFile',
+    'refused, ownFile, tieOffer, tieTraded',
 ) as unknown as z.ZodType<MyNews, MyNews>;
 
 export interface MyMethodOf<P extends z.ZodObject, R extends z.ZodType> {

@@ -5,15 +5,18 @@ import { profileOf } from '../../../rpc/src/methods/leaves/account.js';
 import { readDuty } from '../../../rpc/src/methods/leaves/duty.js';
 import type { AccountDuty } from '../../../rpc/src/methods/leaves/dutySchema.js';
 import type { Leaves } from '../../../rpc/src/methods/read.js';
+import type { PeriodIndex } from '../../../core/src/amount.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { supports } from '../../../core/src/rules.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { findMandate } from '../../../state/src/mandates/tables.js';
 import { LIMITS } from '../../../state/src/markets/metered/tables.js';
 import { ACCOUNTS, BALANCES, CREDITS, CURSOR } from '../../../state/src/schema.js';
+import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
 import { termsIn } from '../../../state/src/versions/versions.js';
 import type { Watched } from '../agent/agent.js';
 import { extractSourcing, type OwnAccount, type StoredLimits } from '../agent/chain.js';
+import type { TieNews } from '../agent/ties.js';
 import { periodOf, type ProvenPeriod } from '../belief/period.js';
 import { type Billed, billedIn, findParked } from './bill.js';
 import { Outbound, type ToldPlace } from './outbound.js';
@@ -27,9 +30,12 @@ export interface Wanted {
   readonly places: readonly ToldPlace[];
   /** Periods of the market that settles the meter. */
   readonly bills: readonly bigint[];
+  /** Periods of that market in which the home has made offers on ties. */
+  readonly offers?: readonly bigint[];
 }
 
 export interface Seen {
+  readonly version: Chain['version'];
   readonly terms: Chain['terms'];
   readonly profile: Profile;
   /** Of a metered market: the newest that the chain has. */
@@ -38,6 +44,7 @@ export interface Seen {
   /** An aggregator may bid for the home in its market. */
   readonly hasMandate: boolean;
   readonly periods: readonly ProvenPeriod[];
+  readonly ties: readonly TieNews[];
   /** Transactions that are in the chain. */
   readonly arrived: readonly string[];
   readonly bills: readonly { readonly period: bigint; readonly billed: Billed }[];
@@ -45,7 +52,8 @@ export interface Seen {
   readonly parking?: { readonly asked: readonly bigint[]; readonly parked: readonly bigint[] };
 }
 
-export function lookAt(given: Leaves, { account, watched, places, bills }: Wanted): Seen {
+export function lookAt(given: Leaves, wanted: Wanted): Seen {
+  const { account, watched, places, bills, offers = [] } = wanted;
   const { read } = given;
   // What is surely wanted is named first: a question that ends early asks for little at a time.
   read(CURSOR, '');
@@ -71,6 +79,11 @@ export function lookAt(given: Leaves, { account, watched, places, bills }: Wante
   const parked = own === undefined ? [] : findParked(leaves, own.id, bills);
   return {
     duty,
+    version: chain.version,
+    ties: offers.map((period) => {
+      const key = { market: profile.market ?? '', period: period as PeriodIndex, account };
+      return { period, timeMs: given.timeMs, position: read(TIE_POSITIONS, key) };
+    }),
     hasMandate: mandate !== undefined && mandate.market === own?.id,
     parking: { asked: bills, parked },
     ...{ profile, limits, periods, arrived, terms: chain.terms },

@@ -1,5 +1,6 @@
 // The program of a household: the one place that knows all its parts. It reads the folder, opens
 // links and meter, and takes turns until it is closed.
+import { randomBytes } from 'node:crypto';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
@@ -290,6 +291,7 @@ export class Program {
       ...{ home, state, outbound, keep, past, events, now: monotonic, nodes: this.#nodes },
       account: wallet.id,
       isVerifier: this.#loaded.settings.verify !== false,
+      createKeys: () => nodeBackend().keyPair(randomBytes(32)),
       onMarketTerms: (terms) => saveMarketTerms(dir, terms),
       agent: {
         wallet,
@@ -314,7 +316,7 @@ export class Program {
     const { currency, chain } = home;
     const text = sentenceOf(event, { currency, priceDecimals: chain.priceDecimals });
     if (COSTS_BOND.has(event.what)) events.condition('bondAtRisk', true, text);
-    else if (event.what === 'traded' || event.what === 'untraded')
+    else if (['traded', 'untraded', 'tieOffer'].includes(event.what))
       events.condition('bondAtRisk', false);
     const weight = needsPerson(event) ? 'warning' : isDetail(event) ? 'detail' : 'news';
     events.tell(weight, 'market', text);
@@ -385,8 +387,8 @@ function answering(
 const NEW_METER = { endMs: 0n, importWh: 0n, exportWh: 0n };
 
 const isDetail = (event: AgentEvent): boolean =>
-  ['bid', 'quote', 'quiet', 'untraded'].includes(event.what) ||
-  (event.what === 'shared' && event.energyWh === 0n);
+  ['bid', 'quote', 'quiet', 'untraded', 'tieOffer'].includes(event.what) ||
+  ((event.what === 'shared' || event.what === 'tieTraded') && event.energyWh === 0n);
 const COSTS_BOND: ReadonlySet<AgentEvent['what']> = new Set(['forfeited', 'lostOpening']);
 /** How long a node has for what it took, as a part of a period and at least, wall ms. */
 const PATIENCE_PARTS = 60;

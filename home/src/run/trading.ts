@@ -7,6 +7,7 @@ import type { AccountId } from '../../../core/src/ids.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type MarketTerms, withTerms } from '../../../core/src/marketTerms.js';
+import { supports } from '../../../core/src/rules.js';
 import { windowOf } from '../../../state/src/boundary/timing.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
 import { differencesOf, heldBefore } from '../../../state/src/changes/differences.js';
@@ -14,7 +15,8 @@ import { Agent } from '../agent/agent.js';
 import type { OwnAccount } from '../agent/chain.js';
 import { answerDuty, computeNextDrawMs } from '../agent/duty.js';
 import { mustAvoidOthers } from '../agent/green.js';
-import type { HomeOptions } from '../agent/home.js';
+import { habitOf } from '../agent/habits.js';
+import type { HomeOptions, HomeTies } from '../agent/home.js';
 import type { Keep } from '../agent/keep.js';
 import type { Parcel } from '../agent/outbox.js';
 import type { Past } from '../agent/past.js';
@@ -31,6 +33,7 @@ import { GreenHomes } from './green.js';
 import { OBJECTION, objectionTo } from './objection.js';
 import type { Outbound } from './outbound.js';
 import { nextReading } from './readings.js';
+import { KnownTies } from './ties.js';
 
 export interface TradingOptions {
   readonly home: HomeChain;
@@ -48,6 +51,8 @@ export interface TradingOptions {
   >;
   /** Whether the owner lets the home verify deliveries; absent: this program takes no duty. */
   readonly isVerifier?: boolean;
+  /** Makes the one-time keys of offers on ties; absent: this program makes no such offers. */
+  readonly createKeys?: HomeTies['createKeys'];
   /** Monotonic ms. */
   readonly now: () => number;
   /** Gets all market terms of the chain whenever one of them is new. */
@@ -72,6 +77,7 @@ export class Trading {
   readonly #options: TradingOptions;
   readonly #bill: Bill;
   readonly #green: GreenHomes;
+  readonly #ties: KnownTies;
   #agent: Agent | undefined;
   #meeting: NodeMeeting | undefined;
   #market: MarketConfig | undefined;
@@ -95,6 +101,7 @@ export class Trading {
     this.#options = options;
     this.#bill = new Bill(options.keep);
     this.#green = new GreenHomes(options.nodes);
+    this.#ties = new KnownTies(options);
   }
 
   get known(): Known | undefined {
@@ -196,6 +203,7 @@ export class Trading {
       this.#verify(seen);
       for (const { news } of seen.periods) await this.#show(news);
       await this.#meeting?.turn(this.#options.home.clock.now());
+      await this.#followTies(seen);
       // What the agent has promised, and has to see to, is known from now on.
       const pauseMs = isFirst || this.#isHurried ? 0 : this.#pauseAfter(seen);
       this.#lookAt = now() + pauseMs;
@@ -215,6 +223,14 @@ export class Trading {
     } finally {
       this.#isLooking = false;
     }
+  }
+
+  async #followTies({ ties, version }: Seen): Promise<void> {
+    const { home, createKeys } = this.#options;
+    for (const news of ties) this.#bestOf(() => this.#agent?.seeTies(news, home.clock.now()));
+    const market = this.#market;
+    if (createKeys === undefined || market === undefined || !supports(version, 'tie')) return;
+    if (habitOf(market) !== undefined) await this.#ties.refresh(market, home.clock.now());
   }
 
   /** What was sealed when the home last knew has to be opened, and no node takes that. */
@@ -240,7 +256,8 @@ export class Trading {
     const places = await outbound.places();
     const watched = this.#agent?.watched(nowMs).slice(0, MOST_WATCHED) ?? [];
     const bills = this.#market ? this.#billsOf(this.#market, nowMs) : [];
-    const wanted = { account, watched, places, bills };
+    const offers = this.#agent?.listAwaitedOffers(nowMs).slice(-MOST_WATCHED) ?? [];
+    const wanted = { account, watched, places, bills, offers };
     const { value, height, timeMs } = await state.ask((leaves) => lookAt(leaves, wanted));
     const { profile, limits, hasMandate } = value;
     this.#known = { profile, limits, hasMandate, height, timeMs };
@@ -333,7 +350,7 @@ export class Trading {
   }
 
   #begin(market: MarketConfig): void {
-    const { home, outbound, keep, past, agent, nodes } = this.#options;
+    const { home, outbound, keep, past, agent, nodes, createKeys } = this.#options;
     const { chain, startMs } = home;
     this.#market = market;
     // Readings go in order, and after a break too (readings.ts).
@@ -355,6 +372,7 @@ export class Trading {
       account: (): OwnAccount | undefined => this.#known && ownAccount(this.#known),
       ...{ send, meeting: this.#meeting },
       isGreen: (seller) => this.#green.has(seller),
+      ties: createKeys && { createKeys, listOpen: () => this.#ties.open },
     });
   }
 
@@ -382,7 +400,7 @@ export class Trading {
   }
 
   /** Wall ms until something may have changed. */
-  #pauseAfter({ periods, duty }: Seen): number {
+  #pauseAfter({ periods, duty, ties }: Seen): number {
     const { home, outbound } = this.#options;
     const nowMs = home.clock.now();
     const periodMs = Number(this.#market?.periodMs ?? 900_000);
@@ -392,7 +410,8 @@ export class Trading {
     const drawMs = mayBeDrawn ? computeNextDrawMs(mayBeDrawn, this.#known?.timeMs ?? 0n) : endMs;
     const stepsMs = periods.map(({ nextMs: at }) => at ?? endMs);
     const nextMs = Math.min(endMs, meetsMs, drawMs, ...stepsMs);
-    if (outbound.isAwaited || nextMs <= nowMs || periods.some(isUnderWay)) {
+    const awaitsDeadline = ties.some(({ period, timeMs }) => timeMs < Number(period) * periodMs);
+    if (outbound.isAwaited || awaitsDeadline || nextMs <= nowMs || periods.some(isUnderWay)) {
       const { soon, later } = this.#pausesMs;
       this.#pauseMs = Math.min(later, Math.max(soon, this.#pauseMs * LONGER));
       return this.#pauseMs;

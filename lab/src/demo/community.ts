@@ -32,6 +32,7 @@ import { NodePool } from './pool.js';
 import type { Profiles } from './profiles.js';
 import { dayTime } from './show.js';
 import { Standings } from './standings.js';
+import { TieWatch } from './tieWatch.js';
 import { Verifiers } from './verifiers.js';
 import { type BlockNews, Watch } from './watch.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -49,6 +50,8 @@ export interface CommunityOptions {
   /** The home whose profile is that of a meter that is connected the wrong way round. */
   readonly reversed?: string | undefined;
   readonly termsOf?: ((home: string) => Terms) | undefined;
+  /** The market has ties, or will get them: its homes offer there what they have left. */
+  readonly hasTies?: boolean | undefined;
   /** Wall ms that an empty block took before the start. */
   readonly finalityMs: number | undefined;
   readonly say: (text: string) => void;
@@ -89,6 +92,7 @@ export class Community {
   readonly #pace: Pace | undefined;
   readonly #verifiers: Verifiers;
   readonly #standings: Standings;
+  readonly #ties: TieWatch | undefined;
   /** Whether standings are requested in every period. */
   readonly #isWatched: boolean;
   readonly #newBlocks: NewBlocks;
@@ -121,6 +125,7 @@ export class Community {
     this.#isWatched = options.forecast !== undefined || unreliable > 0;
     const accounts = this.wallets.map(({ account }) => account);
     this.#standings = new Standings(accounts);
+    if (options.hasTies === true) this.#ties = new TieWatch(this.market.id, walletOptions.backend);
     this.keepers = new Keepers({
       ...{ genesis, market: this.market, clock: this.clock, profiles },
       homes: () => this.homes.all,
@@ -128,7 +133,7 @@ export class Community {
     });
     this.homes = new Homes({
       ...{ genesis, market: this.market, profiles, wallets: this.wallets, isLate },
-      ...{ forecast: options.forecast, termsOf: options.termsOf },
+      ...{ forecast: options.forecast, termsOf: options.termsOf, ties: this.#ties },
       standingOf: (account) => this.#standings.of(account),
       keepOf: (home) => this.#notes.of(home),
       taste: { seed: options.seed, error: options.forecastError, unreliable },
@@ -213,6 +218,8 @@ export class Community {
     this.#backAt = monotonic() + LOOK_BACK_MS;
     void this.feeder?.look(clock.now());
     for (const period of others) await this.#lookAt(period);
+    const times = { nowMs: clock.now(), timeMs: this.watch.timeMs };
+    await this.#ties?.look(this.pool.reader(), homes, times);
   }
 
   /** Once a period. */

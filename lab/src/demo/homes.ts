@@ -52,6 +52,8 @@ export interface HomesOptions {
   readonly standingOf?: ((account: string) => Standing | undefined) | undefined;
   readonly send: (parcel: Parcel) => void;
   readonly isLate?: (() => boolean) | undefined;
+  /** Absent: the homes offer nothing to other regions. */
+  readonly ties?: HomeOptions['ties'];
   /** Nobody changes the terms of a home, so its agent takes a turn only when one is due. */
   readonly hasFixedTerms?: boolean | undefined;
   /** What a home did and why. */
@@ -255,6 +257,7 @@ export class Homes {
       account: () => ({ ...account, ...this.#options.standingOf?.(wallet.account) }),
       send: this.#options.send,
       devices: devices?.steward,
+      ties: this.#options.ties,
       flexibleWh: flexible && ((startMs) => flexible[indexAt(startMs)] ?? 0n),
       tell: (event) => {
         if (flexible !== undefined && event.what === 'traded' && event.side === 'sell') {

@@ -37,11 +37,11 @@ export class Gains {
   }
 
   note(event: AgentEvent): void {
-    if ((event.what !== 'traded' && event.what !== 'shared') || event.gain <= 0n) return;
+    if (!('gain' in event) || event.gain <= 0n) return;
     const { startMs, side, gain } = event;
     const name = `${NAME}${startMs}/${side}`;
     // A period may have several trades; one that is settled again tells of all its sharing.
-    const before = event.what === 'traded' ? (this.#all.get(name)?.money ?? 0n) : 0n;
+    const before = event.what === 'shared' ? 0n : (this.#all.get(name)?.money ?? 0n);
     this.#all.set(name, { startMs, side, money: before + gain });
     const old = [...this.#all].filter(([, one]) => one.startMs < startMs - KEPT_MS);
     for (const [oldName] of old) this.#all.delete(oldName);
