@@ -58,9 +58,13 @@ export class Faults {
       this.note(about, error);
       return false;
     }
+    this.clear(about);
+    return true;
+  }
+
+  clear(about: string): void {
     const event = { what: 'recovered', about };
     if (this.#codes.delete(about)) this.#report(event, `${about}: working again`);
-    return true;
   }
 
   note(about: string, { code, message: text }: ProtocolError): void {

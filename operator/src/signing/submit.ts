@@ -93,10 +93,12 @@ export const openCentre = (options: SubmitOptions): Promise<Actor> => {
  * clock by more than a phase.
  */
 export async function chainNow({ client, parameters }: Actor): Promise<bigint> {
-  const { wallStartMs, chainStartMs, rate } = parameters.clock;
+  return computeChainNow(parameters, await finalTime(client));
+}
+
+export function computeChainNow({ clock }: Parameters, final: bigint): bigint {
+  const { wallStartMs, chainStartMs, rate } = clock;
   const byClock = BigInt(chainStartMs) + (BigInt(Date.now()) - BigInt(wallStartMs)) * BigInt(rate);
-  const { time } = await client.call('node_status', {});
-  const final = BigInt(time);
   // A test chain whose clock stands elsewhere goes by its blocks.
   return byClock > final && byClock - final < FAR_MS ? byClock : final;
 }

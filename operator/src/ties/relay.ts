@@ -1,0 +1,225 @@
+// The relay of one tie (docs/spec/ties.md). Each end has a loop of its own that wakes on the blocks
+// of both chains. All that a pass needs is on the chains, so the relay may be killed at any time.
+import { CODES, ProtocolError } from '../../../core/src/errors.js';
+import type { KeyPair } from '../../../node/src/crypto/backend.js';
+import { followEvents } from '../../../rpc/src/client/follow.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { Faults } from '../connection/service.js';
+import { openSocket } from '../connection/socket.js';
+import { type Actor, computeChainNow, createActor } from '../signing/submit.js';
+import { type End, fetchTie, nameRegion } from './ends.js';
+import { type Outcome, Outbox, type RelayKind } from './outbox.js';
+import { runPass } from './pass.js';
+import { checkRegions } from './proposal.js';
+
+export interface RelayEnd {
+  readonly client: RpcClient;
+  /** The key of an account without a meter on that chain. */
+  readonly signer: KeyPair;
+  readonly market: string;
+}
+
+export type RelayEvent =
+  | { readonly what: 'relaying'; readonly about: string }
+  /** Transactions that have become final. */
+  | {
+      readonly what: 'sent';
+      readonly about: string;
+      readonly kind: RelayKind;
+      readonly count: number;
+    }
+  | { readonly what: 'fault'; readonly about: string; readonly code: string; readonly text: string }
+  | { readonly what: 'recovered'; readonly about: string };
+
+export interface RelayOptions {
+  readonly tie: string;
+  readonly ends: readonly [RelayEnd, RelayEnd];
+  readonly report: (event: RelayEvent, text: string) => void;
+}
+
+export interface Relay {
+  /** Settles when the relay has stopped. It rejects only for a bug. */
+  readonly done: Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** Real ms: between two passes if no block is announced, and between two reads of parameters. */
+const IDLE_MS = 2000;
+const REFRESH_MS = 5000;
+
+const STOPPAGES = { closed: 'TIE_CLOSED', paused: 'TIE_PAUSED', frozen: 'TIE_FROZEN' } as const;
+
+/** Returns a function that gives the end's actor with recent parameters. */
+function connectEnd({ client, signer, market }: RelayEnd) {
+  let actor: (Actor & { readonly market: string }) | undefined;
+  let refreshAt = 0;
+  return async () => {
+    if (actor === undefined || performance.now() >= refreshAt) {
+      const parameters = await client.call('chain_parameters', {});
+      actor = { ...(await createActor(client, parameters, signer)), market };
+      refreshAt = performance.now() + REFRESH_MS;
+    }
+    return actor;
+  };
+}
+type Connection = ReturnType<typeof connectEnd>;
+
+function checkEnds(own: End, peer: End): void {
+  checkRegions(own, peer);
+  for (const [end, other] of [
+    [own, peer],
+    [peer, own],
+  ] as const)
+    if (end.tie.peerChain !== other.parameters.chainId || end.tie.peerMarket !== other.market)
+      throw new ProtocolError(
+        'TIE_MISMATCH',
+        `the tie of ${nameRegion(end)} does not lead to ${nameRegion(other)}: check the nodes ` +
+          'and markets against busbar tie list',
+      );
+}
+
+/** Serves one end. */
+class Lane {
+  readonly #options: RelayOptions;
+  readonly #connections: readonly [Connection, Connection];
+  readonly #faults: Faults;
+  #name: string;
+  #hasBegun = false;
+  #hasNews = false;
+  #isStopped = false;
+  #resume: (() => void) | undefined;
+
+  constructor(options: RelayOptions, name: string, connections: readonly [Connection, Connection]) {
+    this.#options = options;
+    this.#name = name;
+    this.#connections = connections;
+    this.#faults = new Faults((event, text) => options.report(event as RelayEvent, text));
+  }
+
+  wake(): void {
+    this.#hasNews = true;
+    this.#resume?.();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.wake();
+  }
+
+  async run(): Promise<void> {
+    while (!this.#isStopped) {
+      const about = this.#name;
+      try {
+        const hasSent = await this.#serve();
+        this.#faults.clear(about);
+        if (hasSent) continue;
+      } catch (error) {
+        if (!(error instanceof ProtocolError)) throw error;
+        this.#faults.note(this.#name, error);
+      }
+      await this.#awaitNews();
+    }
+  }
+
+  async #awaitNews(): Promise<void> {
+    if (!this.#hasNews && !this.#isStopped) {
+      const timer = setTimeout(() => this.wake(), IDLE_MS);
+      await new Promise<void>((resolve) => {
+        this.#resume = resolve;
+      });
+      clearTimeout(timer);
+    }
+    this.#hasNews = false;
+  }
+
+  /** Runs a pass and waits for its transactions; returns whether the node took any. */
+  async #serve(): Promise<boolean> {
+    const { tie: name, report } = this.#options;
+    const [actor, other] = await Promise.all([this.#connections[0](), this.#connections[1]()]);
+    this.#name = nameRegion(actor);
+    // The trusted header is read before the other chain's tip, which is then never the older one.
+    const [tie, { time }] = await Promise.all([
+      fetchTie(actor, name),
+      actor.client.call('node_status', {}),
+    ]);
+    const peer = { ...other, tie: await fetchTie(other, name) };
+    const own = { ...actor, tie };
+    checkEnds(own, peer);
+    if (!this.#hasBegun)
+      report(
+        { what: 'relaying', about: this.#name },
+        `${this.#name}: relaying the tie ${name} from ${nameRegion(peer)}`,
+      );
+    this.#hasBegun = true;
+    this.#reportStatus(own);
+    const status = await other.client.call('node_status', {});
+    const peerTip = {
+      height: BigInt(status.height.final),
+      timeMs: BigInt(status.time),
+      version: Number(status.rules.version),
+    };
+    const nowMs = computeChainNow(actor.parameters, BigInt(time));
+    const outbox = new Outbox(actor, { tipMs: BigInt(time), nowMs });
+    await runPass({ own, peer, nowMs, peerTip, outbox });
+    const hasSent = outbox.hasPending;
+    if (hasSent)
+      do await this.#awaitNews();
+      while (!this.#isStopped && !(await outbox.checkDone()));
+    this.#reportOutcomes(outbox.outcomes);
+    return hasSent;
+  }
+
+  #reportStatus({ tie: { status } }: End): void {
+    const about = `${this.#name} tie`;
+    if (status === 'open') this.#faults.clear(about);
+    else {
+      const code = STOPPAGES[status];
+      this.#faults.note(about, new ProtocolError(code, CODES[code].meaning.replace(/\.$/, '')));
+    }
+  }
+
+  #reportOutcomes(outcomes: readonly Outcome[]): void {
+    const about = this.#name;
+    for (const kind of new Set(outcomes.map((one) => one.kind))) {
+      const all = outcomes.filter((one) => one.kind === kind);
+      const count = all.filter(({ refusal }) => refusal === undefined).length;
+      const refusal = all.find((one) => one.refusal !== undefined)?.refusal;
+      if (refusal === undefined) this.#faults.clear(`${about} ${kind}`);
+      else this.#faults.note(`${about} ${kind}`, refusal);
+      if (count > 0)
+        this.#options.report({ what: 'sent', about, kind, count }, `${about}: ${count} x ${kind}`);
+    }
+  }
+}
+
+/** Starts at once, also while a node is down, and reports each fault when it begins and ends. */
+export function startRelay(options: RelayOptions): Relay {
+  const [first, second] = options.ends;
+  const [a, b] = [connectEnd(first), connectEnd(second)];
+  const lanes = [
+    new Lane(options, first.client.endpoint.url, [a, b]),
+    new Lane(options, second.client.endpoint.url, [b, a]),
+  ];
+  const endpoints = new Map(options.ends.map(({ client }) => [client.endpoint.url, client]));
+  const unfollow = [...endpoints.values()].map(({ endpoint }) =>
+    followEvents({
+      connect: () => openSocket(endpoint),
+      topics: ['headers'],
+      onEvent() {
+        for (const lane of lanes) lane.wake();
+      },
+    }),
+  );
+  const halt = (): void => {
+    for (const stop of unfollow) stop();
+    for (const lane of lanes) lane.stop();
+  };
+  const done = Promise.all(lanes.map((lane) => lane.run().finally(halt))).then(() => undefined);
+  return {
+    done,
+    stop() {
+      halt();
+      return done;
+    },
+  };
+}
