@@ -2,10 +2,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs, Money } from '../../core/src/amount.js';
+import { present } from '../../core/src/assert.js';
 import { verifyStrict } from '../../core/src/ed25519.js';
 import type { Tx } from '../../core/src/tx.js';
+import { weighTx } from '../../core/src/txWeight.js';
+import { leftOutOf } from '../../state/src/inclusion.js';
+import { TIE_LOCKS } from '../../state/src/ties/tables.js';
 import { Pairs } from '../../state/test/bilateral.js';
 import { PERIOD, person, REAL, TestChain, testGenesis } from '../../state/test/harness.js';
+import { connect, createChain, Region, TIE } from '../../state/test/ties/regions.js';
 import { readingOf } from '../../state/test/trade.js';
 import type { Executor } from '../src/engine/executor.js';
 import type { VerifyItem } from '../src/crypto/verifier.js';
@@ -254,4 +259,70 @@ test('a slow disk holds back the answer and a stop, not peers or the next slice'
   writes[1]?.();
   await stopped;
   assert.deepEqual([happened, writes.length], [['accepted', 'accepted', 'stopped'], 2]);
+});
+
+/** Two tied chains with real signatures, a lock in the town, and the village's offer. */
+function createTiedRegions() {
+  const create = (name: string) => new Region(createChain(name, {}, REAL));
+  const [village, town] = [create('village'), create('town')];
+  connect(village, town);
+  const quote = { period: 1n, energyWh: 2000n };
+  const sell = village.offer('anna', 'sell', { ...quote, price: 100n });
+  const buy = town.offer('ben', 'buy', { ...quote, price: 200n });
+  village.send(10n, sell.tx);
+  town.send(10n, buy.tx, town.lock(buy, sell, 1000n));
+  return { village, town, sell, buy, lock: present(town.list(TIE_LOCKS)[0], 'a lock') };
+}
+
+const flipLastByte = (bytes: Uint8Array): Uint8Array => bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1);
+
+test('ties 3, 4: a forged quote or certificate stays out of the mempool', async () => {
+  const { village, town, sell, buy, lock } = createTiedRegions();
+  const { tx: offered, ...offer } = village.offer('ben', 'sell', { ...sell.quote, period: 1n });
+  const proof = present(town.prove(TIE_LOCKS, lock.id), 'a proof');
+  const update = present(proof.update, 'a header');
+  const badUpdate = { ...update, certificate: flipLastByte(update.certificate) };
+  const badOffer = { ...offer, signature: flipLastByte(offer.signature) };
+  const badSell = { ...sell, signature: flipLastByte(sell.signature) };
+  const sendHeader = (sent: typeof update) =>
+    village.chain.tx(person('relay'), 'tieHeader', { market: 'spot', tie: TIE, update: sent });
+  for (const [{ chain }, good, forged] of [
+    [village, offered, village.chain.tx(person('ben'), 'tieOffer', badOffer)],
+    [town, town.lock(buy, sell, 1n), town.lock(buy, badSell, 1n)],
+    [village, sendHeader(update), sendHeader(badUpdate)],
+    [village, village.accept(lock), village.accept(lock, { ...proof, update: badUpdate })],
+  ] as const) {
+    const mempool = new Mempool(10, chain.at.chain.chainId);
+    let verified = 0;
+    const verify = ({ publicKey, message, signature }: VerifyItem): boolean => {
+      verified += 1;
+      return verifyStrict(publicKey, message, signature);
+    };
+    const intake = intakeOf(chain, { mempool, verify });
+    const refused = { id: forged.id, status: 'rejected', code: 'BAD_SIGNATURE' };
+    assert.equal((await intake.submit(flipLastByte(forged.bytes))).status, 'rejected');
+    assert.equal(verified, 1, "nothing else is verified without the sender's signature");
+    assert.deepEqual(await intake.submit(forged.bytes), refused);
+    // As after a tried block that failed at the carried signature.
+    mempool.addGuest(forged, person(forged.kind === 'tieOffer' ? 'ben' : 'relay').key);
+    assert.deepEqual(await intake.submit(forged.bytes), refused);
+    assert.equal((await intake.submit(good.bytes)).status, 'accepted');
+    assert.equal(mempool.size, 1);
+  }
+});
+
+test("consensus 6.3a: a relay's stale transaction is not omitted, and votes add weight", () => {
+  const { village, lock } = createTiedRegions();
+  const [waiting, other] = [village.accept(lock), village.accept(lock)];
+  const countOmitted = (timeMs: bigint, txs: Tx[]): number => {
+    const { at } = village.chain;
+    const executed = village.chain.block(timeMs, txs);
+    const judged = { at, executed, heldMs: () => 0, nowMs: timeMs, ageMs: 0, rate: 1 };
+    return leftOutOf(judged, [{ tx: waiting, heldMs: 600_000 }]).length;
+  };
+  assert.deepEqual(
+    [countOmitted(20n, []), countOmitted(21n, [other]), countOmitted(22n, [])],
+    [1, 0, 0],
+  );
+  assert.equal(weighTx(waiting), 2);
 });

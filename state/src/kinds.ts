@@ -253,17 +253,22 @@ const believed = (): boolean => true;
 
 /**
  * Why a node does not take a transaction into its mempool: what would refuse it in a block stamped
- * now. Signatures are the caller's, also the one inside a listing. A reveal has to be valid by the
- * final state too: nobody may pass on a price before `closeOrders` is final (settlement 2.2).
+ * now. Signatures are the caller's, who learns through `verify` which ones the rule asks for. A
+ * reveal has to be valid by the final state too: nobody may pass on a price before `closeOrders` is
+ * final (settlement 2.2).
  */
-export function admissionRefusal(a: Admission, tx: Tx): ErrorCode | undefined {
+export function admissionRefusal(
+  a: Admission,
+  tx: Tx,
+  verify: VerifyTx = believed,
+): ErrorCode | undefined {
   // After clocks were set back, blocks are ahead of them until they catch up (consensus 5.3).
   const nowMs = a.nowMs > a.tipMs ? a.nowMs : a.tipMs + 1n;
   const soon = tx.validFrom > nowMs && tx.validFrom <= nowMs + a.driftMs;
   const timeMs = (soon ? tx.validFrom : nowMs) as ChainMs;
   const { isScreening = false } = a;
   const { world, chain, verifyBeacon = believed } = a;
-  const env = { world, chain, verify: believed, verifyBeacon, timeMs, isScreening };
+  const env = { world, chain, verify, verifyBeacon, timeMs, isScreening };
   const refusal = checkTx(env, tx);
   if (refusal !== undefined) return refusal;
   if (!isReveal(tx)) return undefined;

@@ -1,10 +1,8 @@
 // The way of a transaction into the mempool: size, decode, known, rules on the final state, room,
 // then the signature, in batches that let the event loop turn. Those of clients are journaled and
 // gossiped; those of peers are not passed on by hand (gossip does that).
-import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
-import { contradictionIn } from '../../../core/src/conduct.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
@@ -16,9 +14,7 @@ import {
 } from '../../../core/src/limits.js';
 import { SHARING_BODIES } from '../../../core/src/sharing.js';
 import { Slab } from '../../../core/src/slab.js';
-import { decodeTx, overBytes, type Tx, type TxKind } from '../../../core/src/tx.js';
-import { consentIn } from '../../../state/src/changes/consent.js';
-import { countersignatureOf } from '../../../state/src/markets/bilateral/list.js';
+import { decodeTx, overBytes, type Tx } from '../../../core/src/tx.js';
 import { notOffered, payeeOf, strayCorrection } from '../../../state/src/tx/offered.js';
 import { type Admission, admissionRefusal } from '../../../state/src/kinds.js';
 import { isInChain } from '../../../state/src/tx/replay.js';
@@ -28,7 +24,7 @@ import { KeyProofs } from '../beacon/proofs.js';
 import type { Verifier, VerifyItem } from '../crypto/verifier.js';
 import type { Executor } from '../engine/executor.js';
 import { Journal } from './journal.js';
-import { type Mempool, takeFirst } from './mempool.js';
+import { isCarried, type Mempool, takeFirst } from './mempool.js';
 import type { Counters, Links, NodeClock } from '../ports.js';
 import { hasOldSignature, otherKeyOf, type Signed } from './replacedKeys.js';
 import type { SignatureMemory } from '../engine/signatures.js';
@@ -61,7 +57,10 @@ interface Offer {
   readonly answer: ((result: SubmitResult) => void) | undefined;
 }
 
-interface Candidate extends Offer, Signed {}
+interface Candidate extends Offer, Signed {
+  /** The signatures of others that its rule asked for: a consent, a quote, a certificate's votes. */
+  readonly carried: readonly VerifyItem[];
+}
 
 type Passed = 'accepted' | 'unknown';
 
@@ -71,8 +70,6 @@ const SLICE = 128;
 const MAX_GREETING = 2000;
 /** Transactions of about this many bytes share their memory while they wait. */
 const SLAB_BYTES = 4096;
-
-const CARRY_SIGNATURES: ReadonlySet<TxKind> = new Set(['evidence', 'list', 'join', 'newKey']);
 
 export class Intake {
   readonly #needs: IntakeNeeds;
@@ -184,37 +181,34 @@ export class Intake {
     for (const { tx } of own) this.#passing.set(keyText(tx.id), passing);
   }
 
-  /** Those whose signature is good. */
+  /** Those whose signatures are good. The sender's comes first, since a certificate has many. */
   async #verified(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
-    const { mempool, verifier, clock, counters } = this.#needs;
-    const fresh = candidates.filter(({ tx, key }) => !mempool.isVerified(key, tx));
-    if (fresh.length === 0) return candidates;
+    const { mempool } = this.#needs;
+    const signed = await this.#dropForged(candidates, ({ tx, key }) =>
+      mempool.isVerified(key, tx) ? [] : [createVerifyItem(key, tx)],
+    );
+    // A tried block may have shown the sender's signature to be good, and failed at one of these.
+    return this.#dropForged(signed, ({ carried }) => carried);
+  }
+
+  async #dropForged(
+    candidates: readonly Candidate[],
+    listSignatures: (candidate: Candidate) => readonly VerifyItem[],
+  ): Promise<readonly Candidate[]> {
+    const { verifier, clock, counters } = this.#needs;
     const signatures: VerifyItem[] = [];
     const signers: Candidate[] = [];
-    for (const candidate of fresh) {
-      const { tx, key } = candidate;
-      signatures.push({ publicKey: key, message: tx.signedBytes, signature: tx.signature });
-      if (CARRY_SIGNATURES.has(tx.kind)) signatures.push(...this.#listCarriedSignatures(tx));
+    for (const candidate of candidates) {
+      signatures.push(...listSignatures(candidate));
       while (signers.length < signatures.length) signers.push(candidate);
     }
+    if (signatures.length === 0) return candidates;
     const startedMs = clock.monotonicMs();
     const verdicts = await verifier.verifyBatch(signatures);
     counters.took('verify', clock.monotonicMs() - startedMs);
     const bad = new Set(signers.filter((_, i) => verdicts[i] !== true));
     for (const candidate of bad) this.#refuse(candidate, 'BAD_SIGNATURE', candidate.tx);
     return bad.size === 0 ? candidates : candidates.filter((candidate) => !bad.has(candidate));
-  }
-
-  /** The signatures of others that a transaction carries. */
-  #listCarriedSignatures(tx: Tx): readonly VerifyItem[] {
-    const { executor } = this.#needs;
-    const { chain } = executor.at;
-    if (tx.kind === 'evidence') return contradictionIn(chain.chainId, tx.body) ?? [];
-    const state = { world: executor.world(), chain };
-    if (tx.kind === 'list')
-      return [present(countersignatureOf(state, tx), 'its parties were looked at')];
-    const consent = consentIn(state, tx);
-    return consent === undefined ? [] : [consent];
   }
 
   /** The costly checks, after the signature: proofs of beacon keys, and sums of commitments. */
@@ -268,18 +262,23 @@ export class Intake {
       void passing.then((status) => offer.answer?.({ id: tx.id, status }));
       return undefined;
     }
+    const carried: VerifyItem[] = [];
+    const noteCarried = (publicKey: PublicKey, signed: Tx): boolean => {
+      if (isCarried(signed)) carried.push(createVerifyItem(publicKey, signed));
+      return true;
+    };
     const refusal = this.#judge(
       tx,
       () =>
         (offer.answer && withdrawn(world, tx)) ??
-        admissionRefusal(admission, tx) ??
+        admissionRefusal(admission, tx, noteCarried) ??
         (offer.answer && strayCorrection(world, tx)) ??
         mempool.refusal(tx),
     );
     if (refusal !== undefined) return this.#refuse(offer, refusal, tx);
     const key = world.get(ACCOUNTS, tx.sender)?.publicKey;
     if (key === undefined) return this.#refuse(offer, 'UNKNOWN_SENDER', tx);
-    return { bytes, answer: offer.answer, tx, key, otherKey: otherKeyOf(world, tx) };
+    return { bytes, answer: offer.answer, tx, key, otherKey: otherKeyOf(world, tx), carried };
   }
 
   #refuse(offer: Offer, code: ErrorCode, tx: Tx | undefined): undefined {
@@ -315,6 +314,12 @@ export class Intake {
     return reached > 0 || this.#needs.isAlone();
   }
 }
+
+const createVerifyItem = (publicKey: PublicKey, { signedBytes, signature }: Tx): VerifyItem => ({
+  publicKey,
+  message: signedBytes,
+  signature,
+});
 
 /** Refused before anybody looked at it. */
 function turnAway(offer: Offer, code: ErrorCode): void {

@@ -54,7 +54,7 @@ function markOf(bytes: Uint8Array): number {
 }
 
 /** Rules ask about a signature inside a transaction as about one whose bytes are its message. */
-const isCarried = (tx: Tx): boolean => tx.bytes === tx.signedBytes;
+export const isCarried = (tx: Tx): boolean => tx.bytes === tx.signedBytes;
 
 export class Mempool {
   readonly #pending = new Map<string, Pending>();

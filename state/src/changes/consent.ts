@@ -14,7 +14,7 @@ interface Known {
 }
 
 /** undefined: it has none, or of an account that does not exist. */
-export function consentIn({ world, chain }: Known, tx: Tx): SignedBytes | undefined {
+function consentIn({ world, chain }: Known, tx: Tx): SignedBytes | undefined {
   if (tx.kind === 'newKey') {
     const { publicKey, consent: signature } = tx.body;
     return { publicKey, signature, message: consentBytes(chain.chainId, 'newKey', tx.sender) };

@@ -29,8 +29,8 @@ import { PERIOD, person, QUICK, TestChain, testGenesis } from '../harness.js';
 export const TIE = 'valley';
 export const HOMES = ['anna', 'ben'];
 
-export const createChain = (name: string, change: object = {}): TestChain =>
-  new TestChain(testGenesis(HOMES, { name, ...change }), QUICK);
+export const createChain = (name: string, change: object = {}, signing = QUICK): TestChain =>
+  new TestChain(testGenesis(HOMES, { name, ...change }), signing);
 
 const admitRelay = (chain: TestChain): Tx =>
   chain.tx(person('centre'), 'admit', {

@@ -27,7 +27,7 @@ export function listedTerms({ body }: TxOf<'list'>): ListingTerms {
 }
 
 /** Of the party that did not send the listing; undefined: there is no such account. */
-export function countersignatureOf(
+function countersignatureOf(
   { world, chain }: { readonly world: World; readonly chain: Chain },
   tx: TxOf<'list'>,
 ): SignedBytes | undefined {
