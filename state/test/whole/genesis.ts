@@ -196,6 +196,9 @@ function drawCandidate(style: MarketStyle, profile: Profile): Setup {
   return { ...setup, genesis };
 }
 
+/** Most draws with a short retention are refused, because their disputes would outlast it. */
+const MAX_SETUP_ATTEMPTS = 1000;
+
 /** Draws until the genesis reader accepts the file. */
 export function drawSetup(random: Random, version: Version, profile: Profile): Setup {
   for (let attempt = 1; ; attempt++) {
@@ -206,7 +209,7 @@ export function drawSetup(random: Random, version: Version, profile: Profile): S
       readOnce(setup.genesis);
       return setup;
     } catch (error) {
-      if (!(error instanceof ProtocolError) || attempt === 50) throw error;
+      if (!(error instanceof ProtocolError) || attempt === MAX_SETUP_ATTEMPTS) throw error;
     }
   }
 }
