@@ -10,12 +10,11 @@ import { type TestContext, test } from 'node:test';
 interface Row {
   readonly section: string;
   readonly mechanism: string;
-  /** A command, the path of a test file, or NOT_BUILT. */
+  /** A command, or the path of a test file. */
   readonly source: string;
   readonly text: string;
 }
 
-const NOT_BUILT = 'not built';
 const MAX_OUTPUT_BYTES = 64_000_000;
 
 /** Tables are aligned with spaces, so the amount of white space does not count. */
@@ -64,7 +63,7 @@ test('the table has all five papers in order, and every row names its evidence',
   assert.deepEqual(sections, sections.toSorted());
   const papers = new Set(sections.map((section) => section.split(',')[0]));
   assert.deepEqual([...papers], ['000', '001', '002', '003', '004']);
-  for (const { section, source, text } of ROWS.filter((row) => row.source !== NOT_BUILT))
+  for (const { section, source, text } of ROWS)
     assert.ok((isCommand(source) || isTestFile(source)) && text !== '', `${section}: ${source}`);
 });
 
