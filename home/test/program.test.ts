@@ -21,6 +21,7 @@ import { MY_METHODS, type MyMethods } from '../src/my/my.js';
 import { askRunning } from '../src/serve/door.js';
 import { Community, type CommunityOptions, type Lie, until } from './community.js';
 import { installSteadyClock } from './steadyClock.js';
+import { describeMarkets, TiedMarkets } from './tiedMarkets.js';
 
 const steadyClock = installSteadyClock();
 
@@ -325,8 +326,25 @@ async function mandated(t: TestContext): Promise<void> {
   assert.match(await until('a decision', findDecision, PATIENCE_MS), /an aggregator bids/);
 }
 
+async function acrossTie(t: TestContext): Promise<void> {
+  const params = { feedIn: '0.08', retail: '0.30', readingDeadlineMs: Number(PERIOD) };
+  const terms = { mechanism: 'uniform', params, offsets: { clear: 300_000 } };
+  const community = await opened(t, { change: describeMarkets(['ann', 'bob'], ['bob'], terms) });
+  const tied = new TiedMarkets(community.view);
+  const [sold, bought]: [string[], string[]] = [[], []];
+  await community.start(community.folder('ann', SUN), sold);
+  await community.start(community.folder('bob', SHADE), bought);
+  const haveTraded = (): true | undefined => {
+    tied.relay();
+    const hasSold = sold.some((line) => /sold 0\.\d+ kWh to another region at 0\.185/.test(line));
+    return (hasSold && bought.some((line) => /another region at 0\.195/.test(line))) || undefined;
+  };
+  await until('a word about a trade across the tie', haveTraded, PATIENCE_MS);
+}
+
 suite('the program of a home', { concurrency: true }, () => {
   test('sends what its meter counted, and trades by sealed bids', sealedBids);
+  test('ties 4.1: trades across a tie what the neighbours leave', acrossTie);
   test('shares in a metered market', metered);
   test('verification 1: verifies deliveries with proofs, unless its owner declines', verifies);
   test('aggregators 1: places no bid while an aggregator has its mandate', mandated);

@@ -15,6 +15,7 @@ import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { person, testGenesis } from '../../state/test/harness.js';
 import { readSourcing } from '../../rpc/src/methods/leaves/account.js';
 import { ACCOUNTS } from '../../state/src/schema.js';
+import { TIE_POSITIONS } from '../../state/src/ties/tables.js';
 import { readerOf } from '../../state/src/world.js';
 import { extractSourcing } from '../src/agent/chain.js';
 import { Agent } from '../src/agent/agent.js';
@@ -66,6 +67,8 @@ export interface Villager {
   readonly name: string;
   /** Wh fed in less Wh taken in every period. */
   readonly netWh: number;
+  /** That settles its meter; absent: the first. */
+  readonly market?: string;
   /** Where it differs from the others. */
   readonly change?: Partial<HomeOptions>;
   /** Finds the others over the chain and its node, as a home of its own does. */
@@ -138,6 +141,11 @@ export class Village {
     return life.agent;
   }
 
+  kill(name: string): void {
+    this.#lives.delete(name);
+    this.kills++;
+  }
+
   /** Does it until the home was not killed at it. */
   insist<T>(name: string, deed: (agent: Agent) => T): T {
     for (;;)
@@ -186,10 +194,15 @@ export class Village {
     const client = villager.isAlone === true ? this.clientOf(villager.name) : this.client;
     for (const at of agent.watched(nowMs))
       agent.see(await fetchPeriod(client, { ...at, account }), nowMs);
+    for (const period of agent.listAwaitedOffers(nowMs)) {
+      const key = { market: villager.market ?? 'spot', account: this.walletOf(villager.name).id };
+      const position = this.view.world().get(TIE_POSITIONS, { ...key, period: period as never });
+      agent.seeTies({ period, position, timeMs: this.view.tip().timeMs }, nowMs);
+    }
     await outbox.flush(nowMs);
   }
 
-  #begin({ name, netWh, change, isAlone }: Villager): Life {
+  #begin({ name, netWh, change, isAlone, market: own }: Villager): Life {
     const { genesis } = this.view;
     const fuse = this.#fuseOf(name);
     const disk = this.#disks.get(name) ?? new Disk();
@@ -202,7 +215,7 @@ export class Village {
           all.map(async (bytes) => (await this.client.call('tx_submit', { bytes })) as Submitted),
         ),
     });
-    const market = present(genesis.markets[0], 'a market').id;
+    const market = own ?? present(genesis.markets[0], 'a market').id;
     const send = (parcel: Parcel): void => {
       if (fuse('send')) throw new Killed();
       this.sent.push(parcel);

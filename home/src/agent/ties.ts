@@ -8,6 +8,7 @@ import { fromHex, toHex } from '../../../core/src/bytes.js';
 import { asHash } from '../../../core/src/hash.js';
 import type { PublicKey } from '../../../core/src/ids.js';
 import { encodeQuote, type TieQuote } from '../../../core/src/ties.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import type { Side } from '../../../core/src/tx.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Bid } from './bid.js';
@@ -157,6 +158,9 @@ export function closeOffer(work: PeriodWork, { position, timeMs }: TieNews): voi
   const money = amount + fees;
   const price = energyWh === 0n ? promised.price : money / energyWh;
   promises.end({ ...promised, note: undefined }, { energyWh, price });
+  // A program that was off for long cannot tell an expired position from none.
+  if (position === undefined && Number(timeMs) >= startMs + market.params.correctionDays * DAY_MS)
+    return;
   const restWh = largest(0n, promised.energyWh - energyWh);
   const gain = gainOf(side, { energyWh, money }, market.params);
   work.tell({ what: 'tieTraded', side, energyWh, price, gain, restWh });
