@@ -150,3 +150,10 @@ test('who mistypes is asked again, and a home is called as it was invited', asyn
   const recovery = readdirSync(root).find((name) => name.startsWith('typed-recovery')) ?? '';
   assert.match(readFileSync(join(root, recovery), 'utf8'), /^Recovery file of Bea, the home in /);
 });
+
+test('an owner turns trade with other regions off, and on again', async () => {
+  const off = await run('terms', '--only-local', '--dir', root);
+  assert.match(off.out, /trades +not with other regions/);
+  const on = await run('terms', '--no-only-local', '--dir', root);
+  assert.doesNotMatch(on.out, /other regions/);
+});
