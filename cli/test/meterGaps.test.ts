@@ -61,7 +61,10 @@ test('a gap costs a substitute, a fine and a penalty; the reading brings them ba
   );
 
   const market = view.chain.markets[0] ?? assert.fail();
-  const own = billedIn({ read: readerOf(view.world()) }, market, { period: 1n, account });
+  const own = billedIn({ read: readerOf(view.world()), chain: view.chain }, market, {
+    period: 1n,
+    account,
+  });
   assert.equal(own?.cameBack, back, 'the home finds the same in its proofs');
   const day = ['statement', idOf('ann'), '--day', '1970-01-01', '--zone', 'UTC'];
   assert.match(

@@ -7,6 +7,7 @@ import { HASH_BYTES, type Hash } from './hash.js';
 import type { AccountId } from './ids.js';
 import { computeListRoots, listRoot } from './merkle.js';
 import { rankBytes, sortByRank } from './sort.js';
+import { TIE_TOTAL_NAMES } from './tieTotals.js';
 import { backOf, TOTAL_NAMES } from './totals.js';
 
 /** Kinds of lines with the names of the fields between `n` and the balances. */
@@ -96,6 +97,9 @@ export const LINE_KINDS = {
     kind: 23,
     fields: ['market', 'period', 'tie', 'contract', 'event', 'energyWh', 'amount', 'fee'],
   },
+  // The part of the `total` event `number` that went over a tie (settlement 9.8); since: the first
+  // `total` event that had such an event beside it.
+  tieTotal: { kind: 24, fields: ['market', 'tie', 'number', 'since', ...TIE_TOTAL_NAMES] },
 } as const;
 export type LineKind = keyof typeof LINE_KINDS;
 

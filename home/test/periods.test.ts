@@ -48,7 +48,10 @@ test('settlement 2.2: a bond that the chain took is in the bill of its period', 
     [ACCOUNTS, { pMaxImportW: 10_000n, pMaxExportW: 0n }],
   ]);
   const read = ((table: unknown) => leaves.get(table)) as unknown as ReadLeaf;
-  const billed = billedIn({ read }, market, { period: 1n, account: person('ann').key as never });
+  const billed = billedIn({ read, chain }, market, {
+    period: 1n,
+    account: person('ann').key as never,
+  });
   const { feedIn, retail } = market.params;
   assert.ok(billed && retail > feedIn);
   assert.equal(billed.gridOnly - billed.money, 2500n * (retail - feedIn));

@@ -117,7 +117,10 @@ export class TotalsAudit {
     const line = read(SETTLEMENTS, key);
     if (line?.version !== 1) return;
     const came = between(fields as unknown as Totals, before as unknown as Totals | undefined);
-    const billed = present(billedIn({ read }, market, { period, account }), 'a settled period');
+    const billed = present(
+      billedIn({ read, chain }, market, { period, account }),
+      'a settled period',
+    );
     // After an outage, what a bond of an earlier period has lost may come with a later one.
     const [owner, position] = [read(ACCOUNTS, account), read(POSITIONS, key)];
     const isLost = owner !== undefined && position?.outcome === 'NOT_REVEALED';

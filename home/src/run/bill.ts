@@ -6,13 +6,16 @@ import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { netOf } from '../../../core/src/totals.js';
 import { splitTraded } from '../../../core/src/traded.js';
 import { ACCOUNTS, OLD_SETTLEMENTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
-import { billOf } from '../../../state/src/totals/totals.js';
+import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
+import { computeTieAmounts } from '../../../state/src/totals/ties.js';
+import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
 import type { AgentEvent } from '../agent/events.js';
 import type { Keep } from '../agent/keep.js';
@@ -29,6 +32,8 @@ export interface Billed {
   readonly exportWh?: bigint;
   /** A substitute counted: a reading that comes late corrects it. */
   readonly isGuess?: boolean;
+  /** A purchase over a tie waits for its proof, which will correct the period. */
+  readonly isUndecided?: boolean;
   /** Of a period that was corrected: by how much `money` is better than at first. */
   readonly cameBack?: bigint;
 }
@@ -41,15 +46,20 @@ const PATIENCE_MS = DAY_MS;
 
 /** undefined: it is not settled, or nothing was at stake. */
 export function billedIn(
-  { read }: Pick<Leaves, 'read'>,
+  { read, chain }: Pick<Leaves, 'read' | 'chain'>,
   market: MarketConfig,
   { period, account }: { readonly period: bigint; readonly account: AccountId },
 ): Billed | undefined {
   const key = { market: market.id, period: period as PeriodIndex, account };
   const line = read(SETTLEMENTS, key);
   const position = read(POSITIONS, key);
+  const mayHaveTies =
+    supports(chain.version, 'tieOffer') && !hasTrait(market.mechanism, 'sharesByMeter');
+  const tied = mayHaveTies ? read(TIE_POSITIONS, key) : undefined;
   if (line === undefined) return undefined;
-  const moneyOf = (of: typeof line): bigint => netOf(billOf(market, of, position));
+  const moneyOf = (of: typeof line): bigint =>
+    netOf(addTiePosition(billOf(market, of, position), tied));
+  const [traded, overTies] = [splitTraded(line), computeTieAmounts(tied)];
   const isCorrected = line.quality === 'corrected';
   const first = isCorrected ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const owner = read(ACCOUNTS, account);
@@ -60,10 +70,12 @@ export function billedIn(
     startMs: Number(period * market.periodMs),
     money: moneyOf(line) - bond,
     gridOnly: computeGridOnly(extractGridTerms(market), line).income,
-    ...splitTraded(line),
+    soldWh: traded.soldWh + overTies.soldWh,
+    boughtWh: traded.boughtWh + overTies.boughtWh,
     importWh: line.importWh,
     exportWh: line.exportWh,
     isGuess: line.quality === 'substitute',
+    ...((tied?.pendingWh ?? 0n) > 0n && { isUndecided: true }),
     ...(isCorrected && { cameBack: moneyOf(line) - moneyOf(first ?? line) }),
   };
 }
@@ -94,11 +106,18 @@ export function sharedIn(
   };
 }
 
+const UNDECIDED = 2n;
+
+const mayChange = (billed: Billed | undefined): boolean =>
+  billed === undefined || (billed.isGuess ?? true) || billed.isUndecided === true;
+
 /** Numbers in this order; a later release may add some. */
-const write = ({ importWh, exportWh, isGuess, cameBack, ...of }: Billed) =>
+const write = ({ importWh, exportWh, isGuess, isUndecided, cameBack, ...of }: Billed) =>
   [
     ...[of.money, of.gridOnly, of.soldWh, of.boughtWh],
-    ...(importWh === undefined ? [] : [importWh, exportWh ?? 0n, isGuess === true ? 1n : 0n]),
+    ...(importWh === undefined
+      ? []
+      : [importWh, exportWh ?? 0n, isGuess ? 1n : isUndecided ? UNDECIDED : 0n]),
     ...(cameBack === undefined ? [] : [cameBack]),
   ].join(' ');
 
@@ -114,6 +133,7 @@ function read(startMs: number, text: string): Billed {
     importWh,
     exportWh,
     isGuess: guess === 1n,
+    ...(guess === UNDECIDED && { isUndecided: true }),
     ...(cameBack !== undefined && { cameBack }),
   };
 }
@@ -147,8 +167,7 @@ export class Bill {
     // Where it is above, the clock was ahead.
     const first = known > settled ? oldest : largest(oldest, known + 1n);
     for (let period = first; period <= settled; period++)
-      if (this.#billed.get(Number(period * periodMs))?.isGuess ?? true)
-        this.#awaited.set(period, 0);
+      if (mayChange(this.#billed.get(Number(period * periodMs)))) this.#awaited.set(period, 0);
     this.#newest = settled;
     for (const period of this.#parked) if (!this.#awaited.has(period)) this.#awaited.set(period, 0);
     for (const period of this.#awaited.keys())
@@ -194,7 +213,7 @@ export class Bill {
 
   /** False: it was known. */
   take(period: bigint, billed: Billed): boolean {
-    if (billed.isGuess !== true) this.#awaited.delete(period);
+    if (billed.isGuess !== true && billed.isUndecided !== true) this.#awaited.delete(period);
     const before = this.#billed.get(billed.startMs);
     if (before !== undefined && write(before) === write(billed)) return false;
     this.#billed.set(billed.startMs, billed);

@@ -136,7 +136,10 @@ function billsOf(chain: LoneChain, { genesis, homes }: Founded, period: bigint):
   const market = pricedAt(usual, period * usual.periodMs);
   const read = readerOf(chain.world());
   return homes.map(({ id: account }) =>
-    present(billedIn({ read }, market, { period, account }), 'every meter is settled'),
+    present(
+      billedIn({ read, chain: chain.chain }, market, { period, account }),
+      'every meter is settled',
+    ),
   );
 }
 

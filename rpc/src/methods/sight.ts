@@ -24,6 +24,7 @@ const LINES: Readonly<Record<LineKind, Closeness>> = {
   label: 'meter',
   grant: 'home',
   total: 'meter',
+  tieTotal: 'meter',
   tie: 'home',
 };
 

@@ -132,7 +132,7 @@ function commitLock(context: ApplyContext, lock: Lock): void {
   ledger.post({ type: 'energy', from, to: available(lock.key.tie), amount });
   ledger.post({ type: 'wheeling', from, to: available(chain.system.grid), amount: fee });
   emitTieEvent(ledger, buyer, { event: 'bought', id: lock.key.contract, ...lock, fee });
-  bookPurchase(context, buyer, { energyWh, amount, fee });
+  bookPurchase(context, buyer, { tie: lock.contract.tie, energyWh, amount, fee });
   dropIfUnused(context.world, buyer);
 }
 

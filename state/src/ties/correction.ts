@@ -6,13 +6,14 @@ import { createCorrectionStep } from '../boundary/step.js';
 import { marketOf } from '../chain.js';
 import { CLOSED, type OrderKey, PERIODS, SETTLEMENTS } from '../schema.js';
 import { keep, payDifference } from '../settlement/again.js';
-import { addLate, note } from '../totals/totals.js';
+import { addLateTie, noteTie } from '../totals/totals.js';
 import type { ApplyContext } from '../tx/context.js';
 import type { World } from '../world.js';
 import { computeTiedBill } from './gridBill.js';
 import { TIE_POSITIONS } from './tables.js';
 
 interface Purchase {
+  readonly tie: string;
   readonly energyWh: WattHour;
   readonly amount: Money;
   readonly fee: Money;
@@ -20,7 +21,7 @@ interface Purchase {
 
 export function bookPurchase(context: ApplyContext, key: OrderKey, purchase: Purchase): void {
   const { world, ledger, chain } = context;
-  const { energyWh, amount, fee } = purchase;
+  const { tie, energyWh, amount, fee } = purchase;
   const old = present(world.get(TIE_POSITIONS, key), 'a lock keeps its position');
   const next = {
     ...old,
@@ -29,16 +30,16 @@ export function bookPurchase(context: ApplyContext, key: OrderKey, purchase: Pur
     fees: addMoney(old.fees, fee),
   };
   world.set(TIE_POSITIONS, key, next);
-  const totals = { boughtWh: energyWh, boughtMoney: amount, fees: fee };
+  const change = { tie, amounts: { boughtWh: energyWh, boughtMoney: amount, fees: fee } };
   if (old.grid === undefined) {
-    note(ledger, key, totals);
+    noteTie(ledger, key, change);
     return;
   }
   const [before, after] = [computeTiedBill(old, old.grid), computeTiedBill(next, old.grid)];
   const line = world.get(SETTLEMENTS, key);
   if (line !== undefined) {
     const market = present(marketOf(chain, key.market, key.period), 'a bill has its market');
-    note(ledger, key, totals);
+    noteTie(ledger, key, change);
     keep(createCorrectionStep(context, market, key.period), key.account, { ...line, ...after });
     return;
   }
@@ -46,7 +47,7 @@ export function bookPurchase(context: ApplyContext, key: OrderKey, purchase: Pur
   const gridCredit = after.gridCredit - before.gridCredit;
   const { grid } = chain.system;
   payDifference(context, { from: grid, to: key.account, amount: gridCredit - gridCharge });
-  addLate(ledger, key, { ...totals, gridCharge, gridCredit });
+  addLateTie(ledger, key, { ...change, grid: { gridCharge, gridCredit } });
 }
 
 /** Removes a position without contracts, or one that only its last lock kept from expiring. */

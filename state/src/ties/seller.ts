@@ -12,7 +12,7 @@ import {
 } from '../../../core/src/ties.js';
 import { mostWh } from '../boundary/timing.js';
 import { available, locked } from '../ledger/ledger.js';
-import { note } from '../totals/totals.js';
+import { noteTie } from '../totals/totals.js';
 import type { CheckContext, TxRule } from '../tx/context.js';
 import { checkFunds, freeOf } from '../tx/standing.js';
 import { verifyClaim } from './client.js';
@@ -94,7 +94,7 @@ export const tieAccept: TxRule<'tieAccept'> = (context, tx) => {
         lock: addMoney(position.lock, addMoney(amount, collateral)),
       },
     });
-    note(ledger, party.key, { soldWh: energyWh, soldMoney: amount });
+    noteTie(ledger, party.key, { tie: tie.tie, amounts: { soldWh: energyWh, soldMoney: amount } });
     emitTieEvent(ledger, party.key, { event: 'sold', id, contract, fee: 0n });
   };
 };

@@ -1,9 +1,12 @@
 // Kinds 95 and 96 of the state: the running totals of homes (settlement 9), and what the next line
 // of a home adds to them beside its settlement line. Both tell what a home uses, so they are as
-// close to it as its meter (decision 0021).
+// close to it as its meter (decision 0021). Kinds 210 and 211 are their parts by tie.
 import { keyText } from '../../../core/src/bytes.js';
-import { type Field, i64, record, u64, type ValueOf } from '../../../core/src/codec/codec.js';
+import { type Field, i64, list, record, u64, type ValueOf } from '../../../core/src/codec/codec.js';
 import { account, market, period } from '../../../core/src/fields.js';
+import { MAX_TIES } from '../../../core/src/limits.js';
+import { tieName } from '../../../core/src/ties.js';
+import { mapTieFields } from '../../../core/src/tieTotals.js';
 import { type Amounts, TOTAL_NAMES } from '../../../core/src/totals.js';
 import { type KeyOf, keyOf, table } from '../table.js';
 
@@ -45,4 +48,30 @@ export const NOTED = table({
     'settlement event.',
 });
 
-export const TOTAL_TABLES = [TOTALS, NOTED] as const;
+const tieAmounts = record(
+  'amounts of a tie',
+  mapTieFields(() => u64),
+);
+
+export const TIE_TOTALS = table({
+  kind: 210,
+  broughtBy: 6,
+  key: keyOf({ market, account }),
+  value: record('totals by tie', {
+    ties: list(record('tie total', { tie: tieName, since: u64, amounts: tieAmounts }), MAX_TIES),
+  }),
+  about: 'key: market, account. The part of the running totals that went over each tie.',
+});
+
+export const TIE_NOTED = table({
+  kind: 211,
+  broughtBy: 6,
+  key: keyOf({ market, account, period }),
+  value: record('noted by tie', {
+    ties: list(record('tie note', { tie: tieName, amounts: tieAmounts }), MAX_TIES),
+  }),
+  group: (k) => k.market + keyText(k.account),
+  about: 'key: market, account, period. What its settlement adds to the totals by tie.',
+});
+
+export const TOTAL_TABLES = [TOTALS, NOTED, TIE_TOTALS, TIE_NOTED] as const;

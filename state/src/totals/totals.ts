@@ -13,6 +13,14 @@ import type { Ledger } from '../ledger/ledger.js';
 import type { OrderKey, PeriodKey, Position, Settlement } from '../schema.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import { NOTED, TOTALS, type TotalsKey, type TotalsRecord } from './tables.js';
+import type { TiePosition } from '../ties/tables.js';
+import {
+  addTieTotals,
+  computeTieAmounts,
+  emitTieTotals,
+  noteTieTotals,
+  type TieChange,
+} from './ties.js';
 import { isParked } from '../parking/hold.js';
 
 /** By field; what is taken back is negative. */
@@ -34,6 +42,12 @@ export function note(ledger: Ledger, { market, period, account }: OrderKey, of: 
   const key = { market, account, period };
   if (TOTAL_NAMES.every((name) => (of[name] ?? 0n) === 0n) || !keeps(ledger, key)) return;
   ledger.world.set(NOTED, key, plus(ledger.world.get(NOTED, key) ?? NOTHING, of));
+}
+
+/** Notes a contract for the running totals, and for those of its tie. */
+export function noteTie(ledger: Ledger, key: OrderKey, change: TieChange): void {
+  note(ledger, key, change.amounts);
+  if (keeps(ledger, key)) noteTieTotals(ledger.world, key, change);
 }
 
 export interface Settled {
@@ -60,13 +74,26 @@ export function addSettled(ledger: Ledger, key: OrderKey, settled: Settled): voi
     key,
     before === undefined ? bill : amountsBy((name) => bill[name] - before[name]),
   );
-  write(ledger, key, { changes, period: old === undefined ? key.period : undefined });
+  const period = old === undefined ? key.period : undefined;
+  const number = write(ledger, key, { changes, period });
+  emitTieTotals(ledger, key, { number, takesNotes: true });
 }
 
 /** Money of a period that is settled, at once: its settlement line does not tell of it. */
 export function addLate(ledger: Ledger, key: OrderKey, changes: Changes): void {
-  if (keeps(ledger, key) && Object.values(changes).some((amount) => amount !== 0n))
-    write(ledger, key, { changes: plus(NOTHING, changes), period: undefined });
+  if (!keeps(ledger, key) || Object.values(changes).every((amount) => amount === 0n)) return;
+  const number = write(ledger, key, { changes: plus(NOTHING, changes), period: undefined });
+  emitTieTotals(ledger, key, { number, takesNotes: false });
+}
+
+/** Adds a contract at once, with the difference that it makes to the bill with the grid. */
+export function addLateTie(
+  ledger: Ledger,
+  key: OrderKey,
+  change: TieChange & { readonly grid: Changes },
+): void {
+  if (keeps(ledger, key)) addTieTotals(ledger.world, key, change);
+  addLate(ledger, key, { ...change.amounts, ...change.grid });
 }
 
 function takeNoted({ world }: Ledger, key: OrderKey, more: Amounts): Amounts {
@@ -113,6 +140,10 @@ export function billOf(market: MarketConfig, line: Settlement, position?: Positi
   };
 }
 
+/** Adds a period's contracts over ties, of which its settlement record has only the grid's part. */
+export const addTiePosition = (bill: Amounts, position: TiePosition | undefined): Amounts =>
+  plus(bill, computeTieAmounts(position));
+
 const NEW: TotalsRecord = {
   period: 0n as TotalsRecord['period'],
   number: 0n,
@@ -132,7 +163,12 @@ interface Writing {
 const grown = (sum: bigint, more: bigint): bigint =>
   more > 0n ? least(sum + more, MAX_AMOUNT) : sum;
 
-function write(ledger: Ledger, { market, account }: TotalsKey, { changes, period }: Writing): void {
+/** Returns the number of the event. */
+function write(
+  ledger: Ledger,
+  { market, account }: TotalsKey,
+  { changes, period }: Writing,
+): bigint {
   const { world } = ledger;
   const key = { market, account };
   const old = world.get(TOTALS, key) ?? NEW;
@@ -150,4 +186,5 @@ function write(ledger: Ledger, { market, account }: TotalsKey, { changes, period
   for (const name of TOTAL_NAMES) fields.push(next.added[name]);
   for (const name of TOTAL_NAMES) fields.push(next.back[name]);
   ledger.line({ kind: 'total', account, fields });
+  return next.number;
 }
