@@ -43,7 +43,7 @@ function checkSeed(seed: number): void {
   const unchecked = new Set<string>();
   for (const { receipts, chain, timeMs: time } of drawBlocks(seed)) {
     // Each block is a run of its own, which continues from the saved state.
-    const maker = new RowMaker({ markets: chain.markets, aheadMs: 0n, carried, emit });
+    const maker = new RowMaker({ ...chain, aheadMs: 0n, carried, emit });
     for (const { lines } of receipts) maker.addReceipt({ height: 1n, time, lines });
     carried = JSON.parse(JSON.stringify(maker.getCarried()));
     assert.equal(maker.omittedBills, 0);
@@ -54,6 +54,8 @@ function checkSeed(seed: number): void {
       if (isShared && market?.params.netting === false) unchecked.add(`${period} traded`);
       const isAgreed = kind === 'trade' || (kind === 'deal' && fields.state === 'ACTIVE');
       if (isAgreed && fields.side === 'sell')
+        addTo(expected, `${period} traded`, fields.energyWh as bigint);
+      if (kind === 'tie' && (fields.event === 'sold' || fields.event === 'bought'))
         addTo(expected, `${period} traded`, fields.energyWh as bigint);
       if (kind !== 'settlement') continue;
       if (isShared && fields.version === 1 && fields.side === 'sell')

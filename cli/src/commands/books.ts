@@ -121,7 +121,7 @@ async function exportBooks(options: ExportOptions): Promise<void> {
 
 const CENTS = 2;
 
-function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJson): void {
+function printBooks(title: string, { homes, sum, counterparts, ties, residue }: BooksJson): void {
   type Row = Partial<BooksJson['sum']> & {
     readonly name: string;
     readonly total: string;
@@ -134,6 +134,7 @@ function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJ
       name: COUNTERPARTS[name as Counterpart],
       total,
     })),
+    ...ties.map(({ market, tie, total }) => ({ name: `the tie ${market}/${tie}`, total })),
     { name: 'residue', total: residue },
   ];
   const column = (name: keyof BooksJson['sum'], heading: string, decimals: number) => ({
@@ -148,6 +149,8 @@ function printBooks(title: string, { homes, sum, counterparts, residue }: BooksJ
     column('total', 'gets', CENTS),
     { title: 'substituted', of: ({ quality }) => `${quality?.substituted || ''}`, right: true },
   ]);
+  for (const { market, tie, account, balance } of ties)
+    printLine(`The tie ${market}/${tie} (${account}) has ${rounded(balance, CENTS)} today.`);
 }
 
 async function compareWithGrid(options: GridOptions): Promise<void> {

@@ -107,7 +107,7 @@ function sealFor(built: Statement, options: StatementOptions) {
   );
 }
 
-function printStatement({ span, sum, community, netting }: Statement): void {
+function printStatement({ span, sum, community, netting, ties = [] }: Statement): void {
   const { currency } = community;
   const money = (text: string): string => `${written(text.replace('-', ''), 2, 'en')} ${currency}`;
   const kwh = (text: string): string => `${written(text, 1, 'en')} kWh`;
@@ -120,6 +120,11 @@ function printStatement({ span, sum, community, netting }: Statement): void {
   const whom = netting === 'off' ? 'the community' : 'neighbours';
   printLine(`used         ${kwh(sum.importKwh)}, including ${kwh(sum.boughtKwh)} from ${whom}`);
   printLine(`fed in       ${kwh(sum.exportKwh)}, including ${kwh(sum.soldKwh)} to ${whom}`);
+  for (const { tie, boughtKwh, boughtMoney, fees, soldKwh, soldMoney } of ties)
+    printLine(
+      `of these     over the tie ${tie}: bought ${kwh(boughtKwh)} for ${money(boughtMoney)} plus ` +
+        `${money(fees)} in fees, sold ${kwh(soldKwh)} for ${money(soldMoney)}`,
+    );
   if (netting === 'off')
     printLine('             the community includes your own home: netting is off');
 }

@@ -12,6 +12,7 @@ import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
 import { supports } from '../../../core/src/rules.js';
+import { hasTraded, mapTieFields, type TieSum } from '../../../core/src/tieTotals.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { amountsBy, backOf } from '../../../core/src/totals.js';
 import { accountsOf, nameOfHome } from '../connection/allPages.js';
@@ -24,6 +25,8 @@ export interface InMarket {
   readonly sum: Sum;
   /** Of the lines before and after, for `event_proof`; null: nothing was settled before. */
   readonly places: readonly (string | null)[];
+  /** The parts of `sum` that went over ties. */
+  readonly ties: readonly TieSum[];
 }
 
 export interface Member {
@@ -48,6 +51,8 @@ export interface Books {
   readonly isClosed: boolean;
   /** For whom something was settled, by meter number. */
   readonly members: readonly Member[];
+  /** The chain's ends of ties, with their balances of today. */
+  readonly ties: ResultOf<'tie_list'>['ties'];
 }
 
 export interface BooksWish {
@@ -64,10 +69,22 @@ type Totals = ResultOf<'account_totals'>;
 type Line = Totals['lines'][number] | undefined;
 
 export function sumBetween(older: Line, newer: Line): Sum {
-  const grown = (name: keyof NonNullable<Line>): bigint =>
+  const grown = (name: Exclude<keyof NonNullable<Line>, 'ties'>): bigint =>
     BigInt(newer?.[name] ?? 0) - BigInt(older?.[name] ?? 0);
   return { ...amountsBy((name) => grown(name) - grown(backOf(name))), periods: grown('periods') };
 }
+
+function listTieSums(market: string, older: Line, newer: Line): readonly TieSum[] {
+  const sums = (newer?.ties ?? []).map((now) => {
+    const before = older?.ties?.find(({ tie }) => tie === now.tie);
+    const amounts = mapTieFields((name) => BigInt(now[name]) - BigInt(before?.[name] ?? 0));
+    return { market, tie: now.tie, ...amounts };
+  });
+  return sums.filter(hasTraded);
+}
+
+export const listMemberTies = ({ markets }: Pick<Member, 'markets'>): readonly TieSum[] =>
+  markets.flatMap(({ ties }) => ties);
 
 const noTotals = (why: string): ProtocolError =>
   new ProtocolError('NOT_SUPPORTED', `billing needs running totals, and ${why}`);
@@ -108,7 +125,8 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       const [older, newer] = lines;
       if (older?.place === newer?.place) continue;
       const places = lines.map((line) => line?.place ?? null);
-      markets.push({ market, sum: sumBetween(older, newer), places });
+      const ties = listTieSums(market, older, newer);
+      markets.push({ market, sum: sumBetween(older, newer), places, ties });
       if (newer?.closed === true) closed.add(market);
     }
     if (markets.length === 0) continue;
@@ -134,5 +152,6 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
   const isOver = ({ market }: InMarket): boolean =>
     closed.has(market) || (!inUse.has(market) && tipMs > toMs + BigInt(DAY_MS));
   const isClosed = members.every(({ markets }) => markets.every(isOver));
-  return { community, span, isClosed, members };
+  const ties = supports(version, 'tie') ? (await node.call('tie_list', {})).ties : [];
+  return { community, span, isClosed, members, ties };
 }

@@ -12,8 +12,9 @@ import {
   sumBreakdowns,
   type VatParties,
 } from '../invoices/vat.js';
-import { describeRegisters, formatMoney, WORDS } from '../invoices/words.js';
+import { describeRegisters, describeTies, formatMoney, WORDS } from '../invoices/words.js';
 import type { Member } from '../register/members.js';
+import { listMemberTies } from './collect.js';
 import { type InvoiceLine, invoiceOf } from './invoice.js';
 import type { HomeMembership } from './membership.js';
 import { createTemplateLines, type Terms } from './terms.js';
@@ -91,6 +92,7 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
   const [{ substituted }, unpaid] = [home.quality, toCents(home.arrears)];
   const remarks = [
     ...describeRegisters(language, facts.registers),
+    ...describeTies(language, listMemberTies(home), { currency, moneyDecimals }),
     ...(substituted > 0 ? [words.estimated(substituted)] : []),
     ...(unpaid > 0n ? [words.unpaidPoints(formatMoney(language, unpaid, currency))] : []),
   ];

@@ -2,16 +2,19 @@
 // of a statement.
 import { decimalsOf, FIGURE_NAMES, figureTexts } from '../../../rpc/src/statement/figures.js';
 import { figureTitles } from '../../../rpc/src/statement/table.js';
+import { printTieRow } from '../../../rpc/src/statement/ties.js';
+import { TIE_WORDS } from '../../../rpc/src/statement/tieWords.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
 import { printFixed } from '../../../core/src/decimal.js';
 import { type Cell, csvText } from '../files/csvOut.js';
 import { QUALITIES, type Quality } from '../meterChecks/gaps.js';
-import type { Books } from './collect.js';
+import { type Books, listMemberTies } from './collect.js';
 import { type Counterpart, COUNTERPARTS, type Reconciled } from './reconcile.js';
 
 const BOOKS_FORM = 'busbar-books/1';
 
-export function booksJson(books: Books, { homes, counterparts, residue, residueWh }: Reconciled) {
+export function booksJson(books: Books, reconciled: Reconciled) {
+  const { homes, counterparts, ties, residue, residueWh } = reconciled;
   const { community, span, isClosed, members } = books;
   const decimals = Number(community.moneyDecimals);
   const money = (units: bigint): string => printFixed(units, decimals);
@@ -22,9 +25,14 @@ export function booksJson(books: Books, { homes, counterparts, residue, residueW
       ...{ account, name, meter: number, ...figureTexts(sum, decimals), arrears: money(arrears) },
       quality,
       lines: markets.map(({ market, places }) => ({ market, places })),
+      ties: listMemberTies({ markets }).map((one) => printTieRow(one, decimals)),
     })),
     sum: figureTexts(homes, decimals),
     counterparts: Object.fromEntries(others) as Readonly<Record<Counterpart, string>>,
+    ties: ties.map((one) => ({
+      ...printTieRow(one, decimals),
+      ...{ account: one.account, total: money(one.income), balance: money(one.balance) },
+    })),
     residue: money(residue),
     residueKwh: printFixed(residueWh, decimalsOf('soldKwh', decimals)),
   };
@@ -70,8 +78,8 @@ export function booksCsv(books: BooksJson, language: Language): string {
   const figures = (texts: BooksJson['sum']): Cell[] =>
     FIGURE_NAMES.map((name) => ({ decimal: texts[name] }));
   const rest = ['', ...QUALITIES.map(() => '')];
-  const totalOnly = (title: string, decimal: string): Cell[] => [
-    ...[title, '', ''],
+  const totalOnly = (title: string, decimal: string, account = ''): Cell[] => [
+    ...[title, account, ''],
     ...FIGURE_NAMES.map((name) => (name === 'total' ? { decimal } : '')),
     ...rest,
   ];
@@ -94,6 +102,9 @@ export function booksCsv(books: BooksJson, language: Language): string {
       ]),
       [words.homes, '', '', ...figures(books.sum), ...rest],
       ...others.map(([name, amount]) => totalOnly(words[name], amount)),
+      ...books.ties.map(({ market, tie, total, account }) =>
+        totalOnly(`${TIE_WORDS[language].tie} ${market}/${tie}`, total, account),
+      ),
       totalOnly(words.residue, books.residue),
     ],
     language,

@@ -6,8 +6,8 @@ import { priceOf, written } from '../../../rpc/src/statement/numbers.js';
 import { pageOf } from '../../../rpc/src/statement/page.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
-import { describeRegisters, WORDS } from '../invoices/words.js';
-import type { Books, Member } from './collect.js';
+import { describeRegisters, describeTies, WORDS } from '../invoices/words.js';
+import { type Books, listMemberTies, type Member } from './collect.js';
 import type { Invoice, InvoiceLine } from './invoice.js';
 import type { Membership } from './membership.js';
 import { PERCENT_DECIMALS, PRICE_DECIMALS, type Template } from './template.js';
@@ -93,6 +93,12 @@ export function invoicePage(issued: Issued): string {
   const { template, membership, number, date } = issued;
   const { language, words, sender, footer } = template;
   const { substituted } = issued.member.quality;
+  const { currency, moneyDecimals } = issued.books.community;
+  const money = { currency, moneyDecimals: Number(moneyDecimals) };
+  const remarks = [
+    ...describeRegisters(language, membership.registers),
+    ...describeTies(language, listMemberTies(issued.member), money),
+  ];
   const title = `${words.title} ${number}`;
   return pageOf({ language, title }, [
     `<header><b>${lines(sender)}</b><span>${escaped(dayWritten(language, date))}</span></header>`,
@@ -100,7 +106,7 @@ export function invoicePage(issued: Issued): string {
     `<h1>${typed(title)}</h1>`,
     `<p class="word">${escaped(spanWritten(language, membership.from, membership.to))}</p>`,
     `<figure>${table(issued)}</figure>`,
-    ...describeRegisters(language, membership.registers).map((text) => `<p>${escaped(text)}</p>`),
+    ...remarks.map((text) => `<p>${escaped(text)}</p>`),
     substituted === 0 ? '' : `<p>${typed(words.substituted)}: ${substituted}</p>`,
     footer.trim() === '' ? '' : `<section class="who"><p>${lines(footer)}</p></section>`,
   ]);

@@ -4,6 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { EXPORT_PART_ROWS } from '../../../core/src/limits.js';
 import { readLine } from '../../../core/src/line.js';
+import { asHash } from '../../../core/src/hash.js';
+import { supports } from '../../../core/src/rules.js';
 import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
@@ -152,9 +154,11 @@ function explainRefusal(error: unknown): never {
   throw advice === undefined ? error : new ProtocolError(code, `${message}: ${advice}`, data);
 }
 
-function readPage(client: Caller, { markets }: Parameters, cursor: string) {
+function readPage(client: Caller, { markets, version }: Parameters, cursor: string) {
   const needsPayments = markets.some(({ mechanism }) => hasTrait(mechanism, 'sharesByMeter'));
-  const kinds = [...EVENT_KINDS, ...(needsPayments ? (['entry'] as const) : [])];
+  // The node of an earlier release refuses a kind that it does not know.
+  const ties = supports(Number(version), 'tie') ? (['tie'] as const) : [];
+  const kinds = [...EVENT_KINDS, ...ties, ...(needsPayments ? (['entry'] as const) : [])];
   return client.call('chain_events', { kinds, entryType: 'energy', cursor }).catch(explainRefusal);
 }
 
@@ -190,6 +194,7 @@ async function copyEvents(client: Caller, start: ExportState, run: Run): Promise
   let part = createPart();
   const rows = { trades: 0, readings: 0, bills: 0 };
   const maker = new RowMaker({
+    chainId: asHash(Buffer.from(chainId, 'hex')),
     markets: parameters.markets,
     aheadMs: BigInt(toldBy(parameters).community.aheadMs),
     carried,

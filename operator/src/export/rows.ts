@@ -5,10 +5,12 @@ import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { Hash } from '../../../core/src/hash.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { NamedLine } from '../../../core/src/line.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { LineKind } from '../../../core/src/receipt.js';
+import { computeTieAccount } from '../../../core/src/ties.js';
 import { type Amounts, amountsBy, backOf, netOf, TOTAL_NAMES } from '../../../core/src/totals.js';
 import type { Row, TableName } from './tables.js';
 
@@ -42,6 +44,7 @@ export const carriedForm = z.object({
 export type Carried = z.infer<typeof carriedForm>;
 
 interface RowMakerOptions {
+  readonly chainId: Hash;
   readonly markets: readonly ExportedMarket[];
   /** UTC less chain time, ms. */
   readonly aheadMs: bigint;
@@ -51,6 +54,7 @@ interface RowMakerOptions {
 
 const readInteger = (line: NamedLine, name: string): bigint => BigInt(line.fields[name] as bigint);
 const namePeriod = ({ fields }: NamedLine): string => `${fields.market}/${fields.period}`;
+const isFirm = ({ fields }: NamedLine) => fields.event === 'sold' || fields.event === 'bought';
 
 function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
   const list = lists.get(key);
@@ -84,7 +88,9 @@ export class RowMaker {
     for (const line of select('deal')) this.#addContract(line);
     for (const line of select('entry')) this.#notePayment(line);
     for (const line of select('reading')) this.#addReading(line);
-    this.#addBills(select('settlement'), select('total'));
+    const contracts = select('tie').filter(isFirm);
+    for (const line of contracts) this.#addTieTrade(line);
+    this.#addBills(select('settlement'), select('total'), contracts);
   }
 
   #print(account: unknown): string {
@@ -137,6 +143,17 @@ export class RowMaker {
     this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
   }
 
+  /** The other party is unknown on this side, so the tie's account stands for it. */
+  #addTieTrade(line: NamedLine): void {
+    const { market, tie, event } = line.fields;
+    const end = { chainId: this.#options.chainId, market: String(market) };
+    const parties = [this.#print(line.account), this.#print(computeTieAccount(end, String(tie)))];
+    if (event === 'bought') parties.reverse();
+    const money = readInteger(line, 'amount');
+    const cells = [...parties, readInteger(line, 'energyWh'), money, money, ...this.#block];
+    this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
+  }
+
   /** A `metered` market has no trade events, only payments, which precede the period's bills. */
   #notePayment(line: NamedLine): void {
     if (line.fields.type !== 'energy') return;
@@ -170,7 +187,11 @@ export class RowMaker {
     ]);
   }
 
-  #addBills(settlements: readonly NamedLine[], totals: readonly NamedLine[]): void {
+  #addBills(
+    settlements: readonly NamedLine[],
+    totals: readonly NamedLine[],
+    contracts: readonly NamedLine[],
+  ): void {
     const nameHome = (line: NamedLine) => `${line.fields.market}/${this.#print(line.account)}`;
     const unbilled = new Map<string, NamedLine[]>();
     for (const line of settlements) append(unbilled, nameHome(line), line);
@@ -181,7 +202,9 @@ export class RowMaker {
       const waiting = unbilled.get(home) ?? [];
       // A reward that is paid after its period changes the totals without a settlement.
       const isNext = change.isNewPeriod || Number(waiting[0]?.fields.version ?? 1) > 1;
-      this.#addBill(total, change, isNext ? waiting.shift() : undefined);
+      // So does a purchase over a tie that is proved after `correctionDays`.
+      const late = contracts.find((line) => nameHome(line) === home);
+      this.#addBill(total, change, (isNext ? waiting.shift() : undefined) ?? late);
     }
     for (const line of [...unbilled.values()].flat()) {
       this.omittedBills++;
@@ -202,20 +225,20 @@ export class RowMaker {
     return { isNewPeriod: periods !== 0n, cells };
   }
 
-  #addBill(total: NamedLine, { isNewPeriod, cells }: Change, settlement?: NamedLine): void {
+  #addBill(total: NamedLine, { isNewPeriod, cells }: Change, cause?: NamedLine): void {
     const amounts = amountsBy((name) => cells[TOTAL_NAMES.indexOf(name)] ?? 0n);
-    const kind = settlement === undefined ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
+    const kind = cause === undefined ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
     this.#options.emit('bills', [
       this.#describePeriod(total)[0],
-      ...this.#describePeriod(settlement ?? total),
+      ...this.#describePeriod(cause ?? total),
       this.#print(total.account),
       kind,
-      String(settlement?.fields.quality ?? ''),
+      String(cause?.fields.quality ?? ''),
       ...cells,
       netOf(amounts),
       ...this.#block,
     ]);
-    if (settlement !== undefined && isNewPeriod) this.#addSharedTrades(settlement, amounts);
+    if (cause !== undefined && isNewPeriod) this.#addSharedTrades(cause, amounts);
   }
 }
 

@@ -1,5 +1,6 @@
 // The sentences that Busbar writes into documents, in each language.
 import { printFixed } from '../../../core/src/decimal.js';
+import type { TieSum } from '../../../core/src/tieTotals.js';
 import { written } from '../../../rpc/src/statement/numbers.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
 
@@ -18,6 +19,11 @@ const en = {
     `Periods estimated because the meter was silent: ${periods}. A later invoice corrects them.`,
   unpaidPoints: (amount: string): string =>
     `Your prepaid account is ${amount} short. Please top it up.`,
+  tieBought: (tie: string, kwh: string, amount: string, fee: string): string =>
+    `The amounts include ${kwh} kWh bought from another region over the tie ${tie}, for ` +
+    `${amount} plus a fee of ${fee}.`,
+  tieSold: (tie: string, kwh: string, amount: string): string =>
+    `The amounts include ${kwh} kWh sold to another region over the tie ${tie}, for ${amount}.`,
   registers: { import: 'Meter reading, import', export: 'Meter reading, export' },
   readings: (start: string, end: string): string => `${start} to ${end} kWh`,
   lastReading: (end: string): string => `${end} kWh at the end`,
@@ -49,6 +55,12 @@ const de: typeof en = {
   estimated: (periods) =>
     `Mangels Messwerten geschätzte Perioden: ${periods}. Eine spätere Rechnung korrigiert sie.`,
   unpaidPoints: (amount) => `Auf Ihrem Guthabenkonto fehlen ${amount}. Bitte laden Sie es auf.`,
+  tieBought: (tie, kwh, amount, fee) =>
+    `In den Beträgen enthalten: ${kwh} kWh über die Kuppelleitung ${tie} aus einer anderen ` +
+    `Region gekauft, für ${amount} zuzüglich ${fee} Gebühr.`,
+  tieSold: (tie, kwh, amount) =>
+    `In den Beträgen enthalten: ${kwh} kWh über die Kuppelleitung ${tie} in eine andere ` +
+    `Region verkauft, für ${amount}.`,
   registers: { import: 'Zählerstand Bezug', export: 'Zählerstand Einspeisung' },
   readings: (start, end) => `${start} bis ${end} kWh`,
   lastReading: (end) => `zuletzt ${end} kWh`,
@@ -75,6 +87,9 @@ const zh: typeof en = {
   addsDays: (days) => `补计${days}结算后划归您名下的电量和天数。`,
   estimated: (periods) => `因电表未上报，${periods} 个时段按估算计费，将在以后的账单中更正。`,
   unpaidPoints: (amount) => `您的预付费账户欠费 ${amount}，请充值。`,
+  tieBought: (tie, kwh, amount, fee) =>
+    `其中经联络线 ${tie} 从其他区域购电 ${kwh} kWh，电费 ${amount}，另付费用 ${fee}。`,
+  tieSold: (tie, kwh, amount) => `其中经联络线 ${tie} 向其他区域售电 ${kwh} kWh，电费 ${amount}。`,
   registers: { import: '用电示数', export: '上网示数' },
   readings: (start, end) => `${start} 至 ${end} kWh`,
   lastReading: (end) => `期末 ${end} kWh`,
@@ -111,4 +126,19 @@ export function describeRegisters(language: Language, all: readonly RegisterSpan
       startWh === undefined ? words.lastReading(end) : words.readings(format(startWh), end);
     return `${words.registers[direction]}${language === 'zh' ? '：' : ': '}${values}`;
   });
+}
+
+export function describeTies(
+  language: Language,
+  ties: readonly TieSum[],
+  { currency, moneyDecimals }: { readonly currency: string; readonly moneyDecimals: number },
+): string[] {
+  const { tieBought, tieSold } = WORDS[language];
+  const kwh = (wh: bigint): string => written(printFixed(wh, 3), 3, language);
+  const money = (units: bigint): string =>
+    `${written(printFixed(units, moneyDecimals), 2, language)} ${currency}`;
+  return ties.flatMap(({ tie, boughtWh, boughtMoney, fees, soldWh, soldMoney }) => [
+    ...(boughtWh > 0n ? [tieBought(tie, kwh(boughtWh), money(boughtMoney), money(fees))] : []),
+    ...(soldWh > 0n ? [tieSold(tie, kwh(soldWh), money(soldMoney))] : []),
+  ]);
 }

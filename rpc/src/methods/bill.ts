@@ -10,7 +10,8 @@ import { type Amounts, amountsBy, TOTAL_FIELDS, TOTAL_NAMES } from '../../../cor
 import { splitTraded } from '../../../core/src/traded.js';
 import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
 import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
-import { billOf } from '../../../state/src/totals/totals.js';
+import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
+import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
 import { bondOf } from '../../../state/src/tx/locks.js';
 import type { ReadLeaf } from '../../../state/src/world.js';
 import { account, integer, stated } from './forms.js';
@@ -86,11 +87,12 @@ function withPeriod(sum: Bill, read: ReadLeaf, { market, period, account: of }: 
   const owner = read(ACCOUNTS, of);
   // The position says that a bid was not opened, not what its bond was.
   const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
-  const more: Amounts = {
+  const inMarket: Amounts = {
     ...billOf(market, line, position),
     ...splitTraded(line),
     forfeited: isForfeited ? bondOf(owner, market, position.side) : 0n,
   };
+  const more = addTiePosition(inMarket, read(TIE_POSITIONS, key));
   const until = (period + 1n) * market.periodMs;
   return {
     ...amountsBy((name) => sum[name] + more[name]),

@@ -25,8 +25,8 @@ const FEW = `null: fewer than ${LEAST_HOMES} homes contribute`;
 const sums = z.object({
   importWh: integer('metered import'),
   exportWh: integer('metered export').nullable().describe(FEW),
-  soldWh: integer('sold to neighbours'),
-  boughtWh: integer('bought from neighbours'),
+  soldWh: integer('sold to neighbours and over ties'),
+  boughtWh: integer('bought from neighbours and over ties'),
   saved: signed('total saving compared with using only the grid'),
 });
 type Sums = z.output<typeof sums>;

@@ -16,7 +16,8 @@ import {
   type Settlement,
   SETTLEMENTS,
 } from '../../../state/src/schema.js';
-import { billOf } from '../../../state/src/totals/totals.js';
+import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
+import { addTiePosition, billOf } from '../../../state/src/totals/totals.js';
 import { account, count, cursor, flag, integer, list, marketId, paged, signed } from './forms.js';
 import { refused } from './hide.js';
 import { meterOf } from './leaves/account.js';
@@ -155,7 +156,7 @@ function gapAt(
   if (line.quality === 'metered') return 'measured';
   const first = read(OLD_SETTLEMENTS, { ...key, version: 1n }) ?? line;
   const billedOf = (of: Settlement): Billed => {
-    const bill = billOf(market, of, read(POSITIONS, key));
+    const bill = addTiePosition(billOf(market, of, read(POSITIONS, key)), read(TIE_POSITIONS, key));
     const { importWh, exportWh, fine, penalty } = bill;
     return { importWh, exportWh, fine, penalty, money: netOf(bill) };
   };

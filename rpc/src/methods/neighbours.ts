@@ -7,6 +7,7 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type Chain, marketOf } from '../../../state/src/chain.js';
+import { TIES } from '../../../state/src/ties/tables.js';
 import { account, accountText, cursor, integer, list, paged } from './forms.js';
 import { refused } from './hide.js';
 import { scanLines } from './lines.js';
@@ -66,7 +67,10 @@ export const neighbourMethods = {
         sums.set(name, known);
         return undefined;
       });
-      const all = [...sums.values()].sort((a, b) => compareBytes(a.id, b.id));
+      // The account of a tie is no neighbour: `account_totals` has what went over it.
+      const all = [...sums.values()]
+        .filter(({ id }) => view.world().get(TIES, id) === undefined)
+        .sort((a, b) => compareBytes(a.id, b.id));
       return {
         neighbours: all.map((one) => ({ account: printAccount(one.id), ...one.sums })),
         ...page,

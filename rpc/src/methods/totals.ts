@@ -6,13 +6,15 @@ import { present } from '../../../core/src/assert.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { isLineOf } from '../../../core/src/receipt.js';
+import { mapTieFields, TIE_TOTAL_FIELDS } from '../../../core/src/tieTotals.js';
 import { backOf, TOTAL_FIELDS, TOTAL_NAMES, type Totals } from '../../../core/src/totals.js';
 import { totalsSince } from '../../../core/src/upgrades.js';
 import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
 import { readerOf } from '../../../state/src/world.js';
-import { account, flag, integer, list, marketId, stated } from './forms.js';
+import { account, flag, integer, list, marketId, stated, text } from './forms.js';
 import { receiptsAt } from './eventProof.js';
 import { refused } from './hide.js';
 import { type LineAt, lineAt } from './lines.js';
@@ -31,6 +33,12 @@ const sums = Object.fromEntries([
   ]),
 ]) as Shape;
 
+const tieLine = z.object({
+  place: lineAt.shape.place,
+  tie: text('name of the tie'),
+  ...mapTieFields((name) => integer(TIE_TOTAL_FIELDS[name])),
+});
+
 const totalLine = lineAt.extend({
   market: marketId,
   period: integer('the newest delivery period included'),
@@ -39,6 +47,9 @@ const totalLine = lineAt.extend({
   late: integer('number of those that were settled after a newer period'),
   closed: flag('a later period is settled, so further corrections count there'),
   ...sums,
+  ties: list(tieLine)
+    .describe('the part of these totals that went over each tie; absent: the household used none')
+    .optional(),
 });
 
 export const totalsMethods = {
@@ -101,11 +112,35 @@ async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint)
   const found = await view.totalLine({ market: market.id, account: of, period });
   if (found === undefined) return null;
   const { height, receipt, line, isClosed: closed } = found;
-  const { bytes, time } = await readArchived(view, () => ({
-    bytes: receiptsAt(view, height)[receipt]?.lines[line],
+  const { lines, time } = await readArchived(view, () => ({
+    lines: receiptsAt(view, height)[receipt]?.lines ?? [],
     time: headerOf(view, height).head.time,
   }));
-  const { fields } = showLine(present(bytes, 'the index names a line that is there'));
+  const { fields } = showLine(present(lines[line], 'the index names a line that is there'));
   const shown = fields as unknown as Omit<z.output<typeof totalLine>, keyof LineAt | 'closed'>;
-  return { place: `${height}:${receipt}:${line}`, height, time, closed, ...shown };
+  const ties = listTieLines(lines, { account: of, market: market.id, number: shown.number }).map(
+    ({ index, ...one }) => ({ place: `${height}:${receipt}:${index}`, ...one }),
+  );
+  const place = `${height}:${receipt}:${line}`;
+  return { place, height, time, closed, ...shown, ...(ties.length > 0 && { ties }) };
+}
+
+const ANY_ACCOUNT = new Uint8Array(0);
+
+/** The `tieTotal` events of a `total` event. They sort after all `total` events of a receipt. */
+function listTieLines(
+  lines: readonly Uint8Array[],
+  total: { readonly account: AccountId; readonly market: string; readonly number: bigint },
+) {
+  const found = [];
+  for (let index = lines.length - 1; index >= 0; index--) {
+    const bytes = lines[index] as Uint8Array;
+    if (isLineOf(bytes, 'total', ANY_ACCOUNT)) break;
+    if (!isLineOf(bytes, 'tieTotal', total.account)) continue;
+    const { fields } = showLine(bytes);
+    if (fields.market !== total.market || fields.number !== total.number) continue;
+    const amounts = mapTieFields((name) => fields[name] as bigint);
+    found.unshift({ index, tie: String(fields.tie), ...amounts });
+  }
+  return found;
 }

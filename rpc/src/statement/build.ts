@@ -8,6 +8,7 @@ import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
+import { hasTraded, sumTieAmounts, type TieSum } from '../../../core/src/tieTotals.js';
 import { amountsBy } from '../../../core/src/totals.js';
 import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
 import type { ResultOf, RpcClient } from '../client/typedClient.js';
@@ -26,6 +27,7 @@ import type { Community, Neighbour, Statement } from './form.js';
 import { toldBy } from './known.js';
 import { type Dealt, neighbourRows } from './neighbours.js';
 import { localText, rowsOf, type Span } from './span.js';
+import { computeTieSum, printTieRow } from './ties.js';
 
 export type Caller = Pick<RpcClient, 'call'>;
 
@@ -49,9 +51,11 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const edges = edgesOf(rowsOf(span), facts.community).map((ms) => largest(ms, 0n));
   const keepsTotals = supports(version, 'keepsTotals');
   const isWhole = keepsTotals && (edges[0] ?? 0n) >= (await wholeSince(node, account));
-  const { sums, proof } = await (isWhole ? proved : told)(node, facts, edges);
+  const { sums, ties, proof } = await (isWhole ? proved : told)(node, facts, edges);
   const neighbours = wish.withNeighbours
-    ? await neighboursOf(node, { facts, edges, sum: sums.all }).catch(omitIfPruned)
+    ? await neighboursOf(node, { facts, edges, sum: subtractTies(sums.all, ties) }).catch(
+        omitIfPruned,
+      )
     : [];
   const mayShareWithItself =
     sums.all.boughtWh > 0n &&
@@ -60,7 +64,14 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
       ({ id, params }) => sums.markets.includes(id) && params.netting === false,
     );
   const netting = mayShareWithItself && { netting: 'off' };
-  return { ...compose({ ...facts, neighbours }, sums), ...netting, proof };
+  const decimals = Number(facts.community.moneyDecimals);
+  const rows = ties.length === 0 ? undefined : ties.map((one) => printTieRow(one, decimals));
+  return { ...compose({ ...facts, neighbours, ties: rows }, sums), ...netting, proof };
+}
+
+function subtractTies(sum: Sum, ties: readonly TieSum[]): Sum {
+  const overTies: Partial<Sum> = sumTieAmounts(ties);
+  return { ...sum, ...amountsBy((name) => sum[name] - (overTies[name] ?? 0n)) };
 }
 
 /** A node that has dropped old events still proves the sums, but cannot say who traded. */
@@ -71,6 +82,7 @@ function omitIfPruned(error: unknown): readonly Neighbour[] {
 
 interface Figured extends Pick<Statement, 'proof'> {
   readonly sums: Sums;
+  readonly ties: readonly TieSum[];
 }
 
 /** A chain that took up totals later has nothing in them of the time before. */
@@ -96,7 +108,32 @@ async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Pro
     lines: lines.map((place) => proofs.get(place) ?? ''),
   }));
   const upgrades = await upgradesAt(node, way.height);
-  return { sums: provedSums(facts, marks), proof: { hops: way.hops, marks: proven, upgrades } };
+  const ties = await proveTies(node, totals, way.height);
+  const proof = { hops: way.hops, marks: proven, upgrades };
+  return {
+    sums: provedSums(facts, marks),
+    ties: ties.map(({ sum }) => sum),
+    proof: ties.length === 0 ? proof : { ...proof, ties: ties.map(({ ends }) => ends) },
+  };
+}
+
+/** Two proofs for each tie over which the household traded, however long the span is. */
+async function proveTies(node: Caller, totals: readonly TotalsOf[], under: bigint) {
+  const prove = async (place: string | undefined): Promise<string> =>
+    place === undefined
+      ? ''
+      : (await node.call('event_proof', { place, under: String(under) })).proof;
+  const found = [];
+  for (const { ties } of totals)
+    for (const { tie, place } of ties.at(-1) ?? []) {
+      const before = ties[0]?.find((one) => one.tie === tie);
+      const ends = { first: await prove(before?.place), last: await prove(place) };
+      const last = lineIn(ends.last);
+      if (last?.kind !== 'tieTotal') throw nonsense();
+      const sum = computeTieSum(lineIn(ends.first || undefined), last);
+      if (hasTraded(sum)) found.push({ sum, ends });
+    }
+  return found;
 }
 
 async function upgradesAt(node: Caller, height: bigint) {
@@ -122,6 +159,7 @@ async function told(node: Caller, facts: Facts, edges: readonly bigint[]): Promi
   const markets = facts.markets.map(({ id }) => id);
   return {
     sums: { rows, all: added(rows), settledUntil, markets },
+    ties: [],
     proof: { hops: [], marks: [] },
   };
 }
@@ -133,7 +171,11 @@ interface TotalsOf {
   readonly market: string;
   /** Their places; empty where nothing was settled before. */
   readonly lines: readonly string[];
+  /** The events `tieTotal` beside each of them. */
+  readonly ties: readonly TiePlaces[];
 }
+
+type TiePlaces = readonly { readonly tie: string; readonly place: string }[];
 
 /** By market: a home may have moved from one to another. */
 async function totalsAt(
@@ -159,15 +201,17 @@ interface TotalsQuestion {
 
 async function totalsIn(node: Caller, { account, edges, market }: TotalsQuestion) {
   const lines: string[] = [];
+  const ties: TiePlaces[] = [];
   let [own, markets] = [market, [] as readonly string[]];
   for (let from = 0; from < edges.length; from += MAX_TOTALS) {
     const at = edges.slice(from, from + MAX_TOTALS).map(String);
     const asked = { account, at, ...(own !== undefined && { market: own }) };
     const found = await node.call('account_totals', asked);
     lines.push(...found.lines.map((line) => line?.place ?? ''));
+    ties.push(...found.lines.map((line) => line?.ties ?? []));
     [own, markets] = [found.market, found.markets];
   }
-  return { market: own ?? '', markets, lines };
+  return { market: own ?? '', markets, lines, ties };
 }
 
 const newestOf = (places: readonly string[]): bigint =>

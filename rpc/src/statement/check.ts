@@ -34,6 +34,7 @@ import {
 import { localText, type RowOf, rowsOf } from './span.js';
 import { provedSince } from './begin.js';
 import { neighbourFaults } from './neighbours.js';
+import { verifyTies } from './ties.js';
 
 /** What the reader has, and no node can change. */
 export interface KnownGenesis {
@@ -95,7 +96,8 @@ export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader)
   checkTimes(statement, rows, marks);
   if (!('genesis' in known && known.isWhole)) checkBegin(statement, rows, header);
   const facts = { ...statement, ...factsOf(statement, { known, marks }) };
-  const proved = compose(facts, provedSums(facts, marks));
+  const ties = verifyTies(facts, { header, marks });
+  const proved = compose({ ...facts, ties }, provedSums(facts, marks));
   const faults = [...differences(statement, proved), ...neighbourFaults(proved)];
   return { statement, proved, faults, ...way };
 }
@@ -331,6 +333,9 @@ function differences(statement: Statement, proved: Told): readonly Fault[] {
     compare(told ?? {}, isVaried ? fixed : market, { under: `markets.${i}.` });
   });
   compare(statement.sum, proved.sum, {});
+  proved.ties?.forEach((tie, i) => {
+    compare(statement.ties?.[i] ?? {}, tie, { under: `ties.${i}.` });
+  });
   proved.rows.forEach((row, i) => {
     compare(statement.rows[i] ?? {}, row, { row: row.of });
   });

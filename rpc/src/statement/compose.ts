@@ -12,7 +12,7 @@ export interface Marks {
   readonly lines: readonly (NamedLine | undefined)[];
 }
 
-export interface Facts extends Pick<Told, 'account' | 'name' | 'span' | 'neighbours'> {
+export interface Facts extends Pick<Told, 'account' | 'name' | 'span' | 'neighbours' | 'ties'> {
   readonly community: Community;
   readonly markets: readonly Tariff[];
 }
@@ -100,5 +100,6 @@ export function compose(facts: Facts, sums: Sums): Told {
     sum: figureTexts(sums.all, decimals),
     rows,
     neighbours: facts.neighbours,
+    ...(facts.ties !== undefined && { ties: facts.ties }),
   };
 }

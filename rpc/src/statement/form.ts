@@ -56,12 +56,30 @@ const SHAPE = {
       soldMoney: 'text',
     },
   ],
+  /** The part of `sum` that went over each tie; `neighbours` has the rest. Absent: none did. */
+  ties: [
+    'maybe',
+    [
+      'list',
+      {
+        market: 'text',
+        tie: 'text',
+        boughtKwh: 'text',
+        boughtMoney: 'text',
+        soldKwh: 'text',
+        soldMoney: 'text',
+        fees: 'text',
+      },
+    ],
+  ],
   proof: {
     hops: HOPS,
     /** Where each row begins and the last one ends: a line `total`, or nothing before the first. */
     marks: ['list', { market: 'text', lines: ['list', 'text'] }],
     /** The leaf of the state that tells when the rules changed; no value: they never did. */
     upgrades: ['maybe', { value: 'text', proof: 'text' }],
+    /** For each tie, its `tieTotal` events at the first mark (or nothing) and at the last. */
+    ties: ['maybe', ['list', { first: 'text', last: 'text' }]],
   },
 } as const;
 
@@ -71,6 +89,7 @@ export type Told = Omit<Statement, 'proof'>;
 export type Community = Statement['community'];
 export type Tariff = Statement['markets'][number];
 export type Neighbour = Statement['neighbours'][number];
+export type TieRow = NonNullable<Statement['ties']>[number];
 
 const misfit = (field: string, expected: string): never => {
   throw new ProtocolError('FILE_FORMAT', `${field}: expected ${expected}`, { field });

@@ -64,8 +64,8 @@ export function neighbourRows(
   }));
 }
 
-/** Where the rows do not add up to what is proved. */
-export function neighbourFaults({ neighbours, sum, community }: Told): readonly Fault[] {
+/** Where the rows, with those of ties, do not add up to what is proved. */
+export function neighbourFaults({ neighbours, ties = [], sum, community }: Told): readonly Fault[] {
   if (neighbours.length === 0) return [];
   const mistyped = neighbours.flatMap(({ account }, place): readonly Fault[] =>
     account === '' || accountIn(account) !== undefined
@@ -75,7 +75,7 @@ export function neighbourFaults({ neighbours, sum, community }: Told): readonly 
   const sums = COLUMNS.flatMap((column: FigureName & Column): readonly Fault[] => {
     const field = `neighbours.${column}`;
     const decimals = decimalsOf(column, Number(community.moneyDecimals));
-    const says = neighbours.reduce(
+    const says = [...neighbours, ...ties].reduce(
       (so, row) => so + parseDecimal(row[column], { field, decimals, signed: true }),
       0n,
     );

@@ -4,12 +4,13 @@ import { toHex } from '../../../core/src/bytes.js';
 import type { Checked } from './check.js';
 import type { FigureTexts } from './figures.js';
 import { dayWritten, rowWritten, spanWritten, timeWritten } from './dates.js';
-import type { Neighbour, Statement, Tariff } from './form.js';
+import type { Neighbour, Statement, Tariff, TieRow } from './form.js';
 import { embedded, escaped, figure, filled, typed } from './markup.js';
 import { digitsOf, priceOf, rounded, sumOfTexts, written } from './numbers.js';
 import { type Bar, plot } from './plot.js';
 import { settledRows } from './table.js';
 import { STYLE } from './style.js';
+import { TIE_WORDS } from './tieWords.js';
 import { type Language, WORDS, type Words } from './words.js';
 
 /** Who signed the header that all is proved under. */
@@ -49,7 +50,13 @@ export function statementPage(statement: Statement, language: Language, seal?: S
   const title = `${view.words.title}, ${time}`;
   const parts = [
     `<header><b>${typed(community.name)}</b><span>${escaped(view.words.title)}</span></header>`,
-    ...[whom(view), amount(view, time), picture(view), origin(view), neighbours(view)],
+    ...[
+      whom(view),
+      amount(view, time),
+      picture(view),
+      origin(view),
+      neighbours(view) + renderTies(view),
+    ],
     ...[rows(view), who(view, seal)],
   ];
   return pageOf({ language, title }, [...parts, embedded(statement)]);
@@ -255,6 +262,27 @@ function neighbours(view: View): string {
   return (
     `<section><h2>${escaped(words.neighbours)}</h2><table class="rows">` +
     `${head(['', ...titles])}${withOthers(all).map(shown).join('')}</tbody></table></section>`
+  );
+}
+
+/** Empty without ties, so that such pages stay as earlier releases wrote them. */
+function renderTies({ statement: { ties, community }, words, language }: View): string {
+  if (ties === undefined) return '';
+  const own = TIE_WORDS[language];
+  const shown = ties.map((one, place) => {
+    const cell = (is: Exclude<keyof TieRow, 'market' | 'tie'>, decimals: number): string =>
+      isZero(one[is]) ? '' : figure(`ties.${place}.${is}`, written(one[is], decimals, language));
+    const bought = [cell('boughtKwh', 1), cell('boughtMoney', MONEY), cell('fees', MONEY)];
+    return row([typed(one.tie), ...bought, cell('soldKwh', 1), cell('soldMoney', MONEY)]);
+  });
+  const { currency } = community;
+  const titles = [
+    ...[own.tie, `${words.bought} (kWh)`, `${words.paid} (${currency})`],
+    ...[`${words.fees} (${currency})`, `${words.sold} (kWh)`, `${words.got} (${currency})`],
+  ];
+  return (
+    `<section><h2>${escaped(own.title)}</h2><table class="rows">${head(titles)}${shown.join('')}` +
+    `</tbody></table><p class="quiet">${escaped(own.included)}</p></section>`
   );
 }
 

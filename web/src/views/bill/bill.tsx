@@ -15,6 +15,7 @@ import { Keep } from './keep.js';
 import { PeriodsOf } from './periods.js';
 import { beside, dayOf, isTime, spanOf, startOf } from './span.js';
 import { type Billed, useStatement } from './statement.js';
+import { Ties } from './ties.js';
 import { billWords } from './words.js';
 
 export function BillView() {
@@ -102,6 +103,7 @@ function Shown({ billed, name, isOpen }: ShownProps) {
       <Section title={say.madeOf}>
         <Parts sum={sum} />
       </Section>
+      {statement.ties !== undefined && <Ties ties={statement.ties} />}
       <Rows statement={statement} />
       {name.length === 10 && <PeriodsOf name={name} />}
       <Keep billed={billed} name={name} />

@@ -23,6 +23,9 @@ interface BillWords {
   readonly rewards: string;
   readonly penalties: string;
   readonly fees: string;
+  readonly tieBought: (tie: string) => string;
+  readonly tieSold: (tie: string) => string;
+  readonly tieFee: (tie: string) => string;
   readonly sum: string;
   readonly gridOnly: string;
   readonly days: string;
@@ -73,6 +76,9 @@ const tradingWords = wordsOf<BillWords>({
     rewards: 'Rewards',
     penalties: 'Penalties',
     fees: 'Fees',
+    tieBought: (tie) => `Bought over the tie ${tie}`,
+    tieSold: (tie) => `Sold over the tie ${tie}`,
+    tieFee: (tie) => `Fee of the tie ${tie}`,
     sum: 'Total',
     gridOnly: 'With the grid alone',
     days: 'Day by day',
@@ -130,6 +136,9 @@ const tradingWords = wordsOf<BillWords>({
     rewards: '奖励',
     penalties: '罚金',
     fees: '费用',
+    tieBought: (tie) => `经联络线 ${tie} 购电`,
+    tieSold: (tie) => `经联络线 ${tie} 售电`,
+    tieFee: (tie) => `联络线 ${tie} 的费用`,
     sum: '合计',
     gridOnly: '只用电网',
     days: '逐日',
@@ -179,6 +188,9 @@ const tradingWords = wordsOf<BillWords>({
     rewards: 'Prämien',
     penalties: 'Strafen',
     fees: 'Gebühren',
+    tieBought: (tie) => `Über die Kuppelleitung ${tie} gekauft`,
+    tieSold: (tie) => `Über die Kuppelleitung ${tie} verkauft`,
+    tieFee: (tie) => `Gebühr der Kuppelleitung ${tie}`,
     sum: 'Zusammen',
     gridOnly: 'Nur mit dem Netz',
     days: 'Tag für Tag',

@@ -12,6 +12,9 @@ export type StepName =
   | 'traded'
   | 'notTraded'
   | 'contract'
+  | 'tieLocked'
+  | 'tieTraded'
+  | 'tieRefunded'
   | 'refused'
   | 'lost'
   | 'read'
@@ -30,6 +33,18 @@ export interface Step {
 export const fieldOf = ({ fields }: Entry, name: string): string => String(fields[name] ?? '');
 export const numberOf = (entry: Entry, name: string): number => Number(entry.fields[name] ?? 0);
 
+export const isTieEvent = (line: Entry, ...events: readonly string[]): boolean =>
+  line.kind === 'tie' && events.includes(fieldOf(line, 'event'));
+
+/** The money and the fees of the contracts over ties that a settlement event takes into account. */
+export function sumTies(steps: readonly Step[], settlement: Entry) {
+  const last = steps.findIndex(({ lines }) => lines.includes(settlement));
+  const lines = steps.slice(0, last + 1).flatMap((step) => step.lines);
+  const sum = (event: string, field: string): number =>
+    lines.reduce((all, line) => all + (isTieEvent(line, event) ? numberOf(line, field) : 0), 0);
+  return { income: sum('sold', 'amount') - sum('bought', 'amount'), fees: sum('bought', 'fee') };
+}
+
 /** The first rule that fits names the step; with the line that tells it. */
 const RULES: readonly {
   readonly name: StepName;
@@ -40,6 +55,9 @@ const RULES: readonly {
     tells: (line) => line.kind === 'settlement' && numberOf(line, 'version') > 1,
   },
   { name: 'settled', tells: ({ kind }) => kind === 'settlement' },
+  { name: 'tieTraded', tells: (line) => isTieEvent(line, 'sold', 'bought') },
+  { name: 'tieLocked', tells: (line) => isTieEvent(line, 'locked') },
+  { name: 'tieRefunded', tells: (line) => isTieEvent(line, 'refunded', 'writtenOff') },
   { name: 'traded', tells: ({ kind }) => kind === 'trade' },
   { name: 'contract', tells: ({ kind }) => kind === 'deal' },
   { name: 'refused', tells: ({ kind }) => kind === 'refused' },

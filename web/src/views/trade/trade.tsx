@@ -16,7 +16,7 @@ import { Neighbour } from '../market/neighbour.js';
 import { Disputes } from './disputes.js';
 import { findGridTerms } from './gridTerms.js';
 import { type About, isThatLine } from './proof.js';
-import { type Entry, fieldOf, numberOf, type Step, stepsOf } from './steps.js';
+import { type Entry, fieldOf, isTieEvent, numberOf, type Step, stepsOf, sumTies } from './steps.js';
 import { tradeWords } from './words.js';
 
 const EVERY_MS = 5000;
@@ -77,7 +77,9 @@ function sumOf(line: Entry, steps: readonly Step[], params: Params): SumOf {
   const conduct = of('penaltyShare') - of('penalty') - of('fees') + of('reward');
   const counted = { importWh: BigInt(of('importWh')), exportWh: BigInt(of('exportWh')) };
   const gridOnly = params.grid && Number(computeGridOnly(params.grid, counted).income);
-  return { total: traded + of('gridCredit') - of('gridCharge') + conduct, gridOnly };
+  const ties = sumTies(steps, line);
+  const grid = of('gridCredit') - of('gridCharge');
+  return { total: traded + ties.income - ties.fees + grid + conduct, gridOnly };
 }
 
 const tradedMoney = (steps: readonly Step[]): number =>
@@ -227,6 +229,18 @@ function LineView({ line }: { readonly line: Entry }) {
       </Row>
     );
   }
+  if (isTieEvent(line, 'sold', 'bought')) {
+    const [wh, amount] = [numberOf(line, 'energyWh'), numberOf(line, 'amount')];
+    const isSell = isTieEvent(line, 'sold');
+    return (
+      <Row
+        label={(isSell ? say.tieSold : say.tieBought)(fieldOf(line, 'tie'))}
+        how={`${energy(wh, 3)} × ${price(amount / wh)}`}
+      >
+        {money(isSell ? amount : -amount, ALL)}
+      </Row>
+    );
+  }
   if (kind === 'reading')
     return (
       <>
@@ -257,14 +271,16 @@ function Settlement({ line, steps, params }: SettlementProps) {
     at === 0 ? '' : `${energy(amount / at, 3)} × ${price(at)}`;
   const traded = params.payment === 'contract' ? tradedMoney(steps) : of('energyMoney');
   const reward = of('reward');
+  const ties = sumTies(steps, line);
   const rows: readonly (readonly [string, string, number])[] = [
     [say.neighbours, '', traded],
+    [say.regions, '', ties.income],
     [say.gridCharge, explain(of('gridCharge'), retail), -of('gridCharge')],
     [say.gridCredit, explain(of('gridCredit'), feedIn), of('gridCredit')],
     [reward < 0 ? say.fine : say.reward, '', reward],
     [say.penalty, energy(of('shortfallWh'), 3), -of('penalty')],
     [say.penaltyShare, '', of('penaltyShare')],
-    [say.fees, '', -of('fees')],
+    [say.fees, '', -of('fees') - ties.fees],
   ];
   const counted = { importWh: BigInt(of('importWh')), exportWh: BigInt(of('exportWh')) };
   const billed = applyNetting(counted, params.grid?.isNetted === true);

@@ -24,6 +24,9 @@ interface TradeWords {
   readonly gridCharge: string;
   readonly gridCredit: string;
   readonly neighbours: string;
+  readonly regions: string;
+  readonly tieBought: (tie: string) => string;
+  readonly tieSold: (tie: string) => string;
   readonly reward: string;
   readonly fine: string;
   readonly penalty: string;
@@ -55,6 +58,9 @@ const tradingWords = wordsOf<TradeWords>({
       traded: 'Traded',
       notTraded: 'No match',
       contract: 'Contract',
+      tieLocked: 'Purchase from another region requested',
+      tieTraded: 'Traded with another region',
+      tieRefunded: 'Purchase from another region cancelled',
       refused: 'Refused',
       lost: 'Bond lost',
       read: 'Meter read',
@@ -70,7 +76,7 @@ const tradingWords = wordsOf<TradeWords>({
       notTraded:
         'No neighbour was left to trade at that price, so the energy is traded with the grid.',
       lost: 'The bid was not revealed in time, so its bond went to the community.',
-      corrected: 'A reading came late or was corrected.',
+      corrected: 'A reading or a proof from another region came late, or a reading was corrected.',
     },
     deposit: 'Bond',
     held: 'Locked until settlement',
@@ -82,6 +88,9 @@ const tradingWords = wordsOf<TradeWords>({
     gridCharge: 'From the grid',
     gridCredit: 'To the grid',
     neighbours: 'With neighbours',
+    regions: 'With other regions',
+    tieBought: (tie) => `Bought over the tie ${tie}`,
+    tieSold: (tie) => `Sold over the tie ${tie}`,
     reward: 'Reward for a good forecast',
     fine: 'Fine for a bad forecast',
     penalty: 'Penalty for undelivered energy',
@@ -110,6 +119,9 @@ const tradingWords = wordsOf<TradeWords>({
       traded: '成交',
       notTraded: '没有成交',
       contract: '合同',
+      tieLocked: '已请求从其他区域购电',
+      tieTraded: '与其他区域成交',
+      tieRefunded: '从其他区域购电已取消',
       refused: '无法进行',
       lost: '押金损失',
       read: '读取电表',
@@ -122,7 +134,7 @@ const tradingWords = wordsOf<TradeWords>({
       opened: '押金已退回。',
       notTraded: '这个价格没有找到邻居，由电网承担。',
       lost: '出价没有及时公开，押金归社区。',
-      corrected: '读数迟到或被更正。',
+      corrected: '读数迟到或被更正，或其他区域的证明迟到。',
     },
     deposit: '押金',
     held: '结算前占用',
@@ -134,6 +146,9 @@ const tradingWords = wordsOf<TradeWords>({
     gridCharge: '来自电网',
     gridCredit: '送往电网',
     neighbours: '与邻居',
+    regions: '与其他区域',
+    tieBought: (tie) => `经联络线 ${tie} 购电`,
+    tieSold: (tie) => `经联络线 ${tie} 售电`,
     reward: '预测准确的奖励',
     fine: '预测不准的罚款',
     penalty: '缺少电量的罚金',
@@ -162,6 +177,9 @@ const tradingWords = wordsOf<TradeWords>({
       traded: 'Gehandelt',
       notTraded: 'Niemand gefunden',
       contract: 'Vertrag',
+      tieLocked: 'Kauf aus einer anderen Region angefragt',
+      tieTraded: 'Mit einer anderen Region gehandelt',
+      tieRefunded: 'Kauf aus einer anderen Region aufgehoben',
       refused: 'Nicht möglich',
       lost: 'Pfand verloren',
       read: 'Zähler gelesen',
@@ -176,7 +194,9 @@ const tradingWords = wordsOf<TradeWords>({
       opened: 'Das Pfand kam zurück.',
       notTraded: 'Zu diesem Preis blieb kein Nachbar übrig. Das Netz springt ein.',
       lost: 'Das Gebot wurde nicht rechtzeitig geöffnet: Das Pfand ging an die Gemeinschaft.',
-      corrected: 'Ein Zählerstand kam spät oder wurde berichtigt.',
+      corrected:
+        'Ein Zählerstand kam spät oder wurde berichtigt, oder ein Nachweis aus einer anderen ' +
+        'Region kam spät.',
     },
     deposit: 'Pfand',
     held: 'Gebunden bis zur Abrechnung',
@@ -188,6 +208,9 @@ const tradingWords = wordsOf<TradeWords>({
     gridCharge: 'Aus dem Netz',
     gridCredit: 'Ins Netz',
     neighbours: 'Mit Nachbarn',
+    regions: 'Mit anderen Regionen',
+    tieBought: (tie) => `Über die Kuppelleitung ${tie} gekauft`,
+    tieSold: (tie) => `Über die Kuppelleitung ${tie} verkauft`,
     reward: 'Für eine gute Vorhersage',
     fine: 'Für eine schlechte Vorhersage',
     penalty: 'Für fehlenden Strom',
