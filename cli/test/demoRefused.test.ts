@@ -24,6 +24,18 @@ test('a wrong price or market leaves the last demo where it is', async () => {
     assert.equal(await refused('--market', 'bazaar'), 'USAGE');
     const idle = await runCommand([demo], ['demo', '--season', 'summer']);
     assert.match(idle.message, /^--season can only be used with --data/);
+    for (const [args, code, words] of [
+      ['3', 'USAGE', /--regions: expected a whole number from 1 to 2/],
+      ['2 --market metered', 'WRONG_MECHANISM', /^--market metered cannot be used with --regions/],
+      ['2 --market sharing', 'WRONG_MECHANISM', /^--market sharing cannot be used with --regions/],
+      ['2 --batteries 1', 'USAGE', /^--batteries does not apply to --regions 2/],
+      ['2 --from 97', 'USAGE', /the day has only 96 periods/],
+      ['2 --dir demo-data', 'CONFIG', /--regions 2 cannot continue one/],
+    ] as const) {
+      const result = await runCommand([demo], ['demo', '--regions', ...args.split(' ')]);
+      assert.equal(result.code, code, args);
+      assert.match(result.message, words);
+    }
     assert.ok(existsSync(networkPaths(last).plan));
   } finally {
     process.chdir(cwd);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -76,5 +76,16 @@ test('nodes that a killed run left behind end before their directory goes', asyn
   await removeFormer(dir, 'demo', silent);
   assert.deepEqual(await ended, [null, 'SIGTERM']);
   assert.equal(reader.exitCode ?? reader.signalCode, null);
+  assert.ok(!existsSync(dir));
+});
+
+test('a demo of two regions is removed, unless the directory holds anything else', async (t) => {
+  const dir = join(directory(t), 'both');
+  mkdirSync(dir);
+  for (const name of ['village', 'town']) renameSync(directory(t), join(dir, name));
+  writeJson(join(dir, 'mine.json'), {});
+  await assert.rejects(removeFormer(dir, 'demo', silent), { code: 'CONFIG' });
+  renameSync(join(dir, 'mine.json'), join(dir, 'report.html'));
+  await removeFormer(dir, 'demo', silent);
   assert.ok(!existsSync(dir));
 });

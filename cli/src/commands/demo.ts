@@ -28,6 +28,7 @@ import {
   PROFILE_MS,
   type Profiles,
   resample,
+  selectPeriods,
 } from '../../../lab/src/demo/profiles.js';
 import { Progress } from '../../../lab/src/demo/progress.js';
 import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
@@ -64,10 +65,12 @@ A delivery period lasts 15 minutes; with --market neighbourhood it lasts 5 minut
 with reputation an hour (24 a day). --from and --periods select part of the day, which then takes
 only a minute or two. On a terminal, the homes and their web UI keep running afterwards until you
 press Ctrl-C. --market sharing instead bills a month from a grid operator's files.
+With --regions 2, --homes (default: 10) and --validators count per region.
 
 Examples:
   $ busbar demo
   $ busbar demo --market sharing
+  $ busbar demo --regions 2
   $ busbar demo --from 13 --periods 12
   $ busbar demo --batteries 4 --cars 2
   $ busbar demo --market two-round --from 45 --periods 3
@@ -86,6 +89,7 @@ interface Options extends DataOptions {
   readonly homes?: number;
   readonly rate?: number;
   readonly market?: string;
+  readonly regions: number;
   readonly feeder?: string;
   readonly reversedMeter?: string;
   readonly validators?: number;
@@ -118,24 +122,8 @@ export function register(program: Command): void {
     .description('run a whole community on this machine for one accelerated day')
     .option('--dir <dir>', 'directory of the network; an existing one is continued')
     .option('--data <dir>', 'load profiles: a directory of meter data, or one file')
-    .option('--season <name>', 'read only files with this text in their name')
-    .option(
-      '--day <n>',
-      'day of the data, from 1',
-      wholeOption('--day', { min: 1, max: 10_000 }),
-      1,
-    )
-    .option(
-      '--from <n>',
-      'first delivery period, counted from 1; the day of simulated homes begins at 06:00',
-      wholeOption('--from', { min: 1, max: MAX_PERIODS }),
-      1,
-    )
-    .option(
-      '--periods <n>',
-      'number of delivery periods to run (default: the rest of the day)',
-      wholeOption('--periods', { min: 1, max: MAX_PERIODS }),
-    )
+    .option('--season <name>', 'read only files with this text in their name');
+  addSpanOptions(command)
     .option(
       '--homes <n>',
       'number of homes (default: 20, or all in the data)',
@@ -147,6 +135,12 @@ export function register(program: Command): void {
       wholeOption('--rate', { min: 1, max: 100_000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
+    .option(
+      '--regions <n>',
+      '2: a village and a town, each with its own chain, trade over a tie',
+      wholeOption('--regions', { min: 1, max: 2 }),
+      1,
+    )
     .option('--feeder <file>', FEEDER_HELP)
     .option('--reversed-meter <home>', "with --feeder: this home's meter swaps import and export")
     .option(
@@ -183,6 +177,27 @@ export function register(program: Command): void {
     .action(demo);
 }
 
+function addSpanOptions(command: Command): Command {
+  return command
+    .option(
+      '--day <n>',
+      'day of the data, from 1',
+      wholeOption('--day', { min: 1, max: 10_000 }),
+      1,
+    )
+    .option(
+      '--from <n>',
+      'first delivery period, counted from 1; the day of simulated homes begins at 06:00',
+      wholeOption('--from', { min: 1, max: MAX_PERIODS }),
+      1,
+    )
+    .option(
+      '--periods <n>',
+      'number of delivery periods to run (default: the rest of the day)',
+      wholeOption('--periods', { min: 1, max: MAX_PERIODS }),
+    );
+}
+
 const countOf = (option: string) => wholeOption(option, { min: 0, max: 1000 });
 
 function errorOption(text: string): number {
@@ -199,6 +214,11 @@ async function demo(options: Options, command: Command): Promise<void> {
     stop.abort();
   });
   const say = (text: string): void => progress.say(text);
+  if (options.regions > 1) {
+    const { REGIONS_OPTIONS, runRegions } = await import('../../../lab/src/demo/regions/run.js');
+    refuseOthers(command, REGIONS_OPTIONS, '--regions 2');
+    return runRegions(options, { findDir: () => dirOf(options, say), progress, stop: stop.signal });
+  }
   if (hasTrait(options.market, 'publishesBooks')) return demoSharing(command, say, stop.signal);
   const profiles = profilesOf(options, say);
   // What genesis refuses is told before the machine is measured and the last demo removed.
@@ -228,16 +248,18 @@ async function demo(options: Options, command: Command): Promise<void> {
   }
 }
 
-async function demoSharing(command: Command, say: Note, stop: AbortSignal): Promise<void> {
-  const options = command.opts<Options>();
+/** Refuses any given option that is not among those of a kind of demo. */
+function refuseOthers(command: Command, allowed: readonly string[], kind: string): void {
   for (const option of command.options) {
     const name = option.attributeName();
-    if (command.getOptionValueSource(name) === 'cli' && !SHARING_OPTIONS.includes(name))
-      throw new ProtocolError(
-        'USAGE',
-        `${option.long} does not apply to --market sharing: omit it`,
-      );
+    if (command.getOptionValueSource(name) === 'cli' && !allowed.includes(name))
+      throw new ProtocolError('USAGE', `${option.long} does not apply to ${kind}: omit it`);
   }
+}
+
+async function demoSharing(command: Command, say: Note, stop: AbortSignal): Promise<void> {
+  const options = command.opts<Options>();
+  refuseOthers(command, SHARING_OPTIONS, '--market sharing');
   await runSharingDemo({ ...options, dir: await dirOf(options, say), say, stop });
 }
 
@@ -373,15 +395,7 @@ function profilesOf(options: Options, say: Note): Profiles {
     );
   const periodMs = periodMsOf(options.market);
   const day = withReversed(equip(dayOf(options, periodMs, say), options), options.reversedMeter);
-  const { from, periods = day.periods - (from - 1) } = options;
-  if (from + periods - 1 > day.periods)
-    throw new ProtocolError(
-      'USAGE',
-      `--from, --periods: the day has only ${day.periods} periods; lower --from or --periods`,
-    );
-  return from === 1 && periods === day.periods
-    ? day
-    : cutProfiles(day, { from: from - 1, periods, periodMs });
+  return selectPeriods(day, options, periodMs);
 }
 
 function dayOf(options: Options, periodMs: number, say: Note): Profiles {

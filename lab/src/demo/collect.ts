@@ -6,6 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { fetchPeriod, type PeriodNews, type PeriodOf } from '../../../home/src/agent/news.js';
 import type { NodeEndpoint, RpcClient } from '../network/client.js';
 import type { NodePool } from './pool.js';
+import { fetchTiedLines, type TiedLine } from './tiedLines.js';
 
 export interface SettledLine {
   readonly account: string;
@@ -42,6 +43,8 @@ export interface Supply {
 export interface Collected {
   readonly periods: ReadonlyMap<bigint, PeriodNews>;
   readonly settled: ReadonlyMap<bigint, readonly SettledLine[]>;
+  /** Contracts with other regions. */
+  readonly tied?: readonly TiedLine[];
   /** Available and locked money by account. */
   readonly balances: ReadonlyMap<string, bigint>;
   /** Grants by account. They are part of the balance, but of no bill. */
@@ -72,7 +75,13 @@ const STEP_MS = 200;
 
 export async function collect(options: CollectOptions): Promise<Collected> {
   const { pool, market, accounts, signer } = options;
+  // A purchase that is committed late changes the bill, so no lock may be undecided.
+  await untilDone(options, async (client) => {
+    const { ties } = await client.call('tie_list', {});
+    return ties.every(({ openLocks }) => openLocks === '0') || undefined;
+  });
   const money = await moneyOf(options);
+  const tied = await untilDone(options, (client) => fetchTiedLines(client, options));
   const periods = new Map(options.seen);
   for (const period of options.periods)
     if (signer !== undefined || !periods.has(period))
@@ -98,7 +107,7 @@ export async function collect(options: CollectOptions): Promise<Collected> {
         -(await untilDone(options, (one) => sumJournal(one, account, 'forfeit'))),
       );
   const { roots, height } = await rootsOf(options);
-  return { ...money, periods, forfeits, supply, roots, height };
+  return { ...money, tied, periods, forfeits, supply, roots, height };
 }
 
 /** The journal is slow to read, but only it has the grants of auctioneers. */

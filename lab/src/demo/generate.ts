@@ -11,6 +11,18 @@ export interface GenerateOptions {
   readonly days: number;
   /** Days before the first one that their meters have counted. */
   readonly daysBefore?: number;
+  /** Absent: a suburb. Areas of one seed have the same weather. */
+  readonly area?: Area;
+}
+
+/** What kind of homes there are. */
+export interface Area {
+  /** The first letter of their names. */
+  readonly letter: string;
+  /** The fraction of the homes that have PV. */
+  readonly pvShare: number;
+  /** What a shop or an office in each building uses in working hours, W. */
+  readonly businessW: number;
 }
 
 export const PERIODS_PER_DAY = 96;
@@ -29,7 +41,7 @@ const hourOf = (period: number): number => {
 
 /** Net energy below this is levelled to nothing, so that each surplus is an order that counts. */
 const LEAST_NET_WH = 10;
-const PV_SHARE = 0.6;
+const SUBURB: Area = { letter: 'H', pvShare: 0.6, businessW: 0 };
 const SUNRISE_H = 5;
 const SUNSET_H = 21;
 
@@ -50,24 +62,27 @@ interface Peak {
   readonly powerW: number;
 }
 
-export function generateProfiles({ seed, homes, days, daysBefore = 0 }: GenerateOptions): Profiles {
+export function generateProfiles(options: GenerateOptions): Profiles {
+  const { seed, homes, days, daysBefore = 0, area = SUBURB } = options;
   const [before, periods] = [daysBefore * PERIODS_PER_DAY, days * PERIODS_PER_DAY];
   const weather = { seed, first: -before, clouds: cloudsOf(seed, -before, periods) };
   const all = {
     source: `generated, seed ${seed}`,
     startMs: GENERATED_START_MS - before * PROFILE_MS,
     periods: before + periods,
-    homes: Array.from({ length: homes }, (_, i) => meterHome(rawOf(homeOf(seed, i), weather))),
+    homes: Array.from({ length: homes }, (_, i) =>
+      meterHome(rawOf(homeOf(seed, i, area), weather)),
+    ),
   };
   return before === 0 ? all : cutProfiles(all, { from: before, periods, periodMs: PROFILE_MS });
 }
 
-function homeOf(seed: number, index: number): Home {
-  const name = `H${String(index + 1).padStart(2, '0')}`;
+function homeOf(seed: number, index: number, { letter, pvShare, businessW }: Area): Home {
+  const name = `${letter}${String(index + 1).padStart(2, '0')}`;
   const draw = (what: string, low: number, high: number): number =>
     between(low, high, chance(seed, name, what));
   // Spread by index, so that few homes are no accident: 3 of 5, 12 of 20.
-  const hasPv = Math.floor((index + 1) * PV_SHARE) > Math.floor(index * PV_SHARE);
+  const hasPv = Math.floor((index + 1) * pvShare) > Math.floor(index * pvShare);
   return {
     name,
     baseW: draw('base', 120, 320),
@@ -76,7 +91,7 @@ function homeOf(seed: number, index: number): Home {
       widthH: draw('morning width', 0.5, 1.1),
       powerW: draw('morning power', 400, 1300),
     },
-    noonW: chance(seed, name, 'at home') < 0.4 ? draw('noon', 200, 700) : 0,
+    noonW: businessW + (chance(seed, name, 'at home') < 0.4 ? draw('noon', 200, 700) : 0),
     evening: {
       hour: draw('evening', 18, 21),
       widthH: draw('evening width', 1, 2.2),

@@ -1,6 +1,7 @@
-// Brings the network of a demo up so that its clock starts when everything is connected, at a rate
-// that the machine can hold. Both are in genesis, so what turns out too early or too fast is made
-// again before the clock starts; in the run nothing changes.
+// Brings the networks of a demo up so that their clock starts when everything is connected, at a
+// rate that the machine can hold. Both are in genesis, so what turns out too early or too fast is
+// made again before the clock starts; in the run nothing changes.
+import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { connectionKw, DEMO_CONSENSUS, leadMsOf, periodMsOf } from '../network/genesis.js';
 import { type Network, type RunningNetwork, removeNetwork } from '../network/network.js';
@@ -8,8 +9,14 @@ import { computeSlowdown } from './cpuShare.js';
 import { fastestRate, measureFinality, measureLoad, untilConnected } from './measure.js';
 import type { Profiles } from './profiles.js';
 
+interface DemoClock {
+  readonly timeoutFactor: number;
+  readonly rate: number;
+  readonly wallStartMs: number;
+}
+
 export interface PrepareOptions {
-  /** Processes of the network. */
+  /** Processes of all networks. */
   readonly processes: number;
   /** Chain ms of the shortest phase of the market. */
   readonly phaseMs: number;
@@ -18,19 +25,23 @@ export interface PrepareOptions {
   readonly mayLower: boolean;
   /** The result of `measureCpuShare`. */
   readonly cpuShare: number;
-  readonly make: (clock: {
-    readonly timeoutFactor: number;
-    readonly rate: number;
-    readonly wallStartMs: number;
-  }) => Promise<Network>;
+  readonly make: (clock: DemoClock) => Promise<Network>;
   readonly run: (network: Network) => Promise<RunningNetwork>;
   readonly say: (text: string) => void;
   readonly stop: AbortSignal;
 }
 
+interface SeveralOptions extends Omit<PrepareOptions, 'make'> {
+  /** One for each network. They share the clock. */
+  readonly makers: readonly PrepareOptions['make'][];
+  /** Does what has to be on the chains before the clock starts. */
+  readonly setUp?: (all: readonly RunningNetwork[]) => Promise<void>;
+}
+
 const LEAST_LEAD_MS = 10_000;
 /** A node does more at its start than load the program. */
 const START_FACTOR = 2.5;
+const SET_UP_MS = 2000;
 /** Blocks of the lead that are timed. */
 const TIMED_BLOCKS = 3;
 /** Measuring ends so long before the clock starts. */
@@ -46,6 +57,14 @@ export interface Prepared {
 
 /** Running, connected, and with the start of its clock ahead. Throws NOT_READY. */
 export async function prepareNetwork(options: PrepareOptions): Promise<Prepared> {
+  const { all, finalityMs } = await prepareNetworks({ ...options, makers: [options.make] });
+  return { running: present(all[0], 'the network was started'), finalityMs };
+}
+
+/** The same for several networks, which are returned in the order of `makers`. */
+export async function prepareNetworks(
+  options: SeveralOptions,
+): Promise<Omit<Prepared, 'running'> & { readonly all: readonly RunningNetwork[] }> {
   const { say, stop } = options;
   const slowdown = options.mayLower ? computeSlowdown(options.cpuShare) : 1;
   let rate = Math.max(1, Math.floor(options.rate / slowdown));
@@ -56,23 +75,28 @@ export async function prepareNetwork(options: PrepareOptions): Promise<Prepared>
         `${options.rate}, so that bids arrive in time; --rate overrides this.`,
     );
   let startMs = START_FACTOR * (await measureLoad(options.processes));
+  if (options.setUp !== undefined) startMs += SET_UP_MS * slowdown;
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const began = Date.now();
     const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * DEMO_CONSENSUS.maxIdleMs);
     const wallStartMs = Math.ceil(began + leadMs);
-    const network = await options.make({ rate, wallStartMs, timeoutFactor: slowdown });
-    const running = await options.run(network);
+    const all: RunningNetwork[] = [];
+    const start = async (): Promise<Verdict> => {
+      for (const make of options.makers)
+        all.push(await options.run(await make({ rate, wallStartMs, timeoutFactor: slowdown })));
+      return judge(all, { ...options, rate, wallStartMs });
+    };
     const isLast = attempt === ATTEMPTS;
-    const verdict = await judge(running, { ...options, rate, wallStartMs }).catch(async (error) => {
-      await running.stop();
+    const verdict = await start().catch(async (error) => {
+      await stopNetworks(all);
       throw error;
     });
     const { finalityMs } = verdict;
-    if (verdict.ok || stop.aborted) return { running, finalityMs };
+    if (verdict.ok || stop.aborted) return { all, finalityMs };
     say(isLast ? verdict.why : `${verdict.why} Starting again, at rate ${verdict.rate}.`);
-    if (isLast && verdict.usable) return { running, finalityMs };
-    await running.stop();
-    removeNetwork(network);
+    if (isLast && verdict.usable) return { all, finalityMs };
+    await stopNetworks(all);
+    for (const { network } of all) removeNetwork(network);
     rate = verdict.rate;
     startMs = Math.max(startMs, verdict.startMs ?? 0);
   }
@@ -81,6 +105,10 @@ export async function prepareNetwork(options: PrepareOptions): Promise<Prepared>
     'the nodes did not connect before the clock started: try again when this machine is less ' +
       'busy',
   );
+}
+
+export async function stopNetworks(all: readonly RunningNetwork[]): Promise<void> {
+  await Promise.all(all.map((running) => running.stop()));
 }
 
 type Verdict =
@@ -97,8 +125,8 @@ type Verdict =
     };
 
 async function judge(
-  running: RunningNetwork,
-  options: PrepareOptions & { readonly wallStartMs: number },
+  all: readonly RunningNetwork[],
+  options: SeveralOptions & { readonly wallStartMs: number },
 ): Promise<Verdict> {
   const { rate, wallStartMs, stop } = options;
   const began = Date.now();
@@ -106,17 +134,20 @@ async function judge(
   const stopped = new Promise<'stopped'>((resolve) => {
     stop.addEventListener('abort', () => resolve('stopped'), { once: true });
   });
-  if ((await Promise.race([running.ready, stopped])) === 'stopped') return { ok: true };
-  if (!(await untilConnected(running.endpoints, untilMs))) {
+  const ready = Promise.all(all.map((running) => running.ready));
+  if ((await Promise.race([ready, stopped])) === 'stopped') return { ok: true };
+  const linked = await Promise.all(all.map(({ endpoints }) => untilConnected(endpoints, untilMs)));
+  if (linked.includes(false)) {
     const startMs = 2 * (Date.now() - began);
     const why = "The nodes were not ready when the chain's clock started.";
     return { ok: false, usable: false, rate, startMs, why };
   }
-  const [first] = running.endpoints;
+  await options.setUp?.(all);
+  const first = all[0]?.endpoints[0];
   if (first === undefined) return { ok: true };
   const finalityMs = await measureFinality(first, untilMs);
   if (finalityMs === undefined) {
-    const startMs = wallStartMs - began;
+    const startMs = Math.max(wallStartMs, Date.now()) - began;
     const why = "Too few blocks were made before the chain's clock started to measure their speed.";
     return { ok: false, usable: true, rate, startMs, why };
   }

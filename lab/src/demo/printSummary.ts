@@ -72,7 +72,7 @@ const sharedBills = ({ moneyMinimal }: Words, bills: ByCoefficients) => ({
 });
 
 /** Decimal strings in kWh and currency, as everywhere at the edges. */
-export function summaryDocument(summary: Summary, report: string): object {
+export function summaryDocument(summary: Summary, report: string) {
   const totals = totalsOf(summary);
   const words = moneyWords(summary.priceDecimals);
   const { moneyMinimal, price } = words;
@@ -175,7 +175,11 @@ export function printSummary(summary: Summary, report: string): void {
     summary.duties,
     dutyColumns(summary.duties),
   );
-  printTable('Checks', summary.checks, [
+  printChecks(summary, report);
+}
+
+export function printChecks({ checks }: Pick<Summary, 'checks'>, report: string): void {
+  printTable('Checks', checks, [
     { title: '', of: (check) => (check.ok ? 'ok' : 'FAILED') },
     { title: 'what', of: (check) => check.name },
     { title: 'found', of: (check) => check.detail },

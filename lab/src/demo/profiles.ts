@@ -3,6 +3,7 @@
 // parts of a Wh are carried on by differences of the rounded cumulative sum, half up
 // (meters-and-grid "Meters").
 import { sumOf } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import type { Described } from '../../../home/src/devices/equipment.js';
 import { RAW_DECIMALS } from '../../../operator/src/data/quantity.js';
 
@@ -129,6 +130,23 @@ export function cutProfiles(
       },
     })),
   };
+}
+
+/** Returns the periods that --from and --periods select from a day. Throws USAGE. */
+export function selectPeriods(
+  day: Profiles,
+  wanted: { readonly from: number; readonly periods?: number | undefined },
+  periodMs: number,
+): Profiles {
+  const { from, periods = day.periods - (from - 1) } = wanted;
+  if (periods < 1 || from + periods - 1 > day.periods)
+    throw new ProtocolError(
+      'USAGE',
+      `--from, --periods: the day has only ${day.periods} periods; lower --from or --periods`,
+    );
+  return from === 1 && periods === day.periods
+    ? day
+    : cutProfiles(day, { from: from - 1, periods, periodMs });
 }
 
 /** Whole parts whose sum is the energy, by cumulative floors. */

@@ -26,18 +26,20 @@ const EVERY = 10;
 const WIDTH = 20;
 
 function textOf(state: ProgressState): string {
-  const { done, of, news, boundWh, height, finalityMs } = state;
+  const { news, boundWh, height, finalityMs } = state;
   const { energyWh, price } = soldIn(news);
   const at = price === undefined ? '' : ` at ${moneyWords(state.priceDecimals).price(price)}`;
   const result = news.isVoid ? 'VOID' : `${kWh(energyWh)} of ${kWh(boundWh)} kWh${at}`;
   const bids = news.shared === undefined ? `${news.sealed} bids  ` : '';
   return (
-    `${String(done).padStart(3)}/${of}  delivery ${timeOfDay(state.startMs)}  ${result}  ` +
+    `delivery ${timeOfDay(state.startMs)}  ${result}  ` +
     `${bids}height ${height}  final in ${whole(finalityMs)} ms`
   );
 }
 
-const bar = ({ done, of }: ProgressState): string => {
+type Step = Pick<ProgressState, 'done' | 'of'>;
+
+const bar = ({ done, of }: Step): string => {
   const full = Math.floor((WIDTH * done) / Math.max(1, of));
   return `[${'#'.repeat(full)}${'.'.repeat(WIDTH - full)}]`;
 };
@@ -52,11 +54,17 @@ export class Progress {
 
   /** A period was cleared. */
   show(state: ProgressState): void {
+    this.showStep(state, textOf(state), state.news.isVoid);
+  }
+
+  /** `isNotable`: the line is also written where most lines are left out. */
+  showStep(step: Step, words: string, isNotable = false): void {
+    const text = `${String(step.done).padStart(3)}/${step.of}  ${words}`;
     if (this.#out.isTTY === true) {
-      const line = `${bar(state)} ${textOf(state)}`;
+      const line = `${bar(step)} ${text}`;
       this.#out.write(`\r\u001b[2K${line.slice(0, (this.#out.columns ?? 120) - 1)}`);
       this.#open = true;
-    } else if (state.done % EVERY === 0 || state.news.isVoid) this.say(textOf(state));
+    } else if (step.done % EVERY === 0 || isNotable) this.say(text);
   }
 
   /** A line of its own, above the live one. */

@@ -259,13 +259,17 @@ const dutiesTable = ({ duties }: Summary): string =>
     duties.map((duty) => dutyColumns(duties).map(({ of }) => of(duty))),
   );
 
-function checksTable({ checks, roots, periods, priceDecimals }: Summary): string {
-  const { price } = moneyWords(priceDecimals);
+export function renderChecks(checks: Summary['checks']): string {
   const rows = checks.map(
     ({ name, ok, detail }) =>
       `<tr><td class="${ok ? 'ok' : 'bad'}">${ok ? 'ok' : 'FAILED'}</td>` +
       `<td>${escapeHtml(name)}</td><td><code>${escapeHtml(detail)}</code></td></tr>`,
   );
+  return `<div class="wide"><table>${rows.join('')}</table></div>`;
+}
+
+function checksTable({ checks, roots, periods, priceDecimals }: Summary): string {
+  const { price } = moneyWords(priceDecimals);
   const nodes = roots.map((root) => [root.name, String(root.height), root.stateRoot]);
   const detail = periods.map((p) => [
     String(p.period),
@@ -277,7 +281,7 @@ function checksTable({ checks, roots, periods, priceDecimals }: Summary): string
   ]);
   const head = ['period', 'delivery from (UTC)', 'bound kWh', 'traded kWh', 'price', ''];
   return (
-    `<div class="wide"><table>${rows.join('')}</table></div><h2>State roots</h2>` +
+    `${renderChecks(checks)}<h2>State roots</h2>` +
     `${renderTable(['node', 'height', 'state root'], nodes)}` +
     `<h2>Periods</h2>${renderTable(head, detail)}`
   );

@@ -26,11 +26,11 @@ import { collectVerification } from './verifiers.js';
 
 export interface DemoOptions
   extends Omit<CommunityOptions, 'termsOf' | 'say' | 'onBlock' | 'onNews'> {
-  readonly progress: Progress;
+  readonly progress: Pick<Progress, 'show' | 'say' | 'end'>;
   /** Aborted: the run ends where it stands, without a summary. */
   readonly stop: AbortSignal;
   /** The homes are there. */
-  readonly onHomes: (community: Community) => void;
+  readonly onHomes?: (community: Community) => void;
   readonly onSummary: (summary: Summary) => void;
   /** Whether the homes then go on with the same day, until they are told to stop. */
   readonly goesOn: boolean;
@@ -64,7 +64,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
       if (isOwn && record.onNews(news)) showCleared({ options, community, record }, news);
     },
   });
-  options.onHomes(community);
+  options.onHomes?.(community);
   const { clock, market, grid } = community;
   const { readingDeadlineMs, receiptMs } = market.params;
   const endMs = profiles.startMs + profiles.periods * Number(market.periodMs);

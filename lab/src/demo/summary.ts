@@ -16,6 +16,7 @@ import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';
+import { sumTiedMoney } from './tiedLines.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface PeriodLine {
@@ -51,6 +52,8 @@ export interface HomeLine {
   /** In which it traded most; undefined: it traded nothing. */
   readonly bestPeriod: bigint | undefined;
   readonly bill: bigint;
+  /** The bill if the energy of its contracts over ties had gone to or come from the grid. */
+  readonly billWithoutTies: bigint;
   readonly gridOnly: bigint;
   /** Without a market, shared by coefficients. */
   readonly shared: ByCoefficients;
@@ -258,6 +261,8 @@ function homeLine(
   const isMetered = hasTrait(input.mechanism, 'sharesByMeter');
   const importWh = sumOf(profile?.importWh ?? []);
   const exportWh = sumOf(profile?.exportWh ?? []);
+  const tied = sumTiedMoney(collected, account, input);
+  const bill = energyBill + grid - reward - conduct + forfeited + tied.paid;
   return {
     name: profile?.name ?? '',
     account,
@@ -268,7 +273,8 @@ function homeLine(
     boughtWh: isMetered ? sumTraded(lines, 'boughtWh') : energyOf(bought),
     soldWh: isMetered ? sumTraded(lines, 'soldWh') : energyOf(sold),
     bestPeriod: bestOf(collected.settled, account),
-    bill: energyBill + grid - reward - conduct + forfeited,
+    bill,
+    billWithoutTies: bill + tied.saved,
     gridOnly: profile === undefined ? 0n : -sumGridOnlyIncome(profile, () => input),
     reward,
     forfeited,

@@ -1,7 +1,7 @@
 // One network per directory: DIR/run.json names the process that runs it. A new run waits for a
 // former one that is still stopping, and ends nodes that one left behind when it was killed: they
 // hold the ports and the stores. Only processes whose command line fits are touched.
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -87,12 +87,23 @@ function namesIn(dir: string): readonly string[] {
   return (plan?.nodes ?? []).map(({ name }) => name);
 }
 
+/** The folders of the two networks of `busbar demo --regions 2`, beside its report and log. */
+export const REGION_NAMES = ['village', 'town'] as const;
+
+const holdsRegions = (dir: string): boolean =>
+  readdirSync(dir).every((name) => [...REGION_NAMES, 'report.html', 'relay.log'].includes(name)) &&
+  REGION_NAMES.some((name) => existsSync(join(dir, name)));
+
 /**
  * Removes a directory with all it holds, if that is a network of this kind and nobody runs it.
  * Throws CONFIG, STORE_LOCKED.
  */
 export async function removeFormer(dir: string, kind: NetworkKind, note: Note): Promise<void> {
   if (!existsSync(dir)) return;
+  if (kind === 'demo' && holdsRegions(dir)) {
+    for (const name of REGION_NAMES) await removeFormer(join(dir, name), kind, note);
+    return removeTree(dir);
+  }
   const plan = readJson(networkPaths(dir).plan) as { kind?: string } | undefined;
   if (plan?.kind !== kind && !isUnfinished(dir))
     throw new ProtocolError(

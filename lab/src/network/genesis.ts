@@ -120,6 +120,8 @@ export interface GenesisOptions {
   readonly minOrder?: string | undefined;
   /** Of the market, as a genesis file has them; they take the place of those of a demo. */
   readonly params?: object | undefined;
+  /** By name, chain ms; they take the place of those of a demo. */
+  readonly offsets?: Readonly<Record<string, number>> | undefined;
   readonly currency: string;
   /** The first is the primary. */
   readonly centres: readonly GenesisPeer[];
@@ -249,7 +251,7 @@ function marketOf(options: GenesisOptions): object {
   // The Demo offsets of parameters 4.
   const offsets = Object.fromEntries(
     OFFSETS[mechanismOf(mechanism)].flatMap(({ name, demo, isIdle }) =>
-      isIdle === true ? [] : [[name, demo]],
+      isIdle === true ? [] : [[name, options.offsets?.[name] ?? demo]],
     ),
   );
   const takesOrders = hasParam(mechanismOf(mechanism), 'minOrderWh');

@@ -6,7 +6,13 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import type { Version } from '../../../core/src/rules.js';
 import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { beaconJsonOf } from '../../../operator/src/signing/beaconClaim.js';
-import { CONNECTION_KW, type GenesisHome, isCrowd, makeGenesis } from './genesis.js';
+import {
+  CONNECTION_KW,
+  type GenesisHome,
+  type GenesisOptions,
+  isCrowd,
+  makeGenesis,
+} from './genesis.js';
 import { type HomeKeys, newHomes, newToken } from './keys.js';
 import { type Layout, usualLayout } from './layout.js';
 import { createNetwork, type Network, type NewNetwork, openNetwork, withKeys } from './network.js';
@@ -36,6 +42,8 @@ const CROWD_RATE = 60;
 
 /** What the new network's genesis takes from the kind of run. */
 export interface NewGenesis {
+  /** Of the chain; absent: the kind of the network. */
+  readonly name?: string;
   readonly names: readonly string[];
   /** Green by index. */
   readonly green: (index: number) => boolean;
@@ -46,6 +54,7 @@ export interface NewGenesis {
   readonly currency: string;
   readonly minOrder?: string;
   readonly params?: object | undefined;
+  readonly offsets?: GenesisOptions['offsets'];
   readonly wallStartMs: number;
   readonly chainStartMs: number;
   readonly timeoutFactor?: number;
@@ -136,7 +145,7 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
       }));
       return makeGenesis({
         ...fresh,
-        name: kind,
+        name: fresh.name ?? kind,
         mechanism: market,
         format: wanted.rules,
         stateLayout: wanted.stateLayout ?? (kind === 'demo' ? 'sheets' : 'tree'),

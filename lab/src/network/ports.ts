@@ -16,16 +16,20 @@ function bind(port: number): Promise<Server | undefined> {
   });
 }
 
+/** Each call goes on from here: the ports of the last call may not be in use yet. */
+let nextPort = RANGE.first + Math.floor(Math.random() * (RANGE.last - RANGE.first));
+
 /**
  * So many different ports that were free a moment ago. They follow each other, so that two networks
  * that are made at the same time hardly ever meet.
  */
 export async function freePorts(count: number): Promise<number[]> {
-  const { first, last } = RANGE;
-  let port = first + Math.floor(Math.random() * (last - first));
   const ports: number[] = [];
-  for (; ports.length < count; port = port < last ? port + 1 : first)
+  while (ports.length < count) {
+    const port = nextPort;
+    nextPort = port < RANGE.last ? port + 1 : RANGE.first;
     if (await isPortFree(port)) ports.push(port);
+  }
   return ports;
 }
 

@@ -241,6 +241,10 @@ export const tieMethods = {
           amount: integer('their money, without fees'),
           fees: integer("the ties' fees"),
           pendingWh: integer('energy of undecided locks'),
+          grid: z
+            .object({ drawnWh: integer('to be bought'), fedWh: integer('to be sold') })
+            .describe('what the neighbours left for the ties and the grid; null: not settled yet')
+            .nullable(),
         })
         .describe('null: no contract')
         .nullable(),
@@ -251,7 +255,7 @@ export const tieMethods = {
       const found = view.world().get(TIE_POSITIONS, key);
       const position = found && {
         ...{ side: found.side, energyWh: found.energyWh, pendingWh: found.pendingWh },
-        ...{ amount: found.amount, fees: found.fees },
+        ...{ amount: found.amount, fees: found.fees, grid: found.grid ?? null },
       };
       return { account: printAccount(id), position: position ?? null, at: atTip(view) };
     },
