@@ -21,6 +21,7 @@ const SIMULATIONS: Programs = new Map(
     scenarios: { file: 'sim/src/endings/main.js', summary: 'scripted failures of a network' },
     search: { file: 'sim/src/search/main.js', summary: 'every message order of one height' },
     light: { file: 'sim/src/light/main.js', summary: 'forged headers against a light client' },
+    ties: { file: 'sim/src/ties/main.js', summary: 'chains that trade over ties, under faults' },
     mutations: { file: 'sim/src/planted/main.js', summary: 'known bugs that tests must find' },
     state: {
       file: '../state/test/whole/main.js',

@@ -10,6 +10,7 @@ import { CODE_BUGS, type CodeBug } from './code.js';
 import { environmentOf } from './plant.js';
 import { SHEET_BUGS } from './sheetBugs.js';
 import { STATE_FAULTS, type StateFault } from './stateFaults.js';
+import { TIE_BUGS } from './tieBugs.js';
 
 const { values } = parseArgs({
   options: { only: { type: 'string' }, seeds: { type: 'string', default: '200' } },
@@ -60,10 +61,19 @@ function findByTests(bug: CodeBug): string | undefined {
   return undefined;
 }
 
-/** The first seed of the state machine's randomised test that fails with the fault alone. */
-function findByStateTest(fault: StateFault): string | undefined {
+const RANDOMISED = {
+  state: { file: 'state/test/whole/main.js', title: 'the test of the whole state machine' },
+  ties: { file: 'tools/sim/src/ties/main.js', title: 'the simulator of ties' },
+};
+
+/** The first seed of a randomised test that fails with the fault alone. */
+function findByRandomisedTest(
+  fault: StateFault,
+  room: keyof typeof RANDOMISED,
+): string | undefined {
+  const { file, title } = RANDOMISED[room];
   const runSeedsWith = (env: NodeJS.ProcessEnv, flags: readonly string[]) =>
-    spawnSync(process.execPath, [join(DIST, 'state/test/whole/main.js'), ...flags], {
+    spawnSync(process.execPath, [join(DIST, file), ...flags], {
       env,
       encoding: 'utf8',
     });
@@ -74,7 +84,7 @@ function findByStateTest(fault: StateFault): string | undefined {
     runSeedsWith(process.env, ['--from', seed, '--seeds', '1']).status !== 0
   )
     return undefined;
-  return `the test of the whole state machine, seed ${seed}: ${message}`;
+  return `${title}, seed ${seed}: ${message}`;
 }
 
 interface Planted {
@@ -87,7 +97,16 @@ interface Planted {
 const all: readonly Planted[] = [
   ...MUTANTS.map((m) => ({ ...m, room: 'consensus', find: () => findBySeeds(m) })),
   ...[...CODE_BUGS, ...SHEET_BUGS].map((bug) => ({ ...bug, find: () => findByTests(bug) })),
-  ...STATE_FAULTS.map((one) => ({ ...one, room: 'state', find: () => findByStateTest(one) })),
+  ...STATE_FAULTS.map((one) => ({
+    ...one,
+    room: 'state',
+    find: () => findByRandomisedTest(one, 'state'),
+  })),
+  ...TIE_BUGS.map((one) => ({
+    ...one,
+    room: 'ties',
+    find: () => findByRandomisedTest(one, 'ties'),
+  })),
 ];
 const chosen = all.filter(
   ({ name, room }) => values.only === undefined || [name, room].includes(values.only),

@@ -7,6 +7,7 @@ import { assert } from '../../../../core/src/assert.js';
 import { CODE_BUGS, type CodeBug } from './code.js';
 import { SHEET_BUGS } from './sheetBugs.js';
 import { STATE_FAULTS } from './stateFaults.js';
+import { TIE_BUGS } from './tieBugs.js';
 
 const VARIABLE = 'BUSBAR_PLANTED_BUG';
 const ROOT = new URL('../../../../', import.meta.url);
@@ -17,7 +18,9 @@ type Mutation = Pick<CodeBug, 'name' | 'file' | 'edits'>;
 export const MUTATIONS: readonly Mutation[] = [
   ...CODE_BUGS,
   ...SHEET_BUGS,
-  ...STATE_FAULTS.flatMap(({ name, files }) => files.map((file) => ({ name, ...file }))),
+  ...[...STATE_FAULTS, ...TIE_BUGS].flatMap(({ name, files }) =>
+    files.map((file) => ({ name, ...file })),
+  ),
 ];
 const fileOf = ({ file }: Mutation): URL => new URL(file, ROOT);
 const chosen = MUTATIONS.filter(({ name }) => name === process.env[VARIABLE]);
