@@ -453,6 +453,8 @@ export const MAX_TIE_VALIDATORS = 128;
 export const MAX_TIE_HEADERS = 8;
 /** Undecided locks of one end of a tie, and likewise its acceptances without a receipt. */
 export const MAX_OPEN_TIE_CONTRACTS = 20_000;
+/** A working relay decides a lock within this time after its deadline. No rule depends on it. */
+export const TIE_OVERDUE_MS = 600_000;
 /** Locks that one vote writes off. */
 export const MAX_TIE_WRITE_OFFS = 1000;
 /** Offers or contracts in one response of a `tie_` method. */

@@ -110,6 +110,44 @@ groups:
           description: >-
             Three or more of its periods are parked. It takes orders again once the validators have
             voted on `busbar parked retry` or `busbar parked unwind`.
+      - alert: BusbarTieFrozen
+        expr: busbar_tie_status{status="frozen"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The tie {{ $labels.tie }} is frozen: the other chain signed two histories"
+          description: >-
+            Trade inside the region goes on. Do not square the tie before the other operators have
+            explained it. The validators can reopen it with a new checkpoint, or write off its
+            locks; see docs/operators/ties.md.
+      - alert: BusbarTiePaused
+        expr: busbar_tie_status{status="paused"} == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The tie {{ $labels.tie }} is paused: the other chain has newer rules"
+          description: >-
+            Update the nodes and upgrade this chain's rules (docs/operators/upgrade.md). The tie
+            then opens again by itself.
+      - alert: BusbarTieNearLimit
+        expr: >-
+          abs(busbar_tie_balance) > 0.8 * busbar_tie_limit
+          and ignoring(status) busbar_tie_status{status="open"} == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The tie {{ $labels.tie }} has used over 80 % of its limit"
+          description: >-
+            At the limit, trade stops in one direction. If the balance is positive, square the tie
+            in the console's Ties view; if it is negative, ask the other centre to.
+      - alert: BusbarTieLocksOverdue
+        expr: busbar_tie_overdue_locks > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Purchases over the tie {{ $labels.tie }} are undecided after their deadline"
+          description: >-
+            The relay is down, or the other chain has halted. Start the relay and read its log. The
+            buyers' money stays locked until then, and nothing is lost.
       - alert: BusbarOwnFault
         expr: busbar_degraded{code="OWN_FAULT"} == 1
         for: 1m

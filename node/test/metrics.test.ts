@@ -12,13 +12,17 @@ import { encode } from '../../core/src/codec/codec.js';
 import { sign } from '../../core/src/ed25519.js';
 import type { Tx } from '../../core/src/tx.js';
 import { PREVOTE, voteBytes } from '../../core/src/vote.js';
+import { TIE_OVERDUE_MS } from '../../core/src/limits.js';
 import { openLinks } from '../../home/src/link/link.js';
 import { isPaused } from '../../state/src/parking/hold.js';
+import { TIE_LOCKS } from '../../state/src/ties/tables.js';
 import { person } from '../../state/test/harness.js';
+import { connect, createChain, Region } from '../../state/test/ties/regions.js';
 import { createMetrics, METRICS, type Metrics } from '../src/health/metrics.js';
 import { createLibp2pTransport } from '../src/net/libp2p/adapter.js';
 import type { PeerAddress, Transport } from '../src/net/transport.js';
 import { countersOf, watchGauges } from '../src/health/observe.js';
+import { setTieGauges } from '../src/health/tieGauges.js';
 import { type Service, startService } from '../src/process/service.js';
 import { FRAMES, voteMessage } from '../src/net/wire.js';
 import { Cluster, quietLog } from './cluster.js';
@@ -183,10 +187,42 @@ async function parkPeriods(seen: Seen): Promise<void> {
   }
 }
 
+/** The gauges of both ends of a tie whose relay stopped after the seller's chain had accepted. */
+async function stallTie(overdueMs: number): Promise<readonly string[]> {
+  const [town, village] = [new Region(createChain('town')), new Region(createChain('village'))];
+  connect(town, village);
+  const quote = { period: 1n, energyWh: 1000n, price: 200n };
+  const [buy, sell] = [town.offer('anna', 'buy', quote), village.offer('ben', 'sell', quote)];
+  village.send(10n, sell.tx);
+  town.send(10n, buy.tx);
+  town.send(20n, town.lock(buy, sell, 1000n));
+  village.send(30n, ...town.list(TIE_LOCKS).map((lock) => village.accept(lock)));
+  const timeMs = buy.quote.deadlineMs + BigInt(overdueMs);
+  return Promise.all(
+    [town, village].map(({ chain }) => {
+      const metrics = createMetrics('tied');
+      setTieGauges(metrics, { world: chain.world(), chain: chain.at.chain, timeMs });
+      return metrics.expose();
+    }),
+  );
+}
+
+test('a tie has its status, its signed balance and its overdue locks', async () => {
+  const [early = ''] = await stallTie(TIE_OVERDUE_MS - 1);
+  const [buyer = '', seller = ''] = await stallTie(TIE_OVERDUE_MS);
+  assert.match(early, /^busbar_tie_overdue_locks\{.*tie="valley".*\} 0$/m);
+  assert.match(buyer, /^busbar_tie_overdue_locks\{.*\} 1$/m);
+  assert.match(seller, /^busbar_tie_balance\{.*\} -0\.2$/m);
+  assert.match(seller, /^busbar_tie_limit\{.*\} 5$/m);
+  assert.match(seller, /^busbar_tie_status\{status="open".*\} 1$/m);
+  assert.match(seller, /^busbar_tie_status\{status="frozen".*\} 0$/m);
+});
+
 test('every metric moves in a network with traffic and faults', async () => {
   const network = new Network();
   const { seen } = network;
   await parkPeriods(seen);
+  for (const text of await stallTie(TIE_OVERDUE_MS)) seen.read(text);
   const until = async (what: string, holds: () => boolean): Promise<void> => {
     for (const end = performance.now() + 30_000; !holds(); ) {
       assert.ok(performance.now() < end, `${what}; never moved: ${seen.missing.join(', ')}`);

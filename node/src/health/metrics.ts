@@ -86,6 +86,24 @@ export const METRICS = {
     'site',
   ),
 
+  // Ties
+  busbar_tie_status: gauge(
+    '1 for the status of a tie: open, closed, paused or frozen.',
+    ...['market', 'tie', 'status'],
+  ),
+  busbar_tie_balance: gauge(
+    'Balance of a tie, in the currency of the chain; positive: this region owes the other.',
+    ...['market', 'tie'],
+  ),
+  busbar_tie_limit: gauge(
+    "Bound of a tie's balance in either sign, in the currency of the chain.",
+    ...['market', 'tie'],
+  ),
+  busbar_tie_overdue_locks: gauge(
+    'Locks of a tie that are undecided ten minutes after their deadline.',
+    ...['market', 'tie'],
+  ),
+
   // Transactions
   busbar_mempool_txs: gauge('Pending transactions.'),
   busbar_mempool_bytes: gauge('Size of the pending transactions.'),

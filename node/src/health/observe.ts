@@ -13,6 +13,7 @@ import { ownUnvoted } from '../engine/ownVote.js';
 import type { NodeParts } from '../parts.js';
 import type { Counters, Log, Span } from '../ports.js';
 import { TROUBLES } from './standing.js';
+import { setTieGauges } from './tieGauges.js';
 
 export const portLog = (logger: Logger): Log => ({
   debug: (data, message) => logger.debug(message, data as LogFields),
@@ -86,6 +87,8 @@ export function watchGauges(metrics: Metrics, parts: NodeParts): () => void {
   metrics.beforeScrape(() => {
     setHealth(metrics, parts, codes);
     setParking(metrics, parts);
+    const { chain, parent } = parts.executor.at;
+    setTieGauges(metrics, { world: parts.executor.world(), chain, timeMs: parent.timeMs });
     const leastDays = Math.min(...endingSoon(parts).map(({ days }) => days));
     for (const days of NOTICE_DAYS)
       metrics.set('busbar_admission_ends', leastDays < days ? 1 : 0, { days: String(days) });

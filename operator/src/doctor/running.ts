@@ -15,6 +15,7 @@ export interface Running {
   readonly seats: readonly Seat[];
   /** That have traded or used energy so far. */
   readonly homes: number;
+  readonly ties: ResultOf<'tie_list'>['ties'];
 }
 
 /** A node that is up answers at once, also where it has much to do. */
@@ -49,7 +50,9 @@ async function ask(client: RpcClient): Promise<Running> {
       suspended: at === 'suspended',
     }),
   );
-  return { status, why, seats, homes: Number(homes) };
+  // The running node may be of a release without ties.
+  const { ties } = await client.call('tie_list', {}).catch(() => ({ ties: [] }));
+  return { status, why, seats, homes: Number(homes), ties };
 }
 
 /** These say what the node waits for, and what is ahead: nothing is wrong with either. */
@@ -58,7 +61,26 @@ const QUIET: ReadonlySet<string> = new Set(['upgrade', 'work']);
 const BUGS = new Set(['PERIOD_PARKED', 'MARKET_PAUSED', 'OWN_FAULT', 'STEP_SUCCEEDS']);
 const BUG_NEXT = 'delete nothing; see docs/operators/parked-periods.md';
 
-export function runningFindings({ status, why }: Running): readonly Finding[] {
+const TIE_TROUBLES: Readonly<Record<string, string>> = {
+  paused: 'the other chain has newer rules',
+  frozen: 'the other chain signed two histories',
+};
+
+function listTieFindings({ ties }: Running): readonly Finding[] {
+  return ties
+    .filter(({ status }) => status in TIE_TROUBLES)
+    .map(({ tie, status }) => {
+      const what = `the tie ${tie} is ${status}: ${TIE_TROUBLES[status]}`;
+      return warning('running', what, 'see docs/operators/ties.md');
+    });
+}
+
+export const runningFindings = (running: Running): readonly Finding[] => [
+  ...listChainFindings(running),
+  ...listTieFindings(running),
+];
+
+function listChainFindings({ status, why }: Running): readonly Finding[] {
   const isWell = !why.blocked && status.degraded.length === 0 && status.trouble === undefined;
   // The last cause is what the node waits for now.
   const causes = why.causes.slice(0, -1).filter(({ code }) => !QUIET.has(code));
