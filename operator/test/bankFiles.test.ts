@@ -1,6 +1,5 @@
 // References, the files for the bank, and the journal.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
@@ -17,6 +16,7 @@ import { completeDrafts } from '../src/invoices/issue.js';
 import { readCommunity, writeCommunity } from '../src/register/community.js';
 import { addDocument, addPayer, BankAccount, listTexts } from './bankAccount.js';
 import { createDocument, createLine } from './printables.js';
+import { PYTHON, validatePain } from './validatePain.js';
 
 const MARKUP = '=1+1 <b>&"Müller';
 
@@ -145,16 +145,6 @@ test('a credit note for an unpaid invoice is set off, and not paid out', (t) => 
   assert.deepEqual(bank.listOpen(number, '2-0001'), [500n, -800n]);
 });
 
-const PYTHON = process.env.BUSBAR_INVOICE_PYTHON;
-const VALIDATE = `
-import sys, os, decimal, sepaxml
-from lxml import etree
-schema = os.path.join(os.path.dirname(sepaxml.__file__), 'schemas', sys.argv[1] + '.xsd')
-tree = etree.parse(sys.stdin.buffer)
-etree.XMLSchema(file=schema).assertValid(tree)
-total = sum(decimal.Decimal(one.text) for one in tree.iter('{*}InstdAmt'))
-print(total, *[one.text for one in tree.iter('{*}CtrlSum')])`;
-
 test('the files pass the official schemas and equal the documents', { skip: !PYTHON }, (t) => {
   const bank = new BankAccount(t);
   writeCommunity(bank.register, { name: MARKUP, bic: 'BKAUATWW' });
@@ -162,12 +152,10 @@ test('the files pass the official schemas and equal the documents', { skip: !PYT
   bank.register.transact(() => {
     for (let n = 101; n <= 600; n++) bank.bill(n, BigInt(n * 7));
   });
-  const validate = (schema: string, input: string): string =>
-    execFileSync(PYTHON as string, ['-c', VALIDATE, schema], { input, encoding: 'utf8' }).trim();
-  const debits = validate('pain.008.001.08', createDebitFile(bank.register).xml);
+  const debits = validatePain('pain.008.001.08', createDebitFile(bank.register).xml);
   assert.equal(debits, '12277.80 12277.80 12277.80');
   assert.equal(
-    validate('pain.001.001.09', createPayoutFile(bank.register).xml),
+    validatePain('pain.001.001.09', createPayoutFile(bank.register).xml),
     '12.81 12.81 12.81',
   );
 });

@@ -9,6 +9,7 @@ import type { BillingDocument } from '../invoices/model.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
 import { JOURNAL_WORDS, type JournalKind } from './journalWords.js';
+import { findPayee, isCentreId } from './payees.js';
 
 export interface JournalOptions {
   /** The first and last day, as 2026-04-30. */
@@ -17,6 +18,8 @@ export interface JournalOptions {
   readonly language: Language;
   /** Of payments that belong to no document. */
   readonly currency: string;
+  /** The accounts of the chain's ties. */
+  readonly ties?: readonly string[];
 }
 
 interface Line {
@@ -36,33 +39,40 @@ export type JournalRows = readonly (readonly Cell[])[];
 const PAYMENTS = `SELECT * FROM (
   SELECT day, cents, document AS number, NULL AS member, NULL AS name,
     substr(source, 1, instr(source, ' ') - 1) AS kind FROM payments
-  UNION ALL SELECT day, cents, NULL, member, name, iif(account IS NULL, state, 'topup')
+  UNION ALL SELECT day, cents, NULL, member, name, iif(account IS NULL, state,
+    iif(account IN (SELECT value FROM json_each(?3)), 'tie', 'topup'))
     FROM bank_entries WHERE state IN ('due', 'issued', 'unmatched', 'ignored')
   UNION ALL SELECT day, entry.cents + o.cents, item, o.member, NULL, 'charge'
     FROM bank_orders AS o JOIN bank_entries AS entry ON id = returnedBy
-  UNION ALL SELECT coalesce(entry.day, b.day), o.cents, item, o.member, NULL, 'payout'
+  UNION ALL SELECT coalesce(entry.day, b.day), o.cents, item, o.member, NULL,
+    iif(o.member < 0, 'tie', 'payout')
     FROM bank_orders AS o JOIN bank_batches AS b ON b.id = batch
     LEFT JOIN bank_entries AS entry ON entry.id = settledBy
     WHERE item GLOB 'PAYOUT *' AND settledBy IS NOT NULL
-  UNION ALL SELECT paidDay, cents, number, member, NULL, 'payout' FROM bank_payouts
+  UNION ALL SELECT paidDay, cents, number, member, NULL, iif(member < 0, 'tie', 'payout')
+    FROM bank_payouts
   UNION ALL SELECT day, -o.cents, item, o.member, NULL, 'return'
     FROM bank_orders AS o JOIN bank_entries ON id = returnedBy
     WHERE item GLOB 'PAYOUT *' AND settledBy IS NOT NULL
-) WHERE cents != 0 AND day BETWEEN ? AND ?`;
+) WHERE cents != 0 AND day BETWEEN ?1 AND ?2`;
 
 function nameKind({ side, corrects }: BillingDocument): JournalKind {
   if (corrects.length > 0) return 'correction';
   return side === 'charges' ? 'invoice' : 'selfBilling';
 }
 
-function listLines(register: Register, first: number, last: number): Line[] {
+function listLines(
+  register: Register,
+  [first, last]: readonly [number, number],
+  ties: readonly string[],
+): Line[] {
   const documents = listDocuments(register).map(({ document }) => document);
   const byNumber = new Map(documents.map((document) => [document.number, document]));
   const issued = documents
     .map((document) => ({ day: parseDay(document.date), kind: nameKind(document), document }))
     .filter(({ day }) => day >= first && day <= last);
   const paid = register
-    .all<Line>(PAYMENTS, first, last)
+    .all<Line>(PAYMENTS, first, last, JSON.stringify(ties))
     .map((line) => ({ ...line, document: byNumber.get(line.number ?? '') }));
   return [...issued, ...paid].sort((a, b) => a.day - b.day);
 }
@@ -74,7 +84,7 @@ const toAmount = (cents: bigint | undefined): Cell =>
 export function createJournal(register: Register, options: JournalOptions): JournalRows {
   const [first, last] = [parseDay(options.from), parseDay(options.to)];
   if (first > last) throw new ProtocolError('USAGE', 'the first day lies after the last');
-  const lines = register.read(() => listLines(register, first, last));
+  const lines = register.read(() => listLines(register, [first, last], options.ties ?? []));
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
   const words = JOURNAL_WORDS[options.language];
   const nameRate = ({ category, ratePpm }: BillingDocument['vat'][number]): string =>
@@ -82,7 +92,9 @@ export function createJournal(register: Register, options: JournalOptions): Jour
   const billed = lines.flatMap(({ document, cents }) => (cents === undefined && document) || []);
   const rates = [...new Set(billed.flatMap(({ vat }) => vat.map(nameRate)))].sort();
   const rows = lines.map((line): Cell[] => {
-    const member = line.document?.member ?? members.get(line.member ?? 0);
+    const id = line.member ?? 0;
+    const member =
+      line.document?.member ?? (isCentreId(id) ? findPayee(register, id) : members.get(id));
     const own = line.cents === undefined ? line.document : undefined;
     const byRate = rates.flatMap((rate) => {
       const breakdown = own?.vat.find((one) => nameRate(one) === rate);

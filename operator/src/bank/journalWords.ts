@@ -10,6 +10,7 @@ const en = {
     ...{ bank: 'Transfer', order: 'Debit or payout', return: 'Return', charge: 'Bank charge' },
     ...{ cash: 'Cash', writeOff: 'Write-off', topup: 'Top-up', payout: 'Payout of points' },
     ...{ unmatched: 'Not matched', ignored: 'Other bank entry', offset: 'Set-off' },
+    tie: 'Squaring of a tie',
   },
 };
 
@@ -28,6 +29,7 @@ export const JOURNAL_WORDS: Readonly<Record<Language, typeof en>> = {
       ...{ payout: 'Auszahlung von Guthaben', unmatched: 'Nicht zugeordnet' },
       ignored: 'Sonstiger Umsatz',
       offset: 'Verrechnung',
+      tie: 'Ausgleich einer Kuppelleitung',
     },
   },
   zh: {
@@ -40,6 +42,7 @@ export const JOURNAL_WORDS: Readonly<Record<Language, typeof en>> = {
       ...{ writeOff: '核销', topup: '充值', payout: '余额提现', unmatched: '未匹配' },
       ignored: '其他银行流水',
       offset: '抵销',
+      tie: '联络线结清',
     },
   },
 };

@@ -13,7 +13,8 @@ import { absCents, haveSameSign } from './cents.js';
 import { type Entry, type EntryReason, formatEntrySource, type Outcome } from './entries.js';
 import { findBatch, findOrder, matchBatch, matchOrder, matchOrderOfItem } from './matchOrders.js';
 import { isPending, listOrders } from './orders.js';
-import { findPayoutReference, hasPayoutReference } from './payoutReference.js';
+import { findQuotedPayout } from './payees.js';
+import { hasPayoutReference } from './payoutReference.js';
 import { findReferences } from './reference.js';
 import { IS_UNPAID_PAYOUT } from './tables.js';
 
@@ -105,7 +106,7 @@ export function payRequest(
 }
 
 function matchRequest(register: Register, { id, cents, day, text }: Entry): Outcome | undefined {
-  const document = findPayoutReference(text);
+  const document = findQuotedPayout(register, { text, cents });
   if (document === undefined) return undefined;
   const member = payRequest(register, { document, cents, day, source: formatEntrySource(id) });
   return member === undefined ? undefined : { state: 'booked', member };

@@ -4,7 +4,7 @@ import type { Register } from '../register/database.js';
 import { haveSameSign, sumCents } from './cents.js';
 import { type Entry, findEntry, formatEntrySource, type Outcome } from './entries.js';
 import { BY_HAND, listOrders, type Order, updateOrder } from './orders.js';
-import { findPayoutReference } from './payoutReference.js';
+import { findQuotedPayout } from './payees.js';
 
 /** The most that a bank is believed to charge for one return. */
 const MAX_CHARGE_CENTS = 5000n;
@@ -20,7 +20,7 @@ export function findOrder(register: Register, entry: Entry): Order | undefined {
     const [order] = listOrders(register, 'endToEndId = ?', id);
     if (order !== undefined) return order;
   }
-  const payout = findPayoutReference(text);
+  const payout = findQuotedPayout(register, entry);
   if (payout === undefined) return undefined;
   return listOrders(register, 'item = ? AND NOT isCancelled', payout).at(-1);
 }

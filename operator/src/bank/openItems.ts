@@ -9,6 +9,7 @@ import { haveSameSign } from './cents.js';
 import { findEntry } from './entries.js';
 import { findHindrance, type Hindrance } from './hindrance.js';
 import { isPending, listOrders, type Order } from './orders.js';
+import { findPayee } from './payees.js';
 import { IS_UNPAID_PAYOUT } from './tables.js';
 
 export interface OpenItem {
@@ -16,6 +17,7 @@ export interface OpenItem {
   readonly number: string;
   /** Undefined for a requested payout. */
   readonly run: number | undefined;
+  /** Negative for the other centre of a tie. */
   readonly member: number;
   readonly memberNumber: string;
   readonly name: string;
@@ -79,7 +81,7 @@ function listDocumentDebts(register: Register, members: Members, today: string):
 
 type Members = ReadonlyMap<number, Member>;
 
-function listPayoutDebts(register: Register, members: Members, today: string): Debt[] {
+function listPayoutDebts(register: Register, today: string): Debt[] {
   const rows = register.all<
     Pick<Debt, 'number' | 'member' | 'cents' | 'currency'> & { day: number }
   >(
@@ -87,8 +89,9 @@ function listPayoutDebts(register: Register, members: Members, today: string): D
      WHERE isRedeemed AND ${IS_UNPAID_PAYOUT}`,
   );
   return rows.map(({ day, ...row }) => {
-    const member = members.get(row.member);
-    const debt = { ...row, cents: BigInt(row.cents), run: undefined, reference: row.number };
+    const member = findPayee(register, row.member);
+    const reference = member?.reference ?? row.number;
+    const debt = { ...row, cents: BigInt(row.cents), run: undefined, reference };
     return {
       ...{ ...debt, memberNumber: member?.number ?? '', name: member?.name ?? '' },
       ...{ date: formatDay(day), dueDate: formatDay(day), state: 'open', isSent: true },
@@ -116,7 +119,7 @@ export function listOpenItems(register: Register, run?: number): OpenItem[] {
   const members = new Map(listMembers(register).map((member) => [member.id, member]));
   const debts = [
     ...listDocumentDebts(register, members, today),
-    ...listPayoutDebts(register, members, today),
+    ...listPayoutDebts(register, today),
   ];
   const ofDebts = 'item IN (SELECT value FROM json_each(?)) AND NOT isCancelled';
   const byItem = new Map<string, Order[]>(debts.map(({ number }) => [number, []]));

@@ -33,14 +33,16 @@ import { SEARCH_MARGIN_MS } from './topups.js';
 export async function readChainFacts(client: RpcClient): Promise<Omit<ImportOptions, 'file'>> {
   const { money, markets } = await client.call('chain_parameters', {});
   const isPrepaid = markets.some(({ mechanism }) => !hasTrait(mechanism, 'publishesBooks'));
-  const accounts = isPrepaid ? await accountsOf(client) : [];
+  const { ties } = await client.call('tie_list', {});
+  // The payment that squares a tie is a top-up of the tie's account.
+  const accounts = [...(isPrepaid ? await accountsOf(client) : []), ...ties];
   const homes = new Map(
     accounts.map(({ account }) => [referenceOf(parseAccount(account)), account]),
   );
   return { currency: money.currency, homes };
 }
 
-const computeUnitsPerCent = ({ scale }: Actor): bigint => 10n ** BigInt(scale.money - 2);
+export const computeUnitsPerCent = ({ scale }: Actor): bigint => 10n ** BigInt(scale.money - 2);
 
 function markIssued({ register }: Office, { id }: Entry): void {
   register.transact(() =>
@@ -90,7 +92,10 @@ export async function issueDueTopups(office: Office): Promise<number> {
     done++;
     office.onProgress?.('issue', done, open.size);
   };
-  await submitChanges(actor, [...open.keys()], { audit, options: {}, onFinal });
+  // A tie's limit can refuse its payment, which must not hold up those of members.
+  const rank = (change: PointChange): number => Number(open.get(change)?.member === undefined);
+  const changes = [...open.keys()].sort((a, b) => rank(a) - rank(b));
+  await submitChanges(actor, changes, { audit, options: {}, onFinal });
   // Another process may have issued some of them meanwhile.
   if (done < open.size) await markIssuedTopups(office);
   return done;

@@ -5,18 +5,20 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { findMember, type Member } from '../register/members.js';
 import { findBankDay } from './bankDays.js';
 import { type BankFile, loadBankFile } from './batches.js';
 import { compactIdentifier, isBic, isCreditorId, readIban } from './iban.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
 import { listOrders } from './orders.js';
 import { type AccountHolder, type BatchKind, toSepaName, toSepaText } from './pain.js';
+import { findPayee, isCentreId, type Payee } from './payees.js';
 import { areFilesHeld } from './restoreHold.js';
 
 export interface FileOptions {
   /** Only the documents of this run; otherwise everything that is open. */
   readonly run?: number | undefined;
+  /** Only the open item of this number. */
+  readonly item?: string | undefined;
   /** Of collection or execution, as 2026-04-30; the next bank day is taken if it is none. */
   readonly date?: string | undefined;
   /** Also debits invoices that asked for a transfer, where the member now has a mandate. */
@@ -44,7 +46,8 @@ const MAX_CENTS = 99_999_999_999n;
 export function planFile(register: Register, kind: BatchKind, options: FileOptions = {}): FilePlan {
   const isDebit = kind === 'debit';
   const open = listOpenItems(register, options.run).filter(
-    ({ cents, state }) => cents > 0n === isDebit && state !== 'inFile',
+    ({ number, cents, state }) =>
+      cents > 0n === isDebit && state !== 'inFile' && number === (options.item ?? number),
   );
   const isIncluded = ({ hindrance }: OpenItem): boolean =>
     hindrance === undefined || (hindrance === 'transfer' && options.includesTransfers === true);
@@ -115,16 +118,18 @@ function readAccountHolder(register: Register): AccountHolder {
 
 function addOrder(register: Register, batch: number, item: OpenItem): void {
   const { number, reference, cents } = item;
-  const { id, name, iban, mandate, mandateDate } = findMember(register, item.member) as Member;
+  const { id, name, iban, mandate, mandateDate } = findPayee(register, item.member) as Payee;
+  // The other centre would take a payment that quotes a payout's number for a returned one.
+  const isCentre = isCentreId(id);
   const attempt = listOrders(register, 'item = ?', number).length + 1;
   register.run(
     `INSERT INTO bank_orders
        (endToEndId, batch, item, member, cents, name, iban, mandate, mandateDate, text)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ...[`${number.replace(' ', '-')}.${attempt}`, batch, number, id, cents],
-    ...[toSepaName(name, `Member ${item.memberNumber}`), iban],
+    ...[toSepaName(name, isCentre ? 'Energy community' : `Member ${item.memberNumber}`), iban],
     ...(cents > 0n ? [mandate, mandateDate] : ['', '']),
-    toSepaText(reference === number ? number : `${reference} / ${number}`),
+    toSepaText(reference === number || isCentre ? reference : `${reference} / ${number}`),
   );
 }
 

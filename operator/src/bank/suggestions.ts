@@ -119,8 +119,8 @@ export function listBookings(register: Register, search: string): Booking[] {
        WHERE source GLOB 'cash *' OR source GLOB 'writeOff *' OR source GLOB 'offset *'
        GROUP BY source
        UNION ALL
-       SELECT paidBy, paidDay, cents, members.name, 'cash', bank_payouts.number
-       FROM bank_payouts JOIN members ON members.id = member WHERE paidBy GLOB 'cash *'
+       SELECT paidBy, paidDay, cents, coalesce(members.name, ''), 'cash', bank_payouts.number
+       FROM bank_payouts LEFT JOIN members ON members.id = member WHERE paidBy GLOB 'cash *'
      ) WHERE ?1 = '' OR instr(lower(name || ' ' || numbers), lower(?1)) > 0
      ORDER BY day DESC, id DESC LIMIT ?2`,
     ...[search, MAX_BOOKINGS],

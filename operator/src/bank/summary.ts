@@ -3,6 +3,7 @@ import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
 import { absCents, sumCents } from './cents.js';
 import { listOpenItems, type OpenItem } from './openItems.js';
+import { isCentreId } from './payees.js';
 import { areFilesHeld } from './restoreHold.js';
 
 export interface Tally {
@@ -48,7 +49,7 @@ export function summariseBank(register: Register, run?: number): BankSummary {
   );
   return {
     receivable: count(({ cents }) => cents > 0n),
-    payable: count(({ cents }) => cents < 0n),
+    payable: count(({ cents, member }) => cents < 0n && !isCentreId(member)),
     toCollect: count((item) => isReady(item) && item.cents > 0n),
     toPayOut: count((item) => isReady(item) && item.cents < 0n),
     byTransfer: count((item) => !isReady(item) && item.state !== 'inFile'),

@@ -12,11 +12,12 @@ import { summariseData } from '../register/completeness.js';
 import { listMembers } from '../register/members.js';
 import { findSettings } from '../register/settings.js';
 import type { Office } from './route.js';
+import { listTroubledTies } from './tieOverview.js';
 
 /** In the order of urgency. */
 const ATTENTION_KINDS = [
   ...(['halted', 'degraded', 'parked', 'oldBackup', 'returned', 'mails', 'offline'] as const),
-  ...(['noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
+  ...(['ties', 'noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
   ...(['unmatched', 'toIssue', 'overdue', 'corrections', 'sameDisk'] as const),
 ];
 export type AttentionKind = (typeof ATTENTION_KINDS)[number];
@@ -38,13 +39,14 @@ const MAX_NAMES = 5;
 const OLD_BACKUP_MS = 8 * DAY_MS;
 
 async function inspectChain(office: Office): Promise<Findings> {
-  const [status, parked, machines, votes, joinRequests, silent] = await Promise.all([
+  const [status, parked, machines, votes, joinRequests, silent, ties] = await Promise.all([
     office.client.call('node_status', {}),
     office.client.call('market_parked', {}),
     listMachines(office),
     listOpenVotes(office),
     listJoinRequests(office),
     listSilentMeters(office),
+    listTroubledTies(office),
   ]);
   return {
     halted: status.trouble !== undefined,
@@ -54,6 +56,7 @@ async function inspectChain(office: Office): Promise<Findings> {
     offline: machines.filter(({ isOnline }) => !isOnline),
     votes: votes.filter(({ ownVote, place }) => !ownVote && place !== 'nowhere').length,
     joinRequests,
+    ties,
     silent: silent.map(({ name, number }) => ({ name: name || number })),
   };
 }

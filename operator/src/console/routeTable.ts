@@ -12,6 +12,7 @@ import { neighboursRoutes } from './routes/neighbours.js';
 import { overviewRoutes } from './routes/overview.js';
 import { settingsRoutes } from './routes/settings.js';
 import { tariffsRoutes } from './routes/tariffs.js';
+import { tiesRoutes } from './routes/ties.js';
 
 export const ROUTES = {
   ...backupsRoutes,
@@ -26,6 +27,7 @@ export const ROUTES = {
   ...overviewRoutes,
   ...settingsRoutes,
   ...tariffsRoutes,
+  ...tiesRoutes,
 };
 
 type Routes = typeof ROUTES;

@@ -2,7 +2,7 @@
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Blocks, CalendarDays, House, Landmark, Network, ReceiptText } from 'lucide-preact';
-import { Settings, Tag, UsersRound } from 'lucide-preact';
+import { Cable, Settings, Tag, UsersRound } from 'lucide-preact';
 import { wordsOf } from '../show/language.js';
 import { unit } from '../show/numbers.js';
 import { renew } from '../source/renew.js';
@@ -18,6 +18,7 @@ const VIEWS = {
   tariffs: [Tag, async () => (await import('./views/tariffs/tariffs.js')).TariffsView],
   billing: [ReceiptText, async () => (await import('./views/billing/billing.js')).BillingView],
   bank: [Landmark, async () => (await import('./views/bank/bank.js')).BankView],
+  ties: [Cable, async () => (await import('./views/ties/ties.js')).TiesView],
   neighbours: [
     Network,
     async () => (await import('./views/neighbours/neighbours.js')).NeighboursView,
@@ -31,17 +32,17 @@ const words = wordsOf<Record<ViewName | 'views', string>>({
   en: {
     ...{ views: 'Views', overview: 'Overview', members: 'Members', data: 'Meter data' },
     ...{ tariffs: 'Prices', billing: 'Invoices', bank: 'Bank', neighbours: 'Machines' },
-    ...{ explorer: 'Explorer', settings: 'Settings' },
+    ...{ explorer: 'Explorer', settings: 'Settings', ties: 'Ties' },
   },
   de: {
     ...{ views: 'Ansichten', overview: 'Übersicht', members: 'Mitglieder', data: 'Messdaten' },
     ...{ tariffs: 'Preise', billing: 'Rechnungen', bank: 'Bank', neighbours: 'Rechner' },
-    ...{ explorer: 'Explorer', settings: 'Einstellungen' },
+    ...{ explorer: 'Explorer', settings: 'Einstellungen', ties: 'Kuppelleitungen' },
   },
   zh: {
     ...{ views: '视图', overview: '概览', members: '成员', data: '电表数据' },
     ...{ tariffs: '价格', billing: '账单', bank: '银行', neighbours: '节点' },
-    ...{ explorer: '区块浏览器', settings: '设置' },
+    ...{ explorer: '区块浏览器', settings: '设置', ties: '联络线' },
   },
 });
 
@@ -62,13 +63,16 @@ export function Frame(): JSX.Element {
     session.value = data;
   }, [data]);
   const asked = route.value.view;
-  const view = Object.hasOwn(VIEWS, asked) ? (asked as ViewName) : 'overview';
+  const names = (Object.keys(VIEWS) as ViewName[]).filter(
+    (name) => name !== 'ties' || session.value?.hasTies,
+  );
+  const view = names.find((name) => name === asked) ?? 'overview';
   return (
     <div class="console">
       <header class="side">
         <strong>{session.value?.community}</strong>
         <nav aria-label={words().views}>
-          {(Object.keys(VIEWS) as ViewName[]).map((name) => {
+          {names.map((name) => {
             const [Icon] = VIEWS[name];
             return (
               <a key={name} href={hrefOf(name)} aria-current={name === view ? 'page' : undefined}>

@@ -69,7 +69,7 @@ export const bankRoutes = {
     run: ({ register }, { run }) => listBatches(register, run),
   }),
   bank_file_create: defineAction({
-    params: ofFile.extend({ date: day.optional() }),
+    params: ofFile.extend({ date: day.optional(), item: item.optional() }),
     describe: ({ kind, run }) => (run === undefined ? kind : `${kind}, run ${run}`),
     needsPassword: ({ kind }) => kind === 'payout',
     run({ register }, { kind, ...options }) {
@@ -179,7 +179,8 @@ export const bankRoutes = {
     isLong: true,
     async run({ register, client }, { format, ...options }) {
       const { currency } = (await client.call('chain_parameters', {})).money;
-      const rows = createJournal(register, { ...options, currency });
+      const ties = (await client.call('tie_list', {})).ties.map(({ account }) => account);
+      const rows = createJournal(register, { ...options, currency, ties });
       const name = `journal-${options.from}-${options.to}.${format}`;
       return format === 'csv'
         ? new Download(name, 'text/csv', writeJournalCsv(rows, options.language))

@@ -20,6 +20,7 @@ export const overviewRoutes = {
         today: formatDay(findLocalDay(zone, register.now())),
         /** Whether it bills afterwards from the DSO's files; otherwise members prepay. */
         isSharing: markets.some(({ mechanism }) => hasTrait(mechanism, 'publishesBooks')),
+        hasTies: (await client.call('tie_list', {})).ties.length > 0,
       };
     },
   }),

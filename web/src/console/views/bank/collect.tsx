@@ -191,7 +191,8 @@ function Requests(): JSX.Element | null {
 function RestoreHold({ run }: RunProps): JSX.Element | null {
   const { data } = useQuery('bank_summary', { run });
   const action = useAction();
-  if (!data?.isHeld || data.receivable.count + data.payable.count === 0) return null;
+  if (!data?.isHeld) return null;
+  if (data.receivable.count + data.payable.count + data.toPayOut.count === 0) return null;
   const lift = (): void => void action.run(() => call('bank_hold_lift', {}));
   return (
     <div class="bank-block">

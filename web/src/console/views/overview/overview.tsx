@@ -20,7 +20,7 @@ import { words } from './words.js';
 
 const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
   ...{ halted: 'neighbours', degraded: 'neighbours', offline: 'neighbours' },
-  ...{ parked: 'tariffs', votes: 'tariffs', mails: 'billing' },
+  ...{ parked: 'tariffs', votes: 'tariffs', mails: 'billing', ties: 'ties' },
   ...{ oldBackup: 'settings', sameDisk: 'settings', noDetails: 'settings' },
   ...{ returned: 'bank', unmatched: 'bank', toIssue: 'bank', overdue: 'bank' },
   ...{ noMembers: 'members', joinRequests: 'members' },
