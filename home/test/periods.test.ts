@@ -110,6 +110,7 @@ test('terms that do not read end nothing, and who slept looks at once', async ()
     arrived: [],
     bills: [],
     terms: [],
+    ties: [],
   };
   const events = {
     condition: () => undefined,

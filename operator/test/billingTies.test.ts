@@ -70,6 +70,10 @@ test('a changed figure or a misplaced proof of a tie is found', async () => {
     assert.match(check([row], proofs), /^BAD_PROOF proof\.ties/);
   assert.match(check([row], earlier.proof.ties), /^BAD_PROOF proof\.ties/);
   assert.match(check([row, row], [ends, ends]), /^BAD_PROOF proof\.ties/);
+  const none = { account: '', name: '', boughtMoney: '0', soldKwh: '0', soldMoney: '0' };
+  const checkNeighbours = (boughtKwh: string): string =>
+    faultsIn({ ...own, neighbours: [{ ...none, boughtKwh }] }, known);
+  assert.deepEqual(['0', '2'].map(checkNeighbours), ['', ' neighbours.boughtKwh']);
   for (const language of ['en', 'de', 'zh'] as const) {
     const page = statementPage(own, language);
     assert.match(figuresIn(page).get('ties.0.fees') ?? '', /^0[.,]02$/);
