@@ -12,6 +12,7 @@ import { FLEXES, REQUESTS } from '../src/markets/neighbourhood/tables.js';
 import { POINT_OFFERS } from '../src/points/tables.js';
 import { BALANCES, BOOK, ORDERS, POSITIONS, SUPPLY } from '../src/schema.js';
 import { LISTINGS } from '../src/markets/bilateral/tables.js';
+import { TIE_BUYERS, TIE_POSITIONS, TIES } from '../src/ties/tables.js';
 import { type Built, executeBlock } from '../src/transition.js';
 import { rootOf } from '../src/tree/tree.js';
 import { GrantAudit } from './auditGrants.js';
@@ -109,12 +110,13 @@ export class Audit {
     const grid = toHex(this.chain.at.chain.system.grid);
     let all = 0n;
     let escrow = 0n;
-    for (const { keyBytes, value } of world.entries(BALANCES)) {
+    for (const { key, keyBytes, value } of world.entries(BALANCES)) {
       const { available, locked, arrears } = value;
       const name = toHex(keyBytes);
       const known = this.balances.get(name) ?? { available: 0n, locked: 0n };
       assert.deepEqual({ available, locked }, known, `entries lead to the balance of ${name}`);
-      if (name !== grid) assert.ok(available >= 0n && locked >= 0n, 'below zero');
+      const mayOwe = name === grid || world.get(TIES, key) !== undefined;
+      if (!mayOwe) assert.ok(available >= 0n && locked >= 0n, 'below zero');
       if (name !== grid && arrears > 0n) assert.equal(available, 0n, 'owes, and keeps money');
       all += available + locked;
       escrow += locked;
@@ -127,6 +129,8 @@ export class Audit {
       world.entries(FLEXES).reduce((sum, { value }) => sum + value.lock, 0n) +
       world.entries(POINT_OFFERS).reduce((sum, { value }) => sum + value.amount, 0n) +
       world.entries(POSITIONS).reduce((sum, { value }) => sum + value.lock, 0n) +
+      world.entries(TIE_POSITIONS).reduce((sum, { value }) => sum + value.lock, 0n) +
+      world.entries(TIE_BUYERS).reduce((sum, { value }) => sum + value.lock, 0n) +
       world.entries(QUOTES).reduce((sum, { value }) => sum + value.bond + value.lock, 0n) +
       world.entries(CONTRACTS).reduce((sum, { value }) => sum + value.lock + value.sellerLock, 0n) +
       world

@@ -29,6 +29,7 @@ import {
   SETTLEMENTS,
   SETTLING,
 } from '../src/schema.js';
+import { TIE_POSITIONS } from '../src/ties/tables.js';
 import { NOTED } from '../src/totals/tables.js';
 import type { Built } from '../src/transition.js';
 import { bondOf } from '../src/tx/locks.js';
@@ -56,6 +57,9 @@ export class TotalsAudit {
 
   private hasOwed = false;
 
+  /** Sales less purchases over ties. */
+  private readonly tied = { energyWh: 0n, amount: 0n };
+
   constructor(chain: AuditedChain) {
     this.chain = chain;
   }
@@ -71,6 +75,7 @@ export class TotalsAudit {
         this.moved.set(name, (this.moved.get(name) ?? 0n) + sum);
       }
       if (kind === 'entry' && this.isUntold(fields)) this.untold.add(name);
+      if (kind === 'tie') this.followTie(fields);
       if (kind === 'total') this.follow(account as AccountId, fields);
     }
     if (!this.isQuiet()) return;
@@ -78,17 +83,23 @@ export class TotalsAudit {
     this.reconcile();
   }
 
-  /** What the books rest on: neighbours got what neighbours gave (settlement 6.2). */
+  private followTie({ event, energyWh, amount }: ReadLine['fields']): void {
+    const sign = event === 'sold' ? 1n : event === 'bought' ? -1n : 0n;
+    this.tied.energyWh += sign * (energyWh as bigint);
+    this.tied.amount += sign * (amount as bigint);
+  }
+
+  /** What the books rest on: neighbours and ties got what neighbours gave (settlement 6.2). */
   private reconcile(): void {
     const all = [...this.lines.values()].flatMap((markets) => [...markets.values()]);
     const apart = (sold: TotalField, bought: TotalField): bigint =>
       all
         .map((line) => between(line as unknown as Totals))
         .reduce((sum, one) => sum + one[sold] - one[bought], 0n);
-    assert.equal(apart('soldWh', 'boughtWh'), 0n, 'energy between neighbours');
+    assert.equal(apart('soldWh', 'boughtWh'), this.tied.energyWh, 'energy between neighbours');
     if (this.chain.at.chain.markets.some(({ params }) => hasTwoPrices(params.rule as AuctionRule)))
       return;
-    assert.equal(apart('soldMoney', 'boughtMoney'), 0n, 'money between neighbours');
+    assert.equal(apart('soldMoney', 'boughtMoney'), this.tied.amount, 'money between neighbours');
   }
 
   /** Numbered without a gap, and nothing falls. */
@@ -125,7 +136,9 @@ export class TotalsAudit {
     const [owner, position] = [read(ACCOUNTS, account), read(POSITIONS, key)];
     const isLost = owner !== undefined && position?.outcome === 'NOT_REVEALED';
     const lost = isLost ? bondOf(owner, market, position.side) : 0n;
-    assert.equal(netOf(came) + came.forfeited - lost, billed.money);
+    const tied = read(TIE_POSITIONS, key);
+    const overTies = tied ? (tied.side === 'sell' ? tied.amount : -tied.amount) - tied.fees : 0n;
+    assert.equal(netOf(came) + came.forfeited - lost, billed.money + overTies, `bill of ${toHex(account)} in ${market.id}/${period}`);
     // Totals before version 6 do not net what the grid alone would have billed.
     const isGross =
       hasNetting(market) && !supports(findPeriodVersion(chain, market, period), 'netsGridOnly');

@@ -4,6 +4,7 @@ import { keyText, toHex } from '../../../core/src/bytes.js';
 import type { NamedLine } from '../../../core/src/line.js';
 import type { BalancePair } from '../../../core/src/receipt.js';
 import { ARREARS, BALANCES } from '../../src/schema.js';
+import { TIES } from '../../src/ties/tables.js';
 import type { World } from '../../src/world.js';
 import { ensure } from './history.js';
 import { addTo, type Check, type Observed } from './observed.js';
@@ -32,10 +33,12 @@ export class MoneyCheck implements Check {
       ensure(moved === expected, 'money', () => `${tx?.kind ?? 'a step'} creates ${moved}`);
     }
     const grid = keyText(chain.system.grid);
-    for (const { keyBytes, value } of world.entries(BALANCES)) {
+    for (const { key, keyBytes, value } of world.entries(BALANCES)) {
       const name = keyText(keyBytes);
       const floor = name === grid ? -chain.gridCreditLimit : 0n;
-      const isRight = isSame(value, this.#balances.get(name) ?? EMPTY) && value.available >= floor;
+      // checkTies.ts holds the account of a tie to its limit.
+      const isCovered = value.available >= floor || world.get(TIES, key) !== undefined;
+      const isRight = isSame(value, this.#balances.get(name) ?? EMPTY) && isCovered;
       ensure(
         isRight,
         'money',

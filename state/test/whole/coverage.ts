@@ -15,6 +15,7 @@ import { TX_KINDS } from '../../../core/src/tx.js';
 import { STEPS, stepOf } from '../../src/boundary/step.js';
 import { marketOf } from '../../src/chain.js';
 import { ELECTION } from '../../src/election/tables.js';
+import { takesTies } from '../../src/ties/ends.js';
 import type { Check, Observed } from './observed.js';
 
 /** Each mechanism permits only one value of these. */
@@ -29,6 +30,13 @@ const REQUIRED: readonly string[] = [
   ).map((name) => `parameter ${name}`),
   ...VERSIONS.filter((version) => version < NEWEST_VERSION).map((from) => `upgrade from ${from}`),
   ...['registration', 'cleanKwh', 'verification', 'block'].map((cause) => `grant ${cause}`),
+  ...TRADING_MECHANISMS.filter((mechanism) => takesTies({ mechanism })).map(
+    (mechanism) => `tied bill in ${mechanism}`,
+  ),
+  ...['corrected', 'unwound', 'with arrears'].map((how) => `tied bill ${how}`),
+  ...['before settlement', 'after settlement', 'after expiry'].map((when) => `commit ${when}`),
+  ...['commit within the chain', 'commit on a proof', 'tie frozen', 'tie paused'],
+  ...['tie contract writtenOff', 'answer tie_position'],
   'restart',
   'corrected bill',
   ...['switch under way', 'expired sheet', 'sheet of several pages', 'parked step on sheets'],

@@ -1,6 +1,7 @@
 // Ends a history: makes blocks without new business until nothing is left to settle or unlock.
 import { largest, least } from '../../../core/src/amount.js';
 import { accountIdOf } from '../../../core/src/ids.js';
+import { findDeadline } from '../../../core/src/ties.js';
 import type { Tx } from '../../../core/src/tx.js';
 import { nextDue } from '../../src/boundary/cursor.js';
 import { periodTimes } from '../../src/boundary/timing.js';
@@ -10,13 +11,16 @@ import { PARKED } from '../../src/parking/tables.js';
 import { encodeDraft } from './generators.js';
 import { receiptsDue, waitsForReceipt } from '../../src/markets/reputation/later.js';
 import { OFFER_ENDS } from '../../src/points/tables.js';
-import { CORRECTIONS, EXPIRE_EVERY_MS, hasSubstance, NETWORK, PERIODS } from '../../src/schema.js';
+import { CORRECTIONS, EXPIRE_EVERY_MS, NETWORK, PERIODS } from '../../src/schema.js';
+import { needsSettlement } from '../../src/ties/retention.js';
+import { TIE_LOCKS, TIES } from '../../src/ties/tables.js';
 import type { StateAt } from '../../src/transition.js';
 import { verificationsDue } from '../../src/verification/deliveries.js';
 import { World } from '../../src/world.js';
 import { person } from '../harness.js';
 import { ensure } from './history.js';
 import type { Run } from './run.js';
+import type { Body } from './scene.js';
 
 /** A chain that takes one step a block needs this many after an outage. */
 const MAX_DRAIN_BLOCKS = 5000;
@@ -40,7 +44,10 @@ function listDeadlines({ base, chain, parent }: StateAt): readonly bigint[] {
   return [
     ...world
       .entries(PERIODS)
-      .flatMap(({ value }) => (hasSubstance(value) || value.live > 0 ? [value.settleAtMs] : [])),
+      .flatMap(({ key, value }) =>
+        needsSettlement(world, key, value) || value.live > 0 ? [value.settleAtMs] : [],
+      ),
+    ...world.entries(TIE_LOCKS).map(({ value }) => findDeadline(value)),
     ...world.entries(PARKED).map(({ key, value }) => {
       // An approved `unwind` waits for the reading deadline.
       const market = value.status === 'unwind' ? marketOf(chain, key.market) : undefined;
@@ -61,20 +68,34 @@ function listDeadlines({ base, chain, parent }: StateAt): readonly bigint[] {
   ];
 }
 
-/** For one parked period: a proposal from everybody who may make one, and all approvals. */
-function voteOnParked({ base, chain, parent }: StateAt): readonly Tx[] {
-  const world = new World(base);
+type Remedy = 'retry' | 'unwind' | 'closeTie' | 'writeOffTie';
+
+/** The proposal for one parked period, or for a tie with an overdue lock. */
+function findRemedy(world: World, timeMs: bigint): readonly [Remedy, Body<Remedy>] | undefined {
   const key = world.entries(PARKED).find(({ value }) => value.status === 'parked')?.key;
-  if (key === undefined) return [];
-  const { market, period } = key;
-  const kind = market === '' || period % 2n === 0n ? 'retry' : 'unwind';
+  if (key !== undefined) {
+    const { market, period } = key;
+    const kind = market === '' || period % 2n === 0n ? 'retry' : 'unwind';
+    return [kind, { market, firstPeriod: period, lastPeriod: period }];
+  }
+  const lock = world.entries(TIE_LOCKS).find(({ value }) => findDeadline(value) <= timeMs);
+  const end = lock && world.get(TIES, lock.key.tie);
+  return end && [end.isClosed ? 'writeOffTie' : 'closeTie', { market: end.market, tie: end.tie }];
+}
+
+/** A proposal from everybody who may make one, and all approvals. */
+function voteOnRemedy({ base, chain, parent }: StateAt): readonly Tx[] {
+  const world = new World(base);
+  const remedy = findRemedy(world, parent.timeMs);
+  if (remedy === undefined) return [];
+  const [kind, body] = remedy;
   const { centres = [], validators = [] } = world.get(NETWORK, '') ?? {};
   const voters = validators.map(({ id }) => id);
   const at = { chain, timeMs: parent.timeMs + 1n, salt: 0n };
   return [...centres.map(({ publicKey }) => accountIdOf(chain.chainId, publicKey)), ...voters]
     .flatMap(
       (id) =>
-        encodeDraft(at, kind, [id, { market, firstPeriod: period, lastPeriod: period }]) ?? [],
+        encodeDraft(at, kind, [id, body]) ?? [],
     )
     .flatMap((proposal) => [
       proposal,
@@ -90,7 +111,7 @@ export function drain(run: Run): void {
   for (let count = 0; ; count++) {
     const { timeMs: parentMs } = run.at.parent;
     const isBehind = hasBacklog(run);
-    const candidates = isBehind ? [] : voteOnParked(run.at);
+    const candidates = isBehind ? [] : voteOnRemedy(run.at);
     const deadlines = isBehind || candidates.length > 0 ? [parentMs] : listDeadlines(run.at);
     if (deadlines.length === 0) return;
     const isStuck = count >= MAX_DRAIN_BLOCKS || fruitlessVotes >= MAX_FRUITLESS_VOTES;

@@ -18,6 +18,7 @@ const { values } = parseArgs({
     version: { type: 'string' },
     large: { type: 'boolean', default: false },
     sheets: { type: 'boolean' },
+    ties: { type: 'boolean' },
     first: { type: 'boolean', default: false },
     counts: { type: 'boolean', default: false },
   },
@@ -34,7 +35,7 @@ const readNumber = (name: string, text: string): number =>
     : refuse(`--${name} takes a whole number of up to 9 digits, not "${text}".`);
 
 function readOptions(): ScenarioOptions {
-  const common = { isLarge: values.large, hasTwin: values.sheets };
+  const common = { isLarge: values.large, hasTwin: values.sheets, hasTies: values.ties };
   if (values.version === undefined) return common;
   const version = readNumber('version', values.version);
   return isVersion(version)

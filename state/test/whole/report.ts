@@ -3,10 +3,10 @@ import type { Outcome, ScenarioOptions } from './scenario.js';
 
 export function describeFailure(
   seed: number,
-  { isLarge, version, hasTwin }: ScenarioOptions,
+  { isLarge, version, hasTwin, hasTies }: ScenarioOptions,
   { failure }: Outcome,
 ): string {
-  const flags = [isLarge && ' --large', hasTwin && ' --sheets', version && ` --version ${version}`]
+  const flags = [isLarge && ' --large', hasTwin && ' --sheets', hasTies && ' --ties', version && ` --version ${version}`]
     .filter(Boolean)
     .join('');
   const error = failure?.error;

@@ -27,6 +27,7 @@ import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
 import { OversightCheck } from './checkOversight.js';
 import { PaymentCheck } from './checkPayments.js';
+import { TieCheck } from './checkTies.js';
 import { Coverage } from './coverage.js';
 import { DutyCheck } from './drawDuties.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
@@ -72,6 +73,7 @@ export class Run {
       this.#billing,
       this.#grants,
       new PaymentCheck(this),
+      new TieCheck(this.coverage),
       new GreenCheck(),
       this.coverage,
     ];

@@ -34,6 +34,8 @@ export interface ScenarioOptions {
   readonly injectsBugs?: boolean | undefined;
   /** Whether the chain has or gets sheets, and a twin without. Default: in some seeds. */
   readonly hasTwin?: boolean | undefined;
+  /** Whether the validators propose ties. Default: in some seeds. */
+  readonly hasTies?: boolean | undefined;
 }
 
 /** Odd, because odd seeds begin with sheets and even ones vote to switch. */
@@ -73,7 +75,7 @@ const hasCleared = ({ last }: Run): boolean =>
 function drawBlocks(
   run: Run,
   setup: Setup,
-  options: { highestVersion: Version; isLarge: boolean; injectsBugs: boolean; hasTwin: boolean },
+  options: ScenarioOptions & { highestVersion: Version; isLarge: boolean },
 ): void {
   const { highestVersion, isLarge, injectsBugs, hasTwin } = options;
   const { random } = setup.style;
@@ -85,6 +87,7 @@ function drawBlocks(
     silentUntil: new Map(),
     silenceRate: random.pick([0, 0.03, 0.1, 0.3]),
     switchRate: !hasTwin ? 0 : isLarge ? 0.4 : random.pick([0.03, 0.06, 0.2]),
+    hasTies: options.hasTies ?? random.chance(hasTwin ? 0.8 : 0.5),
     serial: 0,
     salt: 0n,
   };
@@ -178,7 +181,7 @@ export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
   });
   const layout = beginsWithSheets && supports(version, 'hasSheets') && { layout: 'sheets' };
   return runChecked({ genesis: { ...setup.genesis, ...layout }, hasTwin }, (run) =>
-    drawBlocks(run, setup, { highestVersion, isLarge, injectsBugs, hasTwin }),
+    drawBlocks(run, setup, { ...options, highestVersion, isLarge, injectsBugs, hasTwin }),
   );
 }
 

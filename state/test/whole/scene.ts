@@ -9,6 +9,7 @@ import type { BodyOf, Role, Side, TxKind } from '../../../core/src/tx.js';
 import type { PhaseName } from '../../src/boundary/schedule.js';
 import { type Chain, marketOf } from '../../src/chain.js';
 import { ACCOUNTS, type Account, METERS, type Meter, NETWORK } from '../../src/schema.js';
+import { TIES } from '../../src/ties/tables.js';
 import type { StateAt } from '../../src/transition.js';
 import { limitOf } from '../../src/tx/locks.js';
 import { World } from '../../src/world.js';
@@ -70,6 +71,8 @@ export interface Memory {
   readonly silenceRate: number;
   /** Probability that a block proposes the layout `sheets`. */
   readonly switchRate?: number;
+  /** Whether the validators propose ties. */
+  readonly hasTies?: boolean;
   /** Counts the keys, meter numbers and names that were handed out. */
   serial: number;
   /** Makes each transaction id unique. */
@@ -155,10 +158,12 @@ export class Scene {
     return this.random.pick(this.homes);
   }
 
-  /** Mostly a home, sometimes any account or a pool. */
+  /** Mostly a home, sometimes any account, a pool or a tie. */
   pickAccount(): AccountId {
     if (this.random.chance(0.7)) return this.pickHome().id;
-    if (this.random.chance(0.5)) return this.random.pick(Object.values(this.chain.system));
+    const ties = this.world.entries(TIES).map(({ key }) => key);
+    if (this.random.chance(0.5))
+      return this.random.pick([...Object.values(this.chain.system), ...ties, ...ties]);
     return this.random.pick(this.world.entries(ACCOUNTS)).key;
   }
 

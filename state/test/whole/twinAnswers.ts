@@ -14,6 +14,7 @@ import { toJson } from '../../../rpc/src/protocol/encode.js';
 import type { CallContext } from '../../../rpc/src/server/method.js';
 import type { Genesis } from '../../src/genesis/genesis.js';
 import { ACCOUNTS, CLOSED, PERIODS, TRADES } from '../../src/schema.js';
+import { TIE_POSITIONS, TIES } from '../../src/ties/tables.js';
 import type { Built, StateAt } from '../../src/transition.js';
 import { World } from '../../src/world.js';
 import type { Coverage } from './coverage.js';
@@ -102,16 +103,19 @@ export class Answers {
     const [trade] = random.one(world.entries(TRADES));
     const periods = [...world.entries(CLOSED), ...world.entries(PERIODS)];
     const [other] = random.one<{ key: { market: string; period: bigint } }>(periods);
-    const key = (random.chance(0.6) ? trade?.key : undefined) ?? other?.key;
+    const [tied] = random.chance(0.3) ? random.one(world.entries(TIE_POSITIONS)) : [];
+    const key = tied?.key ?? (random.chance(0.6) ? trade?.key : undefined) ?? other?.key;
     const party = random.chance(0.8)
-      ? random.pick([trade?.value.seller, trade?.value.buyer])
+      ? (tied?.key.account ?? random.pick([trade?.value.seller, trade?.value.buyer]))
       : null;
+    const [tie] = random.one(world.entries(TIES).filter((end) => end.value.market === key?.market));
     const account = printAccount(party ?? random.pick(world.entries(ACCOUNTS)).key);
     const { time } = view.genesis;
     const { timeMs } = view.tip();
     return {
       ...{ account, meter: account, aggregator: account, kinds: ['settlement'] },
       ...{ market: key?.market, period: key && `${key.period}` },
+      ...(tie && { tie: tie.value.tie, fromPeriod: `${key?.period}`, periods: 4 }),
       id: trade && toHex(contractIdOf(view.chain.chainId, trade.key)),
       ...{ from: `${random.pick([time, random.amount(time, timeMs)])}`, to: `${timeMs}` },
     };
