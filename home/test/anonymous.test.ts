@@ -76,6 +76,7 @@ function listValues({ view }: Village, accounts: readonly string[], fromHeight: 
     ...{ fromHeight: ['0'], fromHash: [toHex(chainId)], publicKey: [toHex(person('mill').key)] },
     ...{ aggregator: accounts, name: ['spot'], day: ['1'], run: ['1'] },
     kinds: [['entry', 'trade']],
+    ...{ tie: ['valley'], side: ['buy'], fromPeriod: ['0'], periods: ['4'] },
   };
 }
 

@@ -138,7 +138,11 @@ export class TotalsAudit {
     const lost = isLost ? bondOf(owner, market, position.side) : 0n;
     const tied = read(TIE_POSITIONS, key);
     const overTies = tied ? (tied.side === 'sell' ? tied.amount : -tied.amount) - tied.fees : 0n;
-    assert.equal(netOf(came) + came.forfeited - lost, billed.money + overTies, `bill of ${toHex(account)} in ${market.id}/${period}`);
+    assert.equal(
+      netOf(came) + came.forfeited - lost,
+      billed.money + overTies,
+      `bill of ${toHex(account)} in ${market.id}/${period}`,
+    );
     // Totals before version 6 do not net what the grid alone would have billed.
     const isGross =
       hasNetting(market) && !supports(findPeriodVersion(chain, market, period), 'netsGridOnly');

@@ -58,7 +58,7 @@ interface Offer {
 }
 
 interface Candidate extends Offer, Signed {
-  /** The signatures of others that its rule asked for: a consent, a quote, a certificate's votes. */
+  /** The signatures of others that its rule asked for, such as a quote's or a certificate's. */
   readonly carried: readonly VerifyItem[];
 }
 

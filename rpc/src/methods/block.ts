@@ -128,7 +128,7 @@ export const blockMethods = {
     hidden:
       "Without `operate`, `raw` is refused and other households' data is omitted: their " +
       'events, and their transaction bodies except `validFrom`, `validUntil`, `market` and ' +
-      '`period`. In an anonymous market, their `sender` is omitted too.',
+      '`period`. In an anonymous market, and for `tieOffer`, their `sender` is omitted too.',
   }),
 };
 

@@ -1,8 +1,10 @@
 // What a change of the chain does (consensus 8.5), in a sentence for people. A new kind needs one.
 import { least } from '../../../core/src/amount.js';
-import { toHex } from '../../../core/src/bytes.js';
+import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import type { ChangeKind } from '../../../core/src/changes.js';
+import { printMinimal } from '../../../core/src/decimal.js';
 import type { Hash } from '../../../core/src/hash.js';
+import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type AccountId, accountIdOf, printAccount } from '../../../core/src/ids.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { bodyOf } from '../../../state/src/changes/change.js';
@@ -83,7 +85,7 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
     return `the feeder has the branches ${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
   },
   layout: ({ body }) => `the chain switches to the layout ${body.layout}, which cannot be undone`,
-  tie: ({ body }) => `the market ${body.market} trades over the tie ${body.tie}`,
+  tie: describeTie,
   closeTie: ({ body }) => `the tie ${body.tie} of the market ${body.market} takes no new contracts`,
   writeOffTie: ({ body }) =>
     `the overdue locks of the tie ${body.tie} in the market ${body.market} are refunded ` +
@@ -115,6 +117,30 @@ const WORDS: { readonly [K in ChangeKind]: (about: About<K>) => string } = {
   unwind: (about) =>
     `${describeParked(about)} without trading: locked money is released and grid prices apply`,
 };
+
+/** Validators compare the checkpoint with what the other community tells them. */
+function describeCheckpoint({ header, nextSet }: NonNullable<BodyOf<'tie'>['checkpoint']>): string {
+  const validators = `${nextSet.length} ${nextSet.length === 1 ? 'validator' : 'validators'}`;
+  const [height, hash] = [decodeHeader(header)?.height, toHex(headerHash(header))];
+  return `trusts that chain's header at height ${height} with the hash ${hash} and ${validators}`;
+}
+
+function describeTie({ body, chain }: About<'tie'>): string {
+  const { currency, priceDecimals } = chain;
+  const isLocal = equalBytes(body.peerChain, chain.chainId);
+  const peer = isLocal ? 'this chain' : `the chain ${toHex(body.peerChain)}`;
+  const trust = body.checkpoint ? describeCheckpoint(body.checkpoint) : 'keeps the trusted header';
+  const terms = [
+    `exports up to ${printMinimal(body.exportW, 3)} kW`,
+    `imports up to ${printMinimal(body.importW, 3)} kW`,
+    `fee ${printMinimal(body.fee, priceDecimals)} ${currency}/kWh`,
+    `limit ${printMinimal(body.limit, priceDecimals + 3)} ${currency}`,
+  ];
+  return (
+    `the market ${body.market} trades over the tie ${body.tie} with the market ` +
+    `${body.peerMarket} of ${peer}: ${terms.join(', ')}${isLocal ? '' : `; the tie ${trust}`}`
+  );
+}
 
 function describeParked({ body, chain }: About<'retry' | 'unwind'>): string {
   const { market, firstPeriod, lastPeriod } = body;

@@ -5,6 +5,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { buildEventProof, decodeEventProof } from '../../../core/src/eventProof.js';
 import { asHash } from '../../../core/src/hash.js';
+import { printAccount } from '../../../core/src/ids.js';
 import { isLineOf, LINE_KINDS, type LineKind } from '../../../core/src/receipt.js';
 import { account, bytes, count, hash, integer, stated, text } from './forms.js';
 import { refused } from './hide.js';
@@ -69,6 +70,11 @@ export const eventProofMethods = {
         certificateBytes: view.certificateBytes(under) ?? notHere('the certificate'),
         at,
       };
+    },
+    // Whether a contract's transaction has an event of an account says whose one-time key it names.
+    screen(sight, { place, kind, account: of }) {
+      if (place === undefined && kind && of && !sight.line(kind, printAccount(of)))
+        throw refused('this event');
     },
     forHomes(answer, sight) {
       const proof = present(decodeEventProof(answer.proof), 'a proof that was just made decodes');

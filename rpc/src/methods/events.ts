@@ -94,9 +94,10 @@ export const eventMethods = {
 /** Events keep their cursors: who sees fewer of them goes on from the same places. */
 export function isEventFor({ topic: of, about, data }: ChainEvent, sight: Sight): boolean {
   if (of !== 'account') return true;
-  const { line } = data as { readonly line?: { readonly kind: string } };
+  const { line, kind } = data as { line?: { readonly kind: string }; kind?: string };
+  if (line !== undefined) return sight.line(line.kind, about);
   // The id of a transaction is also that of its order.
-  return line === undefined ? sight.trader(undefined, about) : sight.line(line.kind, about);
+  return sight.trader(undefined, about) && sight.sender(kind ?? '', about);
 }
 
 /** Blocks whose events are kept, as far as they were made up: many read the newest ones. */

@@ -19,6 +19,8 @@ export interface MethodOf<P extends z.ZodObject, R extends z.ZodType>
    * than the market publishes.
    */
   readonly forHomes: 'same' | ((answer: z.output<R>, sight: Sight, params: z.output<P>) => unknown);
+  /** Refuses such a token before the method runs, where even `NOT_FOUND` would tell something. */
+  screen?(sight: Sight, params: z.output<P>): void;
   /** What `forHomes` leaves out, in words. */
   readonly hidden?: string;
 }

@@ -76,8 +76,9 @@ function bound(method: AnyMethod, view: NodeView, meters: Meters): Method {
   return {
     ...common,
     call(caller, asked) {
-      const answer = run(view, asked, caller);
       const sight = sightOf(caller.session, meters);
+      if (sight !== undefined) method.screen?.(sight, asked);
+      const answer = run(view, asked, caller);
       if (sight === undefined) return answer;
       if (answer instanceof Promise) return answer.then((value) => forHomes(value, sight, asked));
       return forHomes(answer, sight, asked);

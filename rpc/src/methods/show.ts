@@ -109,7 +109,9 @@ export function transactionFor(tx: TransactionView, sight: Sight): TransactionVi
   const { kind, sender, body } = tx;
   const named = [sender, body.participant, body.account, body.to, body.meter];
   const accounts = named.filter((one) => typeof one === 'string');
-  const isAnonymous = hasAnonymousSender(tx, (market) => sight.trader(market, ...accounts));
+  const isAnonymous =
+    !sight.sender(kind, sender ?? '') ||
+    hasAnonymousSender(tx, (market) => sight.trader(market, ...accounts));
   if (!isAnonymous && sight.body(kind, accounts)) return tx;
   const plain = Object.entries(body).filter(([name]) => PLAIN_FIELDS.includes(name));
   return { ...(isAnonymous ? withoutOwn(tx, transaction) : tx), body: Object.fromEntries(plain) };

@@ -243,6 +243,11 @@ export class Sight {
     return this.#ids.some((id) => this.#meters.overseesTrade?.(id as AccountId) === true);
   }
 
+  /** Who sent a transaction. An offer's one-time key is public from the block that has it. */
+  sender(kind: string, account: string): boolean {
+    return kind !== 'tieOffer' || this.home(account);
+  }
+
   /** A line of a receipt. */
   line(kind: string, account: string): boolean {
     return this.#sees(LINES[kind as LineKind], [account]);

@@ -2,7 +2,6 @@
 // that a chain holds, and the answers are searched for what was planted there (decision 0021).
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { WebSocket } from 'ws';
 import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
 import type { ChainMs, WattHour } from '../../../core/src/amount.js';
@@ -13,8 +12,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { contractIdOf } from '../../../core/src/listing.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { served } from '../../src/methods/serve.js';
-import { ACCOUNTS, TABLES, TRADES } from '../../../state/src/schema.js';
-import type { Table } from '../../../state/src/table.js';
+import { TRADES } from '../../../state/src/schema.js';
 import { CleanRun, cleanGenesis } from '../../../state/test/clean.js';
 import { person } from '../../../state/test/harness.js';
 import { transferOf } from '../../../state/test/trade.js';
@@ -23,11 +21,11 @@ import type { MethodName } from '../../src/client/typedClient.js';
 import { leafProof } from '../../src/methods/proof.js';
 import { type FetchLeaves, leafQuestion, proven } from '../../src/client/proven.js';
 import { METHODS } from '../../src/methods/table.js';
-import { TOPICS } from '../../src/protocol/events.js';
 import { Sight } from '../../src/methods/sight.js';
 import { assertFits } from './fits.js';
 import { type Fixture, fixture } from '../server/fixture.js';
 import { asksOf } from './asks.js';
+import { callsOf, eventsOf } from './calls.js';
 
 const OPTIONS = {
   modules: { points: true },
@@ -87,127 +85,6 @@ function plantedChain(): { view: FakeView; run: CleanRun } {
   return { view, run };
 }
 
-type Calls = readonly object[];
-
-/** All that can be asked of each method. A new method needs a line here. */
-function callsOf(view: FakeView): Readonly<Record<MethodName, Calls>> {
-  const world = view.world();
-  const { chain } = view;
-  const heights = Array.from({ length: Number(view.tip().height) }, (_, i) => String(i + 1));
-  const ids = [
-    ...world.entries(ACCOUNTS).map(({ key }) => key),
-    ...(Object.values(chain.system) as AccountId[]),
-  ];
-  const accounts = ids.map((id) => ({ account: printAccount(id) }));
-  const periods = ['0', '1', '4'].map((period) => ({ market: 'spot', period }));
-  const both = (calls: Calls, more: object): Calls => calls.flatMap((c) => [c, { ...c, ...more }]);
-  const ofAccounts = periods.flatMap((at) => [at, ...accounts.map((one) => ({ ...at, ...one }))]);
-  const leaves = (TABLES as readonly Table<unknown, unknown>[]).flatMap((table) =>
-    world
-      .entries(table)
-      .map(({ key }) => ({ kind: String(table.kind), key: toHex(table.keyBytes(key)) })),
-  );
-  const txs = heights.flatMap((height) => {
-    const { transactions } = asksOf(view).chain_block({ height: BigInt(height) });
-    return transactions.map(({ id }) => ({ id: toHex(id) }));
-  });
-  const places = heights
-    .slice(0, -1)
-    .flatMap((height) =>
-      (view.receiptsOf(BigInt(height)) ?? []).flatMap(({ lines }, receipt) =>
-        lines.map((_, line) => ({ place: `${height}:${receipt}:${line}` })),
-      ),
-    );
-  const trades = world.entries(TRADES).map(({ key }) => contractIdOf(chain.chainId, key));
-  const ofHeights = heights.map((height) => ({ height }));
-  return {
-    'rpc.discover': [{}],
-    session_get: [{}],
-    node_status: [{}],
-    node_peers: [{}],
-    node_snapshot: [{}],
-    node_why: [{}],
-    chain_header: both(ofHeights, { raw: true }),
-    chain_block: both(ofHeights, { raw: true }),
-    chain_events: [{ kinds: ['reading', 'settlement', 'entry'] }],
-    chain_parameters: [{}],
-    chain_supply: [{}],
-    chain_changes: [{}],
-    chain_election: [{}],
-    ...{ tie_list: [{}], tie_offers: [], tie_contracts: [], tie_flows: [], tie_position: [] },
-    chain_validators: [{}, ...ofHeights],
-    chain_committee: ofHeights,
-    proof_get: leaves,
-    event_proof: places.filter((_, i) => i % 4 === 0),
-    light_path: [{ fromHeight: '0', fromHash: toHex(chain.chainId) }],
-    // One rule with proof_get, which is asked for all.
-    light_leaves: leaves.filter((_, i) => i % 16 === 0).map((leaf) => ({ leaves: [leaf] })),
-    tx_submit: [{ bytes: '00' }],
-    tx_get: txs,
-    account_get: both(accounts, { proof: true }),
-    account_find: world
-      .entries(ACCOUNTS)
-      .map(({ value }) => ({ publicKey: toHex(value.publicKey) })),
-    account_list: [{}],
-    meter_list: [{}],
-    meter_report: [],
-    meter_findings: [{}],
-    meter_gaps: accounts,
-    account_journal: accounts,
-    account_mandate: accounts,
-    aggregator_mandates: accounts.map(({ account }) => ({ aggregator: account })),
-    aggregator_readings: [],
-    account_bill: accounts.map((one) => ({ ...one, from: '0', to: '9000000' })),
-    account_neighbours: accounts.map((one) => ({ ...one, from: '0', to: '999999999999999' })),
-    account_totals: accounts.map((one) => ({ ...one, market: 'spot', at: ['999999999'] })),
-    account_period: accounts.flatMap((one) => periods.map((at) => ({ ...at, ...one }))),
-    community_totals: [{ at: ['999999999'] }],
-    account_orders: accounts,
-    account_duty: accounts,
-    market_verification: periods,
-    contract_disputes: [{}],
-    account_deliveries: accounts,
-    regulator_overview: [{}],
-    contract_get: trades.map((id) => ({ id: toHex(id) })),
-    account_contracts: accounts,
-    credit_history: accounts,
-    market_list: [{}],
-    market_period: ofAccounts,
-    market_book: periods,
-    market_parked: [{}],
-    sharing_books: [{ market: 'share' }],
-    sharing_index: [{ market: 'share', name: 'spot' }],
-    sharing_day: [{ market: 'share', day: '1' }],
-    sharing_run: [{ market: 'share', run: '1' }],
-    market_prices: [{ market: 'spot' }],
-    market_quotes: ofAccounts,
-    market_auctions: periods,
-    market_grid: periods,
-    market_lines: ofAccounts,
-    market_settlement: both(ofAccounts, { version: '1' }),
-    meter_readings: [...accounts.map(({ account }) => account), METER.number].map((meter) => ({
-      meter,
-    })),
-    certificate_list: [{}, { proof: true }, { serial: '1' }, ...both(accounts, { proof: true })],
-    offer_list: [{}],
-    right_list: [{}],
-    listing_sign: [],
-    listing_signed: accounts.flatMap((one) => periods.map((at) => ({ ...at, ...one }))),
-    points_offers: [{}],
-    points_audit: [{}],
-    // Whole, or its hash says nothing: homes that are to be hidden are admitted later.
-    chain_genesis: [],
-    home_nodes: [{}],
-    meter_submitLive: [],
-    home_invite: [],
-    home_invitations: [{}],
-    home_withdraw: [],
-    // Over the WebSocket, below.
-    events_subscribe: [],
-    events_unsubscribe: [],
-  };
-}
-
 const opened: Fixture[] = [];
 after(async () => {
   for (const { server } of opened) await server.close();
@@ -225,7 +102,7 @@ async function started() {
     ],
   });
   opened.push(node);
-  const calls = callsOf(view);
+  const calls = callsOf(view, METER.number);
   const url = await node.server.listen();
   /** Everything that a token can get, by method. */
   const walk = async (token: string): Promise<ReadonlyMap<string, string>> => {
@@ -246,24 +123,6 @@ async function started() {
     return texts;
   };
   return { node, run, view, calls, walk, coal };
-}
-
-/** All events from the first block to the header of the last one. */
-function eventsOf(url: string, token: string, last: string): Promise<string> {
-  const headers = { authorization: `Bearer ${token}` };
-  const socket = new WebSocket(`${url.replace('http', 'ws')}/ws`, { headers });
-  const params = { topics: TOPICS, cursor: '0:0' };
-  const subscribe = { jsonrpc: '2.0', id: 1, method: 'events_subscribe', params };
-  let text = '';
-  return new Promise((resolve) => {
-    socket.on('open', () => socket.send(JSON.stringify(subscribe)));
-    socket.on('message', (data) => {
-      text += String(data);
-      if (!String(data).includes(`"cursor":"${last}"`)) return;
-      socket.terminate();
-      resolve(text);
-    });
-  });
 }
 
 const leaks = (

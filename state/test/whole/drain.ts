@@ -93,10 +93,7 @@ function voteOnRemedy({ base, chain, parent }: StateAt): readonly Tx[] {
   const voters = validators.map(({ id }) => id);
   const at = { chain, timeMs: parent.timeMs + 1n, salt: 0n };
   return [...centres.map(({ publicKey }) => accountIdOf(chain.chainId, publicKey)), ...voters]
-    .flatMap(
-      (id) =>
-        encodeDraft(at, kind, [id, body]) ?? [],
-    )
+    .flatMap((id) => encodeDraft(at, kind, [id, body]) ?? [])
     .flatMap((proposal) => [
       proposal,
       ...voters.flatMap(

@@ -1,5 +1,5 @@
-// Generators for ties: between two markets of the chain, and to the chain of peerChain.ts. The relay
-// holds some locks back until their period is settled or has expired.
+// Generators for ties: between two markets of the chain, and to the chain of peerChain.ts. The
+// relay holds some locks back until their period is settled or has expired.
 import { type ChainMs, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
@@ -121,7 +121,8 @@ function createOtherEnd(scene: Scene, end: End): OtherEnd {
     const other = findOtherEnd(scene, end);
     return {
       locks: listContracts(scene, TIE_LOCKS, other).map(({ contract }) => contract),
-      isAccepted: (contract) => !!other && !!scene.world.get(TIE_SALES, { tie: other.id, contract }),
+      isAccepted: (contract) =>
+        !!other && !!scene.world.get(TIE_SALES, { tie: other.id, contract }),
       prove: () => undefined,
     };
   }
@@ -190,7 +191,9 @@ const tie: Generator<'tie'> = {
   rate: 0.5,
   draw(scene) {
     const { random, memory } = scene;
-    const isVoting = listOpenProposals(scene).slice(-2).some(({ value }) => value.kind === 'tie');
+    const isVoting = listOpenProposals(scene)
+      .slice(-2)
+      .some(({ value }) => value.kind === 'tie');
     if (!memory.hasTies || (isVoting && random.chance(0.9))) return [];
     const ends = listEnds(scene);
     if (random.chance(ends.length < 3 ? 0.5 : 0.01)) return drawNewTie(scene);

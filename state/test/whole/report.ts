@@ -6,7 +6,12 @@ export function describeFailure(
   { isLarge, version, hasTwin, hasTies }: ScenarioOptions,
   { failure }: Outcome,
 ): string {
-  const flags = [isLarge && ' --large', hasTwin && ' --sheets', hasTies && ' --ties', version && ` --version ${version}`]
+  const flags = [
+    isLarge && ' --large',
+    hasTwin && ' --sheets',
+    hasTies && ' --ties',
+    version && ` --version ${version}`,
+  ]
     .filter(Boolean)
     .join('');
   const error = failure?.error;

@@ -23,6 +23,7 @@ import {
   NICKNAMES,
 } from '../../../../state/src/schema.js';
 import { METER_FACTS, type MeterFacts, NO_FACTS } from '../../../../state/src/meters/tables.js';
+import { TIES } from '../../../../state/src/ties/tables.js';
 import { isSuspended, marketOfMeter } from '../../../../state/src/tx/context.js';
 import { keyChangeOf, lapsesAt } from '../../../../state/src/tx/keyChange.js';
 import type { ReadLeaf } from '../../../../state/src/world.js';
@@ -40,7 +41,7 @@ export function profileOf({ read, chain, timeMs }: Leaves, id: AccountId): Profi
     account: printAccount(id),
     ...(account
       ? ownProfile(account, read(CREDITS, id) ?? NO_CREDITS, timeMs)
-      : systemProfile(systemName(chain, id))),
+      : systemProfile(systemName({ read, chain }, id))),
     nickname: nicknameOf({ read, chain }, id),
     keyChange: account?.role === 'prosumer' ? announcedKey({ read, chain, timeMs }, id) : null,
     ...balance,
@@ -136,14 +137,17 @@ const systemProfile = (name: string) => ({
   expiresMs: 0n,
 });
 
-function systemName({ system }: Chain, id: AccountId): string {
+function systemName({ read, chain }: Pick<Leaves, 'read' | 'chain'>, id: AccountId): string {
+  const { system } = chain;
   const names = [
     ['pool:reward', system.reward],
     ['pool:grants', system.grants],
     ['pool:reserve', system.reserve],
     ['fees', system.fees],
   ] as const;
-  return names.find(([, own]) => compareBytes(own, id) === 0)?.[0] ?? 'unknown';
+  const name = names.find(([, own]) => compareBytes(own, id) === 0)?.[0];
+  const tie = name === undefined && supports(chain.version, 'tie') ? read(TIES, id) : undefined;
+  return name ?? (tie === undefined ? 'unknown' : `tie:${tie.market}:${tie.tie}`);
 }
 
 /** Of the market of its meter, where that ranks its nodes. */
