@@ -29,7 +29,6 @@ import {
   SETTLEMENTS,
   SETTLING,
 } from '../src/schema.js';
-import { TIE_POSITIONS } from '../src/ties/tables.js';
 import { NOTED } from '../src/totals/tables.js';
 import type { Built } from '../src/transition.js';
 import { bondOf } from '../src/tx/locks.js';
@@ -136,13 +135,7 @@ export class TotalsAudit {
     const [owner, position] = [read(ACCOUNTS, account), read(POSITIONS, key)];
     const isLost = owner !== undefined && position?.outcome === 'NOT_REVEALED';
     const lost = isLost ? bondOf(owner, market, position.side) : 0n;
-    const tied = read(TIE_POSITIONS, key);
-    const overTies = tied ? (tied.side === 'sell' ? tied.amount : -tied.amount) - tied.fees : 0n;
-    assert.equal(
-      netOf(came) + came.forfeited - lost,
-      billed.money + overTies,
-      `bill of ${toHex(account)} in ${market.id}/${period}`,
-    );
+    assert.equal(netOf(came) + came.forfeited - lost, billed.money);
     // Totals before version 6 do not net what the grid alone would have billed.
     const isGross =
       hasNetting(market) && !supports(findPeriodVersion(chain, market, period), 'netsGridOnly');

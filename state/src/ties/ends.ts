@@ -7,6 +7,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports, VERSIONS } from '../../../core/src/rules.js';
 import { computeTieAccount, type TieEnd, type TieUnits } from '../../../core/src/ties.js';
+import { tradingPeriod } from '../boundary/timing.js';
 import { type Chain, marketOf } from '../chain.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import type { World } from '../world.js';
@@ -67,8 +68,8 @@ export interface OpenEnd extends End {
 }
 
 /**
- * The end, if it takes offers and contracts for the period. That is only the next one, for which no
- * meter can leave its market and no parameter can change any more.
+ * The end, if it takes offers and contracts for the period. That is only the next one, once the
+ * market has taken orders for it: then no meter can leave and no parameter can change any more.
  */
 export function findOpenEnd(
   state: TieState & { readonly timeMs: ChainMs },
@@ -84,6 +85,7 @@ export function findOpenEnd(
   if (market === undefined) return 'UNKNOWN_MARKET';
   if (period !== timeMs / market.periodMs + 1n) return 'WRONG_PERIOD';
   if (!supports(findPeriodVersion(chain, market, period), 'tie')) return 'WRONG_PERIOD';
+  if (period > tradingPeriod(market, timeMs)) return 'WRONG_PHASE';
   return { ...end, market, period, startMs: (period * market.periodMs) as ChainMs };
 }
 

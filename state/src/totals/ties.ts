@@ -11,7 +11,7 @@ import {
 import type { Ledger } from '../ledger/ledger.js';
 import { isParked } from '../parking/hold.js';
 import type { OrderKey } from '../schema.js';
-import type { TiePosition } from '../ties/tables.js';
+import { TIE_POSITIONS, type TiePosition } from '../ties/tables.js';
 import type { World } from '../world.js';
 import { TIE_NOTED, TIE_TOTALS, TOTALS, type TotalsKey } from './tables.js';
 
@@ -45,9 +45,19 @@ export function noteTieTotals(world: World, key: OrderKey, { tie, amounts }: Tie
   addTieTotals(world, key, { tie, amounts: {} });
 }
 
+/**
+ * Whether a period keeps its amounts for its own `total` event when a later one is settled first:
+ * it is parked, or it has firm contracts over ties and an outage has moved its deadline.
+ */
+export function keepsNotes(world: World, key: OrderKey): boolean {
+  const position = world.get(TIE_POSITIONS, key);
+  const isUnbilled = position !== undefined && position.grid === undefined;
+  return isParked(world, key) || (isUnbilled && position.energyWh > 0n);
+}
+
 function takeNotes(world: World, key: OrderKey): void {
   for (const { key: at, value } of world.entries(TIE_NOTED, key.market + keyText(key.account))) {
-    if (at.period > key.period || (at.period < key.period && isParked(world, at))) continue;
+    if (at.period > key.period || (at.period < key.period && keepsNotes(world, at))) continue;
     for (const change of value.ties) addTieTotals(world, key, change);
     world.delete(TIE_NOTED, at);
   }

@@ -18,11 +18,10 @@ import {
   addTieTotals,
   computeTieAmounts,
   emitTieTotals,
+  keepsNotes,
   noteTieTotals,
   type TieChange,
 } from './ties.js';
-import { isParked } from '../parking/hold.js';
-import { TIE_POSITIONS } from '../ties/tables.js';
 
 /** By field; what is taken back is negative. */
 export type Changes = Partial<Amounts>;
@@ -97,17 +96,10 @@ export function addLateTie(
   addLate(ledger, key, { ...change.amounts, ...change.grid });
 }
 
-function awaitsTiedBill(world: Ledger['world'], key: OrderKey): boolean {
-  const position = world.get(TIE_POSITIONS, key);
-  return position !== undefined && position.grid === undefined && position.energyWh > 0n;
-}
-
 function takeNoted({ world }: Ledger, key: OrderKey, more: Amounts): Amounts {
   let sum = more;
   for (const { key: at, value } of world.entriesUpTo(NOTED, key)) {
-    // A parked period keeps its amounts for its own line. So does one with contracts over ties,
-    // which an outage can delay beyond later periods.
-    if (at.period < key.period && (isParked(world, at) || awaitsTiedBill(world, at))) continue;
+    if (at.period < key.period && keepsNotes(world, at)) continue;
     sum = plus(sum, value);
     world.delete(NOTED, at);
   }

@@ -231,3 +231,30 @@ test('ties 2, 4: refusals name their cause', () => {
   metered.peer = town;
   assert.deepEqual(metered.try(1n, metered.propose()), ['WRONG_MECHANISM']);
 });
+
+test('ties 4.1: offers wait until the market takes orders, and meters can no longer leave', () => {
+  const market = { ...createMarket('spot', 'continuous'), offsets: { open: -600_000 } };
+  const { village } = createRegions('continuous', { markets: [market] });
+  const offer = () => village.offer('anna', 'sell', { period: 1n, energyWh: 500n, price: 100n }).tx;
+  assert.deepEqual(village.try(PERIOD - 600_001n, offer()), ['WRONG_PHASE']);
+  village.send(PERIOD - 600_000n, offer());
+});
+
+test('settlement 9.4: after an outage, a contract enters the totals with its own period', () => {
+  const { village, town } = createRegions();
+  village.send(PERIOD + 20n, village.accept(lockContract({ village, town }).lock));
+  village.pass(DELIVERY * PERIOD);
+  // The outage moves the deadline of the contract's period beyond that of the next one.
+  const end = (DELIVERY + 2n) * PERIOD;
+  village.pass(end + 1000n);
+  village.send(0n, readingOf(village.chain, 'anna', { end, imp: 0n, exp: 0n }));
+  const seen = new Map<bigint, bigint>();
+  const { readingDeadlineMs } = present(village.chain.at.chain.markets[0], 'a market').params;
+  for (let quarter = 1n; quarter <= 12n; quarter++) {
+    village.pass(end + (quarter * readingDeadlineMs) / 4n);
+    const totals = village.chain.world().get(TOTALS, createKey(village, anna));
+    const isSettled = village.chain.world().get(SETTLEMENTS, createKey(village, anna));
+    if (totals !== undefined) seen.set(isSettled ? DELIVERY : totals.period, totals.added.soldWh);
+  }
+  assert.deepEqual([seen.get(DELIVERY + 1n), seen.get(DELIVERY)], [0n, 2000n]);
+});

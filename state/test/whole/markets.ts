@@ -74,7 +74,7 @@ function readIfLegal(file: Json, style: MarketStyle): DrawnMarket | undefined {
 function drawOffsets({ random, extremes }: MarketStyle, mechanism: Mechanism, periodMs: number) {
   if (mechanism === 'bilateral') return { review: random.pick([1, 1, 2, 3]) };
   if (mechanism === 'continuous')
-    return { open: -periodMs * random.pick([1, 2, 4]), gate: random.pick([0, -periodMs / 3]) };
+    return { open: -periodMs * random.pick([0.5, 1, 2, 4]), gate: random.pick([0, -periodMs / 3]) };
   const isTight = random.chance(extremes / 2);
   const scale = periodMs / DEFAULT_PERIOD_MS[mechanism];
   return Object.fromEntries(
