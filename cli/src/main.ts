@@ -40,6 +40,7 @@ const COMMANDS = {
   invite: () => import('./commands/invite.js'),
   keys: () => import('./commands/keys.js'),
   aggregator: () => import('./commands/aggregator.js'),
+  tie: () => import('./commands/tie.js'),
   limits: () => import('./commands/limits.js'),
   market: () => import('./commands/market.js'),
   members: () => import('./commands/members.js'),

@@ -73,7 +73,7 @@ const SOUND: Readonly<Record<string, string>> = {
     serial: '0',
     ...{ number: '0'.repeat(12), 'old-import': '0', 'old-export': '0' },
     terms: '100 EUR by transfer',
-    until: '3600000',
+    ...{ until: '3600000', fee: '0.02', limit: '100' },
     parquet: node.file('parquet'),
     ...{ member: 'M1', changes: 'group=a', paths: genesis },
   },

@@ -69,6 +69,7 @@ const LONG: ReadonlySet<string> = new Set([
   'home start',
   'grid run',
   'aggregator run',
+  'tie relay',
 ]);
 /** They want what this chain does not have; one that is taken after all has to leave this list. */
 const REFUSED: ReadonlySet<string> = new Set([
@@ -91,6 +92,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     'snapshot import',
   ],
   'aggregator grant',
+  ...['tie propose', 'tie square', 'tie close'],
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],

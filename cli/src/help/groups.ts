@@ -32,7 +32,7 @@ export const TOPICS: readonly HelpTopic[] = [
     commands: [
       ...['account', 'points'],
       ...['admit', 'suspend', 'readmit', 'correct', 'changes', 'approve', 'withdraw'],
-      ...['reinstate', 'appoint', 'validator', 'upgrade', 'audit', 'regulator'],
+      ...['reinstate', 'appoint', 'validator', 'upgrade', 'audit', 'regulator', 'tie'],
     ],
   },
   {

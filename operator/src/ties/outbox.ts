@@ -25,9 +25,7 @@ export interface Outcome {
 }
 
 const ADVICE: Partial<Record<ErrorCode, string>> = {
-  UNKNOWN_SENDER: "The centre must admit the relay's key: busbar admit KEY --role full",
-  NOT_ALLOWED: 'The relay needs an account without a meter, of the role full',
-  TRUST_EXPIRED: 'Propose the tie again, which brings a new checkpoint: busbar tie propose',
+  TRUST_EXPIRED: 'Renew it with busbar tie propose --new-checkpoint',
   TOO_LARGE: "The other chain's header needs a higher maxTxBytes on this chain",
 };
 

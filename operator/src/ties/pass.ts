@@ -55,17 +55,16 @@ function listClaims({ own, peer, nowMs, peerTip }: Pass, open: Contracts): Claim
   const isLive = ({ contract }: OpenContract): boolean => nowMs < findDeadline(contract);
   const isOver = (one: OpenContract): boolean =>
     !isLive(one) && provenMs >= findDeadline(one.contract);
-  const claim = (kind: Claim['kind'], contracts: readonly OpenContract[]): Claim[] =>
-    contracts.map((one) => ({ kind, ...one }));
   const unaccepted = listWithout(open.locks, open.peerSales);
   // A frozen end could never commit what this one accepts.
   const canAccept = own.tie.status === 'open' && peer.tie.status !== 'frozen';
-  return [
-    ...claim('tieAccept', canAccept ? listWithout(open.peerLocks, open.sales).filter(isLive) : []),
-    ...claim('tieCommit', listWithout(open.locks, unaccepted)),
-    ...claim('tieRefund', unaccepted.filter(isOver)),
-    ...claim('tieReceipt', listWithout(open.sales, open.peerLocks).filter(isOver)),
-  ];
+  const steps = [
+    { kind: 'tieAccept', due: canAccept ? listWithout(open.peerLocks, open.sales).filter(isLive) : [] },
+    { kind: 'tieCommit', due: listWithout(open.locks, unaccepted) },
+    { kind: 'tieRefund', due: unaccepted.filter(isOver) },
+    { kind: 'tieReceipt', due: listWithout(open.sales, open.peerLocks).filter(isOver) },
+  ] as const;
+  return steps.flatMap(({ kind, due }) => due.map((one) => ({ kind, ...one })));
 }
 
 function createMessage({ market }: End, claim: Claim, proof: PeerProof | undefined): Message {

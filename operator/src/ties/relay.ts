@@ -1,13 +1,14 @@
 // The relay of one tie (docs/spec/ties.md). Each end has a loop of its own that wakes on the blocks
 // of both chains. All that a pass needs is on the chains, so the relay may be killed at any time.
+import { magnitude } from '../../../core/src/amount.js';
 import { CODES, ProtocolError } from '../../../core/src/errors.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { followEvents } from '../../../rpc/src/client/follow.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { Faults } from '../connection/service.js';
 import { openSocket } from '../connection/socket.js';
-import { type Actor, computeChainNow, createActor } from '../signing/submit.js';
-import { type End, fetchTie, nameRegion } from './ends.js';
+import { type Actor, accountAt, computeChainNow, createActor } from '../signing/submit.js';
+import { type End, fetchTie, nameRegion, type TieView } from './ends.js';
 import { type Outcome, Outbox, type RelayKind } from './outbox.js';
 import { runPass } from './pass.js';
 import { checkRegions } from './proposal.js';
@@ -49,6 +50,21 @@ const REFRESH_MS = 5000;
 
 const STOPPAGES = { closed: 'TIE_CLOSED', paused: 'TIE_PAUSED', frozen: 'TIE_FROZEN' } as const;
 
+/** The pairing stops at the limit, so no refusal would report it. The last 1% counts as reached. */
+const findLimitFault = ({ balance, limit }: TieView): 'TIE_LIMIT' | undefined =>
+  100n * magnitude(BigInt(balance)) >= 99n * BigInt(limit) ? 'TIE_LIMIT' : undefined;
+
+/** A relay that can sign on one chain only would lock what it cannot finish. */
+async function checkAccount({ client, account, parameters }: Actor): Promise<void> {
+  const roles = (await accountAt(client, account))?.roles;
+  if (roles !== undefined && !roles.includes('prosumer') && !roles.includes('meter')) return;
+  throw new ProtocolError(
+    roles === undefined ? 'UNKNOWN_SENDER' : 'NOT_ALLOWED',
+    `the relay needs a key of its own on ${parameters.name}, which that chain's centre admits ` +
+      'with busbar admit --role full',
+  );
+}
+
 /** Returns a function that gives the end's actor with recent parameters. */
 function connectEnd({ client, signer, market }: RelayEnd) {
   let actor: (Actor & { readonly market: string }) | undefined;
@@ -56,7 +72,9 @@ function connectEnd({ client, signer, market }: RelayEnd) {
   return async () => {
     if (actor === undefined || performance.now() >= refreshAt) {
       const parameters = await client.call('chain_parameters', {});
-      actor = { ...(await createActor(client, parameters, signer)), market };
+      const found = await createActor(client, parameters, signer);
+      await checkAccount(found);
+      actor = { ...found, market };
       refreshAt = performance.now() + REFRESH_MS;
     }
     return actor;
@@ -169,13 +187,11 @@ class Lane {
     return hasSent;
   }
 
-  #reportStatus({ tie: { status } }: End): void {
+  #reportStatus({ tie }: End): void {
     const about = `${this.#name} tie`;
-    if (status === 'open') this.#faults.clear(about);
-    else {
-      const code = STOPPAGES[status];
-      this.#faults.note(about, new ProtocolError(code, CODES[code].meaning.replace(/\.$/, '')));
-    }
+    const code = tie.status === 'open' ? findLimitFault(tie) : STOPPAGES[tie.status];
+    if (code === undefined) this.#faults.clear(about);
+    else this.#faults.note(about, new ProtocolError(code, CODES[code].meaning.replace(/\.$/, '')));
   }
 
   #reportOutcomes(outcomes: readonly Outcome[]): void {
