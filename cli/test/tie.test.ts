@@ -4,6 +4,9 @@ import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { toHex } from '../../core/src/bytes.js';
 import { consentBytes } from '../../core/src/changes.js';
+import { encodeHeader, headerHash } from '../../core/src/header.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
+import { encodeCertificate, PRECOMMIT, packCertificate, voteBytes } from '../../core/src/vote.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { type RelayEvent, startRelay } from '../../operator/src/ties/relay.js';
@@ -163,6 +166,27 @@ test('ties 3.3: the relay freezes an end whose other chain has two histories', a
   assert.equal(await village.refused(...listProposeArgs(village, fork)), 'TIE_FROZEN');
   const renewed = await village.json(...listProposeArgs(village, fork), '--new-checkpoint');
   assert.equal(renewed.checkpointHash, toHex(fork.view.tip().hash));
+});
+
+test('ties 3.4: the relay pauses an end whose other chain follows newer rules', async (t) => {
+  const { village, town } = await connect(t);
+  const { view } = town;
+  const { head } = view.block(1000n).block;
+  const version = NEWEST_VERSION + 1;
+  const header = encodeHeader({ ...head, version });
+  const vote = {
+    step: PRECOMMIT,
+    height: head.height,
+    round: 0,
+    blockHash: headerHash(header),
+  } as const;
+  const signature = createSigner('v1').sign(voteBytes(head.chainId, vote));
+  const certificate = encodeCertificate(packCertificate(vote, 1, [{ index: 0, signature }]));
+  const [older, chain] = [view.headerBytes.bind(view), { ...view.chain, version }];
+  view.headerBytes = (height) => (height === head.height ? header : older(height));
+  view.certificateBytes = () => certificate;
+  Object.defineProperty(view, 'chain', { value: chain });
+  await runRelay(t, [village, town]).awaitFault('TIE_PAUSED');
 });
 
 test('ties 1.3: one command ties two markets of one chain, and one closes both ends', async (t) => {

@@ -157,7 +157,7 @@ class Community {
 const [village, town] = [new Community('village'), new Community('town')];
 after(() => Promise.all([village.nodes.close(), town.nodes.close()]));
 
-/** Forwards connections to the town's node, but calls `onSubmit` in place of one transaction kind. */
+/** Forwards connections to the town's node, but calls `onSubmit` for one transaction kind. */
 async function startTrap(kind: string, onSubmit: () => void): Promise<string> {
   const port = Number(new URL(town.client.endpoint.url).port);
   const server = createServer((socket) => {

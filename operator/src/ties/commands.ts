@@ -128,7 +128,10 @@ export async function proposeTie(tie: string, options: ProposeOptions): Promise<
   const isLocal = there.chainId === parameters.chainId;
   if (!isLocal && options.peerFee !== undefined)
     throw new ProtocolError('USAGE', "--peer-fee: the other chain's validators set their own fee");
-  const [exportW, importW] = [energyIn(options.export, 'export'), energyIn(options.import, 'import')];
+  const [exportW, importW] = [
+    energyIn(options.export, 'export'),
+    energyIn(options.import, 'import'),
+  ];
   const [fee, limit] = [priceIn(options.fee, scale, 'fee'), moneyIn(options.limit, scale, 'limit')];
   const terms = { tie, exportW, importW, fee, limit };
   const peerFee = priceIn(options.peerFee ?? options.fee, scale, 'peer-fee');
@@ -146,7 +149,11 @@ export async function proposeTie(tie: string, options: ProposeOptions): Promise<
     ...(trusted && { checkpointHeight: trusted.height, checkpointHash: trusted.hash }),
   };
   if (options.dryRun === true) return printUnsent({ market: own.market, ...about }, options);
-  const tx = { kind: 'tie', body: { ...body, checkpoint: trusted && body.checkpoint }, about } as const;
+  const tx = {
+    kind: 'tie',
+    body: { ...body, checkpoint: trusted && body.checkpoint },
+    about,
+  } as const;
   await proposeEnds(actor, [tx, other && { kind: 'tie', body: other.body }], options);
   if (trusted !== undefined)
     printDiagnostic(
@@ -225,7 +232,10 @@ export async function listTies(options: NodeOptions & JsonOption): Promise<void>
     { title: 'export kW', of: (one) => kilo(one.exportW), right: true },
     { title: 'import kW', of: (one) => kilo(one.importW), right: true },
     { title: 'fee', of: (one) => printMinimal(BigInt(one.fee), price), right: true },
-    { title: 'last header', of: ({ trusted }) => (trusted ? timeOf({ parameters }, trusted.time) : '') },
+    {
+      title: 'last header',
+      of: ({ trusted }) => (trusted ? timeOf({ parameters }, trusted.time) : ''),
+    },
   ]);
   if (ties.length === 0) return;
   printFound('Accounts (a positive balance is owed to the other region)', ties, [

@@ -38,7 +38,7 @@ export async function fetchTie(region: Region, name: string): Promise<TieView> {
   if (found !== undefined) return found;
   throw new ProtocolError(
     'UNKNOWN_TIE',
-    `${nameRegion(region)} has no tie ${name}: its validators must approve one (busbar tie propose)`,
+    `${nameRegion(region)} has no tie ${name}: open it with busbar tie propose`,
   );
 }
 

@@ -1,4 +1,4 @@
-// One pass of the relay for one end of a tie: it reads both ends, and sends this end whatever is due
+// One pass of the relay for one end of a tie: it reads both ends, and sends this end what is due
 // (ties 3, 5). Nothing is remembered from one pass to the next.
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { keyText } from '../../../core/src/bytes.js';
@@ -59,7 +59,10 @@ function listClaims({ own, peer, nowMs, peerTip }: Pass, open: Contracts): Claim
   // A frozen end could never commit what this one accepts.
   const canAccept = own.tie.status === 'open' && peer.tie.status !== 'frozen';
   const steps = [
-    { kind: 'tieAccept', due: canAccept ? listWithout(open.peerLocks, open.sales).filter(isLive) : [] },
+    {
+      kind: 'tieAccept',
+      due: canAccept ? listWithout(open.peerLocks, open.sales).filter(isLive) : [],
+    },
     { kind: 'tieCommit', due: listWithout(open.locks, unaccepted) },
     { kind: 'tieRefund', due: unaccepted.filter(isOver) },
     { kind: 'tieReceipt', due: listWithout(open.sales, open.peerLocks).filter(isOver) },
