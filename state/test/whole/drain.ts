@@ -14,11 +14,11 @@ import { OFFER_ENDS } from '../../src/points/tables.js';
 import { CORRECTIONS, EXPIRE_EVERY_MS, NETWORK, PERIODS } from '../../src/schema.js';
 import { needsSettlement } from '../../src/ties/retention.js';
 import { TIE_LOCKS, TIES } from '../../src/ties/tables.js';
-import type { StateAt } from '../../src/transition.js';
+import type { Built, StateAt } from '../../src/transition.js';
 import { verificationsDue } from '../../src/verification/deliveries.js';
 import { World } from '../../src/world.js';
 import { person } from '../harness.js';
-import { ensure } from './history.js';
+import { Abandoned, ensure } from './history.js';
 import type { Run } from './run.js';
 import type { Body } from './scene.js';
 
@@ -103,6 +103,12 @@ function voteOnRemedy({ base, chain, parent }: StateAt): readonly Tx[] {
     ]);
 }
 
+/** Every centre and validator may have lost its right to propose, or have used up its quota. */
+const lacksTieProposer = ({ tx: { kind }, code }: Built['refused'][number]): boolean =>
+  kind === 'approve' ||
+  ((kind === 'closeTie' || kind === 'writeOffTie') &&
+    ['NOT_ALLOWED', 'SUSPENDED', 'QUOTA'].includes(code));
+
 export function drain(run: Run): void {
   let fruitlessVotes = 0;
   for (let count = 0; ; count++) {
@@ -117,6 +123,8 @@ export function drain(run: Run): void {
     run.execute({ timeMs, round: 0, proposer: person('c1').key, candidates });
     // A block with steps left over does not try the votes.
     const { txs = [], refused = [] } = run.last?.built ?? {};
+    if (refused.length > 0 && txs.length === 0 && refused.every(lacksTieProposer))
+      throw new Abandoned('a lock whose write-off nobody may propose');
     if (refused.length > 0) fruitlessVotes = txs.length === 0 ? fruitlessVotes + 1 : 0;
   }
 }
