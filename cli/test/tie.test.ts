@@ -185,6 +185,7 @@ test('ties 3.4: the relay pauses an end whose other chain follows newer rules', 
   const [older, chain] = [view.headerBytes.bind(view), { ...view.chain, version }];
   view.headerBytes = (height) => (height === head.height ? header : older(height));
   view.certificateBytes = () => certificate;
+  view.stateOf = () => undefined;
   Object.defineProperty(view, 'chain', { value: chain });
   await runRelay(t, [village, town]).awaitFault('TIE_PAUSED');
 });
