@@ -1,4 +1,5 @@
 // The report of a run: one HTML file that needs nothing from anywhere, with plots as inline SVG.
+import { sumOf } from '../../../core/src/amount.js';
 import { deviceParts } from './deviceReport.js';
 import type { Duty } from './duty.js';
 import { dutyColumns } from './dutyWords.js';
@@ -53,6 +54,7 @@ function facts(summary: Summary): string {
   const { sharedWh } = summary;
   const { currency } = moneyWords(summary.priceDecimals);
   const { p50, p99 } = summary.finalityMs;
+  const alone = sumOf(summary.homes.map(({ billWithoutTies }) => billWithoutTies));
   const lines = [
     `${kWh(tradedWh)} kWh traded of ${kWh(boundWh)} kWh that neighbours could have traded ` +
       `(${percent(tradedWh, boundWh)} %).`,
@@ -62,6 +64,12 @@ function facts(summary: Summary): string {
       ? `All bills together come to ${currency(bill)}; with the grid alone it would be ` +
         `${currency(gridOnly)}. Rewards: ${currency(reward)}${lostWords(summary, totals)}.`
       : `What the homes paid and saved is not known: ${BILLS_UNKNOWN}.`,
+    ...(isKnown && alone !== bill
+      ? [
+          'The bills include trade with another region, without which they would come to ' +
+            `${currency(alone)}. The energies on this page are those traded between neighbours.`,
+        ]
+      : []),
     `Without a market, shared by coefficients: static ${currency(shared.static)} ` +
       `(${kWh(sharedWh.static)} kWh), dynamic ${currency(shared.dynamic)} ` +
       `(${kWh(sharedWh.dynamic)} kWh).`,
