@@ -9,7 +9,7 @@ import { PROGRAM } from '../../operator/src/installation.js';
 
 /** From 11:00 to 13:00. */
 const NOON = ['--from', '21', '--periods', '8'];
-/** A machine that missed every period at one rate gets more time, as the demo advises. */
+/** A machine that is too slow for one rate gets a lower one, as the demo advises. */
 const RATES = ['240', '60', '20'];
 
 function runDemo(cwd: string, rate: string) {
@@ -18,15 +18,22 @@ function runDemo(cwd: string, rate: string) {
   return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
 }
 
+/** The nodes did not start in time, the tie never filled, or a meter reading came too late. */
+function wasTooFast(stdout: string): boolean {
+  const { ties, regions } = JSON.parse(stdout);
+  if (ties === undefined || !ties[0].capacityReached) return true;
+  return regions.some(
+    ({ chain }: { chain: { lostKinds: object } }) => 'reading' in chain.lostKinds,
+  );
+}
+
 test('a village and a town fill their tie at noon, and both pay less than alone', (t) => {
   const dir = mkdtempSync(join(tmpdir(), 'busbar-regions-demo-'));
   t.after(() => rmSync(dir, { recursive: true, force: true }));
   let run: ReturnType<typeof runDemo> | undefined;
   for (const rate of RATES) {
     run = runDemo(dir, rate);
-    const { ties } = JSON.parse(run.stdout);
-    const isTooFast = ties === undefined || !ties[0].capacityReached;
-    if (!isTooFast) break;
+    if (!wasTooFast(run.stdout)) break;
     t.diagnostic(`rate ${rate}: ${run.stderr}`);
   }
   assert.ok(run);

@@ -117,6 +117,8 @@ export async function openTie([a, b]: Pair<RunningNetwork>, options: TieOptions)
     `The validators of both chains approved the tie ${terms.name}: ${terms.capacityW / 1000} kW ` +
       `in each direction, and a fee of ${terms.fee} per kWh`,
   );
+  const seconds = Math.round((Number(a.network.genesis.wallStartMs) - Date.now()) / 1000);
+  if (seconds > 0) say(`The day begins in ${seconds} s`);
 }
 
 /** Starts the relay, which writes what it does to the file `log`. */
