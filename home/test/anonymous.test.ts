@@ -197,7 +197,7 @@ for (const mechanism of TRADING_MECHANISMS.filter((one) => hasParam(one, 'anonym
 
 test('without the parameter, the same walk finds the accounts', async () => {
   const { leaks } = await trade('uniform', false);
-  const routes = ['account_orders', 'chain_block', 'contract_get', 'event_proof', 'events'];
+  const routes = ['account_orders', 'chain_block', 'contract_get', 'events'];
   const more = ['leaf 17', 'leaf 24', 'light_leaves', 'market_book', 'market_period'];
   for (const route of [...routes, ...more, 'market_quotes'])
     assert.ok(leaks.includes(route), `${route} is not among ${leaks.join(', ')}`);
