@@ -79,11 +79,11 @@ function findByRandomisedTest(
     });
   const { stdout } = runSeedsWith(environmentOf(fault), ['--seeds', values.seeds, '--first']);
   const [, seed, message] = /^FAILED seed (\d+): (.*)$/m.exec(stdout) ?? [];
-  if (
-    seed === undefined ||
-    runSeedsWith(process.env, ['--from', seed, '--seeds', '1']).status !== 0
-  )
-    return undefined;
+  if (seed === undefined) return undefined;
+  const name = `${room} ${seed}`;
+  if (!sound.has(name))
+    sound.set(name, runSeedsWith(process.env, ['--from', seed, '--seeds', '1']).status === 0);
+  if (sound.get(name) !== true) return undefined;
   return `${title}, seed ${seed}: ${message}`;
 }
 

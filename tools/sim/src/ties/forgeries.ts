@@ -69,8 +69,11 @@ export function forgeHeader(scene: Scene, end: End): Message {
     'wrong next set': () => ({ ...real(), nextSet: strangers }),
     'wrong history path': () => ({ ...real(), path: [...real().path, chain.id] }),
     'wrong ancestor': () => ({ ...real(), ancestor: sha256(chain.id) }),
-    'header of another chain': () =>
-      createUpdate(end, inventHeader(chain, {}, { chainId: end.region.at.chainId })),
+    'header of another chain': () => {
+      const other = end.region.site.chain;
+      const sealed = inventHeader(chain, {}, { chainId: other.id });
+      return { ...createUpdate(end, sealed), certificate: other.certify(sealed) };
+    },
     'header from the future': () =>
       createUpdate(end, inventHeader(chain, {}, { time: scene.nowMs + PERIOD_MS })),
   };

@@ -1,6 +1,8 @@
 // npm run sim -- ties [--seeds 1000] [--from 1] [--first] [--trace]: two and three chains that
 // trade over ties under faults. --first stops at the first failure; --trace prints every block.
 import { parseArgs } from 'node:util';
+import { installSha256 } from '../../../../core/src/hash.js';
+import { nativeSha256 } from '../../../../node/src/crypto/sha256.js';
 import { createCoverage } from '../coverage.js';
 import { listUnexercised, SEEDS_FOR_COVERAGE } from './required.js';
 import { runTieSeed } from './run.js';
@@ -26,6 +28,7 @@ function parseCount(option: 'seeds' | 'from'): number {
 }
 
 const [seeds, from] = [parseCount('seeds'), parseCount('from')];
+installSha256(nativeSha256());
 const coverage = createCoverage();
 let [done, failed] = [0, 0];
 while (done < seeds && !(values.first && failed > 0)) {

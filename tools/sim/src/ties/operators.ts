@@ -68,6 +68,10 @@ export function square(scene: Scene, end: End): void {
   const { site } = region;
   if (incoming > 0n && scene.random.chance(0.5))
     site.inbox.push(movePoints(site, 'issue', { account, amount: incoming }));
+  // A mistaken amount, which is just too much for the limit.
+  const excess = (end.terms?.limit ?? 0n) - balance + 1n;
+  if (excess > 0n && scene.random.chance(0.01))
+    site.inbox.push(movePoints(site, 'issue', { account, amount: excess }));
   if (balance > 0n && scene.random.chance(0.15))
     site.inbox.push(movePoints(site, 'redeem', { account, amount: balance }));
 }

@@ -45,7 +45,7 @@ const REQUIRED: readonly string[] = [
   ...['metered', 'substitute', 'corrected'].map((quality) => `bill with a contract: ${quality}`),
   ...['message dropped', 'message delayed', 'message repeated', '2 chains', '3 chains'],
   ...['contract within a chain', 'contract between chains', 'upgrade from version 5'],
-  ...['second history', 'end frozen', 'end paused', 'trust expired'],
+  ...['second history', 'end frozen', 'end paused', 'forged: header after the trust has expired'],
   ...['on one chain only: a lie', 'on one chain only: written off'],
   ...['commit after settlement', 'commit after correctionDays'],
   ...['sold locally and over a tie', 'unused local purchase'],

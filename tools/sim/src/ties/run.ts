@@ -147,10 +147,11 @@ function relayTo(run: Run, end: End): void {
 
 function startPeriod(run: Run, site: Site, trades: boolean): void {
   const { random, tick } = run;
+  const lateChance = random.chance(0.1) ? 1 : 0.1;
   for (const home of listHomes(site)) {
     const message = readMeter(run, home);
     // A late reading comes after the period is settled; a missing one leaves a gap.
-    const delay = random.chance(0.15) ? random.pick([3, 3, Number.POSITIVE_INFINITY]) : 0;
+    const delay = random.chance(lateChance) ? random.pick([3, 3, Number.POSITIVE_INFINITY]) : 0;
     run.delayed.push({ site, tick: tick + delay, message });
   }
   if (!trades || site.haltedUntil > tick) return;
@@ -208,13 +209,16 @@ function repair(run: Run, end: End): void {
   const hasExpired = newest !== undefined && run.nowMs - newest.time >= TRUSTING_PERIOD_MS;
   const { fork } = end.peer.region.site;
   const followsFork = newest && fork && equalBytes(newest.hash, fork.hash);
+  if (hasExpired) {
+    const header = createHeaderMessage(end, createUpdate(end, end.peer.region.site.chain.tip));
+    site.inbox.push({ ...header, forgery: 'header after the trust has expired' });
+  }
   if (end.isFrozen && run.random.chance(0.5)) propose(site, 'writeOffTie', nameEnd(end));
   if (end.isFrozen || hasExpired) proposeTie(end, end.terms ?? drawTerms(run), true);
   else if (followsFork) {
     site.inbox.push(...[findEvidence(end) ?? []].flat());
     end.mustFreeze = true;
   } else site.inbox.push(...listTasks(run, end).map((task) => createStepMessage(end, task)));
-  if (hasExpired) run.coverage.count('trust expired');
 }
 
 function drain(run: Run): void {
