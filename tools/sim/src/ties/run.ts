@@ -51,8 +51,14 @@ const MAX_DRAIN_ROUNDS = 8;
 const HOUR_MS = 3_600_000n;
 
 interface Run extends Scene {
-  /** The chances that the relay loses a message, and that it forges one for an end in a tick. */
-  readonly faults: { readonly loss: number; readonly forgery: number; readonly lie: number };
+  readonly faults: {
+    /** The relay keeps this step back until the end. */
+    readonly withheld: TxKind | undefined;
+    /** Chances: of losing a message, and of a forgery or a second history in a tick. */
+    readonly loss: number;
+    readonly forgery: number;
+    readonly lie: number;
+  };
   readonly delayed: { readonly site: Site; readonly tick: number; readonly message: Message }[];
 }
 
@@ -132,7 +138,8 @@ function relayTo(run: Run, end: End): void {
   const { random, faults } = run;
   const { site } = end.region;
   const peer = end.peer.region.site;
-  for (const task of listTasks(run, end)) carry(run, site, createStepMessage(end, task));
+  for (const task of listTasks(run, end))
+    if (task.step !== faults.withheld) carry(run, site, createStepMessage(end, task));
   for (let left = random.below(4); left > 0; left--) carry(run, site, drawLock(run, end));
   for (let left = 3; left > 0; left--)
     if (random.chance(faults.forgery)) carry(run, site, forgeStep(run, end));
@@ -147,12 +154,12 @@ function relayTo(run: Run, end: End): void {
 
 function startPeriod(run: Run, site: Site, trades: boolean): void {
   const { random, tick } = run;
-  const lateChance = random.chance(0.1) ? 1 : 0.1;
+  const isSilent = random.chance(0.1);
   for (const home of listHomes(site)) {
     const message = readMeter(run, home);
     // A late reading comes after the period is settled; a missing one leaves a gap.
-    const delay = random.chance(lateChance) ? random.pick([3, 3, Number.POSITIVE_INFINITY]) : 0;
-    run.delayed.push({ site, tick: tick + delay, message });
+    const delay = random.chance(0.12) ? random.pick([3, 3, Number.POSITIVE_INFINITY]) : 0;
+    if (!isSilent) run.delayed.push({ site, tick: tick + delay, message });
   }
   if (!trades || site.haltedUntil > tick) return;
   for (const region of site.regions.filter(() => random.chance(0.4)))
@@ -251,6 +258,7 @@ export function runTieSeed(seed: number, coverage: Coverage, trace?: Scene['trac
   const run: Run = {
     ...{ random, coverage, trace, ...drawNetwork(random), tick: 0, nowMs: 0n, delayed: [] },
     faults: {
+      withheld: random.pick([undefined, undefined, undefined, 'tieCommit', 'tieRefund']),
       loss: random.pick([0, 0.15, 0.3, 0.6]),
       forgery: random.pick([0, 0.3, 0.8]),
       lie: random.pick([0, 0, 0.03, 0.1]),
