@@ -41,7 +41,10 @@ const readBalance = ({ region, account }: End | Home) =>
 function auditLeaves(end: End, table: typeof TIE_LOCKS, deals: readonly Deal[]): void {
   const leaves = end.region.site.chain.world.entries(table, keyText(end.account));
   const isStored = ({ id }: Deal) => leaves.some(({ key }) => equalBytes(key.contract, id));
-  check(leaves.length === deals.length && deals.every(isStored), `ties 5: the ${table.name}s`);
+  check(
+    leaves.length === deals.length && deals.every(isStored),
+    `ties 5: leaves of kind ${table.kind}`,
+  );
 }
 
 /** `before`: the client before the block, unless the validators have replaced it. */
