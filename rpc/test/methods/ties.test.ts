@@ -101,7 +101,10 @@ test('the tie_ methods return terms, offers, open contracts, flows and positions
   const findPosition = (name: string) =>
     asks.tie_position({ market: 'spot', period, account: village.chain.id(person(name)) }).position;
   const position = { side: 'buy', energyWh: 500n, amount: 50_000n, fees: 5000n, pendingWh: 300n };
-  assert.deepEqual([findPosition('ben'), findPosition('relay')], [position, null]);
+  assert.deepEqual(
+    [findPosition('ben'), findPosition('relay')],
+    [{ ...position, grid: null }, null],
+  );
   assert.throws(() => asks.tie_offers({ ...AT, tie: 'hill', period }), { code: 'UNKNOWN_TIE' });
   const tooMany = { ...AT, fromPeriod: 0n, periods: MAX_TIE_FLOW_PERIODS + 1 };
   assert.throws(() => asks.tie_flows(tooMany), { code: 'PARAM_RANGE' });
