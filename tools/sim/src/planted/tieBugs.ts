@@ -56,7 +56,6 @@ const IN_OFFERS = plantIn('ties/offers', [
   ],
   ['party-of-other-side', '5', 'offer.side !== side'],
   ['party-suspended', '5', 'isSuspended(owner, timeMs)'],
-  ['party-in-arrears', '5', 'checkDebts(context, offer.account)', 'undefined'],
   ['party-over-connection', '5', 'usedWh + energyWh > limitOf(owner, market, side)'],
 ]);
 
