@@ -213,7 +213,7 @@ test('a home believes no fee without a proof, and seldom asks where there is no 
   });
   assert.deepEqual(await follow(() => ({ ties: [] })), { calls: 1, fees: [] });
   const refuse = (): never => {
-    throw new ProtocolError('RPC_FAULT', 'no such method');
+    throw new ProtocolError('RPC_UNREACHABLE', 'the node is restarting');
   };
-  assert.deepEqual(await follow(refuse), { calls: 1, fees: [] });
+  assert.deepEqual(await follow(refuse), { calls: NO_TIES_RECHECK_MS / PERIOD_MS, fees: [] });
 });

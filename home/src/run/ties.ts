@@ -28,7 +28,7 @@ export class KnownTies {
     return this.#open;
   }
 
-  /** Asks once a period while the market has a tie, and seldom otherwise. */
+  /** Asks once a period, but seldom after a node has said that the market has no tie. */
   async refresh(market: MarketConfig, nowMs: number): Promise<void> {
     if (nowMs < this.#dueMs) return;
     const { nodes, state } = this.#options;
@@ -37,7 +37,6 @@ export class KnownTies {
     const own = listed?.ties.filter((one) => one.market === market.id);
     const periodMs = Number(market.periodMs);
     const nextMs = (Math.floor(nowMs / periodMs) + 1) * periodMs;
-    const hasTies = (own ?? this.#open).length > 0;
     if (own !== undefined) {
       const names = new Set(own.flatMap(({ tie, status }) => (status === 'open' ? [tie] : [])));
       const proven =
@@ -50,7 +49,7 @@ export class KnownTies {
             );
       this.#open = proven?.value.flatMap((tie) => (tie?.isClosed === false ? [tie] : [])) ?? [];
     }
-    this.#dueMs = hasTies ? nextMs : nowMs + NO_TIES_RECHECK_MS;
+    this.#dueMs = own?.length === 0 ? nowMs + NO_TIES_RECHECK_MS : nextMs;
   }
 }
 
