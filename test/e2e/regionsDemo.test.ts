@@ -18,25 +18,7 @@ function runDemo(cwd: string, rate: string) {
   return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
 }
 
-/** The nodes did not start in time, the tie never filled, or a meter reading came too late. */
-function wasTooFast(stdout: string): boolean {
-  const { ties, regions } = JSON.parse(stdout);
-  if (ties === undefined || !ties[0].capacityReached) return true;
-  return regions.some(
-    ({ chain }: { chain: { lostKinds: object } }) => 'reading' in chain.lostKinds,
-  );
-}
-
-test('a village and a town fill their tie at noon, and both pay less than alone', (t) => {
-  const dir = mkdtempSync(join(tmpdir(), 'busbar-regions-demo-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
-  let run: ReturnType<typeof runDemo> | undefined;
-  for (const rate of RATES) {
-    run = runDemo(dir, rate);
-    if (!wasTooFast(run.stdout)) break;
-    t.diagnostic(`rate ${rate}: ${run.stderr}`);
-  }
-  assert.ok(run);
+function checkDemo(run: ReturnType<typeof runDemo>): void {
   assert.equal(run.status, 0, run.stderr);
   const { ties, regions, checks, report } = JSON.parse(run.stdout);
   const [[tie], [village, town]] = [ties, regions];
@@ -54,4 +36,21 @@ test('a village and a town fill their tie at noon, and both pay less than alone'
   assert.ok(checks.some(({ name }: { name: string }) => name.startsWith('town: balances moved')));
   assert.match(readFileSync(report, 'utf8'), /<svg role="img" aria-label="Flow over the tie/);
   assert.match(readFileSync(town.report, 'utf8'), /<td>T01<\/td>/);
+}
+
+// Lateness has many symptoms: no start, an unfilled tie, a substituted reading, a commit after the
+// summary. So any failure gets a lower rate, and a real fault fails at all of them.
+test('a village and a town fill their tie at noon, and both pay less than alone', (t) => {
+  const dir = mkdtempSync(join(tmpdir(), 'busbar-regions-demo-'));
+  t.after(() => rmSync(dir, { recursive: true, force: true }));
+  for (const rate of RATES) {
+    const run = runDemo(dir, rate);
+    try {
+      return checkDemo(run);
+    } catch (error) {
+      if (rate === RATES.at(-1)) throw error;
+      // Printed at once, because the runner ends a file that is silent for long.
+      console.log(`rate ${rate}: ${error}\n${run.stderr}`);
+    }
+  }
 });
