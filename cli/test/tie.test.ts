@@ -5,10 +5,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { toHex } from '../../core/src/bytes.js';
 import { consentBytes } from '../../core/src/changes.js';
 import { encodeHeader, headerHash } from '../../core/src/header.js';
+import { TIE_OVERDUE_MS } from '../../core/src/limits.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { encodeCertificate, PRECOMMIT, packCertificate, voteBytes } from '../../core/src/vote.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
 import { openClient } from '../../operator/src/connection/client.js';
+import { listTroubledTies } from '../../operator/src/console/tieOverview.js';
+import { listTieFindings } from '../../operator/src/doctor/running.js';
 import { type RelayEvent, startRelay } from '../../operator/src/ties/relay.js';
 import { actAs, createSigner, sendOffer, type TestOffer } from '../../operator/test/tieOffers.js';
 import { HOUR, PERIOD, person, testGenesis } from '../../state/test/harness.js';
@@ -94,6 +97,17 @@ async function listBalances(...nodes: readonly TestNode[]) {
   return lists.flatMap(({ ties }) => ties.map(({ balance }) => balance));
 }
 
+/** What the console's overview and the doctor say of a node's ties. */
+async function listTroubles({ dir }: TestNode): Promise<readonly string[]> {
+  const client = openClient({ dir });
+  const troubled = await listTroubledTies({ client, register: { readMeta() {} } } as never);
+  const findings = listTieFindings(await client.call('tie_list', {}));
+  return [
+    ...troubled.map(({ status, overdueLocks }) => `${status}, ${overdueLocks} overdue`),
+    ...findings.map(({ what }) => what),
+  ];
+}
+
 test('the relay finishes contracts, and passes over a buyer who cannot pay', async (t) => {
   const { village, town } = await connect(t);
   await offer(village, 'anna', {});
@@ -113,9 +127,16 @@ test('the relay finishes contracts, and passes over a buyer who cannot pay', asy
   for (const node of [village, town]) node.view.block(26n * HOUR);
   await relay.awaitSent('tieHeader', 2);
   await relay.stop();
-  const square = ['tie', 'square', 'valley', '--key', town.file('centre.json')];
-  assert.equal(await town.refused(...square, '--paid', '0.16'), 'INSUFFICIENT_FUNDS');
-  assert.equal(await town.refused(...square), 'USAGE');
+  const square = ['tie', 'square', 'valley', '--key', town.file('centre.json'), '--day'];
+  assert.equal(await town.refused(...square, '2025-06-30', '--paid', '0.16'), 'INSUFFICIENT_FUNDS');
+  assert.equal(await town.refused(...square, '2025-06-30'), 'USAGE');
+  for (const day of ['30.6.2025', '9999-01-01'])
+    assert.equal(await town.refused(...square, day, '--paid', '0.05'), 'USAGE');
+  for (const side of ['--paid', '--received']) {
+    await town.json(...square, '2025-06-30', side, '0.05');
+    assert.equal(await town.refused(...square, '2025-06-30', side, '0.05'), 'CONFLICT');
+  }
+  assert.deepEqual(await listBalances(town), ['150000']);
 });
 
 test('a header goes ahead of a proof if both would exceed maxTxBytes', async (t) => {
@@ -163,6 +184,10 @@ test('ties 3.3: the relay freezes an end whose other chain has two histories', a
   const relay = runRelay(t, [village, fork]);
   await relay.awaitFault('TIE_FROZEN');
   await relay.stop();
+  assert.deepEqual(await listTroubles(village), [
+    'frozen, 0 overdue',
+    'the tie valley is frozen: the other chain signed two histories',
+  ]);
   assert.equal(await village.refused(...listProposeArgs(village, fork)), 'TIE_FROZEN');
   const renewed = await village.json(...listProposeArgs(village, fork), '--new-checkpoint');
   assert.equal(renewed.checkpointHash, toHex(fork.view.tip().hash));
@@ -188,6 +213,23 @@ test('ties 3.4: the relay pauses an end whose other chain follows newer rules', 
   view.stateOf = () => undefined;
   Object.defineProperty(view, 'chain', { value: chain });
   await runRelay(t, [village, town]).awaitFault('TIE_PAUSED');
+  assert.deepEqual(await listTroubles(village), [
+    'paused, 0 overdue',
+    'the tie valley is paused: the other chain has newer rules',
+  ]);
+});
+
+test('the console reports a lock that is undecided ten minutes after its deadline', async (t) => {
+  const { village, town } = await connect(t);
+  await offer(village, 'poor', {});
+  await offer(town, 'ben', { side: 'buy', price: 200n });
+  const relay = runRelay(t, [village, town]);
+  await relay.awaitSent('tieLock');
+  await relay.stop();
+  town.view.block(PERIOD);
+  assert.deepEqual(await listTroubles(town), []);
+  town.view.block(PERIOD + BigInt(TIE_OVERDUE_MS));
+  assert.deepEqual(await listTroubles(town), ['open, 1 overdue']);
 });
 
 test('ties 1.3: one command ties two markets of one chain, and one closes both ends', async (t) => {

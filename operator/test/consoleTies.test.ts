@@ -16,6 +16,7 @@ import { configOf } from '../src/connection/marketConfig.js';
 import { ROUTES } from '../src/console/routeTable.js';
 import { writeCommunity } from '../src/register/community.js';
 import { type Actor, submitTx } from '../src/signing/submit.js';
+import { squareTie as squareByCommand } from '../src/ties/commands.js';
 import { buildTieProposal } from '../src/ties/proposal.js';
 import { type BankEntry, createIban, listTexts, writeCamt } from './bankAccount.js';
 import { startTestConsole, type TestConsole } from './console.js';
@@ -189,6 +190,18 @@ test('a payment that was booked by hand is not issued again from the statement',
   assert.equal((await readStatement(village, VILLAGE_IBAN, entry)).topups, 1);
   assert.equal(await village.call('bank_topups_issue', {}), 0);
   assert.equal((await readTie(village)).balance, balance + 250n * CENT);
+});
+
+test('a payment that the command has booked is not issued again by the console', async () => {
+  const { account, reference, balance } = await readTie(village);
+  const day = (await village.call('session', {})).today;
+  await squareByCommand('valley', { dir: village.dir, received: '1.25', day });
+  const byHand = village.call('ties_bookPayment', { account, cents: 125n, day });
+  await assert.rejects(byHand, { code: 'CONFLICT' });
+  const entry = { id: 'B2', amount: '1.25', text: reference, date: day };
+  assert.equal((await readStatement(village, VILLAGE_IBAN, entry)).topups, 1);
+  assert.equal(await village.call('bank_topups_issue', {}), 0);
+  assert.equal((await readTie(village)).balance, balance + 125n * CENT);
 });
 
 test('a squaring that redeemed nothing gives way once the balance has fallen', async () => {

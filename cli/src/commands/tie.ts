@@ -74,11 +74,13 @@ export function register(program: Command): void {
     .action((name: string, options: TieOptions & PeerOptions) =>
       relayTie(name, { ...options, ...attachTerminal(options) }),
     );
-  withTie(withSubmit(tie.command('square')))
+  withTie(withKey(withNode(tie.command('square'))))
     .description("book a bank payment between the centres on a tie's account (centre only)")
     .option('--paid <amount>', 'redeem what this centre pays to the other')
     .option('--received <amount>', 'issue what the other centre has paid')
-    .addHelpText('after', formatExample('square valley --paid 120.50'))
+    .requiredOption('--day <date>', "the bank's booking date; an amount is booked once per day")
+    .option('--json', 'one JSON document on stdout')
+    .addHelpText('after', formatExample('square valley --paid 120.50 --day 2025-06-30'))
     .action(squareTie);
   withTie(withSubmit(tie.command('close')))
     .description('propose that a tie takes no new contracts')

@@ -33,6 +33,8 @@ export interface IssueHistory {
 
 /** A bank may show a payment some days before its booking date, and 0.6.0 issued it then. */
 const MAX_EARLY_ISSUE_MS = 14 * DAY_MS;
+/** How long before its date the issue of a payment is looked for: 0.6.0 took future dates. */
+export const SEARCH_MARGIN_MS = 35 * DAY_MS;
 /** A payment is normally issued within this time. */
 const USUAL_DELAY_MS = 62 * DAY_MS;
 

@@ -14,7 +14,7 @@ import { findToday } from '../register/community.js';
 import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../signing/submit.js';
 import { type Entry, listEntries } from './entries.js';
-import { identifyPayments } from './identity.js';
+import { identifyPayments, SEARCH_MARGIN_MS } from './identity.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from './payoutReference.js';
 import { findRequests } from './payouts.js';
@@ -27,7 +27,6 @@ import {
   submitChanges,
 } from './submitChanges.js';
 import { type Tally, tally } from './summary.js';
-import { SEARCH_MARGIN_MS } from './topups.js';
 
 /** What `importStatement` needs to know of the chain. */
 export async function readChainFacts(client: RpcClient): Promise<Omit<ImportOptions, 'file'>> {

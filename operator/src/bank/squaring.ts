@@ -4,44 +4,32 @@
 import { randomBytes } from 'node:crypto';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { asHash } from '../../../core/src/hash.js';
-import { type AccountId, printAccount } from '../../../core/src/ids.js';
-import { computeTieAccount } from '../../../core/src/ties.js';
-import { DAY_MS } from '../../../core/src/time.js';
+import { printAccount } from '../../../core/src/ids.js';
 import { referenceOf } from '../../../home/src/money/reference.js';
-import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { parseDay } from '../../../rpc/src/sharing/calendar.js';
+import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Office } from '../console/route.js';
 import { findToday } from '../register/community.js';
-import { type Actor, bytesOf, finalTime } from '../signing/submit.js';
+import { type Actor, finalTime } from '../signing/submit.js';
+import { computePeerAccount, isLocalTie, type TieView } from '../ties/ends.js';
 import { readIban } from './iban.js';
-import { identifyPayments } from './identity.js';
 import { findCentre, type Squaring, updateCentre } from './payees.js';
 import { formatPayoutReference } from './payoutReference.js';
 import { computeUnitsPerCent } from './prepaid.js';
 import {
-  createClock,
   formatKey,
   type PointChange,
   readAudit,
   requireHistory,
   submitChanges,
 } from './submitChanges.js';
-
-export type ListedTie = ResultOf<'tie_list'>['ties'][number];
+import { submitTiePayment } from './tiePayment.js';
 
 /** Throws UNKNOWN_TIE. */
-export async function requireTie(client: RpcClient, account: string): Promise<ListedTie> {
+export async function requireTie(client: RpcClient, account: string): Promise<TieView> {
   const tie = (await client.call('tie_list', {})).ties.find((one) => one.account === account);
   if (tie !== undefined) return tie;
   throw new ProtocolError('UNKNOWN_TIE', `${account} is not the account of a tie of this chain`);
 }
-
-export const computePeerAccount = ({ tie, peerChain, peerMarket }: ListedTie): AccountId =>
-  computeTieAccount({ chainId: asHash(bytesOf(peerChain)), market: peerMarket }, tie);
-
-/** A tie between two markets of one chain has no light client. */
-export const isLocalTie = ({ trusted }: ListedTie): boolean => trusted === null;
 
 interface CentreDetails {
   readonly account: string;
@@ -61,7 +49,7 @@ export async function saveCentre({ client, register }: Office, given: CentreDeta
 }
 
 /** The redemption and, within one chain, the issue to the other end. */
-function listChanges(actor: Actor, tie: ListedTie, { number, cents }: Squaring): PointChange[] {
+function listChanges(actor: Actor, tie: TieView, { number, cents }: Squaring): PointChange[] {
   const amount = BigInt(cents) * computeUnitsPerCent(actor);
   const reference = toHex(utf8ToBytes(number));
   const redeem = { kind: 'redeem', account: tie.account, amount, reference } as const;
@@ -70,7 +58,7 @@ function listChanges(actor: Actor, tie: ListedTie, { number, cents }: Squaring):
 }
 
 /** The interrupted squaring, unless it redeemed nothing and the balance no longer covers it. */
-async function findInterrupted({ register }: Office, actor: Actor, tie: ListedTie) {
+async function findInterrupted({ register }: Office, actor: Actor, tie: TieView) {
   const squaring = findCentre(register, tie.account)?.squaring;
   if (squaring === undefined) return undefined;
   const fromMs = BigInt(squaring.fromMs);
@@ -82,7 +70,7 @@ async function findInterrupted({ register }: Office, actor: Actor, tie: ListedTi
   return undefined;
 }
 
-async function beginSquaring({ register, client }: Office, actor: Actor, tie: ListedTie) {
+async function beginSquaring({ register, client }: Office, actor: Actor, tie: TieView) {
   const cents = BigInt(tie.balance) / computeUnitsPerCent(actor);
   if (cents <= 0n)
     throw new ProtocolError('NOT_FOUND', `this region owes nothing on the tie ${tie.tie}`);
@@ -137,24 +125,11 @@ interface Receipt {
   readonly day: string;
 }
 
-/**
- * Books the other centre's payment without a statement. It has the same identity on the chain as
- * the statement's entry would, so a later import does not issue it again.
- */
+/** Books the other centre's payment without a statement. */
 export async function bookTiePayment(office: Office, { account, cents, day }: Receipt) {
-  const { register, client } = office;
-  if (isLocalTie(await requireTie(client, account)))
+  if (isLocalTie(await requireTie(office.client, account)))
     throw new ProtocolError('NOT_ALLOWED', 'a tie within one chain is squared without the bank');
-  if (parseDay(day) > findToday(register))
-    throw new ProtocolError('USAGE', 'enter the day on which the bank has booked the payment');
   const actor = await office.openCentre();
-  const toChainTime = await createClock(actor);
-  const fromMs = toChainTime((parseDay(day) - 1) * DAY_MS);
-  await requireHistory(client, fromMs);
-  const audit = await readAudit(client, fromMs);
-  const payment = { account, amount: cents * computeUnitsPerCent(actor), day, dateCell: '' };
-  const [found] = identifyPayments([payment], { times: audit.times, toChainTime });
-  if (found === undefined || found.issuedAs !== undefined)
-    throw new ProtocolError('CONFLICT', 'a payment of this amount and day is booked already');
-  await submitChanges(actor, [found.change], { audit, options: {}, onFinal: () => {} });
+  const amount = cents * computeUnitsPerCent(actor);
+  await submitTiePayment(actor, { kind: 'issue', account, amount, day });
 }

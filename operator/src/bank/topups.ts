@@ -13,7 +13,7 @@ import { type Actor, openCentre, type SubmitOptions } from '../signing/submit.js
 import { isCamt } from './camt.js';
 import { readCamtTopups } from './camtTopups.js';
 import { parseDay } from './date.js';
-import { identifyPayments } from './identity.js';
+import { identifyPayments, SEARCH_MARGIN_MS } from './identity.js';
 import {
   type Payment,
   readStatement,
@@ -41,9 +41,6 @@ interface Topup {
   /** The reference on the chain, where 0.6.0 spelled the day in another way. */
   issuedAs?: string;
 }
-
-/** How long before its date the issue of a payment is looked for: 0.6.0 took future dates. */
-export const SEARCH_MARGIN_MS = 35 * DAY_MS;
 
 export const readStatementForChain = (
   { parameters, scale }: Actor,

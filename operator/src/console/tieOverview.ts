@@ -7,14 +7,15 @@ import { referenceOf } from '../../../home/src/money/reference.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { listOpenItems } from '../bank/openItems.js';
 import { findCentre } from '../bank/payees.js';
-import { isLocalTie, type ListedTie, requireTie } from '../bank/squaring.js';
+import { requireTie } from '../bank/squaring.js';
 import { finalTime } from '../signing/submit.js';
+import { isLocalTie, type TieView } from '../ties/ends.js';
 import type { Office } from './route.js';
 
 /** As in the alert BusbarTieNearLimit. */
 const NEAR_LIMIT_PERCENT = 80n;
 
-async function countOverdueLocks(client: RpcClient, { market, tie, openLocks }: ListedTie) {
+async function countOverdueLocks(client: RpcClient, { market, tie, openLocks }: TieView) {
   if (Number(openLocks) === 0) return 0;
   const beforeMs = (await finalTime(client)) - BigInt(TIE_OVERDUE_MS);
   for (let count = 0, rest = {}; ; ) {
@@ -25,7 +26,7 @@ async function countOverdueLocks(client: RpcClient, { market, tie, openLocks }: 
   }
 }
 
-async function assessTie(client: RpcClient, listed: ListedTie) {
+async function assessTie(client: RpcClient, listed: TieView) {
   const { account, tie: name, market, peerMarket, status } = listed;
   const [balance, limit] = [BigInt(listed.balance), BigInt(listed.limit)];
   const lockedMoney = BigInt(listed.lockedMoney);

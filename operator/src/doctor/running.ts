@@ -66,7 +66,7 @@ const TIE_TROUBLES: Readonly<Record<string, string>> = {
   frozen: 'the other chain signed two histories',
 };
 
-function listTieFindings({ ties }: Running): readonly Finding[] {
+export function listTieFindings({ ties }: Pick<Running, 'ties'>): readonly Finding[] {
   return ties
     .filter(({ status }) => status in TIE_TROUBLES)
     .map(({ tie, status }) => {

@@ -3,8 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseAccount } from '../../../core/src/ids.js';
+import { referenceOf } from '../../../home/src/money/reference.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { energyIn, moneyIn, priceIn } from '../arguments.js';
+import { submitTiePayment } from '../bank/tiePayment.js';
 import { timeOf } from '../chainTime.js';
 import {
   ENERGY_DECIMALS,
@@ -18,17 +20,16 @@ import { needKind } from '../connection/rulesOfChain.js';
 import { Faults, OUTAGES, type ServiceOptions } from '../connection/service.js';
 import { SHOWN_DIGITS } from '../governance/changeList.js';
 import { openNode, type PreviewOptions, printUnsent, propose } from '../governance/proposal.js';
-import { type JsonOption, printDiagnostic, printFound, printJson } from '../print.js';
+import { type JsonOption, printDiagnostic, printFound, printJson, printLine } from '../print.js';
 import { openSigner } from '../signing/keystore.js';
 import {
   type Actor,
   type NewTx,
   openCentre,
   type SubmitOptions,
-  submitAndPrint,
   submitTx,
 } from '../signing/submit.js';
-import { nameRegion, type Region, type TieView } from './ends.js';
+import { computePeerAccount, isLocalTie, nameRegion, type Region, type TieView } from './ends.js';
 import { buildTieProposal, computeCoveringFee, type TieTerms } from './proposal.js';
 import { startRelay } from './relay.js';
 
@@ -50,6 +51,12 @@ export interface ProposeOptions extends TieOptions, PeerOptions, PreviewOptions 
   readonly peerFee?: string;
   readonly limit: string;
   readonly newCheckpoint?: boolean;
+}
+
+export interface SquareOptions extends TieOptions {
+  readonly paid?: string;
+  readonly received?: string;
+  readonly day: string;
 }
 
 /** Real ms between two attempts to reach the relay's own node. */
@@ -182,11 +189,8 @@ export async function closeTie(
     : new ProtocolError('TIE_CLOSED', `the tie ${tie} is closed already`);
 }
 
-export async function squareTie(
-  tie: string,
-  options: TieOptions & { readonly paid?: string; readonly received?: string },
-): Promise<void> {
-  const { paid, received } = options;
+export async function squareTie(tie: string, options: SquareOptions): Promise<void> {
+  const { paid, received, day } = options;
   const typed = paid ?? received;
   if (typed === undefined || (paid !== undefined && received !== undefined))
     throw new ProtocolError('USAGE', 'give either --paid or --received, with the amount');
@@ -203,8 +207,12 @@ export async function squareTie(
         formatMoney(actor.parameters, end.balance),
     );
   const { account } = end;
-  const body = { market: '', account: parseAccount(account), amount, reference: new Uint8Array() };
-  await submitAndPrint(actor, { kind, body, about: { tie, account } }, options);
+  await submitTiePayment(actor, { kind, account, amount, day });
+  const reference = referenceOf(kind === 'issue' ? parseAccount(account) : computePeerAccount(end));
+  if (options.json === true) return printJson({ status: 'final', tie, account, day, reference });
+  printLine(`Booked ${formatMoney(actor.parameters, String(amount))} on the tie ${tie}.`);
+  if (kind === 'redeem' && !isLocalTie(end))
+    printLine(`Transfer it to the other centre with the reference ${reference}.`);
 }
 
 const formatMoney = (parameters: Parameters, amount: string): string =>

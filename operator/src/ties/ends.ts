@@ -3,9 +3,14 @@ import type { ChainMs, Price, WattHour } from '../../../core/src/amount.js';
 import { decode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Hash } from '../../../core/src/hash.js';
-import type { PublicKey } from '../../../core/src/ids.js';
+import type { AccountId, PublicKey } from '../../../core/src/ids.js';
 import { MAX_OPEN_TIE_CONTRACTS, MAX_TX_BYTES } from '../../../core/src/limits.js';
-import { contractField, type TieContract, type TieSide } from '../../../core/src/ties.js';
+import {
+  computeTieAccount,
+  contractField,
+  type TieContract,
+  type TieSide,
+} from '../../../core/src/ties.js';
 import { givenBytes } from '../../../rpc/src/client/given.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Parameters } from '../connection/client.js';
@@ -31,6 +36,12 @@ export interface OpenContract {
 
 export const nameRegion = ({ parameters, market }: Region): string =>
   `${parameters.name}/${market}`;
+
+export const computePeerAccount = ({ tie, peerChain, peerMarket }: TieView): AccountId =>
+  computeTieAccount({ chainId: givenBytes<Hash>(peerChain), market: peerMarket }, tie);
+
+/** A tie between two markets of one chain has no light client. */
+export const isLocalTie = ({ trusted }: TieView): boolean => trusted === null;
 
 export async function fetchTie(region: Region, name: string): Promise<TieView> {
   const { ties } = await region.client.call('tie_list', {});
