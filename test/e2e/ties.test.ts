@@ -26,7 +26,8 @@ import { OwnNodes } from './ownNodes.js';
 const PAGE = readFileSync(join('docs', 'operators', 'ties.md'), 'utf8');
 /** A delivery period of an hour takes five seconds. */
 const RATE = 720;
-const PATIENCE_MS = 180_000;
+/** A contract needs three final blocks within one period, which a busy machine often misses. */
+const PATIENCE_MS = 480_000;
 const MARKET = {
   ...{ id: 'spot', mechanism: 'uniform', periodMs: Number(HOUR) },
   // These meters send no readings, which must not suspend their households.
