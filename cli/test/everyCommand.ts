@@ -109,6 +109,7 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   way: { 'home alerts off': 'mail' },
   role: { appoint: 'regulator' },
   layout: { 'upgrade layout': 'sheets' },
+  day: { 'tie square': '2025-06-30' },
 };
 function sound(name: string, command: string): string {
   const value = OWN[name]?.[command] ?? SOUND[name];
