@@ -45,7 +45,7 @@ function TieSection({ tie, nowMs }: { readonly tie: Tie; readonly nowMs: number 
         <Badge tone={TONES[status]}>{words().status[status]}</Badge>
       </header>
       {status !== 'open' && <p class={`note ${TONES[status]}`}>{words().advice[status]}</p>}
-      {overdueLocks > 0 && status !== 'frozen' && (
+      {overdueLocks > 0 && status !== 'frozen' && status !== 'paused' && (
         <p class="note alarm">{words().overdue(overdueLocks)}</p>
       )}
       {tie.isInterrupted && <p class="note alarm">{words().interrupted}</p>}
