@@ -447,7 +447,7 @@ export const METERS_PER_TIMEOUT_MS = 4;
 
 /** Ends of ties on one chain, closed ones included. */
 export const MAX_TIES = 64;
-/** Validators of the other chain of a tie: their keys and a quorum's votes fit a transaction. */
+/** Validators of the other chain of a tie: one list and a quorum's votes fit a transaction. */
 export const MAX_TIE_VALIDATORS = 128;
 /** Headers of the other chain under which a tie accepts proofs. */
 export const MAX_TIE_HEADERS = 8;
