@@ -13,8 +13,6 @@ export interface Range {
   readonly default: number;
   readonly min: number;
   readonly max: number;
-  /** Nothing reads it yet. */
-  readonly isIdle?: boolean;
   /** Earlier versions of the rules do not read it. */
   readonly since?: Version;
   /** Version that brought it: earlier ones refuse it. Its bytes stand where a chain uses it. */
@@ -27,14 +25,11 @@ const range = (unit: string, def: number, min: number, max: number): Bounds => (
   min,
   max,
 });
-const idle = (of: Bounds): Bounds => ({ ...of, isIdle: true });
 const since = (version: Version, of: Bounds): Bounds => ({ ...of, since: version });
 
 /** Whether no rule of a version reads the parameter. */
-export const isIdleIn = (
-  version: Version,
-  { isIdle, since: first }: Pick<Range, 'isIdle' | 'since'>,
-): boolean => isIdle === true || (first !== undefined && version < first);
+export const isIdleIn = (version: Version, { since: first }: Pick<Range, 'since'>): boolean =>
+  first !== undefined && version < first;
 
 /** Section 2 of parameters.md; the order is that of the canonical bytes. */
 export const CONSENSUS_RANGES = {
@@ -52,7 +47,7 @@ export const CONSENSUS_RANGES = {
     beaconEvery: since(5, range('heights', 8, 1, 64)),
     beaconDelay: since(5, range('heights', 64, 1, 10_000)),
     maxValidators: range('validators', 128, 4, 1000),
-    trustingPeriodMs: idle(range('chain ms', 34_560_000_000, 86_400_000, 10 ** 15)),
+    trustingPeriodMs: since(6, range('chain ms', 34_560_000_000, 86_400_000, 10 ** 15)),
     evidenceMaxAge: since(5, range('heights', 100_000, 1000, 10 ** 12)),
     maxBlockBytes: range('bytes', 2_000_000, 100_000, 4_000_000),
     maxBoundarySteps: range('steps per block', 64, 1, 1024),

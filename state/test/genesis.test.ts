@@ -14,8 +14,6 @@ import { person, testGenesis } from './harness.js';
 
 type Json = Record<string, unknown>;
 const plain = (): Json => JSON.parse(JSON.stringify(testGenesis(['ann', 'bob']))) as Json;
-const isIdle = (name: string): boolean =>
-  (CONSENSUS_RANGES as Record<string, Range>)[name]?.isIdle === true;
 /** Checked once: the keys of these tests are the same throughout. */
 const CHECKED = { checkedBefore: '' };
 
@@ -173,8 +171,7 @@ test('ranges and relations', () => {
   refuses('feeder', null, { field: 'feeder' });
   for (const [name, range] of Object.entries<Range>(CONSENSUS_RANGES))
     for (const value of [range.min - 1, range.max + 1])
-      if (value >= 0 && range.isIdle !== true)
-        refuses(`consensus.${name}`, value, { code: 'PARAM_RANGE', field: name });
+      if (value >= 0) refuses(`consensus.${name}`, value, { code: 'PARAM_RANGE', field: name });
   const relations: [string, number, string][] = [
     ['voteTimeoutMs', 1001, 'voteTimeoutMs'],
     ['proposeTimeoutMs', 10_000, 'none'],
@@ -327,9 +324,7 @@ test('the id does not depend on order, white space or defaults written out', () 
   const full = plain();
   full.clock = { rate: 1, wallStartMs: 0, chainStartMs: 0 };
   full.money = { currency: 'CNY', priceDecimals: 3, gridCreditLimit: '4611686018427387904' };
-  full.consensus = Object.fromEntries(
-    Object.entries(DEFAULT_CONSENSUS).filter(([name]) => !isIdle(name)),
-  );
+  full.consensus = { ...DEFAULT_CONSENSUS };
   full.peers = [];
   full.feeder = {};
   full.pools = { reward: '100.000', grants: '0' };

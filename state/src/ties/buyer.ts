@@ -28,13 +28,17 @@ import { bookPurchase, dropIfUnused } from './correction.js';
 import { addFlow, findEnd, findOpenEnd, listUnits, type OpenEnd, readFlow } from './ends.js';
 import { emitTieEvent } from './events.js';
 import { findParty, savePosition } from './offers.js';
-import { TIE_BUYERS, TIE_LOCKS, TIE_POSITIONS, TIE_SALES, TIES } from './tables.js';
+import { TIE_BUYERS, TIE_CLIENTS, TIE_LOCKS, TIE_POSITIONS, TIE_SALES, TIES } from './tables.js';
 
 function checkImport(
-  { world, timeMs }: CheckContext,
+  { world, chain, timeMs }: CheckContext,
   { id, tie, market, startMs }: OpenEnd,
   contract: TieContract,
 ): ErrorCode | undefined {
+  // Until a vote brings a new checkpoint, no proof could end the lock.
+  const trusted = world.get(TIE_CLIENTS, id)?.headers.at(-1);
+  if (trusted !== undefined && timeMs - trusted.time >= chain.consensus.trustingPeriodMs)
+    return 'TRUST_EXPIRED';
   if (timeMs >= findDeadline(contract)) return 'TIE_DEADLINE';
   if (contract.sell.price > contract.buy.price) return 'PRICE_BOUNDS';
   if (contract.energyWh > contract.sell.energyWh) return 'TIE_OFFER_USED';

@@ -1,4 +1,5 @@
 // The light client that a chain runs for the other end of a tie (ties 3). Block time is its clock.
+import type { ChainMs } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
@@ -55,7 +56,13 @@ export function startClient(
   const trusted = trustedFrom({ header, hash }, { set: nextSet, beaconListRoot });
   if ('code' in trusted) return trusted.code;
   const headers = [summarise(header, hash)];
-  return { headers, nextSet, peerVersion: header.version, frozenAt: undefined };
+  return {
+    headers,
+    nextSet,
+    peerVersion: header.version,
+    frozenAt: undefined,
+    thawedMs: 0n as ChainMs,
+  };
 }
 
 /** Whether two final headers are of one history; undefined where the path shows neither. */
@@ -100,13 +107,15 @@ function updateClient(context: CheckContext, tx: Tx, of: Updating): TieClient | 
   const known = client.headers.find(({ height }) => height === header.height) ?? newest;
   const isConsistent = isOneHistory(given, known, update);
   if (isConsistent === undefined) return 'BAD_PROOF';
+  // Otherwise anybody could undo the validators' vote with the evidence that they have judged.
+  if (!isConsistent && header.time <= client.thawedMs) return 'CONFLICT';
   if (!isConsistent) return { ...client, frozenAt: isNewer ? newest.height : header.height };
   if (!isNewer) return 'NOT_NEWER';
   const next = trustedFrom(believed, { set: nextSet, beaconListRoot: update.nextBeaconListRoot });
   if ('code' in next) return next.code;
   const headers = [...client.headers, given].slice(-MAX_TIE_HEADERS);
   const peerVersion = Math.max(client.peerVersion, header.version);
-  return { headers, nextSet, peerVersion, frozenAt: undefined };
+  return { ...client, headers, nextSet, peerVersion };
 }
 
 export const tieHeader: TxRule<'tieHeader'> = (context, tx) => {

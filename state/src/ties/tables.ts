@@ -82,6 +82,8 @@ export const TIE_CLIENTS = table({
     peerVersion: u32,
     /** The height at which the other chain signed two histories; nil: it has not. */
     frozenAt: optional(u64),
+    /** When a vote last ended a freeze. Headers up to this time do not freeze the tie again. */
+    thawedMs: chainMs,
   }),
   about: "key: the tie's account. The verified headers and the validators of the other chain.",
 });

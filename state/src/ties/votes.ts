@@ -60,14 +60,17 @@ export const tie: ChangeRule<'tie'> = {
     return checkPeer(context, body);
   },
   carryOut(context, body) {
-    const { world, chain } = context;
+    const { world, chain, timeMs } = context;
     const { units: _, checkpoint, ...terms } = body;
     const id = computeTieAccount({ chainId: chain.chainId, market: body.market }, body.tie);
     const old = world.get(TIES, id);
     world.set(TIES, id, { ...(old ?? UNUSED), ...terms, isClosed: false });
     if (old === undefined) world.set(BALANCES, id, { available: 0n, locked: 0n, arrears: 0n });
     const client = checkpoint && startClient(context, body.peerChain, checkpoint);
-    if (typeof client === 'object') world.set(TIE_CLIENTS, id, client);
+    if (typeof client !== 'object') return;
+    const before = world.get(TIE_CLIENTS, id) ?? client;
+    const thawedMs = before.frozenAt === undefined ? before.thawedMs : timeMs;
+    world.set(TIE_CLIENTS, id, { ...client, thawedMs });
   },
 };
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { money, type PeriodIndex, price } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { CLOSED, SETTLEMENTS } from '../../src/schema.js';
-import { TIE_LOCKS, TIE_POSITIONS, TIE_SALES } from '../../src/ties/tables.js';
+import { TIE_CLIENTS, TIE_LOCKS, TIE_POSITIONS, TIE_SALES } from '../../src/ties/tables.js';
 import { TOTALS } from '../../src/totals/tables.js';
 import { PERIOD, type Person, person, testGenesis } from '../harness.js';
 import { readingOf } from '../trade.js';
@@ -175,6 +175,36 @@ test('ties 3.3, 6.3: a second history freezes the tie, and a vote writes off its
   assert.deepEqual(town.try(0n, town.decide('tieRefund', lock)), ['TIE_FROZEN']);
   town.send(0n, writeOff());
   assert.deepEqual([computeGain(town, ben), town.tie?.writtenOff], [0n, 300_000n]);
+});
+
+test('ties 3.3: after a new checkpoint, only a later fork freezes the tie again', () => {
+  const { village, town } = createRegions();
+  const fork = createRegions().village;
+  const sendHeader = (from: Region) => {
+    const body = { market: 'spot', tie: TIE, update: from.update(town.trustedHeight) };
+    return town.try(0n, town.chain.tx(person('relay'), 'tieHeader', body));
+  };
+  const isFrozen = () => town.chain.world().get(TIE_CLIENTS, town.account)?.frozenAt !== undefined;
+  village.send(100n);
+  fork.send(101n);
+  town.send(200n);
+  assert.deepEqual([sendHeader(village), sendHeader(fork), isFrozen()], [[], [], true]);
+  town.send(300n, town.propose());
+  // A change of the terms must not bring the old evidence back.
+  town.send(0n, town.propose());
+  assert.deepEqual([sendHeader(fork), isFrozen()], [['CONFLICT'], false]);
+  fork.send(400n);
+  assert.deepEqual([sendHeader(fork), isFrozen()], [[], true]);
+});
+
+test('ties 5.1: an end whose trust has expired locks nothing, since no proof could free it', () => {
+  const { village, town } = createRegions('call', { consensus: { trustingPeriodMs: Number(DAY) } });
+  const period = DAY / PERIOD + 2n;
+  for (const region of [village, town]) region.pass(DAY + PERIOD);
+  const sell = village.offer('anna', 'sell', { period, energyWh: 2000n, price: 100n });
+  const buy = town.offer('ben', 'buy', { period, energyWh: 2000n, price: 200n });
+  assert.deepEqual(town.try(0n, buy.tx, town.lock(buy, sell, 2000n)), ['TRUST_EXPIRED']);
+  town.send(0n, town.propose(), town.lock(buy, sell, 2000n));
 });
 
 test('ties 2, 6.1: capacity and limit bound each end, and a bank payment renews the limit', () => {

@@ -115,6 +115,7 @@ function findEvidence(end: End): Message | undefined {
   const reached = followsFork ? chain.tip.head.height : newest.height;
   if (reached < fork.head.height) return undefined;
   const other = followsFork ? chain.tip : fork;
+  if (other.head.time <= (readClient(end)?.thawedMs ?? 0n)) return undefined;
   return createHeaderMessage(end, { ...createUpdate(end, other), set: other.set });
 }
 
@@ -221,9 +222,11 @@ function repair(run: Run, end: End): void {
     site.inbox.push({ ...header, forgery: 'header after the trust has expired' });
   }
   if (end.isFrozen && run.random.chance(0.5)) propose(site, 'writeOffTie', nameEnd(end));
-  if (end.isFrozen || hasExpired) proposeTie(end, end.terms ?? drawTerms(run), true);
-  else if (followsFork) {
-    site.inbox.push(...[findEvidence(end) ?? []].flat());
+  const evidence = followsFork ? findEvidence(end) : undefined;
+  if (end.isFrozen || hasExpired || (followsFork && evidence === undefined))
+    proposeTie(end, end.terms ?? drawTerms(run), true);
+  else if (evidence !== undefined) {
+    site.inbox.push(evidence);
     end.mustFreeze = true;
   } else site.inbox.push(...listTasks(run, end).map((task) => createStepMessage(end, task)));
 }
