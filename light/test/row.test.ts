@@ -1,7 +1,9 @@
 // Proofs in the layout `sheets` (light-clients 2.3): each true claim verifies, and no false one.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
-import { u64be } from '../../core/src/bytes.js';
+import { fileURLToPath } from 'node:url';
+import { toHex, u64be } from '../../core/src/bytes.js';
 import { decode, encode } from '../../core/src/codec/codec.js';
 import { sha256 } from '../../core/src/hash.js';
 import { ROW_FORMS, SHEET_ROWS, sheetsProofField } from '../../core/src/sheets.js';
@@ -53,6 +55,36 @@ for (const [name, [kind, key, isPresent]] of Object.entries(CASES))
       assert.ok(!verifyTreeProof({ root, kind, key, value }, altered), `byte ${at}`);
     }
   });
+
+const CHECK_IN_PYTHON = `
+import json, sys, verify
+for root, kind, *rest in json.load(sys.stdin):
+    try:
+        verify.check_leaf(verify.unhex(root), kind, *map(verify.unhex, rest))
+        print("ok")
+    except verify.Refused as refused:
+        print(refused)
+`;
+const hasPython = spawnSync('python3', ['-c', 'import cryptography']).status === 0;
+
+test('the verifier in Python agrees on each form of key', { skip: !hasPython }, () => {
+  // It takes a kind as one byte.
+  const cases = Object.entries(CASES).filter(([, [kind]]) => kind < 256);
+  const claims = cases.flatMap(([, [kind, key]]) =>
+    [readValue(state, kind, key), Uint8Array.of(1)].map((value) => {
+      const proof = toHex(proveValue(state, kind, key));
+      return [toHex(root), kind, toHex(key), value ? toHex(value) : null, proof];
+    }),
+  );
+  const { stdout, stderr } = spawnSync('python3', ['-B', '-c', CHECK_IN_PYTHON], {
+    cwd: fileURLToPath(new URL('../../../examples/programs', import.meta.url)),
+    input: JSON.stringify(claims),
+    encoding: 'utf8',
+  });
+  const verdicts = stdout.split('\n');
+  for (const [index, [name]] of cases.entries())
+    assert.deepEqual(verdicts.slice(2 * index, 2 * index + 2), ['ok', 'BAD_PROOF'], name + stderr);
+});
 
 test('no proof shows a balance in a row as absent', () => {
   const [kind, key] = [BALANCES.kind, ann as Uint8Array];
