@@ -4,7 +4,7 @@ import { type ChainMs, largest, least } from '../../../../core/src/amount.js';
 import { equalBytes, keyText } from '../../../../core/src/bytes.js';
 import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import { amountsBy, netOf } from '../../../../core/src/totals.js';
-import { BALANCES, SUPPLY } from '../../../../state/src/schema.js';
+import { ARREARS, BALANCES, SUPPLY } from '../../../../state/src/schema.js';
 import {
   TIE_CLIENTS,
   TIE_FLOWS,
@@ -173,7 +173,12 @@ function auditBills(scene: Scene, home: Home): bigint {
     checkEqual(totals[name], expected, `ties 7.2: ${name} in the running totals`);
   const { available, locked, arrears } = readBalance(home);
   checkEqual(locked, 0n, 'ties 8.4: money that stays locked');
-  checkEqual(available - arrears - home.startMoney, netOf(totals), "ties 7.2: a household's money");
+  // After a correction, a neighbour can owe the household money that its totals already count.
+  const claims = sumOver(region.site.chain.world.entries(ARREARS), ({ value }) =>
+    equalBytes(value.creditor, account) ? value.amount : 0n,
+  );
+  const gain = available + claims - arrears - home.startMoney;
+  checkEqual(gain, netOf(totals), "ties 7.2: a household's money");
   const gridWh = totals.gridCredit / feedIn - totals.gridCharge / retail + sum('unpaidWh');
   return totals.exportWh - totals.importWh - gridWh;
 }
