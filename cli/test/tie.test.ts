@@ -132,9 +132,11 @@ test('the relay finishes contracts, and passes over a buyer who cannot pay', asy
   assert.equal(await town.refused(...square, '2025-06-30'), 'USAGE');
   for (const day of ['30.6.2025', '9999-01-01'])
     assert.equal(await town.refused(...square, day, '--paid', '0.05'), 'USAGE');
+  assert.equal(await town.refused(...square, '2025-06-30', '--received', '0.05'), 'AMOUNT_RANGE');
   for (const side of ['--paid', '--received']) {
-    await town.json(...square, '2025-06-30', side, '0.05');
-    assert.equal(await town.refused(...square, '2025-06-30', side, '0.05'), 'CONFLICT');
+    const booking = [...square, '2025-06-30', side, '0.05', '--force'];
+    await town.json(...booking);
+    assert.equal(await town.refused(...booking), 'CONFLICT');
   }
   assert.deepEqual(await listBalances(town), ['150000']);
 });

@@ -78,6 +78,7 @@ export function register(program: Command): void {
     .description("book a bank payment between the centres on a tie's account (centre only)")
     .option('--paid <amount>', 'redeem what this centre pays to the other')
     .option('--received <amount>', 'issue what the other centre has paid')
+    .option('--force', 'book a received payment that exceeds what the other region owes')
     .requiredOption('--day <date>', "the bank's booking date; an amount is booked once per day")
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', formatExample('square valley --paid 120.50 --day 2025-06-30'))

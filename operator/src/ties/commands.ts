@@ -30,7 +30,7 @@ import {
   submitTx,
 } from '../signing/submit.js';
 import { computePeerAccount, isLocalTie, nameRegion, type Region, type TieView } from './ends.js';
-import { buildTieProposal, computeCoveringFee, type TieTerms } from './proposal.js';
+import { buildTieProposal, computeCoveringFee, findMarket, type TieTerms } from './proposal.js';
 import { startRelay } from './relay.js';
 
 export interface TieOptions extends SubmitOptions {
@@ -57,6 +57,7 @@ export interface SquareOptions extends TieOptions {
   readonly paid?: string;
   readonly received?: string;
   readonly day: string;
+  readonly force?: boolean;
 }
 
 /** Real ms between two attempts to reach the relay's own node. */
@@ -67,7 +68,12 @@ function openPeer({ peerRpc, peerToken, peerDir }: PeerOptions): RpcClient | und
   if (peerRpc === undefined) return undefined;
   if (!/^https?:/.test(peerRpc) || !URL.canParse(peerRpc) || peerToken === undefined)
     throw new ProtocolError('USAGE', '--peer-rpc: expected an http URL, with --peer-token');
-  return openClient({ rpc: peerRpc, token: peerToken });
+  const client = openClient({ rpc: peerRpc, token: peerToken });
+  const blamePeer = (error: unknown): never => {
+    if (!(error instanceof ProtocolError) || error.code !== 'RPC_TOKEN') throw error;
+    throw new ProtocolError('RPC_TOKEN', `--peer-token: ${error.message}`);
+  };
+  return { ...client, call: (method, params) => client.call(method, params).catch(blamePeer) };
 }
 
 function chooseMarket({ name, markets }: Parameters, named: string | undefined, option: string) {
@@ -113,6 +119,11 @@ async function proposeEnds<K extends 'tie' | 'closeTie' | 'writeOffTie'>(
 }
 
 function warnOfFee(own: Region, peer: Region, { fee, importW }: TieTerms): void {
+  if (importW > 0n && fee >= findMarket(own).params.retail)
+    printDiagnostic(
+      `warning: the fee is not below the retail price of ${nameRegion(own)}, ` +
+        'so nobody there can buy over the tie.',
+    );
   const covering = computeCoveringFee(own, peer);
   if (importW === 0n || fee >= covering) return;
   const { currency } = own.parameters.money;
@@ -206,11 +217,21 @@ export async function squareTie(tie: string, options: SquareOptions): Promise<vo
       `this region owes less than ${typed}: the tie's balance is ` +
         formatMoney(actor.parameters, end.balance),
     );
+  if (kind === 'issue' && amount > -BigInt(end.balance) && options.force !== true)
+    throw new ProtocolError(
+      'AMOUNT_RANGE',
+      `the other region owes less than ${typed}: the tie's balance is ` +
+        `${formatMoney(actor.parameters, end.balance)}. If the bank did receive it, add --force`,
+    );
   const { account } = end;
   await submitTiePayment(actor, { kind, account, amount, day });
   const reference = referenceOf(kind === 'issue' ? parseAccount(account) : computePeerAccount(end));
   if (options.json === true) return printJson({ status: 'final', tie, account, day, reference });
-  printLine(`Booked ${formatMoney(actor.parameters, String(amount))} on the tie ${tie}.`);
+  const { balance } = (await findEnds(actor.client, tie, end.market)).end;
+  printLine(
+    `Booked ${formatMoney(actor.parameters, String(amount))} on the tie ${tie}; its balance is ` +
+      `${formatMoney(actor.parameters, balance)}.`,
+  );
   if (kind === 'redeem' && !isLocalTie(end))
     printLine(`Transfer it to the other centre with the reference ${reference}.`);
 }

@@ -26,7 +26,7 @@ export interface TieProposal {
   readonly checkpoint: { readonly height: string; readonly hash: string } | undefined;
 }
 
-const findMarket = (region: Region) => configOf(marketOf(region, region.market));
+export const findMarket = (region: Region) => configOf(marketOf(region, region.market));
 
 const listUnits = (region: Region): TieUnits => ({
   currency: region.parameters.money.currency,
