@@ -11,11 +11,13 @@ import { PROGRAM } from '../../operator/src/installation.js';
 const NOON = ['--from', '21', '--periods', '8'];
 /** A machine that is too slow for one rate gets a lower one, as the demo advises. */
 const RATES = ['240', '60', '20'];
+/** Less than the silence after which the runner ends a file. */
+const RUN_MS = 570_000;
 
 function runDemo(cwd: string, rate: string) {
   const small = ['--homes', '5', '--validators', '2', '--rate', rate];
   const args = [PROGRAM, 'demo', '--regions', '2', ...NOON, ...small, '--json'];
-  return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+  return spawnSync(process.execPath, args, { cwd, encoding: 'utf8', timeout: RUN_MS });
 }
 
 function checkDemo(run: ReturnType<typeof runDemo>): void {

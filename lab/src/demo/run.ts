@@ -69,17 +69,21 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const { readingDeadlineMs, receiptMs } = market.params;
   const endMs = profiles.startMs + profiles.periods * Number(market.periodMs);
   const lastMs = endMs + Number(grid === undefined ? readingDeadlineMs : receiptMs);
-  await untilChain(clock, Number(network.genesis.chainStartMs), stop);
-  while (clock.now() < lastMs && !stop.aborted) await community.turn();
-  isShown = false;
-  progress.end();
-  if (!stop.aborted) options.onSummary(await finish({ options, community, record }));
-  isOver = true;
-  if (options.goesOn && !stop.aborted) {
-    profiles.repeats = true;
-    await dayAfterDay(community, { network, say: (text) => progress.say(text), stop });
+  try {
+    await untilChain(clock, Number(network.genesis.chainStartMs), stop);
+    while (clock.now() < lastMs && !stop.aborted) await community.turn();
+    isShown = false;
+    progress.end();
+    if (!stop.aborted) options.onSummary(await finish({ options, community, record }));
+    isOver = true;
+    if (options.goesOn && !stop.aborted) {
+      profiles.repeats = true;
+      await dayAfterDay(community, { network, say: (text) => progress.say(text), stop });
+    }
+  } finally {
+    // Otherwise its subscription reconnects for ever, and a failed demo never exits.
+    community.stop();
   }
-  community.stop();
 }
 
 function showCleared(run: Run, news: PeriodNews): void {
