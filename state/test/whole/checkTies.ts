@@ -48,9 +48,6 @@ interface Event {
 const nameParty = ({ account, fields }: NamedLine): string =>
   `${fields.market}/${fields.period}/${toHex(account)}`;
 
-const nameTieTotal = ({ account, fields }: NamedLine): string =>
-  `${fields.market}/${fields.tie}/${toHex(account)}`;
-
 const check = (holds: boolean, what: string): void => ensure(holds, 'ties', () => what);
 
 export class TieCheck implements Check {
@@ -65,9 +62,6 @@ export class TieCheck implements Check {
   /** By end, direction and period; imports include undecided locks. */
   readonly #flows = new Map<string, bigint>();
   readonly #parties = new Map<string, Party>();
-  /** By market, household and tie: net sales by its contracts, and by its newest totals. */
-  readonly #soldWh = new Map<string, bigint>();
-  readonly #reportedWh = new Map<string, bigint>();
   readonly #billed = new Set<string>();
   readonly #totals = new Map<string, Totals>();
   /** The ends before the block, whose terms a vote in it may have changed. */
@@ -90,10 +84,6 @@ export class TieCheck implements Check {
       for (const line of receipt.lines) {
         if (line.kind === 'total')
           this.#totals.set(`${line.fields.market}/${toHex(line.account)}`, line.fields as Totals);
-        if (line.kind === 'tieTotal') {
-          const { soldWh, boughtWh } = line.fields as { soldWh: bigint; boughtWh: bigint };
-          this.#reportedWh.set(nameTieTotal(line), soldWh - boughtWh);
-        }
         if (line.kind !== 'settlement') continue;
         this.#billed.add(nameParty(line));
         bills.set(nameParty(line), line);
@@ -203,7 +193,6 @@ export class TieCheck implements Check {
     const party = this.#parties.get(nameParty(line)) ?? { key, market, exportWh: 0n };
     check(party.exportWh * exportWh >= 0n, 'a household trades on both sides');
     party.exportWh += exportWh;
-    addTo(this.#soldWh, nameTieTotal(line), exportWh);
     this.#parties.set(nameParty(line), party);
   }
 
@@ -260,8 +249,6 @@ export class TieCheck implements Check {
   }
 
   checkEnd({ world }: Observed): void {
-    for (const [name, soldWh] of this.#soldWh)
-      check(this.#reportedWh.get(name) === soldWh, `the totals of ${name} miss a contract`);
     for (const name of this.#parties.keys())
       check(this.#billed.has(name), `${name} has a firm contract and no bill`);
     for (const { key, value } of world.entries(TIE_POSITIONS)) {

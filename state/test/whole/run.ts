@@ -28,6 +28,7 @@ import { MoneyCheck } from './checkMoney.js';
 import { OversightCheck } from './checkOversight.js';
 import { PaymentCheck } from './checkPayments.js';
 import { TieCheck } from './checkTies.js';
+import { TieTotalsCheck } from './checkTieTotals.js';
 import { Coverage } from './coverage.js';
 import { DutyCheck } from './drawDuties.js';
 import { ACCEPT_SIGNATURES } from './fastCrypto.js';
@@ -74,6 +75,7 @@ export class Run {
       this.#grants,
       new PaymentCheck(this),
       new TieCheck(this.coverage),
+      new TieTotalsCheck(),
       new GreenCheck(),
       this.coverage,
     ];
