@@ -102,12 +102,17 @@ export class TieCheck implements Check {
   }
 
   #followEvent(event: Event): void {
+    const { tx } = event.receipt;
+    this.#coverage.count(`tie contract ${event.line.fields.event}`);
+    if (tx?.kind === 'tieLock') this.#followLock(event, tx.body);
+    else if (tx?.kind === 'tieAccept') this.#followAcceptance(event, tx.body);
+    else this.#followDecision(event);
+  }
+
+  #followDecision(event: Event): void {
     const { block, receipt, line, end, id } = event;
     const { tx } = receipt;
     const { energyWh, amount } = line.fields as { energyWh: bigint; amount: bigint };
-    this.#coverage.count(`tie contract ${line.fields.event}`);
-    if (tx?.kind === 'tieLock') return this.#followLock(event, tx.body);
-    if (tx?.kind === 'tieAccept') return this.#followAcceptance(event, tx.body);
     const lock = this.#locks.get(id);
     ensure(lock !== undefined, 'ties', () => 'a lock is decided twice');
     check(lock.amount === amount && lock.energyWh === energyWh, 'a decision changes its lock');
