@@ -19,11 +19,11 @@ const ABOUT_SINGLE = /^(export const \w+ = single\(.*, )(?:'[^']*'|"[^"]*")\);$/
 /** esbuild takes the spreads in this list for side effects, and would keep every table for them. */
 const ALL_TABLES = /^(export const TABLES = )(\[[^;]*\]);$/m;
 
-/** Leaves out the tables that no page reads, and the descriptions for the reference page. */
+/** Leaves out the tables and transactions that a page does not use, and their descriptions. */
 const LEAN_TABLES: Plugin = {
   name: 'lean tables',
   setup({ onLoad, onResolve }) {
-    onResolve({ filter: /^\..*\/tables\.js$/ }, ({ path, resolveDir }) => ({
+    onResolve({ filter: /^\..*\/(tables|core\/src\/tx)\.js$/ }, ({ path, resolveDir }) => ({
       path: resolve(resolveDir, path),
       sideEffects: false,
     }));

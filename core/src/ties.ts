@@ -6,7 +6,6 @@ import {
   encode,
   encodeWire,
   list,
-  oneOf,
   optional,
   record,
   records,
@@ -25,6 +24,7 @@ import {
   period,
   price,
   publicKey,
+  side,
   signature,
 } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
@@ -35,8 +35,7 @@ import { MAX_HEADER_BYTES, MAX_PATH_HASHES, MAX_TIE_VALIDATORS, MAX_TX_BYTES } f
 export const tieName = str(32);
 export const isTieName = (name: string): boolean => /^[a-z][a-z0-9-]{0,31}$/.test(name);
 
-export const tieSide = oneOf('sell', 'buy');
-export type TieSide = ValueOf<typeof tieSide>;
+export type TieSide = ValueOf<typeof side>;
 
 export const peerSetField = list(
   record('validator', { id: account, publicKey }),
@@ -140,7 +139,7 @@ export const TIE_BODIES = records({
   writeOffTie: { market, tie: tieName },
   tieHeader: { market, tie: tieName, update: headerUpdate },
   /** Replaces the sender's offer on that tie for the period. */
-  tieOffer: { market, period, tie: tieName, side: tieSide, quote: quoteField, signature },
+  tieOffer: { market, period, tie: tieName, side, quote: quoteField, signature },
   /** On the buyer's chain; the signature is that of the seller's quote. */
   tieLock: {
     market,

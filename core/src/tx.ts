@@ -37,6 +37,7 @@ import {
   period,
   price,
   publicKey,
+  side,
   signature,
 } from './fields.js';
 import { type Hash, sha256 } from './hash.js';
@@ -58,22 +59,7 @@ import { Slab } from './slab.js';
 import { SOURCE_BODIES } from './sources.js';
 import { TIE_BODIES } from './ties.js';
 
-export const side = oneOf('sell', 'buy');
-export type Side = ValueOf<typeof side>;
-
-/** Roles that an admission can give (consensus 1.2, 1.3). */
-export const ROLES = [
-  'prosumer',
-  'grid',
-  'regulator',
-  'issuer',
-  'full',
-  'meter',
-  'validator',
-  'centre',
-] as const;
-export const role = oneOf(...ROLES);
-export type Role = ValueOf<typeof role>;
+export { ROLES, type Role, role, type Side, side } from './fields.js';
 
 const contracts = list(hash, MAX_CONTRACTS_PER_TX);
 

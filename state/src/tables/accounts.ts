@@ -23,9 +23,9 @@ import {
   money,
   period,
   publicKey,
+  role,
 } from '../../../core/src/fields.js';
 import { MAX_NICKNAME_BYTES } from '../../../core/src/limits.js';
-import { role } from '../../../core/src/tx.js';
 import { keyIs, keyOf, single, table } from '../table.js';
 
 export const ACCOUNTS = table({

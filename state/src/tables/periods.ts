@@ -24,9 +24,9 @@ import {
   money,
   period,
   price,
+  side,
 } from '../../../core/src/fields.js';
 import { MAX_ORDERS_OF_ACCOUNT } from '../../../core/src/limits.js';
-import { side } from '../../../core/src/tx.js';
 import { type KeyOf, keyOf, table } from '../table.js';
 
 const periodKey = keyOf({ market, period });

@@ -20,16 +20,11 @@ import {
   period,
   price,
   publicKey,
+  side,
   signature,
 } from '../../../core/src/fields.js';
 import { MAX_TIE_HEADERS } from '../../../core/src/limits.js';
-import {
-  contractField,
-  peerSetField,
-  quoteField,
-  tieName,
-  tieSide,
-} from '../../../core/src/ties.js';
+import { contractField, peerSetField, quoteField, tieName } from '../../../core/src/ties.js';
 import { keyIs, keyOf, table } from '../table.js';
 import { periodGroup } from '../tables/periods.js';
 
@@ -127,7 +122,7 @@ export const TIE_OFFERS = table({
   key: keyOf({ startMs: chainMs, tie: account, key: publicKey }),
   value: record('offer on a tie', {
     account,
-    side: tieSide,
+    side,
     quote: quoteField,
     signature,
     /** The tie's fee when the offer was made. */
@@ -152,7 +147,7 @@ export const TIE_POSITIONS = table({
   broughtBy: 6,
   key: keyOf({ market, period, account }),
   value: record('position on ties', {
-    side: tieSide,
+    side,
     /** Of firm contracts. */
     energyWh,
     amount: money,

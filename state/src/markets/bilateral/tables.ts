@@ -20,11 +20,11 @@ import {
   money,
   period,
   price,
+  side,
 } from '../../../../core/src/fields.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { MAX_LISTING_PERIODS, MAX_VALIDATORS } from '../../../../core/src/limits.js';
 import { listingFields } from '../../../../core/src/listing.js';
-import { side } from '../../../../core/src/tx.js';
 import { periodGroup, type TradeKey } from '../../tables/periods.js';
 import { keyIs, keyOf, keyWith, table } from '../../table.js';
 

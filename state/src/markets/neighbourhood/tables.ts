@@ -19,8 +19,8 @@ import {
   money,
   period,
   price,
+  side,
 } from '../../../../core/src/fields.js';
-import { side } from '../../../../core/src/tx.js';
 import { periodGroup } from '../../tables/periods.js';
 import { type KeyOf, keyOf, table } from '../../table.js';
 

@@ -21,10 +21,10 @@ import {
   money,
   period,
   price,
+  side,
 } from '../../../../core/src/fields.js';
 import { feederLineField } from '../../../../core/src/changes.js';
 import { MAX_FEEDER_LINES, MAX_PARTNERS } from '../../../../core/src/limits.js';
-import { side } from '../../../../core/src/tx.js';
 import { RECENT_DURATIONS } from '../../../../market/src/reputation/duration.js';
 import { periodGroup } from '../../tables/periods.js';
 import { keyIs, type KeyOf, keyOf, keyWith, single, table } from '../../table.js';
