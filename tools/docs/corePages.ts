@@ -35,7 +35,9 @@ const MENDERS: Readonly<Record<CodeEntry['mender'], string>> = {
 
 export function errors(): Page {
   const groups = new Map(
-    ['input', 'node'].flatMap((name) => [...headings(`${ERRORS}/${name}.ts`, '_CODES = {')]),
+    ['input', 'ties', 'node'].flatMap((name) => [
+      ...headings(`${ERRORS}/${name}.ts`, '_CODES = {'),
+    ]),
   );
   const names = Object.keys(CODES) as (keyof typeof CODES)[];
   const body = [...new Set(groups.values())].flatMap((group) => [

@@ -6,6 +6,7 @@ import type { CodeEntry, Mender } from './entry.js';
 const code = (meaning: string, mender: Mender): CodeEntry => ({ meaning, mender });
 
 export const TIE_CODES = {
+  // Ties
   UNKNOWN_TIE: code('The market has no tie of this name; `busbar tie list` shows them.', 'sender'),
   TIE_MISMATCH: code(
     'The two ends of the tie differ in chain, market, currency, price decimals or period length.',

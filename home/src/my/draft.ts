@@ -11,11 +11,15 @@ type Json = Readonly<Record<string, unknown>>;
 type AnyField = Field<unknown>;
 
 const BIDS = 'is sent only by the home program: use my_wish to place a manual order';
+const RELAYED = ['tieHeader', 'tieLock', 'tieAccept', 'tieCommit', 'tieRefund', 'tieReceipt'];
 /** The agent could not open a bid that it did not make, and meters sign for themselves. */
 const NOT_BY_HAND: ReadonlyMap<string, string> = new Map([
   ...['sealBid', 'revealBid', 'reading'].map((kind) => [kind, BIDS] as const),
   ['terms', 'is sent only by validators: use busbar market propose'],
   ['feeder', 'is sent only by validators: use busbar grid feeder'],
+  ['tie', 'is sent only by validators: use busbar tie propose'],
+  ['tieOffer', 'is sent only by the home program, which signs it with a one-time key'],
+  ...RELAYED.map((kind) => [kind, 'is sent only by a relay: use busbar tie relay'] as const),
   ['evidence', 'is sent only by nodes, when they detect misbehaviour'],
 ]);
 
