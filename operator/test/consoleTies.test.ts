@@ -195,7 +195,7 @@ test('a payment that was booked by hand is not issued again from the statement',
 test('a payment that the command has booked is not issued again by the console', async () => {
   const { account, reference, balance } = await readTie(village);
   const day = (await village.call('session', {})).today;
-  await squareByCommand('valley', { dir: village.dir, received: '1.25', day });
+  await squareByCommand('valley', { dir: village.dir, received: '1.25', day, force: true });
   const byHand = village.call('ties_bookPayment', { account, cents: 125n, day });
   await assert.rejects(byHand, { code: 'CONFLICT' });
   const entry = { id: 'B2', amount: '1.25', text: reference, date: day };
