@@ -23,8 +23,11 @@ import {
   type Scene,
 } from './scene.js';
 
-/** When the chains make blocks, from the start of a period. The second lies in the reveal phase. */
-export const TICKS_MS = [0n, 200_000n, 900_000n, 3_600_000n, 7_200_000n] as const;
+/**
+ * When the chains make blocks, from the start of a period. The second lies in the reveal phase,
+ * after the step `markReveal`: without a block there, a `call` is void.
+ */
+export const TICKS_MS = [0n, 220_000n, 900_000n, 3_600_000n, 7_200_000n] as const;
 
 export const findNextPeriod = ({ nowMs }: Scene): PeriodIndex =>
   (nowMs / PERIOD_MS + 1n) as PeriodIndex;
