@@ -48,20 +48,27 @@ const TEXTS = /^dist.cli.test.(help|longText)\.test/;
 /** What runs in a browser, or is no part of the program. */
 const NOT_ON_NODE = /^dist.(web|tools)./;
 
+/** Long tests that depend on the engine: sockets, processes, native modules, and every command. */
+const LONG_ON_ENGINE = /^dist.(node.|home.|cli.test.jsonSays)/;
+
 const SIMULATIONS = [
   ['dist/tools/sim/src/main.js', '--from', '1', '--seeds', '50'],
   ['dist/tools/sim/src/main.js', '--from', '51', '--seeds', '50'],
   ['dist/tools/sim/src/search/main.js'],
 ];
 
-function listStages(suites: readonly Suite[]): readonly Stage[] {
-  const files = readSuites('.')
+const listFiles = (suites: readonly Suite[]): string[] =>
+  readSuites('.')
     .filter(({ suite }) => suites.includes(suite))
     .map(({ path }) => `dist/${path.replace(/\.tsx?$/, '.js')}`);
+
+function listStages(suites: readonly Suite[]): readonly Stage[] {
+  const files = listFiles(suites);
+  const long = new Set(listFiles(['long']));
   const unit = files.filter((file) => !END_TO_END.test(file));
-  const onEngine = unit.filter(
-    (file) => ![MANY_CASES, TEXTS, NOT_ON_NODE].some((x) => x.test(file)),
-  );
+  const onEngine = unit
+    .filter((file) => !long.has(file) || LONG_ON_ENGINE.test(file))
+    .filter((file) => ![MANY_CASES, TEXTS, NOT_ON_NODE].some((x) => x.test(file)));
   const checks = [
     { name: 'tidy', tools: [['dist/tools/tidy.js']] },
     { name: 'lint', tools: [['dist/tools/lint.js']] },
