@@ -3,6 +3,7 @@
 // Guesses may use floating point: no money or energy of the chain is computed from them. How good
 // they are: docs/research/forecasts.md, measured by tools/bench/forecasts.ts.
 import { type Counted, type ForecastQuery, netOf } from './past.js';
+import { findIrradiance, fitSunshine } from './sunshine.js';
 import { differencesOf, lastingOf, type Sample, weightedMean, weightedQuantile } from './usual.js';
 
 /** Wh fed in less Wh taken: above 0 the home has something over, below 0 it needs some. */
@@ -26,10 +27,35 @@ export type Forecast = (asked: ForecastQuery) => Guess | undefined;
 const FIRST_AHEAD = 4;
 
 /**
+ * With a weather source, the sun's part is taken out of the past, the rest is forecast from the
+ * meter, and the part of the expected sun is added again.
+ */
+export const ownForecast: Forecast = (asked) => {
+  const { startMs, periodMs, irradiance = [] } = asked;
+  const { whPerWm2 = 0, expectedWm2 = 0 } = fitSunshine(asked) ?? {};
+  if (whPerWm2 === 0) return forecastFromMeter(asked);
+  const past: Counted[] = [];
+  for (const { startMs: atMs, importWh, exportWh } of asked.past) {
+    const wm2 = findIrradiance(irradiance, atMs, periodMs);
+    if (wm2 === undefined) continue;
+    past.push({ startMs: atMs, importWh: importWh + whPerWm2 * wm2, exportWh });
+  }
+  const rest = forecastFromMeter({ startMs, periodMs, past });
+  if (rest === undefined) return forecastFromMeter(asked);
+  const sunWh = whPerWm2 * expectedWm2;
+  return {
+    low: rest.low + sunWh,
+    likely: rest.likely + sunWh,
+    middle: middleOf(rest) + sunWh,
+    high: rest.high + sunWh,
+  };
+};
+
+/**
  * What is usual at that time of day, and of today's difference from it the part that has lasted so
  * long on other days: a cloudy morning stays cloudy for a while, an oven is not off at once.
  */
-export const ownForecast: Forecast = (asked) => {
+function forecastFromMeter(asked: ForecastQuery): Guess | undefined {
   const { startMs, periodMs, past } = asked;
   const newest = past.at(-1);
   if (newest === undefined || newest.startMs >= startMs) return undefined;
@@ -43,7 +69,7 @@ export const ownForecast: Forecast = (asked) => {
   // What is usual is itself less certain, the fewer days it comes from.
   // Of this very period there may be none, where the meter was silent then.
   return guessAround(likely, rest, 1 + 1 / Math.max(1, days.count));
-};
+}
 
 /** Before there is a day to compare with: what flows now, and how much that has changed so far. */
 function firstGuess(past: readonly Counted[], ahead: number): Guess | undefined {

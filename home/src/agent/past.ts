@@ -1,6 +1,7 @@
 // What the meter of a home counted, period by period: what its forecasts are made from.
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Keep } from './keep.js';
+import type { Series } from './series.js';
 
 /** What flowed in a period, Wh. */
 export interface Counted {
@@ -17,6 +18,8 @@ export interface ForecastQuery {
   readonly periodMs: number;
   /** What the meter counted in periods of that length, oldest first; some may be missing. */
   readonly past: readonly Counted[];
+  /** In W/m², for past and coming days, by chain ms. Only a home with a weather source has it. */
+  readonly irradiance?: Series | undefined;
 }
 
 /** What the meter showed at a moment: it only ever rises. */
