@@ -131,13 +131,27 @@ const modbus = z.strictObject({
 
 /** The slowest send every ten seconds, and it takes three whole telegrams for a value. */
 const PUSHED_MS = 60_000;
+/** File with the DSO's key in hex; a second line may hold the authentication key. */
+const keyFile = z.string().min(1).max(1000).optional();
 const p1 = z.strictObject({
   kind: z.literal('p1'),
   ...wired({ baud: 115_200, bits: '8N1', waitMs: PUSHED_MS }),
+  keyFile,
 });
 const sml = z.strictObject({
   kind: z.literal('sml'),
   ...wired({ baud: 9600, bits: '8N1', waitMs: PUSHED_MS }),
+});
+
+const place = z.int().min(1).max(1000);
+const dlms = z.strictObject({
+  kind: z.literal('dlms'),
+  ...wired({ baud: 2400, bits: '8E1', waitMs: PUSHED_MS }),
+  keyFile,
+  /** For registers that come without a scaler: one step is 10^scaler Wh. */
+  scaler: z.int().min(-3).max(3).optional(),
+  /** For a list without OBIS codes: its length, and the places of the registers, counted from 1. */
+  list: z.strictObject({ length: place, import: place, export: place.optional() }).optional(),
 });
 
 const DEVICES = [dlt645, p1, sml, iec62056, modbus, mqtt] as const;
@@ -172,9 +186,11 @@ export type PollSettings = Omit<z.output<typeof poll>, 'import'> & {
 };
 export type PostSettings = z.output<typeof post>;
 export type SimulatedSettings = z.output<typeof simulated>;
+export type P1Settings = z.output<typeof p1>;
+export type DlmsSettings = z.output<typeof dlms>;
 export type MqttSettings = z.output<typeof mqtt>;
 export type Dlt645Settings = z.output<typeof dlt645>;
 export type Iec62056Settings = z.output<typeof iec62056>;
 export type ModbusSettings = z.output<typeof modbus>;
 /** Of every meter on a wire. */
-export type WiredSettings = Omit<z.output<typeof p1>, 'kind'>;
+export type WiredSettings = Omit<z.output<typeof sml>, 'kind'>;

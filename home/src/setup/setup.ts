@@ -24,7 +24,7 @@ const TRIAL_SECONDS = 330;
 /** In the home's folder. Each saved secret has a file of its own, named after its test. */
 const SECRET_FILE = /^meter-secret-[0-9a-f]{8}$/;
 const TRIAL_SECRET_FILE = 'state/meter-secret-test';
-const FILE_FIELDS = ['tokenFile', 'passwordFile', 'map', 'profile'];
+const FILE_FIELDS = ['tokenFile', 'passwordFile', 'keyFile', 'map', 'profile'];
 const DEVICE = /^(\/dev\/(tty|serial\/by-(id|path)\/|cu\.|rfcomm)[^/]+|COM[0-9]+|tcp:\/\/.+)$/;
 
 /** Throws USAGE, with the field in its data. */
