@@ -4,7 +4,7 @@
 import type { ConditionName } from '../events.js';
 import { CONDITION_NAMES, CONDITIONS } from './conditions.js';
 import { lineOf, type Message, oneLine } from './message.js';
-import { publish } from './publish.js';
+import { publish } from './mqttClient.js';
 import type { AlertSettings } from './settings.js';
 import { SEND_MS } from './webhook.js';
 
@@ -40,12 +40,7 @@ export async function sendMqtt(message: Message, route: MqttRoute): Promise<void
     retain: true,
   });
   await publish(
-    {
-      address: server,
-      ...(user !== undefined && { user }),
-      ...(route.password !== undefined && { password: route.password }),
-      timeoutMs: SEND_MS,
-    },
+    { server, user, password: route.password, timeoutMs: SEND_MS },
     [
       kept(`${discovery}/device/busbar_${account}/config`, deviceOf(message)),
       kept(`busbar/${account}/state`, Object.fromEntries(states)),
