@@ -1,0 +1,132 @@
+// Reads from a node what the price signal rests on: the community's sums and a `sharing` market's
+// tariffs. Every household may call these methods, and none of them returns a member's values.
+import { decode } from '../../../core/src/codec/codec.js';
+import { MAX_COMMUNITY_TOTALS, MAX_TX_BYTES } from '../../../core/src/limits.js';
+import { type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
+import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import type { IndexPart } from '../../../market/src/sharing/prices.js';
+import { bytesOf } from '../../../rpc/src/client/transactions.js';
+import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { createLocalDay } from '../../../rpc/src/sharing/calendar.js';
+import type { CommunityHour, CommunityPast } from './forecast.js';
+
+export type Caller = Pick<RpcClient, 'call'>;
+
+/** The forecast rests on so many of the newest published days. */
+export const PAST_DAYS = 7;
+const MICRO_KWH_PER_WH = 1000;
+
+/** The last whole hour is left out, because it may not be settled yet. */
+export async function fetchPrepaidPast(node: Caller, nowMs: number): Promise<CommunityPast> {
+  const lastMs = (Math.floor(nowMs / HOUR_MS) - 1) * HOUR_MS;
+  const edges = Array.from({ length: 24 * PAST_DAYS + 1 }, (_, i) => lastMs - i * HOUR_MS)
+    .filter((ms) => ms >= 0)
+    .reverse();
+  const totals: ResultOf<'community_totals'>['sums'][number][] = [];
+  let homes = 0;
+  for (let i = 0; i < edges.length; i += MAX_COMMUNITY_TOTALS) {
+    const at = edges.slice(i, i + MAX_COMMUNITY_TOTALS).map(String);
+    const answer = await node.call('community_totals', { at });
+    totals.push(...answer.sums);
+    homes = Number(answer.homes);
+  }
+  const hours = edges.flatMap((startMs, i): CommunityHour[] => {
+    const [from, to] = [totals[i], totals[i + 1]];
+    if (!from || !to) return [];
+    const subtract = (name: keyof typeof to): number => Number(to[name]) - Number(from[name]);
+    // The node withholds the export of fewer than three homes. What they sold is its lower bound.
+    const isWithheld = from.exportWh === null || to.exportWh === null;
+    const supplyWh = subtract(isWithheld ? 'soldWh' : 'exportWh');
+    const demandWh = subtract('importWh');
+    const hour = { startMs, supplyWh, demandWh, sharedWh: subtract('boughtWh') };
+    // Nothing at all was counted before the community began.
+    return supplyWh >= 0 && demandWh >= 0 && supplyWh + demandWh > 0 ? [hour] : [];
+  });
+  return { homes, hours };
+}
+
+export interface SharingBooks {
+  /** That of the last closed run, or else the caller's. */
+  readonly zone: string;
+  readonly tariffs: readonly SharingTariff[];
+  readonly past: CommunityPast;
+}
+
+async function fetchPages<T extends { readonly cursor?: string | undefined }>(
+  ask: (more: { cursor?: string }) => Promise<T>,
+): Promise<T[]> {
+  const pages = [await ask({})];
+  for (let cursor = pages[0]?.cursor; cursor !== undefined; cursor = pages.at(-1)?.cursor)
+    pages.push(await ask({ cursor }));
+  return pages;
+}
+
+type AcceptedDay = NonNullable<ResultOf<'sharing_day'>['accepted']>;
+
+/** An interval that is longer than an hour, or lies across two, is spread evenly. */
+function listDayHours(sums: AcceptedDay, startMs: number, intervalMs: number): CommunityHour[] {
+  const { consumption, generation } = sums;
+  const endMs = startMs + consumption.measured.length * intervalMs;
+  const hours: CommunityHour[] = [];
+  for (let ms = Math.ceil(startMs / HOUR_MS) * HOUR_MS; ms + HOUR_MS <= endMs; ms += HOUR_MS) {
+    const sumWh = (values: readonly string[]): number =>
+      values.reduce((sum, value, i) => {
+        const fromMs = startMs + i * intervalMs;
+        const overlapMs = Math.min(ms + HOUR_MS, fromMs + intervalMs) - Math.max(ms, fromMs);
+        return sum + (Number(value) * Math.max(0, overlapMs)) / intervalMs / MICRO_KWH_PER_WH;
+      }, 0);
+    const [supplyWh, demandWh] = [sumWh(generation.measured), sumWh(consumption.measured)];
+    hours.push({ startMs: ms, supplyWh, demandWh, sharedWh: sumWh(consumption.shared) });
+  }
+  return hours;
+}
+
+export async function fetchSharingBooks(
+  node: Caller,
+  of: { readonly market: string; readonly zone: string },
+): Promise<SharingBooks> {
+  const { market } = of;
+  const pages = await fetchPages((more) => node.call('sharing_books', { market, ...more }));
+  const tariffs = pages
+    .flatMap((page) => page.tariffs)
+    .map(({ bytes }) => decode(sharingTariff, bytesOf(bytes), { maxBytes: MAX_TX_BYTES }));
+  const [runs, intervalMs] = [Number(pages[0]?.runs), Number(pages[0]?.intervalMs)];
+  const days = new Set<number>();
+  let zone: string | undefined;
+  for (let run = runs; run >= 1 && days.size < PAST_DAYS; run--) {
+    const answer = await node.call('sharing_run', { market, run: String(run) });
+    zone ??= answer.closed?.zone;
+    for (const day of answer.days) days.add(Number(day));
+  }
+  zone ??= of.zone;
+  const hours: CommunityHour[] = [];
+  let homes = 0;
+  for (const day of [...days].sort((a, b) => a - b).slice(-PAST_DAYS)) {
+    const { accepted } = await node.call('sharing_day', { market, day: String(day) });
+    if (accepted === null) continue;
+    const { startMs } = createLocalDay(zone, day, intervalMs);
+    hours.push(...listDayHours(accepted, startMs, intervalMs));
+    homes = Number(accepted.consumption.count);
+  }
+  return { zone, tariffs, past: { homes, hours } };
+}
+
+/** The parts of an index that end in the last `days` days or later. */
+export async function fetchRecentIndex(
+  node: Caller,
+  of: { readonly market: string; readonly name: string; nowMs: number; days: number },
+): Promise<IndexPart[]> {
+  const { market, name } = of;
+  const fromMs = String(Math.max(0, Math.floor(of.nowMs) - of.days * DAY_MS));
+  const pages = await fetchPages((more) =>
+    node.call('sharing_index', { market, name, fromMs, ...more }),
+  );
+  return pages
+    .flatMap(({ parts }) => parts)
+    .map(({ startMs, stepMs, prices }) => ({
+      name,
+      startMs: Number(startMs),
+      intervalMs: Number(stepMs),
+      prices: prices.map(BigInt),
+    }));
+}
