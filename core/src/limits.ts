@@ -225,6 +225,10 @@ export const SNAPSHOT_PIECE_BYTES = 1 * MIB;
 export const PRUNE_LEAST_BLOCKS = 1000n;
 /** Peers that a node stays connected to. */
 export const MAX_PEERS = 256;
+/** Size of a node's genesis, token or upgrade file, and of other files without their own limit. */
+export const MAX_NODE_FILE_BYTES = 256 * MIB;
+/** Size of a file that the home program reads: genesis, settings, a meter's map or profile. */
+export const MAX_HOME_FILE_BYTES = 64 * MIB;
 /** Size of a file for `market clear|settle`; 100,000 orders take about 25 MB. */
 export const MAX_MARKET_FILE_BYTES = 64 * MIB;
 /** Size of a load and generation file; a year of quarter hours for 200 homes takes about 250 MB. */

@@ -35,7 +35,10 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'home' },
   { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement|sharing)\// },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
-  { to: 'node', only: /^node\/src\/(config|query\/tokens|signer\/keyfile|crypto\/backend)\.ts$/ },
+  {
+    to: 'node',
+    only: /^node\/src\/(config|textFile|query\/tokens|signer\/keyfile|crypto\/backend)\.ts$/,
+  },
   {
     to: 'node',
     only: /^node\/src\/(directory|store\/stopped|upgrades\/(advice|file|install))\.ts$/,
@@ -67,7 +70,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'state' },
     { to: 'light' },
     { to: 'rpc' },
-    { to: 'node', only: /^node\/src\/(directory|signer\/keyfile|crypto\/[a-zA-Z]+)\.ts$/ },
+    { to: 'node', only: /^node\/src\/(directory|textFile|signer\/keyfile|crypto\/[a-zA-Z]+)\.ts$/ },
     {
       to: 'node',
       from: /^home\/src\/link\//,
