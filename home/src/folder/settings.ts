@@ -6,6 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { alertsForm } from '../alerts/settings.js';
 import { devicesForm } from '../devices/settings.js';
 import { behindForm, meterForm } from '../meters/settings.js';
+import { signalForm } from '../signal/settings.js';
 import { readJsonIfThere, writeJsonDurably } from './durable.js';
 import { homePaths } from './paths.js';
 
@@ -46,6 +47,7 @@ const form = z.strictObject({
   /** false: the home declines to verify its neighbours' deliveries. */
   verify: z.boolean().optional(),
   alerts: alertsForm.optional(),
+  signal: signalForm.optional(),
   /** Where the community has its money: shown when the home tops up. */
   payee: z.strictObject({ name: z.string().min(1).max(70), iban: z.string().max(34) }).optional(),
   port: z.int().min(0).max(65_535).default(HOME_PORT),
