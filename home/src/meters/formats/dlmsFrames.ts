@@ -35,7 +35,7 @@ function findHdlcFrame(bytes: Buffer, at: number): FrameSearch {
     crcX25(bytes.subarray(at + 1, crcAt)) === bytes.readUInt16LE(crcAt);
   // The lowest bit marks the last byte of an address.
   const skipAddress = (from: number): number =>
-    from + 1 + bytes.subarray(from, from + 4).findIndex((byte) => byte & 1);
+    from + 1 + bytes.subarray(from, from + 4).findIndex((byte) => byte % 2 === 1);
   const headerCrcAt = skipAddress(skipAddress(at + 3)) + 1;
   if (!hasCrcAt(headerCrcAt)) return undefined;
   const end = at + 1 + (bytes.readUInt16BE(at + 1) & 0x7ff);
