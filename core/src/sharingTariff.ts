@@ -46,6 +46,10 @@ export type PriceBand = ValueOf<typeof priceBand>;
 const price = list(priceBand, MAX_TARIFF_BANDS);
 export type SharingPrice = ValueOf<typeof price>;
 
+export const createFlatPrice = (base: bigint): SharingPrice => [
+  { ...ALWAYS, base, index: undefined, factorPpm: 0n, floor: undefined, cap: undefined },
+];
+
 /** A fee per kWh is on shared energy; one per day or month is charged once for each member. */
 export const FEE_UNITS = ['kWh-bought', 'kWh-sold', 'day', 'month'] as const;
 const fee = record('fee', { name, per: oneOf(...FEE_UNITS), amount: i64 });

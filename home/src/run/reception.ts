@@ -1,13 +1,15 @@
 // What is asked at the door of the running home, by its path: / JSON-RPC, /meter what a meter
 // shows, /meter/roof and /meter/battery those behind it, /devices/battery and the like what
-// these report, /status, /plan and /trust for the commands.
+// these report, /status, /plan, /signal and /trust for the commands.
 import { DEVICE_NAMES } from '../agent/devices/names.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { RunningDevices } from '../devices/running.js';
 import { withoutDevice } from '../devices/settings.js';
 import { type Answer, type Answered, type Asked, refusal } from '../serve/listener.js';
+import type { AccessChange } from '../serve/signalPort.js';
 import type { Behind } from './behind.js';
 import type { Meter } from '../meters/meter.js';
+import type { RunningSignal } from './signal.js';
 import type { HomeStatus } from './status.js';
 
 export interface RunningHome {
@@ -15,6 +17,7 @@ export interface RunningHome {
   /** undefined: the meter is not one that is told. */
   readonly post: (behind?: Behind) => Meter['post'];
   readonly devices: Pick<RunningDevices, 'hear' | 'plan'> | undefined;
+  readonly signal?: Pick<RunningSignal, 'setUp'>;
   readonly status: () => HomeStatus;
   /** Begins again with the checkpoint in the settings. */
   readonly restart: () => void;
@@ -44,6 +47,13 @@ function devicesOf({ devices }: RunningHome, wanted: string): NonNullable<Runnin
   return devices;
 }
 
+function parseAccessChange(query: string): AccessChange {
+  const params = new URLSearchParams(query);
+  const readFlag = (name: string): boolean | undefined =>
+    params.has(name) ? params.get(name) === 'true' : undefined;
+  return { network: readFlag('network'), newToken: readFlag('newToken') };
+}
+
 export class Reception {
   #home: RunningHome | undefined;
 
@@ -71,6 +81,9 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
   const device = DEVICE_NAMES.find((name) => asked.path === `/devices/${name}`);
   if (device !== undefined)
     return json({ target: devicesOf(home, device).hear(device, asked.text) });
+  const [route, query = ''] = asked.path.split('?');
+  if (route === '/signal' && home.signal !== undefined)
+    return json(await home.signal.setUp(parseAccessChange(query)));
   switch (asked.path) {
     case '/':
       return { status: 200, text: await home.rpc(asked.text, asked.isPhone === true) };

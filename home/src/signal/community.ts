@@ -1,7 +1,6 @@
 // One community's price signal for any of its members. The home and the personal page each keep one
 // of these, which asks the node at most once an hour however many requests there are.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { listIndexNames, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
@@ -35,10 +34,6 @@ export interface Signal {
 }
 
 type Basis = Pick<SignalInput, 'past' | 'findTariff'> & Pick<Signal, 'isSupplierAssumed'>;
-
-/** How `SignalRequest` names a market of any mechanism. */
-export const describeMarket = (terms: PrepaidTerms, zone: string): SignalRequest['market'] =>
-  hasTrait(terms.market.mechanism, 'publishesBooks') ? { sharing: terms.market.id, zone } : terms;
 
 function listOutsideParts({ prices }: Outside = {}): IndexPart[] {
   if (prices === undefined) return [];

@@ -1,9 +1,8 @@
 // Tariffs and suppliers' prices as the console's forms give them, and as its pages list them.
 import { z } from 'zod';
 import {
-  ALWAYS,
+  createFlatPrice,
   listIndexNames,
-  type SharingPrice,
   type SharingTariff,
 } from '../../../core/src/sharingTariff.js';
 import { findTariff } from '../../../market/src/sharing/invoice.js';
@@ -21,6 +20,8 @@ import { computePriceEffect, findMemberGroup } from './priceEffect.js';
 import { findFirstOpenDay } from './tables.js';
 import { amount, percent } from './tariffFile.js';
 
+export { createFlatPrice };
+
 /** One price for everybody and all times. Prices are per kWh, and VAT rates are percentages. */
 export const simpleTariffForm = z.strictObject({
   from: z.iso.date(),
@@ -36,10 +37,6 @@ const FEE_NAMES: Readonly<Record<Language, string>> = {
   de: 'Mitgliedsbeitrag',
   zh: '会费',
 };
-
-export const createFlatPrice = (base: bigint): SharingPrice => [
-  { ...ALWAYS, base, index: undefined, factorPpm: 0n, floor: undefined, cap: undefined },
-];
 
 const findTariffOn = (tariffs: readonly SharingTariff[], day: number): SharingTariff | undefined =>
   tariffs.some(({ fromDay }) => fromDay <= day) ? findTariff(tariffs, day) : undefined;

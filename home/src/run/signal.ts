@@ -1,0 +1,182 @@
+// The price signal of a running home (docs/households/price-signal.md). Its arithmetic and its port
+// are loaded only when somebody asks for it, and only then are the nodes asked.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseDecimal } from '../../../core/src/decimal.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { createFlatPrice, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
+import type { Outside } from '../agent/series.js';
+import type { HomeChain } from '../chain.js';
+import type { HomeEvents } from '../events.js';
+import { homePaths } from '../folder/paths.js';
+import { readSettings } from '../folder/settings.js';
+import type { Nodes } from '../nodes.js';
+import type { AccessChange, SignalPort } from '../serve/signalPort.js';
+import type { CommunitySignal, Signal } from '../signal/community.js';
+import { formatEvccSettings, listEvccRates } from '../signal/evcc.js';
+import type { Caller } from '../signal/published.js';
+import type { SignalSlot } from '../signal/signal.js';
+import { getTimeZone } from '../timeZone.js';
+
+export interface RunningSignalOptions {
+  readonly dir: string;
+  readonly home: HomeChain;
+  readonly account: string;
+  readonly nodes: Pick<Nodes, 'ask'>;
+  readonly events: Pick<HomeEvents, 'tell'>;
+  /** undefined: the home's meter is in no market, or that is not known yet. */
+  readonly market: () => MarketConfig | undefined;
+  readonly outside?: () => Outside | undefined;
+}
+
+/** The answer to `busbar home signal`. */
+export interface SignalSetup {
+  readonly url: string;
+  readonly token: string;
+  /** The lines for evcc.yaml. */
+  readonly evcc: readonly string[];
+  /** What the prices lack, and what to do about it. */
+  readonly notes: readonly string[];
+}
+
+/** Chain ms after which `current` computes the signal again. */
+const REFRESH_MS = 5 * MINUTE_MS;
+/** Wall ms after a failure. */
+const RETRY_MS = 10_000;
+
+const NO_PAST =
+  'The community has published no sums yet, so the signal does not show when neighbours have ' +
+  'power to spare.';
+const ASSUMED =
+  'The level of the prices is a guess: set "supplierBuy" and "supplierSell" under "signal" in ' +
+  'home.json.';
+
+const parsePrice = (text: string | undefined, field: string) =>
+  text === undefined
+    ? undefined
+    : createFlatPrice(
+        parseDecimal(text, { field, decimals: SHARING_PRICE_DECIMALS, signed: true }),
+      );
+
+export class RunningSignal {
+  readonly #options: RunningSignalOptions;
+  readonly #path: string;
+  #community: CommunitySignal | undefined;
+  /** Changes of the port wait for each other. */
+  #port: Promise<SignalPort> | undefined;
+  #slots: readonly SignalSlot[] = [];
+  #refreshAtMs = Number.NEGATIVE_INFINITY;
+  #failure: string | undefined;
+
+  constructor(options: RunningSignalOptions) {
+    this.#options = options;
+    this.#path = join(homePaths(options.dir).state, 'signal.json');
+    if (existsSync(this.#path)) this.#changePort((port) => port.resume()).catch(this.#warn);
+  }
+
+  /** The slot that is running; undefined until the signal has been computed in the background. */
+  get current(): SignalSlot | undefined {
+    const { clock } = this.#options.home;
+    const nowMs = clock.now();
+    if (nowMs >= this.#refreshAtMs && this.#options.market() !== undefined) {
+      this.#refreshAtMs = nowMs + REFRESH_MS;
+      this.#compute().catch((error: unknown) => {
+        this.#refreshAtMs = clock.now() + RETRY_MS * clock.rate;
+        this.#warn(error);
+      });
+    }
+    return this.#slots.find(({ startMs, endMs }) => startMs <= nowMs && nowMs < endMs);
+  }
+
+  /** Opens the port. It does so even while there are no prices, so that a token can be replaced. */
+  async setUp(change: AccessChange): Promise<SignalSetup> {
+    const { url, token } = await this.#changePort((port) => port.open(change));
+    const notes = await this.#compute().then(
+      ({ pastHours, isSupplierAssumed }) => [
+        ...(pastHours === 0 ? [NO_PAST] : []),
+        ...(isSupplierAssumed ? [ASSUMED] : []),
+      ],
+      (error: unknown) => {
+        if (!(error instanceof ProtocolError)) throw error;
+        return [`There are no prices yet: ${error.message}`];
+      },
+    );
+    return { url, token, evcc: formatEvccSettings((tariff) => `${url}/${tariff}`, token), notes };
+  }
+
+  async close(): Promise<void> {
+    await (await this.#port)?.close();
+  }
+
+  #changePort<T>(change: (port: SignalPort) => Promise<T>): Promise<T> {
+    const port = this.#port ?? this.#createPort();
+    const changed = port.then(change);
+    this.#port = changed.then(
+      () => port,
+      () => port,
+    );
+    return changed;
+  }
+
+  async #createPort(): Promise<SignalPort> {
+    const { SignalPort } = await import('../serve/signalPort.js');
+    const { dir, home } = this.#options;
+    return new SignalPort({
+      path: this.#path,
+      takesAnyPort: readSettings(dir).port === 0,
+      listRates: async (tariff) => {
+        const { slots } = await this.#compute().catch((error: unknown) => {
+          this.#warn(error);
+          throw error;
+        });
+        return listEvccRates(slots, tariff, home.clock.wallAt);
+      },
+    });
+  }
+
+  async #compute(): Promise<Signal> {
+    const { CommunitySignal } = await import('../signal/community.js');
+    const { dir, home, account, nodes, outside } = this.#options;
+    const call: Caller['call'] = (name, params) =>
+      nodes.ask((link) => link.call(name, params), { mayRefuse: true });
+    this.#community ??= new CommunitySignal({ call });
+    const market = this.#findMarket();
+    const { group, supplierBuy, supplierSell, vatLiable } = readSettings(dir).signal ?? {};
+    const signal = await this.#community.compute({
+      nowMs: home.clock.now(),
+      member: account,
+      market: hasTrait(market.mechanism, 'publishesBooks')
+        ? { sharing: market.id, zone: getTimeZone(home) }
+        : { market, terms: home.chain.terms, priceDecimals: home.chain.priceDecimals },
+      outside: outside?.(),
+      group,
+      supplier: {
+        buy: parsePrice(supplierBuy, 'signal.supplierBuy'),
+        sell: parsePrice(supplierSell, 'signal.supplierSell'),
+      },
+      isVatLiable: vatLiable,
+    });
+    this.#slots = signal.slots;
+    this.#failure = undefined;
+    return signal;
+  }
+
+  #findMarket(): MarketConfig {
+    const { markets } = this.#options.home.chain;
+    const market = this.#options.market() ?? (markets.length === 1 ? markets[0] : undefined);
+    if (market !== undefined) return market;
+    const why = 'the home does not know its market yet: see busbar home status';
+    throw new ProtocolError('NOT_READY', why);
+  }
+
+  /** The same failure is reported once. */
+  readonly #warn = (error: unknown): void => {
+    const why = error instanceof Error ? error.message : String(error);
+    if (why !== this.#failure)
+      this.#options.events.tell('warning', 'program', `no price signal: ${why}`);
+    this.#failure = why;
+  };
+}
