@@ -44,6 +44,7 @@ import { findLiveMarket, LiveSender } from './live.js';
 import type { OwnerOptions } from './owner.js';
 import { Outbound } from './outbound.js';
 import { Reception, type RunningHome } from './reception.js';
+import { RunningSignal } from './signal.js';
 import { type HomeStatus, statusOf } from './status.js';
 import { Trading } from './trading.js';
 import { AccountWatch } from './watch.js';
@@ -137,6 +138,7 @@ export class Program {
   readonly #alerts: RunningAlerts;
   readonly #news: NewsFile;
   readonly #phones: Phones;
+  readonly #signal: RunningSignal;
   #timer: NodeJS.Timeout | undefined;
   #opening: Promise<void> | undefined;
   readonly #fail: (error: unknown) => void;
@@ -182,6 +184,10 @@ export class Program {
     this.#history = new History({ home, keep, past, gauge: this.#gauge, trading: this.#trading });
     this.#live = createLiveSender(loaded, past);
     this.#phones = phonesOf(loaded, reception);
+    this.#signal = new RunningSignal({
+      ...{ dir, home, events, account: wallet.account, nodes: this.#nodes },
+      market: () => this.#trading.market ?? this.#liveMarket,
+    });
     const asking = { account: wallet.id, state, nodes: this.#nodes, phones: this.#phones.keeper };
     const owner = {
       ...{ dir, home, past, events, name: settings.name, wallet },
@@ -193,6 +199,7 @@ export class Program {
       post: (behind) =>
         behind === undefined ? this.#gauge.post : this.#gauge.behind.postOf(behind),
       devices: loaded.devices,
+      signal: this.#signal,
       status: () => this.status,
       restart: () => {
         belief.restart();
@@ -255,6 +262,7 @@ export class Program {
     this.#loaded.devices?.close();
     await this.#alerts.close();
     await this.#phones.close();
+    await this.#signal.close();
     this.#gauge.close();
     await this.#loaded.links.close();
     this.#loaded.events.tell('news', 'program', 'stopped');
