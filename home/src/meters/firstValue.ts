@@ -1,5 +1,5 @@
 // Reads a meter once, exactly as a running home reads it, so that what works here works there.
-import { type Meter, type MeterShows, meterFault } from './meter.js';
+import { describeMeter, type Meter, type MeterShows, meterFault } from './meter.js';
 import { openMeter } from './open.js';
 import type { BehindSettings, MeterSettings } from './settings.js';
 
@@ -38,8 +38,8 @@ export async function readFirstValue(
       const trouble = (why: string): void => fail(meterFault(why));
       const late = `the meter sent no value in ${seconds} s: ${advice}`;
       timers.push(
-        setTimeout(() => trouble(`${meter?.about}: ${late}`), seconds * 1000),
-        setTimeout(() => onSlow?.(meter?.about), SLOW_MS),
+        setTimeout(() => trouble(`${meter && describeMeter(meter)}: ${late}`), seconds * 1000),
+        setTimeout(() => onSlow?.(meter && describeMeter(meter)), SLOW_MS),
       );
       signal?.addEventListener('abort', () => trouble(CANCELLED));
       const began = { atMs: Date.now(), importWh: 0n, exportWh: 0n };

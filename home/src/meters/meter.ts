@@ -51,6 +51,8 @@ export interface WireCounts {
 export interface Meter {
   /** What it is, for people. */
   readonly about: string;
+  /** Which part of a value the meter still waits for, for people. */
+  readonly missing?: string | undefined;
   /** Of meters on a wire. */
   readonly counts?: Readonly<WireCounts>;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */
@@ -60,14 +62,27 @@ export interface Meter {
   close(): void;
 }
 
+export const describeMeter = ({ about, missing }: Meter): string =>
+  missing === undefined ? about : `${about} (${missing})`;
+
 /** `why`: what is wrong and what to look at, for people. */
 export const meterFault = (why: string): ProtocolError => new ProtocolError('METER_FAULT', why);
 
 const MAX_DIGITS = 12;
 const AMOUNT = new RegExp(`^([0-9]{1,${MAX_DIGITS}})(?:[.,]([0-9]{1,18}))?$`);
 
+const FINE_DECIMALS = 18;
+
 /** A register as devices write it, in whole Wh: what is below one counts when it is full. */
-export function registerWh(value: unknown, unit: 'kWh' | 'Wh', what: string): bigint {
+export const registerWh = (value: unknown, unit: 'kWh' | 'Wh', what: string): bigint =>
+  sumRegistersWh([parseRegister(value, unit, what)]);
+
+/** Adds results of `parseRegister`, and only then drops the fraction of a Wh. */
+export const sumRegistersWh = (parts: readonly bigint[]): bigint =>
+  parts.reduce((sum, part) => sum + part, 0n) / 10n ** BigInt(FINE_DECIMALS);
+
+/** Returns the register in steps of 10^-18 Wh. Throws FILE_FORMAT. */
+export function parseRegister(value: unknown, unit: 'kWh' | 'Wh', what: string): bigint {
   const text = typeof value === 'number' && value >= 0 ? plainText(value) : value;
   const found = typeof text === 'string' ? AMOUNT.exec(text.trim()) : null;
   if (found === null) {
@@ -78,7 +93,7 @@ export function registerWh(value: unknown, unit: 'kWh' | 'Wh', what: string): bi
     );
   }
   const [, whole = '0', part = ''] = found;
-  return BigInt(unit === 'Wh' ? whole : `${whole}${part.slice(0, 3).padEnd(3, '0')}`);
+  return BigInt(`${whole}${part.padEnd(FINE_DECIMALS + (unit === 'kWh' ? 3 : 0), '0')}`);
 }
 
 /** A count of steps of 10^exponent Wh, in whole Wh. */

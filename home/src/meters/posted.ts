@@ -81,7 +81,7 @@ export const hasTime = (text: string): boolean => parsed(text).time !== undefine
 export function openPosted(
   { signedBy }: Pick<PostSettings, 'signedBy'>,
   context: MeterContext,
-): Required<Omit<Meter, 'counts' | 'readAgain'>> {
+): Required<Pick<Meter, 'about' | 'post' | 'close'>> {
   const { needs: needed = 'import' } = context;
   return {
     about: `posted by another program${signedBy === undefined ? '' : ', signed'}`,

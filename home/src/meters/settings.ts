@@ -10,6 +10,37 @@ const shown = z.strictObject({
 });
 export type ShownRegister = z.output<typeof shown>;
 
+/** Three phases in each of eight tariffs. */
+export const MAX_SUMMED_REGISTERS = 24;
+
+/** One register, or a list that is summed. A union would hide which field is wrong. */
+function allowList<T>(register: z.ZodType<T>) {
+  const list = z
+    .array(register)
+    .min(1)
+    .max(MAX_SUMMED_REGISTERS)
+    .refine(
+      (all) => new Set(all.map((one) => JSON.stringify({ ...one, unit: '' }))).size === all.length,
+      'a register is listed twice, and would be counted twice',
+    );
+  return z.unknown().transform((given, context): T | T[] => {
+    const parsed = Array.isArray(given) ? list.safeParse(given) : register.safeParse(given);
+    for (const issue of parsed.error?.issues ?? []) context.addIssue({ ...issue });
+    return parsed.data ?? z.NEVER;
+  });
+}
+
+export const listRegisters = <T extends object>(given: T | T[] | undefined): readonly T[] =>
+  Array.isArray(given) ? given : given === undefined ? [] : [given];
+
+const access = {
+  user: z.string().max(200).optional(),
+  /** File whose first line is the password. */
+  passwordFile: z.string().max(1000).optional(),
+  /** The server's own certificate, or its authority's; no other is trusted then. */
+  certificateFile: z.string().min(1).max(1000).optional(),
+};
+
 /** Public key (hex) of the device; with it, what comes without its signature is refused. */
 const signedBy = z
   .string()
@@ -22,12 +53,13 @@ const post = z.strictObject({ kind: z.literal('post'), signedBy });
 /** The home asks a device or a program for them. */
 const poll = z.strictObject({
   kind: z.literal('poll'),
-  import: shown,
+  import: allowList(shown),
   /** Without it the home never feeds in. */
-  export: shown.optional(),
+  export: allowList(shown).optional(),
   everySeconds: z.int().min(1).max(900).default(20),
   /** File whose first line is sent as a bearer token. */
   tokenFile: z.string().max(1000).optional(),
+  ...access,
 });
 
 const topic = z
@@ -50,20 +82,21 @@ const mqtt = z
         /^[^@?]*$/,
         'put the user name and password in "user" and "passwordFile", not in the address',
       ),
-    user: z.string().max(200).optional(),
-    /** File whose first line is the password. */
-    passwordFile: z.string().max(1000).optional(),
+    ...access,
     /** Where both registers come in the form of a post. */
     topic: topic.optional(),
     signedBy,
-    import: published.optional(),
-    export: published.optional(),
+    import: allowList(published).optional(),
+    export: allowList(published).optional(),
   })
   .refine((one) => (one.topic === undefined) !== ((one.import ?? one.export) === undefined), {
     error: 'give either "topic", or "import" and "export" with a topic each',
   })
   .refine((one) => one.signedBy === undefined || one.topic !== undefined, {
     error: 'only messages on "topic" can be signed',
+  })
+  .refine((one) => one.certificateFile === undefined || /^mqtts:/i.test(one.server), {
+    error: 'a certificate needs a server with mqtts://',
   });
 
 /** A serial device, or a converter that hands its bytes on over TCP. */
@@ -173,7 +206,7 @@ const simulated = z.strictObject({
  */
 export const behindForm = z.discriminatedUnion('kind', [
   post,
-  poll.extend({ import: shown.optional(), export: shown }),
+  poll.extend({ import: allowList(shown).optional(), export: allowList(shown) }),
   ...DEVICES,
 ]);
 export type BehindSettings = z.output<typeof behindForm>;
@@ -182,7 +215,7 @@ export const meterForm = z.discriminatedUnion('kind', [post, poll, simulated, ..
 export type MeterSettings = z.output<typeof meterForm>;
 /** Of the meter of a home, or of one behind it. */
 export type PollSettings = Omit<z.output<typeof poll>, 'import'> & {
-  readonly import?: ShownRegister | undefined;
+  readonly import?: ShownRegister | ShownRegister[] | undefined;
 };
 export type PostSettings = z.output<typeof post>;
 export type SimulatedSettings = z.output<typeof simulated>;

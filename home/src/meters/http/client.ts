@@ -1,0 +1,132 @@
+// Gets JSON from a device, with a bearer token or a digest password, and with the device's own
+// certificate if it has one. `fetch` alone would take a tenth of the memory of a home.
+import type { IncomingMessage } from 'node:http';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { secretIn } from '../secret.js';
+import type { PollSettings } from '../settings.js';
+import { answerChallenge, type Challenge, parseChallenge } from './digest.js';
+
+export type Access = Pick<PollSettings, 'tokenFile' | 'user' | 'passwordFile' | 'certificateFile'>;
+
+const ANSWER_MS = 10_000;
+const MAX_ANSWER_BYTES = 1 << 20;
+
+/** Devices take passwords in their address: these are for no log and no mail. */
+export function shownUrl(url: string | URL): string {
+  const { origin, pathname } = new URL(url);
+  return `${origin}${pathname}`;
+}
+
+const refuse = (url: URL, why: string): ProtocolError =>
+  new ProtocolError('RPC_UNREACHABLE', `${shownUrl(url)}: ${why}`);
+
+async function readJson(url: URL, response: IncomingMessage): Promise<unknown> {
+  const parts: Buffer[] = [];
+  let size = 0;
+  try {
+    for await (const part of response as AsyncIterable<Buffer>) {
+      size += part.length;
+      if (size > MAX_ANSWER_BYTES) break;
+      parts.push(part);
+    }
+  } catch {
+    throw refuse(url, 'closed the connection before the response was complete');
+  }
+  if (size > MAX_ANSWER_BYTES) throw refuse(url, 'the response is too large for a meter value');
+  try {
+    return JSON.parse(new TextDecoder().decode(Buffer.concat(parts))) as unknown;
+  } catch {
+    throw refuse(url, 'did not respond with JSON');
+  }
+}
+
+function explainStatus({ statusCode = 0, headers }: IncomingMessage, access: Access): string {
+  const status = `responded with HTTP status ${statusCode}`;
+  if (statusCode !== 401) return status;
+  const offer = headers['www-authenticate'] ?? '';
+  if (parseChallenge(offer) !== undefined)
+    return access.passwordFile === undefined
+      ? `${status}: it needs a digest password: set "user" and "passwordFile"`
+      : `${status}: it refused the password: check "user" and "passwordFile"`;
+  if (/\bdigest\s/i.test(offer))
+    return `${status}: only digest passwords with SHA-256 or MD5 and qop=auth are supported`;
+  if (/^basic\b/i.test(offer))
+    return `${status}: it needs a basic password: check the address, http://USER:PASSWORD@HOST`;
+  return `${status}: it needs a valid token: check "tokenFile"`;
+}
+
+async function loadTransport(url: URL, { certificateFile }: Access, dir: string) {
+  if (url.protocol === 'http:')
+    return { get: (await import('node:http')).get, trust: {}, explain: () => undefined };
+  const { explainCertificate, readTrust } = await import('../../alerts/certificate.js');
+  const remedy =
+    `to pin it, run "openssl s_client -connect ${url.hostname}:${url.port || 443} </dev/null | ` +
+    'openssl x509 >meter.pem" and set "certificateFile": "meter.pem"';
+  const changed = `it does not match ${certificateFile}. If you know why it has changed, then `;
+  return {
+    get: (await import('node:https')).get,
+    trust: readTrust(dir, certificateFile),
+    explain: (error: unknown) =>
+      explainCertificate(error, certificateFile === undefined ? remedy : `${changed}${remedy}`),
+  };
+}
+
+export class JsonClient {
+  readonly #access: Access;
+  readonly #dir: string;
+  /** By origin. A nonce is used again, because a Shelly throttles requests for new ones. */
+  readonly #challenges = new Map<string, Challenge>();
+
+  /** Files are named from `dir`. Throws FILE_FORMAT if the settings contradict each other. */
+  constructor(access: Access, dir: string, urls: readonly string[]) {
+    const { user, passwordFile, tokenFile, certificateFile } = access;
+    const fail = (why: string): ProtocolError => new ProtocolError('FILE_FORMAT', why);
+    if ((user === undefined) !== (passwordFile === undefined))
+      throw fail('a digest password needs both "user" and "passwordFile"');
+    if (passwordFile !== undefined && tokenFile !== undefined)
+      throw fail('give either "tokenFile" or "passwordFile"');
+    if (certificateFile !== undefined && urls.some((url) => new URL(url).protocol !== 'https:'))
+      throw fail('"certificateFile" needs addresses with https://');
+    this.#access = access;
+    this.#dir = dir;
+  }
+
+  /** Throws RPC_UNREACHABLE, NOT_FOUND, FILE_FORMAT. */
+  async get(address: string): Promise<unknown> {
+    const url = new URL(address);
+    let response = await this.#request(url);
+    const challenge = parseChallenge(response.headers['www-authenticate'] ?? '');
+    if (response.statusCode === 401 && challenge && this.#access.passwordFile !== undefined) {
+      response.resume();
+      this.#challenges.set(url.origin, challenge);
+      response = await this.#request(url);
+    }
+    if (response.statusCode === 200) return readJson(url, response);
+    response.resume();
+    // A Shelly may answer a nonce that it has forgotten with 429, and never with a new one.
+    this.#challenges.delete(url.origin);
+    throw refuse(url, explainStatus(response, this.#access));
+  }
+
+  #authorise(url: URL): string | undefined {
+    const { tokenFile, user = '', passwordFile } = this.#access;
+    const token = tokenFile === undefined ? '' : secretIn(this.#dir, tokenFile);
+    if (token !== '') return `Bearer ${token}`;
+    const challenge = this.#challenges.get(url.origin);
+    if (challenge === undefined || passwordFile === undefined) return undefined;
+    const password = secretIn(this.#dir, passwordFile);
+    return answerChallenge(challenge, { user, password }, `${url.pathname}${url.search}`);
+  }
+
+  async #request(url: URL): Promise<IncomingMessage> {
+    const { get, trust, explain } = await loadTransport(url, this.#access, this.#dir);
+    const authorization = this.#authorise(url);
+    const headers = { accept: 'application/json', ...(authorization && { authorization }) };
+    return new Promise((done, fail) => {
+      const options = { ...trust, headers, signal: AbortSignal.timeout(ANSWER_MS) };
+      get(url, options, done).on('error', (error) =>
+        fail(refuse(url, explain(error) ?? 'does not respond')),
+      );
+    });
+  }
+}
