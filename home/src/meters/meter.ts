@@ -53,6 +53,8 @@ export interface Meter {
   readonly about: string;
   /** Which part of a value the meter still waits for, for people. */
   readonly missing?: string | undefined;
+  /** For a meter that sends its registers rarely: how long it may pause between two values. */
+  readonly pauseMs?: number;
   /** Of meters on a wire. */
   readonly counts?: Readonly<WireCounts>;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */

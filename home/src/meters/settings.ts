@@ -164,7 +164,7 @@ const modbus = z.strictObject({
 
 /** The slowest send every ten seconds, and it takes three whole telegrams for a value. */
 const PUSHED_MS = 60_000;
-/** File with the DSO's key in hex; a second line may hold the authentication key. */
+/** File with the DSO's key in hex, then optionally a space and the authentication key. */
 const keyFile = z.string().min(1).max(1000).optional();
 const p1 = z.strictObject({
   kind: z.literal('p1'),
