@@ -101,7 +101,7 @@ test('webhook: JSON or text; the address stays secret and its file private', asy
   await alerts.look();
   const { text, about } = JSON.parse(server.got[1]?.body ?? '') as Record<string, string>;
   assert.equal(about, 'twoHeaders');
-  assert.match(text ?? '', /^Busbar Müllers "home" Bcc: all@example\.org: Two versions/);
+  assert.match(text ?? '', /^Busbar Müllers "home" Bcc: all＠example\.org: Two versions/);
   webhook.as = 'text';
   alerts.note('suspended', true, '');
   await alerts.look();

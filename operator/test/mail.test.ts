@@ -81,7 +81,10 @@ test('the password goes only to its own server, encrypted, and is never shown', 
   assert.throws(() => writeMailSettings(register, { ...own, security: 'none' }), { code: 'USAGE' });
   writeMailSettings(register, { ...own, password: 'secret' });
   assert.doesNotMatch(JSON.stringify(showMailSettings(register)), /secret/);
-  await assert.rejects(sendRun(office, RUN), { code: 'NOT_READY', message: /certificate/ });
+  await assert.rejects(sendRun(office, RUN), {
+    code: 'NOT_READY',
+    message: /Accept a self-signed/,
+  });
   assert.equal(listStates(), 'waiting,waiting,waiting,print');
   writeMailSettings(register, { ...own, allowSelfSigned: true });
   assert.deepEqual([await sendTestMail(register), got.length], [settings.from, 1]);

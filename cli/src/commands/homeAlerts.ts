@@ -24,7 +24,10 @@ interface AlertOptions {
   readonly dir: string;
   readonly json?: boolean;
 }
-interface ServerOptions extends AlertOptions {
+interface WayOptions extends AlertOptions {
+  readonly certificateFile?: string;
+}
+interface ServerOptions extends WayOptions {
   readonly server: string;
   readonly user?: string;
   readonly passwordFile?: string;
@@ -33,7 +36,7 @@ interface MailOptions extends ServerOptions {
   readonly from: string;
   readonly to: string;
 }
-interface WebhookOptions extends AlertOptions {
+interface WebhookOptions extends WayOptions {
   readonly as: 'json' | 'text';
   readonly addressFile?: string;
 }
@@ -60,8 +63,13 @@ export function registerAlerts(home: Command): void {
       .option('--dir <dir>', 'directory of the home', 'home')
       .option('--json', 'one JSON document on stdout')
       .addHelpText('after', `\nExample:\n  $ busbar home alerts ${example}`);
+  const addWay = (name: string, description: string, example: string): Command =>
+    add(name, description, example).option(
+      '--certificate-file <file>',
+      "certificate to trust: the server's self-signed one, or that of its authority",
+    );
   const addServer = (name: string, description: string, example: string): Command =>
-    add(name, description, example)
+    addWay(name, description, example)
       .option('--user <name>', 'user name for the server')
       .option('--password-file <file>', 'file whose first line is the password for the server');
 
@@ -83,7 +91,7 @@ export function registerAlerts(home: Command): void {
     .action(mail);
   addServer(
     'mqtt',
-    'publish alerts by MQTT; Home Assistant discovers the home automatically',
+    'publish alerts, energy, price and balance by MQTT, where Home Assistant discovers them',
     'mqtt --server mqtt://ha.lan',
   )
     .requiredOption(
@@ -91,7 +99,7 @@ export function registerAlerts(home: Command): void {
       'mqtts://HOST or mqtt://HOST, with :PORT if the port is not the standard one',
     )
     .action(mqtt);
-  add(
+  addWay(
     'webhook',
     'send alerts as HTTP requests to a web address',
     'webhook --address-file address.txt',
@@ -127,20 +135,20 @@ function typed(prompt: string, option: string): Promise<string> {
 }
 
 async function mail(options: MailOptions): Promise<void> {
-  const { server, user, from, to } = options;
-  const change = { mail: { server, from, to, ...(user !== undefined && { user }) } };
+  const { server, user, from, to, certificateFile } = options;
+  const change = { mail: { server, from, to, user, certificateFile } };
   await setUp(options, change, () => passwordAt(options));
 }
 
 async function mqtt(options: ServerOptions): Promise<void> {
-  const { server, user } = options;
-  const change = { mqtt: { server, ...(user !== undefined && { user }) } };
+  const { server, user, certificateFile } = options;
+  const change = { mqtt: { server, user, certificateFile } };
   await setUp(options, change, () => passwordAt(options));
 }
 
 async function webhook(options: WebhookOptions): Promise<void> {
-  const { as, addressFile } = options;
-  await setUp(options, { webhook: { as } }, async () =>
+  const { as, addressFile, certificateFile } = options;
+  await setUp(options, { webhook: { as, certificateFile } }, async () =>
     webAddress(
       addressFile === undefined
         ? await typed('Web address, including https://: ', '--address-file')

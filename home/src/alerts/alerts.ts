@@ -9,6 +9,8 @@ import { readSettings } from '../folder/settings.js';
 import { Board, type Due, type Kept, keptForm } from './board.js';
 import { type Balance, balanceWarning } from '../money/lasts.js';
 import { CONDITION_NAMES, CONDITIONS } from './conditions.js';
+import { followMqttSettings } from './homeAssistant/follow.js';
+import type { Sources } from './homeAssistant/figures.js';
 import { oneLine } from './message.js';
 import { send } from './send.js';
 import { type AlertSettings, WAYS, type WayName } from './settings.js';
@@ -39,6 +41,8 @@ export interface StartOptions {
   readonly timeZone?: string;
   /** The account as it was proven last; undefined while nothing is known. */
   balance(): Balance | undefined;
+  /** What Home Assistant is shown where alerts go by MQTT; absent: only the alerts. */
+  readonly sources?: Sources;
 }
 
 export interface RunningAlerts {
@@ -52,7 +56,7 @@ export interface RunningAlerts {
  * of a low balance itself.
  */
 export function startAlerts(options: StartOptions): RunningAlerts {
-  const { dir, account, events } = options;
+  const { dir, account, events, sources } = options;
   const alerts = new Alerts({
     dir,
     home: readSettings(dir).name,
@@ -73,11 +77,14 @@ export function startAlerts(options: StartOptions): RunningAlerts {
   const watch = balanceWatch(options);
   const timer = setInterval(watch, BALANCE_EVERY_MS).unref();
   watch();
+  const listStanding = (): ConditionName[] => [...alerts.standing.keys()];
+  const leave = sources && followMqttSettings({ dir, account, events, sources, listStanding });
   return {
     look: () => alerts.look(),
     close() {
       clearInterval(timer);
       stop();
+      leave?.();
       return alerts.close();
     },
   };

@@ -6,14 +6,15 @@ import { resolve } from 'node:path';
 import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
 import { ProtocolError } from '../../../core/src/errors.js';
 
-export const MAX_CERTIFICATE_FILE_BYTES = 1_048_576;
+const MAX_CERTIFICATE_FILE_BYTES = 1_048_576;
 const PEM_BLOCK = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 export type Trust = Pick<ConnectionOptions, 'ca' | 'checkServerIdentity'> & {
   readonly allowPartialTrustChain?: boolean;
 };
 
-function readCertificates(path: string): readonly X509Certificate[] {
+/** Throws FILE_FORMAT. */
+export function readCertificates(path: string): readonly X509Certificate[] {
   const refuse = (why: string): ProtocolError =>
     new ProtocolError(
       'FILE_FORMAT',

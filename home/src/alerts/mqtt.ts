@@ -1,54 +1,33 @@
 // An alert by MQTT: busbar/ACCOUNT/message has each message once, busbar/ACCOUNT/state what
-// stands, for whoever asks later. Home Assistant finds the home by itself, with a sensor for each
-// condition.
-import type { ConditionName } from '../events.js';
-import { CONDITION_NAMES, CONDITIONS } from './conditions.js';
-import { lineOf, type Message, oneLine } from './message.js';
-import { publish } from './mqttClient.js';
-import type { AlertSettings } from './settings.js';
+// stands, for whoever asks later.
+import { readTrust } from './certificate.js';
+import { announceProblems, nameTopics } from './homeAssistant/discovery.js';
+import { lineOf, type Message } from './message.js';
+import { type MqttServer, publish } from './mqttClient.js';
+import { type AlertSettings, readSecret } from './settings.js';
 import { SEND_MS } from './webhook.js';
 
-export interface MqttRoute {
-  readonly settings: NonNullable<AlertSettings['mqtt']>;
-  readonly password: string | undefined;
+export type MqttSettings = NonNullable<AlertSettings['mqtt']>;
+
+/** Throws KEY_FILE, FILE_FORMAT. */
+export function readServer(dir: string, settings: MqttSettings): MqttServer {
+  const { server, user, certificateFile } = settings;
+  const password = user === undefined ? undefined : readSecret(dir, 'mqtt');
+  return { server, user, password, trust: readTrust(dir, certificateFile) };
 }
 
-/** One document describes the device with all its sensors. */
-function deviceOf({ home, account }: Message): object {
-  const sensorOf = (condition: ConditionName) => ({
-    platform: 'binary_sensor',
-    device_class: 'problem',
-    name: CONDITIONS[condition].title,
-    unique_id: `busbar_${account}_${condition}`,
-    value_template: `{{ value_json.${condition} }}`,
-  });
-  return {
-    device: { identifiers: [`busbar_${account}`], name: oneLine(`Busbar ${home}`) },
-    origin: { name: 'busbar' },
-    state_topic: `busbar/${account}/state`,
-    components: Object.fromEntries(CONDITION_NAMES.map((name) => [name, sensorOf(name)])),
-  };
-}
-
-export async function sendMqtt(message: Message, route: MqttRoute): Promise<void> {
-  const { server, user, discovery } = route.settings;
-  const { account, about, isOn, standing } = message;
-  const states = CONDITION_NAMES.map((name) => [name, standing.includes(name) ? 'ON' : 'OFF']);
-  const kept = (topic: string, value: object) => ({
-    topic,
-    payload: JSON.stringify(value),
-    retain: true,
-  });
-  await publish(
-    { server, user, password: route.password, timeoutMs: SEND_MS },
-    [
-      kept(`${discovery}/device/busbar_${account}/config`, deviceOf(message)),
-      kept(`busbar/${account}/state`, Object.fromEntries(states)),
-      {
-        topic: `busbar/${account}/message`,
-        payload: JSON.stringify({ text: lineOf(message), about, isOn }),
-        retain: false,
-      },
-    ],
-  );
+export async function sendMqtt(
+  message: Message,
+  dir: string,
+  settings: MqttSettings,
+): Promise<void> {
+  const { home, account, about, isOn, standing } = message;
+  await publish({ ...readServer(dir, settings), timeoutMs: SEND_MS }, [
+    ...announceProblems({ home, account, prefix: settings.discovery }, standing),
+    {
+      topic: nameTopics(account).message,
+      payload: JSON.stringify({ text: lineOf(message), about, isOn }),
+      retain: false,
+    },
+  ]);
 }

@@ -56,7 +56,8 @@ const KEEP_ALIVE_SECONDS = 60;
 const MAX_PACKET_BYTES = 1_048_576;
 /** The reason codes of MQTT 3.1.1 and 5.0 for a protocol version that the server lacks. */
 const VERSION_REFUSALS: readonly unknown[] = [1, 132];
-const TRUST_REMEDY = 'to trust it, save it in a file and give that as "certificateFile"';
+const TRUST_REMEDY =
+  'to trust it, name its file as "certificateFile" in home.json (for alerts: --certificate-file)';
 
 const describeError = (error: unknown): string =>
   oneLine((error as Error).message || String((error as { code?: unknown }).code));

@@ -9,6 +9,7 @@ import { homePaths } from '../folder/paths.js';
 
 const MAX_ADDRESS = 300;
 const MAX_NAME = 200;
+const MAX_PATH = 1000;
 const MAX_SECRET_BYTES = 4096;
 
 /** An address such as mqtts://host:port, and nothing after it. */
@@ -26,16 +27,25 @@ export function serverForm(...schemes: readonly string[]) {
     .refine(isServer, `expected ${expected}; give the user and password separately`);
 }
 const user = z.string().min(1).max(MAX_NAME).optional();
+/** Relative to the home's directory (certificate.ts). */
+const certificateFile = z.string().min(1).max(MAX_PATH).optional();
 const mailbox = z.email().max(MAX_NAME);
 
 export const alertsForm = z.strictObject({
   mail: z
-    .strictObject({ server: serverForm('smtp', 'smtps'), user, from: mailbox, to: mailbox })
+    .strictObject({
+      server: serverForm('smtp', 'smtps'),
+      user,
+      certificateFile,
+      from: mailbox,
+      to: mailbox,
+    })
     .optional(),
   mqtt: z
     .strictObject({
       server: serverForm('mqtt', 'mqtts'),
       user,
+      certificateFile,
       /** Home Assistant looks for devices below this topic. */
       discovery: z
         .string()
@@ -43,7 +53,9 @@ export const alertsForm = z.strictObject({
         .default('homeassistant'),
     })
     .optional(),
-  webhook: z.strictObject({ as: z.enum(['json', 'text']).default('json') }).optional(),
+  webhook: z
+    .strictObject({ as: z.enum(['json', 'text']).default('json'), certificateFile })
+    .optional(),
 });
 
 export type AlertSettings = z.output<typeof alertsForm>;

@@ -3,6 +3,7 @@
 import { request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { Trust } from './certificate.js';
 import { lineOf, type Message } from './message.js';
 import type { AlertSettings } from './settings.js';
 
@@ -12,6 +13,7 @@ export const SEND_MS = 20_000;
 export interface WebhookRoute {
   readonly settings: NonNullable<AlertSettings['webhook']>;
   readonly address: string;
+  readonly trust: Trust;
 }
 
 const isWeb = (text: string): boolean =>
@@ -23,13 +25,27 @@ export function webAddress(text: string): string {
   throw new ProtocolError('USAGE', 'the address of a webhook must begin with https:// or http://');
 }
 
+/**
+ * What chat programs read as a mention, a link or formatting: `<!channel>`, `@everyone`, `[a](b)`,
+ * `*a*`, `_a_`, `&lt;`. An underscore inside a word and a lone ampersand are no markup.
+ */
+const MARKUP = /[<>@[\]*~`|\\]|&(?=#?\w+;)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu;
+const FULL_WIDTH_OFFSET = 0xfee0;
+
+/**
+ * Slack, Mattermost and Discord share no escape, and the address does not say which one listens. The
+ * full-width form of a character reads the same, and is markup in none of them.
+ */
+const disarmMarkup = (text: string): string =>
+  text.replace(MARKUP, (mark) => String.fromCharCode(mark.charCodeAt(0) + FULL_WIDTH_OFFSET));
+
 export function sendWebhook(message: Message, route: WebhookRoute): Promise<void> {
   const { home, account, about, isOn, standing } = message;
-  const text = lineOf(message);
   const isJson = route.settings.as === 'json';
+  const text = isJson ? disarmMarkup(lineOf(message)) : lineOf(message);
   const body = isJson ? JSON.stringify({ text, home, account, about, isOn, standing }) : text;
   const type = isJson ? 'application/json' : 'text/plain; charset=utf-8';
-  return postTo(route.address, { type, body });
+  return postTo(route.address, { type, body, trust: route.trust });
 }
 
 export interface Post {
@@ -37,14 +53,16 @@ export interface Post {
   readonly body: string;
   /** Ends it before its time. */
   readonly stop?: AbortSignal;
+  readonly trust?: Trust;
 }
 
 /** Rejects where the answer is no success. */
-export function postTo(address: string, { type, body, stop }: Post): Promise<void> {
+export function postTo(address: string, { type, body, stop, trust }: Post): Promise<void> {
   const url = new URL(webAddress(address));
   const start = url.protocol === 'https:' ? tlsRequest : plainRequest;
   return new Promise((resolve, reject) => {
     const sent = start(url, {
+      ...trust,
       method: 'POST',
       headers: {
         'content-type': type,

@@ -33,6 +33,8 @@ const CONNECT_MS = 30_000;
 /** A server may scan a mail for minutes before it accepts it. */
 const ANSWER_MS = 300_000;
 const MAX_MESSAGE_CHARS = 300;
+const TRUST_REMEDY =
+  '. For a server in your own network, choose "Accept a self-signed certificate" in the settings';
 const CODES_BEFORE_DATA: readonly unknown[] = ['EDNS', 'ETLS', 'EAUTH', 'EENVELOPE'];
 
 const toOneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
@@ -67,7 +69,10 @@ export async function openMailer(settings: MailSettings, community: Community): 
   } catch (error) {
     transport.close();
     const why = `the mail server ${host}:${port} cannot be used, and nothing was sent`;
-    throw new ProtocolError('NOT_READY', `${why}: ${judgeFailure(error as SmtpError).message}`);
+    const { message } = judgeFailure(error as SmtpError);
+    // Nodemailer replaces the code of a TLS error, so only its words identify it.
+    const remedy = /certificate/.test(message) && !settings.allowSelfSigned ? TRUST_REMEDY : '';
+    throw new ProtocolError('NOT_READY', `${why}: ${message}${remedy}`);
   }
   async function send({ to, subject, text, pdfs }: Mail): Promise<Delivery> {
     try {

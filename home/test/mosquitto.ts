@@ -1,0 +1,75 @@
+// A real mosquitto on a free loopback port.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir, userInfo } from 'node:os';
+import { join } from 'node:path';
+import type { TestContext } from 'node:test';
+import { connectAsync, type MqttClient } from 'mqtt';
+import { closed } from './alertServers.js';
+
+const PROGRAM = ['mosquitto', '/usr/sbin/mosquitto'].find(
+  (name) => spawnSync(name, ['-h']).error === undefined,
+);
+export const NEEDS_MOSQUITTO = { skip: PROGRAM === undefined && 'mosquitto is not installed' };
+
+export function createFolder(t: TestContext): string {
+  const dir = mkdtempSync(join(tmpdir(), 'busbar-mqtt-'));
+  t.after(() => rmSync(dir, { recursive: true, force: true }));
+  return dir;
+}
+
+async function findFreePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await closed(server);
+  return port;
+}
+
+/** Returns HOST:PORT. `files` maps settings that name a file, such as acl_file, to its content. */
+export async function startMosquitto(
+  t: TestContext,
+  files: Readonly<Record<string, string>> = {},
+): Promise<string> {
+  const [dir, port] = [createFolder(t), await findFreePort()];
+  const lines = [`user ${userInfo().username}`, `listener ${port} 127.0.0.1`];
+  for (const [setting, content] of Object.entries(files)) {
+    writeFileSync(join(dir, setting), content, { mode: 0o600 });
+    lines.push(`${setting} ${join(dir, setting)}`);
+  }
+  writeFileSync(join(dir, 'conf'), [...lines, 'allow_anonymous true', ''].join('\n'));
+  const child = spawn(PROGRAM ?? '', ['-c', join(dir, 'conf')]);
+  t.after(() => void child.kill('SIGKILL'));
+  let log = '';
+  const isRunning = await new Promise<boolean>((resolve) => {
+    child.once('close', () => resolve(false));
+    child.stderr.on('data', (part: Buffer) => {
+      log += part.toString();
+      if (/ running$/m.test(log)) resolve(true);
+    });
+  });
+  if (isRunning) return `127.0.0.1:${port}`;
+  // Another test may have taken the port meanwhile.
+  if (/already in use/.test(log)) return startMosquitto(t, files);
+  throw new TypeError(`mosquitto did not start: ${log}`);
+}
+
+/** Another program at the server, which collects what is published, oldest first. */
+export async function watchTopics(
+  t: TestContext,
+  server: string,
+  topics: string[],
+): Promise<{ client: MqttClient; list: (topic: string) => string[] }> {
+  const client = await connectAsync(server, { reconnectPeriod: 0 });
+  client.on('error', () => undefined);
+  t.after(() => client.endAsync(true));
+  const got: { topic: string; text: string }[] = [];
+  client.on('message', (topic, bytes) => got.push({ topic, text: bytes.toString() }));
+  if (topics.length > 0) await client.subscribeAsync(topics);
+  return {
+    client,
+    list: (topic) => got.filter((one) => one.topic === topic).map(({ text }) => text),
+  };
+}
