@@ -211,6 +211,12 @@ export class Program {
     this.#alerts = startAlerts({
       ...{ dir, events, account: this.account, timeZone: getTimeZone(loaded.home) },
       balance: () => this.#balance,
+      sources: {
+        ...{ home, past, trading: this.#trading, devices: loaded.devices },
+        market: () => this.#trading.market ?? this.#liveMarket,
+        status: () => this.status,
+        slot: () => this.#signal.current,
+      },
     });
     for (const file of loaded.own.files)
       events.tell('news', 'program', `the home is using your custom file ${file}`);
