@@ -1,5 +1,6 @@
 // Recognises the formats that meters send unasked by their marks. It reads no value: that remains
 // the job of each kind's reader, with its checksums.
+import { recogniseDlms } from './dlmsFrames.js';
 import { SML_START } from './smlFile.js';
 
 export interface Format {
@@ -17,6 +18,11 @@ const TIC = /\n(ADCO [0-9]{12} |ADSC\t[0-9]{12}\t).\r/;
 
 export function recogniseFormat(bytes: Buffer): Format | undefined {
   if (bytes.includes(SML_START)) return { kind: 'sml', name: 'SML' };
+  const dlms = recogniseDlms(bytes);
+  if (dlms !== undefined) {
+    const name = dlms.kind === 'p1' ? 'P1 telegrams' : 'DLMS';
+    return { ...dlms, name: dlms.isEncrypted ? `encrypted ${name}` : name };
+  }
   if (P1.test(bytes.toString('latin1'))) return { kind: 'p1', name: 'P1 telegrams' };
   // Node.js clears the eighth bit when it decodes ASCII.
   const text = bytes.toString('ascii');
@@ -27,8 +33,10 @@ export function recogniseFormat(bytes: Buffer): Format | undefined {
 /** Says what to change if `bytes` are in a format that these settings do not read. */
 export function describeOtherFormat(bytes: Buffer, ownKind: string): string | undefined {
   const format = recogniseFormat(bytes);
-  if (format === undefined || (format.kind === ownKind && !format.hasParityBit)) return undefined;
+  if (format === undefined) return undefined;
+  const needsSetting = format.kind === 'p1' && (format.hasParityBit || format.isEncrypted);
+  if (format.kind === ownKind && !needsSetting) return undefined;
   const bits = format.hasParityBit ? ' with the bits 7E1' : '';
-  const key = format.isEncrypted ? ' with "keyFile"' : '';
+  const key = format.isEncrypted ? ' with the DSO\'s key in "keyFile" (--key-file)' : '';
   return `this meter sends ${format.name}: use the kind ${format.kind}${bits}${key}`;
 }

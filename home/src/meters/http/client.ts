@@ -32,7 +32,8 @@ async function readJson(url: URL, response: IncomingMessage): Promise<unknown> {
   } catch {
     throw refuse(url, 'closed the connection before the response was complete');
   }
-  if (size > MAX_ANSWER_BYTES) throw refuse(url, 'the response is too large for a meter value');
+  if (size > MAX_ANSWER_BYTES)
+    throw refuse(url, `the response is too large: the limit is ${MAX_ANSWER_BYTES} bytes`);
   try {
     return JSON.parse(new TextDecoder().decode(Buffer.concat(parts))) as unknown;
   } catch {
