@@ -13,7 +13,7 @@ import { describeFall, describeFinding, STALL_REMEDY } from '../meters/advice.js
 import { type ChainMeter, whyNotCarried } from '../meters/carried.js';
 import { Counter, type Finding } from '../meters/counter.js';
 import { openCounterStore } from '../meters/counterState.js';
-import type { Meter, MeterContext, MeterShows } from '../meters/meter.js';
+import { describeMeter, type Meter, type MeterContext, type MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { Flows } from '../my/flows.js';
@@ -111,7 +111,7 @@ export class Gauge {
   }
 
   get about(): string {
-    return this.#meter?.about ?? 'not connected yet';
+    return this.#meter === undefined ? 'not connected yet' : describeMeter(this.#meter);
   }
 
   get counts(): Meter['counts'] {
@@ -261,9 +261,10 @@ export class Gauge {
     const fallen = this.#findFallen(isBelowChain);
     // After a start nobody knows yet: what stood before stands on.
     if (heardAt === undefined && !isSilent && fallen === undefined) return;
+    const why = [this.#trouble, this.#meter?.missing].filter(Boolean).join('; ');
     const text =
       fallen === undefined || isSilent
-        ? `the meter has sent no value since ${timeText(since)}: ${this.#trouble}`
+        ? `the meter has sent no value since ${timeText(since)}: ${why}`
         : describeFall(fallen, onChain());
     events.condition('meterSilent', isSilent || fallen !== undefined, text);
   }
