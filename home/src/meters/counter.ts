@@ -99,6 +99,11 @@ export class Counter {
     return this.#newest;
   }
 
+  /** The newest value that counts. */
+  get counted(): MeterShows | undefined {
+    return this.#last;
+  }
+
   /** Wall ms; undefined: not since the program runs. */
   get heardAt(): number | undefined {
     return this.#heardAt;

@@ -16,7 +16,7 @@ export interface FirstValueOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface FirstValue extends Pick<Meter, 'about'> {
+export interface FirstValue extends Pick<Meter, 'about' | 'warning'> {
   readonly shown: MeterShows;
   readonly counts: Meter['counts'];
 }
@@ -49,7 +49,8 @@ export async function readFirstValue(
         meter = opened;
       }, fail);
     });
-    return { shown, about: meter?.about ?? settings.kind, counts: meter?.counts };
+    const { about = settings.kind, counts, warning } = meter ?? {};
+    return { shown, about, counts, warning };
   } finally {
     for (const timer of timers) clearTimeout(timer);
     // A value may come before the opening has returned.

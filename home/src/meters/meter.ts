@@ -25,6 +25,8 @@ export interface MeterContext {
   readonly take: (registers: MeterShows) => void;
   /** What the roof made, where a simulated meter knows it. */
   readonly takeRoof?: (registers: MeterShows) => void;
+  /** For netting: the newest registers that the home has counted, then those on the chain. */
+  readonly counted?: () => readonly (Omit<MeterShows, 'atMs'> | undefined)[];
   /** The register that has to be told; absent: import. */
   readonly needs?: 'import' | 'export';
   /** What is wrong with the meter, for people. */
@@ -55,6 +57,8 @@ export interface Meter {
   readonly missing?: string | undefined;
   /** For a meter that sends its registers rarely: how long it may pause between two values. */
   readonly pauseMs?: number;
+  /** Why the newest value may be wrong although it is possible, for people. */
+  readonly warning?: string | undefined;
   /** Of meters on a wire. */
   readonly counts?: Readonly<WireCounts>;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */
