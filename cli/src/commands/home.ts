@@ -20,6 +20,7 @@ import { registerAlerts } from './homeAlerts.js';
 import { registerMoney } from './homeMoney.js';
 import { registerPhone } from './homePhone.js';
 import { registerPlan } from './homePlan.js';
+import { registerSignal } from './homeSignal.js';
 
 interface TermsOptions extends HomeOptions {
   readonly sellFrom?: string;
@@ -56,6 +57,7 @@ export function register(program: Command): void {
   registerRun(home, withHome);
   registerBill(home, withHome);
   registerPlan(home, withHome);
+  registerSignal(home, withHome);
   withHome(home.command('terms'))
     .description("show or change your home's trading preferences")
     .option('--sell-from <price>', 'never sell for less per kWh, with subsidy; "any": no limit')
