@@ -15,8 +15,6 @@ const NOISE_WM2 = 15;
 export interface Sunshine {
   /** How much more is fed in, or less is drawn, in the period for each W/m². */
   readonly whPerWm2: number;
-  /** At this time of day on the days that it is learned from. */
-  readonly usualWm2: number;
   readonly expectedWm2: number;
 }
 
@@ -69,8 +67,7 @@ export function fitSunshine(query: ForecastQuery): Sunshine | undefined {
   const expectedWm2 = findIrradiance(irradiance, startMs, periodMs);
   if (expectedWm2 === undefined) return undefined;
   const groups = groupSamples(query, irradiance);
-  const sameTime = groups.get(0) ?? [];
-  if (sameTime.length < MIN_DAYS) return undefined;
+  if ((groups.get(0)?.length ?? 0) < MIN_DAYS) return undefined;
   // Least squares within each time of day, so that a household's habits do not pass for sunshine.
   let [squares, products] = [0, 0];
   for (const group of groups.values()) {
@@ -80,6 +77,5 @@ export function fitSunshine(query: ForecastQuery): Sunshine | undefined {
       products += weight * (wm2 - meanWm2) * (wh - meanWh);
     }
   }
-  const whPerWm2 = Math.max(0, products / squares);
-  return { whPerWm2, usualWm2: computeMean(sameTime, 'wm2'), expectedWm2 };
+  return { whPerWm2: Math.max(0, products / squares), expectedWm2 };
 }
