@@ -102,6 +102,13 @@ const webConsole = z.strictObject({
       'Folder for the backups that the console makes, best on another disk. Default: backups, ' +
         'beside this file.',
     ),
+  sources: z
+    .record(z.string(), z.unknown())
+    .optional()
+    .describe(
+      "Tables `weather` and `prices`: sources for the price signal on members' pages, with the " +
+        'settings that they have in home.json. Default: none.',
+    ),
 });
 
 const peer = z.strictObject({

@@ -1,15 +1,20 @@
 // A member's personal page on a real node: what it gets, and what its check of the books reports
 // after the node is restored from an older copy and closes the month differently.
 import assert from 'node:assert/strict';
-import { cpSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { parse, stringify } from 'smol-toml';
 import {
   type DayRows,
   findDirection,
   formatRows,
   HOUR_MS,
 } from '../../cli/test/sharingCommunity.js';
+import { createFlatPrice } from '../../core/src/sharingTariff.js';
+import type { EvccRate } from '../../home/src/signal/evcc.js';
+import { startSourceServer } from '../../home/test/sourceServer.js';
 import { writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
 import { formatDay, parseDay } from '../../rpc/src/sharing/calendar.js';
 import type { Call } from '../../web/src/member/check/chain.js';
@@ -23,10 +28,12 @@ import {
   NO_MEMORY,
 } from '../../web/src/member/check/memory.js';
 import { issueLink, revokeLink } from '../src/console/links.js';
+import { startConsoleServer } from '../src/console/server/http.js';
 import { closeBilling } from '../src/invoices/runs.js';
 import { importData } from '../src/register/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
+import { saveSupplier } from '../src/sharing/invoices.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
 import { readTariffFile } from '../src/sharing/tariffFile.js';
 import { startTestConsole, type TestConsole } from './console.js';
@@ -35,6 +42,7 @@ import { startTestConsole, type TestConsole } from './console.js';
 const POINTS = ['ONE', 'TWO', 'ROOFG', 'SILENT'];
 const MARCH = ['2025-03-25', '2025-03-31'] as const;
 const APRIL = ['2025-04-01', '2025-04-02'] as const;
+const APRIL_3_MS = Date.UTC(2025, 3, 2, 22);
 
 let site: TestConsole;
 let chain: string;
@@ -158,6 +166,81 @@ test("a link opens the member's own invoices, prices and hint, and nobody else's
     await assert.rejects(site.request(name, { number }, other), { code: 'NOT_FOUND' });
   await site.useOffice(({ register }) => revokeLink(register, 4));
   await assert.rejects(site.call('member_home', {}, other), { code: 'RPC_TOKEN' });
+});
+
+async function findPriceToken(link: string): Promise<string> {
+  const { lines } = await site.call('member_evcc', {}, link);
+  assert.ok(lines.join().includes(`${site.url}api/prices/feedin`) && !lines.join().includes(link));
+  return /token: "(.+)"/.exec(lines.join('\n'))?.[1] ?? assert.fail('no token');
+}
+
+const getPrices = (url: string, bearer: string): Promise<Response> =>
+  fetch(`${url}api/prices/grid`, { headers: { authorization: `Bearer ${bearer}` } });
+
+test("the token for evcc opens only the member's prices, and ends with the link", async () => {
+  const link = await site.useOffice(({ register }) => issueLink(register, 2).token);
+  const key = await findPriceToken(link);
+  assert.equal((await getPrices(site.url, key)).status, 200);
+  assert.equal((await site.post('member_home', {}, key)).status, 401);
+  for (const other of ['', link, site.token, key.replace(/^2/, '1'), '3.'])
+    assert.equal((await getPrices(site.url, other)).status, 401);
+  await site.useOffice(({ register }) => {
+    revokeLink(register, 2);
+    issueLink(register, 2);
+  });
+  assert.equal((await getPrices(site.url, key)).status, 401);
+});
+
+/** A second console on the same register, with a clock that stands on 3 April, 00:00 local time. */
+async function startAprilConsole(sources: object) {
+  const options = parse(readFileSync(join(site.dir, 'node.toml'), 'utf8'));
+  const config = join(site.dir, 'april.toml');
+  writeFileSync(config, stringify({ ...options, console: { port: 0, sources } }));
+  const logged: string[] = [];
+  const server = await startConsoleServer(
+    { config, seed: new Uint8Array(32) },
+    { now: () => APRIL_3_MS, log: ({ message }) => logged.push(message) },
+  );
+  return { ...server, logged };
+}
+
+test("evcc's prices follow the billed days, the weather and the day-ahead prices", async (t) => {
+  const mock = await startSourceServer({
+    now: () => APRIL_3_MS,
+    findSun: (ms) => (ms < APRIL_3_MS + 24 * HOUR_MS ? 500 : 0),
+    findPrice: () => 200,
+  });
+  const weather = { preset: 'open-meteo', latitude: 48, longitude: 16 };
+  const [plain, informed] = [
+    await startAprilConsole({ weather: { preset: 'open-meteo', url: mock.url } }),
+    await startAprilConsole({
+      weather: { ...weather, url: `${mock.url}/v1/forecast` },
+      prices: { preset: 'awattar-at', url: `${mock.url}/v1/marketdata` },
+    }),
+  ];
+  t.after(() => Promise.all([plain.close(), informed.close(), mock.close()]));
+  assert.match(plain.logged.join(), /console\.sources\.weather\.latitude: .* No source is used/);
+  const key = await findPriceToken(token);
+  // Of 13:00, 20:00 and 13:00 on the next day. Rounding to 5 cents hides the member's offset.
+  const listCents = async (url: string): Promise<string> => {
+    const response = await getPrices(url, key);
+    if (!response.ok) return String(response.status);
+    const rates = (await response.json()) as EvccRate[];
+    assert.deepEqual([rates.length, rates[0]?.start], [193, '2025-04-02T22:00:00Z']);
+    return [13, 20, 37].map((hour) => 5 * Math.round(20 * (rates[4 * hour]?.value ?? 0))).join();
+  };
+  const setSupplier = (buy?: ReturnType<typeof createFlatPrice>) =>
+    site.useOffice(({ register }) => saveSupplier(register, 1, buy && { buy, sell: buy }));
+  await setSupplier(createFlatPrice(30_000n));
+  assert.equal(await listCents(plain.url), '10,30,10');
+  const indexed = { index: 'day-ahead', factorPpm: 1_000_000n };
+  await setSupplier(createFlatPrice(20_000n).map((band) => ({ ...band, ...indexed })));
+  assert.equal(await listCents(plain.url), '503');
+  assert.match(plain.logged.join(), /got no prices/);
+  const end = Date.now() + 60_000;
+  while ((await listCents(informed.url)) !== '10,40,40' && Date.now() < end) await setTimeout(300);
+  assert.equal(await listCents(informed.url), '10,40,40');
+  await setSupplier();
 });
 
 test('another amount, another chain or a withheld proof gets no seal', async () => {

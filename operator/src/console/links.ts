@@ -1,5 +1,5 @@
 // Personal links, with which members open their own page (docs/households/personal-page.md).
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash, createHmac, randomBytes } from 'node:crypto';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
@@ -45,6 +45,23 @@ export function findLinkHolder(register: Register, token: string): Member | unde
   const sql = 'SELECT member FROM links WHERE hash = ? AND expiresMs > ?';
   const row = register.get<{ member: number }>(sql, hashToken(token), register.now());
   return row && findMember(register, row.member);
+}
+
+/**
+ * A token for devices, which opens only the member's prices. It is derived from the link, so it
+ * ends with the link and does not reveal it. Undefined without a valid link.
+ */
+export function derivePriceToken(register: Register, member: number): string | undefined {
+  const link = findLink(register, member);
+  const code = link && createHmac('sha256', link.token).update('prices').digest();
+  return code && `${member}.${code.subarray(0, TOKEN_BYTES).toString('base64url')}`;
+}
+
+export function findPriceTokenHolder(register: Register, token: string): Member | undefined {
+  const member = Number(/^\d{1,15}(?=\.)/.exec(token)?.[0] ?? 0);
+  const own = derivePriceToken(register, member);
+  const isValid = own !== undefined && hashToken(own) === hashToken(token);
+  return isValid ? findMember(register, member) : undefined;
 }
 
 /** The token follows the #, which browsers send to no server. `chainId` is in hex. */

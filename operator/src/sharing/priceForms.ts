@@ -20,8 +20,6 @@ import { computePriceEffect, findMemberGroup } from './priceEffect.js';
 import { findFirstOpenDay } from './tables.js';
 import { amount, percent } from './tariffFile.js';
 
-export { createFlatPrice };
-
 /** One price for everybody and all times. Prices are per kWh, and VAT rates are percentages. */
 export const simpleTariffForm = z.strictObject({
   from: z.iso.date(),

@@ -10,6 +10,7 @@ import { unit } from '../show/numbers.js';
 import { type Home, startCheck, stopCheck } from './books.js';
 import { CheckFailure, Checks } from './checks.js';
 import { EnergyView } from './energy.js';
+import { EvccSettings } from './evcc.js';
 import { Findings } from './findings.js';
 import { Balance, Invoices } from './invoices.js';
 import { forgetLink } from './link.js';
@@ -191,6 +192,7 @@ function Content({ home }: { readonly home: Home }): JSX.Element {
           <Balance home={home} />
           <Invoices home={home} />
           <Prices home={home} />
+          <EvccSettings home={home} />
         </div>
         <div class="beneath">
           <Meters home={home} />

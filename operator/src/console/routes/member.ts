@@ -1,10 +1,13 @@
 // The requests of a member's personal page. No parameter names a member: the link alone does.
 import { z } from 'zod';
 import { DAY_MS } from '../../../../core/src/time.js';
+import { formatEvccSettings } from '../../../../home/src/signal/evcc.js';
 import { renderPdf } from '../../invoicePdf/render.js';
 import { fetchAncestor, fetchGenesisText, fetchHops } from '../../memberPage/headers.js';
 import { createPaymentCode, loadOwnInvoice } from '../../memberPage/invoices.js';
 import { findHint, readEnergy, readHome } from '../../memberPage/page.js';
+import { findSupplier } from '../../sharing/invoices.js';
+import { derivePriceToken } from '../links.js';
 import { defineMemberQuery, Download } from '../route.js';
 
 const MAX_SPAN_DAYS = 366;
@@ -30,6 +33,16 @@ export const memberRoutes = {
   member_spare: defineMemberQuery({
     params: NOTHING,
     run: async (context) => ({ hint: await findHint(context) }),
+  }),
+  member_evcc: defineMemberQuery({
+    params: NOTHING,
+    run: ({ register, member, publicUrl }) => ({
+      lines: formatEvccSettings(
+        (tariff) => `${publicUrl}api/prices/${tariff}`,
+        derivePriceToken(register, member.id),
+      ),
+      hasSupplier: findSupplier(register, member.id) !== undefined,
+    }),
   }),
   member_invoice: defineMemberQuery({
     params: INVOICE,

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { DIRECTIONS } from '../../../../core/src/sharing.js';
+import { createFlatPrice } from '../../../../core/src/sharingTariff.js';
 import { invitationFile, invitationName } from '../../../../rpc/src/client/inviting.js';
 import { formatDay } from '../../../../rpc/src/sharing/calendar.js';
 import { LANGUAGES } from '../../../../rpc/src/statement/words.js';
@@ -34,7 +35,6 @@ import { findSettings } from '../../register/settings.js';
 import { createExampleList, importList, previewList } from '../../register/uploads.js';
 import { listRuns } from '../../sharing/frozen.js';
 import { findSupplier, saveSupplier } from '../../sharing/invoices.js';
-import { createFlatPrice } from '../../sharing/priceForms.js';
 import { amount } from '../../sharing/tariffFile.js';
 import { findLink, formatLink, issueLink, revokeLink } from '../links.js';
 import { Download, defineAction, defineQuery, type Office } from '../route.js';

@@ -5,9 +5,11 @@ import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
 import { ProtocolError } from '../../../../core/src/errors.js';
+import { EVCC_TARIFFS } from '../../../../home/src/signal/evcc.js';
 import { loadOptions } from '../../../../node/src/config.js';
 import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
 import { Page } from '../../../../rpc/src/server/page.js';
+import { MemberSignal } from '../../memberPage/signal.js';
 import { addCachedDays } from '../../register/dayCache.js';
 import type { Office } from '../route.js';
 import { Jobs } from './jobs.js';
@@ -15,6 +17,7 @@ import * as limits from './limits.js';
 import { type ConsoleSetup, type LogEntry, UPKEEP } from './messages.js';
 import { describeFailure, openConsoleOffice, perform } from './perform.js';
 import { type Answer, type Caller, type Handler, Requests } from './requests.js';
+import { startSources } from './sources.js';
 import { checkUploadSize, clearUploads, saveUpload } from './uploads.js';
 
 export interface ServerOptions {
@@ -77,9 +80,36 @@ function readParams(body: unknown): unknown {
   }
 }
 
-function addApi(app: FastifyInstance, parts: { office: Office; jobs: Jobs } & ServerOptions): void {
-  const { office, jobs, log } = parts;
-  const [requests, send] = [new Requests(office, jobs), createSender(log)];
+interface Parts extends ServerOptions {
+  readonly office: Office;
+  readonly requests: Requests;
+}
+
+/** What evcc's custom tariff requests (docs/households/personal-page.md). */
+function addPrices(app: FastifyInstance, { office, requests, log }: Parts): void {
+  const { sources, stop } = startSources(office, log);
+  app.addHook('onClose', async () => stop());
+  const [signal, send] = [new MemberSignal(office, () => sources.outside), createSender(log)];
+  const message =
+    "your prices are not known at present: if this lasts, ask the community's operator";
+  let loggedMs = -Infinity;
+  for (const tariff of EVCC_TARIFFS)
+    app.get(`/api/prices/${tariff}`, async (request, reply) => {
+      const member = requests.requirePriceReader(describeCaller(request));
+      const outcome = await perform(() => signal.listRates(member, tariff));
+      if (outcome.kind !== 'failure' || outcome.stack !== undefined) return send(reply, outcome);
+      // The cause is for the operator, who alone can remove it.
+      if (office.register.now() - loggedMs >= limits.PRICE_FAILURE_LOG_MS) {
+        loggedMs = office.register.now();
+        const fields = { member: String(member.id), code: outcome.code, error: outcome.message };
+        log({ level: 'error', fields, message: "a member's device got no prices" });
+      }
+      return reply.code(503).send({ code: outcome.code, message });
+    });
+}
+
+function addApi(app: FastifyInstance, { office, requests, log }: Parts): void {
+  const send = createSender(log);
   app.removeAllContentTypeParsers();
   app.addContentTypeParser('application/json', { parseAs: 'string' }, (_, body, done) =>
     done(null, body),
@@ -163,7 +193,9 @@ export async function startConsoleServer(
   app.addHook('onRequest', async (_, reply) => {
     reply.headers({ 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' });
   });
-  addApi(app, { office, jobs, ...options });
+  const parts = { office, requests: new Requests(office, jobs), ...options };
+  addApi(app, parts);
+  addPrices(app, parts);
   addPages(app);
   const url = await app.listen({ host, port }).catch(({ code }: NodeJS.ErrnoException) => {
     office.register.close();

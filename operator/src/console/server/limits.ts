@@ -17,6 +17,8 @@ export const ATTEMPTS_PER_ADDRESS: Quota = { count: 5, windowMs: 15 * MINUTE_MS 
 export const ATTEMPTS_IN_ALL: Quota = { count: 50, windowMs: 60 * MINUTE_MS };
 export const CONFIRMATIONS_PER_OPERATOR: Quota = { count: 5, windowMs: 15 * MINUTE_MS };
 export const REQUESTS_PER_MEMBER: Quota = { count: 240, windowMs: MINUTE_MS };
+/** Devices repeat a request for prices that failed; the log says so once in this time. */
+export const PRICE_FAILURE_LOG_MS = 60 * MINUTE_MS;
 
 export const MAX_REQUEST_BYTES = 1 << 20;
 export const MAX_UPLOAD_BYTES = 512 << 20;

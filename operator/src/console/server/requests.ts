@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { Member } from '../../register/members.js';
 import { addAuditEntry, setAuditOutcome } from '../auditLog.js';
-import { findLinkHolder } from '../links.js';
+import { findLinkHolder, findPriceTokenHolder } from '../links.js';
 import {
   type Credentials,
   isPassword,
@@ -110,6 +110,18 @@ export class Requests {
     const session = this.#sessions.find(token);
     if (session === undefined) throw new ProtocolError('RPC_TOKEN', 'please sign in');
     return session;
+  }
+
+  /** A device has its own count, so it cannot lock its owner out. Throws RPC_TOKEN, RPC_LIMIT. */
+  requirePriceReader({ token }: Caller): Member {
+    const member = findPriceTokenHolder(this.#office.register, token);
+    if (member === undefined)
+      throw new ProtocolError(
+        'RPC_TOKEN',
+        'this token is not valid: copy the lines for evcc from your personal page again',
+      );
+    this.#memberRequests.use(`prices ${member.id}`);
+    return member;
   }
 
   #requireMember({ token }: Caller): Member {
