@@ -7,6 +7,7 @@ import { alertsForm } from '../alerts/settings.js';
 import { devicesForm } from '../devices/settings.js';
 import { behindForm, meterForm } from '../meters/settings.js';
 import { signalForm } from '../signal/settings.js';
+import { sourcesForm } from '../sources/settings.js';
 import { readJsonIfThere, writeJsonDurably } from './durable.js';
 import { homePaths } from './paths.js';
 
@@ -47,6 +48,8 @@ const form = z.strictObject({
   /** false: the home declines to verify its neighbours' deliveries. */
   verify: z.boolean().optional(),
   alerts: alertsForm.optional(),
+  /** Weather and day-ahead prices for the forecasts. */
+  sources: sourcesForm.optional(),
   signal: signalForm.optional(),
   /** Where the community has its money: shown when the home tops up. */
   payee: z.strictObject({ name: z.string().min(1).max(70), iban: z.string().max(34) }).optional(),

@@ -38,6 +38,7 @@ import { Phones } from '../phones/phones.js';
 import type { HouseholdOptions } from '../serve/household.js';
 import { type OpenDoor, openDoor } from '../serve/door.js';
 import type { SetupOptions } from '../setup/setup.js';
+import type { Sources } from '../sources/sources.js';
 import { Gauge } from './gauge.js';
 import { History } from './history.js';
 import { findLiveMarket, LiveSender } from './live.js';
@@ -70,6 +71,7 @@ interface Loaded extends ProgramOptions {
   readonly links: Links;
   readonly events: HomeEvents;
   readonly devices: RunningDevices | undefined;
+  readonly sources: Sources | undefined;
 }
 
 const monotonic = (): number => performance.now();
@@ -111,6 +113,11 @@ async function load(options: ProgramOptions, settings: HomeSettings): Promise<Lo
   const own = await ownFunctions(paths);
   const keep = new Notebook(paths.kept);
   const events = new HomeEvents();
+  const sources =
+    settings.sources &&
+    (await import('../sources/home.js')).createHomeSources({
+      ...{ dir, events, clock: home.clock, settings: settings.sources },
+    });
   const devices =
     settings.devices &&
     (await (
@@ -122,7 +129,8 @@ async function load(options: ProgramOptions, settings: HomeSettings): Promise<Lo
     devices?.close();
     throw error;
   });
-  return { ...options, paths, settings, home, keep, own, wallet, backend, links, events, devices };
+  const parts = { own, wallet, backend, links, events, devices, sources };
+  return { ...options, paths, settings, home, keep, ...parts };
 }
 
 export class Program {
@@ -187,6 +195,7 @@ export class Program {
     this.#signal = new RunningSignal({
       ...{ dir, home, events, account: wallet.account, nodes: this.#nodes },
       market: () => this.#trading.market ?? this.#liveMarket,
+      outside: () => loaded.sources?.outside,
     });
     const asking = { account: wallet.id, state, nodes: this.#nodes, phones: this.#phones.keeper };
     const owner = {
@@ -239,6 +248,7 @@ export class Program {
       trading: this.#trading,
       meter: this.#gauge,
       devices: this.#loaded.devices,
+      sources: this.#loaded.sources,
       nodes: this.#nodes.standing,
     });
   }
@@ -283,7 +293,7 @@ export class Program {
   }
 
   #tradingOn(state: ProvenState, past: MeterPast): Trading {
-    const { home, keep, events, wallet, own, dir, devices } = this.#loaded;
+    const { home, keep, events, wallet, own, dir, devices, sources } = this.#loaded;
     const periodMs = Math.min(...home.chain.markets.map((one) => Number(one.periodMs)));
     const outbound = new Outbound({
       nodes: this.#nodes,
@@ -309,7 +319,7 @@ export class Program {
       onMarketTerms: (terms) => saveMarketTerms(dir, terms),
       agent: {
         wallet,
-        forecast: own.forecast,
+        forecast: sources?.addWeather(own.forecast) ?? own.forecast,
         strategy: own.strategy,
         devices: devices?.steward,
         terms: () => termsIn(readTerms(dir), priceDecimals),
@@ -340,6 +350,7 @@ export class Program {
   readonly #turn = (): void => {
     this.#trading.turn().catch(this.#fail);
     this.#loaded.devices?.turn();
+    this.#loaded.sources?.refresh(Date.now()).catch(this.#fail);
     if (this.#trading.known !== undefined) this.#watch.turn();
     // A real meter counts on while no node answers.
     const meter =

@@ -26,6 +26,7 @@ export interface StatusOptions {
     readonly post: unknown;
   };
   readonly devices?: Pick<RunningDevices, 'attention' | 'status'> | undefined;
+  readonly sources?: { readonly attention: readonly string[] } | undefined;
   readonly nodes: readonly NodeStanding[];
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
@@ -93,6 +94,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
       ...events.standing.values(),
       ...[meter.wrong, meter.stalled].filter((text) => text !== undefined),
       ...(devices?.attention ?? []),
+      ...(options.sources?.attention ?? []),
     ],
     money: known === undefined ? null : moneyOf(home, known),
     market: market === undefined ? null : { id: market.id, mechanism: market.mechanism },
