@@ -138,9 +138,7 @@ test('a wire that is missing or speaks another language is named, with what to d
   await (await opened(t, { kind: 'p1', port, waitMs: 200 })).says(
     /data arrives, but no P1 telegram/,
   );
-  await (await opened(t, { kind: 'dlt645', port })).says(
-    /data arrives, but it is not a response from this meter/,
-  );
+  await (await opened(t, { kind: 'dlt645', port })).says(/this meter sends SML: use the kind sml/);
 });
 
 test('a converter that hangs up is called again', async (t) => {

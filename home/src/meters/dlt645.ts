@@ -19,7 +19,7 @@ import {
 } from './formats/dlt645Frame.js';
 import { type Meter, type MeterContext, meterFault, type WireCounts } from './meter.js';
 import type { Dlt645Settings } from './settings.js';
-import { insist, openAsked, openQuestions, silenceOf, type Talk } from './wire/asked.js';
+import { insist, openAsked, openQuestions, type Talk } from './wire/asked.js';
 
 const MOST_ANSWER_BYTES = 1024;
 const LOOK = 'check the address, swap the wires A and B, or try 1200 and 9600 baud';
@@ -64,7 +64,7 @@ export function openDlt645(settings: Dlt645Settings, context: MeterContext): Met
       return answer;
     };
     const register = async (id: string): Promise<bigint | undefined> => {
-      const answer = await insist(() => askOnce(id), counts, silenceOf(settings, LOOK));
+      const answer = await insist(() => askOnce(id), counts, line.explainSilence(LOOK));
       if ('wh' in answer) return answer.wh;
       if ((answer.refusal & NO_SUCH_DATA) !== 0) return undefined;
       throw meterFault(

@@ -3,10 +3,10 @@
 // a pause of 200 ms, which USB and TCP converters miss.
 import { setTimeout as pause } from 'node:timers/promises';
 import { blockCheck } from './formats/checksums.js';
-import { toldInText } from './formats/obis.js';
-import type { Meter, MeterContext, WireCounts } from './meter.js';
+import { parseObisLines } from './formats/obis.js';
+import { type Meter, type MeterContext, meterFault, type WireCounts } from './meter.js';
 import type { Iec62056Settings } from './settings.js';
-import { insist, openAsked, openQuestions, silenceOf, type Talk } from './wire/asked.js';
+import { insist, openAsked, openQuestions, type Talk } from './wire/asked.js';
 import type { Told } from './wire/witness.js';
 
 export const [STX, ETX, ACK] = ['\x02', '\x03', '\x06'];
@@ -17,17 +17,18 @@ const NAME = /\/[A-Za-z]{3}(.)[^\r\n]*\r\n/;
 /** A meter need not listen earlier after it has spoken. */
 const REACTION_MS = 200;
 const MOST_READOUT_BYTES = 32_768;
+const MAX_QUOTED_CHARACTERS = 80;
 const LOOK =
   "align the optical reading head with the meter's infrared port; if the meter sends without " +
   'being asked, use the kind sml or p1';
 
 /** undefined: its end has not come yet. */
-function readoutIn(text: string): Told | 'damaged' | undefined {
+function readoutIn(text: string): ReturnType<typeof parseObisLines> | 'damaged' | undefined {
   const end = text.indexOf(`!\r\n${ETX}`) + `!\r\n${ETX}`.length;
   if (!text.includes(`!\r\n${ETX}`) || end >= text.length) return undefined;
   const block = text.slice(text.lastIndexOf(STX, end - 1) + 1, end);
   const isWhole = blockCheck(Buffer.from(block, 'latin1')) === text.charCodeAt(end);
-  return (isWhole ? toldInText(block) : undefined) ?? 'damaged';
+  return isWhole ? parseObisLines(block) : 'damaged';
 }
 
 export function openIec62056(settings: Iec62056Settings, context: MeterContext): Meter {
@@ -55,9 +56,15 @@ export function openIec62056(settings: Iec62056Settings, context: MeterContext):
       if (text.includes(request.toString())) counts.echoes++;
       if (readout === undefined) counts.strayBytes += text.replace(request.toString(), '').length;
       else counts[readout === 'damaged' ? 'damaged' : 'good']++;
-      return typeof readout === 'object' ? readout : undefined;
+      if (typeof readout !== 'object') return undefined;
+      if (!('unreadable' in readout)) return readout;
+      const quoted = JSON.stringify(readout.unreadable.slice(0, MAX_QUOTED_CHARACTERS));
+      throw meterFault(
+        `${port}: the readout is intact, but the value in its line ${quoted} is not a number in ` +
+          'kWh or Wh. Read this meter with another program, and use the kind mqtt or poll',
+      );
     };
-    return { read: () => insist(askOnce, counts, silenceOf(settings, LOOK)), close: line.close };
+    return { read: () => insist(askOnce, counts, line.explainSilence(LOOK)), close: line.close };
   };
   return openAsked(settings, context, { about: () => `IEC 62056-21 at ${port}`, begin });
 }

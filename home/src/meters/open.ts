@@ -21,6 +21,10 @@ export async function openMeter(
       return (await import('./sml.js')).openSml(settings, context);
     case 'iec62056':
       return (await import('./iec62056.js')).openIec62056(settings, context);
+    case 'tic':
+      return (await import('./tic.js')).openTic(settings, context);
+    case 'dlt698':
+      return (await import('./dlt698.js')).openDlt698(settings, context);
     case 'modbus':
       return (await import('./modbus.js')).openModbus(settings, context);
     case 'mqtt':

@@ -141,6 +141,13 @@ const dlt645 = z.strictObject({
   everySeconds: everySeconds(20),
 });
 
+const dlt698 = z.strictObject({
+  kind: z.literal('dlt698'),
+  ...wired({ baud: 9600, bits: '8E1', waitMs: 1500 }),
+  address: dlt645.shape.address,
+  everySeconds: everySeconds(20),
+});
+
 const iec62056 = z.strictObject({
   kind: z.literal('iec62056'),
   ...wired({ baud: 300, bits: '7E1', waitMs: 3000 }),
@@ -171,6 +178,11 @@ const p1 = z.strictObject({
   ...wired({ baud: 115_200, bits: '8N1', waitMs: PUSHED_MS }),
   keyFile,
 });
+/** Historic mode; standard mode has 9600 baud. */
+const tic = z.strictObject({
+  kind: z.literal('tic'),
+  ...wired({ baud: 1200, bits: '7E1', waitMs: PUSHED_MS }),
+});
 const sml = z.strictObject({
   kind: z.literal('sml'),
   ...wired({ baud: 9600, bits: '8N1', waitMs: PUSHED_MS }),
@@ -187,7 +199,7 @@ const dlms = z.strictObject({
   list: z.strictObject({ length: place, import: place, export: place.optional() }).optional(),
 });
 
-const DEVICES = [dlt645, p1, sml, iec62056, modbus, mqtt] as const;
+const DEVICES = [dlt645, p1, sml, iec62056, modbus, tic, dlt698, mqtt] as const;
 
 /** No meter: a household as the files of the folder describe it, for trying things out. */
 const simulated = z.strictObject({
@@ -223,6 +235,7 @@ export type P1Settings = z.output<typeof p1>;
 export type DlmsSettings = z.output<typeof dlms>;
 export type MqttSettings = z.output<typeof mqtt>;
 export type Dlt645Settings = z.output<typeof dlt645>;
+export type Dlt698Settings = z.output<typeof dlt698>;
 export type Iec62056Settings = z.output<typeof iec62056>;
 export type ModbusSettings = z.output<typeof modbus>;
 /** Of every meter on a wire. */

@@ -24,19 +24,29 @@ export function toldBy(registers: readonly ObisRegister[]): Told {
   return { importWh: total(IMPORT), exportWh: total(EXPORT) };
 }
 
-/** Another ending than *255 marks what the register showed at the end of an earlier month. */
-const LINE = /^(?:1-[01]:)?0?([12])\.0?8\.0?([0-9])(?:\*255)?\((.*)$/gm;
-const VALUE = /^([0-9]{1,12}(?:\.[0-9]{1,18})?)(?:\*(k?)Wh)?\)/i;
+/** Another ending than *255 or *00 marks what the register showed in an earlier month. */
+const LINE = /^(?:1-[01]:)?0?([12])\.0?8\.0?([0-9])(\*255|\*00)?\((.*)$/gm;
+const VALUE = /^([0-9]{1,12}(?:\.[0-9]{1,18})?)(?:[* ](k?)Wh)?\)/i;
 
-/** Of lines as `1-0:1.8.1(001581.123*kWh)`; undefined: one of them has no value of that form. */
-export function toldInText(text: string): Told | undefined {
+/** Of lines as `1-0:1.8.1(001581.123*kWh)`, or the first whose value has another form. */
+export function parseObisLines(text: string): Told | { readonly unreadable: string } {
+  const lines = [...text.matchAll(LINE)];
+  // Pafal marks its current values with *00; meters that have unmarked ones mean a month by it.
+  const unmarked = new Set(lines.filter((line) => line[3] !== '*00').map((line) => line[1]));
   const registers: ObisRegister[] = [];
-  for (const [, direction, tariff, rest = ''] of text.matchAll(LINE)) {
+  for (const [line, direction, tariff, ending, rest = ''] of lines) {
+    if (ending === '*00' && unmarked.has(direction)) continue;
     const [, value, kilo] = VALUE.exec(rest) ?? [];
-    if (value === undefined) return undefined;
+    if (value === undefined) return { unreadable: line };
     // Meters that name no unit show kWh, as on their display.
     const wh = registerWh(value, kilo === '' ? 'Wh' : 'kWh', 'register');
     registers.push({ direction: Number(direction), tariff: Number(tariff), wh });
   }
   return toldBy(registers);
+}
+
+/** undefined: a register's value has an unknown form. */
+export function toldInText(text: string): Told | undefined {
+  const parsed = parseObisLines(text);
+  return 'unreadable' in parsed ? undefined : parsed;
 }

@@ -1,6 +1,7 @@
 // Meters that speak when they are asked. Several may hang on one wire (RS-485), so they take turns,
 // and each opens the wire for its turn alone: a cable that was pulled, or a converter that was
 // restarted, is then nothing special.
+import { describeOtherFormat } from '../formats/recognise.js';
 import { type Meter, type MeterContext, meterFault, type WireCounts } from '../meter.js';
 import type { WiredSettings } from '../settings.js';
 import { type LineSettings, openLine, speedOf } from './line.js';
@@ -22,6 +23,8 @@ export interface AskedKind {
 /** Of one turn. */
 const MOST_READS = 12;
 const MOST_TRIES = 3;
+/** Enough to recognise a meter that sends another format unasked. */
+const KEPT_BYTES = 8192;
 
 /** By port: the end of the newest turn. */
 const turns = new Map<string, Promise<void>>();
@@ -109,19 +112,23 @@ export interface Questions {
    * before, or does not stop talking.
    */
   ask<T>(question: Uint8Array, hear: (bytes: Buffer) => T | undefined): Promise<T | undefined>;
+  /** The advice for `insist`. It names the right kind if the meter has sent another format. */
+  explainSilence(look: string): (wereBytes: boolean) => string;
   close(): Promise<void>;
 }
 
 /** `mostBytes`: of an answer with the noise around it. Throws METER_FAULT. */
 export async function openQuestions(
-  settings: WiredSettings,
+  settings: WiredSettings & { readonly kind: string },
   counts: WireCounts,
   mostBytes: number,
 ): Promise<Questions> {
   const { stream, close } = await openLine(settings);
   let waiting: { onData(bytes: Buffer): void; onClose(): void } | undefined;
   let isOpen = true;
+  let heard = Buffer.alloc(0);
   stream.on('data', (bytes: Buffer) => {
+    heard = Buffer.concat([heard, bytes]).subarray(-KEPT_BYTES);
     if (waiting === undefined) counts.strayBytes += bytes.length;
     else waiting.onData(bytes);
   });
@@ -148,5 +155,9 @@ export async function openQuestions(
       waiting = { onData, onClose: end };
       stream.write(question);
     });
-  return { ask, close };
+  const explainSilence: Questions['explainSilence'] = (look) => (wereBytes) => {
+    const other = describeOtherFormat(heard, settings.kind);
+    return other ? `${settings.port}: ${other}` : silenceOf(settings, look)(wereBytes);
+  };
+  return { ask, explainSilence, close };
 }
