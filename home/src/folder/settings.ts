@@ -83,7 +83,12 @@ export function readSettings(dir: string): HomeSettings {
 /** Replaces some fields and leaves the others as they are written. Throws STORE_WRITE. */
 export function changeSettings(
   dir: string,
-  changes: { readonly meter?: object; readonly payee?: HomeSettings['payee'] },
+  changes: {
+    readonly meter?: object;
+    readonly roof?: object;
+    readonly devices?: object;
+    readonly payee?: HomeSettings['payee'];
+  },
 ): void {
   // A file that somebody is editing must not be replaced by the changes alone.
   readSettings(dir);

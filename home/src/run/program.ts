@@ -275,7 +275,7 @@ export class Program {
     clearTimeout(this.#timer);
     this.#closing.abort();
     this.#watch.close();
-    this.#loaded.devices?.close();
+    await this.#loaded.devices?.close();
     await this.#alerts.close();
     await this.#phones.close();
     await this.#signal.close();
