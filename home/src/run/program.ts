@@ -217,16 +217,7 @@ export class Program {
     });
     events.tell('news', 'program', `${settings.name} has started`);
     if (door.isElsewhere) warnOfPort(loaded, door);
-    this.#alerts = startAlerts({
-      ...{ dir, events, account: this.account, timeZone: getTimeZone(loaded.home) },
-      balance: () => this.#balance,
-      sources: {
-        ...{ home, past, trading: this.#trading, devices: loaded.devices },
-        market: () => this.#trading.market ?? this.#liveMarket,
-        status: () => this.status,
-        slot: () => this.#signal.current,
-      },
-    });
+    this.#alerts = this.#startAlerts(past);
     for (const file of loaded.own.files)
       events.tell('news', 'program', `the home is using your custom file ${file}`);
     this.#turn();
@@ -283,6 +274,20 @@ export class Program {
     await this.#loaded.links.close();
     this.#loaded.events.tell('news', 'program', 'stopped');
     await this.#door.close();
+  }
+
+  #startAlerts(past: MeterPast): RunningAlerts {
+    const { dir, events, home, devices } = this.#loaded;
+    return startAlerts({
+      ...{ dir, events, account: this.account, timeZone: getTimeZone(home) },
+      balance: () => this.#balance,
+      sources: {
+        ...{ home, past, devices, trading: this.#trading },
+        market: () => this.#trading.market ?? this.#liveMarket,
+        status: () => this.status,
+        slot: () => this.#signal.current,
+      },
+    });
   }
 
   #belief(): Belief {
