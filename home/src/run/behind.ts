@@ -54,6 +54,7 @@ export class BehindMeters {
       let told: string | undefined;
       const meter = await openMeter(settings, {
         ...{ ...context, needs: 'export' },
+        counted: () => [this.#counterOf(name).counted],
         take: (shown) => {
           told = undefined;
           this.note(name, shown);

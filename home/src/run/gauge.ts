@@ -145,6 +145,7 @@ export class Gauge {
     };
     this.#context = {
       ...{ ...context, take: this.#take },
+      counted: () => [this.counter.counted, this.#options.onChain()?.known],
       takeRoof: (shown) => this.behind.note('roof', shown),
       trouble: (why) => {
         // Who has just set a meter up wants to know now, and not when it counts as silent.
