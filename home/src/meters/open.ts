@@ -17,6 +17,8 @@ export async function openMeter(
       return (await import('./dlt645.js')).openDlt645(settings, context);
     case 'p1':
       return (await import('./p1.js')).openP1(settings, context);
+    case 'dlms':
+      return (await import('./dlms.js')).openDlms(settings, context);
     case 'sml':
       return (await import('./sml.js')).openSml(settings, context);
     case 'iec62056':

@@ -1,11 +1,14 @@
 // A meter that sends telegrams of text: "/" and its name, lines with OBIS codes, "!", and since
 // DSMR 4 a CRC. These are the P1 ports of the Netherlands, Belgium and others, and meters that send
-// by IEC 62056-21 without being asked (mode D).
+// by IEC 62056-21 without being asked (mode D). Some encrypt them (formats/encryptedP1.ts).
 import { crcArc } from './formats/checksums.js';
+import type { MeterKeys } from './formats/dlmsCipher.js';
+import { createP1Decrypter } from './formats/encryptedP1.js';
 import { toldInText } from './formats/obis.js';
+import { readMeterKeys } from './keyFile.js';
 import type { Meter, MeterContext, WireCounts } from './meter.js';
-import type { WiredSettings } from './settings.js';
-import { openPushed } from './wire/pushed.js';
+import type { P1Settings } from './settings.js';
+import { openPushed, type PushedKind } from './wire/pushed.js';
 import type { Told } from './wire/witness.js';
 
 /** With the longest text message and a year of monthly peaks one has some 4 kB. */
@@ -44,9 +47,29 @@ export function p1Reader(counts: WireCounts): (bytes: Buffer) => readonly Told[]
   };
 }
 
-export const openP1 = (settings: WiredSettings, context: MeterContext): Meter =>
-  openPushed(settings, context, {
-    name: 'P1',
+export function createEncryptedP1Reader(keys: MeterKeys): PushedKind['reader'] {
+  return (counts, notes) => {
+    const [decryptAll, read] = [createP1Decrypter(keys, counts), p1Reader(counts)];
+    return (bytes) =>
+      decryptAll(bytes).flatMap((telegram) => {
+        if (telegram !== undefined) return read(telegram);
+        counts.damaged++;
+        notes.refuse(
+          'the telegrams cannot be decrypted: check the key in "keyFile" and the cable. Outside ' +
+            'Luxembourg, the authentication key must follow the key on the same line',
+        );
+        return [];
+      });
+  };
+}
+
+/** Throws KEY_FILE. */
+export function openP1(settings: P1Settings, context: MeterContext): Meter {
+  const { keyFile } = settings;
+  const keys = keyFile === undefined ? undefined : readMeterKeys(context.dir, keyFile);
+  return openPushed(settings, context, {
+    name: keys === undefined ? 'P1' : 'encrypted P1',
     look: 'use a P1 cable; the grid operator may have to enable the port',
-    reader: p1Reader,
+    reader: keys === undefined ? p1Reader : createEncryptedP1Reader(keys),
   });
+}

@@ -199,7 +199,7 @@ const dlms = z.strictObject({
   list: z.strictObject({ length: place, import: place, export: place.optional() }).optional(),
 });
 
-const DEVICES = [dlt645, p1, sml, iec62056, modbus, tic, dlt698, mqtt] as const;
+const DEVICES = [dlt645, p1, sml, iec62056, modbus, tic, dlt698, mqtt, dlms] as const;
 
 /** No meter: a household as the files of the folder describe it, for trying things out. */
 const simulated = z.strictObject({

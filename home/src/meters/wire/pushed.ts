@@ -1,19 +1,31 @@
 // Meters that send telegrams without being asked. The wire stays open, and is opened anew when it
 // breaks or brings no value for long: a converter that lost power says no goodbye.
+import { HOUR_MS } from '../../../../core/src/time.js';
 import type { Meter, MeterContext, WireCounts } from '../meter.js';
 import type { WiredSettings } from '../settings.js';
 import { type Line, openLine, speedOf } from './line.js';
-import { type Told, Witness } from './witness.js';
+import { type Heard, Witness } from './witness.js';
+
+/** What a reader reports about telegrams that give no value. */
+export interface ReaderNotes {
+  /** A telegram is intact and holds no energy register, as most from Norwegian meters. */
+  passOver(): void;
+  /** A telegram cannot be read; `why` says what to do. */
+  refuse(why: string): void;
+}
 
 export interface PushedKind {
   readonly name: string;
   /** What to look at where no byte comes. */
   readonly look: string;
   /** For one opening of the wire: takes bytes, gives what the telegrams say that end in them. */
-  readonly reader: (counts: WireCounts) => (bytes: Buffer) => readonly Told[];
+  readonly reader: (counts: WireCounts, notes: ReaderNotes) => (bytes: Buffer) => readonly Heard[];
 }
 
 const REOPEN_MS = 2000;
+/** One refusal may be damage that the checksum missed; so many in a row are reported at once. */
+const REFUSALS = 3;
+const NO_REGISTERS = ' (no energy register so far; Norwegian meters send them once an hour)';
 
 export function openPushed(
   settings: WiredSettings,
@@ -21,6 +33,7 @@ export function openPushed(
   kind: PushedKind,
 ): Meter {
   const witness = new Witness(settings, context);
+  const seen = { withRegisters: false, withoutRegisters: false };
   let line: Line | undefined;
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
@@ -28,7 +41,7 @@ export function openPushed(
     let why: string;
     try {
       line = await openLine(settings);
-      why = isClosed ? '' : await whileItSpeaks(line, { settings, context, kind, witness });
+      why = isClosed ? '' : await whileItSpeaks(line, { settings, context, kind, witness, seen });
     } catch (error) {
       why = (error as Error).message;
     }
@@ -39,7 +52,13 @@ export function openPushed(
   };
   void listen();
   return {
-    about: `${kind.name} at ${settings.port}`,
+    get about() {
+      const hint = seen.withoutRegisters && !seen.withRegisters ? NO_REGISTERS : '';
+      return `${kind.name} at ${settings.port}${hint}`;
+    },
+    get pauseMs() {
+      return seen.withoutRegisters ? HOUR_MS : 0;
+    },
     counts: witness.counts,
     close() {
       isClosed = true;
@@ -54,30 +73,47 @@ interface Listening {
   readonly context: MeterContext;
   readonly kind: PushedKind;
   readonly witness: Witness;
+  /** Which telegrams have come since the meter was opened. */
+  readonly seen: { withRegisters: boolean; withoutRegisters: boolean };
 }
 
 /** Resolves with why it has stopped, for people. */
 function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> {
-  const { settings, context, kind, witness } = listening;
+  const { settings, context, kind, witness, seen } = listening;
   const { port, waitMs } = settings;
-  const read = kind.reader(witness.counts);
   witness.forget();
   return new Promise((done) => {
     const nothing = `no data arrives at ${speedOf(settings)}: ${kind.look}`;
     const garbled = `data arrives, but no ${kind.name} telegram: check kind, baud and bits`;
     let why = nothing;
     const silence = setTimeout(() => done(`${port}: ${why}`), waitMs);
+    let refusals = 0;
+    const waitAnew = (): void => {
+      why = nothing;
+      silence.refresh();
+    };
+    const read = kind.reader(witness.counts, {
+      passOver() {
+        seen.withoutRegisters = true;
+        waitAnew();
+      },
+      refuse(reason) {
+        why = reason;
+        if (++refusals >= REFUSALS) context.trouble(`${port}: ${reason}`);
+      },
+    });
     stream.on('data', (bytes: Buffer) => {
       if (why === nothing) why = garbled;
       for (const told of read(bytes)) {
+        seen.withRegisters = true;
+        refusals = 0;
         why = 'too few telegrams arrive intact: check the cable';
         try {
           if (!witness.hear(told)) continue;
         } catch (error) {
           context.trouble((error as Error).message);
         }
-        why = nothing;
-        silence.refresh();
+        waitAnew();
       }
     });
     stream.once('close', () => {

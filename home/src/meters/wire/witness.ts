@@ -13,6 +13,11 @@ export interface Told {
   readonly exportWh: bigint | undefined;
 }
 
+export interface Heard extends Told {
+  /** Its frame has a strong checksum, and the next values are too far off to wait for. */
+  readonly countsAlone?: boolean;
+}
+
 interface Read extends Told {
   /** Chain ms. */
   readonly atMs: number;
@@ -56,8 +61,13 @@ export class Witness {
   }
 
   /** Whether a value counts now; then it was handed on. Throws what its taker throws. */
-  hear(told: Told): boolean {
+  hear(told: Heard): boolean {
     const read = { atMs: this.#context.now(), monotonicMs: performance.now(), ...told };
+    if (told.countsAlone === true) {
+      this.forget();
+      this.#handOn(read);
+      return true;
+    }
     const reads = [...this.#reads, read].slice(-READS);
     this.#reads = reads;
     const [first, middle, last] = reads;
