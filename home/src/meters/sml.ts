@@ -29,7 +29,10 @@ export function smlReader(counts: WireCounts): (bytes: Buffer) => readonly Told[
   };
 }
 
-export const openSml = (settings: WiredSettings, context: MeterContext): Meter =>
+export const openSml = (
+  settings: WiredSettings & { readonly kind: 'sml' },
+  context: MeterContext,
+): Meter =>
   openPushed(settings, context, {
     name: 'SML',
     look:

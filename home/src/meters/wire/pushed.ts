@@ -1,6 +1,7 @@
 // Meters that send telegrams without being asked. The wire stays open, and is opened anew when it
 // breaks or brings no value for long: a converter that lost power says no goodbye.
 import { HOUR_MS } from '../../../../core/src/time.js';
+import { describeOtherFormat } from '../formats/recognise.js';
 import type { Meter, MeterContext, WireCounts } from '../meter.js';
 import type { WiredSettings } from '../settings.js';
 import { type Line, openLine, speedOf } from './line.js';
@@ -14,6 +15,8 @@ export interface ReaderNotes {
   refuse(why: string): void;
 }
 
+type PushedSettings = WiredSettings & { readonly kind: string };
+
 export interface PushedKind {
   readonly name: string;
   /** What to look at where no byte comes. */
@@ -25,10 +28,12 @@ export interface PushedKind {
 const REOPEN_MS = 2000;
 /** One refusal may be damage that the checksum missed; so many in a row are reported at once. */
 const REFUSALS = 3;
+/** The first bytes after opening, in which another format is looked for: two long telegrams. */
+const SAMPLE_BYTES = 8192;
 const NO_REGISTERS = ' (no energy register so far; Norwegian meters send them once an hour)';
 
 export function openPushed(
-  settings: WiredSettings,
+  settings: PushedSettings,
   context: MeterContext,
   kind: PushedKind,
 ): Meter {
@@ -69,7 +74,7 @@ export function openPushed(
 }
 
 interface Listening {
-  readonly settings: WiredSettings;
+  readonly settings: PushedSettings;
   readonly context: MeterContext;
   readonly kind: PushedKind;
   readonly witness: Witness;
@@ -77,14 +82,29 @@ interface Listening {
   readonly seen: { withRegisters: boolean; withoutRegisters: boolean };
 }
 
+/** Collects bytes; says what to change once they show the format of another kind. */
+function createFormatCheck(ownKind: string): (bytes: Buffer) => string | undefined {
+  let sample = Buffer.alloc(0);
+  let advice: string | undefined;
+  return (bytes) => {
+    if (advice !== undefined || sample.length >= SAMPLE_BYTES) return advice;
+    sample = Buffer.concat([sample, bytes]).subarray(0, SAMPLE_BYTES);
+    advice = describeOtherFormat(sample, ownKind);
+    return advice;
+  };
+}
+
 /** Resolves with why it has stopped, for people. */
 function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> {
   const { settings, context, kind, witness, seen } = listening;
   const { port, waitMs } = settings;
+  const checkFormat = createFormatCheck(settings.kind);
+  const goodBefore = witness.counts.good;
   witness.forget();
   return new Promise((done) => {
     const nothing = `no data arrives at ${speedOf(settings)}: ${kind.look}`;
-    const garbled = `data arrives, but no ${kind.name} telegram: check kind, baud and bits`;
+    const unreadable = `data arrives, but no ${kind.name} telegram`;
+    const garbled = `${unreadable}: check kind, baud and bits`;
     let why = nothing;
     const silence = setTimeout(() => done(`${port}: ${why}`), waitMs);
     let refusals = 0;
@@ -115,6 +135,11 @@ function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> 
         }
         waitAnew();
       }
+      const isUnread = witness.counts.good === goodBefore && why === garbled;
+      const advice = isUnread ? checkFormat(bytes) : undefined;
+      if (advice === undefined) return;
+      why = `${unreadable}: ${advice}`;
+      context.trouble(`${port}: ${why}`);
     });
     stream.once('close', () => {
       clearTimeout(silence);
