@@ -85,7 +85,10 @@ export function createTicReader(counts: WireCounts): (bytes: Buffer) => readonly
   };
 }
 
-export const openTic = (settings: WiredSettings, context: MeterContext): Meter =>
+export const openTic = (
+  settings: WiredSettings & { readonly kind: 'tic' },
+  context: MeterContext,
+): Meter =>
   openPushed(settings, context, {
     name: 'TIC',
     look: 'connect a TIC adapter to terminals I1 and I2; standard mode needs 9600 baud',
