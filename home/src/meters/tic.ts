@@ -79,7 +79,7 @@ export function createTicReader(counts: WireCounts): (bytes: Buffer) => readonly
       const told = findRegisters(groups);
       if (told !== undefined) counts.good++;
       // An overloaded three-phase meter sends short frames without indexes.
-      else counts[/^ADIR/.test([...groups.keys()].join()) ? 'foreign' : 'damaged']++;
+      else counts[groups.has('ADIR1') ? 'foreign' : 'damaged']++;
       return told ?? [];
     });
   };

@@ -51,7 +51,7 @@ function hasUsableScaleFactor(place: Place): boolean {
 
 const place = placeFields.refine(hasUsableScaleFactor, {
   path: ['scaleFactorAddress'],
-  error: `expected a register outside the value, such that both fit in ${MAX_REQUEST_WORDS} registers`,
+  error: `expected a register outside the value, and both within ${MAX_REQUEST_WORDS} registers`,
 });
 
 /** A holding register that names the meter's model, and the values for which a map is right. */
