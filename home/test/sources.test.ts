@@ -9,11 +9,13 @@ import { chainClock } from '../src/agent/clock.js';
 import { ownForecast } from '../src/agent/forecast.js';
 import type { Counted } from '../src/agent/past.js';
 import { findMean, type Series } from '../src/agent/series.js';
+import { readSettings, writeSettings } from '../src/folder/settings.js';
 import { createHomeSources } from '../src/sources/home.js';
 import { describePrices } from '../src/sources/presets.js';
 import { type Layout, MAX_SOURCE_VALUES, readSeries } from '../src/sources/read.js';
 import { sourcesForm } from '../src/sources/settings.js';
 import { REFRESH_MS, RETRY_MS, Sources } from '../src/sources/sources.js';
+import { Community, until } from './community.js';
 import { startSourceServer, type World } from './sourceServer.js';
 
 const QUARTER_MS = HOUR_MS / 4;
@@ -126,6 +128,21 @@ test('a generic source without a past keeps what it gave, in the chain’s time'
   }
   const values = [0, 1, 2].map((i) => findHour(sources.outside.irradiance, i * HOUR_MS));
   assert.deepEqual(values, [0, 1, 1]);
+});
+
+test('a running home names a failing source in its status and its log', async (t) => {
+  const { server } = await open(t, {});
+  server.override = { status: 500, body: '' };
+  const community = await Community.open({ homes: ['ann'], rate: 1, nodes: { v1: undefined } });
+  t.after(() => community.close());
+  const dir = community.folder('ann', { uses: 0.1, makes: 0 });
+  const prices = { preset: 'awattar-de', url: server.url } as const;
+  writeSettings(dir, { ...readSettings(dir), sources: { prices } });
+  const log: string[] = [];
+  const home = await community.start(dir, log);
+  const isFailure = (line: string): boolean => /source of prices failed .*status 500/.test(line);
+  await until('the failure', () => home.status.attention.find(isFailure), 120_000);
+  assert.ok(log.some(isFailure));
 });
 
 test('what could be misread is refused, and a missing entry stays a gap', () => {
