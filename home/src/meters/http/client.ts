@@ -109,6 +109,15 @@ export class JsonClient {
     throw refuse(url, explainStatus(response, this.#access));
   }
 
+  /** A command without a body, for a device that needs no digest password. Throws as `get`. */
+  async send(method: 'POST' | 'DELETE', address: string): Promise<unknown> {
+    const url = new URL(address);
+    const response = await this.#request(url, method);
+    if (response.statusCode === 200) return readJson(url, response);
+    response.resume();
+    throw refuse(url, explainStatus(response, this.#access));
+  }
+
   #authorise(url: URL): string | undefined {
     const { tokenFile, user = '', passwordFile } = this.#access;
     const token = tokenFile === undefined ? '' : secretIn(this.#dir, tokenFile);
@@ -119,12 +128,12 @@ export class JsonClient {
     return answerChallenge(challenge, { user, password }, `${url.pathname}${url.search}`);
   }
 
-  async #request(url: URL): Promise<IncomingMessage> {
+  async #request(url: URL, method = 'GET'): Promise<IncomingMessage> {
     const { get, trust, explain } = await loadTransport(url, this.#access, this.#dir);
     const authorization = this.#authorise(url);
     const headers = { accept: 'application/json', ...(authorization && { authorization }) };
     return new Promise((done, fail) => {
-      const options = { ...trust, headers, signal: AbortSignal.timeout(ANSWER_MS) };
+      const options = { ...trust, method, headers, signal: AbortSignal.timeout(ANSWER_MS) };
       get(url, options, done).on('error', (error) =>
         fail(refuse(url, explain(error) ?? 'does not respond')),
       );
