@@ -7,7 +7,7 @@ const type = (...answers: string[]) => askForMeter(async () => answers.shift());
 
 test('Enter leaves the meter for later, and a wrong answer is asked again', async () => {
   assert.deepEqual(await type(''), { kind: 'post' });
-  const meter = await type('9', 'two', '2', 'USB', '3', '');
+  const meter = await type('99', 'two', '2', 'USB', '3', '');
   assert.deepEqual([meter.kind, 'port' in meter && meter.port], ['sml', '/dev/ttyUSB0']);
   await assert.rejects(type('2'), { code: 'USAGE' });
 });

@@ -45,7 +45,7 @@ export const SETUP_METHODS = {
       secret: z
         .string()
         .regex(/^[^\r\n]{1,2000}$/)
-        .describe('bearer token (poll) or password (mqtt)')
+        .describe('password (mqtt; poll with a user), bearer token (poll) or key (dlms, p1)')
         .optional(),
     }),
     result: z.object({ id: text('id of the test') }),

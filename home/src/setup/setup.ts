@@ -24,7 +24,7 @@ const TRIAL_SECONDS = 330;
 /** In the home's folder. Each saved secret has a file of its own, named after its test. */
 const SECRET_FILE = /^meter-secret-[0-9a-f]{8}$/;
 const TRIAL_SECRET_FILE = 'state/meter-secret-test';
-const FILE_FIELDS = ['tokenFile', 'passwordFile', 'keyFile', 'map', 'profile'];
+const FILE_FIELDS = ['tokenFile', 'passwordFile', 'keyFile', 'certificateFile', 'map', 'profile'];
 const DEVICE = /^(\/dev\/(tty|serial\/by-(id|path)\/|cu\.|rfcomm)[^/]+|COM[0-9]+|tcp:\/\/.+)$/;
 
 /** Throws USAGE, with the field in its data. */
@@ -56,10 +56,16 @@ interface Trial extends Tested {
   ended?: Promise<void>;
 }
 
+function findSecretField(settings: MeterSettings): string | undefined {
+  if (settings.kind === 'p1' || settings.kind === 'dlms') return 'keyFile';
+  if (settings.kind === 'poll') return settings.user === undefined ? 'tokenFile' : 'passwordFile';
+  return settings.kind === 'mqtt' ? 'passwordFile' : undefined;
+}
+
 /** The fields that make a meter read its secret from a file. */
-function nameSecret({ settings: { kind }, secret }: Tested, file: string): object {
-  if (secret === undefined) return {};
-  return kind === 'poll' ? { tokenFile: file } : { passwordFile: file };
+function nameSecret({ settings, secret }: Tested, file: string): object {
+  const field = findSecretField(settings);
+  return secret === undefined || field === undefined ? {} : { [field]: file };
 }
 
 function removeUnusedSecrets(dir: string): void {
@@ -94,7 +100,7 @@ export class Setup implements SetupKeeper {
 
   readonly my_meter_try: SetupKeeper['my_meter_try'] = ({ meter: written, secret }) => {
     const settings = parseMeter(written);
-    if (secret !== undefined && settings.kind !== 'poll' && settings.kind !== 'mqtt')
+    if (secret !== undefined && findSecretField(settings) === undefined)
       throw new ProtocolError('USAGE', 'secret: this kind of meter has none', { field: 'secret' });
     const earlier = this.#trial;
     earlier?.abort.abort();
@@ -148,8 +154,9 @@ export class Setup implements SetupKeeper {
     try {
       // A serial device, and many converters, serve one reader at a time.
       const isShared = port !== undefined && port === findPort(gauge.settings);
-      const { importWh, exportWh } = isShared ? await gauge.pause(read) : await read();
-      const problem = gauge.checkValue({ importWh, exportWh }) ?? null;
+      const { shown, warning } = isShared ? await gauge.pause(read) : await read();
+      const { importWh, exportWh } = shown;
+      const problem = gauge.checkValue({ importWh, exportWh }) ?? warning ?? null;
       const registers = { importWh: String(importWh), exportWh: String(exportWh) };
       trial.shown = { ...trial.shown, ...registers, state: 'passed', problem };
     } catch (error) {
@@ -163,11 +170,10 @@ export class Setup implements SetupKeeper {
     try {
       if (trial.secret !== undefined) writeDurably(secretPath, `${trial.secret}\n`);
       const settings = { ...trial.settings, ...nameSecret(trial, TRIAL_SECRET_FILE) };
-      const { shown } = await readFirstValue(settings, {
+      return await readFirstValue(settings, {
         ...{ dir, seconds: TRIAL_SECONDS, needs: 'import', signal: trial.abort.signal },
         advice: 'check the settings and the connection',
       });
-      return shown;
     } finally {
       rmSync(secretPath, { force: true });
     }

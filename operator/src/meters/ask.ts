@@ -1,4 +1,5 @@
 // Asks a person at a terminal how their meter is read, for `busbar home join`.
+import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
 import { printDiagnostic } from '../print.js';
@@ -13,6 +14,9 @@ const CHOICES = [
   { kind: 'dlt645', about: 'RS-485, DL/T 645 (China)' },
   { kind: 'poll', about: 'a device or program with a web address that answers with JSON' },
   { kind: 'mqtt', about: 'an MQTT server' },
+  { kind: 'dlms', about: 'DLMS on a HAN or M-Bus port (Austria, Switzerland, Nordic countries)' },
+  { kind: 'tic', about: 'Linky TIC (France)' },
+  { kind: 'dlt698', about: 'RS-485, DL/T 698.45 (China)' },
 ] as const;
 
 type Ask = (question: string) => Promise<string | undefined>;
@@ -24,10 +28,12 @@ async function askFields(kind: string, ask: (question: string) => Promise<string
       server: await ask('MQTT server, as mqtt://HOST: '),
       topic: await ask('Topic on which both registers are published as JSON: '),
     };
-  if (kind !== 'poll')
-    return {
-      port: (await ask('Serial device or tcp://HOST:PORT [/dev/ttyUSB0]: ')) || '/dev/ttyUSB0',
-    };
+  if (kind !== 'poll') {
+    const port = (await ask('Serial device or tcp://HOST:PORT [/dev/ttyUSB0]: ')) || '/dev/ttyUSB0';
+    const keyFile =
+      kind === 'dlms' ? await ask("File with your DSO's key (Enter if there is none): ") : '';
+    return { port, ...(keyFile !== '' && { keyFile: resolve(keyFile) }) };
+  }
   const url = await ask('Web address: ');
   const imported = await ask('Field with the kWh drawn from the grid, such as energy.import: ');
   const exported = await ask('Field with the kWh fed into the grid (Enter if there is none): ');

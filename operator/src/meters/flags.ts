@@ -23,6 +23,9 @@ export const wireFields = ({ port, baud, bits }: WireFlags) => ({
 export const withoutMissing = (fields: object): object =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 
+export const nameFlag = (field: string): string =>
+  `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
 /** Throws USAGE. */
 export function settingsOfFlags(fields: object): MeterSettings {
   const parsed = meterForm.safeParse(withoutMissing(fields));
@@ -30,7 +33,10 @@ export function settingsOfFlags(fields: object): MeterSettings {
   const [issue] = parsed.error.issues;
   const [name = ''] = issue?.path ?? [];
   if (issue?.code === 'unrecognized_keys')
-    throw new ProtocolError('USAGE', `--${issue.keys[0]} does not apply to this kind of meter`);
+    throw new ProtocolError(
+      'USAGE',
+      `${nameFlag(issue.keys[0] ?? '')} does not apply to this kind of meter`,
+    );
   if (name !== '' && !(name in withoutMissing(fields)))
     throw new ProtocolError('USAGE', `this kind of meter needs --${String(name)}`);
   throw new ProtocolError('USAGE', `${name === '' ? '' : '--'}${issueText(parsed.error)}`);

@@ -5,11 +5,14 @@ const WIRE = ['port', 'baud'] as const;
 
 /** Modbus is missing because it needs a file that lists its registers. */
 export const FIELDS = {
-  p1: WIRE,
+  p1: [...WIRE, 'key'],
+  dlms: [...WIRE, 'bits', 'key'],
   sml: WIRE,
+  tic: WIRE,
   iec62056: [...WIRE, 'address'],
   dlt645: [...WIRE, 'address'],
-  poll: ['url', 'importPath', 'exportPath', 'exportUrl', 'token'],
+  dlt698: [...WIRE, 'address'],
+  poll: ['url', 'importPath', 'exportPath', 'exportUrl', 'token', 'user', 'password'],
   mqtt: ['server', 'topic', 'user', 'password'],
   post: [],
 } as const;
@@ -19,6 +22,7 @@ export type Field = (typeof FIELDS)[Kind][number];
 
 export const EXAMPLES: Partial<Record<Field, string>> = {
   port: '/dev/ttyUSB0',
+  bits: '8E1',
   url: 'http://192.168.1.20/cm?cmnd=Status%2010',
   importPath: 'StatusSNS.SML.Total_in',
   exportPath: 'StatusSNS.SML.Total_out',
@@ -26,7 +30,7 @@ export const EXAMPLES: Partial<Record<Field, string>> = {
 };
 
 export const REQUIRED: ReadonlySet<Field> = new Set(['port', 'url', 'server', 'topic']);
-export const SECRET: ReadonlySet<Field> = new Set(['token', 'password']);
+export const SECRET: ReadonlySet<Field> = new Set(['token', 'password', 'key']);
 
 /** Empty fields are left out, so that the home's defaults apply. */
 export function createTrial(kind: Kind, form: FormData): MyMethods['my_meter_try']['params'] {
@@ -38,9 +42,9 @@ export function createTrial(kind: Kind, form: FormData): MyMethods['my_meter_try
   const exported = { url: read('exportUrl') ?? url, path: read('exportPath') };
   const meter = {
     ...{ kind, port: read('port'), address: read('address'), baud: baud && Number(baud) },
-    ...{ server: read('server'), topic: read('topic'), user: read('user') },
+    ...{ server: read('server'), topic: read('topic'), user: read('user'), bits: read('bits') },
     import: url && { url, path: read('importPath') },
     export: (read('exportUrl') ?? exported.path) && exported,
   };
-  return { meter, secret: read('token') ?? read('password') };
+  return { meter, secret: read('password') ?? read('token') ?? read('key') };
 }
