@@ -21,12 +21,33 @@ import {
 } from '../../web/src/member/check/memory.js';
 import { closePrepaidRun } from '../src/billing/run.js';
 import { writeTerms } from '../src/billing/terms.js';
+import type { MemberContext } from '../src/console/route.js';
 import { memberRoutes } from '../src/console/routes/member.js';
 import { releaseRuns } from '../src/invoices/runTable.js';
 import { MemberSignal } from '../src/memberPage/signal.js';
 import { findSpareHours } from '../src/memberPage/spareHours.js';
 import { addMember } from '../src/register/members.js';
 import { openRegister } from '../src/register/register.js';
+
+async function checkSignal(context: Pick<MemberContext, 'register' | 'client' | 'member'>) {
+  const { register, member } = context;
+  const signal = new MemberSignal(context, () => ({}));
+  const grid = await signal.listRates(member, 'grid');
+  // Neighbours have traded only in the first hours of the day.
+  const noon = 48;
+  assert.deepEqual(
+    [grid[noon]?.start, grid[noon]?.value.toFixed(2)],
+    ['1970-01-03T12:00:00Z', '0.30'],
+  );
+  assert.ok((grid[0]?.value ?? 1) < 0.29);
+  writeTerms(register, { vatPercent: '20', creditVatPercent: '25', monthlyFee: '0' });
+  for (const [vat, price] of [
+    ['private', 0.08],
+    ['liable', 0.1],
+  ] as const)
+    assert.equal((await signal.listRates({ ...member, vat }, 'feedin'))[noon]?.value, price);
+  await assert.rejects(signal.listRates({ ...member, account: '' }, 'grid'), { code: 'NOT_READY' });
+}
 
 test('a prepaid member sees their energy, balance and prices, and a sealed invoice', async (t) => {
   const genesis = cleanGenesis();
@@ -69,22 +90,7 @@ test('a prepaid member sees their energy, balance and prices, and a sealed invoi
   const retail = prices[0]?.prices.find(({ kind }) => kind === 'restBuy')?.bands[0]?.base;
   assert.equal(Number(retail) / 10 ** (prices[0]?.decimals ?? 0), 0.3);
 
-  const signal = new MemberSignal(context, () => ({}));
-  const grid = await signal.listRates(member, 'grid');
-  // Neighbours have traded only in the first hours of the day.
-  const noon = 48;
-  assert.deepEqual(
-    [grid[noon]?.start, grid[noon]?.value.toFixed(2)],
-    ['1970-01-03T12:00:00Z', '0.30'],
-  );
-  assert.ok((grid[0]?.value ?? 1) < 0.29);
-  writeTerms(register, { vatPercent: '20', creditVatPercent: '25', monthlyFee: '0' });
-  for (const [vat, price] of [
-    ['private', 0.08],
-    ['liable', 0.1],
-  ] as const)
-    assert.equal((await signal.listRates({ ...member, vat }, 'feedin'))[noon]?.value, price);
-  await assert.rejects(signal.listRates({ ...member, account: '' }, 'grid'), { code: 'NOT_READY' });
+  await checkSignal(context);
 
   const listSeals = async (shown: InvoiceFacts[]): Promise<string[]> => {
     const visit = { chain: toHex(view.chain.chainId), member: member.id, memory: NO_MEMORY };
