@@ -258,7 +258,7 @@ export class Gauge {
     this.#countDue();
     const { heardAt } = this.counter;
     const since = heardAt ?? this.#openedAt;
-    const isSilent = Date.now() - since > SILENT_MS;
+    const isSilent = Date.now() - since > SILENT_MS + (this.#meter?.pauseMs ?? 0);
     const fallen = this.#findFallen(isBelowChain);
     // After a start nobody knows yet: what stood before stands on.
     if (heardAt === undefined && !isSilent && fallen === undefined) return;
