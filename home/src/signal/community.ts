@@ -5,6 +5,7 @@ import { listIndexNames, SHARING_PRICE_DECIMALS } from '../../../core/src/sharin
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
 import { findMean, type Outside } from '../agent/series.js';
+import type { CommunityPast } from './forecast.js';
 import { type Caller, fetchPrepaidPast, fetchRecentIndex, fetchSharingBooks } from './published.js';
 import { computeSignal, type SignalInput, type SignalSlot } from './signal.js';
 import {
@@ -72,7 +73,9 @@ export class CommunitySignal {
     const { nowMs, market: of, group, supplier, isVatLiable } = request;
     const node = this.#node;
     if (!('sharing' in of)) {
-      const past = await this.#remember('totals', nowMs, () => fetchPrepaidPast(node, nowMs));
+      const past = await this.#remember('totals', nowMs, (last?: CommunityPast) =>
+        fetchPrepaidPast(node, nowMs, last),
+      );
       return { past, findTariff: (ms) => findPrepaidTariff(of, ms), isSupplierAssumed: false };
     }
     const market = of.sharing;
@@ -93,14 +96,18 @@ export class CommunitySignal {
   }
 
   /** While the node does not answer, its last answer stands. */
-  #remember<T>(key: string, nowMs: number, fetchValue: () => Promise<T>): Promise<T> {
+  #remember<T>(key: string, nowMs: number, fetchValue: (last?: T) => Promise<T>): Promise<T> {
     const hour = Math.floor(nowMs / HOUR_MS);
     const known = this.#fetched.get(key);
     if (known?.hour === hour) return known.value as Promise<T>;
-    const value = fetchValue().catch((error: unknown) => {
-      if (known !== undefined && error instanceof ProtocolError) return known.value as Promise<T>;
-      throw error;
-    });
+    const renew = async (): Promise<T> => {
+      const last = (await known?.value) as T | undefined;
+      return fetchValue(last).catch((error: unknown) => {
+        if (last !== undefined && error instanceof ProtocolError) return last;
+        throw error;
+      });
+    };
+    const value = renew();
     value.catch(() => this.#fetched.delete(key));
     this.#fetched.set(key, { hour, value });
     return value;

@@ -1,6 +1,6 @@
 // What the community is expected to feed in and draw in an hour, from its published sums of the
 // same hour on past days, and from the weather where that is known. This file has no I/O.
-import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { DAY_MS } from '../../../core/src/time.js';
 
 /** The sums over all members in one hour of the clock. */
 export interface CommunityHour {
@@ -18,6 +18,8 @@ export interface CommunityPast {
 export interface ExpectedHour {
   /** The part of a drawn kWh that comes from neighbours, 0 to 1. */
   readonly boughtPart: number;
+  /** The same for a member who switches on a car's charger. */
+  readonly chargedPart: number;
   /** The part of a kWh fed in that neighbours take. */
   readonly soldPart: number;
   /** What is fed in beyond the demand. */
@@ -27,8 +29,8 @@ export interface ExpectedHour {
 /** The mean irradiance in W/m2 of the hour that begins then; undefined where it is not known. */
 export type FindSun = (startMs: number) => number | undefined;
 
-/** The price is that of a member who adds this load or output, not that of the first watt. */
-const ADDED_W = 2000;
+/** Whoever adds a car's load to the demand gets a smaller part from neighbours. */
+const CHARGER_W = 11_000;
 /** Below this mean irradiance, what is fed in does not come from the sun. */
 const MIN_SUN_WM2 = 20;
 /** A few dull days say little about a bright one. */
@@ -60,21 +62,28 @@ function applyWeather(
   return [{ supplyWh, demandWh: computeMean(known, (one) => one.demandWh) }];
 }
 
-/** The result is undefined for an hour of the day of which nothing is published. */
+/** By the start of an hour; undefined for an hour of the day of which nothing is published. */
 export function createCommunityForecast(
   { hours }: CommunityPast,
   findSun: FindSun,
 ): (startMs: number) => ExpectedHour | undefined {
   const sharedYield = computeYield(hours);
   const computePart = (offeredWh: number, wantedWh: number): number =>
-    sharedYield * Math.min(1, offeredWh / (wantedWh + ADDED_W));
-  return (atMs) => {
-    const startMs = Math.floor(atMs / HOUR_MS) * HOUR_MS;
-    const alike = hours.filter((one) => (startMs - one.startMs) % DAY_MS === 0);
-    if (alike.length === 0) return undefined;
+    sharedYield * Math.min(1, offeredWh / Math.max(1, wantedWh));
+  const byHourOfDay = new Map<number, CommunityHour[]>();
+  for (const hour of hours) {
+    const key = hour.startMs % DAY_MS;
+    byHourOfDay.set(key, [...(byHourOfDay.get(key) ?? []), hour]);
+  }
+  return (startMs) => {
+    const alike = byHourOfDay.get(startMs % DAY_MS);
+    if (alike === undefined) return undefined;
     const samples = applyWeather(alike, startMs, findSun);
     return {
       boughtPart: computeMean(samples, (one) => computePart(one.supplyWh, one.demandWh)),
+      chargedPart: computeMean(samples, (one) =>
+        computePart(one.supplyWh, one.demandWh + CHARGER_W),
+      ),
       soldPart: computeMean(samples, (one) => computePart(one.demandWh, one.supplyWh)),
       spareW: Math.max(
         0,

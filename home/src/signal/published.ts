@@ -16,11 +16,25 @@ export type Caller = Pick<RpcClient, 'call'>;
 export const PAST_DAYS = 7;
 const MICRO_KWH_PER_WH = 1000;
 
-/** The last whole hour is left out, because it may not be settled yet. */
-export async function fetchPrepaidPast(node: Caller, nowMs: number): Promise<CommunityPast> {
+/** So many of the newest known hours are read again, in case they were settled late. */
+const REREAD_HOURS = 3;
+
+/**
+ * Asks only for what `known` lacks, because the node adds up all homes for each hour. The last
+ * whole hour is left out, as it may not be settled yet.
+ */
+export async function fetchPrepaidPast(
+  node: Caller,
+  nowMs: number,
+  known?: CommunityPast,
+): Promise<CommunityPast> {
   const lastMs = (Math.floor(nowMs / HOUR_MS) - 1) * HOUR_MS;
+  const kept = (known?.hours ?? [])
+    .slice(0, -REREAD_HOURS)
+    .filter(({ startMs }) => startMs >= lastMs - PAST_DAYS * DAY_MS && startMs < lastMs);
+  const fromMs = kept.at(-1)?.startMs ?? -1;
   const edges = Array.from({ length: 24 * PAST_DAYS + 1 }, (_, i) => lastMs - i * HOUR_MS)
-    .filter((ms) => ms >= 0)
+    .filter((ms) => ms > fromMs)
     .reverse();
   const totals: ResultOf<'community_totals'>['sums'][number][] = [];
   let homes = 0;
@@ -42,7 +56,7 @@ export async function fetchPrepaidPast(node: Caller, nowMs: number): Promise<Com
     // Nothing at all was counted before the community began.
     return supplyWh >= 0 && demandWh >= 0 && supplyWh + demandWh > 0 ? [hour] : [];
   });
-  return { homes, hours };
+  return { homes, hours: [...kept, ...hours] };
 }
 
 export interface SharingBooks {

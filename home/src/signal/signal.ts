@@ -35,7 +35,7 @@ export interface SignalSlot {
   readonly endMs: number;
   /** The expected price of drawing, in currency per kWh. */
   readonly buy: number;
-  /** The same with the member's own offset, for a device that picks the cheapest slots. */
+  /** For a charger that picks the cheapest slots: in steps, and with the member's own offset. */
   readonly staggeredBuy: number;
   /** The expected price of feeding in. */
   readonly sell: number;
@@ -45,7 +45,7 @@ export interface SignalSlot {
   readonly hasSpare: boolean;
 }
 
-/** The forecast is no finer than this, and slots must be equal for the offset to rank them. */
+/** Slots with nearly the same price must be equal, or all members would pick the same one. */
 const PART_STEPS = 4;
 /** The offset moves a price by at most this part of the grid's price, up or down. */
 export const MAX_OFFSET = 0.01;
@@ -55,19 +55,22 @@ const TURN_MS = HOUR_MS;
 const APPLIANCE_W = 2000;
 /** The weight of a slot without spare power, per home. */
 const BASE_WEIGHT_W = 250;
-const PRICE_DECIMALS = 6;
+const PRICE_SCALE = 1e6;
 
-const NOTHING_SHARED: ExpectedHour = { boughtPart: 0, soldPart: 0, spareW: 0 };
+const NOTHING_SHARED: ExpectedHour = { boughtPart: 0, chargedPart: 0, soldPart: 0, spareW: 0 };
 
-const roundPrice = (price: number): number => Number(price.toFixed(PRICE_DECIMALS));
+const roundPrice = (price: number): number => Math.round(price * PRICE_SCALE) / PRICE_SCALE;
 
 const mixPrices = (grid: number, shared: number, part: number): number =>
-  grid + ((shared - grid) * Math.round(part * PART_STEPS)) / PART_STEPS;
+  grid + (shared - grid) * part;
 
-/** Evenly in [0, 1). Members' turns begin in different slots of the hour. */
-function drawTurn(member: string, startMs: number): number {
-  const shiftMs = chance(0, member, 'shift') * TURN_MS;
-  return chance(0, member, Math.floor((startMs + shiftMs) / TURN_MS));
+/** Computes a value once for the slots in a row that have the same key. */
+function reuseLast<T>(compute: (key: number) => T): (key: number) => T {
+  let last: { readonly key: number; readonly value: T } | undefined;
+  return (key) => {
+    if (last?.key !== key) last = { key, value: compute(key) };
+    return last.value;
+  };
 }
 
 /**
@@ -80,21 +83,27 @@ const computeRank = (turn: number, spareWPerHome: number): number =>
 /** The first slot is the one that is running. */
 export function computeSignal(input: SignalInput): SignalSlot[] {
   const { nowMs, member, findTariff, past, findSun = () => undefined } = input;
-  const forecast = createCommunityForecast(past, findSun);
+  const forecast = reuseLast(createCommunityForecast(past, findSun));
+  const drawTurn = reuseLast((turn) => chance(0, member, turn));
+  // Members' turns begin in different slots of the hour.
+  const shiftMs = chance(0, member, 'shift') * TURN_MS;
   const firstMs = Math.floor(nowMs / SLOT_MS) * SLOT_MS;
   return Array.from({ length: SIGNAL_SLOTS }, (_, i): SignalSlot => {
     const startMs = firstMs + i * SLOT_MS;
     const { gridBuy, gridSell, sharedBuy, sharedSell } = findTariff(startMs);
-    const { boughtPart, soldPart, spareW } = forecast(startMs) ?? NOTHING_SHARED;
+    const hourMs = startMs - (startMs % HOUR_MS);
+    const { boughtPart, chargedPart, soldPart, spareW } = forecast(hourMs) ?? NOTHING_SHARED;
     const spareWPerHome = spareW / Math.max(1, past.homes);
-    const turn = drawTurn(member, startMs);
-    const buy = mixPrices(gridBuy, sharedBuy, boughtPart);
+    const turn = drawTurn(Math.floor((startMs + shiftMs) / TURN_MS));
+    // Rounding up for some members and down for the others keeps the mean, and allots a small
+    // surplus to a few of them. With one rounding for all, a price limit would start them together.
+    const steppedPart = Math.ceil(chargedPart * PART_STEPS - turn) / PART_STEPS;
     const offset = MAX_OFFSET * Math.abs(gridBuy) * (2 * computeRank(turn, spareWPerHome) - 1);
     return {
       startMs,
       endMs: startMs + SLOT_MS,
-      buy: roundPrice(buy),
-      staggeredBuy: roundPrice(buy + offset),
+      buy: roundPrice(mixPrices(gridBuy, sharedBuy, boughtPart)),
+      staggeredBuy: roundPrice(mixPrices(gridBuy, sharedBuy, steppedPart) + offset),
       sell: roundPrice(mixPrices(gridSell, sharedSell, soldPart)),
       spareW: Math.round(spareW),
       hasSpare: turn < spareWPerHome / APPLIANCE_W,
