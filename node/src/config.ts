@@ -31,9 +31,14 @@ export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'silent'] 
 const isOrigin = (value: string): boolean =>
   /^https?:/.test(value) && URL.canParse(value) && new URL(value).origin === value;
 
+export const DEFAULT_RPC_PORT = 9100;
+export const NODE_EXPORTER_CLASH =
+  `port ${DEFAULT_RPC_PORT} is also the default of node_exporter, which Debian installs with ` +
+  'Prometheus; if this machine runs it, set rpc.port in node.toml to another port, such as 9400';
+
 const rpc = z.strictObject({
   host: text(255).default('127.0.0.1').describe('Address on which JSON-RPC listens.'),
-  port: port.default(9100).describe('Port of JSON-RPC; 0 picks a free one.'),
+  port: port.default(DEFAULT_RPC_PORT).describe('Port of JSON-RPC; 0 picks a free one.'),
   tokens: text(4096)
     .optional()
     .describe(
@@ -326,11 +331,11 @@ function withPaths(file: unknown, at: string, prefix = ''): unknown {
 function readToml(path: string): unknown {
   let content: string;
   try {
-    content = readTextFile(path);
+    content = readTextFile(path, MAX_FILE_BYTES);
   } catch (cause) {
-    throw refuse('file', (cause as Error).message);
+    const isLarge = cause instanceof ProtocolError;
+    throw refuse('file', isLarge ? `${path}: file is too large` : (cause as Error).message);
   }
-  if (content.length > MAX_FILE_BYTES) throw refuse('file', `${path}: file is too large`);
   try {
     return parse(content);
   } catch (cause) {

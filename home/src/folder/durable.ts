@@ -1,9 +1,11 @@
 // Small files that survive a power cut: a reader finds the old text or the new one, whole, and what
 // was written is on the disk when the call returns.
-import { closeSync, fdatasyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, fdatasyncSync, openSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
+import { MAX_HOME_FILE_BYTES } from '../../../core/src/limits.js';
+import { readTextFile } from '../../../node/src/textFile.js';
 import { createDirectories, swapText, syncDirectory } from '../../../node/src/directory.js';
 
 export const PRIVATE = 0o600;
@@ -57,7 +59,7 @@ export function makeFolder(path: string): void {
 /** undefined where there is no such file. Throws FILE_FORMAT. */
 export function readIfThere(path: string): string | undefined {
   try {
-    return new TextDecoder().decode(readFileSync(path));
+    return readTextFile(path, MAX_HOME_FILE_BYTES);
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code === 'ENOENT') return undefined;

@@ -1,8 +1,9 @@
 // Which folders results may be written into. Their files have plain names, such as homes.csv and
 // index.html, and so have those of people.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readTextFile } from '../../../node/src/textFile.js';
 import { makeFolder } from '../../../operator/src/files/write.js';
 
 export const PAGE = 'index.html';
@@ -21,7 +22,7 @@ function orElse<T>(read: () => T, otherwise: T): T {
 /** Makes it, unless it has tables, plots or a page of others. Throws USAGE, FILE_FORMAT. */
 export function claimFolder(dir: string): void {
   makeFolder(dir);
-  if (orElse(() => readFileSync(join(dir, PAGE), 'utf8'), '').includes(MARK)) return;
+  if (orElse(() => readTextFile(join(dir, PAGE)), '').includes(MARK)) return;
   const names = orElse(() => readdirSync(dir), []);
   const other = names.find((name) => /\.(csv|svg)$|^index\.html$/i.test(name));
   if (other === undefined) return;

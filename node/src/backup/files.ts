@@ -1,13 +1,13 @@
 // What a node has that nobody could give it again: key, options, tokens, genesis file, approvals of
 // upgrades, invitations. Not among them is what it has signed: it is old in any backup, and a
 // validator that believed it might sign twice (consensus 8.4).
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse, stringify } from 'smol-toml';
 import { keyFileOf, loadOptions } from '../config.js';
 import { INVITATIONS_FILE } from '../homes/invitations.js';
 import { MACHINE_INVITATIONS } from '../machines/invitations.js';
-import { readTextFile } from '../textFile.js';
+import { readTextFile, readBoundedFile } from '../textFile.js';
 import { UPGRADES } from '../upgrades/folder.js';
 import type { PackedFile } from './pack.js';
 
@@ -89,7 +89,7 @@ export function filesOfNode(config: string): readonly PackedFile[] {
   // All at once: a node that runs may write a new one meanwhile.
   const found = places.flatMap(([name, path]) =>
     path !== undefined && existsSync(path) && isOfNode(name)
-      ? [{ name, from: readFileSync(path) }]
+      ? [{ name, from: readBoundedFile(path) }]
       : [],
   );
   const text = optionsText(config, keys.beaconFile && BEACON_KEY);

@@ -1,6 +1,5 @@
 // Invitations of this node, on its disk: public halves of one-time keys, and what homes sent with
 // them (joining 2, 3). The first keys that come with an invitation are those that it is for.
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { count, hash, integer } from '../../../rpc/src/methods/forms.js';
@@ -19,6 +18,7 @@ import type { PublicKey } from '../../../core/src/ids.js';
 import { joinBytes, type JoinStatement } from '../../../core/src/joining.js';
 import { MAX_INVITATIONS } from '../../../core/src/limits.js';
 import type { VerifySignature } from '../../../core/src/vote.js';
+import { readTextFile } from '../textFile.js';
 import { replaceFile } from '../directory.js';
 
 const form = z.strictObject({
@@ -207,7 +207,7 @@ function checkKeys({ home, meter }: JoinRequest): void {
 function read(path: string): Stored | undefined {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = readTextFile(path);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw new ProtocolError('CONFIG', `${path} cannot be read: ${(cause as Error).message}`, {

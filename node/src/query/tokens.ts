@@ -24,7 +24,7 @@ export function readTokens(path: string | undefined): readonly TokenEntry[] {
     json = parseJson(readTextFile(path), path, 'CONFIG');
   } catch (cause) {
     const { message } = cause as Error;
-    throw cause instanceof ProtocolError
+    throw cause instanceof ProtocolError && cause.code === 'CONFIG'
       ? new ProtocolError('CONFIG', `rpc.tokens: ${message}`, { option: 'rpc.tokens' })
       : refuseTokens(path, message);
   }

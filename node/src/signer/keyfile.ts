@@ -85,22 +85,25 @@ export interface ReadKeyOptions {
   readonly allowPlain?: boolean;
 }
 
-function readPrivate(path: string): string {
+/** Reads a file that only its owner may read. Throws KEY_FILE, with `advice` if it is missing. */
+export function readPrivateFile(path: string, maxBytes: number, advice?: string): string {
   let fd: number;
   try {
     fd = openSync(path, 'r');
   } catch (cause) {
-    throw refuse(path, (cause as Error).message);
+    throw refuse(path, `${(cause as Error).message}${advice === undefined ? '' : `; ${advice}`}`);
   }
   try {
-    const { mode, size } = fstatSync(fd);
-    if ((mode & 0o077) !== 0)
-      throw refuse(path, 'other users can read or change this file: run chmod 600 on it');
-    if (size > MAX_KEY_FILE_BYTES) throw refuse(path, 'file is too large');
-    return readTextFile(fd);
+    if ((fstatSync(fd).mode & 0o077) === 0) return readTextFile(fd, maxBytes);
+  } catch (cause) {
+    throw refuse(
+      path,
+      cause instanceof ProtocolError ? 'file is too large' : (cause as Error).message,
+    );
   } finally {
     closeSync(fd);
   }
+  throw refuse(path, 'other users can read or change this file: run chmod 600 on it');
 }
 
 function parseForm(path: string, text: string): KeyForm {
@@ -131,7 +134,7 @@ function decrypt(path: string, file: EncryptedForm, password: string | undefined
 
 /** Throws KEY_FILE: missing, readable by others, damaged, plain without leave, wrong password. */
 export function readKeyFile(path: string, options: ReadKeyOptions): StoredKey {
-  const file = parseForm(path, readPrivate(path));
+  const file = parseForm(path, readPrivateFile(path, MAX_KEY_FILE_BYTES));
   if (file.version === 'plain' && options.allowPlain !== true)
     throw refuse(path, 'the key is not encrypted; only demo networks accept such files');
   const secret =

@@ -1,7 +1,7 @@
 // Locates and reads the files of a local network's folder, which `--dir` may name.
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readTextFile } from '../../../node/src/textFile.js';
 
 export const networkPaths = (dir: string) => ({
   plan: join(dir, 'network.json'),
@@ -17,7 +17,7 @@ export const networkPaths = (dir: string) => ({
 export function readJson(path: string): unknown {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = readTextFile(path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw new ProtocolError('FILE_FORMAT', `${path}: ${(error as Error).message}`, { path });

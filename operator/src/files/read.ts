@@ -1,6 +1,6 @@
 // Files that a command is given. Refusals carry the code that the command ends with.
-import { readFileSync, statSync } from 'node:fs';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
+import { readBoundedFile } from '../../../node/src/textFile.js';
 
 function refuse(code: ErrorCode, file: string, why: string): never {
   throw new ProtocolError(code, `${file}: ${why}`, { file });
@@ -9,11 +9,9 @@ function refuse(code: ErrorCode, file: string, why: string): never {
 /** The bytes of a file of at most `maxBytes`. Throws NOT_FOUND, TOO_LARGE, FILE_FORMAT. */
 export function readBytes(file: string, maxBytes: number): Uint8Array {
   try {
-    const { size } = statSync(file);
-    if (size > maxBytes) refuse('TOO_LARGE', file, `file is larger than ${maxBytes} bytes`);
-    return readFileSync(file);
+    return readBoundedFile(file, maxBytes);
   } catch (error) {
-    if (error instanceof ProtocolError) throw error;
+    if (error instanceof ProtocolError) refuse(error.code, file, error.message);
     const { code } = error as NodeJS.ErrnoException;
     return code === 'ENOENT'
       ? refuse('NOT_FOUND', file, 'file not found')

@@ -1,7 +1,7 @@
 // The parts of a community's node.toml that depend on the machine, and may change later.
-import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { parse, stringify } from 'smol-toml';
+import { readTextFile } from '../../../node/src/textFile.js';
 import { checkOptions } from '../../../node/src/config.js';
 import { replaceFile } from '../../../node/src/directory.js';
 
@@ -26,7 +26,7 @@ export interface NodeFile {
 
 /** Returns whether `edit` changed anything; only then is the file rewritten. Throws CONFIG. */
 export function editNodeFile(config: string, edit: (file: NodeFile) => void): boolean {
-  const file = parse(readFileSync(config, 'utf8'));
+  const file = parse(readTextFile(config));
   const before = stringify(file);
   edit(file);
   if (stringify(file) === before) return false;

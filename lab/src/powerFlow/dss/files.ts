@@ -1,9 +1,10 @@
 // The files that a script names, as they come from Windows: backslashes, any case of letters, any
 // of its encodings. Counts them against the limits.
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { MAX_DSS_BYTES, MAX_DSS_FILE_BYTES, MAX_DSS_FILES } from '../../../../core/src/limits.js';
+import { readBoundedFile } from '../../../../node/src/textFile.js';
 import { type Place, refuse } from '../network.js';
 
 /** The path as it is written here, if there is such a file. */
@@ -60,7 +61,7 @@ export class Files {
           'TOO_LARGE',
           `a script may read at most ${MAX_DSS_FILES} files and ${MAX_DSS_BYTES} bytes`,
         );
-      return decoded(readFileSync(path));
+      return decoded(readBoundedFile(path, MAX_DSS_FILE_BYTES));
     } catch (error) {
       if (error instanceof ProtocolError) throw error;
       const { code = 'unknown' } = error as NodeJS.ErrnoException;
