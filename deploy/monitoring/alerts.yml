@@ -13,6 +13,15 @@ groups:
             The process or its machine is down, or the monitoring token lacks the scope `read`. The
             last error in the node's log says why it stopped. A chain of four validators continues
             if one is down and halts if two are.
+      - alert: BusbarWrongTarget
+        expr: up{job="busbar"} == 1 unless on (job, instance) busbar_height
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} responds, but is not a Busbar node"
+          description: >-
+            Nothing watches your node. On port 9100 the other program is usually node_exporter. Put
+            the port of `rpc.port` in the node's node.toml into prometheus.yml.
       - alert: BusbarNoBlock
         expr: busbar_trouble{kind="halted"} == 1
         for: 1m

@@ -13,4 +13,6 @@ scrape_configs:
     authorization:
       credentials_file: token
     static_configs:
+      # The port is rpc.port in node.toml: 9100 after `busbar init`, usually 9400 after `busbar setup`.
+      # Where node_exporter has 9100, Prometheus would scrape it here without an error.
       - targets: ["127.0.0.1:9100"]

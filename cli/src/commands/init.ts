@@ -8,7 +8,7 @@ import { stringify } from 'smol-toml';
 import { toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { checkOptions } from '../../../node/src/config.js';
+import { checkOptions, DEFAULT_RPC_PORT, NODE_EXPORTER_CLASH } from '../../../node/src/config.js';
 import { writeKeyFile } from '../../../node/src/signer/keyfile.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { readGenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
@@ -51,7 +51,7 @@ export function register(program: Command): void {
       '--rpc-port <port>',
       'port of JSON-RPC on the loopback interface',
       wholeOption('--rpc-port', { min: 0, max: 65_535 }),
-      9100,
+      DEFAULT_RPC_PORT,
     )
     .option(
       '--homes <address>',
@@ -110,6 +110,7 @@ async function init(folder: string, options: InitOptions): Promise<void> {
   printLine(`options     ${config}`);
   printLine(`token       in ${files.rpc.tokens}`);
   if (genesis === undefined) printLine(`genesis     copy the file to ${files.genesis}`);
+  if (options.rpcPort === DEFAULT_RPC_PORT) printLine(`JSON-RPC    ${NODE_EXPORTER_CLASH}`);
 }
 
 const writePrivate = (path: string, text: string): void =>

@@ -2,7 +2,11 @@
 // has them already and is asked instead (running.ts).
 import { createServer, type Server } from 'node:net';
 import { NO_LISTEN } from '../../../core/src/peerAddress.js';
-import type { NodeOptions } from '../../../node/src/config.js';
+import {
+  DEFAULT_RPC_PORT,
+  NODE_EXPORTER_CLASH,
+  type NodeOptions,
+} from '../../../node/src/config.js';
 import { type Finding, fault } from './finding.js';
 
 interface Port {
@@ -38,11 +42,13 @@ const open = ({ host, port }: Port): Promise<Server | string> =>
 function refusal({ option, host, port }: Port, code: string): Finding {
   const at = `${host}, port ${port} (option ${option})`;
   const other = `or choose another port with the option ${option}`;
+  const find = `find the program with ss -ltnp 'sport = :${port}'`;
+  const isExporters = option === 'rpc' && port === DEFAULT_RPC_PORT;
   if (code === 'EADDRINUSE')
     return fault(
       'ports',
       `${at} is in use by another program`,
-      `find the program with ss -ltnp 'sport = :${port}' and stop it, ${other}`,
+      isExporters ? `${find}: ${NODE_EXPORTER_CLASH}` : `${find} and stop it, ${other}`,
     );
   if (code === 'EADDRNOTAVAIL')
     return fault(
