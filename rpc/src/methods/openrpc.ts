@@ -1,20 +1,10 @@
 // The OpenRPC 1.3 document of a table of methods, from their schemas.
 import { z } from 'zod';
+import { extractComponents, type Schema } from './components.js';
 import { isOwned } from './hide.js';
 import type { AnyMethod } from './method.js';
 
-/** As much of a JSON schema as these schemas use. */
-export interface Schema {
-  readonly type?: string;
-  readonly description?: string;
-  readonly pattern?: string;
-  readonly enum?: readonly string[];
-  readonly const?: string;
-  readonly items?: Schema;
-  readonly anyOf?: readonly Schema[];
-  readonly properties?: Readonly<Record<string, Schema>>;
-  readonly required?: readonly string[];
-}
+export type { Schema };
 
 export interface Descriptor {
   readonly name: string;
@@ -87,8 +77,19 @@ function resultOf({ result }: Described) {
 /** What a method answers, in a line. */
 export const wordsOf = (method: Described): string => resultOf(method).description;
 
-export function openRpc(methods: Readonly<Record<string, Described>>): unknown {
-  return {
+/** Released programs follow no `$ref`, so components are an option. */
+export const discoverParams = z.strictObject({
+  components: z
+    .boolean()
+    .describe('name every schema and list objects under `components`, for code generators')
+    .optional(),
+});
+
+export function openRpc(
+  methods: Readonly<Record<string, Described>>,
+  { components = false }: z.output<typeof discoverParams> = {},
+): unknown {
+  const document = {
     openrpc: '1.3.2',
     info: {
       title: 'Busbar',
@@ -109,4 +110,5 @@ export function openRpc(methods: Readonly<Record<string, Described>>): unknown {
       errors: [{ code: -32000, message: 'refused; the reason is in data.code' }],
     })),
   };
+  return components ? { ...document, ...extractComponents(document.methods) } : document;
 }

@@ -31,7 +31,7 @@ import { type AnyMethod, method } from './method.js';
 import { neighbourMethods } from './neighbours.js';
 import { nodeMethods } from './node.js';
 import { offerMethods } from './offer.js';
-import { openRpc } from './openrpc.js';
+import { discoverParams, openRpc } from './openrpc.js';
 import { orderMethods } from './order.js';
 import { parkedMethods } from './parked.js';
 import { periodMethods } from './period.js';
@@ -103,9 +103,9 @@ const discover = {
   'rpc.discover': method({
     scope: 'read',
     summary: 'Returns this interface as an OpenRPC document.',
-    params: z.strictObject({}),
+    params: discoverParams,
     result: z.custom<Verbatim>().describe('an OpenRPC 1.3 document'),
-    run: () => discovered(),
+    run: (_, { components = false }) => discovered(components),
     forHomes: 'same',
   }),
 };
@@ -115,8 +115,9 @@ export type MethodTable = typeof TYPED_METHODS;
 
 export const METHODS: Readonly<Record<string, AnyMethod>> = TYPED_METHODS as never;
 
-let document: Verbatim | undefined;
-function discovered(): Verbatim {
-  document ??= new Verbatim(openRpc(METHODS));
+const documents = new Map<boolean, Verbatim>();
+function discovered(components: boolean): Verbatim {
+  const document = documents.get(components) ?? new Verbatim(openRpc(METHODS, { components }));
+  documents.set(components, document);
   return document;
 }
