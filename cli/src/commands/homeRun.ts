@@ -1,4 +1,4 @@
-// `busbar home start`, `page`, `status`, `trust`: the running program of a household
+// `busbar home start`, `service`, `page`, `status`, `trust`: the running program of a household
 // (home/src/run).
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -44,6 +44,13 @@ Examples:
   $ busbar home start
   $ busbar home start --dir home-2 --details`;
 
+const SERVICE_HELP = `
+Installs and starts a service of systemd or launchd with the full paths of Node.js and Busbar. Stop
+a running home program first, and repeat this command after Node.js or Busbar has moved.
+
+Example:
+  $ busbar home service`;
+
 export function registerRun(home: Command, withHome: (command: Command) => Command): void {
   withPassword(home.command('start'))
     .description('run the home program, which reads the meter, trades and verifies your bills')
@@ -52,6 +59,10 @@ export function registerRun(home: Command, withHome: (command: Command) => Comma
     .option('--no-open', 'do not open the web UI in a browser')
     .addHelpText('after', START_HELP)
     .action(start);
+  withPassword(withHome(home.command('service')))
+    .description('run the home program in the background, also after a restart of the machine')
+    .addHelpText('after', SERVICE_HELP)
+    .action(service);
   withHome(home.command('page'))
     .description('open the web UI of the running home program in a browser')
     .option('--no-open', 'only print the address')
@@ -91,6 +102,16 @@ async function start(options: StartOptions): Promise<void> {
   } finally {
     await program.close();
   }
+}
+
+async function service(options: HomeOptions & KeyOptions): Promise<void> {
+  const { installHomeService } = await import('../../../operator/src/setup/homeService.js');
+  const installed = installHomeService(options);
+  if (options.json === true) return printJson(installed);
+  printLine(`service  ${installed.file}`);
+  printLine(`log      ${installed.log}`);
+  printLine(`stop     ${installed.removal}`);
+  for (const warning of installed.warnings) printLine(warning);
 }
 
 async function askHome(dir: string, path: string): Promise<unknown> {

@@ -1,4 +1,5 @@
-// Installs a community's node as a service of systemd or launchd, so that it survives a restart.
+// Installs a community's node or a home program as a service of systemd or launchd, so that it
+// survives a restart.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
@@ -33,7 +34,7 @@ export function describeMachine(): Machine {
 export interface Service {
   readonly name: string;
   readonly file: string;
-  /** Where the node's log is read. */
+  /** Where the program's log is read. */
   readonly log: string;
   /** The command that stops it and keeps it from starting again. */
   readonly removal: string;
@@ -41,6 +42,24 @@ export interface Service {
   isInstalled(): boolean;
   /** Installs it and starts it anew. Returns warnings. Throws CONFIG. */
   install(): readonly string[];
+}
+
+/** What a service runs, and how its unit differs from the others. */
+export interface Job {
+  /** Absolute. Each folder has a service of its own. */
+  readonly dir: string;
+  /** The folder whose service has no suffix in its name. */
+  readonly usualDir: string;
+  readonly kind: 'community' | 'home';
+  /** The command that installs the service. */
+  readonly installer: string;
+  /** What to do when the service manager refuses. */
+  readonly advice: string;
+  readonly args: readonly string[];
+  /** The file in `dir` to which launchd writes the output. */
+  readonly logName: string;
+  /** Further lines of [Unit] and [Service], and of [Service] in a system unit alone. */
+  readonly lines: Readonly<Record<'unit' | 'service' | 'system', readonly string[]>>;
 }
 
 const COMMAND_MS = 90_000;
@@ -51,10 +70,9 @@ function tryCommand([program = '', ...args]: readonly string[]): string | undefi
   return status === 0 ? undefined : (error?.message ?? String(stderr).trim());
 }
 
-function runCommand(command: readonly string[]): void {
+function runCommand(command: readonly string[], { advice }: Job): void {
   const why = tryCommand(command);
   if (why === undefined) return;
-  const advice = 'repeat `busbar setup`, or run it without a service with --no-service';
   throw new ProtocolError('CONFIG', `${command.join(' ')} failed (${why}): ${advice}`);
 }
 
@@ -63,13 +81,8 @@ function writeService(file: string, text: string): void {
   writeText(file, text, { mode: 0o644, flush: true });
 }
 
-const listStartWords = (dir: string): string[] => [
-  process.execPath,
-  PROGRAM,
-  'start',
-  '--dir',
-  dir,
-];
+/** Both paths are absolute, because a service manager does not search the user's PATH. */
+const listStartWords = ({ args }: Job): string[] => [process.execPath, PROGRAM, ...args];
 
 /** systemd expands % everywhere, and $ in all words but the first. */
 function quoteForSystemd(word: string, index: number): string {
@@ -77,38 +90,44 @@ function quoteForSystemd(word: string, index: number): string {
   return index === 0 ? quoted : quoted.replaceAll('$', () => '$$');
 }
 
-/** Only the system's manager can confine a service. The node runs as the owner of its folder. */
-const formatConfinement = (dir: string): string => `User=${statSync(dir).uid}
-CapabilityBoundingSet=CAP_CHOWN CAP_DAC_OVERRIDE CAP_FOWNER
-ProtectSystem=full
-ProtectKernelTunables=yes
-ProtectKernelModules=yes
-ProtectControlGroups=yes
-PrivateDevices=yes
-`;
+function formatCommand(words: readonly string[]): string {
+  // systemd refuses a program whose path contains a quote or backslash, but not such an argument.
+  const launcher = /["'\\]/.test(words[0] ?? '') ? ['/usr/bin/env'] : [];
+  return [...launcher, ...words].map(quoteForSystemd).join(' ');
+}
 
-const formatUnit = (dir: string, isSystem: boolean): string => `# Written by busbar setup.
+/** Only the system's manager can confine a service. The program runs as the owner of its folder. */
+const listConfinement = ({ dir, lines }: Job): readonly string[] => [
+  `User=${statSync(dir).uid}`,
+  'CapabilityBoundingSet=CAP_CHOWN CAP_DAC_OVERRIDE CAP_FOWNER',
+  'ProtectSystem=full',
+  'ProtectKernelTunables=yes',
+  'ProtectKernelModules=yes',
+  'ProtectControlGroups=yes',
+  ...lines.system,
+];
+
+const formatUnit = (job: Job, isSystem: boolean): string => `# Written by ${job.installer}.
 [Unit]
-Description=Busbar community
+Description=Busbar ${job.kind}
 After=network.target time-sync.target
-StartLimitIntervalSec=10min
-StartLimitBurst=10
+${job.lines.unit.join('\n')}
 
 [Service]
-ExecStart=${listStartWords(dir).map(quoteForSystemd).join(' ')}
+ExecStart=${formatCommand(listStartWords(job))}
 Restart=on-failure
 RestartSec=5s
 TimeoutStopSec=30s
 UMask=0077
 NoNewPrivileges=yes
-${isSystem ? formatConfinement(dir) : ''}
+${[...job.lines.service, ...(isSystem ? listConfinement(job) : []), ''].join('\n')}
 [Install]
 WantedBy=${isSystem ? 'multi-user' : 'default'}.target
 `;
 
 type Parts = Omit<Service, 'isInstalled'>;
 
-function createSystemdService(dir: string, name: string, { uid, servicesDir }: Machine): Parts {
+function createSystemdService(job: Job, name: string, { uid, servicesDir }: Machine): Parts {
   const scope = uid === 0 ? [] : ['--user'];
   const file = join(servicesDir, `${name}.service`);
   return {
@@ -116,12 +135,12 @@ function createSystemdService(dir: string, name: string, { uid, servicesDir }: M
     removal: ['systemctl', ...scope, 'disable --now', name].join(' '),
     isAvailable: () => tryCommand(['systemctl', ...scope, 'show-environment']) === undefined,
     install() {
-      writeService(file, formatUnit(dir, uid === 0));
+      writeService(file, formatUnit(job, uid === 0));
       for (const words of [['daemon-reload'], ['enable', name], ['restart', name]])
-        runCommand(['systemctl', ...scope, ...words]);
+        runCommand(['systemctl', ...scope, ...words], job);
       if (uid === 0)
-        return statSync(dir).uid === 0
-          ? ['The service runs as root. It is safer to run busbar setup as an ordinary user.']
+        return statSync(job.dir).uid === 0
+          ? [`The service runs as root. It is safer to run ${job.installer} as an ordinary user.`]
           : [];
       const linger = ['loginctl', 'enable-linger', String(uid)];
       if (tryCommand(linger) === undefined) return [];
@@ -135,12 +154,12 @@ function formatString(text: string): string {
   return `<string>${escaped}</string>`;
 }
 
-function formatPropertyList(dir: string, name: string, log: string): string {
+function formatPropertyList(job: Job, name: string, log: string): string {
   return `<?xml version="1.0" encoding="UTF-8"?>
 <plist version="1.0">
 <dict>
   <key>Label</key>${formatString(name)}
-  <key>ProgramArguments</key><array>${listStartWords(dir).map(formatString).join('')}</array>
+  <key>ProgramArguments</key><array>${listStartWords(job).map(formatString).join('')}</array>
   <key>RunAtLoad</key><true/>
   <key>KeepAlive</key><dict><key>SuccessfulExit</key><false/></dict>
   <key>StandardOutPath</key>${formatString(log)}
@@ -150,31 +169,50 @@ function formatPropertyList(dir: string, name: string, log: string): string {
 `;
 }
 
-function createLaunchdService(dir: string, name: string, { uid, servicesDir }: Machine): Parts {
-  const [file, log] = [join(servicesDir, `${name}.plist`), join(dir, 'node.log')];
+function createLaunchdService(job: Job, name: string, { uid, servicesDir }: Machine): Parts {
+  const [file, log] = [join(servicesDir, `${name}.plist`), join(job.dir, job.logName)];
   const [domain, target] = [`gui/${uid}`, `gui/${uid}/${name}`];
   return {
     ...{ name, file, log, removal: `launchctl disable ${target}; launchctl bootout ${target}` },
     isAvailable: () => tryCommand(['launchctl', 'print', domain]) === undefined,
     install() {
-      writeService(file, formatPropertyList(dir, name, log));
-      runCommand(['launchctl', 'enable', target]);
+      writeService(file, formatPropertyList(job, name, log));
+      runCommand(['launchctl', 'enable', target], job);
       const isLoaded = tryCommand(['launchctl', 'print', target]) === undefined;
       runCommand(
         isLoaded
           ? ['launchctl', 'kickstart', '-k', target]
           : ['launchctl', 'bootstrap', domain, file],
+        job,
       );
       return ['The service runs while you are logged in and the computer is awake.'];
     },
   };
 }
 
-/** `dir` is absolute. Each folder has a service of its own. */
-export function describeService(dir: string, machine = describeMachine()): Service {
-  const mark = createHash('sha256').update(dir).digest('hex').slice(0, 8);
-  const name = dir === findDefaultDir() ? 'busbar-community' : `busbar-community-${mark}`;
+export function createService(job: Job, machine: Machine): Service {
+  const mark = createHash('sha256').update(job.dir).digest('hex').slice(0, 8);
+  const name = job.dir === job.usualDir ? `busbar-${job.kind}` : `busbar-${job.kind}-${mark}`;
   const create = machine.platform === 'darwin' ? createLaunchdService : createSystemdService;
-  const parts = create(dir, name, machine);
+  const parts = create(job, name, machine);
   return { ...parts, isInstalled: () => existsSync(parts.file) };
+}
+
+/** The service of the community in `dir`, which is absolute. */
+export function describeService(dir: string, machine = describeMachine()): Service {
+  const job: Job = {
+    dir,
+    usualDir: findDefaultDir(),
+    kind: 'community',
+    installer: 'busbar setup',
+    advice: 'repeat `busbar setup`, or run it without a service with --no-service',
+    args: ['start', '--dir', dir],
+    logName: 'node.log',
+    lines: {
+      unit: ['StartLimitIntervalSec=10min', 'StartLimitBurst=10'],
+      service: [],
+      system: ['PrivateDevices=yes'],
+    },
+  };
+  return createService(job, machine);
 }

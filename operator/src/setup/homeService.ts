@@ -1,0 +1,62 @@
+// `busbar home service`: installs the home program as a service.
+import { existsSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { readKeys } from '../../../home/src/folder/keys.js';
+import { readSettings } from '../../../home/src/folder/settings.js';
+import { firstLineOf } from '../signing/keystore.js';
+import { createService, describeMachine, type Job, type Service } from './service.js';
+
+export interface HomeServiceOptions {
+  readonly dir: string;
+  readonly passwordFile?: string;
+}
+
+export interface InstalledService extends Pick<Service, 'name' | 'file' | 'log' | 'removal'> {
+  readonly warnings: readonly string[];
+}
+
+const describeJob = (dir: string, passwordFile: string | undefined): Job => ({
+  dir,
+  usualDir: join(homedir(), 'home'),
+  kind: 'home',
+  installer: 'busbar home service',
+  advice: 'repeat `busbar home service`, or run `busbar home start` yourself',
+  args: ['home', 'start', '--dir', dir, ...(passwordFile ? ['--password-file', passwordFile] : [])],
+  logName: 'service.log',
+  lines: {
+    // Nobody may be there to start it, so it is tried again for as long as it takes.
+    unit: ['StartLimitIntervalSec=0'],
+    service: ['MemoryMax=256M'],
+    // PrivateDevices would hide the meter's serial port.
+    system: [],
+  },
+});
+
+function readLastingPassword(file: string): string {
+  const isPassing = /^\/(dev|proc)\//.test(file) || (existsSync(file) && !statSync(file).isFile());
+  if (!isPassing) return firstLineOf(file);
+  const why = 'the service reads its password at every start: put it into a regular file';
+  throw new ProtocolError('USAGE', `${file}: ${why}`, { file });
+}
+
+/** Throws CONFIG, and what would keep the home in `dir` from reading its settings and keys. */
+export function installHomeService(
+  options: HomeServiceOptions,
+  machine = describeMachine(),
+): InstalledService {
+  const dir = resolve(options.dir);
+  const passwordFile = options.passwordFile && resolve(options.passwordFile);
+  readSettings(dir);
+  readKeys(dir, passwordFile && readLastingPassword(passwordFile));
+  const service = createService(describeJob(dir, passwordFile), machine);
+  if (!service.isAvailable())
+    throw new ProtocolError(
+      'CONFIG',
+      'neither systemd nor launchd responds for this user: log in as that user instead of using ' +
+        'su or sudo, or run `busbar home start` yourself',
+    );
+  const { name, file, log, removal } = service;
+  return { name, file, log, removal, warnings: service.install() };
+}
