@@ -67,6 +67,7 @@ const LONG: ReadonlySet<string> = new Set([
   'dev',
   'watch',
   'home start',
+  'home service',
   'grid run',
   'aggregator run',
   'tie relay',

@@ -18,6 +18,12 @@ const BARE_ERROR = ban(
   'ProtocolError(code, ...) at an edge, assert for a mistake of ours, a code for a rule',
 );
 
+const UNBOUNDED_READ = ban(
+  'unbounded read',
+  /\b(readFileSync|readFile|createReadStream)\(/g,
+  'readBoundedFile or readTextFile of node/src/textFile.ts: a pipe or device reports no size',
+);
+
 const EVERYWHERE: readonly Ban[] = [
   ban(
     'any',
@@ -53,6 +59,7 @@ const PURE: readonly Ban[] = [
   ban('shell', /\b(process|console|globalThis|require)\b\s*[.(]/g, 'return facts; the shell acts'),
 ];
 
+const SHIPPED = /^\w+\/src\//;
 const TEST = /(^|\/)test\//;
 
 function matches(source: Source, bans: readonly Ban[]): readonly Finding[] {
@@ -70,5 +77,6 @@ export const words = (source: Source): readonly Finding[] => [
   ...matches(source, EVERYWHERE),
   // A test may play a library that throws what it likes.
   ...(TEST.test(source.path) ? [] : matches(source, [BARE_ERROR])),
+  ...(SHIPPED.test(source.path) ? matches(source, [UNBOUNDED_READ]) : []),
   ...(isPure(source.path) ? matches(source, PURE) : []),
 ];
