@@ -75,6 +75,7 @@ const SOUND: Readonly<Record<string, string>> = {
     terms: '100 EUR by transfer',
     ...{ until: '3600000', fee: '0.02', limit: '100' },
     parquet: node.file('parquet'),
+    url: 'http://127.0.0.1:1',
     ...{ member: 'M1', changes: 'group=a', paths: genesis },
   },
 };

@@ -98,7 +98,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],
   ...['books export', 'books grid', 'books invoices', 'meter compare', 'meter feeder'],
-  ...['home plan', 'home signal', 'home status'],
+  ...['home connect evcc', 'home plan', 'home signal', 'home status'],
   ...['import', 'members erase', 'audit', 'console'],
   ...['init', 'tariff', 'index', 'supplier', 'status', 'preview', 'close', 'bills'].map(
     (name) => `sharing ${name}`,
