@@ -5,6 +5,13 @@
 import { largest, least } from '../../../../core/src/amount.js';
 import { ascending, energyOf, type Range, type Slot, stretchesOf, within } from './slot.js';
 
+/**
+ * `normal` keeps the meter at 0, `hold` does so without discharging and `holdcharge` without
+ * charging; `charge` charges at full power. These are evcc's names.
+ */
+export const BATTERY_MODES = ['normal', 'hold', 'charge', 'holdcharge'] as const;
+export type BatteryMode = (typeof BATTERY_MODES)[number];
+
 export interface Battery {
   /** What it gives from full to empty. */
   readonly capacityWh: bigint;
@@ -16,6 +23,8 @@ export interface Battery {
   readonly wear: bigint;
   /** It is never emptied below. */
   readonly reserveWh: bigint;
+  /** It can only be switched between these, which include `normal`; absent: it takes any power. */
+  readonly modes?: readonly BatteryMode[] | undefined;
 }
 
 const PERCENT = 100n;
@@ -94,6 +103,17 @@ class Costs {
   }
 }
 
+/**
+ * The most that it may give in a slot. No mode feeds in. At a negative price no battery does, even
+ * where making room would pay, except for energy that was sold at a price of its own.
+ */
+function computeGivableWh(battery: Battery, slot: Slot): bigint {
+  const mostWh = energyOf(battery.mostW, slot.lengthMs);
+  if (battery.modes !== undefined) return within(slot.houseWh, upTo(mostWh));
+  if (slot.sell >= 0n) return mostWh;
+  return within(slot.houseWh - least(0n, slot.promised.mostWh ?? 0n), upTo(mostWh));
+}
+
 /** What it takes in each slot, Wh; below 0 it gives. */
 export function planBattery(
   battery: Battery,
@@ -102,7 +122,7 @@ export function planBattery(
 ): readonly bigint[] {
   const costs = new Costs(battery, slots.length);
   // It begins with giving all that it can; each offer that is taken is a step back from that.
-  const changes = slots.map(({ lengthMs }) => -energyOf(battery.mostW, lengthMs));
+  const changes = slots.map((slot) => -computeGivableWh(battery, slot));
   let offers: Offer[] = [];
   let lowestWh = storedWh;
   let floorWh = least(battery.reserveWh, storedWh);
@@ -144,7 +164,7 @@ function offersIn(
   const { houseWh, lengthMs } = slot;
   const mostWh = energyOf(battery.mostW, lengthMs);
   return [
-    ...stretchesOf(slot, houseWh - mostWh, houseWh),
+    ...stretchesOf(slot, houseWh - computeGivableWh(battery, slot), houseWh),
     ...stretchesOf(slot, houseWh, houseWh + mostWh),
   ].map(({ fromWh, toWh, price, strain, isPeak }) => {
     const cost =

@@ -14,6 +14,19 @@ export interface Stay {
   readonly mostW: bigint;
   /** An appliance has begun its programme. */
   readonly isRunning?: boolean | undefined;
+  /** A charger that takes no power targets (charger.ts). */
+  readonly charger?: Charger | undefined;
+}
+
+/** A charger that follows the roof's surplus by itself, and otherwise runs at full power. */
+export interface Charger {
+  /** By its current limits and phases. */
+  readonly leastW: bigint;
+  readonly mostW: bigint;
+  /** It does not pause when the surplus is below `leastW`. */
+  readonly isAlwaysOn: boolean;
+  /** When it will run at full power, chain ms; absent: not decided yet. */
+  readonly runs?: readonly { readonly fromMs: number; readonly toMs: number }[] | undefined;
 }
 
 /** Orders watt-hours of equal price; `index` is that of their slot. */

@@ -5,6 +5,7 @@ import { DEVICE_SILENT_MS } from '../../../../core/src/limits.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import type { Keep } from '../keep.js';
 import { type Counted, MeterPast, netOf } from '../past.js';
+import type { Charger } from './car.js';
 import type { DeviceName } from './names.js';
 import { energyOf } from './slot.js';
 
@@ -20,6 +21,7 @@ export interface Report {
   readonly isPlugged?: boolean | undefined;
   /** What a car still needs, where it knows. */
   readonly needsWh?: bigint | undefined;
+  readonly charger?: Charger | undefined;
 }
 
 /** The newest report, with the home's own sums; `needsWh` is known. */

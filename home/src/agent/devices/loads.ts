@@ -2,6 +2,7 @@
 // programme in one go.
 import { least, sumOf } from '../../../../core/src/amount.js';
 import { isThere, planCar, planCheapest, type Stay } from './car.js';
+import { planCharger } from './charger.js';
 import type { LoadName } from './names.js';
 import { energyOf, type Slot, stretchesOf } from './slot.js';
 
@@ -48,7 +49,8 @@ export function planAppliance(stay: Stay, slots: readonly Slot[]): readonly bigi
 }
 
 export const LOAD_PLANNERS: Readonly<Record<LoadName, typeof planCar>> = {
-  car: planCar,
+  car: (stay, slots) =>
+    stay.charger ? planCharger(stay, stay.charger, slots) : planCar(stay, slots),
   appliance: planAppliance,
   heatPump: planHeatPump,
 };

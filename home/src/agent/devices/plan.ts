@@ -3,9 +3,17 @@
 // generator supplies what is then dearer from the street. Whole numbers alone. What a plan starts
 // from: horizon.ts; words for its reasons: words.ts.
 import { largest, least, sumOf } from '../../../../core/src/amount.js';
-import { abilityOf, type Battery, planBattery, storedOf, storingPays } from './battery.js';
+import {
+  abilityOf,
+  type Battery,
+  type BatteryMode,
+  planBattery,
+  storedOf,
+  storingPays,
+} from './battery.js';
 import { isThere, type Stay } from './car.js';
 import { LOAD_PLANNERS } from './loads.js';
+import { chooseModes, computeModeWh, findModeHold } from './modes.js';
 import { DEVICE_NAMES, type DeviceName, LOAD_NAMES, type LoadName } from './names.js';
 import { computeGeneratedWh, energyOf, type Range, type Slot, within } from './slot.js';
 
@@ -56,6 +64,8 @@ export interface BatteryStep {
   readonly givesMs: number | undefined;
   /** The house will not do quite as expected: it leaves `wh` to keep the meter in here. */
   readonly hold: Range;
+  /** Of a battery that is switched between modes. */
+  readonly mode?: BatteryMode | undefined;
 }
 
 export interface CarStep {
@@ -179,10 +189,12 @@ export function findHold(step: Step, name: DeviceName): Range {
 /** What a battery that follows its step takes, where house and car draw `restWh` in that time. */
 export function following(
   battery: Battery,
-  { wh, hold, storedWh }: Pick<BatteryStep, 'wh' | 'hold' | 'storedWh'>,
+  { wh, hold, storedWh, mode }: Pick<BatteryStep, 'wh' | 'hold' | 'storedWh' | 'mode'>,
   { restWh, ms }: { readonly restWh: bigint; readonly ms: number },
 ): bigint {
-  return within(within(restWh + wh, hold) - restWh, abilityOf(battery, storedWh, ms));
+  const ability = abilityOf(battery, storedWh, ms);
+  if (mode !== undefined) return computeModeWh(mode, restWh, ability);
+  return within(within(restWh + wh, hold) - restWh, ability);
 }
 
 function explainLoad(stay: Stay, slots: readonly Slot[], taken: readonly bigint[]): CarStep[] {
@@ -209,18 +221,25 @@ function batterySteps(
   battery: NonNullable<Planning['battery']>,
   slots: readonly Slot[],
 ): readonly BatteryStep[] {
-  const taken = planBattery(battery, battery.storedWh, slots);
+  const ideal = planBattery(battery, battery.storedWh, slots);
+  const chosen = battery.modes && chooseModes(battery, slots, ideal);
+  const taken = chosen?.map(({ wh }) => wh) ?? ideal;
   const unbound = slots.map((slot) => ({ ...slot, promised: {} }));
-  const free = slots.some(isPromised) ? planBattery(battery, battery.storedWh, unbound) : taken;
+  const free = slots.some(isPromised) ? planBattery(battery, battery.storedWh, unbound) : ideal;
   let nextWh = battery.storedWh;
   return slots.map((slot, i) => {
     const [wh, storedWh] = [taken[i] as bigint, nextWh];
     nextWh += storedOf(battery, wh);
-    const isBound = isPromised(slot) && signOf(wh) !== signOf(free[i] as bigint);
+    const isBound =
+      isPromised(slot) &&
+      signOf(wh) === signOf(ideal[i] as bigint) &&
+      signOf(wh) !== signOf(free[i] as bigint);
+    const mode = chosen?.[i]?.mode;
     const generatedWh = computeGeneratedWh(slot, slot.houseWh + wh);
     const supplied = generatedWh === 0n ? slot : { ...slot, houseWh: slot.houseWh - generatedWh };
     return {
-      ...{ wh, storedWh, hold: holdOf(battery, supplied, wh) },
+      ...{ wh, storedWh, ...(mode && { mode }) },
+      hold: mode === undefined ? holdOf(battery, supplied, wh) : findModeHold(mode, wh),
       why: isBound ? 'promise' : reasonOf(battery, slot, { wh, storedWh }),
       givesMs: slots.find((_, later) => later > i && (taken[later] as bigint) < 0n)?.startMs,
     };

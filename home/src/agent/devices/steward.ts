@@ -167,6 +167,8 @@ export class Steward implements Devices {
   ): bigint {
     if (this.#options.withholdsFlexibility === true) return 0n;
     const plan = this.#plan;
+    // Modes and a charger's own schedule cannot deliver the part of a bid that is traded.
+    if (plan?.battery?.modes !== undefined || plan?.stay?.charger !== undefined) return 0n;
     const index = plan?.slots.findIndex((slot) => slot.startMs === startMs) ?? -1;
     const step = plan?.steps[index];
     if (plan === undefined || step === undefined || this.#isBatterySilent) return 0n;
@@ -207,7 +209,8 @@ export class Steward implements Devices {
     const newest = sight.home.past.of(periodMs).at(-1);
     const partMs = Math.ceil(periodMs / PLANS_PER_PERIOD);
     const madeOf = [
-      ...[startMs, newest?.startMs],
+      ...[startMs, newest?.startMs, this.#isReleased(sight)],
+      this.#device('car')?.heard.last?.charger?.runs?.map(({ toMs }) => toMs),
       ...standings.map((one) => one && `${Math.floor(one.atMs / partMs)} ${one.isPlugged}`),
       ...[...promisedFrom(sight, startMs)].map(([at, one]) => [at, one.leastWh, one.mostWh]),
     ].join();
@@ -244,16 +247,23 @@ export class Steward implements Devices {
       gainAt: this.#gains.expected(sight.home.past.of(periodMs), fromMs),
     });
     const storedWh = this.#at('battery', fromMs)?.storedWh;
-    const held = battery && storedWh !== undefined ? { ...battery, storedWh } : undefined;
+    const modes = this.#isReleased(sight) ? (['normal'] as const) : battery?.modes;
+    const held = battery && storedWh !== undefined ? { ...battery, modes, storedWh } : undefined;
     const planning: Planning = { slots, battery: held, stay, appliance, heatPump, generator };
     return { ...planDevices(planning), ...planning };
+  }
+
+  /** A paused home leaves a battery with modes to itself. */
+  #isReleased({ home }: Sight): boolean {
+    return this.#options.battery?.modes !== undefined && home.terms().paused;
   }
 
   #findStay(name: LoadName, moment: Moment): Stay | undefined {
     const [load, told] = [this.#options[name], this.#at(name, moment.nowMs)];
     if (load === undefined || told === undefined) return undefined;
     const stay = stayOf(load, told, moment);
-    return { isRunning: load.needsWh - stay.needsWh > load.needsWh / BEGUN, ...stay };
+    const isRunning = load.needsWh - stay.needsWh > load.needsWh / BEGUN;
+    return { isRunning, charger: told.charger, ...stay };
   }
 
   /** How a device stands at a moment, if it did as it was told since it was heard. */
@@ -277,7 +287,7 @@ export class Steward implements Devices {
       if (name === 'appliance') continue;
       const told = heard.standing(this.#nowMs);
       const movedWh = heard.movedIn(startMs, periodMs, this.#nowMs);
-      if (told === undefined || movedWh === undefined) continue;
+      if (told === undefined || movedWh === undefined || told.charger !== undefined) continue;
       const { storedWh, isPlugged, needsWh } = told;
       const nearWh = capacityWh / NEARLY;
       targets.judge({
