@@ -13,6 +13,7 @@ import { printMinimal } from '../../../core/src/decimal.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { moneyPointed, pointed, wholeOption } from '../../../operator/src/arguments.js';
 import { registerBill } from './homeBill.js';
+import { registerConnect } from './homeConnect.js';
 import { registerJoin } from './homeJoin.js';
 import { type HomeOptions, registerRun } from './homeRun.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
@@ -57,6 +58,7 @@ export function register(program: Command): void {
   registerRun(home, withHome);
   registerBill(home, withHome);
   registerPlan(home, withHome);
+  registerConnect(home, withHome);
   registerSignal(home, withHome);
   withHome(home.command('terms'))
     .description("show or change your home's trading preferences")

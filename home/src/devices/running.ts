@@ -3,6 +3,7 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DEVICE_SILENT_MS } from '../../../core/src/limits.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
+import type { Report } from '../agent/devices/heard.js';
 import { type DeviceName, labelDevice, LOAD_NAMES } from '../agent/devices/names.js';
 import { type MinuteAt, utcMinuteAt } from '../agent/devices/stay.js';
 import { type Device, Steward } from '../agent/devices/steward.js';
@@ -12,6 +13,7 @@ import { oneLine } from '../alerts/message.js';
 import { type HomeEvents, timeText } from '../events.js';
 import type { MeterShows } from '../meters/meter.js';
 import { equipmentOf } from './equipment.js';
+import type { EvccDriver } from './evcc/driver.js';
 import { parseReport } from './report.js';
 import { type DeviceSettings, withoutDevice } from './settings.js';
 import {
@@ -76,6 +78,7 @@ export class RunningDevices {
   readonly #showing: Showing;
   readonly #beganMs: number;
   #ways: readonly Way[] = [];
+  #evcc: EvccDriver | undefined;
   readonly #sent = new Map<DeviceName, { readonly what: string; readonly atMs: number }>();
   readonly #reasons = new Map<DeviceName, string>();
   /** Why the newest report was refused. */
@@ -99,9 +102,17 @@ export class RunningDevices {
   /** Throws what is wrong with the settings. */
   static async open(options: DevicesOptions): Promise<RunningDevices> {
     const devices = new RunningDevices(options);
+    const { evcc } = options.settings;
+    if (evcc !== undefined) {
+      const { EvccDriver } = await import('./evcc/driver.js');
+      devices.#evcc = new EvccDriver({
+        ...{ ...options, ...devices.#showing, settings: evcc },
+        take: (name, report) => devices.#take(name, report),
+      });
+    }
     devices.#ways = await openWays({
       ...options,
-      names: devices.steward.devices.map(({ name }) => name),
+      names: devices.#targeted,
       hear(name, text) {
         try {
           devices.hear(name, text);
@@ -111,18 +122,21 @@ export class RunningDevices {
         }
       },
     });
+    devices.#evcc?.start();
     return devices;
   }
 
-  /** Gives the target that holds. Throws NOT_FOUND, FILE_FORMAT, STORE_WRITE. */
+  /** Gives the target that holds. Throws NOT_FOUND, CONFIG, FILE_FORMAT, STORE_WRITE. */
   hear(name: DeviceName, text: string): SentTarget | null {
-    const { battery, home } = this.#showing;
-    const device = this.steward.devices.find((one) => one.name === name);
-    if (device === undefined) throw withoutDevice(name);
+    if (this.#evcc?.drives(name))
+      throw new ProtocolError(
+        'CONFIG',
+        `evcc reports the ${name} of this home: stop the other program's reports, or change ` +
+          '"devices.evcc" in home.json',
+      );
+    if (!this.#targeted.includes(name)) throw withoutDevice(name);
     try {
-      const told = parseReport(name, text, battery?.capacityWh ?? 0n);
-      this.steward.hear(name, { ...told, atMs: Math.floor(home.clock.now()) });
-      if (name === 'battery' && device.heard.last) this.onBattery?.(device.heard.last);
+      this.#take(name, parseReport(name, text, this.#showing.battery?.capacityWh ?? 0n));
     } catch (error) {
       if (error instanceof ProtocolError) this.#refused.set(name, oneLine(error.message));
       throw error;
@@ -134,7 +148,7 @@ export class RunningDevices {
   /** After the agent has had its turn. */
   turn(): void {
     const { events } = this.#options;
-    for (const { name } of this.steward.devices) this.#send(name);
+    for (const name of this.#targeted) this.#send(name);
     const troubles = this.#troubles();
     for (const [about, text] of troubles)
       if (!this.#told.has(about)) events.tell('warning', 'devices', text);
@@ -154,8 +168,20 @@ export class RunningDevices {
     return { currency: this.#options.home.currency, attention: this.attention, periods };
   }
 
-  close(): void {
+  async close(): Promise<void> {
     for (const way of this.#ways) way.close();
+    await this.#evcc?.close();
+  }
+
+  /** The devices that send reports and get power targets. */
+  get #targeted(): readonly DeviceName[] {
+    return this.steward.devices.map(({ name }) => name).filter((name) => !this.#evcc?.drives(name));
+  }
+
+  #take(name: DeviceName, report: Omit<Report, 'atMs'>): void {
+    this.steward.hear(name, { ...report, atMs: Math.floor(this.#options.home.clock.now()) });
+    const last = this.steward.devices.find((one) => one.name === name)?.heard.last;
+    if (name === 'battery' && last !== undefined) this.onBattery?.(last);
   }
 
   #targetOf(device: DeviceName): SentTarget | undefined {
@@ -195,6 +221,7 @@ export class RunningDevices {
   #troubles(): ReadonlyMap<string, string> {
     const all: (readonly [about: string, text: string | undefined])[] = [
       ...this.#ways.map((way, i) => [`way ${i}`, way.trouble()] as const),
+      ...(this.#evcc?.troubles ?? []),
       ...this.steward.devices.flatMap((device) => {
         const { name } = device;
         const [silent, refused] = [this.#whySilent(device), this.#refused.get(name)];

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_CONNECTION_KW } from '../../../core/src/limits.js';
 import { minuteOf } from '../../../core/src/tariffs.js';
+import { BATTERY_MODES } from '../agent/devices/battery.js';
 import { DEVICE_NAMES, labelDevice } from '../agent/devices/names.js';
 import { serverForm } from '../alerts/settings.js';
 
@@ -48,12 +49,35 @@ const mqtt = z.strictObject({
   server: serverForm('mqtt', 'mqtts'),
   user: z.string().min(1).max(200).optional(),
   passwordFile: file.optional(),
+  certificateFile: file.optional(),
   /** Below it stand DEVICE/target and DEVICE/report, such as battery/target. */
   topic: z
     .string()
     .regex(/^[^+#\s\0]{1,200}$/, 'expected a topic, without + and #')
     .optional(),
 });
+
+/** evcc drops a battery mode that is not repeated within a minute. */
+const MAX_EVCC_SECONDS = 30;
+
+export const evccForm = z.strictObject({
+  url: z
+    .url({ protocol: /^https?$/, error: 'expected an address such as http://evcc.local:7070' })
+    .max(300)
+    .regex(/^[^@?#]*$/, 'expected an address without a user, a password or a query'),
+  /** File whose first line is sent as a bearer token. */
+  tokenFile: file.optional(),
+  certificateFile: file.optional(),
+  /** The modes that the battery has; absent: the battery is not evcc's. */
+  batteryModes: z
+    .array(z.enum(BATTERY_MODES))
+    .refine((modes) => modes.includes('normal'), 'expected "normal" among the modes')
+    .optional(),
+  /** The car's charging point, counted from 1; absent: the car is not evcc's. */
+  loadpoint: z.int().min(1).optional(),
+  everySeconds: z.number().min(0.05).max(MAX_EVCC_SECONDS).optional(),
+});
+export type EvccSettings = z.output<typeof evccForm>;
 
 export const devicesForm = z
   .strictObject({
@@ -67,10 +91,17 @@ export const devicesForm = z
     mqtt: mqtt.optional(),
     /** File whose first line is the address that targets are posted to. */
     webhookFile: file.optional(),
+    evcc: evccForm.optional(),
   })
   .refine(
     (one) => DEVICE_NAMES.some((name) => one[name] !== undefined),
     `expected at least one of ${DEVICE_NAMES.map((name) => `"${name}"`).join(', ')}`,
+  )
+  .refine(
+    ({ evcc, battery, car }) =>
+      (evcc?.batteryModes === undefined || battery !== undefined) &&
+      (evcc?.loadpoint === undefined || car !== undefined),
+    'expected "battery" where "evcc" has "batteryModes", and "car" where it has "loadpoint"',
   );
 
 export type DeviceSettings = z.output<typeof devicesForm>;

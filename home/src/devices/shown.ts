@@ -2,6 +2,7 @@
 // wall clock, reasons in words.
 import { magnitude, sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
+import type { BatteryMode } from '../agent/devices/battery.js';
 import type { Report } from '../agent/devices/heard.js';
 import { type DeviceName, labelDevice, type LoadName } from '../agent/devices/names.js';
 import { findStay, meterWhOf, type Step } from '../agent/devices/plan.js';
@@ -28,8 +29,8 @@ export interface PlannedPeriod {
   /** What a kWh is expected to cost, and to bring. */
   readonly buy: string;
   readonly sell: string;
-  /** `percent`: how full it is at the start. */
-  readonly battery: (Doing & { readonly percent: number }) | null;
+  /** `percent`: how full it is at the start. `mode`: only of a battery that evcc controls. */
+  readonly battery: (Doing & { readonly percent: number; readonly mode?: BatteryMode }) | null;
   readonly car: Doing | null;
   readonly heatPump: Doing | null;
   readonly appliance: Doing | null;
@@ -91,6 +92,7 @@ export function periodOf(showing: Showing, step: Step): PlannedPeriod {
         : {
             ...{ energy: kWh(battery.wh), percent: percentOf(showing, battery.storedWh) },
             ...{ reason: battery.why, why: batteryWords(battery, clockOf(showing)) },
+            ...(battery.mode && { mode: battery.mode }),
           },
     car: describeStep(step.car, CAR_WORDS),
     heatPump: describeStep(step.heatPump, LOAD_WORDS),
@@ -164,7 +166,8 @@ export function whyAstray({ name, targets: { astray } }: Device): string | undef
 export function whyShort(showing: Showing, name: LoadName): string | undefined {
   const { plan } = showing.steward;
   const stay = plan && findStay(plan, name);
-  if (plan === undefined || stay === undefined) return undefined;
+  // A charger with its own schedule reports a delay itself.
+  if (plan === undefined || stay === undefined || stay.charger !== undefined) return undefined;
   const shortWh = stay.needsWh - sumOf(plan.steps.map((step) => step[name]?.wh ?? 0n));
   if (shortWh === 0n) return undefined;
   const limit = name === 'car' ? 'its charger' : 'its power';

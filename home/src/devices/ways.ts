@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { DeviceName } from '../agent/devices/names.js';
 import { reasonOf } from '../alerts/alerts.js';
+import { readTrust } from '../alerts/certificate.js';
 import { secretAt } from '../alerts/settings.js';
 import { postTo, webAddress } from '../alerts/webhook.js';
 import type { DeviceSettings } from './settings.js';
@@ -79,11 +80,12 @@ async function byMqtt(
   const password =
     passwordFile &&
     secretAt(resolve(dir, passwordFile), 'write the password of the MQTT server into this file');
-  const { stayConnected } = await import('../alerts/connected.js');
+  const { stayConnected } = await import('../alerts/mqttClient.js');
   const reports = new Map(names.map((name) => [`${topic}/${name}/report`, name]));
   let trouble: string | undefined;
   const client = stayConnected({
     ...{ server, user, password, topics: [...reports.keys()] },
+    trust: readTrust(dir, settings.certificateFile),
     hear(at, bytes, isKept) {
       const name = reports.get(at);
       // What the server has kept may be days old.

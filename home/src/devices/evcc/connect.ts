@@ -1,0 +1,197 @@
+// `busbar home connect evcc`: reads what evcc has, and writes it into home.json. What the owner has
+// written there stays, and evcc's grid meter is used for billing only on request.
+import { resolve } from 'node:path';
+import { ProtocolError } from '../../../../core/src/errors.js';
+import { oneLine } from '../../alerts/message.js';
+import { readJsonIfThere, writeDurably } from '../../folder/durable.js';
+import { homePaths } from '../../folder/paths.js';
+import { changeSettings, readSettings } from '../../folder/settings.js';
+import { secretIn } from '../../meters/secret.js';
+import { type DeviceSettings, devicesForm, type EvccSettings, evccForm } from '../settings.js';
+import { computePowers, EvccApi, type EvccState, findVehicle, isForCars } from './api.js';
+
+export interface ConnectOptions {
+  readonly dir: string;
+  readonly loadpoint?: number | undefined;
+  /** Bill by evcc's grid meter. */
+  readonly meter?: boolean | undefined;
+  readonly tokenFile?: string | undefined;
+  readonly certificateFile?: string | undefined;
+}
+
+export interface Connected {
+  readonly version: string;
+  /** What evcc shows, and what the home does with it. */
+  readonly found: Readonly<Record<'grid' | 'roof' | 'battery' | 'car', string>>;
+  /** Settings that evcc does not know, with the values that were written for them. */
+  readonly assumed: Readonly<Record<string, string | number>>;
+}
+
+/** The part of home.json that this command changes, as the owner wrote it. */
+interface Written {
+  readonly roof?: object;
+  readonly devices?: { readonly [Key in keyof DeviceSettings]?: object };
+}
+
+interface Finding {
+  readonly text: string;
+  readonly settings?: object | undefined;
+  readonly assumed?: Connected['assumed'];
+  readonly evcc?: Partial<EvccSettings>;
+}
+
+const TOKEN_FILE = 'keys/evcc';
+const ASSUMED_BATTERY = { mostKw: 5 };
+const ASSUMED_CAPACITY = { capacityKwh: 10 };
+const ASSUMED_CAR = { pluggedFrom: '18:00', readyBy: '07:00', needsKwh: 12 };
+/** evcc does not tell which modes a battery has, and few have `holdcharge`. */
+const USUAL_MODES = ['normal', 'hold', 'charge'] as const;
+
+const formatKw = (watts: number | bigint): string => `${Math.round(Number(watts) / 100) / 10} kW`;
+
+function findBattery({ battery }: EvccState, { devices }: Written): Finding {
+  if (battery === undefined) return { text: 'none that shows its charge level' };
+  const { capacityKwh, percent, isControllable } = battery;
+  const assumed = devices?.battery
+    ? {}
+    : { ...(!capacityKwh && ASSUMED_CAPACITY), ...ASSUMED_BATTERY };
+  const earlier = (devices?.evcc as EvccSettings | undefined)?.batteryModes ?? [];
+  const modes = earlier.length > 1 ? earlier : USUAL_MODES;
+  const use = isControllable ? `modes ${modes.join(', ')}` : 'evcc cannot control it';
+  return {
+    text: `${capacityKwh ? `${capacityKwh} kWh, ` : ''}${Math.round(percent)} % full; ${use}`,
+    settings: devices?.battery ?? { capacityKwh, ...assumed },
+    assumed,
+    evcc: { batteryModes: isControllable ? [...modes] : ['normal'] },
+  };
+}
+
+function findCar(state: EvccState, { devices }: Written, wanted: number | undefined): Finding {
+  const points = state.loadpoints
+    .map((point, i) => ({ point, loadpoint: i + 1, title: oneLine(point.title ?? '') }))
+    .filter(({ point }) => isForCars(point));
+  const number = wanted ?? (devices?.evcc as EvccSettings | undefined)?.loadpoint;
+  if (points.length === 0 && wanted === undefined) return { text: 'no charging point' };
+  const only = points.length === 1 && wanted === undefined ? points[0] : undefined;
+  const chosen = only ?? points.find(({ loadpoint }) => loadpoint === number);
+  if (chosen === undefined) {
+    const list = points.map(({ loadpoint, title }) => `${loadpoint} (${title})`).join(', ');
+    throw new ProtocolError(
+      'USAGE',
+      `choose a charging point with --loadpoint; evcc has these for cars: ${list || 'none'}`,
+    );
+  }
+  const { point, loadpoint, title } = chosen;
+  const powers = computePowers(point, findVehicle(state, point));
+  if (powers === undefined)
+    throw new ProtocolError('NOT_READY', 'evcc has not read its charger yet: try again shortly');
+  const range = `${formatKw(powers.leastW)} to ${formatKw(powers.mostW)}`;
+  return {
+    text: `charging point ${loadpoint} (${title}), ${range}, ${point.connected ? 'car plugged in' : 'no car'}`,
+    settings: devices?.car ?? { ...ASSUMED_CAR, mostKw: Number(powers.mostW) / 1000 },
+    assumed: devices?.car ? {} : ASSUMED_CAR,
+    evcc: { loadpoint },
+  };
+}
+
+/** Settings that poll registers of evcc's state, by their paths. */
+type Poll = (paths: { readonly import?: string; readonly export?: string }) => object;
+
+function findRoof({ pvPower, pvEnergy }: EvccState, { roof }: Written, poll: Poll): Finding {
+  if (pvPower == null) return { text: 'none' };
+  const now = formatKw(pvPower);
+  if (roof !== undefined) return { text: `${now}; "roof" in home.json stays as it is` };
+  if (!pvEnergy) return { text: `${now}; not used, as evcc shows no energy register for it` };
+  return {
+    text: `${now}, ${pvEnergy} kWh; read from evcc`,
+    settings: poll({ export: 'pvEnergy' }),
+  };
+}
+
+function findGrid(state: EvccState, isWanted: boolean, poll: Poll): Finding {
+  const { power, energy, returnEnergy } = state.grid ?? {};
+  const now = power == null ? 'no power shown' : formatKw(power);
+  const canFeedIn = state.pvPower != null || state.battery !== undefined;
+  const isComplete = Boolean(energy) && (Boolean(returnEnergy) || !canFeedIn);
+  if (isWanted && !isComplete)
+    throw new ProtocolError(
+      'CONFIG',
+      `evcc shows no ${energy ? 'export' : 'import'} register of the grid meter, so it cannot be ` +
+        'used for billing: leave out --meter, and read the meter directly (busbar meter try)',
+    );
+  if (!isWanted)
+    return { text: `${now}; not used for billing${isComplete ? ' without --meter' : ''}` };
+  return {
+    text: `${now}, import ${energy} kWh, export ${returnEnergy ?? 0} kWh; used for billing`,
+    settings: poll({ import: 'grid.energy', ...(returnEnergy && { export: 'grid.returnEnergy' }) }),
+  };
+}
+
+function parseAccess(url: string, options: ConnectOptions, { devices }: Written): EvccSettings {
+  const { batteryModes: _, loadpoint: __, ...earlier } = (devices?.evcc ?? {}) as EvccSettings;
+  const parsed = evccForm.safeParse({
+    // A token is for one address only.
+    ...(earlier.url === url && earlier),
+    url,
+    ...(options.tokenFile && { tokenFile: resolve(options.tokenFile) }),
+    ...(options.certificateFile && { certificateFile: resolve(options.certificateFile) }),
+  });
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  throw new ProtocolError('USAGE', `${issue?.path.join('.')}: ${issue?.message}`);
+}
+
+function checkDevices(devices: object): void {
+  const [issue] = devicesForm.safeParse(devices).error?.issues ?? [];
+  if (issue === undefined) return;
+  throw new ProtocolError(
+    'CONFIG',
+    `evcc's values do not fit "devices.${issue.path.join('.')}" (${issue.message}): describe ` +
+      'that device in home.json, and connect again',
+  );
+}
+
+/** Throws what is wrong with the home, the options or evcc; then nothing is written. */
+export async function connectEvcc(url: string, options: ConnectOptions): Promise<Connected> {
+  const { dir, tokenFile } = options;
+  readSettings(dir);
+  const written = readJsonIfThere(homePaths(dir).settings) as Written;
+  const given = parseAccess(url, options, written);
+  const api = new EvccApi(dir, given);
+  const state = await api.readState();
+  const access = { ...given, ...(tokenFile && { tokenFile: TOKEN_FILE }) };
+  const poll: Poll = (paths) => ({
+    ...{ kind: 'poll', tokenFile: access.tokenFile, certificateFile: access.certificateFile },
+    ...Object.fromEntries(
+      Object.entries(paths).map(([key, path]) => [
+        key,
+        { url: api.stateUrl, path: state.prefix + path },
+      ]),
+    ),
+  });
+  const grid = findGrid(state, options.meter === true, poll);
+  const roof = findRoof(state, written, poll);
+  const battery = findBattery(state, written);
+  const car = findCar(state, written, options.loadpoint);
+  const devices = (battery.settings ?? car.settings ?? written.devices) && {
+    ...written.devices,
+    ...(battery.settings && { battery: battery.settings }),
+    ...(car.settings && { car: car.settings }),
+    evcc: { ...access, ...battery.evcc, ...car.evcc },
+  };
+  if (devices !== undefined) checkDevices(devices);
+  if (tokenFile) writeDurably(resolve(dir, TOKEN_FILE), `${secretIn('.', tokenFile)}\n`);
+  changeSettings(dir, {
+    ...(grid.settings && { meter: grid.settings }),
+    ...(roof.settings && { roof: roof.settings }),
+    ...(devices && { devices }),
+  });
+  const assumed = Object.entries({ battery, car }).flatMap(([name, one]) =>
+    Object.entries(one.assumed ?? {}).map(([key, value]) => [`devices.${name}.${key}`, value]),
+  );
+  return {
+    version: oneLine(state.version ?? 'of unknown version'),
+    found: { grid: grid.text, roof: roof.text, battery: battery.text, car: car.text },
+    assumed: Object.fromEntries(assumed),
+  };
+}
