@@ -2,8 +2,7 @@
 // single leaves tell of the own account is answered here, by the functions of the node, over
 // proven leaves; everything else a node tells. Each answer says which: `proved`, or `toldBy` a
 // node. What the home itself says and does is beside it: my/my.ts.
-import { z } from 'zod';
-import { openRpc } from '../../../rpc/src/methods/openrpc.js';
+import { discoverParams, openRpc } from '../../../rpc/src/methods/openrpc.js';
 import { leafQuestion } from '../../../rpc/src/client/proven.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
 import { equalBytes } from '../../../core/src/bytes.js';
@@ -107,9 +106,11 @@ const asked = Object.fromEntries(
 
 const discover: Method = {
   scope: 'read',
-  params: z.strictObject({}),
-  call: () =>
-    new Verbatim(openRpc({ ...MY_METHODS, ...PHONE_METHODS, ...SETUP_METHODS, ...asked })),
+  params: discoverParams,
+  call(_, given) {
+    const methods = { ...MY_METHODS, ...PHONE_METHODS, ...SETUP_METHODS, ...asked };
+    return new Verbatim(openRpc(methods, discoverParams.parse(given)));
+  },
 };
 
 export function householdMethods(options: HouseholdOptions): Methods {
