@@ -1,9 +1,10 @@
 // A simulated meter, for trying things out: its registers are a function of chain time alone, so
 // they go on over restarts as those of a real one do. A profile of days repeats itself.
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
+import { MAX_HOME_FILE_BYTES } from '../../../core/src/limits.js';
+import { readTextFile } from '../../../node/src/textFile.js';
 import { between, chance } from '../agent/draw.js';
 import type { Meter, MeterContext, MeterShows } from './meter.js';
 import type { SimulatedSettings } from './settings.js';
@@ -103,12 +104,11 @@ export function readCycle(path: string): Cycle {
     new ProtocolError('FILE_FORMAT', `${path}: ${why}`, { path });
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = readTextFile(path, MAX_HOME_FILE_BYTES);
   } catch (cause) {
     throw refuse((cause as Error).message);
   }
   const [head = [], ...rows] = text
-    .replace(/^\uFEFF/, '')
     .trim()
     .split(/\r?\n/)
     .map((line) => line.split(','));
