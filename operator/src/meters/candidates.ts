@@ -28,9 +28,8 @@ const SIDES: Readonly<Record<Side, RegExp>> = {
 };
 const ENERGY = / (k?wh|energy|total|counter|[12] 8 [0-9]) /;
 const MOMENTARY = / (power|current|voltage|k?w|leistung) /;
-/** Totals that restart, or that count something else. */
-const OTHER =
-  / (today|yesterday|daily|day|hour|week|month|year|reactive|k?varh|gas|water|price|cost|time|timestamp|scaler) /;
+const RESTARTING = / (today|yesterday|daily|day|hour|week|month|year) /;
+const OTHER = / (reactive|k?varh|gas|water|price|cost|time|timestamp|scaler) /;
 const TARIFF = / (?:(?:t|tariff|tarif) ([1-9])|(?<=[12] 8 )([1-9])) /;
 
 /** `Meter.totalImportKWh_t1` becomes ` meter total import kwh t 1 `. */
@@ -57,7 +56,7 @@ export function listNumbers(json: unknown, topic?: string): readonly Candidate[]
 
 export function isLikeEnergy(candidate: Candidate): boolean {
   const name = spellName(candidate);
-  if (OTHER.test(name)) return false;
+  if (RESTARTING.test(name) || OTHER.test(name)) return false;
   if (candidate.unit !== undefined) return true;
   if (MOMENTARY.test(name)) return false;
   // A bare "import" is as often a power; no meter has a power for each tariff.

@@ -62,7 +62,7 @@ const parseFields = (written: object): Found => ({
   settings: settingsOfFlags(written),
 });
 
-function readFile(file: string, flags: MeterFlags): Found {
+function readSettingsFile(file: string, flags: MeterFlags): Found {
   if (!existsSync(file))
     throw refuse(`expected one of ${KINDS.join(', ')}, a port, an address, or an existing file`);
   const [field] = Object.keys(collectFields('', flags));
@@ -128,7 +128,7 @@ async function findMeter(what: string | undefined, options: TrialOptions): Promi
   if (/^https?:\/\//.test(what)) return findAtUrl(what, options);
   const field = /^mqtts?:\/\//.test(what) ? 'server' : 'port';
   if (field === 'port' && !/^(tcp:\/\/|\/dev\/(?!stdin$|fd\/|shm\/)|COM[0-9]+$)/.test(what))
-    return readFile(what, flags);
+    return readSettingsFile(what, flags);
   if (flags[field] !== undefined) throw refuse(`give either ${what} or --${field}`);
   return findMeter(undefined, { ...options, flags: { ...flags, [field]: what } });
 }
