@@ -74,6 +74,7 @@ const stateForm = z.object({
   batterySoc: percent,
   batteryMode: text,
   batteryModeExternal: text,
+  batteryGridChargeActive: flag,
   loadpoints: z.array(loadpointForm),
   vehicles: z.record(z.string(), vehicleForm).nullish(),
 });

@@ -99,7 +99,8 @@ export class EvccDriver {
     if (!this.drives('battery')) return undefined;
     const { battery, batteryMode, batteryModeExternal: external } = state;
     const isOurs = this.#sent !== undefined && external === this.#sent.mode;
-    if (!isOurs || Date.now() - (this.#sent?.atMs ?? 0) > MODE_HELD_MS) this.#sent = undefined;
+    if (!isOurs || performance.now() - (this.#sent?.atMs ?? 0) > MODE_HELD_MS)
+      this.#sent = undefined;
     if (!isForced(batteryMode)) this.#isReleasing = false;
     if (battery === undefined) {
       await this.#release();
@@ -109,6 +110,10 @@ export class EvccDriver {
     const mode = isPaused ? 'normal' : this.#findMode();
     // Releasing, unlike the mode `normal`, lets the owner's own battery settings in evcc act.
     if (mode === 'normal') return this.#release();
+    if (state.batteryGridChargeActive && mode !== 'charge') {
+      await this.#release();
+      return `the home does not switch the battery to "${mode}" during evcc's grid charging`;
+    }
     // Waiting also matters after a mode has expired: evcc starts no new timer for a mode that
     // arrives before it has switched back, and would keep that one for ever.
     const isTaken = isForced(batteryMode) || (external != null && external !== 'unknown');
@@ -123,7 +128,7 @@ export class EvccDriver {
   async #send(mode: BatteryMode): Promise<string | undefined> {
     const before = this.#sent?.mode;
     // The request may take effect although its answer is lost.
-    this.#sent = { mode, atMs: Date.now() };
+    this.#sent = { mode, atMs: performance.now() };
     // evcc answers a refusal with success and the mode that still holds.
     const answer = await this.#api.send('POST', `batterymode/${mode}`);
     if (answer !== MODE_NUMBERS[mode] && answer !== mode)

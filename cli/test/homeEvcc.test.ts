@@ -1,0 +1,177 @@
+// `busbar home connect evcc`, and a running home that drives a mock of evcc.
+import assert from 'node:assert/strict';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { HOUR_MS } from '../../core/src/time.js';
+import type { ShownPlan } from '../../home/src/devices/running.js';
+import { homePaths } from '../../home/src/folder/paths.js';
+import { changeSettings, readSettings } from '../../home/src/folder/settings.js';
+import { askRunning } from '../../home/src/serve/door.js';
+import { Community, until } from '../../home/test/community.js';
+import { MockEvcc } from '../../home/test/evccServer.js';
+import { installSteadyClock } from '../../home/test/steadyClock.js';
+import * as home from '../src/commands/home.js';
+import { runCommand } from './run.js';
+
+installSteadyClock();
+
+const PATIENCE_MS = 180_000;
+const waitFor = (what: string, holds: () => unknown) =>
+  until(what, async () => (await holds()) || undefined, PATIENCE_MS);
+
+async function setUp(t: TestContext) {
+  const community = await Community.open({ homes: ['ann'], rate: 1, nodes: { v1: undefined } });
+  const evcc = await MockEvcc.start();
+  t.after(() => community.close().finally(() => evcc.close()));
+  const dir = community.folder('ann', { uses: 0.1, makes: 0 });
+  const run = (...args: string[]) => runCommand([home], ['home', ...args, '--dir', dir]);
+  const connect = (...args: string[]) => run('connect', 'evcc', evcc.url, ...args);
+  /** The battery is far below its reserve, and the car's deadline far off at any time of day. */
+  const start = async (more: object = {}) => {
+    await connect();
+    const { devices } = readSettings(dir);
+    const readyBy = new Date(Date.now() + 6 * HOUR_MS).toTimeString().slice(0, 5);
+    changeSettings(dir, {
+      devices: {
+        battery: { ...devices?.battery, reservePercent: 90 },
+        car: { ...devices?.car, readyBy },
+        evcc: { ...devices?.evcc, everySeconds: 0.05, ...more },
+      },
+    });
+    return community.start(dir);
+  };
+  /** The roof's meter reads the state too, but at most once meanwhile. */
+  const passTurns = (): Promise<unknown> => {
+    const reads = evcc.reads + 3;
+    return waitFor('turns', () => evcc.reads >= reads);
+  };
+  const listPlans = (): string[] => evcc.commands.filter((one) => one.includes('/plan/'));
+  return { evcc, dir, run, connect, start, passTurns, listPlans };
+}
+
+test('connect shows what evcc has, and bills by its meter only on request', async (t) => {
+  const { evcc, dir, connect } = await setUp(t);
+  assert.equal((await connect('--meter')).code, 'CONFIG', 'there is no export register');
+  assert.equal(readSettings(dir).devices, undefined);
+  evcc.grid.returnEnergy = 77;
+  const { out } = await connect();
+  assert.match(out, /grid +0\.4 kW; not used for billing without --meter/);
+  assert.match(out, /battery +10 kWh, 4 % full; modes normal, hold, charge/);
+  assert.match(out, /car +charging point 1 \(Carport\), 1\.4 kW to 11 kW/);
+  assert.match(out, /check them in home\.json:\n +devices\.battery\.mostKw: 5/);
+  const { meter, roof, devices } = readSettings(dir);
+  assert.equal(meter.kind, 'simulated');
+  assert.match(JSON.stringify(roof), /"path":"pvEnergy"/);
+  assert.deepEqual(evcc.commands, []);
+
+  const own = { ...devices, battery: { capacityKwh: 9, mostKw: 3 } };
+  changeSettings(dir, { devices: own });
+  assert.deepEqual(JSON.parse((await connect('--meter', '--json')).out).assumed, {});
+  assert.equal(readSettings(dir).devices?.battery?.mostKw, 3);
+  assert.match(JSON.stringify(readSettings(dir).meter), /"grid\.energy".*"grid\.returnEnergy"/);
+});
+
+test('connect reads the old form, keeps a token private and refuses to guess', async (t) => {
+  const { evcc, dir, run, connect } = await setUp(t);
+  Object.assign(evcc, { isOld: true, token: 'open-sesame' });
+  evcc.battery.controllable = false;
+  evcc.loadpoints.push({ ...evcc.point, chargerFeatureHeating: true });
+  evcc.loadpoints.push({ ...evcc.point, title: 'Garage', phasesConfigured: 3 });
+  assert.equal((await connect()).code, 'RPC_UNREACHABLE');
+  const token = ['--token-file', join(dir, 'token.txt')] as const;
+  writeFileSync(token[1], 'open-sesame\n');
+  assert.equal((await connect(...token)).code, 'USAGE', 'there are two charging points');
+  assert.equal((await connect(...token, '--loadpoint', '2')).code, 'USAGE', 'it is a heat pump');
+  assert.match((await connect(...token, '--loadpoint', '3')).out, /\(Garage\), 4\.1 kW to 11 kW/);
+  const { devices, roof } = readSettings(dir);
+  const expected = { tokenFile: 'keys/evcc', batteryModes: ['normal'], loadpoint: 3 };
+  assert.deepEqual(devices?.evcc, { url: evcc.url, ...expected });
+  assert.match(JSON.stringify(roof), /"result\.pvEnergy"/);
+  assert.equal(statSync(join(dir, 'keys/evcc')).mode & 0o077, 0);
+  assert.doesNotMatch(readFileSync(homePaths(dir).settings, 'utf8'), /sesame/);
+  evcc.battery.soc = 140;
+  assert.equal((await connect()).code, 'FILE_FORMAT');
+  assert.equal((await run('connect', 'evcc', evcc.url.replace('//', '//a:b@'))).code, 'USAGE');
+});
+
+test('the home uses only controls that end by themselves, and releases the battery', async (t) => {
+  const { evcc, dir, run, start, passTurns, listPlans } = await setUp(t);
+  const program = await start();
+  await waitFor('charging', () => evcc.mode === 'charge');
+  assert.match(listPlans().join(), /^POST vehicles\/golf\/plan\/soc\/64\/[\d-]+T[\d:]+Z$/);
+  const readPlan = async () => JSON.parse((await run('plan', '--json')).out) as ShownPlan;
+  await waitFor("evcc's hour of charging in the home's plan", async () => {
+    const { periods } = await readPlan();
+    const kWh = periods.reduce((sum, { car }) => sum + Number(car?.energy), 0);
+    return periods[0]?.battery?.mode === 'charge' && Math.abs(kWh - 11.04) < 0.01;
+  });
+  const report = { percent: 50, chargedKwh: 0, dischargedKwh: 0 };
+  const answer = await askRunning(homePaths(dir), '/devices/battery', report);
+  assert.match(JSON.stringify(answer), /evcc reports the battery/);
+
+  // A mode that arrives between expiry and evcc's next cycle would never expire.
+  evcc.isBetweenCycles = true;
+  // The mock refuses modes for a moment, since one may be on its way already.
+  evcc.battery.controllable = false;
+  evcc.expireMode();
+  await passTurns();
+  evcc.battery.controllable = true;
+  await passTurns();
+  assert.equal(evcc.external, 'unknown');
+  evcc.isBetweenCycles = false;
+  await waitFor('charging after the expiry', () => evcc.external === 'charge');
+
+  await run('pause');
+  await waitFor('the normal mode', () => evcc.mode === 'normal');
+  await waitFor('a plan without modes', async () =>
+    (await readPlan()).periods.every(({ battery }) => battery?.mode === 'normal'),
+  );
+  await run('resume');
+  await waitFor('charging after the pause', () => evcc.mode === 'charge');
+  await program.close();
+  assert.equal(evcc.external, 'unknown');
+  const kinds = new Set(evcc.commands.map((one) => one.replace(/\/soc\/.*/, '')));
+  const expected = ['DELETE batterymode', 'POST batterymode/charge', 'POST vehicles/golf/plan'];
+  assert.deepEqual([...kinds].sort(), expected);
+  assert.equal(listPlans().length, 1);
+});
+
+test("the owner's settings in evcc come first, and the home says so", async (t) => {
+  const { evcc, start, passTurns, listPlans } = await setUp(t);
+  const ownPlan = new Date(Date.now() + 9 * HOUR_MS).toISOString();
+  Object.assign(evcc, { mode: 'hold', isOld: true });
+  Object.assign(evcc.point, { effectivePlanTime: ownPlan, effectivePlanSoc: 80 });
+  const program = await start();
+  const waitForNote = (words: RegExp) =>
+    waitFor(String(words), () => words.test(program.status.attention.join()));
+  await waitForNote(/does not switch the battery to "charge" while evcc's own settings/);
+  Object.assign(evcc.point, { effectivePlanTime: null, effectivePlanSoc: 0 });
+  await passTurns();
+  assert.deepEqual(evcc.commands, [], 'a plan that the owner deleted stays deleted');
+
+  evcc.point.connected = false;
+  await passTurns();
+  Object.assign(evcc.point, { connected: true, mode: 'off', vehicleName: '', limitEnergy: 8 });
+  await waitForNote(/switched off in evcc/);
+  evcc.point.mode = 'pv';
+  await waitFor('a plan', () => listPlans().length > 0);
+  assert.match(listPlans().join(), /^POST loadpoints\/1\/plan\/energy\/8\//);
+
+  evcc.battery.controllable = false;
+  evcc.mode = 'normal';
+  await waitForNote(/did not accept the battery mode "charge"/);
+  evcc.close();
+  await waitForNote(/evcc: .*does not respond/);
+});
+
+test("a battery that is held is released for evcc's own grid charging", async (t) => {
+  const { evcc, start } = await setUp(t);
+  // A car that charges at full power is a demand from the first period on.
+  evcc.point.mode = 'now';
+  const program = await start({ batteryModes: ['normal', 'hold'] });
+  await waitFor('holding', () => evcc.mode === 'hold');
+  evcc.isGridCharging = true;
+  await waitFor('the release', () => evcc.external === 'unknown');
+  await waitFor('a note', () => /during evcc's grid charging/.test(`${program.status.attention}`));
+});
