@@ -1,4 +1,4 @@
-// Plans for a battery with modes and for a charger with a minimum current hold only what they can do.
+// Plans for a battery with modes and a charger with a minimum current hold only what they can do.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

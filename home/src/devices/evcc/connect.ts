@@ -85,9 +85,10 @@ function findCar(state: EvccState, { devices }: Written, wanted: number | undefi
   const powers = computePowers(point, findVehicle(state, point));
   if (powers === undefined)
     throw new ProtocolError('NOT_READY', 'evcc has not read its charger yet: try again shortly');
+  const car = point.connected ? 'car plugged in' : 'no car';
   const range = `${formatKw(powers.leastW)} to ${formatKw(powers.mostW)}`;
   return {
-    text: `charging point ${loadpoint} (${title}), ${range}, ${point.connected ? 'car plugged in' : 'no car'}`,
+    text: `charging point ${loadpoint} (${title}), ${range}, ${car}`,
     settings: devices?.car ?? { ...ASSUMED_CAR, mostKw: Number(powers.mostW) / 1000 },
     assumed: devices?.car ? {} : ASSUMED_CAR,
     evcc: { loadpoint },
