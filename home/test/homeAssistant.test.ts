@@ -13,7 +13,13 @@ import { readSettings } from '../src/folder/settings.js';
 import { readTerms } from '../src/folder/terms.js';
 import { startHome } from '../src/run/program.js';
 import { Community, until } from './community.js';
-import { createFolder, NEEDS_MOSQUITTO, startMosquitto, watchTopics } from './mosquitto.js';
+import {
+  createFolder,
+  createSender,
+  NEEDS_MOSQUITTO,
+  startMosquitto,
+  watchTopics,
+} from './mosquitto.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 interface Config extends Fields {
@@ -47,7 +53,7 @@ test('a home announces itself, obeys the switch, and leaves a will', NEEDS_MOSQU
   const server = `mqtt://${await startMosquitto(t)}`;
   const community = await Community.open({ homes: ['anna'], rate: 1, nodes: { v1: undefined } });
   const dir = community.folder('anna', { uses: 0.5, makes: 0 });
-  const { client, list } = await watchTopics(t, server, ['#']);
+  const [list, say] = [await watchTopics(t, server), createSender(server)];
   setUpAlerts(dir, { mqtt: { server } }, undefined);
   const start = () => startHome({ dir, echo: () => undefined });
   let program = await start();
@@ -64,8 +70,8 @@ test('a home announces itself, obeys the switch, and leaves a will', NEEDS_MOSQU
   await waitUntil('online');
 
   await wait('the market', () => program.status.market !== null);
-  await client.publishAsync('homeassistant/status', 'online');
-  await wait('a second announcement', () => list(`${own}/availability`).length === 2);
+  await say('homeassistant/status', 'online');
+  await wait('a second announcement', () => list(`${own}/availability`).length >= 2);
   const message = { home: 'anna', account, about: 'test', isOn: true, text: '' } as const;
   await send({ ...message, standing: [] }, 'mqtt', {
     dir,
@@ -84,8 +90,8 @@ test('a home announces itself, obeys the switch, and leaves a will', NEEDS_MOSQU
   assert.equal(figures.fromNeighboursKwh, 0);
 
   const command = String(readLast(configs[1] ?? '').components.paused?.command_topic);
-  await client.publishAsync(command, 'OFF', { retain: true });
-  await client.publishAsync(command, 'ON');
+  await say(command, 'OFF', true);
+  await say(command, 'ON');
   await wait('the pause', () => readLast(`${own}/figures`).paused === 'ON');
   assert.equal(program.status.isPaused, true);
 
@@ -94,7 +100,7 @@ test('a home announces itself, obeys the switch, and leaves a will', NEEDS_MOSQU
   program = await start();
   await waitUntil('online');
   const count = list(`${own}/availability`).length;
-  await client.publishAsync('homeassistant/status', 'online');
+  await say('homeassistant/status', 'online');
   await wait('another announcement', () => list(`${own}/availability`).length > count);
   assert.equal(readTerms(dir).paused, true, 'the retained command is ignored');
 });

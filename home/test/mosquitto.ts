@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { connectAsync, type MqttClient } from 'mqtt';
+import { publish, stayConnected } from '../src/alerts/mqttClient.js';
 import { closed } from './alertServers.js';
 
 const PROGRAM = ['mosquitto', '/usr/sbin/mosquitto'].find(
@@ -56,20 +56,26 @@ export async function startMosquitto(
   throw new TypeError(`mosquitto did not start: ${log}`);
 }
 
-/** Another program at the server, which collects what is published, oldest first. */
+export const ANONYMOUS = { user: undefined, password: undefined, timeoutMs: 60_000 };
+
+/** Returns a function that publishes as another program would. */
+export const createSender =
+  (server: string) =>
+  (topic: string, payload: string, retain = false): Promise<void> =>
+    publish({ ...ANONYMOUS, server }, [{ topic, payload, retain }]);
+
+/** Returns a function that lists what has been published on a topic, oldest first. */
 export async function watchTopics(
   t: TestContext,
   server: string,
-  topics: string[],
-): Promise<{ client: MqttClient; list: (topic: string) => string[] }> {
-  const client = await connectAsync(server, { reconnectPeriod: 0 });
-  client.on('error', () => undefined);
-  t.after(() => client.endAsync(true));
+): Promise<(topic: string) => string[]> {
   const got: { topic: string; text: string }[] = [];
-  client.on('message', (topic, bytes) => got.push({ topic, text: bytes.toString() }));
-  if (topics.length > 0) await client.subscribeAsync(topics);
-  return {
-    client,
-    list: (topic) => got.filter((one) => one.topic === topic).map(({ text }) => text),
-  };
+  await new Promise<void>((onReady, onTrouble) => {
+    const client = stayConnected({
+      ...{ ...ANONYMOUS, server, topics: ['#'], onReady, onTrouble },
+      hear: (topic, bytes) => got.push({ topic, text: String(bytes) }),
+    });
+    t.after(() => client.close());
+  });
+  return (topic) => got.filter((one) => one.topic === topic).map(({ text }) => text);
 }

@@ -12,9 +12,14 @@ import { publish, stayConnected } from '../src/alerts/mqttClient.js';
 import { createPacketFilter, MAX_MQTT_MESSAGE_BYTES } from '../src/alerts/mqttStream.js';
 import { identityFor } from '../src/phones/certificate.js';
 import { closed } from './alertServers.js';
-import { createFolder, NEEDS_MOSQUITTO, startMosquitto, watchTopics } from './mosquitto.js';
+import {
+  ANONYMOUS,
+  createFolder,
+  createSender,
+  NEEDS_MOSQUITTO,
+  startMosquitto,
+} from './mosquitto.js';
 
-const ANONYMOUS = { user: undefined, password: undefined, timeoutMs: 60_000 };
 const MESSAGES = [{ topic: 'busbar/a', payload: '1', retain: false }];
 
 async function startAedes(t: TestContext, options: AedesOptions = {}): Promise<string> {
@@ -62,15 +67,25 @@ test('a subscription that the server denies is a failure', async (t) => {
   assert.equal(seen.ready, 0);
 });
 
+test('a server that denies a message by hanging up is reported', async (t) => {
+  const authorizePublish: AedesOptions['authorizePublish'] = (_client, _packet, done) =>
+    done(new TypeError('denied'));
+  const server = `mqtt://${await startAedes(t, { authorizePublish })}`;
+  await assert.rejects(publish({ ...ANONYMOUS, server }, MESSAGES), /did not confirm/);
+  const { client, seen } = listen(t, server);
+  await until('the subscription', () => seen.ready === 1);
+  client.say('busbar/a', '1');
+  await until('the report', () => /did not confirm/.test(seen.troubles.join()));
+});
+
 for (const { version, start, options, reports } of [
   { version: '5', start: startMosquitto, options: NEEDS_MOSQUITTO, reports: 2 },
   { version: '3.1.1', start: startAedes, options: {}, reports: 3 },
 ])
   test(`MQTT ${version}: oversized messages do not end the connection`, options, async (t) => {
     const server = `mqtt://${await start(t)}`;
-    const { client } = await watchTopics(t, server, []);
     const send = (bytes: number, retain = false) =>
-      client.publishAsync('meter/import', Buffer.alloc(bytes), { qos: 1, retain });
+      createSender(server)('meter/import', '0'.repeat(bytes), retain);
     await send(200_000, true);
     const { seen } = listen(t, server);
     await until('the retained message', () => seen.ready === 1 && seen.troubles.length === 1);

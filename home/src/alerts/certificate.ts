@@ -1,10 +1,11 @@
 // Trust in a server whose certificate no public authority has signed: the setting `certificateFile`
 // of mail, MQTT and meters, and the words for a certificate that was refused.
 import { X509Certificate } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readBoundedFile } from '../../../node/src/textFile.js';
 
 const MAX_CERTIFICATE_FILE_BYTES = 1_048_576;
 const PEM_BLOCK = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
@@ -25,7 +26,7 @@ export function readCertificates(path: string): readonly X509Certificate[] {
     const stats = statSync(path);
     if (!stats.isFile() || stats.size > MAX_CERTIFICATE_FILE_BYTES)
       throw refuse(`not a regular file of at most ${MAX_CERTIFICATE_FILE_BYTES} bytes`);
-    const bytes = readFileSync(path);
+    const bytes = readBoundedFile(path, MAX_CERTIFICATE_FILE_BYTES);
     const blocks = bytes.toString('latin1').match(PEM_BLOCK) ?? [bytes];
     return blocks.map((block) => new X509Certificate(block));
   } catch (error) {

@@ -56,6 +56,7 @@ const KEEP_ALIVE_SECONDS = 60;
 const MAX_PACKET_BYTES = 1_048_576;
 /** The reason codes of MQTT 3.1.1 and 5.0 for a protocol version that the server lacks. */
 const VERSION_REFUSALS: readonly unknown[] = [1, 132];
+const UNCONFIRMED = 'the server did not confirm a message: check its log and its access rules';
 const TRUST_REMEDY =
   'to trust it, name its file as "certificateFile" in home.json (for alerts: --certificate-file)';
 
@@ -124,15 +125,14 @@ export async function publish(
   const client = await connect({ ...server, signal, onOversized: () => undefined }).catch(
     (error: unknown) => Promise.reject(fail(explainConnection(error))),
   );
-  const unconfirmed = 'the server did not confirm the message: check its log and its access rules';
   const broken = new Promise<never>((_resolve, reject) => {
-    client.once('close', () => reject(fail(unconfirmed)));
+    client.once('close', () => reject(fail(UNCONFIRMED)));
   });
   // All are tried: an alert must not wait for the right to write Home Assistant's topic.
   const sent = messages.map(({ topic, payload, retain }) =>
     client.publishAsync(topic, payload, { qos: 1, retain }).then(
       () => undefined,
-      (error: unknown) => (isRefusal(error) ? explainDenial(topic, error) : unconfirmed),
+      (error: unknown) => (isRefusal(error) ? explainDenial(topic, error) : UNCONFIRMED),
     ),
   );
   try {
@@ -150,8 +150,12 @@ export function stayConnected(options: Connecting): Connected {
   const { signal } = closing;
   let client: MqttClient | undefined;
   let timer: NodeJS.Timeout | undefined;
-  /** The topics that the server denies; '' stands for the subscription. */
+  /** The topics whose last message failed; '' stands for the subscription. */
   const denied = new Set<string>();
+  const unconfirmed = new Set<string>();
+  const recover = (topic: string): void => {
+    if (denied.delete(topic) && denied.size === 0) onReady?.();
+  };
   const report = (why: string): void => {
     if (!signal.aborted) onTrouble(`${server}: ${why}`);
   };
@@ -160,22 +164,25 @@ export function stayConnected(options: Connecting): Connected {
   const retry = (): void => {
     client = undefined;
     if (signal.aborted) return;
+    // Some servers of MQTT 3.1.1 deny a message by hanging up.
+    for (const topic of unconfirmed) denied.add(topic);
+    if (unconfirmed.size > 0) report(UNCONFIRMED);
+    unconfirmed.clear();
     onBreak?.();
     timer = setTimeout(open, RECONNECT_MS);
   };
   const begin = (opened: MqttClient): void => {
     client = opened;
-    denied.clear();
+    denied.add('');
     opened.once('close', retry);
     opened.on('error', (error) => report(explainConnection(error)));
     opened.on('message', (topic, bytes, { retain }) =>
       bytes.length > MAX_MQTT_MESSAGE_BYTES ? onOversized(topic) : hear(topic, bytes, retain),
     );
     opened.subscribe([...topics], (error) => {
-      if (!error) return onReady?.();
-      if (!opened.connected) return;
-      denied.add('');
-      report(`${describeError(error)}: allow this user to read ${topics.join(' and ')}`);
+      if (!error) recover('');
+      else if (opened.connected)
+        report(`${describeError(error)}: allow this user to read ${topics.join(' and ')}`);
     });
     onConnect?.();
   };
@@ -188,11 +195,13 @@ export function stayConnected(options: Connecting): Connected {
   open();
   return {
     say(topic, text, retain = false) {
+      if (client !== undefined) unconfirmed.add(topic);
       client?.publish(topic, text, { qos: 1, retain }, (error) => {
-        if (error && isRefusal(error)) {
-          denied.add(topic);
-          report(explainDenial(topic, error));
-        } else if (!error && denied.delete(topic) && denied.size === 0) onReady?.();
+        if (error && !isRefusal(error)) return;
+        unconfirmed.delete(topic);
+        if (!error) return recover(topic);
+        denied.add(topic);
+        report(explainDenial(topic, error));
       });
     },
     close() {

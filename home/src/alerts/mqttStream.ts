@@ -1,5 +1,5 @@
-// The byte stream under an MQTT client. The library collects a packet of any size before it looks at
-// it, so oversized packets are dropped here. The connection stays: a retained message would come
+// The byte stream under an MQTT client. The library collects a packet of any size before it looks
+// at it, so oversized packets are dropped here. The connection stays: a retained message would come
 // again with every new one.
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';

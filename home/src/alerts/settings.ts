@@ -1,9 +1,8 @@
 // `alerts` of home.json: by which ways the home calls a person. No secret stands there: passwords,
 // and the address of a webhook, which is one, have files of their own that only their owner reads.
-import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { readPrivateFile } from '../../../node/src/signer/keyfile.js';
 import { writeDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 
@@ -75,20 +74,5 @@ export const readSecret = (dir: string, way: WayName): string =>
 
 /** The first line of the file. Throws KEY_FILE where there is none or others can read it. */
 export function secretAt(path: string, howToSet: string): string {
-  const refuse = (why: string) => new ProtocolError('KEY_FILE', `${path}: ${why}`, { path });
-  let fd: number;
-  try {
-    fd = openSync(path, 'r');
-  } catch (cause) {
-    throw refuse(`${(cause as Error).message}; ${howToSet}`);
-  }
-  try {
-    const { mode, size } = fstatSync(fd);
-    if ((mode & 0o077) !== 0)
-      throw refuse('other users can read or change this file: run chmod 600 on it');
-    if (size > MAX_SECRET_BYTES) throw refuse('file is too large');
-    return readFileSync(fd, 'utf8').split(/\r?\n/, 1)[0] ?? '';
-  } finally {
-    closeSync(fd);
-  }
+  return readPrivateFile(path, MAX_SECRET_BYTES, howToSet).split(/\r?\n/, 1)[0] ?? '';
 }

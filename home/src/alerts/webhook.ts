@@ -33,8 +33,8 @@ const MARKUP = /[<>@[\]*~`|\\]|&(?=#?\w+;)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/
 const FULL_WIDTH_OFFSET = 0xfee0;
 
 /**
- * Slack, Mattermost and Discord share no escape, and the address does not say which one listens. The
- * full-width form of a character reads the same, and is markup in none of them.
+ * Slack, Mattermost and Discord share no escape, and the address does not say which one listens.
+ * The full-width form of a character reads the same, and is markup in none of them.
  */
 const disarmMarkup = (text: string): string =>
   text.replace(MARKUP, (mark) => String.fromCharCode(mark.charCodeAt(0) + FULL_WIDTH_OFFSET));

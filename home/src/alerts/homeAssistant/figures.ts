@@ -5,9 +5,8 @@ import type { MarketConfig } from '../../../../core/src/markets.js';
 import { DEVICE_NAMES, labelDevice } from '../../agent/devices/names.js';
 import type { Past } from '../../agent/past.js';
 import type { HomeChain } from '../../chain.js';
-import type { RunningDevices } from '../../devices/running.js';
+import type { PlannedPeriod } from '../../devices/shown.js';
 import type { Billed } from '../../run/bill.js';
-import type { HomeStatus } from '../../run/status.js';
 import type { Trading } from '../../run/trading.js';
 import type { SignalSlot } from '../../signal/signal.js';
 import type { Flows, PeriodFlows, Totals } from './totals.js';
@@ -16,10 +15,14 @@ export interface Sources {
   readonly home: Pick<HomeChain, 'clock' | 'currency'>;
   readonly trading: Pick<Trading, 'known' | 'market' | 'bill' | 'agent'>;
   readonly past: Pick<Past, 'of'>;
-  readonly devices: Pick<RunningDevices, 'plan'> | undefined;
+  readonly devices: { readonly plan: { readonly periods: readonly PlannedPeriod[] } } | undefined;
   /** Also a `sharing` market, in which the home does not trade. */
   market(): MarketConfig | undefined;
-  status(): Pick<HomeStatus, 'isPaused' | 'money' | 'today'>;
+  status(): {
+    readonly isPaused: boolean;
+    readonly money: { readonly available: string } | null;
+    readonly today: { readonly earned: string };
+  };
   slot(): SignalSlot | undefined;
 }
 

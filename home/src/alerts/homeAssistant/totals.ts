@@ -1,7 +1,7 @@
 // Energy totals for Home Assistant, which takes a total that falls for a new meter and counts it
-// again. Periods are settled out of order, corrected, and forgotten after some weeks. So recent days
-// are summed anew each time, older ones are closed, and a total that a correction has lowered stands
-// still until new energy has made up the difference.
+// again. Periods are settled out of order, corrected, and forgotten after some weeks. So recent
+// days are summed anew each time, older ones are closed, and a total that a correction has lowered
+// stands still until new energy has made up the difference.
 import { join } from 'node:path';
 import { z } from 'zod';
 import { ProtocolError } from '../../../../core/src/errors.js';

@@ -1,1 +1,0 @@
-export { stayConnected } from './mqttClient.js';
