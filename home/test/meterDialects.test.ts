@@ -11,13 +11,13 @@ import { chainClock } from '../src/agent/clock.js';
 import { MemoryKeep } from '../src/agent/keep.js';
 import { MeterPast } from '../src/agent/past.js';
 import { HomeEvents } from '../src/events.js';
+import { readFirstValue } from '../src/meters/firstValue.js';
 import { blockCheck } from '../src/meters/formats/checksums.js';
 import { encodeDlt698Frame, findDlt698Frames } from '../src/meters/formats/dlt698Frame.js';
 import { parsePlace, readModbusMap } from '../src/meters/formats/modbusMap.js';
 import { toldInText } from '../src/meters/formats/obis.js';
 import type { Meter, MeterShows } from '../src/meters/meter.js';
 import { findShippedMap } from '../src/meters/modbus.js';
-import { createNetting } from '../src/meters/netting.js';
 import { openMeter } from '../src/meters/open.js';
 import { meterForm } from '../src/meters/settings.js';
 import { createTicReader } from '../src/meters/tic.js';
@@ -291,45 +291,6 @@ test('Modbus: a wrong word order is named, with the value in the other order', a
   assert.match('fault' in round ? round.fault : '', /it is 1000 kWh/);
 });
 
-/** Nets pairs of import and export, while `counted` is what the home has counted. */
-function startNetting(counted: Registers[]): (importWh: number, exportWh: number) => number[] {
-  let netted: number[] = [];
-  const take = createNetting({
-    counted: () => counted,
-    take: ({ importWh, exportWh }) => {
-      netted = [importWh, exportWh].map(Number);
-    },
-  });
-  return (importWh, exportWh) => {
-    take({ atMs: 0, ...toRegisters(importWh, exportWh) });
-    return netted;
-  };
-}
-
-test('netting: energy that passes between phases is neither import nor export', () => {
-  const net = startNetting([]);
-  assert.deepEqual(net(1000, 500), [1000, 500]);
-  assert.deepEqual(net(1010, 530), [1000, 520]);
-  assert.deepEqual(net(1050, 540), [1030, 520]);
-  assert.deepEqual(startNetting([toRegisters(1030, 520)])(1060, 545), [1035, 520], 'a restart');
-  const boundLater = [toRegisters(1030, 520), toRegisters(1050, 540)];
-  assert.deepEqual(startNetting(boundLater)(1060, 545), [1055, 540]);
-});
-
-test('netting: a wrong value leaves no trace, and a new meter is netted too', () => {
-  const counted = [toRegisters(700, 200)];
-  const net = startNetting(counted);
-  assert.deepEqual(net(1000, 500), [700, 200]);
-  assert.deepEqual(net(1100, 500), [800, 200]);
-  assert.deepEqual(net(1001, 500), [701, 200]);
-  assert.deepEqual(net(0, 500), [0, 500]);
-  assert.throws(() => net(900, 500), /less than before/);
-  assert.deepEqual(net(1003, 501), [702, 200]);
-  assert.deepEqual(net(5, 5), [5, 5]);
-  counted[0] = toRegisters(5, 5);
-  assert.deepEqual(net(9, 6), [8, 5]);
-});
-
 test('netting: a home continues from the chain, and after a restart from its disk', async (t) => {
   const port = await serveModbus(t, () => SDM630);
   const map = join(MAPS, 'sdm630.json');
@@ -352,5 +313,23 @@ test('netting: a home continues from the chain, and after a restart from its dis
     gauge.close();
     const { importWh, exportWh } = gauge.counter.newest ?? {};
     assert.deepEqual({ importWh, exportWh }, toRegisters(1_200_010, 54_460));
+    assert.equal(new Map(keep.entries()).get('overlap/meter'), '34550');
   }
+});
+
+test("netting: a meter's test compares netted registers with the chain", async (t) => {
+  const [port, keep] = [await serveModbus(t, () => SDM630), new MemoryKeep()];
+  const map = join(MAPS, 'sdm630.json');
+  const settings = meterForm.parse({ kind: 'modbus', port, map, ...PATIENT });
+  const home = { clock: { now: () => 0 } } as GaugeOptions['home'];
+  const known = { endMs: 0n, ...toRegisters(1_200_000, 54_460) };
+  const gauge = new Gauge({
+    ...{ dir, settings, home, keep, past: new MeterPast(keep), events: new HomeEvents() },
+    onChain: () => ({ known, connection: { pMaxImportW: 30_000n, pMaxExportW: 30_000n } }),
+    market: () => undefined,
+  });
+  const options = { dir, seconds: 120, advice: '', needs: 'import' } as const;
+  const { shown, isNetted } = await readFirstValue(settings, options);
+  assert.match(gauge.checkValue(shown) ?? '', /implausible/);
+  assert.equal(gauge.checkValue(shown, isNetted), undefined);
 });

@@ -3,6 +3,7 @@
 // counted.
 import { z } from 'zod';
 import type { Keep } from '../agent/keep.js';
+import type { OverlapStore } from './meter.js';
 
 const register = z
   .string()
@@ -46,5 +47,13 @@ export function openCounterStore(keep: Keep, meter: string): CounterStore {
   return {
     load: () => parseState(new Map(keep.entries()).get(name)),
     save: (state) => keep.put(name, JSON.stringify(state, printBigint)),
+  };
+}
+
+export function openOverlapStore(keep: Keep, meter: string): OverlapStore {
+  const name = `overlap/${meter}`;
+  return {
+    load: () => register.safeParse(new Map(keep.entries()).get(name)).data,
+    save: (overlapWh) => keep.put(name, String(overlapWh)),
   };
 }

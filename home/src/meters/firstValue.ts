@@ -16,7 +16,7 @@ export interface FirstValueOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface FirstValue extends Pick<Meter, 'about' | 'warning'> {
+export interface FirstValue extends Pick<Meter, 'about' | 'warning' | 'isNetted'> {
   readonly shown: MeterShows;
   readonly counts: Meter['counts'];
 }
@@ -49,8 +49,8 @@ export async function readFirstValue(
         meter = opened;
       }, fail);
     });
-    const { about = settings.kind, counts, warning } = meter ?? {};
-    return { shown, about, counts, warning };
+    const { about = settings.kind, counts, warning, isNetted } = meter ?? {};
+    return { shown, about, counts, warning, isNetted };
   } finally {
     for (const timer of timers) clearTimeout(timer);
     // A value may come before the opening has returned.

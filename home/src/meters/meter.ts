@@ -11,6 +11,19 @@ export interface MeterShows {
   readonly exportWh: bigint;
 }
 
+/** The newest registers that the home has counted, and those on the chain. */
+export interface CountedRegisters {
+  readonly own?: MeterShows | undefined;
+  readonly chain?: Omit<MeterShows, 'atMs'> | undefined;
+}
+
+/** Keeps the overlap of netted registers (netting.ts) across a restart, in Wh. */
+export interface OverlapStore {
+  load(): bigint | undefined;
+  /** Throws STORE_WRITE. */
+  save(overlapWh: bigint): void;
+}
+
 export interface MeterContext {
   /** Chain ms now. */
   readonly now: () => number;
@@ -25,8 +38,9 @@ export interface MeterContext {
   readonly take: (registers: MeterShows) => void;
   /** What the roof made, where a simulated meter knows it. */
   readonly takeRoof?: (registers: MeterShows) => void;
-  /** For netting: the newest registers that the home has counted, then those on the chain. */
-  readonly counted?: () => readonly (Omit<MeterShows, 'atMs'> | undefined)[];
+  /** For netting; returns undefined while a new folder does not know what the chain has. */
+  readonly findCounted?: () => CountedRegisters | undefined;
+  readonly overlapStore?: OverlapStore;
   /** The register that has to be told; absent: import. */
   readonly needs?: 'import' | 'export';
   /** What is wrong with the meter, for people. */
@@ -59,6 +73,8 @@ export interface Meter {
   readonly pauseMs?: number;
   /** Why the newest value may be wrong although it is possible, for people. */
   readonly warning?: string | undefined;
+  /** Its registers are netted, so those on the chain may lie far below its display. */
+  readonly isNetted?: boolean | undefined;
   /** Of meters on a wire. */
   readonly counts?: Readonly<WireCounts>;
   /** For meters that are told: the text of a post. Throws FILE_FORMAT, BAD_SIGNATURE. */

@@ -135,10 +135,13 @@ export function openModbus(settings: ModbusSettings, context: MeterContext): Met
   };
   const netted = map.netPhases ? ', phases netted,' : ',';
   const about = (): string => `Modbus, address ${address}${netted} at ${port}`;
-  const take = map.netPhases ? createNetting(context) : context.take;
+  const take = map.netPhases ? createNetting(context, settings.factor) : context.take;
   const trouble = (why: string): void => context.trouble(warning ? `${why}. ${warning}` : why);
   const meter = openAsked(settings, { ...context, take, trouble }, { about, begin });
-  return Object.defineProperty(meter, 'warning', { get: () => warning });
+  return Object.defineProperties(meter, {
+    warning: { get: () => warning },
+    isNetted: { value: map.netPhases },
+  });
 }
 
 const SHIPPED_MAPS = ['solaredge.json', 'fronius-float.json', 'fronius-int.json', 'sdm630.json'];

@@ -6,7 +6,7 @@ import { type Counted, MeterPast } from '../agent/past.js';
 import type { HomeEvents } from '../events.js';
 import { describeFinding } from '../meters/advice.js';
 import { Counter, type Finding } from '../meters/counter.js';
-import { openCounterStore } from '../meters/counterState.js';
+import { openCounterStore, openOverlapStore } from '../meters/counterState.js';
 import type { Meter, MeterContext, MeterShows } from '../meters/meter.js';
 import { openMeter } from '../meters/open.js';
 import type { BehindSettings } from '../meters/settings.js';
@@ -54,7 +54,8 @@ export class BehindMeters {
       let told: string | undefined;
       const meter = await openMeter(settings, {
         ...{ ...context, needs: 'export' },
-        counted: () => [this.#counterOf(name).counted],
+        findCounted: () => ({ own: this.#counterOf(name).counted }),
+        overlapStore: openOverlapStore(this.#options.keep, name),
         take: (shown) => {
           told = undefined;
           this.note(name, shown);

@@ -12,8 +12,9 @@ import { type HomeEvents, timeText } from '../events.js';
 import { describeFall, describeFinding, STALL_REMEDY } from '../meters/advice.js';
 import { type ChainMeter, whyNotCarried } from '../meters/carried.js';
 import { Counter, type Finding } from '../meters/counter.js';
-import { openCounterStore } from '../meters/counterState.js';
+import { openCounterStore, openOverlapStore } from '../meters/counterState.js';
 import { describeMeter, type Meter, type MeterContext, type MeterShows } from '../meters/meter.js';
+import { netSince } from '../meters/netting.js';
 import { openMeter } from '../meters/open.js';
 import type { MeterSettings } from '../meters/settings.js';
 import { Flows } from '../my/flows.js';
@@ -31,6 +32,8 @@ export interface GaugeOptions {
   readonly market: () => MarketConfig | undefined;
   /** undefined: not known yet, or no meter is bound. */
   readonly onChain: () => ChainMeter | undefined;
+  /** Whether a node has answered since the start. */
+  readonly hasSeenChain?: () => boolean;
   readonly events: HomeEvents;
   /** Each value that counts, and each end of a period once it is on the disk. */
   readonly onCounted?: (what: 'shown' | 'kept', registers: MeterShows) => void;
@@ -133,7 +136,7 @@ export class Gauge {
 
   /** `known`: what the chain has of the meter. Throws what is wrong with the settings. */
   async open(known: ChainRegisters): Promise<void> {
-    const { dir, home, market, events } = this.#options;
+    const { dir, home, market, events, keep, onChain, hasSeenChain = () => true } = this.#options;
     const { clock } = home;
     const periodMs = Number(market()?.periodMs ?? 900_000) / clock.rate;
     const context = {
@@ -145,7 +148,11 @@ export class Gauge {
     };
     this.#context = {
       ...{ ...context, take: this.#take },
-      counted: () => [this.counter.counted, this.#options.onChain()?.known],
+      findCounted: () => {
+        const own = this.counter.counted;
+        return own || hasSeenChain() ? { own, chain: onChain()?.known } : undefined;
+      },
+      overlapStore: openOverlapStore(keep, 'meter'),
       takeRoof: (shown) => this.behind.note('roof', shown),
       trouble: (why) => {
         // Who has just set a meter up wants to know now, and not when it counts as silent.
@@ -190,10 +197,11 @@ export class Gauge {
   }
 
   /** Why the chain would refuse these registers now; undefined: it would take them. */
-  checkValue(registers: Omit<MeterShows, 'atMs'>): string | undefined {
+  checkValue(registers: Omit<MeterShows, 'atMs'>, isNetted = false): string | undefined {
     const chain = this.#options.onChain();
-    const shown = { ...registers, atMs: this.#options.home.clock.now() };
     if (chain === undefined) return undefined;
+    const displayed = { ...registers, atMs: this.#options.home.clock.now() };
+    const shown = isNetted ? netSince(chain.known, displayed) : displayed;
     return this.#followsChain(shown) ? whyNotCarried(chain, shown) : describeFall(shown, chain);
   }
 

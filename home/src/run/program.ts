@@ -181,6 +181,7 @@ export class Program {
       ...{ dir, settings: settings.meter, home, keep, past, events },
       behind: { roof: settings.roof, battery: settings.battery },
       market: () => this.#trading.market ?? this.#liveMarket ?? onlyMarket,
+      hasSeenChain: () => this.#trading.known !== undefined,
       onChain: () => {
         const { meter, connection } = this.#trading.known?.profile ?? {};
         return meter?.market && connection ? { known: meter, connection } : undefined;

@@ -154,9 +154,9 @@ export class Setup implements SetupKeeper {
     try {
       // A serial device, and many converters, serve one reader at a time.
       const isShared = port !== undefined && port === findPort(gauge.settings);
-      const { shown, warning } = isShared ? await gauge.pause(read) : await read();
+      const { shown, warning, isNetted } = isShared ? await gauge.pause(read) : await read();
       const { importWh, exportWh } = shown;
-      const problem = gauge.checkValue({ importWh, exportWh }) ?? warning ?? null;
+      const problem = gauge.checkValue({ importWh, exportWh }, isNetted) ?? warning ?? null;
       const registers = { importWh: String(importWh), exportWh: String(exportWh) };
       trial.shown = { ...trial.shown, ...registers, state: 'passed', problem };
     } catch (error) {

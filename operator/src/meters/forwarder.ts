@@ -98,6 +98,7 @@ export class Forwarder {
     this.#gauge = new Gauge({
       ...{ dir, settings, home: { clock }, keep, past: this.#past, events: this.#events },
       market: () => this.#binding?.market,
+      hasSeenChain: () => this.#binding !== undefined,
       onChain: () => (this.#binding?.isLive ? undefined : this.#binding),
       onCounted: (what, registers) =>
         say('detail', `${what} ${timeText(registers.atMs)}, ${registersText(registers)}`),

@@ -127,7 +127,8 @@ function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> 
       for (const told of read(bytes)) {
         seen.withRegisters = true;
         refusals = 0;
-        why = 'too few telegrams arrive intact: check the cable';
+        why =
+          'too few telegrams arrive intact: check the cable, or raise "waitMs" for a slow meter';
         try {
           if (!witness.hear(told)) continue;
         } catch (error) {
