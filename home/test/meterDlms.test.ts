@@ -127,7 +127,8 @@ test('a scale is never guessed', () => {
   const described = [description('1.1.1.8.0'), description('1.1.2.8.0')];
   for (const apdu of [
     notification(...LABELLED),
-    notification(text('Kamstrup_V0001'), ...LABELLED),
+    // This list counts 10 Wh in Norway, and often 1 Wh in Sweden.
+    notification(text('Kamstrup_V0001'), obis('1.1.0.0.5'), text('57065'), ...LABELLED),
     createDescribed(described, IMPORTED, EXPORTED),
   ]) {
     assertRefused(apdu, {}, /1\.8\.0 shows 1234567 without a unit.*"scaler"/);
@@ -138,7 +139,7 @@ test('a scale is never guessed', () => {
   assertRefused(createList(join('05ffffffff')), {}, /not a count/);
 });
 
-test("Norway's published lists, described scalers and tariffs need no setting", () => {
+test("Kaifa's published lists, described scalers and tariffs need no setting", () => {
   const [importWh, exportWh] = [count(12_345_670), count(456_780)];
   const createKaifa = (others: number): Buffer =>
     notification(
@@ -152,7 +153,6 @@ test("Norway's published lists, described scalers and tariffs need no setting", 
   const codes = ['1.1.1.8.0', '1.1.2.8.0'];
   const descriptions = codes.flatMap((code) => [description(code), description(code, 3)]);
   for (const apdu of [
-    notification(text('Kamstrup_V0001'), obis('1.1.0.0.5'), text('57065'), ...LABELLED),
     createKaifa(9),
     createKaifa(13),
     createDescribed(descriptions, IMPORTED, scalerUnit(1), EXPORTED, scalerUnit(1)),
@@ -277,6 +277,14 @@ test('a meter that sends mostly power may pause for an hour', async (t) => {
   t.after(() => meter.close());
   assert.deepEqual(await taken, { atMs: 1, ...SHOWS });
   assert.equal(meter.pauseMs, HOUR_MS);
+});
+
+test('a rare list that cannot be read is reported the first time', async (t) => {
+  const lists = [POWER, POWER, POWER, notification(...LABELLED)];
+  const port = await serve(t, ...lists.flatMap((apdu) => frameByHdlc(apdu)));
+  const options = { dir, seconds: 30, advice: '', needs: 'import' } as const;
+  const reading = readFirstValue(meterForm.parse({ kind: 'dlms', port }), options);
+  await assert.rejects(reading, /shows 1234567 without a unit/);
 });
 
 const CASE = resolve('..', 'shared', 'cases', 'meter-dlms-push', 'frame.hex');

@@ -59,15 +59,13 @@ export function createDlmsReader(options: DlmsOptions): PushedKind['reader'] {
           notes.passOver();
           return [];
         }
-        if ('refused' in result) {
-          notes.refuse(result.refused);
-          return [];
-        }
         // Waiting for two more values would take two hours in Norway. HDLC's CRC of 16 bits can
         // stand in for them; M-Bus's sum of eight cannot.
         const countsAlone = link === 'hdlc' && withoutRegisters >= RARE_AFTER_MESSAGES;
         withoutRegisters = 0;
-        return [{ countsAlone, ...result }];
+        if (!('refused' in result)) return [{ countsAlone, ...result }];
+        notes.refuse(result.refused, countsAlone);
+        return [];
       });
   };
 }

@@ -26,8 +26,6 @@ const OCTET_STRING_TAG = 9;
 const UNIT_WH = 30n;
 const MAX_SCALER = 6n;
 const [VALUE_ATTRIBUTE, SCALER_UNIT_ATTRIBUTE] = [2n, 3n];
-/** The OBIS code of the GS1 number, which only Kamstrup's Norwegian lists hold. */
-const KAMSTRUP_GS1 = '0101000005ff';
 /** Kaifa's hourly lists for one and three phases end with four registers of energy. */
 const KAIFA_HOURLY_LENGTHS = [14, 18];
 const MAX_NUMBERS_SHOWN = 16;
@@ -101,13 +99,12 @@ function findByPlace(items: Items, list: ListSettings['list']): Register[] {
 }
 
 /**
- * The lists that the makers have published for Norway's HAN port. Kamstrup's lists elsewhere bear
- * the same name, but their scale depends on the meter's configuration.
+ * The lists that Kaifa has published for the HAN port. Kamstrup's are left to the settings: the
+ * same list counts 10 Wh in Norway, and 1 Wh in many Swedish meters.
  */
 function findPublishedList(items: Items): ListSettings | undefined {
   const { length } = items;
   const [first, second] = items.slice(0, 2).map((item) => getText(item, 'latin1'));
-  if (first === 'Kamstrup_V0001' && getText(items[1], 'hex') === KAMSTRUP_GS1) return { scaler: 1 };
   if (first === 'KFM_001' && KAIFA_HOURLY_LENGTHS.includes(length))
     return { scaler: 0, list: { length, import: length - 3, export: length - 2 } };
   return first === 'KFM_001' || second === 'KFM_001' ? { scaler: 0 } : undefined;

@@ -11,8 +11,8 @@ import { type Heard, Witness } from './witness.js';
 export interface ReaderNotes {
   /** A telegram is intact and holds no energy register, as most from Norwegian meters. */
   passOver(): void;
-  /** A telegram cannot be read; `why` says what to do. */
-  refuse(why: string): void;
+  /** A telegram cannot be read; `why` says what to do. For `countsAlone`, see `Heard`. */
+  refuse(why: string, countsAlone?: boolean): void;
 }
 
 type PushedSettings = WiredSettings & { readonly kind: string };
@@ -117,9 +117,9 @@ function whileItSpeaks({ stream }: Line, listening: Listening): Promise<string> 
         seen.withoutRegisters = true;
         waitAnew();
       },
-      refuse(reason) {
+      refuse(reason, countsAlone) {
         why = reason;
-        if (++refusals >= REFUSALS) context.trouble(`${port}: ${reason}`);
+        if (++refusals >= REFUSALS || countsAlone) context.trouble(`${port}: ${reason}`);
       },
     });
     stream.on('data', (bytes: Buffer) => {
