@@ -29,9 +29,9 @@ const NOW_MS = Date.UTC(2026, 5, 10);
 const listNumbers = (length: number): number[] => Array.from({ length }, (_, i) => i);
 const findSlot = ({ slots }: Signal, hour: number): SignalSlot => slots[4 * hour] as SignalSlot;
 
-/** 20 homes draw 10 kW, and feed in 40 kW from 10:00 to 12:00 and 25 kW until 14:00 (UTC). */
+/** 20 homes draw 10 kW, and feed in 55 kW from 10:00 and 32.5 kW from 12:00 to 14:00 (UTC). */
 const findSupplyWh = (hour: number): number =>
-  hour < 10 || hour >= 14 ? 0 : hour < 12 ? 40_000 : 25_000;
+  hour < 10 || hour >= 14 ? 0 : hour < 12 ? 55_000 : 32_500;
 
 function createPrepaidNode({ isWithheld = false } = {}) {
   const state = { moments: 0, isDown: false };
@@ -69,7 +69,7 @@ test("prices are the grid's at night, and the neighbours' as far as they share",
     return [buy, sell, spareW];
   };
   assert.deepEqual(show(2), [0.3, 0.16, 0]);
-  assert.deepEqual(show(10), [0.16, 0.1, 30_000]);
+  assert.deepEqual(show(10), [0.16, 0.094545, 45_000]);
   assert.deepEqual(show(34), show(10));
   assert.equal(findSlot(await signal.compute(createRequest('uniform')), 10).buy, 0.19);
 });
@@ -87,7 +87,7 @@ test('a dull forecast takes the surplus away', async () => {
   });
   const request = { ...createRequest('metered'), outside: { irradiance } };
   const found = await createPrepaidNode().signal.compute(request);
-  assert.deepEqual([findSlot(found, 10).buy, findSlot(found, 34).buy], [0.19, 0.245]);
+  assert.deepEqual([findSlot(found, 10).buy, findSlot(found, 34).buy], [0.19, 0.224375]);
 });
 
 test('members pick different slots, and more of them where more is to spare', async () => {
@@ -109,9 +109,9 @@ test('members pick different slots, and more of them where more is to spare', as
   assert.ok(early > 230 && early < 320, String(early));
   for (const { buy, staggeredBuy } of all.flatMap((one) => [findSlot(one, 2), findSlot(one, 10)]))
     assert.ok(Math.abs(staggeredBuy - buy) <= MAX_OFFSET * 0.3 + 1e-6);
-  // 15 kW run the 2 kW appliances of 3 homes in 8.
+  // 22.5 kW run the 2 kW appliances of 9 homes in 16.
   const turns = all.filter((one) => findSlot(one, 12).hasSpare).length;
-  assert.ok(turns > 120 && turns < 180, String(turns));
+  assert.ok(turns > 195 && turns < 255, String(turns));
   assert.ok(!all.some((one) => findSlot(one, 2).hasSpare));
 });
 
@@ -121,8 +121,8 @@ test("a charger's price is rounded up for some members and down for others", asy
   const prices: number[] = [];
   for (const i of listNumbers(400))
     prices.push(findSlot(await signal.compute({ ...request, member: `${i}` }), 10).staggeredBuy);
-  // 10 kW for a demand of 10 kW and a charger of 11 kW.
-  const expected = 0.3 - (0.11 * 10) / 21;
+  // 10 kW for a demand of 10 kW and two chargers of 11 kW.
+  const expected = 0.3 - (0.11 * 10) / 32;
   assert.ok(Math.abs(prices.reduce((sum, one) => sum + one) / 400 - expected) < 0.002);
   assert.ok(prices.every((price) => Math.abs(price - expected) < 0.11 / 4 + MAX_OFFSET * 0.3));
   assert.ok(Math.max(...prices) - Math.min(...prices) > 0.11 / 4);

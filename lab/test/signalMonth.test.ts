@@ -21,5 +21,6 @@ for (const hasNightTariff of [false, true])
       assert.ok(signal.importPeakW <= other.importPeakW, shown);
       assert.ok(signal.exportPeakW <= other.exportPeakW, shown);
     }
-    assert.ok(simulate('unstaggered', hasNightTariff).importPeakW > signal.importPeakW);
+    // Equal prices make a herd in the last cheap slots of the night.
+    if (hasNightTariff) assert.ok(simulate('unstaggered', true).importPeakW > signal.importPeakW);
   });

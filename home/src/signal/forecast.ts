@@ -31,6 +31,8 @@ export type FindSun = (startMs: number) => number | undefined;
 
 /** Whoever adds a car's load to the demand gets a smaller part from neighbours. */
 const CHARGER_W = 11_000;
+/** A cheap slot attracts others too: this part of the homes is taken to charge in it. */
+const CHARGING_PART = 0.1;
 /** Below this mean irradiance, what is fed in does not come from the sun. */
 const MIN_SUN_WM2 = 20;
 /** A few dull days say little about a bright one. */
@@ -64,10 +66,11 @@ function applyWeather(
 
 /** By the start of an hour; undefined for an hour of the day of which nothing is published. */
 export function createCommunityForecast(
-  { hours }: CommunityPast,
+  { homes, hours }: CommunityPast,
   findSun: FindSun,
 ): (startMs: number) => ExpectedHour | undefined {
   const sharedYield = computeYield(hours);
+  const chargersW = CHARGER_W * Math.max(1, CHARGING_PART * homes);
   const computePart = (offeredWh: number, wantedWh: number): number =>
     sharedYield * Math.min(1, offeredWh / Math.max(1, wantedWh));
   const byHourOfDay = new Map<number, CommunityHour[]>();
@@ -82,7 +85,7 @@ export function createCommunityForecast(
     return {
       boughtPart: computeMean(samples, (one) => computePart(one.supplyWh, one.demandWh)),
       chargedPart: computeMean(samples, (one) =>
-        computePart(one.supplyWh, one.demandWh + CHARGER_W),
+        computePart(one.supplyWh, one.demandWh + chargersW),
       ),
       soldPart: computeMean(samples, (one) => computePart(one.demandWh, one.supplyWh)),
       spareW: Math.max(
