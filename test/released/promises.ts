@@ -27,11 +27,15 @@ function isWider(old: string, now: string): boolean {
 /** ASCII, as released, keeps its bytes; other letters stand on chains of a later format alone. */
 const ANY_LETTERS = ', any letters';
 
+/** A required argument may become optional, because every old call still gives it. */
+const isKept = (old: string, now: string | undefined): boolean =>
+  now === old || (old === 'one' && now === 'one or none');
+
 function keeps({ value, may }: Fact, now: string): boolean {
   if (value === now || `${value}${ANY_LETTERS}` === now) return true;
   const [old, present] = [listOf(value), listOf(now)];
   if (may === 'grows') return old.every((one) => present.includes(one));
-  if (may === 'begins') return old.every((one, i) => present[i] === one);
+  if (may === 'begins') return old.every((one, i) => isKept(one, present[i]));
   const isRange = /^-?\d*\.\.-?\d*$/;
   return may === 'widens' && isRange.test(value) && isRange.test(now) && isWider(value, now);
 }
