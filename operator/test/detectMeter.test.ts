@@ -1,11 +1,21 @@
 // `busbar meter try` without a kind: on a port, at a web address and on an MQTT server.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net';
+import { resolve } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { Aedes } from 'aedes';
+import { publish } from '../../home/src/alerts/mqttClient.js';
+import { encodeDlt698Frame, findDlt698Frames } from '../../home/src/meters/formats/dlt698Frame.js';
 import { describeOtherFormat } from '../../home/src/meters/formats/recognise.js';
 import { type MqttSettings, meterForm } from '../../home/src/meters/settings.js';
+import { encrypt, join } from '../../home/test/dlmsMeter.js';
+import {
+  ANONYMOUS,
+  createFolder,
+  NEEDS_MOSQUITTO,
+  startMosquitto,
+} from '../../home/test/mosquitto.js';
 import { listNumbers, proposeRegisters } from '../src/meters/candidates.js';
 import { detectTopics } from '../src/meters/detectJson.js';
 import { detectWire } from '../src/meters/detectWire.js';
@@ -49,6 +59,37 @@ test('a silent meter is asked, but only after listening', async (t) => {
   assert.match(steps.join('\n'), /^Listening .*\nAsking .* as dlt645/);
 });
 
+test('a meter of DL/T 698.45 is found after it has ignored DL/T 645', async (t) => {
+  const server = createTcpServer((socket) =>
+    socket.on('error', onProgress).on('data', (bytes) => {
+      const request = findDlt698Frames(bytes).frames[0]?.apdu;
+      // Hanging up saves the wait for a timeout.
+      if (request === undefined) return void socket.end();
+      const apdu = join('8501', request.subarray(2, 7), `010906${NUMBER}0000`);
+      socket.write(encodeDlt698Frame({ control: 0xc3, address: NUMBER, apdu }));
+    }),
+  );
+  const port = `tcp://${await listen(t, server)}`;
+  const { written } = await detectWire({ given: { port }, listenMs: 1, onProgress });
+  assert.deepEqual(written, { kind: 'dlt698', port });
+});
+
+test('an encrypted P1 port is found, and read once its key is given', async (t) => {
+  const key = 'a1'.repeat(16);
+  const keys = { encryption: join(key), authentication: join('00112233445566778899aabbccddeeff') };
+  const message = encrypt(Buffer.from(p1Telegram(NUMBER, SHOWS)), keys);
+  const server = createTcpServer((socket) => {
+    const timer = setInterval(() => socket.write(message), 5);
+    socket.on('error', onProgress).on('close', () => clearInterval(timer));
+  });
+  const port = `tcp://${await listen(t, server)}`;
+  await assert.rejects(runTrial(port, OPTIONS), /encrypted.*--key-file/);
+  const keyFile = resolve(createFolder(t), 'key');
+  writeFileSync(keyFile, key, { mode: 0o600 });
+  const { written, shown } = await runTrial(port, { ...OPTIONS, flags: { keyFile } });
+  assert.deepEqual([written, shown.importWh], [{ kind: 'p1', port, keyFile }, SHOWS.importWh]);
+});
+
 test("another kind's bytes are named", () => {
   const p1 = p1Telegram(NUMBER, SHOWS);
   const hasOddBits = (byte: number): boolean => byte.toString(2).split('1').length % 2 === 0;
@@ -62,9 +103,9 @@ test("another kind's bytes are named", () => {
 });
 
 const NAMES: readonly (readonly [json: object, proposed: string | undefined])[] = [
-  [{ '1.7.0': '610', '1.8.0': '812345', '1.8.1': '5', '2.8.0': '40020' }, '1.8.0 Wh, 2.8.0 Wh'],
-  [{ '1.8.1': 1, '1.8.2': 2, '2.8.0': 3 }, '1.8.1 kWh, 1.8.2 kWh, 2.8.0 kWh'],
-  [{ SML: { Total_in: 1.5, Total_out: 2, Power_in: 3 } }, 'SML.Total_in kWh, SML.Total_out kWh'],
+  [{ '1.7.0': '610', '1.8.0': '812345', '1.8.1': '5', '2.8.0': '40020' }, '1.8.0 ?, 2.8.0 ?'],
+  [{ '1.8.1': 1, '1.8.2': 2, '1.8.3': '3,5', '2.8.0': 3 }, '1.8.1 ?, 1.8.2 ?, 1.8.3 ?, 2.8.0 ?'],
+  [{ SML: { Total_in: 1.5, Total_out: 2, Power_in: 3 } }, 'SML.Total_in ?, SML.Total_out ?'],
   [
     { total_power_import_kwh: 200_000, total_power_import_t1_kwh: 1, total_power_export_kwh: 2 },
     'total_power_import_kwh kWh, total_power_export_kwh kWh',
@@ -74,6 +115,10 @@ const NAMES: readonly (readonly [json: object, proposed: string | undefined])[] 
     'import.value Wh, export.value Wh',
   ],
   [{ '1.8.0': { value: 1, unit: 'MWh' }, '2.8.0': { value: 2, unit: 'MWh' } }, undefined],
+  [{ '1.8.0': { value: 1, scaler: -1 }, '2.8.0': { value: 2, scaler: -1 } }, undefined],
+  [{ import_mWh: 1, export_mWh: 2 }, undefined],
+  [{ energy_import_MWh: 1, energy_export_MWh: 2 }, undefined],
+  [{ apparent_energy_import: 1, apparent_energy_export: 2 }, undefined],
   [{ import: 300, export: 0 }, undefined],
   [{ importKwhToday: 3, exportKwhToday: 1 }, undefined],
   [{ importKwh: 3, returnedKwh: 1 }, undefined],
@@ -86,9 +131,21 @@ test('registers are proposed only where their names leave no doubt', () => {
   for (const [json, expected] of NAMES) {
     const proposal = proposeRegisters(listNumbers(json));
     const parts = proposal && [...proposal.import, ...proposal.export];
-    const text = parts?.map(({ path, unit }) => `${path} ${unit ?? proposal?.assumedUnit}`);
+    const text = parts?.map(({ path, unit }) => `${path} ${unit ?? '?'}`);
     assert.equal(text?.join(', '), expected, JSON.stringify(json));
   }
+});
+
+test("a topic states a unit only in the register's own name", () => {
+  const numbers = [
+    ...listNumbers({ energy_import: 1 }, 'kwh-meter/state'),
+    ...listNumbers(1, 'kwh-meter/energy_import'),
+    ...listNumbers(1, 'kwh-meter/import_wh/state'),
+  ];
+  assert.deepEqual(
+    numbers.map(({ unit }) => unit),
+    [undefined, undefined, 'Wh'],
+  );
 });
 
 test('a web address gives settings without its password, or a list of candidates', async (t) => {
@@ -97,31 +154,37 @@ test('a web address gives settings without its password, or a list of candidates
     response.end(JSON.stringify(url === '/vague' ? { volts: 230, total_act: 5.5 } : tariffs)),
   );
   const host = await listen(t, server);
-  const trial = await runTrial(`http://me:open-1@${host}/cm?password=open-2&cmnd=8`, OPTIONS);
+  const url = `http://me:open-1@${host}/cm?password=open-2&cmnd=8`;
+  await assert.rejects(runTrial(url, OPTIONS), { code: 'METER_FAULT', message: /--unit Wh/ });
+  await assert.rejects(runTrial(url, { ...OPTIONS, unit: 'MWh' }), { code: 'USAGE' });
+  await assert.rejects(runTrial('sml', { ...OPTIONS, unit: 'Wh' }), /--unit applies only/);
+  const trial = await runTrial(url, { ...OPTIONS, unit: 'kWh' });
   assert.deepEqual([trial.shown.importWh, trial.shown.exportWh], [3750n, 1000n]);
   assert.ok(meterForm.safeParse(trial.written).success);
   assert.match(JSON.stringify(trial.written), /me:SECRET@.*password=SECRET&cmnd=8/);
-  assert.match(trial.notes.join(), /kWh is assumed.*Replace SECRET/);
+  assert.match(trial.notes.join(), /Replace SECRET/);
   const lines: string[] = [];
   const options = { ...OPTIONS, onProgress: (text: string) => void lines.push(text) };
   await assert.rejects(runTrial(`http://${host}/vague`, options), { code: 'METER_FAULT' });
-  assert.equal(lines[1], '  {"path":"total_act"}  shows 5.5');
+  assert.equal(lines[1], '  {"path":"total_act","unit":"?"}  shows 5.5');
 });
 
-test('an MQTT server is searched for the topics of the registers', async (t) => {
-  const aedes = await Aedes.createBroker();
-  t.after(() => new Promise<void>((done) => aedes.close(done)));
-  const host = await listen(
-    t,
-    createTcpServer((socket) => void aedes.handle(socket)),
-  );
+test('an MQTT server is searched among the messages of others', NEEDS_MOSQUITTO, async (t) => {
+  const server = `mqtt://${await startMosquitto(t)}`;
   const topic = 'tele/meter/SENSOR';
-  const payload = '{"SML": {"importKwh": 1, "exportKwh": 2, "power": 311}}';
-  const packet = { cmd: 'publish', qos: 0, dup: false, retain: true, topic, payload } as const;
-  await new Promise((done) => aedes.publish(packet, done));
-  const settings = meterForm.parse({ kind: 'mqtt', server: `mqtt://${host}`, topic });
+  const retained = {
+    'zigbee2mqtt/bridge/devices': ' '.repeat(100_000),
+    'busbar/bb1anna/figures': '{"importKwh": 5, "exportKwh": 6}',
+    'homeassistant/sensor/energy_import/config': '{"suggested_display_precision": 3}',
+    [topic]: '{"SML": {"importKwh": 1, "exportKwh": 2, "power": 311}}',
+  };
+  await publish(
+    { ...ANONYMOUS, server },
+    Object.entries(retained).map(([topic, payload]) => ({ topic, payload, retain: true })),
+  );
+  const settings = meterForm.parse({ kind: 'mqtt', server, topic });
   const search = { filter: '#', listenMs: 20, maxMs: 600_000, onProgress };
-  assert.deepEqual((await detectTopics(settings as MqttSettings, search)).fields, {
+  assert.deepEqual(await detectTopics(settings as MqttSettings, search), {
     import: { topic, path: 'SML.importKwh', unit: 'kWh' },
     export: { topic, path: 'SML.exportKwh', unit: 'kWh' },
   });

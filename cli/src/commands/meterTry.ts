@@ -9,6 +9,7 @@ import { printDiagnostic, printJson, printLine } from '../../../operator/src/pri
 import { withWire } from '../options/meter.js';
 
 interface TryOptions extends MeterFlags {
+  readonly unit?: string;
   readonly roof?: boolean;
   readonly seconds: string;
   readonly json?: boolean;
@@ -45,6 +46,7 @@ export function registerTry(meter: Command): void {
     .option('--password-file <file>', "web or MQTT address: file with the user's password")
     .option('--token-file <file>', 'web address: file with a bearer token')
     .option('--certificate-file <file>', "web or MQTT address: the server's own certificate")
+    .option('--unit <unit>', 'web or MQTT address: kWh or Wh, if the source states no unit')
     .option('--roof', 'the meter measures a PV system or a battery, so it must report export')
     .option('--seconds <n>', 'how long to wait for a value', '330')
     .option('--json', 'one JSON document on stdout')
@@ -64,6 +66,7 @@ async function tryMeter(what: string | undefined, options: TryOptions): Promise<
     notes,
   } = await runTrial(what, {
     ...{ flags: options, seconds, needs: options.roof ? 'export' : 'import' },
+    unit: options.unit,
     onProgress: printDiagnostic,
   });
   const { importWh, exportWh } = shown;

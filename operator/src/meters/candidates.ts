@@ -3,7 +3,7 @@
 import { findValue, listLeaves } from '../../../home/src/meters/formats/jsonPath.js';
 
 type Side = 'import' | 'export';
-type Unit = 'kWh' | 'Wh';
+export type Unit = 'kWh' | 'Wh';
 
 export interface Candidate {
   readonly topic?: string;
@@ -13,14 +13,12 @@ export interface Candidate {
   readonly unit?: Unit;
 }
 
-export interface Proposal extends Readonly<Record<Side, readonly Candidate[]>> {
-  /** For the candidates that state none. */
-  readonly assumedUnit: Unit;
-}
+type Place = Pick<Candidate, 'topic' | 'path'>;
 
-/** A household's register reaches this in Wh within weeks, and in kWh within decades. */
-const LIKELY_WH = 100_000;
-const NUMBER = /^[0-9]{1,12}(\.[0-9]+)?$/;
+export type Proposal = Readonly<Record<Side, readonly Candidate[]>>;
+
+const NUMBER = /^[0-9]{1,12}([.,][0-9]+)?$/;
+const VALUE = /(?<=^|\.)(value|state)$/;
 /** Words are matched between spaces, as `spellName` leaves them. */
 const SIDES: Readonly<Record<Side, RegExp>> = {
   import: / (1 8 [0-9]|import(ed)?|bezug|(total|energy|e) in) /,
@@ -29,28 +27,37 @@ const SIDES: Readonly<Record<Side, RegExp>> = {
 const ENERGY = / (k?wh|energy|total|counter|[12] 8 [0-9]) /;
 const MOMENTARY = / (power|current|voltage|k?w|leistung) /;
 const RESTARTING = / (today|yesterday|daily|day|hour|week|month|year) /;
-const OTHER = / (reactive|k?varh|gas|water|price|cost|time|timestamp|scaler) /;
+const OTHER = / (reactive|apparent|k?var?h|gas|water|price|cost|time|timestamp|scaler) /;
 const TARIFF = / (?:(?:t|tariff|tarif) ([1-9])|(?<=[12] 8 )([1-9])) /;
 
 /** `Meter.totalImportKWh_t1` becomes ` meter total import kwh t 1 `. */
-function spellName({ topic = '', path }: Pick<Candidate, 'topic' | 'path'>): string {
+function spellName({ topic = '', path }: Place): string {
   const name = `${topic} ${path}`.replace(/kwh/gi, ' kwh ').replace(/([a-z])([A-Z])/g, '$1 $2');
   return ` ${(name.toLowerCase().match(/[a-z]+|[0-9]+/g) ?? []).join(' ')} `;
+}
+
+/** Returns the unit in lower case, or another text for a unit that settings cannot express. */
+function findStatedUnit(json: unknown, { topic = '', path }: Place): string | undefined {
+  const findBeside = (name: string): unknown =>
+    VALUE.test(path) ? findValue(json, path.replace(VALUE, name)) : undefined;
+  if (Number(findBeside('scaler') ?? 0) !== 0) return 'scaled';
+  const beside = findBeside('unit') ?? findBeside('attributes.unit_of_measurement');
+  if (typeof beside === 'string') return beside.toLowerCase();
+  // Higher levels of a topic name the device, which may be called "kwh-meter" and count in Wh.
+  const level = topic.split('/').findLast((name) => !VALUE.test(name)) ?? '';
+  const name = path.replace(VALUE, '') || level;
+  return / ([km]?wh|[km] wh) /.exec(spellName({ path: name }))?.[1];
 }
 
 /** Lists the numbers that could be a register, with the unit in their name or beside them. */
 export function listNumbers(json: unknown, topic?: string): readonly Candidate[] {
   return listLeaves(json).flatMap(({ path, value }) => {
-    if (typeof value === 'boolean' || !NUMBER.test(String(value))) return [];
+    if (!NUMBER.test(String(value))) return [];
     const place = { ...(topic !== undefined && { topic }), path };
-    const isState = /(^|\.)(value|state)$/.test(path);
-    const [beside] = ['unit', 'attributes.unit_of_measurement']
-      .map((name) => isState && findValue(json, path.replace(/(value|state)$/, name)))
-      .filter((text) => typeof text === 'string');
-    const stated = (beside ?? / (k?wh) /.exec(spellName(place))?.[1])?.toLowerCase();
+    const stated = findStatedUnit(json, place);
     if (stated !== undefined && stated !== 'kwh' && stated !== 'wh') return [];
     const unit = stated && ({ unit: stated === 'wh' ? 'Wh' : 'kWh' } as const);
-    return [{ ...place, value: Number(value), ...unit }];
+    return [{ ...place, value: Number(String(value).replace(',', '.')), ...unit }];
   });
 }
 
@@ -95,6 +102,5 @@ export function proposeRegisters(numbers: readonly Candidate[]): Proposal | unde
     spellStem(one).replace(SIDES.import, ' ').replace(SIDES.export, ' '),
   );
   if (new Set(stems).size !== 1) return undefined;
-  const isLarge = [...imports, ...exports].some(({ value }) => value >= LIKELY_WH);
-  return { import: imports, export: exports, assumedUnit: isLarge ? 'Wh' : 'kWh' };
+  return { import: imports, export: exports };
 }

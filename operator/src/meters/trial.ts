@@ -6,6 +6,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { type FirstValue, readFirstValue } from '../../../home/src/meters/firstValue.js';
 import { meterFault } from '../../../home/src/meters/meter.js';
 import type { MqttSettings, PollSettings } from '../../../home/src/meters/settings.js';
+import type { Unit } from './candidates.js';
 import { detectPaths, detectTopics } from './detectJson.js';
 import { detectWire, LISTEN_MS } from './detectWire.js';
 import { readMeterFile, type WrittenMeter } from './file.js';
@@ -27,6 +28,8 @@ export type MeterFlags = WireFlags & { readonly [F in Flag]?: string | undefined
 export interface TrialOptions {
   readonly flags: MeterFlags;
   readonly seconds: number;
+  /** For a search at a web address or an MQTT server. */
+  readonly unit?: string | undefined;
   readonly needs: 'import' | 'export';
   readonly onProgress: (text: string) => void;
 }
@@ -43,7 +46,16 @@ type Found = WrittenMeter & { readonly printed?: object; readonly notes?: readon
 const SECRET_IN_URL =
   /(?<=\/\/[^/?#:]*:)[^/?#]+(?=@)|(?<=[?&][^=&]*(?:pass|pwd|token|key|secret|auth)[^=&]*=)[^&#]+/gi;
 
+const MAP_NOTE =
+  'Copy the file of "map" into the home\'s folder and name the copy: this path changes when ' +
+  'Busbar moves, for example with a new Node.js.';
+
 const refuse = (why: string): ProtocolError => new ProtocolError('USAGE', why);
+
+function parseUnit({ unit }: TrialOptions): Unit | undefined {
+  if (unit === undefined || unit === 'kWh' || unit === 'Wh') return unit;
+  throw refuse('--unit: expected kWh or Wh');
+}
 
 function collectFields(kind: string, flags: MeterFlags): object {
   const { address, scaler, server, topic, user } = flags;
@@ -88,20 +100,22 @@ async function findOnWire(flags: MeterFlags, options: TrialOptions): Promise<Fou
       `${given.port}: this meter's port is encrypted. Ask your DSO for its key, save the key in ` +
         'a private file, and repeat the command with --key-file FILE',
     );
-  return parseFields({ ...written, ...collectFields('', { keyFile, scaler }) });
+  const found = parseFields({ ...written, ...collectFields('', { keyFile, scaler }) });
+  return { ...found, notes: 'map' in written ? [MAP_NOTE] : [] };
 }
 
-async function findAtUrl(url: string, { flags, onProgress }: TrialOptions): Promise<Found> {
+async function findAtUrl(url: string, options: TrialOptions): Promise<Found> {
+  const { flags, onProgress } = options;
   if (!URL.canParse(url)) throw refuse('expected a web address such as http://192.168.1.20/status');
   const access = collectFields('', flags);
   const settings = settingsOfFlags({ kind: 'poll', import: { url }, ...access }) as PollSettings;
-  const { fields, note } = await detectPaths(url, settings, onProgress);
+  const fields = await detectPaths(url, settings, { unit: parseUnit(options), onProgress });
   const found = parseFields({ kind: 'poll', ...fields, ...access });
   // This output gets pasted into questions.
   const masked = url.replace(SECRET_IN_URL, 'SECRET');
   const text = JSON.stringify(found.written, (name, value) => (name === 'url' ? masked : value));
-  const notes = [note, masked === url ? undefined : 'Replace SECRET in the address with yours.'];
-  return { ...found, printed: JSON.parse(text), notes: notes.filter((one) => one !== undefined) };
+  const notes = masked === url ? [] : ['Replace SECRET in the address with yours.'];
+  return { ...found, printed: JSON.parse(text), notes };
 }
 
 async function findOnServer(flags: MeterFlags, options: TrialOptions): Promise<Found> {
@@ -110,10 +124,10 @@ async function findOnServer(flags: MeterFlags, options: TrialOptions): Promise<F
   const settings = settingsOfFlags({ ...access, topic: 'unknown' }) as MqttSettings;
   const { seconds, onProgress } = options;
   const search = { filter, listenMs: LISTEN_MS, maxMs: seconds * 1000, onProgress };
-  const { fields, note } = await detectTopics(settings, search);
+  const fields = await detectTopics(settings, { ...search, unit: parseUnit(options) });
   const found = parseFields({ ...access, ...fields });
   onProgress(`Found ${JSON.stringify(found.written)}`);
-  return { ...found, notes: note === undefined ? [] : [note] };
+  return found;
 }
 
 async function findMeter(what: string | undefined, options: TrialOptions): Promise<Found> {
@@ -135,7 +149,11 @@ async function findMeter(what: string | undefined, options: TrialOptions): Promi
 
 /** `what` is a kind, a file, a port or an address. Throws USAGE, METER_FAULT and file errors. */
 export async function runTrial(what: string | undefined, options: TrialOptions): Promise<Trial> {
-  const { seconds, needs, onProgress } = options;
+  const { flags, seconds, unit, needs, onProgress } = options;
+  const isJsonSearch =
+    what === undefined ? flags.server !== undefined : /^(http|mqtt)s?:\/\//.test(what);
+  if (unit !== undefined && !isJsonSearch)
+    throw refuse('--unit applies only to a search at a web address or an MQTT server');
   const { settings, dir, printed, notes = [] } = await findMeter(what, options);
   const value = await readFirstValue(settings, {
     ...{ dir, seconds, needs },
