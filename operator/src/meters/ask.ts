@@ -1,6 +1,8 @@
 // Asks a person at a terminal how their meter is read, for `busbar home join`.
+import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readMeterKeys } from '../../../home/src/meters/keyFile.js';
 import { type MeterSettings, meterForm } from '../../../home/src/meters/settings.js';
 import { printDiagnostic } from '../print.js';
 import { askLine } from '../signing/askLine.js';
@@ -21,6 +23,21 @@ const CHOICES = [
 
 type Ask = (question: string) => Promise<string | undefined>;
 
+/** A home with an unreadable key would not start, and a key typed here must not reach home.json. */
+async function askKeyFile(ask: (question: string) => Promise<string>): Promise<object> {
+  for (;;) {
+    const name = await ask("File with your DSO's key (Enter if there is none yet): ");
+    if (name === '') return {};
+    const keyFile = resolve(name.replace(/^~(?=\/)/, homedir));
+    try {
+      readMeterKeys('.', keyFile);
+      return { keyFile };
+    } catch (error) {
+      printDiagnostic((error as Error).message);
+    }
+  }
+}
+
 async function askFields(kind: string, ask: (question: string) => Promise<string>) {
   if (kind === 'post') return {};
   if (kind === 'mqtt')
@@ -30,9 +47,7 @@ async function askFields(kind: string, ask: (question: string) => Promise<string
     };
   if (kind !== 'poll') {
     const port = (await ask('Serial device or tcp://HOST:PORT [/dev/ttyUSB0]: ')) || '/dev/ttyUSB0';
-    const keyFile =
-      kind === 'dlms' ? await ask("File with your DSO's key (Enter if there is none): ") : '';
-    return { port, ...(keyFile !== '' && { keyFile: resolve(keyFile) }) };
+    return { port, ...(kind === 'dlms' && (await askKeyFile(ask))) };
   }
   const url = await ask('Web address: ');
   const imported = await ask('Field with the kWh drawn from the grid, such as energy.import: ');

@@ -5,7 +5,7 @@ const WIRE = ['port', 'baud'] as const;
 
 /** Modbus is missing because it needs a file that lists its registers. */
 export const FIELDS = {
-  p1: [...WIRE, 'key'],
+  p1: [...WIRE, 'bits', 'key'],
   dlms: [...WIRE, 'bits', 'key'],
   sml: WIRE,
   tic: WIRE,
@@ -22,7 +22,7 @@ export type Field = (typeof FIELDS)[Kind][number];
 
 export const EXAMPLES: Partial<Record<Field, string>> = {
   port: '/dev/ttyUSB0',
-  bits: '8E1',
+  bits: '8N1, 8E1, 7E1',
   url: 'http://192.168.1.20/cm?cmnd=Status%2010',
   importPath: 'StatusSNS.SML.Total_in',
   exportPath: 'StatusSNS.SML.Total_out',
@@ -46,5 +46,7 @@ export function createTrial(kind: Kind, form: FormData): MyMethods['my_meter_try
     import: url && { url, path: read('importPath') },
     export: (read('exportUrl') ?? exported.path) && exported,
   };
-  return { meter, secret: read('password') ?? read('token') ?? read('key') };
+  // Without a user, the home would send a password as a bearer token, which is not hashed.
+  const isToken = kind === 'poll' && meter.user === undefined;
+  return { meter, secret: read(isToken ? 'token' : 'password') ?? read('key') };
 }
