@@ -95,6 +95,26 @@ test('without a node the status and a payout say so in one line', async (t) => {
   assert.equal(await todayAt('0.00'), 'the same as with the grid alone');
 });
 
+test('BUSBAR_PASSWORD_FILE opens the keys of a home, unless it keeps its own', async (t) => {
+  const file = join(root, 'password.txt');
+  process.env.BUSBAR_PASSWORD_FILE = file;
+  t.after(() => delete process.env.BUSBAR_PASSWORD_FILE);
+  const address = `/ip4/127.0.0.1/tcp/${await closedPort()}`;
+  const nodes = [{ name: 'v1', publicKey: toHex(person('v1').key), address }];
+  const dir = join(root, 'locked');
+  const keys = { owner: person('ann').seed, meter: person('ann meter').seed };
+  for (const [folder, password] of [
+    [`${dir}-not`, undefined],
+    [dir, 'a long password'],
+  ] as const) {
+    writeKeys(folder, keys, password);
+    writeSettings(folder, { format: 1, name: 'Oak', chainId: 'cd'.repeat(32), nodes });
+    writeFileSync(homePaths(folder).genesis, JSON.stringify(testGenesis(['ann'])));
+    if (password !== undefined) writeFileSync(file, password);
+    assert.equal((await run('payout', '5', '--dir', folder)).code, 'RPC_UNREACHABLE');
+  }
+});
+
 test('a home that was not brought back for want of a node is brought back later', async () => {
   const port = await closedPort();
   const { chainId } = new FakeView(testGenesis(['ann'])).chain;

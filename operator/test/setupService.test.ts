@@ -81,7 +81,7 @@ test("a home's unit needs no PATH, and leaves the serial ports visible", () => {
   assert.doesNotMatch(installHome(0).text, /PrivateDevices/);
 });
 
-test('a home that could not start gets no service', () => {
+test('a home that could not start gets no service', (t) => {
   const locked = createHome(join(root, 'locked'), 'a long password');
   const passwordFile = join(root, 'password.txt');
   writeFileSync(passwordFile, 'a long password\n');
@@ -97,6 +97,10 @@ test('a home that could not start gets no service', () => {
   const { text } = installHome(1000, { dir: locked, passwordFile });
   assert.ok(text.includes(`"--password-file" "${passwordFile}"\n`));
   assert.ok(!text.includes('a long password'));
+  process.env.BUSBAR_PASSWORD_FILE = passwordFile;
+  t.after(() => delete process.env.BUSBAR_PASSWORD_FILE);
+  assert.equal(installHome(1000, { dir: locked }).text, text);
+  assert.doesNotMatch(installHome(1000).text, /password/);
 });
 
 function listUnits(): readonly string[] {

@@ -24,7 +24,11 @@ import { meterNumberIn } from '../../../operator/src/members/meterBinding.js';
 import { askForMeter } from '../../../operator/src/meters/ask.js';
 import { energyIn, pointed } from '../../../operator/src/arguments.js';
 import { askLine } from '../../../operator/src/signing/askLine.js';
-import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
+import {
+  findHomePassword,
+  type KeyOptions,
+  passwordOf,
+} from '../../../operator/src/signing/keystore.js';
 import { printDiagnostic, printJson, printLine } from '../../../operator/src/print.js';
 import { readText } from '../../../operator/src/files/read.js';
 import { writeText } from '../../../operator/src/files/write.js';
@@ -40,7 +44,7 @@ ${PRIVACY_NOTICE.join('\n')}
 
 Your keys are created on this computer. So that the home program can restart by itself after a power
 cut, you do not have to type a password for them. If you set one with --password-file, you must give
-it at every start.
+it at every start. BUSBAR_PASSWORD_FILE only opens existing keys; it sets no password for new ones.
 
 Examples:
   $ busbar home join invitation-1-anna-berg.txt
@@ -174,8 +178,8 @@ async function keysOf(
   { chainId, checkpoint, nodes }: Invitation,
   options: JoinOptions,
 ): Promise<HomeKeys> {
+  if (hasKeys(dir)) return readKeys(dir, findHomePassword(dir, options));
   const password = await chosenPassword(options);
-  if (hasKeys(dir)) return readKeys(dir, password);
   const keys = makeKeys();
   const text = RECOVERY.print({ chainId, checkpoint, nodes, ...keys });
   const lines = [
@@ -282,10 +286,9 @@ async function recover(file: string, options: KeyOptions & { readonly dir: strin
       { file },
     );
   const { owner, meter } = found;
-  const password = await chosenPassword(options);
-  if (!hasKeys(dir)) writeKeys(dir, { owner, meter }, password);
+  if (!hasKeys(dir)) writeKeys(dir, { owner, meter }, await chosenPassword(options));
   // Where no node answered, the same command is run again.
-  else if (isAtWork(dir) || !equalBytes(readKeys(dir, password).owner, owner))
+  else if (isAtWork(dir) || !equalBytes(readKeys(dir, findHomePassword(dir, options)).owner, owner))
     throw new ProtocolError('CONFIG', `${dir} already contains a home: give another --dir`);
   const own = {
     dir,

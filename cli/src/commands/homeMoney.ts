@@ -24,7 +24,7 @@ import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js
 import { moneyIn, moneyPointed } from '../../../operator/src/arguments.js';
 import { ENERGY_DECIMALS, type Scale } from '../../../operator/src/connection/client.js';
 import { accountOfHome } from '../../../operator/src/signing/keyInfo.js';
-import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
+import { findHomePassword, type KeyOptions } from '../../../operator/src/signing/keystore.js';
 import { marketOf, periodNow } from '../../../operator/src/connection/marketNow.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { isSealed, periodOf } from '../trading/sealedOrder.js';
@@ -155,8 +155,7 @@ async function payout(text: string, options: MoneyOptions): Promise<void> {
   const amount = amountOf(text, scaleIn(genesis), CENTS);
   const [centre] = genesis.centres;
   if (centre === undefined) throw new ProtocolError('GENESIS', 'this chain has no trading centre');
-  const isChosen = options.passwordFile !== undefined || process.env.BUSBAR_PASSWORD !== undefined;
-  const { owner } = readKeys(dir, isChosen ? await passwordOf(options) : undefined);
+  const { owner } = readKeys(dir, findHomePassword(dir, options));
   const links = await openLinks({ seed: owner, nodes: settings.nodes });
   try {
     const actor = await actorOf(await answering(links.all), genesis, { owner, dir });

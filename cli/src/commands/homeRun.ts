@@ -18,7 +18,7 @@ import {
   getTimeZone,
 } from '../../../home/src/timeZone.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
-import { type KeyOptions, passwordOf } from '../../../operator/src/signing/keystore.js';
+import { findHomePassword, type KeyOptions } from '../../../operator/src/signing/keystore.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
 import { isAtTerminal, linkTo, showPage } from '../../../operator/src/connection/showPage.js';
@@ -80,16 +80,13 @@ export function registerRun(home: Command, withHome: (command: Command) => Comma
     .action(trust);
 }
 
-const isChosen = ({ passwordFile }: KeyOptions): boolean =>
-  passwordFile !== undefined || process.env.BUSBAR_PASSWORD !== undefined;
-
 async function start(options: StartOptions): Promise<void> {
   staySmall();
   const { startHome } = await import('../../../home/src/run/program.js');
   const dir = resolve(options.dir);
   const program = await startHome({
     dir,
-    password: isChosen(options) ? await passwordOf(options) : undefined,
+    password: findHomePassword(dir, options),
     echo({ time, weight, text }) {
       if (weight !== 'detail' || options.details === true) printLine(`${time}  ${text}`);
     },

@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readKeys } from '../../../home/src/folder/keys.js';
+import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { firstLineOf } from '../signing/keystore.js';
 import { createService, describeMachine, type Job, type Service } from './service.js';
@@ -47,7 +48,10 @@ export function installHomeService(
   machine = describeMachine(),
 ): InstalledService {
   const dir = resolve(options.dir);
-  const passwordFile = options.passwordFile && resolve(options.passwordFile);
+  // A service does not inherit the environment, so the file becomes one of its arguments.
+  const inherited = existsSync(homePaths(dir).password) ? '' : process.env.BUSBAR_PASSWORD_FILE;
+  const named = options.passwordFile ?? inherited;
+  const passwordFile = named ? resolve(named) : undefined;
   readSettings(dir);
   readKeys(dir, passwordFile && readLastingPassword(passwordFile));
   const service = createService(describeJob(dir, passwordFile), machine);

@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { homePaths } from '../../../home/src/folder/paths.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import { readKeyFile } from '../../../node/src/signer/keyfile.js';
 import { askLine } from './askLine.js';
@@ -34,6 +35,10 @@ export function passwordGiven({ passwordFile }: KeyOptions): string | undefined 
   // As the scripts in deploy/ have it.
   return kept === undefined ? undefined : firstLineOf(kept);
 }
+
+/** For the keys of a home. One that keeps its own password ignores a variable meant for a node. */
+export const findHomePassword = (dir: string, options: KeyOptions): string | undefined =>
+  existsSync(homePaths(dir).password) ? undefined : passwordGiven(options);
 
 /** Reads the file `password`, which `setup` and `restore` write beside node.toml. */
 export function findKeptPassword(keyFile: string): string | undefined {
