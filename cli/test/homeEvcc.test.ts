@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { HOUR_MS } from '../../core/src/time.js';
+import { HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
 import type { ShownPlan } from '../../home/src/devices/running.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { changeSettings, readSettings } from '../../home/src/folder/settings.js';
@@ -20,23 +20,25 @@ const PATIENCE_MS = 180_000;
 const waitFor = (what: string, holds: () => unknown) =>
   until(what, async () => (await holds()) || undefined, PATIENCE_MS);
 
-async function setUp(t: TestContext) {
-  const community = await Community.open({ homes: ['ann'], rate: 1, nodes: { v1: undefined } });
+async function setUp(t: TestContext, change: object = {}) {
+  const nodes = { v1: undefined };
+  const community = await Community.open({ homes: ['ann'], rate: 1, nodes, change });
   const evcc = await MockEvcc.start();
   t.after(() => community.close().finally(() => evcc.close()));
   const dir = community.folder('ann', { uses: 0.1, makes: 0 });
   const run = (...args: string[]) => runCommand([home], ['home', ...args, '--dir', dir]);
   const connect = (...args: string[]) => run('connect', 'evcc', evcc.url, ...args);
-  /** The battery is far below its reserve, and the car's deadline far off at any time of day. */
-  const start = async (more: object = {}) => {
+  /** The battery is far below its reserve; the car's deadline is far off, inside a period. */
+  const start = async (more: object = {}, left: object = {}) => {
     await connect();
     const { devices } = readSettings(dir);
-    const readyBy = new Date(Date.now() + 6 * HOUR_MS).toTimeString().slice(0, 5);
+    const readyBy = new Date(Date.now() + 6 * HOUR_MS + 7 * MINUTE_MS).toTimeString().slice(0, 5);
     changeSettings(dir, {
       devices: {
         battery: { ...devices?.battery, reservePercent: 90 },
         car: { ...devices?.car, readyBy },
         evcc: { ...devices?.evcc, everySeconds: 0.05, ...more },
+        ...left,
       },
     });
     return community.start(dir);
@@ -47,7 +49,7 @@ async function setUp(t: TestContext) {
     return waitFor('turns', () => evcc.reads >= reads);
   };
   const listPlans = (): string[] => evcc.commands.filter((one) => one.includes('/plan/'));
-  return { evcc, dir, run, connect, start, passTurns, listPlans };
+  return { community, evcc, dir, run, connect, start, passTurns, listPlans };
 }
 
 test('connect shows what evcc has, and bills by its meter only on request', async (t) => {
@@ -70,6 +72,7 @@ test('connect shows what evcc has, and bills by its meter only on request', asyn
   assert.deepEqual(JSON.parse((await connect('--meter', '--json')).out).assumed, {});
   assert.equal(readSettings(dir).devices?.battery?.mostKw, 3);
   assert.match(JSON.stringify(readSettings(dir).meter), /"grid\.energy".*"grid\.returnEnergy"/);
+  assert.match((await connect()).out, /grid +0\.4 kW; "meter" in home\.json reads evcc, and stays/);
 });
 
 test('connect reads the old form, keeps a token private and refuses to guess', async (t) => {
@@ -165,13 +168,41 @@ test("the owner's settings in evcc come first, and the home says so", async (t) 
   await waitForNote(/evcc: .*does not respond/);
 });
 
-test("a battery that is held is released for evcc's own grid charging", async (t) => {
-  const { evcc, start } = await setUp(t);
+test("a held battery is released for evcc's grid charging, and after a power cut", async (t) => {
+  const { community, evcc, dir, run, start, passTurns, listPlans } = await setUp(t);
   // A car that charges at full power is a demand from the first period on.
   evcc.point.mode = 'now';
-  const program = await start({ batteryModes: ['normal', 'hold'] });
+  // The owner's earlier MQTT setup has no device left, and is not used.
+  const mqtt = { server: evcc.url.replace('http', 'mqtt') };
+  const program = await start({ batteryModes: ['normal', 'hold'] }, { mqtt });
   await waitFor('holding', () => evcc.mode === 'hold');
   evcc.isGridCharging = true;
   await waitFor('the release', () => evcc.external === 'unknown');
   await waitFor('a note', () => /during evcc's grid charging/.test(`${program.status.attention}`));
+  evcc.isGridCharging = false;
+  await waitFor('holding again', () => evcc.applied === 'hold' && evcc.external === 'hold');
+
+  evcc.isStarting = true;
+  await waitFor('one note', () => `${program.status.attention}` === 'evcc is still starting');
+  evcc.crash();
+  await program.close();
+  await run('pause');
+  evcc.isStarting = false;
+  // The car's charge level is still that of its last stay.
+  Object.assign(evcc.point, { mode: 'pv', vehicleSoc: 100 });
+  await community.start(dir);
+  await waitFor('the normal mode', () => evcc.applied === 'normal' && evcc.external === 'unknown');
+  await passTurns();
+  evcc.point.vehicleSoc = 40;
+  await waitFor('a plan, although trading is paused', () => listPlans().length > 0);
+});
+
+test('in a sharing community the car gets its plan, and the battery is left alone', async (t) => {
+  const sharing = { markets: [{ id: 'share', mechanism: 'sharing' }], accounts: [] };
+  const { evcc, run, connect, start, listPlans } = await setUp(t, sharing);
+  assert.match((await connect()).out, /4 % full; not switched in a sharing community/);
+  await start();
+  await waitFor('a plan', () => listPlans().length > 0);
+  assert.match((await run('plan')).out, /A home in a sharing community makes no plan/);
+  assert.deepEqual(evcc.commands, listPlans());
 });

@@ -26,6 +26,9 @@ export class MockEvcc {
   external = 'unknown';
   isOld = false;
   isGridCharging = false;
+  isStarting = false;
+  /** The mode of the battery itself, which outlives evcc. */
+  applied = 'normal';
   /** evcc applies a mode in its next cycle; until this is false, no cycle runs. */
   isBetweenCycles = false;
   /** What a proxy in front of evcc asks for. */
@@ -52,6 +55,11 @@ export class MockEvcc {
     [this.external, this.#mustReset] = ['unknown', true];
   }
 
+  /** After a crash evcc knows no mode, and sets none. */
+  crash(): void {
+    [this.mode, this.external, this.#mustReset] = ['unknown', 'unknown', false];
+  }
+
   close(): void {
     this.#server.close();
     this.#server.closeAllConnections();
@@ -65,7 +73,7 @@ export class MockEvcc {
     const mode = /^POST batterymode\/(\w+)$/.exec(command)?.[1];
     if (mode !== undefined && !MODES.includes(mode)) return [400, { error: 'no such mode' }];
     if (mode !== undefined && this.battery.controllable) this.external = mode;
-    if (command === 'DELETE batterymode') this.expireMode();
+    if (command === 'DELETE batterymode' && this.external !== 'unknown') this.expireMode();
     if (command.includes(' batterymode')) return [200, MODES.indexOf(this.external)];
     const plan = /^POST (?:vehicles\/golf\/plan\/(soc)|loadpoints\/1\/plan\/energy)\/(.+)\/(.+)$/;
     const [, soc, value, end] = plan.exec(command) ?? [];
@@ -81,10 +89,12 @@ export class MockEvcc {
 
   #readState(): object {
     this.reads++;
+    if (this.isStarting) return { apiReady: false, loadpoints: [] };
     if (!this.isBetweenCycles) {
       if (this.external !== 'unknown') this.mode = this.external;
       else if (this.#mustReset) this.mode = 'normal';
       this.#mustReset = false;
+      if (this.mode !== 'unknown') this.applied = this.mode;
     }
     const { power, soc, capacity } = this.battery;
     return {

@@ -64,7 +64,7 @@ async function plan({ dir, json }: HomeOptions): Promise<void> {
   if (periods.length === 0)
     printLine(
       'There is no plan yet: the home program needs data from a device and from a node. See ' +
-        'busbar home status',
+        'busbar home status. A home in a sharing community makes no plan.',
     );
   printTable('Battery', runsOf(periods, 'battery'), [FROM, FULL, ENERGY, WHY]);
   printTable('Car', runsOf(periods, 'car'), [FROM, ENERGY, WHY]);

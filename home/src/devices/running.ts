@@ -247,8 +247,9 @@ export class RunningDevices {
       return undefined;
     const since = timeText(clock.wallAt(heard.last?.atMs ?? this.#beganMs));
     const label = labelDevice(name);
-    const what = `the ${label} has sent no report since ${since}, so it gets no power targets`;
     const quiet = name === 'battery' ? '; the home makes no bids meanwhile' : '';
+    if (this.#evcc?.drives(name)) return `evcc has not shown the ${label} since ${since}${quiet}`;
+    const what = `the ${label} has sent no report since ${since}, so it gets no power targets`;
     return `${what}${quiet}. Check the program that sends its reports`;
   }
 }

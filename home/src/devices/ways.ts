@@ -28,6 +28,8 @@ export interface WaysOptions {
 /** Throws KEY_FILE, FILE_FORMAT; then nothing is open. */
 export async function openWays(options: WaysOptions): Promise<readonly Way[]> {
   const { mqtt, webhookFile } = options.settings;
+  // evcc may drive every device.
+  if (options.names.length === 0) return [];
   const posting = webhookFile === undefined ? [] : [byWebhook(resolve(options.dir, webhookFile))];
   return mqtt === undefined ? posting : [...posting, await byMqtt(options, mqtt)];
 }

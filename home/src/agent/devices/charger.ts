@@ -1,7 +1,7 @@
 // What a car will take from a charger that keeps its own schedule, as evcc does: full power in its
 // runs, and otherwise the roof's surplus where that reaches the minimum current.
 import { largest, least } from '../../../../core/src/amount.js';
-import { type Charger, isThere, planCar, type Stay } from './car.js';
+import { type Charger, planCar, type Stay } from './car.js';
 import { energyOf, type Slot } from './slot.js';
 
 function computeSurplusWh({ leastW, mostW, isAlwaysOn }: Charger, slot: Slot): bigint {
@@ -26,8 +26,9 @@ export function planCharger(stay: Stay, charger: Charger, slots: readonly Slot[]
   const runs = charger.runs ?? guessRuns(stay, charger, usable);
   let leftWh = stay.needsWh;
   return slots.map((slot) => {
-    if (!isThere(stay, slot)) return 0n;
     const { startMs, lengthMs } = slot;
+    // The charger also uses the slot in which the deadline lies.
+    if (startMs < stay.fromMs || startMs >= stay.toMs) return 0n;
     const overlaps = runs.map(({ fromMs, toMs }) =>
       Math.max(0, Math.min(toMs, startMs + lengthMs) - Math.max(fromMs, startMs)),
     );

@@ -201,7 +201,7 @@ function explainLoad(stay: Stay, slots: readonly Slot[], taken: readonly bigint[
   const last = taken.findLastIndex((wh) => wh > 0n);
   const there = slots.filter((slot) => isThere(stay, slot));
   const whyOf = (slot: Slot, wh: bigint, i: number): CarReason => {
-    if (!isThere(stay, slot)) return 'away';
+    if (wh === 0n && !isThere(stay, slot)) return 'away';
     if (wh === 0n) return i < last ? 'waits' : 'ready';
     if (slot.houseWh + wh <= 0n) return 'surplus';
     if (slot.houseWh < (slot.promised.leastWh ?? slot.houseWh)) return 'bought';

@@ -60,6 +60,7 @@ const batteriesForm = z.array(
 
 const stateForm = z.object({
   version: text,
+  apiReady: flag,
   grid: z.object({ power: number, energy: number, returnEnergy: number }).nullish(),
   pvPower: number,
   pvEnergy: number,

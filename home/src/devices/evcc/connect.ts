@@ -2,7 +2,10 @@
 // written there stays, and evcc's grid meter is used for billing only on request.
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../../core/src/errors.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { readCertificates } from '../../alerts/certificate.js';
 import { oneLine } from '../../alerts/message.js';
+import { readChain } from '../../chain.js';
 import { readJsonIfThere, writeDurably } from '../../folder/durable.js';
 import { homePaths } from '../../folder/paths.js';
 import { changeSettings, readSettings } from '../../folder/settings.js';
@@ -29,6 +32,7 @@ export interface Connected {
 
 /** The part of home.json that this command changes, as the owner wrote it. */
 interface Written {
+  readonly meter?: object;
   readonly roof?: object;
   readonly devices?: { readonly [Key in keyof DeviceSettings]?: object };
 }
@@ -41,6 +45,7 @@ interface Finding {
 }
 
 const TOKEN_FILE = 'keys/evcc';
+const CERTIFICATE_FILE = 'evcc.pem';
 const ASSUMED_BATTERY = { mostKw: 5 };
 const ASSUMED_CAPACITY = { capacityKwh: 10 };
 const ASSUMED_CAR = { pluggedFrom: '18:00', readyBy: '07:00', needsKwh: 12 };
@@ -49,7 +54,7 @@ const USUAL_MODES = ['normal', 'hold', 'charge'] as const;
 
 const formatKw = (watts: number | bigint): string => `${Math.round(Number(watts) / 100) / 10} kW`;
 
-function findBattery({ battery }: EvccState, { devices }: Written): Finding {
+function findBattery({ battery }: EvccState, { devices }: Written, isSharing: boolean): Finding {
   if (battery === undefined) return { text: 'none that shows its charge level' };
   const { capacityKwh, percent, isControllable } = battery;
   const assumed = devices?.battery
@@ -57,7 +62,8 @@ function findBattery({ battery }: EvccState, { devices }: Written): Finding {
     : { ...(!capacityKwh && ASSUMED_CAPACITY), ...ASSUMED_BATTERY };
   const earlier = (devices?.evcc as EvccSettings | undefined)?.batteryModes ?? [];
   const modes = earlier.length > 1 ? earlier : USUAL_MODES;
-  const use = isControllable ? `modes ${modes.join(', ')}` : 'evcc cannot control it';
+  const planned = isSharing ? 'not switched in a sharing community' : `modes ${modes.join(', ')}`;
+  const use = isControllable ? planned : 'evcc cannot control it';
   return {
     text: `${capacityKwh ? `${capacityKwh} kWh, ` : ''}${Math.round(percent)} % full; ${use}`,
     settings: devices?.battery ?? { capacityKwh, ...assumed },
@@ -109,7 +115,7 @@ function findRoof({ pvPower, pvEnergy }: EvccState, { roof }: Written, poll: Pol
   };
 }
 
-function findGrid(state: EvccState, isWanted: boolean, poll: Poll): Finding {
+function findGrid(state: EvccState, { meter }: Written, isWanted: boolean, poll: Poll): Finding {
   const { power, energy, returnEnergy } = state.grid ?? {};
   const now = power == null ? 'no power shown' : formatKw(power);
   const canFeedIn = state.pvPower != null || state.battery !== undefined;
@@ -120,6 +126,8 @@ function findGrid(state: EvccState, isWanted: boolean, poll: Poll): Finding {
       `evcc shows no ${energy ? 'export' : 'import'} register of the grid meter, so it cannot be ` +
         'used for billing: leave out --meter, and read the meter directly (busbar meter try)',
     );
+  if (!isWanted && JSON.stringify(meter ?? {}).includes('/api/state'))
+    return { text: `${now}; "meter" in home.json reads evcc, and stays as it is` };
   if (!isWanted)
     return { text: `${now}; not used for billing${isComplete ? ' without --meter' : ''}` };
   return {
@@ -154,13 +162,19 @@ function checkDevices(devices: object): void {
 
 /** Throws what is wrong with the home, the options or evcc; then nothing is written. */
 export async function connectEvcc(url: string, options: ConnectOptions): Promise<Connected> {
-  const { dir, tokenFile } = options;
-  readSettings(dir);
+  const { dir, tokenFile, certificateFile } = options;
+  const { markets } = readChain(homePaths(dir).genesis, readSettings(dir).chainId).chain;
+  const isSharing = markets.every(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));
   const written = readJsonIfThere(homePaths(dir).settings) as Written;
   const given = parseAccess(url, options, written);
   const api = new EvccApi(dir, given);
   const state = await api.readState();
-  const access = { ...given, ...(tokenFile && { tokenFile: TOKEN_FILE }) };
+  // Both files are copied, because the home's service may not read other directories.
+  const access = {
+    ...given,
+    ...(tokenFile && { tokenFile: TOKEN_FILE }),
+    ...(certificateFile && { certificateFile: CERTIFICATE_FILE }),
+  };
   const poll: Poll = (paths) => ({
     ...{ kind: 'poll', tokenFile: access.tokenFile, certificateFile: access.certificateFile },
     ...Object.fromEntries(
@@ -170,9 +184,9 @@ export async function connectEvcc(url: string, options: ConnectOptions): Promise
       ]),
     ),
   });
-  const grid = findGrid(state, options.meter === true, poll);
+  const grid = findGrid(state, written, options.meter === true, poll);
   const roof = findRoof(state, written, poll);
-  const battery = findBattery(state, written);
+  const battery = findBattery(state, written, isSharing);
   const car = findCar(state, written, options.loadpoint);
   const devices = (battery.settings ?? car.settings ?? written.devices) && {
     ...written.devices,
@@ -182,6 +196,8 @@ export async function connectEvcc(url: string, options: ConnectOptions): Promise
   };
   if (devices !== undefined) checkDevices(devices);
   if (tokenFile) writeDurably(resolve(dir, TOKEN_FILE), `${secretIn('.', tokenFile)}\n`);
+  if (certificateFile)
+    writeDurably(resolve(dir, CERTIFICATE_FILE), readCertificates(certificateFile).join(''));
   changeSettings(dir, {
     ...(grid.settings && { meter: grid.settings }),
     ...(roof.settings && { roof: roof.settings }),

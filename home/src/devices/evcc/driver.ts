@@ -1,7 +1,7 @@
 // evcc as the driver of battery and car. The home changes no setting of evcc, and uses only what
 // ends by itself: a battery mode, which evcc drops after a minute, and a charging plan.
 import { ProtocolError } from '../../../../core/src/errors.js';
-import { HOUR_MS } from '../../../../core/src/time.js';
+import { DAY_MS, HOUR_MS } from '../../../../core/src/time.js';
 import type { BatteryMode } from '../../agent/devices/battery.js';
 import type { Report } from '../../agent/devices/heard.js';
 import type { DeviceName } from '../../agent/devices/names.js';
@@ -30,6 +30,8 @@ const MODE_HELD_MS = 50_000;
 const MAX_GAP_MS = 120_000;
 /** The deadline of the current charge, wall ms; 0: the car has left since. */
 const HANDED_OVER = 'devices/evcc/deadline';
+/** Is kept from the home's first mode until the battery is known to be normal again. */
+const SWITCHED = 'devices/evcc/switched';
 
 /** evcc answers with these numbers, although its state has the names. */
 const MODE_NUMBERS = { normal: 1, hold: 2, charge: 3, holdcharge: 4 } as const;
@@ -49,12 +51,15 @@ export class EvccDriver {
   /** Few batteries have counters for both directions in evcc, so the home sums their power. */
   readonly #counted = { takenWh: 0, givenWh: 0, atMs: Number.NEGATIVE_INFINITY };
   #deadlineMs: number;
+  #hasSwitched: boolean;
 
   /** Throws FILE_FORMAT. */
   constructor(options: EvccOptions) {
     this.#options = options;
     this.#api = new EvccApi(options.dir, options.settings);
-    this.#deadlineMs = Number(new Map(options.keep.entries()).get(HANDED_OVER) ?? 0);
+    const kept = new Map(options.keep.entries());
+    this.#deadlineMs = Number(kept.get(HANDED_OVER) ?? 0);
+    this.#hasSwitched = kept.has(SWITCHED);
   }
 
   /** By what they are about; undefined: it is over. */
@@ -86,28 +91,33 @@ export class EvccDriver {
     this.#troubles.set(about, await work().catch((error) => `evcc: ${reasonOf(error)}`));
   }
 
-  async #turn(): Promise<undefined> {
+  async #turn(): Promise<string | undefined> {
     const state = await this.#api.readState();
-    if (this.#isClosed) return;
-    const { paused } = readTerms(this.#options.dir);
-    await this.#try('evcc battery', () => this.#driveBattery(state, paused));
-    await this.#try('evcc car', () => this.#driveCar(state, paused));
+    if (this.#isClosed) return undefined;
+    if (state.apiReady === false) {
+      for (const about of ['evcc battery', 'evcc car']) this.#troubles.delete(about);
+      return 'evcc is still starting';
+    }
+    await this.#try('evcc battery', () => this.#driveBattery(state));
+    await this.#try('evcc car', () => this.#driveCar(state));
+    return undefined;
   }
 
   /** Returns what the owner should know. */
-  async #driveBattery(state: EvccState, isPaused: boolean): Promise<string | undefined> {
+  async #driveBattery(state: EvccState): Promise<string | undefined> {
     if (!this.drives('battery')) return undefined;
     const { battery, batteryMode, batteryModeExternal: external } = state;
     const isOurs = this.#sent !== undefined && external === this.#sent.mode;
     if (!isOurs || performance.now() - (this.#sent?.atMs ?? 0) > MODE_HELD_MS)
       this.#sent = undefined;
     if (!isForced(batteryMode)) this.#isReleasing = false;
+    if (this.#sent === undefined) await this.#restoreNormal(state);
     if (battery === undefined) {
       await this.#release();
       return 'evcc shows no charge level of the battery: check the battery in evcc';
     }
     this.#reportBattery(battery.powerW, battery.percent);
-    const mode = isPaused ? 'normal' : this.#findMode();
+    const mode = readTerms(this.#options.dir).paused ? 'normal' : this.#findMode();
     // Releasing, unlike the mode `normal`, lets the owner's own battery settings in evcc act.
     if (mode === 'normal') return this.#release();
     if (state.batteryGridChargeActive && mode !== 'charge') {
@@ -125,8 +135,22 @@ export class EvccDriver {
     return this.#send(mode);
   }
 
+  /** After a crash, evcc knows no mode and sets none, but the battery may keep the last one. */
+  async #restoreNormal({ battery, batteryMode, batteryModeExternal }: EvccState): Promise<void> {
+    if (!this.#hasSwitched || battery?.isControllable === false) return;
+    if (isForced(batteryMode) || isForced(batteryModeExternal)) return;
+    if (batteryMode !== 'normal') {
+      await this.#api.send('POST', 'batterymode/normal');
+      await this.#api.send('DELETE', 'batterymode');
+    }
+    this.#hasSwitched = false;
+    this.#options.keep.drop([SWITCHED]);
+  }
+
   async #send(mode: BatteryMode): Promise<string | undefined> {
     const before = this.#sent?.mode;
+    if (!this.#hasSwitched) this.#options.keep.put(SWITCHED, '1');
+    this.#hasSwitched = true;
     // The request may take effect although its answer is lost.
     this.#sent = { mode, atMs: performance.now() };
     // evcc answers a refusal with success and the mode that still holds.
@@ -168,7 +192,7 @@ export class EvccDriver {
   }
 
   /** Returns what the owner should know. */
-  async #driveCar(state: EvccState, isPaused: boolean): Promise<string | undefined> {
+  async #driveCar(state: EvccState): Promise<string | undefined> {
     const { car, settings, home, take } = this.#options;
     const { loadpoint } = settings;
     if (car === undefined || loadpoint === undefined) return undefined;
@@ -188,7 +212,7 @@ export class EvccDriver {
       return 'the car will not charge, because its charging point is switched off in evcc';
     if (point.planOverrun)
       return `evcc expects the car to be ready ${Math.ceil(point.planOverrun / 60)} minutes late`;
-    if (isPaused || point.mode === 'now' || point.vehicleDetectionActive) return undefined;
+    if (point.mode === 'now' || point.vehicleDetectionActive) return undefined;
     return this.#handOver(at, loadpoint);
   }
 
@@ -202,16 +226,17 @@ export class EvccDriver {
       // evcc deletes an expired plan in its next cycle.
       if (effectivePlanTime <= wallMs) return undefined;
       this.#log(`the car keeps the plan that evcc has for ${timeText(effectivePlanTime)}`);
-      return this.#noteDeadline(effectivePlanTime);
+      // A plan for next week that the owner deletes must not leave the car without one until then.
+      return this.#noteDeadline(Math.min(effectivePlanTime, wallMs + DAY_MS));
     }
     if (isChargeUnknown(at))
       return 'the car has no charging plan, as its charge level is unknown: check it in evcc';
-    const readyMs = home.clock.wallAt(nextAt(at.car.toMinute, home.clock.now(), minuteAt));
     const goal = findGoal(at, loadpoint);
-    if (goal !== undefined) {
-      await this.#api.send('POST', `${goal.path}/${timeText(readyMs)}`);
-      this.#log(`evcc will charge the car ${goal.text} by ${timeText(readyMs)}`);
-    }
+    // This is asked again: at first, evcc may still show the charge level of the last stay.
+    if (goal === undefined) return undefined;
+    const readyMs = home.clock.wallAt(nextAt(at.car.toMinute, home.clock.now(), minuteAt));
+    await this.#api.send('POST', `${goal.path}/${timeText(readyMs)}`);
+    this.#log(`evcc will charge the car ${goal.text} by ${timeText(readyMs)}`);
     return this.#noteDeadline(readyMs);
   }
 
