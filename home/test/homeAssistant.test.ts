@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DAY_MS } from '../../core/src/time.js';
-import { splitBill } from '../src/alerts/homeAssistant/figures.js';
+import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
+import { MemoryKeep } from '../src/agent/keep.js';
+import { MeterPast } from '../src/agent/past.js';
+import { listMetered, splitBill } from '../src/alerts/homeAssistant/figures.js';
 import { Totals } from '../src/alerts/homeAssistant/totals.js';
 import { send } from '../src/alerts/send.js';
 import { setUpAlerts } from '../src/alerts/setUp.js';
@@ -126,6 +128,15 @@ test('totals neither fall nor count twice through corrections, restarts and prun
   assert.equal(update(300, { 300: 1, 900: 5 }), 701, 'after a long break');
   rmSync(join(dir, 'state', 'energy-totals.json'));
   assert.equal(update(300, { 300: 1 }), 0);
+});
+
+test("the meter's totals include a break of the home, but no exchange of the meter", () => {
+  const past = new MeterPast(new MemoryKeep());
+  const whByHour = { 1: 100, 2: 600, 6: 1800, 8: 9_000_000, 9: 9_000_010, 11: 5, 12: 25 };
+  for (const [hour, wh] of Object.entries(whByHour))
+    past.add({ endMs: Number(hour) * HOUR_MS, importWh: BigInt(wh), exportWh: 0n });
+  const imports = listMetered(past, HOUR_MS).map(({ flows }) => flows.import);
+  assert.deepEqual(imports, [500, 1200, 10, 20]);
 });
 
 test('the four flows add up to what the meter counted', () => {

@@ -8,6 +8,7 @@ import { type TestContext, test } from 'node:test';
 import { Aedes, type AedesOptions } from 'aedes';
 import { until } from '../../test/compliance/transport.js';
 import { readTrust } from '../src/alerts/certificate.js';
+import { sendMqtt } from '../src/alerts/mqtt.js';
 import { publish, stayConnected } from '../src/alerts/mqttClient.js';
 import { createPacketFilter, MAX_MQTT_MESSAGE_BYTES } from '../src/alerts/mqttStream.js';
 import { identityFor } from '../src/phones/certificate.js';
@@ -57,6 +58,18 @@ test('a message that the server denies is a failure', NEEDS_MOSQUITTO, async (t)
   await until('the subscription', () => seen.ready === 1);
   client.say('busbar/a', '1');
   await until('the denial', () => message.test(seen.troubles.join()));
+});
+
+test('a delivered alert is not repeated for denied discovery', NEEDS_MOSQUITTO, async (t) => {
+  const server = `mqtt://${await startMosquitto(t, { acl_file: 'topic write busbar/bb1a/#\n' })}`;
+  const send = (account: string, about: 'test' | 'noNode') =>
+    sendMqtt({ home: 'Oak', account, about, isOn: true, text: '', standing: [] }, '.', {
+      server,
+      discovery: 'homeassistant',
+    });
+  await send('bb1a', 'noNode');
+  await assert.rejects(send('bb1a', 'test'), /denied a message on homeassistant\//);
+  await assert.rejects(send('bb1b', 'noNode'), /denied a message on busbar\/bb1b\/message/);
 });
 
 test('a subscription that the server denies is a failure', async (t) => {

@@ -22,8 +22,10 @@ export async function sendMqtt(
   settings: MqttSettings,
 ): Promise<void> {
   const { home, account, about, isOn, standing } = message;
+  const announced = announceProblems({ home, account, prefix: settings.discovery }, standing);
   await publish({ ...readServer(dir, settings), timeoutMs: SEND_MS }, [
-    ...announceProblems({ home, account, prefix: settings.discovery }, standing),
+    // A failure would repeat a delivered alert for ever. The running home reports these denials.
+    ...announced.map((one) => ({ ...one, isOptional: about !== 'test' })),
     {
       topic: nameTopics(account).message,
       payload: JSON.stringify({ text: lineOf(message), about, isOn }),

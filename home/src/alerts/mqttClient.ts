@@ -11,6 +11,8 @@ export interface Publication {
   readonly payload: string;
   /** The server keeps it for later subscribers. */
   readonly retain: boolean;
+  /** `publish` succeeds although the server denies it. */
+  readonly isOptional?: boolean;
 }
 
 export interface MqttServer {
@@ -54,8 +56,9 @@ const CONNECT_MS = 10_000;
 const KEEP_ALIVE_SECONDS = 60;
 /** An MQTT 5 server sends nothing larger, and tells nobody. Smaller excesses are reported. */
 const MAX_PACKET_BYTES = 1_048_576;
-/** The reason codes of MQTT 3.1.1 and 5.0 for a protocol version that the server lacks. */
-const VERSION_REFUSALS: readonly unknown[] = [1, 132];
+/** Refusals of MQTT 5 begin with this code; a lower one comes from a server of 3.1.1. */
+const FIRST_REFUSAL_OF_5 = 128;
+const UNSUPPORTED_VERSION = 132;
 const UNCONFIRMED = 'the server did not confirm a message: check its log and its access rules';
 const TRUST_REMEDY =
   'to trust it, name its file as "certificateFile" in home.json (for alerts: --certificate-file)';
@@ -110,7 +113,8 @@ async function connect(session: Session): Promise<MqttClient> {
   } catch (error) {
     const { code, syscall } = error as { code?: unknown; syscall?: string };
     const isUnreachable = syscall === 'connect' || syscall === 'getaddrinfo';
-    if (isUnreachable || (isRefusal(error) && !VERSION_REFUSALS.includes(code))) throw error;
+    const isOf5 = typeof code === 'number' && code >= FIRST_REFUSAL_OF_5;
+    if (isUnreachable || (isOf5 && code !== UNSUPPORTED_VERSION)) throw error;
     return connectWith(4, session);
   }
 }
@@ -129,10 +133,13 @@ export async function publish(
     client.once('close', () => reject(fail(UNCONFIRMED)));
   });
   // All are tried: an alert must not wait for the right to write Home Assistant's topic.
-  const sent = messages.map(({ topic, payload, retain }) =>
+  const sent = messages.map(({ topic, payload, retain, isOptional }) =>
     client.publishAsync(topic, payload, { qos: 1, retain }).then(
       () => undefined,
-      (error: unknown) => (isRefusal(error) ? explainDenial(topic, error) : UNCONFIRMED),
+      (error: unknown) => {
+        if (!isRefusal(error)) return UNCONFIRMED;
+        return isOptional ? undefined : explainDenial(topic, error);
+      },
     ),
   );
   try {

@@ -2,6 +2,7 @@
 import { printMinimal } from '../../../../core/src/decimal.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
+import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import { DEVICE_NAMES, labelDevice } from '../../agent/devices/names.js';
 import type { Past } from '../../agent/past.js';
 import type { HomeChain } from '../../chain.js';
@@ -14,7 +15,7 @@ import type { Flows, PeriodFlows, Totals } from './totals.js';
 export interface Sources {
   readonly home: Pick<HomeChain, 'clock' | 'currency'>;
   readonly trading: Pick<Trading, 'known' | 'market' | 'bill' | 'agent'>;
-  readonly past: Pick<Past, 'of'>;
+  readonly past: Pick<Past, 'of' | 'since'>;
   readonly devices: { readonly plan: { readonly periods: readonly PlannedPeriod[] } } | undefined;
   /** Also a `sharing` market, in which the home does not trade. */
   market(): MarketConfig | undefined;
@@ -57,14 +58,33 @@ export function splitBill(bill: Billed): PeriodFlows {
   return { startMs, flows };
 }
 
+/**
+ * Lists what the meter counted, also across a break of the home. A rise that is faster than in any
+ * whole period comes from another meter or a wrong value, and is left out.
+ */
+export function listMetered(past: Sources['past'], periodMs: number): readonly PeriodFlows[] {
+  const peakWh = past
+    .of(periodMs)
+    .reduce((most, { importWh, exportWh }) => Math.max(most, importWh, exportWh), 0);
+  const registers = past.since(0);
+  return registers.flatMap((from, i) => {
+    const to = registers[i + 1];
+    if (to === undefined) return [];
+    const flows = {
+      import: Number(to.importWh - from.importWh),
+      export: Number(to.exportWh - from.exportWh),
+    };
+    const mostWh = peakWh * Math.ceil((to.endMs - from.endMs) / periodMs);
+    const isPlausible = Object.values(flows).every((wh) => wh >= 0 && wh <= mostWh);
+    return isPlausible ? [{ startMs: from.endMs, flows }] : [];
+  });
+}
+
 function updateTotals({ trading, past, market }: Sources, totals: Totals): void {
   const periodMs = market()?.periodMs;
   if (trading.known === undefined || periodMs === undefined) return;
   const nowMs = Number(trading.known.timeMs);
-  const counted = past.of(Number(periodMs)).map(({ startMs, importWh, exportWh }) => ({
-    startMs,
-    flows: { import: importWh, export: exportWh },
-  }));
+  const counted = listMetered(past, Number(periodMs));
   try {
     totals.update([...trading.bill.between(0, nowMs).map(splitBill), ...counted], nowMs);
   } catch (error) {
@@ -101,6 +121,8 @@ export async function collectFigures(sources: Sources, totals: Totals): Promise<
   const convert = (wh: number | undefined): number | null => (wh === undefined ? null : wh / 1000);
   // In a `sharing` market only the operator's billing run knows what neighbours delivered.
   const isBilled = sources.trading.market !== undefined;
+  const market = sources.market();
+  const isInvoiced = market !== undefined && hasTrait(market.mechanism, 'publishesBooks');
   const billed = isBilled ? totals.shown : {};
   return {
     fromNeighboursKwh: convert(billed.fromNeighbours),
@@ -113,7 +135,7 @@ export async function collectFigures(sources: Sources, totals: Totals): Promise<
     feedInPrice: slot?.sell ?? null,
     spareW: slot?.spareW ?? null,
     hasSpare: slot === undefined ? null : printSwitch(slot.hasSpare),
-    balance: money === null ? null : Number(money.available),
+    balance: money === null || isInvoiced ? null : Number(money.available),
     savingToday: isBilled ? Number(today.earned) : null,
     nextPlan,
     paused: printSwitch(isPaused),
