@@ -7,10 +7,17 @@ import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import { readLine } from '../../../core/src/line.js';
 import { MAX_COMMUNITY_TOTALS } from '../../../core/src/limits.js';
-import { between, gridOnlyOf, netOf, type Totals } from '../../../core/src/totals.js';
+import {
+  type Amounts,
+  amountsBy,
+  between,
+  gridOnlyOf,
+  netOf,
+  type Totals,
+} from '../../../core/src/totals.js';
 import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
-import { TOTALS } from '../../../state/src/totals/tables.js';
+import { TOTALS, type TotalsKey } from '../../../state/src/totals/tables.js';
 import { receiptsAt } from './eventProof.js';
 import { count, integer, list, signed, stated } from './forms.js';
 import { method } from './method.js';
@@ -57,39 +64,118 @@ export const communityMethods = {
     async run(view, { at: moments }) {
       const at = atTip(view);
       const since = sinceOf(view);
-      const accounts = view.world().entries(TOTALS);
-      const homes = new Set(accounts.map(({ key }) => keyText(key.account))).size;
+      const { homes } = refreshKept(view);
       const found: (Sums | null)[] = [];
       // What nobody counted is not 0.
       for (const ms of moments)
-        found.push(since !== null && ms < since ? null : await sumsAt(view, ms));
+        found.push(since !== null && ms < since ? null : await findSums(view, ms));
       return { homes, since, sums: found, at };
     },
     forHomes: 'same',
   }),
 };
 
-/** What is over does not change: sums of closed lines are kept. */
-const keptSums = keptFor(() => new Map<bigint, Sums | null>());
-const MAX_KEPT = 1000;
+/** Every home asks for the same hours, so the node adds them up once for all. */
+interface Kept {
+  height: bigint | undefined;
+  /** The number of all total lines. While it stays the same, so do all sums. */
+  lines: bigint;
+  homes: number;
+  /** By their text, in the order in which they were first seen. */
+  readonly keys: Map<string, TotalsKey>;
+  /** Requests for one moment wait for each other. */
+  readonly moments: Map<bigint, Promise<Moment | undefined>>;
+}
 
-async function sumsAt(view: NodeView, ms: bigint): Promise<Sums | null> {
-  const kept = keptSums(view);
-  const known = kept.get(ms);
-  if (known !== undefined) return known;
-  const places = await placesAt(view, ms);
-  const sum = sumOf(await readArchived(view, () => totalsAt(view, places)));
-  if (places.length > 0 && places.every(({ isClosed }) => isClosed)) {
-    if (kept.size >= MAX_KEPT) kept.clear();
-    kept.set(ms, sum);
-  }
-  return sum;
+interface Moment {
+  readonly lines: bigint;
+  readonly sums: Sums | null;
+  /** Of the homes that have a line of a later period: their part never changes. */
+  readonly closed: Part;
+  /** The others among the first `seen` keys, such as homes that have left. */
+  readonly open: readonly TotalsKey[];
+  readonly seen: number;
+}
+
+interface Part {
+  readonly sum: { readonly [F in keyof Sums]: bigint };
+  /** At most LEAST_HOMES of the accounts, and of those that have fed in. */
+  readonly homes: readonly string[];
+  readonly makers: readonly string[];
 }
 
 interface OfHome {
   /** A home that moved has totals in two markets. */
   readonly account: string;
-  readonly totals: Totals;
+  readonly own: Amounts;
+}
+
+const NOBODY: Part = {
+  sum: { importWh: 0n, exportWh: 0n, soldWh: 0n, boughtWh: 0n, saved: 0n },
+  ...{ homes: [], makers: [] },
+};
+const MAX_KEPT = 1000;
+/** So many homes are read from the state before other work gets its turn. */
+const SLICE_HOMES = 1000;
+
+const keptOf = keptFor((): Kept => {
+  return { height: undefined, lines: 0n, homes: 0, keys: new Map(), moments: new Map() };
+});
+
+function refreshKept(view: NodeView): Kept {
+  const [kept, { height }] = [keptOf(view), view.tip()];
+  if (kept.height === height) return kept;
+  const entries = view.world().entries(TOTALS);
+  kept.height = height;
+  kept.lines = entries.reduce((sum, { value }) => sum + value.number, 0n);
+  if (entries.length === kept.keys.size) return kept;
+  for (const { key } of entries) kept.keys.set(TOTALS.keyText(key), key);
+  kept.homes = new Set(entries.map(({ key }) => keyText(key.account))).size;
+  return kept;
+}
+
+async function findSums(view: NodeView, ms: bigint): Promise<Sums | null> {
+  const { moments } = keptOf(view);
+  const before = moments.get(ms) ?? Promise.resolve(undefined);
+  const next = before.then((old) => updateMoment(view, ms, old));
+  // The moment that nobody has asked for longest makes room.
+  moments.delete(ms);
+  const [oldest] = moments.keys();
+  if (oldest !== undefined && moments.size >= MAX_KEPT) moments.delete(oldest);
+  const settled = next.catch(() => before);
+  moments.set(ms, settled);
+  return (await next).sums;
+}
+
+/** A home's newest line is in the state; an older one is looked up, and only once. */
+async function updateMoment(view: NodeView, ms: bigint, old: Moment | undefined): Promise<Moment> {
+  const { lines, keys } = refreshKept(view);
+  if (old?.lines === lines) return old;
+  const all = [...keys.values()];
+  const places: TotalLineAt[] = [];
+  const [open, newest]: [TotalsKey[], OfHome[]] = [[], []];
+  for (const [i, key] of [...(old?.open ?? []), ...all.slice(old?.seen)].entries()) {
+    if ((i + 1) % SLICE_HOMES === 0) await new Promise((done) => setTimeout(done));
+    const market = present(marketOf(view.chain, key.market), 'totals are of a market');
+    const period = (firstPeriodFrom(market, ms) - 1n) as PeriodIndex;
+    const record = present(view.world().get(TOTALS, key), 'totals are never deleted');
+    if (record.period <= period) {
+      const own = amountsBy((name) => record.added[name] - record.back[name]);
+      open.push(key);
+      newest.push({ account: keyText(key.account), own });
+    } else if (period >= 0n) {
+      const place = await view.totalLine({ ...key, period });
+      if (place !== undefined) places.push(place);
+    }
+  }
+  const closed = addHomes(
+    old?.closed ?? NOBODY,
+    await readArchived(view, () => totalsAt(view, places)),
+  );
+  const sums = hideFew(addHomes(closed, newest));
+  // A moment of the future needs no list of all homes.
+  const rest = open.length === all.length ? { open: [], seen: 0 } : { open, seen: all.length };
+  return { lines, sums, closed, ...rest };
 }
 
 /** Homes are settled together: each block is read once. */
@@ -105,36 +191,26 @@ function totalsAt(view: NodeView, places: readonly TotalLineAt[]): readonly OfHo
     return ofBlock.map(({ receipt, line }) => {
       const bytes = present(receipts[receipt]?.lines[line], 'the index names a line');
       const { account, fields } = present(readLine(bytes), 'a stored line is known');
-      return { account: keyText(account), totals: fields as unknown as Totals };
+      return { account: keyText(account), own: between(fields as unknown as Totals) };
     });
   });
 }
 
-/** Where nobody had a part yet, there is nothing to hide: all of it is 0. */
-function sumOf(all: readonly OfHome[]): Sums | null {
-  const [homes, makers] = [new Set<string>(), new Set<string>()];
-  const sum = { importWh: 0n, exportWh: 0n, soldWh: 0n, boughtWh: 0n, saved: 0n };
-  for (const { account, totals } of all) {
-    const own = between(totals);
-    homes.add(account);
-    if (own.exportWh > 0n) makers.add(account);
+function addHomes(part: Part, more: readonly OfHome[]): Part {
+  const [sum, homes, makers] = [{ ...part.sum }, new Set(part.homes), new Set(part.makers)];
+  for (const { account, own } of more) {
+    if (homes.size < LEAST_HOMES) homes.add(account);
+    if (makers.size < LEAST_HOMES && own.exportWh > 0n) makers.add(account);
     for (const name of ['importWh', 'exportWh', 'soldWh', 'boughtWh'] as const)
       sum[name] += own[name];
     sum.saved += netOf(own) - gridOnlyOf(own);
   }
-  const isFew = ({ size }: ReadonlySet<string>): boolean => size > 0 && size < LEAST_HOMES;
-  if (isFew(homes)) return null;
-  return { ...sum, exportWh: isFew(makers) ? null : sum.exportWh };
+  return { sum, homes: [...homes], makers: [...makers] };
 }
 
-/** The newest line of each home up to a moment. */
-async function placesAt(view: NodeView, ms: bigint): Promise<readonly TotalLineAt[]> {
-  const found: TotalLineAt[] = [];
-  for (const { key } of view.world().entries(TOTALS)) {
-    const market = present(marketOf(view.chain, key.market), 'totals are of a market');
-    const period = (firstPeriodFrom(market, ms) - 1n) as PeriodIndex;
-    const place = period < 0n ? undefined : await view.totalLine({ ...key, period });
-    if (place !== undefined) found.push(place);
-  }
-  return found;
+/** Where nobody had a part yet, there is nothing to hide: all of it is 0. */
+function hideFew({ sum, homes, makers }: Part): Sums | null {
+  const isFew = ({ length }: readonly string[]): boolean => length > 0 && length < LEAST_HOMES;
+  if (isFew(homes)) return null;
+  return { ...sum, exportWh: isFew(makers) ? null : sum.exportWh };
 }

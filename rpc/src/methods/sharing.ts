@@ -44,6 +44,9 @@ const run = count('number of the billing run, from 1');
 const day = count('local day, in days since 1970-01-01');
 const part = count('number of the part, from 0');
 const publishedMs = integer('time of the block that published it, chain ms');
+const sumsOnly = flag(
+  "leave out the members' commitments, so that `parts` or `invoices` is empty",
+).optional();
 const commitment = bytes('an element of ristretto255', 32);
 const blinding = bytes('sum of the blindings', 32);
 
@@ -162,7 +165,7 @@ export const sharingMethods = {
   sharing_day: method({
     ...PUBLIC,
     summary: "Returns a day's commitments and the community's sums in a `sharing` market.",
-    params: z.strictObject({ market: marketId, day }),
+    params: z.strictObject({ market: marketId, day, sumsOnly }),
     result: stated({
       accepted: z
         .object({ run, key: z.enum(SHARING_KEYS), consumption: daySums, generation: daySums })
@@ -172,9 +175,10 @@ export const sharingMethods = {
         z.object({ run, direction: z.enum(DIRECTIONS), part, commitments: list(commitment) }),
       ),
     }),
-    run(view, key) {
+    run(view, { sumsOnly: isShort, ...key }) {
       const world = openBooks(view, key.market);
-      const parts = world.entries(SHARING_POINTS, formatPointGroup(key)).map((leaf) => ({
+      const leaves = isShort ? [] : world.entries(SHARING_POINTS, formatPointGroup(key));
+      const parts = leaves.map((leaf) => ({
         run: leaf.value.run,
         direction: leaf.key.direction,
         part: leaf.key.part,
@@ -186,7 +190,7 @@ export const sharingMethods = {
   sharing_run: method({
     ...PUBLIC,
     summary: 'Returns the days, invoices, sources and totals of a run of a `sharing` market.',
-    params: z.strictObject({ market: marketId, run }),
+    params: z.strictObject({ market: marketId, run, sumsOnly }),
     result: stated({
       closed: closedRun.describe('null: not closed yet, so its parts can be replaced').nullable(),
       days: list(day).describe('the accepted days'),
@@ -204,15 +208,14 @@ export const sharingMethods = {
       ),
       sources: list(z.object({ part, hashes: list(hash('salted hash of a source file')) })),
     }),
-    run(view, key) {
+    run(view, { sumsOnly: isShort, ...key }) {
       const world = openBooks(view, key.market);
       const group = formatRunGroup(key);
+      const invoices = isShort ? [] : world.entries(SHARING_INVOICES, group);
       return {
         closed: world.get(SHARING_RUNS, key) ?? null,
         days: listAcceptedDays(world, key.market, key.run),
-        invoices: world
-          .entries(SHARING_INVOICES, group)
-          .map((leaf) => ({ part: leaf.key.part, entries: leaf.value.entries })),
+        invoices: invoices.map((leaf) => ({ part: leaf.key.part, entries: leaf.value.entries })),
         sources: world
           .entries(SHARING_SOURCES, group)
           .map((leaf) => ({ part: leaf.key.part, hashes: leaf.value.hashes })),

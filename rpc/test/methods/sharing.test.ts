@@ -63,6 +63,10 @@ test('the books of a sharing market are read back as they were sent', () => {
   send('sharingRun', totals);
   const { closed, days } = asks.sharing_run({ market, run: 1 });
   assert.deepEqual([closed?.totalCents, days], [-15n, [10]]);
+  const shortDay = asks.sharing_day({ market, day: 10, sumsOnly: true });
+  const shortRun = asks.sharing_run({ market, run: 1, sumsOnly: true });
+  assert.deepEqual([shortDay.accepted, shortDay.parts], [accepted, []]);
+  assert.deepEqual([shortRun.closed, shortRun.invoices], [closed, []]);
   assert.deepEqual(asks.sharing_run({ market, run: 2 }).days, []);
   assert.equal(asks.sharing_books({ market }).runs, 1);
 
