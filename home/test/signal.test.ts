@@ -6,6 +6,8 @@ import { test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { ProtocolError } from '../../core/src/errors.js';
+import { TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
+import { hasTrait } from '../../core/src/mechanismTraits.js';
 import {
   createFlatPrice,
   type PriceBand,
@@ -33,10 +35,11 @@ const findSlot = ({ slots }: Signal, hour: number): SignalSlot => slots[4 * hour
 const findSupplyWh = (hour: number): number =>
   hour < 10 || hour >= 14 ? 0 : hour < 12 ? 55_000 : 32_500;
 
-function createPrepaidNode({ isWithheld = false } = {}) {
+function createPrepaidNode({ isWithheld = false, firstMs = 0 } = {}) {
   const state = { moments: 0, isDown: false };
   const call = async (_: string, { at }: { at: string[] }) => {
     if (state.isDown) throw new ProtocolError('RPC_UNREACHABLE', 'no node');
+    if (Number(at[0]) < firstMs) throw new ProtocolError('HISTORY_PRUNED', 'too old');
     state.moments += at.length;
     const sums = at.map((ms) => {
       const hours = listNumbers((Number(ms) - NOW_MS + 8 * DAY_MS) / HOUR_MS);
@@ -72,6 +75,23 @@ test("prices are the grid's at night, and the neighbours' as far as they share",
   assert.deepEqual(show(10), [0.16, 0.094545, 45_000]);
   assert.deepEqual(show(34), show(10));
   assert.equal(findSlot(await signal.compute(createRequest('uniform')), 10).buy, 0.19);
+});
+
+test('prices follow bands, weekdays and summer time, with and without bids', async () => {
+  const tariffs = [
+    { days: 'mon-fri', from: '06:00', retail: '0.34', feedIn: '0.08' },
+    { days: 'mon-fri', from: '22:00', retail: '0.24', feedIn: '0.08' },
+    { days: 'sat-sun', from: '00:00', retail: '0.20', feedIn: '0.08' },
+  ];
+  const params = { tariffs, utcOffset: '+01:00', summerTime: 'eu' };
+  for (const mechanism of TRADING_MECHANISMS.filter((one) => !hasTrait(one, 'needsFeeder'))) {
+    const { signal } = createPrepaidNode({ firstMs: Number.POSITIVE_INFINITY });
+    // Summer time begins on this Sunday.
+    const request = { ...createRequest(mechanism, params), nowMs: Date.UTC(2026, 2, 29) };
+    const found = await signal.compute(request);
+    const prices = [21, 22, 27, 28, 43, 44].map((hour) => findSlot(found, hour).buy);
+    assert.deepEqual(prices, [0.2, 0.24, 0.24, 0.34, 0.34, 0.24], mechanism);
+  }
 });
 
 test('a withheld export counts as what was sold', async () => {
@@ -115,17 +135,29 @@ test('members pick different slots, and more of them where more is to spare', as
   assert.ok(!all.some((one) => findSlot(one, 2).hasSpare));
 });
 
-test("a charger's price is rounded up for some members and down for others", async () => {
+test('a small surplus is offered in full to a few members, and not to the others', async () => {
   const { signal } = createPrepaidNode({ isWithheld: true });
   const request = createRequest('metered');
-  const prices: number[] = [];
-  for (const i of listNumbers(400))
-    prices.push(findSlot(await signal.compute({ ...request, member: `${i}` }), 10).staggeredBuy);
-  // 10 kW for a demand of 10 kW and two chargers of 11 kW.
-  const expected = 0.3 - (0.11 * 10) / 32;
-  assert.ok(Math.abs(prices.reduce((sum, one) => sum + one) / 400 - expected) < 0.002);
-  assert.ok(prices.every((price) => Math.abs(price - expected) < 0.11 / 4 + MAX_OFFSET * 0.3));
-  assert.ok(Math.max(...prices) - Math.min(...prices) > 0.11 / 4);
+  const cents: number[] = [];
+  for (const i of listNumbers(400)) {
+    const { staggeredBuy } = findSlot(await signal.compute({ ...request, member: `${i}` }), 10);
+    cents.push(Math.round(100 * staggeredBuy));
+  }
+  assert.deepEqual(new Set(cents), new Set([19, 30]));
+  // 10 kW for a demand of 10 kW and two chargers of 11 kW: 125 of 400.
+  const offered = cents.filter((one) => one === 19).length;
+  assert.ok(offered > 105 && offered < 145, String(offered));
+});
+
+test('a node that began with a snapshot gives the days that it has', async () => {
+  for (const [days, pastHours, buy] of [
+    [2.5, 47, 0.19],
+    [0.5, 0, 0.3],
+  ] as const) {
+    const { signal } = createPrepaidNode({ firstMs: NOW_MS - days * DAY_MS });
+    const found = await signal.compute(createRequest('metered'));
+    assert.deepEqual([found.pastHours, findSlot(found, 10).buy], [pastHours, buy]);
+  }
 });
 
 test('the node is asked once an hour for what is new, and may be down', async () => {
@@ -171,7 +203,7 @@ const TARIFF: SharingTariff = {
 };
 
 /** One day was billed, six weeks ago, in Vienna, which is two hours ahead of UTC. */
-function computeSharing(more: Partial<SignalRequest>, runs = '1'): Promise<Signal> {
+function createSharingNode(runs: string) {
   const listValues = (read: (supplyWh: number) => number): string[] =>
     listNumbers(96).map((i) => String(250 * read(findSupplyWh(Math.floor(i / 4) - 2))));
   const shared = listValues((wh) => Math.min(wh, 10_000));
@@ -184,10 +216,34 @@ function computeSharing(more: Partial<SignalRequest>, runs = '1'): Promise<Signa
     sharing_day: { accepted: { consumption, generation: { measured: listValues((wh) => wh) } } },
     sharing_index: { parts: [part] },
   };
-  const node = { call: async (name: string) => answers[name] } as unknown as Caller;
-  const market = { sharing: 'books', zone: 'UTC' };
-  return new CommunitySignal(node).compute({ nowMs: NOW_MS, member: 'M1', market, ...more });
+  const asked: string[] = [];
+  const call = async (name: string) => asked.push(name) && answers[name];
+  return { asked, signal: new CommunitySignal({ call } as unknown as Caller) };
 }
+
+const SHARING = { nowMs: NOW_MS, member: 'M1', market: { sharing: 'books', zone: 'UTC' } };
+
+const computeSharing = (more: Partial<SignalRequest>, runs = '1'): Promise<Signal> =>
+  createSharingNode(runs).signal.compute({ ...SHARING, ...more });
+
+test('sharing: a closed run is read once', async () => {
+  const { signal, asked } = createSharingNode('1');
+  await signal.compute(SHARING);
+  asked.length = 0;
+  const { pastHours } = await signal.compute({ ...SHARING, nowMs: NOW_MS + HOUR_MS });
+  assert.deepEqual([pastHours, asked], [24, ['sharing_books', 'sharing_index']]);
+});
+
+test('sharing: a band keeps its local time when the clocks change', async () => {
+  for (const [nowMs, hours] of [
+    [Date.UTC(2027, 2, 27), [12, 35]],
+    [Date.UTC(2026, 9, 24), [11, 36]],
+  ] as const) {
+    const found = await computeSharing({ nowMs, supplier: { buy: createFlatPrice(14_400n) } });
+    const cheap = listNumbers(48).filter((hour) => findSlot(found, hour).buy < 0.144);
+    assert.deepEqual(cheap, hours);
+  }
+});
 
 test("sharing: prices have the group's bands, fees and VAT, and the supplier's rest", async () => {
   const supplier = { buy: createFlatPrice(28_000n), sell: createFlatPrice(5000n) };
@@ -226,6 +282,11 @@ test('a fresh home serves evcc with a token that opens nothing else', async (t) 
     askRunning(homePaths(dir), `/signal?${query}`, {}) as Promise<SignalSetup>;
   const ask = (url: string, token: string, method = 'GET'): Promise<Response> =>
     fetch(url, { method, headers: { authorization: `Bearer ${token}`, connection: 'close' } });
+  // Somebody is editing the settings when the port is first asked for.
+  const settings = readFileSync(homePaths(dir).settings);
+  writeFileSync(homePaths(dir).settings, '{');
+  assert.match(JSON.stringify(await setUp()), /FILE_FORMAT/);
+  writeFileSync(homePaths(dir).settings, settings);
   const { url, token, evcc, notes } = await setUp();
   assert.equal(evcc.length, 7);
   assert.ok(evcc[3]?.includes(`uri: "${url}/grid", auth: { type: bearer, token: "${token}" }`));

@@ -1,11 +1,12 @@
-// Two weeks of `npm run bench -- signal`, in which evcc fetches its tariff three times a day.
+// A month of `npm run bench -- signal`, in which evcc fetches its tariff three times a day.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { generateProfiles } from '../src/demo/generate.js';
 import { BEHAVIOURS, simulateStreet } from './signalMonth.js';
 
-const SEED = 1;
-const profiles = generateProfiles({ seed: SEED, homes: 20, days: 14 });
+/** A street in which many cars return from work during the last sunny hour. */
+const SEED = 6;
+const profiles = generateProfiles({ seed: SEED, homes: 20, days: 30 });
 
 const simulate = (name: keyof typeof BEHAVIOURS, hasNightTariff: boolean) =>
   simulateStreet({ profiles, seed: SEED, hasNightTariff }, BEHAVIOURS[name], 8);

@@ -4,7 +4,12 @@ import { DAY_MS, HOUR_MS } from '../../core/src/time.js';
 import { between, chance } from '../../home/src/agent/draw.js';
 import type { CommunityHour } from '../../home/src/signal/forecast.js';
 import { PAST_DAYS } from '../../home/src/signal/published.js';
-import { computeSignal, SLOT_MS, type SlotTariff } from '../../home/src/signal/signal.js';
+import {
+  computeSignal,
+  SIGNAL_SLOTS,
+  SLOT_MS,
+  type SlotTariff,
+} from '../../home/src/signal/signal.js';
 import type { HomeProfile, Profiles } from '../src/demo/profiles.js';
 
 export interface Behaviour {
@@ -142,14 +147,19 @@ export function simulateStreet(street: Street, behaviour: Behaviour, fetchHours 
   const listRates = ({ profile }: Home, nowMs: number): number[] => {
     const { prices } = behaviour;
     if (prices === 'none') return [];
+    if (prices === 'grid')
+      return Array.from(
+        { length: SIGNAL_SLOTS },
+        (_, i) => findTariff(street, nowMs + i * SLOT_MS).gridBuy,
+      );
     // As a home gets them from a node: without the last whole hour.
-    const published = prices === 'grid' ? [] : hours.slice(-24 * PAST_DAYS - 1, -1);
+    const published = hours.slice(-24 * PAST_DAYS - 1, -1);
     return computeSignal({
       nowMs,
       member: `${seed}/${profile.name}`,
       past: { homes: homes.length, hours: published },
       findTariff: (startMs) => findTariff(street, startMs),
-    }).map((slot) => slot[prices === 'grid' ? 'buy' : prices]);
+    }).map((slot) => slot[prices]);
   };
   for (let slot = 0; slot < profiles.periods; slot++) {
     const nowMs = profiles.startMs + slot * SLOT_MS;

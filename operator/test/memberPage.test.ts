@@ -222,7 +222,7 @@ test("evcc's prices follow the billed days, the weather and the day-ahead prices
   assert.match(plain.logged.join(), /console\.sources\.weather\.latitude: .* No source is used/);
   const key = await findPriceToken(token);
   // Of 13:00, 20:00 and 13:00 on the next day. Rounding to 5 cents hides the member's offset.
-  // At 13:00 the roof's 5 kW cover about half of a charger's load.
+  // At 13:00 the roof's 5 kW cover about half of a charger's load, and it is this member's turn.
   const listCents = async (url: string): Promise<string> => {
     const response = await getPrices(url, key);
     if (!response.ok) return String(response.status);
@@ -233,14 +233,14 @@ test("evcc's prices follow the billed days, the weather and the day-ahead prices
   const setSupplier = (buy?: ReturnType<typeof createFlatPrice>) =>
     site.useOffice(({ register }) => saveSupplier(register, 1, buy && { buy, sell: buy }));
   await setSupplier(createFlatPrice(30_000n));
-  assert.equal(await listCents(plain.url), '20,30,20');
+  assert.equal(await listCents(plain.url), '10,30,10');
   const indexed = { index: 'day-ahead', factorPpm: 1_000_000n };
   await setSupplier(createFlatPrice(20_000n).map((band) => ({ ...band, ...indexed })));
   assert.equal(await listCents(plain.url), '503');
   assert.match(plain.logged.join(), /got no prices/);
   const end = Date.now() + 60_000;
-  while ((await listCents(informed.url)) !== '25,40,40' && Date.now() < end) await setTimeout(300);
-  assert.equal(await listCents(informed.url), '25,40,40');
+  while ((await listCents(informed.url)) !== '10,40,40' && Date.now() < end) await setTimeout(300);
+  assert.equal(await listCents(informed.url), '10,40,40');
   await setSupplier();
 });
 

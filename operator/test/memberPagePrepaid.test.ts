@@ -39,7 +39,7 @@ async function checkSignal(context: Pick<MemberContext, 'register' | 'client' | 
     [grid[noon]?.start, grid[noon]?.value.toFixed(2)],
     ['1970-01-03T12:00:00Z', '0.30'],
   );
-  assert.ok((grid[0]?.value ?? 1) < 0.29);
+  assert.ok(((await signal.listRates(member, 'feedin'))[0]?.value ?? 0) > 0.09);
   writeTerms(register, { vatPercent: '20', creditVatPercent: '25', monthlyFee: '0' });
   for (const [vat, price] of [
     ['private', 0.08],

@@ -13,6 +13,8 @@ import { readData } from '../../operator/src/data/folder.js';
 import { spanOf } from '../../operator/src/data/gaps.js';
 
 const [HOMES, DAYS, MIN_GAIN] = [20, 30, 1.1];
+/** The signal was designed on lower seeds, so these are a blind test. */
+const FIRST_SEED = 101;
 
 const { values } = parseArgs({
   options: {
@@ -41,8 +43,9 @@ function readMonth(file: string): Profiles {
 const measured = values.data === undefined ? undefined : readMonth(values.data);
 const seeds = wholeOption('--seeds', { min: 1, max: 100 })(values.seeds);
 const runs = Array.from({ length: seeds }, (_, i) => {
-  const profiles = measured ?? generateProfiles({ seed: i + 1, homes: HOMES, days: DAYS });
-  const street = { profiles, seed: i + 1, hasNightTariff: values.night };
+  const seed = FIRST_SEED + i;
+  const profiles = measured ?? generateProfiles({ seed, homes: HOMES, days: DAYS });
+  const street = { profiles, seed, hasNightTariff: values.night };
   const outcomes = Object.entries(BEHAVIOURS).map(([name, one]) => [
     name,
     simulateStreet(street, one),

@@ -2,6 +2,7 @@
 // are loaded only when somebody asks for it, and only then are the nodes asked.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
@@ -46,10 +47,13 @@ export interface SignalSetup {
 const REFRESH_MS = 5 * MINUTE_MS;
 /** Wall ms after a failure. */
 const RETRY_MS = 10_000;
+/** After 10 s without a response, a command takes the home for stopped. */
+const SET_UP_MS = 8000;
 
 const NO_PAST =
   'The community has published no sums yet, so the signal does not show when neighbours have ' +
   'power to spare.';
+const SLOW = 'There are no prices yet: the home is still waiting for a node.';
 const ASSUMED =
   'The level of the prices is a guess: set "supplierBuy" and "supplierSell" under "signal" in ' +
   'home.json.';
@@ -65,8 +69,9 @@ export class RunningSignal {
   readonly #options: RunningSignalOptions;
   readonly #path: string;
   #community: CommunitySignal | undefined;
-  /** Changes of the port wait for each other. */
-  #port: Promise<SignalPort> | undefined;
+  #port: SignalPort | undefined;
+  /** Changes of the port wait for each other. It never rejects. */
+  #changed: Promise<unknown> = Promise.resolve();
   #slots: readonly SignalSlot[] = [];
   #refreshAtMs = Number.NEGATIVE_INFINITY;
   #failure: string | undefined;
@@ -81,7 +86,10 @@ export class RunningSignal {
   get current(): SignalSlot | undefined {
     const { clock } = this.#options.home;
     const nowMs = clock.now();
-    if (nowMs >= this.#refreshAtMs && this.#options.market() !== undefined) {
+    // The clock of a small computer can be set back.
+    const waitMs = this.#refreshAtMs - nowMs;
+    const isDue = waitMs <= 0 || waitMs > Math.max(REFRESH_MS, RETRY_MS * clock.rate);
+    if (isDue && this.#options.market() !== undefined) {
       this.#refreshAtMs = nowMs + REFRESH_MS;
       this.#compute().catch((error: unknown) => {
         this.#refreshAtMs = clock.now() + RETRY_MS * clock.rate;
@@ -94,7 +102,7 @@ export class RunningSignal {
   /** Opens the port. It does so even while there are no prices, so that a token can be replaced. */
   async setUp(change: AccessChange): Promise<SignalSetup> {
     const { url, token } = await this.#changePort((port) => port.open(change));
-    const notes = await this.#compute().then(
+    const computed = this.#compute().then(
       ({ pastHours, isSupplierAssumed }) => [
         ...(pastHours === 0 ? [NO_PAST] : []),
         ...(isSupplierAssumed ? [ASSUMED] : []),
@@ -104,20 +112,21 @@ export class RunningSignal {
         return [`There are no prices yet: ${error.message}`];
       },
     );
+    const notes = await Promise.race([computed, setTimeout(SET_UP_MS, [SLOW], { ref: false })]);
     return { url, token, evcc: formatEvccSettings((tariff) => `${url}/${tariff}`, token), notes };
   }
 
   async close(): Promise<void> {
-    await (await this.#port)?.close();
+    await this.#changed;
+    await this.#port?.close();
   }
 
   #changePort<T>(change: (port: SignalPort) => Promise<T>): Promise<T> {
-    const port = this.#port ?? this.#createPort();
-    const changed = port.then(change);
-    this.#port = changed.then(
-      () => port,
-      () => port,
-    );
+    const changed = this.#changed.then(async () => {
+      this.#port ??= await this.#createPort();
+      return change(this.#port);
+    });
+    this.#changed = changed.catch(() => undefined);
     return changed;
   }
 

@@ -6,7 +6,13 @@ import { HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
 import { findMean, type Outside } from '../agent/series.js';
 import type { CommunityPast } from './forecast.js';
-import { type Caller, fetchPrepaidPast, fetchRecentIndex, fetchSharingBooks } from './published.js';
+import {
+  type Caller,
+  fetchPrepaidPast,
+  fetchRecentIndex,
+  fetchSharingBooks,
+  type SharingBooks,
+} from './published.js';
 import { computeSignal, type SignalInput, type SignalSlot } from './signal.js';
 import {
   createSharingTariff,
@@ -79,8 +85,10 @@ export class CommunitySignal {
       return { past, findTariff: (ms) => findPrepaidTariff(of, ms), isSupplierAssumed: false };
     }
     const market = of.sharing;
-    const { zone, tariffs, past } = await this.#remember(`books/${market}`, nowMs, () =>
-      fetchSharingBooks(node, { market, zone: of.zone }),
+    const { zone, tariffs, past } = await this.#remember(
+      `books/${market}`,
+      nowMs,
+      (last?: SharingBooks) => fetchSharingBooks(node, { market, zone: of.zone }, last),
     );
     const own = [...(supplier?.buy ?? []), ...(supplier?.sell ?? [])];
     const names = [...tariffs.flatMap(listIndexNames), ...own.flatMap(({ index }) => index ?? [])];

@@ -1,7 +1,8 @@
 // Reads from a node what the price signal rests on: the community's sums and a `sharing` market's
 // tariffs. Every household may call these methods, and none of them returns a member's values.
 import { decode } from '../../../core/src/codec/codec.js';
-import { MAX_COMMUNITY_TOTALS, MAX_TX_BYTES } from '../../../core/src/limits.js';
+import { ProtocolError } from '../../../core/src/errors.js';
+import { MAX_TX_BYTES } from '../../../core/src/limits.js';
 import { type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
@@ -18,6 +19,28 @@ const MICRO_KWH_PER_WH = 1000;
 
 /** So many of the newest known hours are read again, in case they were settled late. */
 const REREAD_HOURS = 3;
+/** A node that lacks one of the hours of a request refuses all of them. */
+const HOURS_PER_REQUEST = 24;
+
+type Sums = ResultOf<'community_totals'>['sums'];
+
+/** The sums of the newest moments, as far back as the node has them. */
+async function fetchTotals(
+  node: Caller,
+  moments: readonly number[],
+): Promise<{ readonly homes: number; readonly totals: Sums }> {
+  let found = { homes: 0, totals: [] as Sums };
+  for (let end = moments.length; end > 0; end -= HOURS_PER_REQUEST) {
+    const at = moments.slice(Math.max(0, end - HOURS_PER_REQUEST), end).map(String);
+    const answer = await node.call('community_totals', { at }).catch((error: unknown) => {
+      if (error instanceof ProtocolError && error.code === 'HISTORY_PRUNED') return undefined;
+      throw error;
+    });
+    if (answer === undefined) break;
+    found = { homes: Number(answer.homes), totals: [...answer.sums, ...found.totals] };
+  }
+  return found;
+}
 
 /**
  * Asks only for what `known` lacks, because the node adds up all homes for each hour. The last
@@ -36,15 +59,8 @@ export async function fetchPrepaidPast(
   const edges = Array.from({ length: 24 * PAST_DAYS + 1 }, (_, i) => lastMs - i * HOUR_MS)
     .filter((ms) => ms > fromMs)
     .reverse();
-  const totals: ResultOf<'community_totals'>['sums'][number][] = [];
-  let homes = 0;
-  for (let i = 0; i < edges.length; i += MAX_COMMUNITY_TOTALS) {
-    const at = edges.slice(i, i + MAX_COMMUNITY_TOTALS).map(String);
-    const answer = await node.call('community_totals', { at });
-    totals.push(...answer.sums);
-    homes = Number(answer.homes);
-  }
-  const hours = edges.flatMap((startMs, i): CommunityHour[] => {
+  const { homes, totals } = await fetchTotals(node, edges);
+  const hours = edges.slice(edges.length - totals.length).flatMap((startMs, i): CommunityHour[] => {
     const [from, to] = [totals[i], totals[i + 1]];
     if (!from || !to) return [];
     const subtract = (name: keyof typeof to): number => Number(to[name]) - Number(from[name]);
@@ -56,13 +72,15 @@ export async function fetchPrepaidPast(
     // Nothing at all was counted before the community began.
     return supplyWh >= 0 && demandWh >= 0 && supplyWh + demandWh > 0 ? [hour] : [];
   });
-  return { homes, hours: [...kept, ...hours] };
+  return { homes: homes || (known?.homes ?? 0), hours: [...kept, ...hours] };
 }
 
 export interface SharingBooks {
   /** That of the last closed run, or else the caller's. */
   readonly zone: string;
   readonly tariffs: readonly SharingTariff[];
+  /** The number of closed runs. */
+  readonly runs: number;
   readonly past: CommunityPast;
 }
 
@@ -95,9 +113,11 @@ function listDayHours(sums: AcceptedDay, startMs: number, intervalMs: number): C
   return hours;
 }
 
+/** The days of a closed run never change, so they are read only once. */
 export async function fetchSharingBooks(
   node: Caller,
   of: { readonly market: string; readonly zone: string },
+  known?: SharingBooks,
 ): Promise<SharingBooks> {
   const { market } = of;
   const pages = await fetchPages((more) => node.call('sharing_books', { market, ...more }));
@@ -105,10 +125,11 @@ export async function fetchSharingBooks(
     .flatMap((page) => page.tariffs)
     .map(({ bytes }) => decode(sharingTariff, bytesOf(bytes), { maxBytes: MAX_TX_BYTES }));
   const [runs, intervalMs] = [Number(pages[0]?.runs), Number(pages[0]?.intervalMs)];
+  if (known?.runs === runs) return { ...known, tariffs };
   const days = new Set<number>();
   let zone: string | undefined;
   for (let run = runs; run >= 1 && days.size < PAST_DAYS; run--) {
-    const answer = await node.call('sharing_run', { market, run: String(run) });
+    const answer = await node.call('sharing_run', { market, run: String(run), sumsOnly: true });
     zone ??= answer.closed?.zone;
     for (const day of answer.days) days.add(Number(day));
   }
@@ -116,13 +137,17 @@ export async function fetchSharingBooks(
   const hours: CommunityHour[] = [];
   let homes = 0;
   for (const day of [...days].sort((a, b) => a - b).slice(-PAST_DAYS)) {
-    const { accepted } = await node.call('sharing_day', { market, day: String(day) });
+    const { accepted } = await node.call('sharing_day', {
+      market,
+      day: String(day),
+      sumsOnly: true,
+    });
     if (accepted === null) continue;
     const { startMs } = createLocalDay(zone, day, intervalMs);
     hours.push(...listDayHours(accepted, startMs, intervalMs));
     homes = Number(accepted.consumption.count);
   }
-  return { zone, tariffs, past: { homes, hours } };
+  return { zone, tariffs, runs, past: { homes, hours } };
 }
 
 /** The parts of an index that end in the last `days` days or later. */

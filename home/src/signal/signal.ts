@@ -35,7 +35,7 @@ export interface SignalSlot {
   readonly endMs: number;
   /** The expected price of drawing, in currency per kWh. */
   readonly buy: number;
-  /** For a charger that picks the cheapest slots: in steps, and with the member's own offset. */
+  /** For a charger that picks the cheapest slots: the neighbours' price in the member's turn. */
   readonly staggeredBuy: number;
   /** The expected price of feeding in. */
   readonly sell: number;
@@ -45,8 +45,6 @@ export interface SignalSlot {
   readonly hasSpare: boolean;
 }
 
-/** Slots with nearly the same price must be equal, or all members would pick the same one. */
-const PART_STEPS = 4;
 /** The offset moves a price by at most this part of the grid's price, up or down. */
 export const MAX_OFFSET = 0.01;
 /** A member's rank holds for this long, so that a charger is not switched in every slot. */
@@ -95,15 +93,15 @@ export function computeSignal(input: SignalInput): SignalSlot[] {
     const { boughtPart, chargedPart, soldPart, spareW } = forecast(hourMs) ?? NOTHING_SHARED;
     const spareWPerHome = spareW / Math.max(1, past.homes);
     const turn = drawTurn(Math.floor((startMs + shiftMs) / TURN_MS));
-    // Rounding up for some members and down for the others keeps the mean, and allots a small
-    // surplus to a few of them. With one rounding for all, a price limit would start them together.
-    const steppedPart = Math.ceil(chargedPart * PART_STEPS - turn) / PART_STEPS;
+    // A planner takes any discount, however small. So a surplus that covers a part of the load is
+    // offered in full to that part of the members, and not at all to the others.
+    const ownBuy = turn < chargedPart ? sharedBuy : gridBuy;
     const offset = MAX_OFFSET * Math.abs(gridBuy) * (2 * computeRank(turn, spareWPerHome) - 1);
     return {
       startMs,
       endMs: startMs + SLOT_MS,
       buy: roundPrice(mixPrices(gridBuy, sharedBuy, boughtPart)),
-      staggeredBuy: roundPrice(mixPrices(gridBuy, sharedBuy, steppedPart) + offset),
+      staggeredBuy: roundPrice(ownBuy + offset),
       sell: roundPrice(mixPrices(gridSell, sharedSell, soldPart)),
       spareW: Math.round(spareW),
       hasSpare: turn < spareWPerHome / APPLIANCE_W,
