@@ -6,10 +6,14 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { Alerts, standingIn, startAlerts } from '../src/alerts/alerts.js';
 import { CALM_MS } from '../src/alerts/conditions.js';
-import { alertsForm, secretFile, writeSecret } from '../src/alerts/settings.js';
+import type { Sources } from '../src/alerts/homeAssistant/figures.js';
+import { send } from '../src/alerts/send.js';
+import { alertsForm, secretFile, type WayName, writeSecret } from '../src/alerts/settings.js';
+import { setUpAlerts } from '../src/alerts/setUp.js';
 import { HomeEvents } from '../src/events.js';
 import { homePaths } from '../src/folder/paths.js';
-import { writeSettings } from '../src/folder/settings.js';
+import { readSettings, writeSettings } from '../src/folder/settings.js';
+import { identityFor } from '../src/phones/certificate.js';
 import { mailServer, mqttServer, webServer } from './alertServers.js';
 
 const NASTY = 'Müllers "home"\r\nBcc: all@example.org\n\u202e';
@@ -131,6 +135,20 @@ test('the program tells by events; what is told outlives it', async (t) => {
   assert.match(standingIn(dir).balanceLow ?? '', /^the account is empty/);
 });
 
+test('an empty account is no problem in a sharing community', async (t) => {
+  const isLow = async (mechanism: string): Promise<boolean> => {
+    const [dir, events] = [createHome(t), new HomeEvents()];
+    const money = { available: 0n, locked: 0n, arrears: 0n, currency: 'EUR', moneyDecimals: 6 };
+    await startAlerts({
+      ...{ dir, events, account: 'bb1test' },
+      balance: () => ({ ...money, nowMs: 0, settled: () => 0n }),
+      sources: { market: () => ({ mechanism }) } as Sources,
+    }).close();
+    return events.standing.has('balanceLow');
+  };
+  assert.deepEqual([await isLow('call'), await isLow('sharing')], [true, false]);
+});
+
 test('settings with a secret in them are refused', () => {
   const server = 'mqtt://me:secret@a.example';
   assert.equal(alertsForm.safeParse({ mqtt: { server } }).success, false);
@@ -149,4 +167,51 @@ test("a message gives a deadline in the household's time zone, and names the zon
     server.got[0]?.body ?? '',
     /before 2026-07-01 14:03:20 \(time zone Europe\/Vienna\)/,
   );
+});
+
+function createHome(t: TestContext): string {
+  const { dir } = homeOf(t, {});
+  const node = { name: 'v1', publicKey: 'ab'.repeat(32), address: '/ip4/127.0.0.1/tcp/9200' };
+  writeSettings(dir, { format: 1, name: 'Oak', chainId: 'cd'.repeat(32), nodes: [node] });
+  return dir;
+}
+
+const sendTest = (dir: string, way: WayName, home = 'Oak'): Promise<void> =>
+  send({ home, account: 'bb1test', about: 'test', isOn: true, text: '', standing: [] }, way, {
+    dir,
+    settings: readSettings(dir).alerts ?? {},
+  });
+
+test('mail to a self-signed server names the option, and works with it', async (t) => {
+  const dir = createHome(t);
+  const certificateFile = join(dir, 'server.pem');
+  const identity = await identityFor(certificateFile, { names: ['mail.lan'], nowMs: Date.now() });
+  const server = await mailServer({ ...identity, authOptional: true });
+  t.after(() => server.stop());
+  const mail = { server: `smtp://${server.address}`, from: 'home@a.example', to: 'me@a.example' };
+  setUpAlerts(dir, { mail }, undefined);
+  await assert.rejects(sendTest(dir, 'mail'), { message: /self-signed.*--certificate-file/ });
+  setUpAlerts(dir, { mail: { ...mail, certificateFile } }, undefined);
+  rmSync(certificateFile);
+  await sendTest(dir, 'mail');
+  assert.equal(server.got.length, 1);
+  assert.doesNotMatch(readFileSync(join(dir, 'alerts-mail.pem'), 'utf8'), /PRIVATE/);
+});
+
+test("a home's name is no mention, link or formatting in a chat", async (t) => {
+  const dir = createHome(t);
+  const server = await webServer();
+  t.after(() => server.stop());
+  const post = async (as: 'json' | 'text', home: string): Promise<string> => {
+    setUpAlerts(dir, { webhook: { as } }, `http://${server.address}/`);
+    await sendTest(dir, 'webhook', home);
+    return server.got.at(-1)?.body ?? '';
+  };
+  const name = '<!channel> @everyone [a](b) *c* _d_ ~e~ `f` ||g|| &lt;';
+  const { text, home } = JSON.parse(await post('json', name));
+  assert.doesNotMatch(text, /[<>@[\]*_~`|&]/);
+  assert.equal(text.normalize('NFKC'), `Busbar ${name}: Test alert`);
+  assert.equal(home, name);
+  assert.match(await post('json', 'Berg & Söhne_2'), /"Busbar Berg & Söhne_2: Test alert"/);
+  assert.equal(await post('text', name), `Busbar ${name}: Test alert`);
 });

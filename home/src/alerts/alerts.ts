@@ -2,6 +2,7 @@
 // and how often that is told is decided in board.ts, by which ways in home.json. Nothing here
 // throws or keeps anybody waiting: a home trades on while its mail server is broken.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { ConditionName, HomeEvents } from '../events.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
@@ -95,12 +96,16 @@ const BALANCE_EVERY_MS = 2000;
 const SAME_LOOKS = 30;
 
 /** How long money lasts takes the bills of a week: that is asked where the money has changed. */
-function balanceWatch({ events, balance }: StartOptions): () => void {
+function balanceWatch({ events, balance, sources }: StartOptions): () => void {
   let last = '';
   let looks = 0;
   return () => {
     const known = balance();
     if (known === undefined) return;
+    const market = sources?.market();
+    // Members of a sharing community pay invoices, and need no money on their account.
+    if (market !== undefined && hasTrait(market.mechanism, 'publishesBooks'))
+      return events.condition('balanceLow', false);
     const { available, locked, arrears } = known;
     const now = [available, locked, arrears].join();
     looks = now === last ? looks + 1 : 0;
