@@ -57,6 +57,9 @@ const SLOW = 'There are no prices yet: the home is still waiting for a node.';
 const ASSUMED =
   'The level of the prices is a guess: set "supplierBuy" and "supplierSell" under "signal" in ' +
   'home.json.';
+const IMPLAUSIBLE =
+  'The supplier\'s prices under "signal" in home.json are far above the community\'s: write them ' +
+  'in currency per kWh, such as "0.28", not in cents.';
 
 const parsePrice = (text: string | undefined, field: string) =>
   text === undefined
@@ -75,6 +78,7 @@ export class RunningSignal {
   #slots: readonly SignalSlot[] = [];
   #refreshAtMs = Number.NEGATIVE_INFINITY;
   #failure: string | undefined;
+  #isSupplierImplausible = false;
 
   constructor(options: RunningSignalOptions) {
     this.#options = options;
@@ -99,13 +103,20 @@ export class RunningSignal {
     return this.#slots.find(({ startMs, endMs }) => startMs <= nowMs && nowMs < endMs);
   }
 
+  /** For `busbar home status`. */
+  get attention(): readonly string[] {
+    if (this.#failure !== undefined) return [`no price signal: ${this.#failure}`];
+    return this.#isSupplierImplausible ? [IMPLAUSIBLE] : [];
+  }
+
   /** Opens the port. It does so even while there are no prices, so that a token can be replaced. */
   async setUp(change: AccessChange): Promise<SignalSetup> {
     const { url, token } = await this.#changePort((port) => port.open(change));
     const computed = this.#compute().then(
-      ({ pastHours, isSupplierAssumed }) => [
+      ({ pastHours, isSupplierAssumed, isSupplierImplausible }) => [
         ...(pastHours === 0 ? [NO_PAST] : []),
         ...(isSupplierAssumed ? [ASSUMED] : []),
+        ...(isSupplierImplausible ? [IMPLAUSIBLE] : []),
       ],
       (error: unknown) => {
         if (!(error instanceof ProtocolError)) throw error;
@@ -170,6 +181,7 @@ export class RunningSignal {
     });
     this.#slots = signal.slots;
     this.#failure = undefined;
+    this.#isSupplierImplausible = signal.isSupplierImplausible;
     return signal;
   }
 

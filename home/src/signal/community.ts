@@ -13,7 +13,7 @@ import {
   fetchSharingBooks,
   type SharingBooks,
 } from './published.js';
-import { computeSignal, type SignalInput, type SignalSlot } from './signal.js';
+import { computeSignal, type SignalInput, type SignalSlot, type SlotTariff } from './signal.js';
 import {
   createSharingTariff,
   findPrepaidTariff,
@@ -38,6 +38,17 @@ export interface Signal {
   readonly pastHours: number;
   /** The member's supplier's price is not known, so the level of the prices is a guess. */
   readonly isSupplierAssumed: boolean;
+  /** The supplier's price that the member gave is probably in cents. */
+  readonly isSupplierImplausible: boolean;
+}
+
+/** Cents are a hundred times too much, and no supplier's price is this far from the community's. */
+const MAX_SUPPLIER_RATIO = 15;
+
+function exceedsCommunityPrices(tariffs: readonly SlotTariff[]): boolean {
+  const sharedMax = Math.max(...tariffs.map((one) => Math.max(one.sharedBuy, one.sharedSell)));
+  const gridMax = Math.max(...tariffs.map((one) => Math.max(one.gridBuy, one.gridSell)));
+  return sharedMax > 0 && gridMax > MAX_SUPPLIER_RATIO * sharedMax;
 }
 
 type Basis = Pick<SignalInput, 'past' | 'findTariff'> & Pick<Signal, 'isSupplierAssumed'>;
@@ -72,7 +83,10 @@ export class CommunitySignal {
     const findSun = (startMs: number): number | undefined =>
       outside?.irradiance && findMean(outside.irradiance, startMs, startMs + HOUR_MS);
     const slots = computeSignal({ nowMs, member, past, findTariff, findSun });
-    return { slots, pastHours: past.hours.length, isSupplierAssumed };
+    const hasSupplier = 'sharing' in request.market && request.supplier !== undefined;
+    const isSupplierImplausible =
+      hasSupplier && exceedsCommunityPrices(slots.map(({ startMs }) => findTariff(startMs)));
+    return { slots, pastHours: past.hours.length, isSupplierAssumed, isSupplierImplausible };
   }
 
   async #fetchBasis(request: SignalRequest): Promise<Basis> {

@@ -66,7 +66,9 @@ export const ASSUMED_MARGIN = 0.25;
 export const INDEX_DAYS = 62;
 
 function findGroup({ groups }: SharingTariff, name: string | undefined): TariffGroup {
-  const group = groups.find((one) => !name || one.name === name);
+  const group =
+    groups.find((one) => !name || one.name === name) ??
+    groups.find((one) => one.name.toLowerCase() === name?.toLowerCase());
   if (group !== undefined) return group;
   const names = groups.map((one) => one.name).join(', ');
   throw new ProtocolError('NOT_FOUND', `the tariff has no group "${name}"; choose one of ${names}`);
