@@ -27,7 +27,9 @@ async function setUp(t: TestContext, change: object = {}) {
   t.after(() => community.close().finally(() => evcc.close()));
   const dir = community.folder('ann', { uses: 0.1, makes: 0 });
   const run = (...args: string[]) => runCommand([home], ['home', ...args, '--dir', dir]);
-  const connect = (...args: string[]) => run('connect', 'evcc', evcc.url, ...args);
+  // As copied from a browser.
+  const address = `${evcc.url}/#/`;
+  const connect = (...args: string[]) => run('connect', 'evcc', address, ...args);
   /** The battery is far below its reserve; the car's deadline is far off, inside a period. */
   const start = async (more: object = {}, left: object = {}) => {
     await connect();
@@ -61,7 +63,7 @@ test('connect shows what evcc has, and bills by its meter only on request', asyn
   assert.match(out, /grid +0\.4 kW; not used for billing without --meter/);
   assert.match(out, /battery +10 kWh, 4 % full; modes normal, hold, charge/);
   assert.match(out, /car +charging point 1 \(Carport\), 1\.4 kW to 11 kW/);
-  assert.match(out, /check them in home\.json:\n +devices\.battery\.mostKw: 5/);
+  assert.match(out, /check them in home\.json.*:\n +devices\.battery\.mostKw: 5/);
   const { meter, roof, devices } = readSettings(dir);
   assert.equal(meter.kind, 'simulated');
   assert.match(JSON.stringify(roof), /"path":"pvEnergy"/);

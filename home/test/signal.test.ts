@@ -261,6 +261,16 @@ test("sharing: prices have the group's bands, fees and VAT, and the supplier's r
   await assert.rejects(computeSharing({ group: 'gold' }), /choose one of standard, spot/);
 });
 
+test('sharing: a group is found in any case, and prices in cents are noticed', async () => {
+  const found = await computeSharing({
+    group: 'Standard',
+    supplier: { buy: createFlatPrice(28_000n) },
+  });
+  assert.deepEqual([findSlot(found, 11).buy, found.isSupplierImplausible], [0.12, false]);
+  const inCents = await computeSharing({ supplier: { buy: createFlatPrice(2_800_000n) } });
+  assert.equal(inCents.isSupplierImplausible, true);
+});
+
 test("sharing: an index takes a source's price, or else repeats its last day", async () => {
   const series = [{ startMs: NOW_MS + DAY_MS, endMs: NOW_MS + 2 * DAY_MS, value: -0.05 }];
   const outside = { prices: { index: 'day-ahead', series } };

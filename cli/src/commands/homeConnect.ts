@@ -6,6 +6,7 @@ import { printJson, printLine } from '../../../operator/src/print.js';
 import type { HomeOptions } from './homeRun.js';
 
 const EXAMPLE = '\nExample:\n  $ busbar home connect evcc http://evcc.local:7070';
+const ASSUMED = "evcc does not know these values; check them in home.json (this computer's time):";
 
 export function registerConnect(home: Command, withHome: (command: Command) => Command): void {
   const connect = home
@@ -34,7 +35,7 @@ async function evcc(url: string, options: HomeOptions & ConnectOptions): Promise
   printLine(`Connected to evcc ${connected.version}`);
   for (const [name, text] of Object.entries(connected.found)) printLine(`${name.padEnd(9)}${text}`);
   const assumed = Object.entries(connected.assumed);
-  if (assumed.length > 0) printLine('evcc does not know these values; check them in home.json:');
+  if (assumed.length > 0) printLine(ASSUMED);
   for (const [key, value] of assumed) printLine(`  ${key}: ${value}`);
   printLine('Restart the home program. For the prices that evcc plans by, run: busbar home signal');
 }

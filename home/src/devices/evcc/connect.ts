@@ -166,7 +166,8 @@ export async function connectEvcc(url: string, options: ConnectOptions): Promise
   const { markets } = readChain(homePaths(dir).genesis, readSettings(dir).chainId).chain;
   const isSharing = markets.every(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));
   const written = readJsonIfThere(homePaths(dir).settings) as Written;
-  const given = parseAccess(url, options, written);
+  // An address copied from a browser ends in the view that is open, such as #/config.
+  const given = parseAccess(url.replace(/\/?#.*$/s, ''), options, written);
   const api = new EvccApi(dir, given);
   const state = await api.readState();
   // Both files are copied, because the home's service may not read other directories.
