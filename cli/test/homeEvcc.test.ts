@@ -3,14 +3,17 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { toHex } from '../../core/src/bytes.js';
 import { HOUR_MS, MINUTE_MS } from '../../core/src/time.js';
 import type { ShownPlan } from '../../home/src/devices/running.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { changeSettings, readSettings } from '../../home/src/folder/settings.js';
+import { RunningSignal } from '../../home/src/run/signal.js';
 import { askRunning } from '../../home/src/serve/door.js';
 import { Community, until } from '../../home/test/community.js';
 import { MockEvcc } from '../../home/test/evccServer.js';
 import { installSteadyClock } from '../../home/test/steadyClock.js';
+import { person } from '../../state/test/harness.js';
 import * as home from '../src/commands/home.js';
 import { runCommand } from './run.js';
 
@@ -207,4 +210,20 @@ test('in a sharing community the car gets its plan, and the battery is left alon
   await waitFor('a plan', () => listPlans().length > 0);
   assert.match((await run('plan')).out, /A home in a sharing community makes no plan/);
   assert.deepEqual(evcc.commands, listPlans());
+});
+
+test('a sharing home asks for no money, and says why its signal fails', async (t) => {
+  const meter = { number: '000000000001', publicKey: toHex(person('ann meter').key) };
+  const accounts = [{ publicKey: toHex(person('ann').key), balance: '0', meter }];
+  const markets = [{ id: 'share', mechanism: 'sharing' }];
+  const { community, dir, run } = await setUp(t, { markets, accounts });
+  assert.equal((await run('topup', '20')).code, 'USAGE');
+  const program = await community.start(dir);
+  await waitFor('the account', () => program.status.money);
+  const { out } = await run('status');
+  assert.match(out, /market share, sharing\nmoney +your operator invoices you afterwards/);
+  assert.doesNotMatch(out, /top up|not known|trade|orders/);
+  assert.match((await run('plan')).out, /^A home in a sharing community makes no plan/);
+  t.mock.getter(RunningSignal.prototype, 'attention', () => ['unknown tariff group']);
+  assert.match((await run('status')).out, /^! {2}unknown tariff group$/m);
 });

@@ -145,7 +145,7 @@ test('the number of a meter gets its zeros, and the household sees them', async 
   const { code, said } = await run('join', text, ...house, '--dir', join(root, 'new'));
   assert.equal(code, 'FILE_FORMAT', 'this invitation names no node');
   assert.match(said, /000000012345/);
-  assert.match(said, /^Before you join: your meter number, all its readings and your bills/);
+  assert.match(said, /^Before you join: .* depends on .*\n- In a sharing .*\n.*\n- In any other /);
 });
 
 test('who mistypes is asked again, and a home is called as it was invited', async (t) => {

@@ -9,7 +9,11 @@ import { after, test } from 'node:test';
 import { makeKeys, writeKeys } from '../../home/src/folder/keys.js';
 import { writeSettings } from '../../home/src/folder/settings.js';
 import { PROGRAM, shipped } from '../src/installation.js';
-import { type HomeServiceOptions, installHomeService } from '../src/setup/homeService.js';
+import {
+  type HomeServiceOptions,
+  installHomeService,
+  startHomeService,
+} from '../src/setup/homeService.js';
 import { describeService } from '../src/setup/service.js';
 
 const root = mkdtempSync(join(tmpdir(), 'busbar-service-'));
@@ -101,6 +105,16 @@ test('a home that could not start gets no service', (t) => {
   t.after(() => delete process.env.BUSBAR_PASSWORD_FILE);
   assert.equal(installHome(1000, { dir: locked }).text, text);
   assert.doesNotMatch(installHome(1000).text, /password/);
+});
+
+test('a home service that does not stay active is an error', async () => {
+  const machine = { platform: 'linux', uid: 1000, servicesDir: mkdtempSync(join(root, 'units-')) };
+  prepare('linux', 1000);
+  const { name } = await startHomeService({ dir: home }, machine, 0);
+  assert.equal(listCalls().at(-1), `systemctl --user is-active ${name}`);
+  prepare('linux', 1000, 'is-active');
+  const refusal = { code: 'CONFIG', message: /not running.*journalctl --user -u busbar-home/ };
+  await assert.rejects(startHomeService({ dir: home }, machine, 0), refusal);
 });
 
 function listUnits(): readonly string[] {

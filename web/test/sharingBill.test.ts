@@ -1,13 +1,19 @@
 // The web UI of a chain whose only market is `sharing`, in a real browser: it checks a bill, and
 // no view fails or shows figures that the chain does not have.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { toHex } from '../../core/src/bytes.js';
+import { homePaths } from '../../home/src/folder/paths.js';
+import { Community } from '../../home/test/community.js';
+import { linkTo } from '../../operator/src/connection/showPage.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import { createRpcServer } from '../../rpc/src/server/server.js';
 import type { Bill } from '../../rpc/src/sharing/bill.js';
 import { renderBill } from '../../rpc/src/sharing/page.js';
 import { stillTiming } from '../../rpc/test/server/fixture.js';
 import { GENESIS, Operator } from '../../rpc/test/sharing/operator.js';
+import { person } from '../../state/test/harness.js';
 import { noBrowser, openBrowser } from '../../test/browser.js';
 
 test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async (t) => {
@@ -61,4 +67,23 @@ test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async
   await tab.goto(`${url}/#token=operator&view=operate`);
   await tab.getByRole('heading', { level: 1 }).waitFor();
   assert.deepEqual(problems, []);
+});
+
+test("a home's page asks for no money", { skip: noBrowser }, async (t) => {
+  const meter = { number: '000000000001', publicKey: toHex(person('ann meter').key) };
+  const accounts = [{ publicKey: toHex(person('ann').key), balance: '0', meter }];
+  const change = { markets: [{ id: 'share', mechanism: 'sharing' }], accounts };
+  const community = await Community.open({ homes: [], rate: 1, nodes: { v1: undefined }, change });
+  const browser = await openBrowser();
+  t.after(() => browser.close().then(() => community.close()));
+  const dir = community.folder('ann', { uses: 0.1, makes: 0 });
+  const { url = '' } = await community.start(dir);
+  const link = linkTo({ url, token: readFileSync(homePaths(dir).token, 'utf8').trim() });
+  for (const view of ['today', 'topup']) {
+    const tab = await browser.newPage({ locale: 'en' });
+    tab.setDefaultTimeout(120_000);
+    await tab.goto(`${link}&view=${view}`);
+    await tab.getByText('each member receives a bill afterwards').waitFor();
+    assert.doesNotMatch(await tab.locator('main').innerText(), /top (it )?up|trad(e|ing)/i);
+  }
 });

@@ -8,6 +8,7 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { publicKeyOf, sign } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
+import { readChain } from '../../../home/src/chain.js';
 import { readJsonIfThere } from '../../../home/src/folder/durable.js';
 import { readKeys } from '../../../home/src/folder/keys.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
@@ -17,6 +18,7 @@ import {
   readSettings,
 } from '../../../home/src/folder/settings.js';
 import { type Link, openLinks } from '../../../home/src/link/link.js';
+import { requirePrepaid } from '../../../home/src/money/invoiced.js';
 import { PAYOUT_MEMO } from '../../../home/src/money/payout.js';
 import { printReference, referenceOf } from '../../../home/src/money/reference.js';
 import { parsePayee, transferCode } from '../../../home/src/money/transfer.js';
@@ -106,6 +108,7 @@ function topup(text: string, options: TopupOptions): void {
   const { dir, json } = options;
   const payee = payeeOf(dir, options);
   const genesis = genesisOf(dir);
+  requirePrepaid(readChain(homePaths(dir).genesis, readSettings(dir).chainId).chain.markets);
   const { currency, chainId } = genesis;
   const scale = scaleIn(genesis);
   const amount = printMinimal(amountOf(text, scale, CENTS), scale.money);

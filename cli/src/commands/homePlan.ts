@@ -5,9 +5,10 @@ import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
 import type { DeviceName } from '../../../home/src/agent/devices/names.js';
 import type { ShownPlan } from '../../../home/src/devices/running.js';
 import type { PlannedPeriod } from '../../../home/src/devices/shown.js';
+import { isInvoiced } from '../../../home/src/money/invoiced.js';
 import { containsTime, convertTimes, describeTimeZone } from '../../../home/src/timeZone.js';
 import { type Column, printJson, printLine, printTable } from '../../../operator/src/print.js';
-import { answerOf, type HomeOptions, readTimeZone } from './homeRun.js';
+import { answerOf, type HomeOptions, readTimeZone, statusIn } from './homeRun.js';
 
 const HELP = `
 Consecutive periods with the same reason share one line. --json lists every period, with the
@@ -55,6 +56,11 @@ const ENERGY: Column<Run> = {
 const WHY: Column<Run> = { title: '', of: ({ why }) => why };
 
 async function plan({ dir, json }: HomeOptions): Promise<void> {
+  if (json !== true && isInvoiced((await statusIn(dir)).market))
+    return printLine(
+      'A home in a sharing community makes no plan. To run devices when neighbours have energy ' +
+        'to spare, use the price signal: busbar home signal',
+    );
   const found = await answerOf<ShownPlan>(dir, '/plan');
   if (json === true) return printJson(found);
   const { periods } = found;
@@ -64,7 +70,7 @@ async function plan({ dir, json }: HomeOptions): Promise<void> {
   if (periods.length === 0)
     printLine(
       'There is no plan yet: the home program needs data from a device and from a node. See ' +
-        'busbar home status. A home in a sharing community makes no plan.',
+        'busbar home status.',
     );
   printTable('Battery', runsOf(periods, 'battery'), [FROM, FULL, ENERGY, WHY]);
   printTable('Car', runsOf(periods, 'car'), [FROM, ENERGY, WHY]);

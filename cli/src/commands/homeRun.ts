@@ -7,6 +7,7 @@ import { readIfThere } from '../../../home/src/folder/durable.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import { trustCheckpoint } from '../../../home/src/folder/trust.js';
+import { isInvoiced } from '../../../home/src/money/invoiced.js';
 import { staySmall } from '../../../home/src/run/small.js';
 import { labelDevice } from '../../../home/src/agent/devices/names.js';
 import type { HomeStatus } from '../../../home/src/run/status.js';
@@ -102,8 +103,8 @@ async function start(options: StartOptions): Promise<void> {
 }
 
 async function service(options: HomeOptions & KeyOptions): Promise<void> {
-  const { installHomeService } = await import('../../../operator/src/setup/homeService.js');
-  const installed = installHomeService(options);
+  const { startHomeService } = await import('../../../operator/src/setup/homeService.js');
+  const installed = await startHomeService(options);
   if (options.json === true) return printJson(installed);
   printLine(`service  ${installed.file}`);
   printLine(`log      ${installed.log}`);
@@ -138,7 +139,7 @@ async function page(options: PageOptions): Promise<void> {
   );
 }
 
-const statusIn = (dir: string): Promise<HomeStatus> => answerOf(dir, '/status');
+export const statusIn = (dir: string): Promise<HomeStatus> => answerOf(dir, '/status');
 
 /** Throws what the home refuses, and NOT_READY where it does not run. */
 export async function answerOf<T extends object>(dir: string, path: string): Promise<T> {
@@ -185,11 +186,15 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
   const { postTo } = found.meter;
   const asked = nodes.find(({ state }) => state === 'asked')?.name;
   const by = asked === undefined ? '; no node is responding' : `, from node ${asked}`;
-  return [
+  const trading = [
     [name, isPaused ? 'trading is paused; to resume it, run busbar home resume' : where],
     ['today', todayText(today, currency)],
     ['traded', `sold ${today.sold} kWh, bought ${today.bought} kWh today`],
     ['money', money === null ? 'not known yet' : moneyText(money)],
+  ] as const;
+  const invoiced = ['money', 'your operator invoices you afterwards'] as const;
+  return [
+    ...(isInvoiced(market) ? [[name, where] as const, invoiced] : trading),
     ['meter', meterText(found.meter)],
     ...(postTo === undefined ? [] : [['post to', postTo] as const]),
     ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),

@@ -11,6 +11,7 @@ import { windowOf } from '../../../state/src/boundary/timing.js';
 import { type AgentEvent, needsPerson } from '../agent/events.js';
 import { parseTerms as termsIn } from '../agent/terms.js';
 import { type RunningAlerts, startAlerts } from '../alerts/alerts.js';
+import { findInvoicedMarket } from '../money/invoiced.js';
 import type { Balance } from '../money/lasts.js';
 import { Pace } from '../agent/pace.js';
 import { MeterPast } from '../agent/past.js';
@@ -234,15 +235,22 @@ export class Program {
 
   get status(): HomeStatus {
     const { settings, home, dir, events } = this.#loaded;
+    const { known, bill } = this.#trading;
     return statusOf({
       ...{ name: settings.name, account: this.account, home, events, url: this.url },
       isPaused: readTerms(dir).paused,
-      trading: this.#trading,
+      trading: { known, bill, market: this.#market },
       meter: this.#gauge,
       devices: this.#loaded.devices,
       sources: this.#loaded.sources,
+      signal: this.#signal,
       nodes: this.#nodes.standing,
     });
+  }
+
+  get #market(): MarketConfig | undefined {
+    const { markets } = this.#loaded.home.chain;
+    return this.#trading.market ?? this.#liveMarket ?? findInvoicedMarket(markets);
   }
 
   get #liveMarket(): MarketConfig | undefined {
@@ -284,7 +292,7 @@ export class Program {
       balance: () => this.#balance,
       sources: {
         ...{ home, past, devices, trading: this.#trading },
-        market: () => this.#trading.market ?? this.#liveMarket,
+        market: () => this.#market,
         status: () => this.status,
         slot: () => this.#signal.current,
       },

@@ -27,6 +27,7 @@ export interface StatusOptions {
   };
   readonly devices?: Pick<RunningDevices, 'attention' | 'status'> | undefined;
   readonly sources?: { readonly attention: readonly string[] } | undefined;
+  readonly signal?: { readonly attention: readonly string[] };
   readonly nodes: readonly NodeStanding[];
   readonly events: Pick<HomeEvents, 'standing'>;
   readonly url: string | undefined;
@@ -95,6 +96,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
       ...[meter.wrong, meter.stalled].filter((text) => text !== undefined),
       ...(devices?.attention ?? []),
       ...(options.sources?.attention ?? []),
+      ...(options.signal?.attention ?? []),
     ],
     money: known === undefined ? null : moneyOf(home, known),
     market: market === undefined ? null : { id: market.id, mechanism: market.mechanism },

@@ -2,6 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readKeys } from '../../../home/src/folder/keys.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
@@ -63,4 +64,25 @@ export function installHomeService(
     );
   const { name, file, log, removal } = service;
   return { name, file, log, removal, warnings: service.install() };
+}
+
+/** A unit is active once its process exists. Less than RestartSec, so a failure still shows. */
+const START_MS = 4000;
+
+/** Installs the service, and throws CONFIG also if the program ends soon after its start. */
+export async function startHomeService(
+  options: HomeServiceOptions,
+  machine = describeMachine(),
+  startMs = START_MS,
+): Promise<InstalledService> {
+  const installed = installHomeService(options, machine);
+  const { isActive } = createService(describeJob(resolve(options.dir), undefined), machine);
+  if (isActive === undefined) return installed;
+  await sleep(startMs);
+  if (isActive()) return installed;
+  throw new ProtocolError(
+    'CONFIG',
+    'the service is installed but not running: stop a home program that you started yourself, ' +
+      `or read the reason with \`${installed.log}\``,
+  );
 }

@@ -42,6 +42,8 @@ export interface Service {
   isInstalled(): boolean;
   /** Installs it and starts it anew. Returns warnings. Throws CONFIG. */
   install(): readonly string[];
+  /** Absent where the service manager has no such query. */
+  isActive?(): boolean;
 }
 
 /** What a service runs, and how its unit differs from the others. */
@@ -134,6 +136,7 @@ function createSystemdService(job: Job, name: string, { uid, servicesDir }: Mach
     ...{ name, file, log: ['journalctl', ...scope, '-u', name].join(' ') },
     removal: ['systemctl', ...scope, 'disable --now', name].join(' '),
     isAvailable: () => tryCommand(['systemctl', ...scope, 'show-environment']) === undefined,
+    isActive: () => tryCommand(['systemctl', ...scope, 'is-active', name]) === undefined,
     install() {
       writeService(file, formatUnit(job, uid === 0));
       for (const words of [['daemon-reload'], ['enable', name], ['restart', name]])

@@ -66,10 +66,12 @@ const LINE = 76;
 
 /** What a household has to know before it joins (reliability D29). */
 export const PRIVACY_NOTICE: readonly string[] = [
-  'Before you join: your meter number, all its readings and your bills will be stored permanently',
-  'on every node of the community. Anyone who runs a node can read them; they cannot be deleted.',
-  'Of a meter number with letters or more than 12 digits, the nodes store only a salted hash.',
-  'In a sharing market, your number and readings go only to the operator, who can erase them.',
+  'Before you join: where your data is stored depends on the market of your community.',
+  '- In a sharing market, where you are invoiced afterwards, your meter number and readings go',
+  '  only to the operator, who can erase them.',
+  '- In any other market, your meter number, all its readings and your bills are stored',
+  '  permanently on every node. Anyone who runs a node can read them; they cannot be deleted.',
+  '  Of a number with letters or more than 12 digits, the nodes store only a salted hash.',
 ];
 
 /** What the household gets; `busbar home join` finds the invitation in it. */

@@ -2,8 +2,8 @@
 // zero, its views say how it works and lead to the check of a bill.
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { wordsOf } from '../show/language.js';
-import { useTold } from '../source/live.js';
 import { hrefOf, route } from '../source/route.js';
+import { who } from '../source/who.js';
 
 const words = wordsOf({
   en: {
@@ -28,10 +28,7 @@ export const isSharing = ({ mechanism }: { readonly mechanism: string }): boolea
   hasTrait(mechanism, 'publishesBooks');
 
 /** Whether the chain is known to have `sharing` markets and no others. */
-export function useOnlySharing(): boolean {
-  const markets = useTold('market_list', {}, 0).value?.value.markets ?? [];
-  return markets.length > 0 && markets.every(isSharing);
-}
+export const isOnlySharing = (): boolean => who.value?.onlySharing === true;
 
 export const SharingNote = () => (
   <>

@@ -12,6 +12,8 @@ export interface Who {
   readonly home: MyHomeAnswer | undefined;
   /** Whose money and meter the page shows; undefined: nobody's. */
   readonly account: string | undefined;
+  /** The chain has `sharing` markets and no others. */
+  readonly onlySharing: boolean;
   readonly mayOperate: boolean;
   readonly mayOversee: boolean;
   /** The community's name. */
@@ -65,13 +67,15 @@ export async function findOut(): Promise<void> {
     const markets = home?.market ? [home.market] : (await call('market_list', {})).markets;
     if (number !== asked) return;
     unit.value = found;
-    const isShared = ({ mechanism }: { mechanism: string }) => hasTrait(mechanism, 'sharesByMeter');
-    isMetered.value = markets.length > 0 && markets.every(isShared);
+    const haveAll = (trait: Parameters<typeof hasTrait>[1]): boolean =>
+      markets.length > 0 && markets.every(({ mechanism }) => hasTrait(mechanism, trait));
+    isMetered.value = haveAll('sharesByMeter');
     whoTrouble.value = undefined;
     who.value = {
       home,
       community: found.name,
       account: home?.account ?? accounts[0],
+      onlySharing: haveAll('publishesBooks'),
       mayOperate: scopes.includes('operate'),
       mayOversee: scopes.includes('operate') || scopes.includes('oversee'),
     };

@@ -4,7 +4,7 @@ import type { Statement } from '../../../../rpc/src/statement/form.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
-import { SharingNote, useOnlySharing } from '../../kit/sharing.js';
+import { SharingNote, isOnlySharing } from '../../kit/sharing.js';
 import { amountText, day, energyText, month } from '../../show/numbers.js';
 import { isAway } from '../../source/call.js';
 import { hrefOf, route } from '../../source/route.js';
@@ -21,7 +21,7 @@ import { billWords } from './words.js';
 export function BillView() {
   const { account } = who.value ?? {};
   const nowMs = useNow();
-  const onlySharing = useOnlySharing();
+  const onlySharing = isOnlySharing();
   return (
     <>
       {onlySharing && <SharingNote />}

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { supports } from '../../../../core/src/rules.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
-import { SharingNote, useOnlySharing } from '../../kit/sharing.js';
+import { SharingNote, isOnlySharing } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { dayStart, energy, money, percent, whole } from '../../show/numbers.js';
 import { keep, kept } from '../../source/kept.js';
@@ -22,7 +22,7 @@ const EVERY_MS = 10_000;
 export function CommunityView() {
   const span = SPANS.find((name) => name === route.value.rest[0]) ?? 'week';
   const nowMs = useNow();
-  const onlySharing = useOnlySharing();
+  const onlySharing = isOnlySharing();
   if (onlySharing)
     return (
       <>

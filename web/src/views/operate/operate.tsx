@@ -3,7 +3,7 @@
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 import { Lead } from '../../kit/lead.js';
 import { Section } from '../../kit/section.js';
-import { useOnlySharing } from '../../kit/sharing.js';
+import { isOnlySharing } from '../../kit/sharing.js';
 import { Trouble } from '../../kit/trouble.js';
 import { whole } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
@@ -21,7 +21,7 @@ export function OperateView() {
   const why = useTold('node_why', {});
   const clock = useTold('chain_parameters', {}, 0).value?.value.clock;
   const { all: invitations, again } = useInvitations();
-  const onlySharing = useOnlySharing();
+  const onlySharing = isOnlySharing();
   const waiting = invitations.filter(({ state }) => state === 'waiting');
   const node = status.value?.value;
   const causes = causesIn(why.value?.value);

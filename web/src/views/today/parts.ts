@@ -1,4 +1,5 @@
 // The parts of Today that are loaded after its sentence, as one file.
+export { SharingNote } from '../../kit/sharing.js';
 export { PriceChanges } from '../market/priceChanges.js';
 export { Devices } from './devices.js';
 export { Flow } from './flow.js';

@@ -21,6 +21,7 @@ const Flow = defer(async () => (await loadParts()).Flow);
 const History = defer(async () => (await loadParts()).History);
 const Next = defer(async () => (await loadParts()).Next);
 const PriceChanges = defer(async () => (await loadParts()).PriceChanges);
+const SharingNote = defer(async () => (await loadParts()).SharingNote);
 const Spare = defer(async () => (await loadParts()).Spare);
 
 const MONTH_EVERY_MS = 60_000;
@@ -72,6 +73,7 @@ const describeMonth = (saved: bigint): string =>
 function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
   const home = useMy('my_home', {}).value ?? first;
   const { market, flow, meterReported } = home;
+  const isPrepaid = !who.value?.onlySharing;
   const nowMs = Number(home.now);
   const fromMs = dayStart(nowMs);
   const toMs = dayStart(fromMs + 1.5 * DAY_MS);
@@ -84,9 +86,11 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
     <>
       <div class={flow === null ? undefined : 'half'}>
         <Trouble of={day.trouble} />
-        {day.value !== undefined && <Sentence saved={savedIn(periods)} hasMeter={meterReported} />}
+        {day.value !== undefined && (isPrepaid || !meterReported) && (
+          <Sentence saved={savedIn(periods)} hasMeter={meterReported} />
+        )}
         {savedThisMonth !== undefined && <p class="quiet">{describeMonth(savedThisMonth)}</p>}
-        <Account account={home.account} />
+        {isPrepaid ? <Account account={home.account} /> : <SharingNote />}
         {!meterReported && maySetUp() && (
           <a class="button field" href={hrefOf('meter')}>
             {todayWords().setUpMeter}
@@ -100,7 +104,7 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
         </Section>
       )}
       {market && meterReported && <History nowMs={nowMs} periodMs={Number(market.periodMs)} />}
-      <Next terms={home.terms} />
+      {isPrepaid && <Next terms={home.terms} />}
       <Devices />
       {market && <PriceChanges market={market.id} />}
     </>

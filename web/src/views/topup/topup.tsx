@@ -8,6 +8,7 @@ import { type Payee, transferCode } from '../../../../home/src/money/transfer.js
 import { QrCode } from '../../kit/qrCode.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Section } from '../../kit/section.js';
+import { isOnlySharing, SharingNote } from '../../kit/sharing.js';
 import { readAmount, unit } from '../../show/numbers.js';
 import { my, type Refused } from '../../source/call.js';
 import { useAsked } from '../../source/live.js';
@@ -25,6 +26,7 @@ export function TopUpView() {
   const { value: payee, again } = useAsked('my_payee', askPayee, 0);
   const { account } = who.value ?? {};
   const say = topUpWords();
+  if (isOnlySharing()) return <SharingNote />;
   if (account === undefined) return <h1>{say.unknown}</h1>;
   const reference = referenceOf(parseAccount(account));
   const cents = BigInt(readAmount(typed, CENTS) ?? 0);
