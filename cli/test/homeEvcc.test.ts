@@ -214,7 +214,8 @@ test('in a sharing community the car gets its plan, and the battery is left alon
 
 test('a sharing home asks for no money, and says why its signal fails', async (t) => {
   const meter = { number: '000000000001', publicKey: toHex(person('ann meter').key) };
-  const accounts = [{ publicKey: toHex(person('ann').key), balance: '0', meter }];
+  const connection = { pMaxImport: '17', pMaxExport: '17', meter };
+  const accounts = [{ publicKey: toHex(person('ann').key), balance: '0', ...connection }];
   const markets = [{ id: 'share', mechanism: 'sharing' }];
   const { community, dir, run } = await setUp(t, { markets, accounts });
   assert.equal((await run('topup', '20')).code, 'USAGE');

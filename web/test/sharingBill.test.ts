@@ -71,7 +71,8 @@ test('the browser verifies a sharing bill by itself', { skip: noBrowser }, async
 
 test("a home's page asks for no money", { skip: noBrowser }, async (t) => {
   const meter = { number: '000000000001', publicKey: toHex(person('ann meter').key) };
-  const accounts = [{ publicKey: toHex(person('ann').key), balance: '0', meter }];
+  const connection = { pMaxImport: '17', pMaxExport: '17', meter };
+  const accounts = [{ publicKey: toHex(person('ann').key), balance: '0', ...connection }];
   const change = { markets: [{ id: 'share', mechanism: 'sharing' }], accounts };
   const community = await Community.open({ homes: [], rate: 1, nodes: { v1: undefined }, change });
   const browser = await openBrowser();
