@@ -48,8 +48,8 @@ const TEXTS = /^dist.cli.test.(help|longText)\.test/;
 /** What runs in a browser, or is no part of the program. */
 const NOT_ON_NODE = /^dist.(web|tools)./;
 
-/** Long tests that depend on the engine: sockets, processes, native modules, and every command. */
-const LONG_ON_ENGINE = /^dist.(node.|home.|cli.test.jsonSays)/;
+/** The one long test that a second engine repeats: it runs every command. */
+const LONG_ON_ENGINE = /^dist.cli.test.jsonSays/;
 
 const SIMULATIONS = [
   ['dist/tools/sim/src/main.js', '--from', '1', '--seeds', '50'],
