@@ -2,12 +2,12 @@
 // and how often that is told is decided in board.ts, by which ways in home.json. Nothing here
 // throws or keeps anybody waiting: a home trades on while its mail server is broken.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { ConditionName, HomeEvents } from '../events.js';
 import { readJsonIfThere, writeJsonDurably } from '../folder/durable.js';
 import { homePaths } from '../folder/paths.js';
 import { readSettings } from '../folder/settings.js';
 import { Board, type Due, type Kept, keptForm } from './board.js';
+import { isInvoiced } from '../money/invoiced.js';
 import { type Balance, balanceWarning } from '../money/lasts.js';
 import { CONDITION_NAMES, CONDITIONS } from './conditions.js';
 import { followMqttSettings } from './homeAssistant/follow.js';
@@ -102,10 +102,8 @@ function balanceWatch({ events, balance, sources }: StartOptions): () => void {
   return () => {
     const known = balance();
     if (known === undefined) return;
-    const market = sources?.market();
     // Members of a sharing community pay invoices, and need no money on their account.
-    if (market !== undefined && hasTrait(market.mechanism, 'publishesBooks'))
-      return events.condition('balanceLow', false);
+    if (isInvoiced(sources?.market())) return events.condition('balanceLow', false);
     const { available, locked, arrears } = known;
     const now = [available, locked, arrears].join();
     looks = now === last ? looks + 1 : 0;

@@ -6,7 +6,7 @@ interface Market {
   readonly mechanism: string;
 }
 
-export const isInvoiced = (market: Market | null): boolean =>
+export const isInvoiced = (market: Market | null | undefined): boolean =>
   hasTrait(market?.mechanism, 'publishesBooks');
 
 /** The market of every member, with or without a meter, if the chain has no prepaid one. */

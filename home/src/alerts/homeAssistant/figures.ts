@@ -2,11 +2,11 @@
 import { printMinimal } from '../../../../core/src/decimal.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import { DEVICE_NAMES, labelDevice } from '../../agent/devices/names.js';
 import type { Past } from '../../agent/past.js';
 import type { HomeChain } from '../../chain.js';
 import type { PlannedPeriod } from '../../devices/shown.js';
+import { isInvoiced } from '../../money/invoiced.js';
 import type { Billed } from '../../run/bill.js';
 import type { Trading } from '../../run/trading.js';
 import type { SignalSlot } from '../../signal/signal.js';
@@ -121,8 +121,6 @@ export async function collectFigures(sources: Sources, totals: Totals): Promise<
   const convert = (wh: number | undefined): number | null => (wh === undefined ? null : wh / 1000);
   // In a `sharing` market only the operator's billing run knows what neighbours delivered.
   const isBilled = sources.trading.market !== undefined;
-  const market = sources.market();
-  const isInvoiced = market !== undefined && hasTrait(market.mechanism, 'publishesBooks');
   const billed = isBilled ? totals.shown : {};
   return {
     fromNeighboursKwh: convert(billed.fromNeighbours),
@@ -135,7 +133,7 @@ export async function collectFigures(sources: Sources, totals: Totals): Promise<
     feedInPrice: slot?.sell ?? null,
     spareW: slot?.spareW ?? null,
     hasSpare: slot === undefined ? null : printSwitch(slot.hasSpare),
-    balance: money === null || isInvoiced ? null : Number(money.available),
+    balance: money === null || isInvoiced(sources.market()) ? null : Number(money.available),
     savingToday: isBilled ? Number(today.earned) : null,
     nextPlan,
     paused: printSwitch(isPaused),

@@ -2,7 +2,6 @@
 // written there stays, and evcc's grid meter is used for billing only on request.
 import { resolve } from 'node:path';
 import { ProtocolError } from '../../../../core/src/errors.js';
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 import { readCertificates } from '../../alerts/certificate.js';
 import { oneLine } from '../../alerts/message.js';
 import { readChain } from '../../chain.js';
@@ -10,6 +9,7 @@ import { readJsonIfThere, writeDurably } from '../../folder/durable.js';
 import { homePaths } from '../../folder/paths.js';
 import { changeSettings, readSettings } from '../../folder/settings.js';
 import { secretIn } from '../../meters/secret.js';
+import { isInvoiced } from '../../money/invoiced.js';
 import { type DeviceSettings, devicesForm, type EvccSettings, evccForm } from '../settings.js';
 import { computePowers, EvccApi, type EvccState, findVehicle, isForCars } from './api.js';
 
@@ -164,7 +164,7 @@ function checkDevices(devices: object): void {
 export async function connectEvcc(url: string, options: ConnectOptions): Promise<Connected> {
   const { dir, tokenFile, certificateFile } = options;
   const { markets } = readChain(homePaths(dir).genesis, readSettings(dir).chainId).chain;
-  const isSharing = markets.every(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));
+  const isSharing = markets.every(isInvoiced);
   const written = readJsonIfThere(homePaths(dir).settings) as Written;
   // An address copied from a browser ends in the view that is open, such as #/config.
   const given = parseAccess(url.replace(/\/?#.*$/s, ''), options, written);
