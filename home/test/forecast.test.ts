@@ -83,3 +83,16 @@ test('hours that the meter missed are no zeros', () => {
   near(guess(holes)?.likely, sunny(12.25), 60);
   assert.equal(guess(past, 40 * PER_DAY), undefined, 'after weeks nobody can tell');
 });
+
+test('a home that has never exported is not expected to, however its load falls', () => {
+  const falling = (day: number, hour: number): number =>
+    (day === 0 || day === 3) && hour < 0.25 ? -2400 : day === 3 ? -10 : -200 - 2000 * (hour % 1);
+  const all = meter(4 * PER_DAY, falling);
+  const firstHour = meter(3, (_, hour) => (hour === 0 ? -2400 : -200));
+  for (const past of [firstHour, ...all.map((_, i) => all.slice(0, i + 1))]) {
+    const { likely = 0, middle = 0 } = guess(past, 1) ?? {};
+    assert.ok(likely <= 0 && middle <= 0, `after ${past.length} periods: ${likely}, ${middle}`);
+  }
+  const rising = meter(3, (_, hour) => -2400 + 4820 * hour);
+  assert.ok((guess(rising, 1)?.likely ?? 0) > 1000, 'after its first export it may offer more');
+});

@@ -27,10 +27,26 @@ export type Forecast = (asked: ForecastQuery) => Guess | undefined;
 const FIRST_AHEAD = 4;
 
 /**
+ * A home whose meter has recorded no export is not expected to export, however fast its load falls.
+ * What a battery or generator will add is applied to this forecast afterwards (devices/steward.ts).
+ */
+export const ownForecast: Forecast = (asked) => {
+  const guess = forecastWithWeather(asked);
+  if (guess === undefined || Math.max(guess.likely, middleOf(guess)) <= 0) return guess;
+  if (asked.past.some(({ exportWh }) => exportWh > 0)) return guess;
+  return {
+    low: Math.min(0, guess.low),
+    likely: Math.min(0, guess.likely),
+    middle: Math.min(0, middleOf(guess)),
+    high: 0,
+  };
+};
+
+/**
  * With a weather source, the sun's part is taken out of the past, the rest is forecast from the
  * meter, and the part of the expected sun is added again.
  */
-export const ownForecast: Forecast = (asked) => {
+function forecastWithWeather(asked: ForecastQuery): Guess | undefined {
   const { startMs, periodMs, irradiance = [] } = asked;
   const { whPerWm2 = 0, expectedWm2 = 0 } = fitSunshine(asked) ?? {};
   if (whPerWm2 === 0) return forecastFromMeter(asked);
@@ -49,7 +65,7 @@ export const ownForecast: Forecast = (asked) => {
     middle: middleOf(rest) + sunWh,
     high: rest.high + sunWh,
   };
-};
+}
 
 /**
  * What is usual at that time of day, and of today's difference from it the part that has lasted so
