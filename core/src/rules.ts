@@ -5,10 +5,10 @@
 
 import type { Letters } from './codec/text.js';
 
-export const VERSIONS = [1, 2, 3, 4, 5, 6] as const;
+export const VERSIONS = [1, 2, 3, 4, 5, 6, 7] as const;
 export type Version = (typeof VERSIONS)[number];
 /** What `busbar genesis` and local networks write. */
-export const NEWEST_VERSION: Version = 6;
+export const NEWEST_VERSION: Version = 7;
 
 /**
  * The mechanisms, transaction kinds and rule changes that each version brought. A mechanism or kind
@@ -127,6 +127,9 @@ const FEATURES = {
       'keepsPeaks',
     ],
   },
+  7: {
+    rules: [],
+  },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {
@@ -184,6 +187,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
   4: RULES_2,
   5: RULES_2,
   6: RULES_2,
+  7: RULES_2,
 };
 
 export const isVersion = (value: number): value is Version =>

@@ -21,7 +21,8 @@ const FEEDER = {
 /** A file that leaves every default to the program. */
 function fileOf(format: number, mechanism: Mechanism, more: object = {}): Record<string, unknown> {
   const home = { publicKey: toHex(person('ann').key), pMaxImport: '17', pMaxExport: '10' };
-  const market = { id: 'm', mechanism, params: { feedIn: '0.08', retail: '0.30' } };
+  const params = mechanism === 'sharing' ? {} : { feedIn: '0.08', retail: '0.30' };
+  const market = { id: 'm', mechanism, params };
   const { markets: _, accounts: __, ...rest } = testGenesis([]) as Record<string, unknown>;
   return {
     ...rest,
@@ -81,6 +82,17 @@ const RELEASED: { readonly [format: number]: { readonly [M in Mechanism]?: strin
     reputation: '61577c3f5ecb 16caa4242c45',
     bilateral: 'a302666b92a7 c102a626bbb0',
     metered: 'e16abbaf7e75 40fc6c017ac8',
+  },
+  6: {
+    call: 'e8f527126ab3 3209d76bea70',
+    'two-round': '0943eac9b8b6 1b01a84543d6',
+    uniform: '496586fee518 365fc0cc4e8b',
+    continuous: 'a0a0911ac935 3cd3b314e4f7',
+    neighbourhood: '472ceec2e200 d288853430a5',
+    reputation: '28fcfcba3c65 561c77335f9b',
+    bilateral: 'e7908b86c33f f88d87f2280a',
+    metered: '740b51748e77 ec4cb8a320e9',
+    sharing: 'b194e4a5f8ea 63929f4bdb51',
   },
 };
 
