@@ -1,5 +1,5 @@
 // How good the forecasts of homes are, each made from what its own meter had counted when bids were
-// due, and what a community makes of them in two markets: whole days of measured profiles.
+// due: whole days of measured profiles.
 //   npm run bench -- forecasts [--from DAY] [--homes FIRST-LAST] FILE...
 import { parseArgs } from 'node:util';
 import { profilesSince } from '../../lab/src/data/day.js';
@@ -9,7 +9,6 @@ import type { HomeProfile } from '../../lab/src/demo/profiles.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { type Forecast, type Guess, ownForecast } from '../../home/src/agent/forecast.js';
 import { type Counted, netOf, PAST_DAYS } from '../../home/src/agent/past.js';
-import { gridBill, MARKETS, type MarketName, trade } from './support/forecastMarket.js';
 import { meanOfWeek, sameAsNow, yesterdayAgain } from './support/yardsticks.js';
 
 const { values, positionals: files } = parseArgs({
@@ -25,8 +24,7 @@ const [FIRST = 1, LAST = 1000] = values.homes.split('-').map(Number);
 /** Bids are due a period before delivery, and the meter has counted the one before that. */
 const AHEAD = 2;
 
-const FORECASTS: Readonly<Record<string, Forecast | undefined>> = {
-  'the truth': undefined,
+const FORECASTS: Readonly<Record<string, Forecast>> = {
   'of the agent': ownForecast,
   'same as now': sameAsNow,
   'mean of a week': meanOfWeek,
@@ -60,45 +58,25 @@ function countedOf(home: HomeProfile, startMs: number, periodMs: number): readon
   }));
 }
 
-const truthOf = (counted: Counted): Guess => {
-  const wh = netOf(counted);
-  return { low: wh, likely: wh, high: wh };
-};
-
 interface Row {
   count: number;
   error: number;
   bias: number;
   within: number;
   cpuMs: number;
-  readonly markets: Record<MarketName, { deliveredWh: number; bill: number }>;
 }
 
-function measure({ periodMs, homes, from }: Town, forecast: Forecast | undefined): Row {
-  const none = () => ({ deliveredWh: 0, bill: 0 });
-  const markets = { call: none(), uniform: none() };
-  const row: Row = { count: 0, error: 0, bias: 0, within: 0, cpuMs: 0, markets };
+function measure({ periodMs, homes, from }: Town, forecast: Forecast): Row {
+  const row: Row = { count: 0, error: 0, bias: 0, within: 0, cpuMs: 0 };
   for (let at = from; at < (homes[0]?.length ?? 0); at++) {
     const now = homes.map((all) => all[at] as Counted);
     const startMs = now[0]?.startMs ?? 0;
     const began = process.cpuUsage();
-    const guesses = homes.map((all, home) =>
-      forecast === undefined
-        ? truthOf(now[home] as Counted)
-        : forecast({ startMs, periodMs, past: all.slice(0, at - AHEAD + 1) }),
+    const guesses = homes.map((all) =>
+      forecast({ startMs, periodMs, past: all.slice(0, at - AHEAD + 1) }),
     );
     row.cpuMs += process.cpuUsage(began).user / 1000;
     for (const [home, guess] of guesses.entries()) if (guess) judge(row, guess, now[home]);
-    const metered = now.map(({ importWh, exportWh }) => ({
-      importWh: BigInt(importWh),
-      exportWh: BigInt(exportWh),
-    }));
-    const alone = gridBill(metered);
-    for (const name of Object.keys(MARKETS) as MarketName[]) {
-      const { deliveredWh, bill } = trade(name, { startMs, periodMs, guesses, metered });
-      markets[name].deliveredWh += deliveredWh;
-      markets[name].bill += bill - alone;
-    }
   }
   return row;
 }
@@ -111,16 +89,11 @@ function judge(row: Row, { low, likely, high }: Guess, counted: Counted | undefi
   if (low <= truth && truth <= high) row.within++;
 }
 
-function print(name: string, { count, error, bias, within, cpuMs, markets }: Row): void {
-  const marketCells = Object.values(markets).flatMap(({ deliveredWh, bill }) => [
-    (deliveredWh / 1000).toFixed(1),
-    (0 - bill).toFixed(2),
-  ]);
+function print(name: string, { count, error, bias, within, cpuMs }: Row): void {
   const cells = [
     (error / count).toFixed(1),
     (bias / count).toFixed(1),
     `${((100 * within) / count).toFixed(0)} %`,
-    ...marketCells,
     (cpuMs / count).toFixed(2),
   ];
   console.log(`| ${name.padEnd(15)} | ${cells.map((cell) => cell.padStart(8)).join(' | ')} |`);
@@ -131,12 +104,7 @@ for (const file of files) {
   const days = (((town.homes[0]?.length ?? 0) - town.from) * town.periodMs) / DAY_MS;
   const minutes = town.periodMs / 60_000;
   console.log(`\n${file}: ${town.homes.length} homes, ${days} days, periods of ${minutes} min`);
-  const heads = [
-    'Wh off',
-    'bias',
-    'in range',
-    ...Object.keys(MARKETS).flatMap((m) => [m, 'saved']),
-  ];
+  const heads = ['Wh off', 'bias', 'in range'];
   console.log(
     `| ${'forecast'.padEnd(15)} | ${[...heads, 'ms'].map((h) => h.padStart(8)).join(' | ')} |`,
   );

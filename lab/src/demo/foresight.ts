@@ -13,6 +13,13 @@ export interface Taste {
   readonly unreliable?: number;
 }
 
+/** The sentence that accompanies every result of homes with foresight. */
+export function describeForesight(error: number): string {
+  const precision = error === 0 ? 'exactly' : `to within ${Number((100 * error).toFixed(2))} %`;
+  const known = `the homes know their future load and generation ${precision}`;
+  return `Foresight: ${known}, which no real home does.`;
+}
+
 const BOAST = 3;
 
 /** Of a home that takes itself for larger than it is. */

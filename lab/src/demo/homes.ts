@@ -44,6 +44,8 @@ export interface HomesOptions {
   readonly taste: Taste;
   /** Of every home, from its meter; absent: it knows its profile, but for an error. */
   readonly forecast?: Forecast | undefined;
+  /** Replaces the forecast of a home with one that is derived from it. */
+  readonly wrapForecast?: ((forecast: Forecast, home: string) => Forecast) | undefined;
   /** Absent: the built-in one. */
   readonly strategyOf?: ((home: string) => Strategy) | undefined;
   /** Absent: those that a home begins with. */
@@ -244,7 +246,8 @@ export class Homes {
       barred: undefined,
       sourcing,
     };
-    const forecast = this.#options.forecast ?? foresight(profile, taste, profiles);
+    const usual = this.#options.forecast ?? foresight(profile, taste, profiles);
+    const forecast = this.#options.wrapForecast?.(usual, profile.name) ?? usual;
     const flexible = devices === undefined ? profile.flexibleWh : undefined;
     const indexAt = (startMs: number): number => (startMs - profiles.startMs) / this.#periodMs;
     return new Agent({

@@ -1,6 +1,8 @@
 // The runs of an experiment side by side, as tables and charts.
 import { sumOf } from '../../../core/src/amount.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { describeForesight } from '../demo/foresight.js';
 import { dayTime } from '../demo/show.js';
 import { type Chart, type Result, type ResultTable, tableOf } from '../results/result.js';
 import type { HomeOutcome, Outcome, PeriodOutcome } from './outcome.js';
@@ -8,6 +10,8 @@ import type { HomeOutcome, Outcome, PeriodOutcome } from './outcome.js';
 export interface NamedOutcome extends Outcome {
   readonly name: string;
   readonly market: string;
+  /** The largest error of homes that know their future; undefined: they use a forecast. */
+  readonly foresightError: number | undefined;
 }
 type Runs = readonly NamedOutcome[];
 
@@ -30,12 +34,25 @@ export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>)
     ...about.notes,
     '"Possible" is the most energy that neighbours could sell each other according to their ' +
       'meter readings, in the periods of each market. "Saved" compares with the grid alone, for ' +
-      'the same readings.',
+      'the same readings, and "gain %" is its share of what all possible trades would save.',
+    ...runs.flatMap(noteForesight),
     ...(hasAny(runs, 'storedWh') ? [STORED] : []),
     ...runs.flatMap(troubleOf),
   ];
   const tables = [runsTable(runs), homesTable(runs), periodsTable(runs)];
   return { title: about.title, notes, tables, charts: chartsOf(runs) };
+}
+
+/** Without bids, a forecast matters only to the plans of devices. */
+function noteForesight({
+  name,
+  market,
+  foresightError,
+  hasDevices,
+}: NamedOutcome): readonly string[] {
+  if (foresightError === undefined || (hasTrait(market, 'sharesByMeter') && !hasDevices)) return [];
+  const advice = 'For the results of real homes, set preset = "setup".';
+  return [`${name}: ${describeForesight(foresightError)} ${advice}`];
 }
 
 const UNITS =
@@ -48,7 +65,7 @@ function troubleOf({ name, suspended, counts, periods }: NamedOutcome): readonly
   const refused = Object.entries(counts.refused).map(([code, count]) => `${count} ${code}`);
   return [
     ...(isIdle ? [`${name}: nothing was traded, although trades were possible. ${UNITS}`] : []),
-    ...(suspended > 0 ? [`${name}: homes suspended at the end: ${suspended}.`] : []),
+    ...(suspended > 0 ? [`${name}: homes suspended during the run: ${suspended}.`] : []),
     ...(refused.length > 0 ? [`${name}: the chain refused ${refused.join(', ')}.`] : []),
   ];
 }
@@ -78,10 +95,9 @@ function runsTable(runs: Runs): ResultTable {
     ...(hasAny(runs, 'wear') ? [money('wear', 'wear', ({ wear }) => wear)] : []),
     ...(hasAny(runs, 'fuel') ? [money('fuel', 'fuel', ({ fuel }) => fuel)] : []),
     ...(hasAny(runs, 'storedWh') ? [stored] : []),
-    {
-      ...{ name: 'worseOff', title: 'worse off' },
-      of: ({ homes }) => homes.filter((home) => savedBy(home) < 0n).length,
-    },
+    { name: 'worseOff', title: 'worse off', of: ({ gain }) => gain.worseOff },
+    { name: 'gainPercent', title: 'gain %', decimals: 1, of: ({ gain }) => gain.percent ?? null },
+    { name: 'suspended', title: 'suspended', of: ({ suspended }) => suspended },
   ]);
 }
 

@@ -42,7 +42,11 @@ function checkSize(homes: number, days: number): void {
   throw new ProtocolError('TOO_LARGE', `${why}: choose fewer homes or days`);
 }
 
-function readDays(data: Data, { day, days, homes, fill }: DataWanted, periodMs: number): Profiles {
+export function readDays(
+  data: Data,
+  { day, days, homes, fill }: DataWanted,
+  periodMs: number,
+): Profiles {
   const first = profilesSince(data, { day, homes, fill, periodMs });
   const names = new Set(first.homes.map(({ name }) => name));
   const same = { ...data, homes: data.homes.filter(({ name }) => names.has(name)) };

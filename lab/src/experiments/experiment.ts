@@ -63,12 +63,14 @@ const data = z
 const run = z.strictObject({
   name: z.string().min(1).max(40).optional(),
   market: z.enum(TRADING_MECHANISMS),
+  preset: z.literal('setup').optional(),
   params: z.record(z.string(), z.unknown()).optional(),
   modules: z.record(z.string(), z.unknown()).optional(),
   strategy: z.string().optional(),
   /** Homes that follow it; absent: all. */
   followers: z.array(z.string()).optional(),
-  forecast: z.string().default('known'),
+  /** Absent: `own` with a preset, otherwise `known`. */
+  forecast: z.string().optional(),
   forecastError: z.number().min(0).max(0.5).default(0),
   batteries: devices,
   cars: devices,
@@ -106,7 +108,8 @@ export async function readExperiment(file: string): Promise<Experiment> {
   const { run: given, data: wanted, ...rest } = readToml(file, form, MAX_EXPERIMENT_BYTES);
   const near = (path: string): string => resolve(dirname(file), path);
   const runs: Run[] = [];
-  for (const { name, strategy, forecast, ...one } of given) {
+  for (const { name, strategy, forecast: named, ...one } of given) {
+    const forecast = named ?? (one.preset === undefined ? 'known' : 'own');
     const own = name ?? one.market;
     const refusal =
       (runs.some((other) => other.name === own) &&

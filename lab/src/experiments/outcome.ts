@@ -2,6 +2,7 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { allocate } from '../../../market/src/settle/allocate.js';
 import { deviceLinesOf } from '../demo/deviceLines.js';
+import { computePossibleGain, type Gain, summariseGain } from '../demo/gain.js';
 import { balanceOf } from '../demo/profiles.js';
 import { soldIn } from '../demo/sold.js';
 import type { SettledPeriod, Traded } from './trade.js';
@@ -13,6 +14,8 @@ export interface PeriodOutcome {
   readonly tradedWh: bigint;
   /** What both meters bore out of it. */
   readonly deliveredWh: bigint;
+  /** The part of `deliveredWh` that was agreed before delivery. */
+  readonly byContractWh: bigint;
   /** Mean, base units per kWh; undefined: nothing was traded. */
   readonly price: bigint | undefined;
 }
@@ -20,6 +23,8 @@ export interface PeriodOutcome {
 /** Money in base units; what a home pays is above 0. */
 export interface HomeOutcome {
   readonly name: string;
+  /** At the end of the run. */
+  readonly credit: number;
   readonly soldWh: bigint;
   readonly boughtWh: bigint;
   readonly bill: bigint;
@@ -35,6 +40,8 @@ export interface HomeOutcome {
 
 export interface Outcome extends Pick<Traded, 'priceDecimals' | 'suspended' | 'counts'> {
   readonly periodMs: number;
+  readonly gain: Gain;
+  readonly hasDevices: boolean;
   readonly periods: readonly PeriodOutcome[];
   readonly homes: readonly HomeOutcome[];
 }
@@ -44,14 +51,21 @@ export function outcomeOf(traded: Traded): Outcome {
   const { metered } = homes;
   const places = new Map(homes.all.map(({ wallet }, i) => [wallet.account, i]));
   const devices = deviceLinesOf(homes.all, { to: periods.length });
+  const savings = homes.all.map((_, i) =>
+    sumOf(periods.map(({ bills }) => (bills[i]?.money ?? 0n) - (bills[i]?.gridOnly ?? 0n))),
+  );
   return {
     ...{ priceDecimals, suspended, counts, periodMs: Number(market.periodMs) },
+    hasDevices: devices.length > 0,
+    gain: summariseGain(savings, computePossibleGain(metered, market)),
     periods: periods.map((period, i) => {
       const { energyWh: tradedWh, price } = soldIn(period.news);
+      const byContractWh = computeDeliveredWh(period, places);
       return {
         ...{ startMs: Number(period.news.period * market.periodMs), tradedWh, price },
         possibleWh: balanceOf(metered, i).boundWh,
-        deliveredWh: deliveredIn(period, places),
+        deliveredWh: byContractWh + (period.news.shared?.energyWh ?? 0n),
+        byContractWh,
       };
     }),
     homes: homes.all.map(({ profile: { name } }, i) => {
@@ -61,6 +75,7 @@ export function outcomeOf(traded: Traded): Outcome {
       return {
         ...{ name, soldWh: sum('soldWh'), boughtWh: sum('boughtWh') },
         ...{ bill: -sum('money'), gridOnly: -sum('gridOnly') },
+        credit: traded.credits[i] ?? 0,
         wear: battery?.wear ?? 0n,
         fuel: generator?.fuel ?? 0n,
         storedWh: battery === undefined ? 0n : battery.lastWh - battery.firstWh,
@@ -69,8 +84,11 @@ export function outcomeOf(traded: Traded): Outcome {
   };
 }
 
-function deliveredIn({ news, bills }: SettledPeriod, places: ReadonlyMap<string, number>): bigint {
-  if (news.shared !== undefined) return news.shared.energyWh;
+/** Computes how much of a period's contracts both meters confirm. */
+function computeDeliveredWh(
+  { news, bills }: SettledPeriod,
+  places: ReadonlyMap<string, number>,
+): bigint {
   const registers = bills.map(({ importWh = 0n, exportWh = 0n }) => ({ importWh, exportWh }));
   const contracts = (news.trades ?? []).map(({ seller, buyer, energyWh }) => ({
     ...{ seller: places.get(seller) ?? 0, buyer: places.get(buyer) ?? 0, energyWh },

@@ -9,7 +9,7 @@ import type { Working } from '../results/working.js';
 import { comparisonOf, type NamedOutcome } from './comparison.js';
 import { type Days, daysOf } from './days.js';
 import type { Experiment, Run } from './experiment.js';
-import { found } from './founding.js';
+import { findPlainVersion, found } from './founding.js';
 import { outcomeOf } from './outcome.js';
 import { trade, type Trial } from './trade.js';
 
@@ -49,7 +49,8 @@ export async function runExperiment(experiment: Experiment, working: Working): P
         working.show(`${run.name}, periods`, done, periods);
       },
     });
-    outcomes.push({ name: run.name, market: run.market, ...outcomeOf(traded) });
+    const foresightError = run.forecast === undefined ? run.forecastError : undefined;
+    outcomes.push({ name: run.name, market: run.market, foresightError, ...outcomeOf(traded) });
   }
   return comparisonOf(outcomes, { title, notes: [about, ...days.notes] });
 }
@@ -57,13 +58,15 @@ export async function runExperiment(experiment: Experiment, working: Working): P
 function trialOf(experiment: Experiment, run: Run, days: Days): Trial {
   const { seed, retail, feedIn } = experiment;
   const { market: mechanism, params, modules, strategy = ownStrategy, followers, forecast } = run;
+  const { preset } = run;
+  const format = preset === undefined ? findPlainVersion(run) : undefined;
   const plain = days.profilesIn(periodMsOf(mechanism));
   const stranger = followers?.find((name) => !plain.homes.some((home) => home.name === name));
   if (stranger !== undefined) throw refusal(experiment, run, `there is no home ${stranger}`);
   // Homes that know their profiles need no past.
   const homes = plain.homes.map((home) => (forecast ? home : { ...home, before: undefined }));
   return {
-    market: { mechanism, retail, feedIn, params, modules },
+    market: { mechanism, retail, feedIn, params, modules, preset, format },
     profiles: within(experiment, run, () => equip({ ...plain, homes }, run)),
     ...{ taste: { seed, error: run.forecastError }, forecast },
     strategyOf: (home) => (followers?.includes(home) === false ? ownStrategy : strategy),

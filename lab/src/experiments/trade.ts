@@ -24,7 +24,8 @@ import { found, type Founded, type MarketSetting } from './founding.js';
 import { momentsOf } from './moments.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
-export interface Trial extends Pick<HomesOptions, 'taste' | 'forecast' | 'strategyOf' | 'tell'> {
+export interface Trial
+  extends Pick<HomesOptions, 'taste' | 'forecast' | 'wrapForecast' | 'strategyOf' | 'tell'> {
   readonly market: MarketSetting;
   /** In periods of the market. */
   readonly profiles: Profiles;
@@ -43,7 +44,10 @@ export interface Traded {
   readonly priceDecimals: number;
   readonly homes: Homes;
   readonly periods: readonly SettledPeriod[];
+  /** The number of homes that were suspended at any time. */
   readonly suspended: number;
+  /** Each home's credit at the end, in the order of the profiles. */
+  readonly credits: readonly number[];
   readonly counts: OutboxCounts;
   /** How often the homes told of what. */
   readonly events: Readonly<Record<string, number>>;
@@ -97,6 +101,7 @@ export async function trade(trial: Trial): Promise<Traded> {
   const look = (period: bigint) =>
     fetchPeriod(chain.client, { market: market.id, period, account });
   const [periods, first] = [[] as SettledPeriod[], BigInt(profiles.startMs) / market.periodMs];
+  const everSuspended = new Set<Wallet>();
   const nextAfter = momentsOf(market);
   while (periods.length < profiles.periods) {
     const final = chain.block(nowMs + 1);
@@ -114,11 +119,14 @@ export async function trade(trial: Trial): Promise<Traded> {
     const period = (first + BigInt(periods.length)) as PeriodIndex;
     if (chain.world().get(CLOSED, { market: market.id, period }) === undefined) continue;
     periods.push({ news: await look(period), bills: billsOf(chain, founded, period) });
+    for (const one of founded.homes) if (standingIn(chain, one)?.barred) everSuspended.add(one);
     trial.onSettled?.(periods.length);
   }
-  const suspended = founded.homes.filter((one) => standingIn(chain, one)?.barred).length;
-  const { priceDecimals } = genesis;
-  return { market, priceDecimals, homes, periods, suspended, counts: outbox.counts, events };
+  const credits = founded.homes.map(
+    ({ id }) => present(chain.world().get(ACCOUNTS, id), 'a home').credit,
+  );
+  const [{ priceDecimals }, { counts }, suspended] = [genesis, outbox, everSuspended.size];
+  return { market, priceDecimals, homes, periods, suspended, credits, counts, events };
 }
 
 function standingIn(chain: LoneChain, { id }: Wallet): Standing | undefined {

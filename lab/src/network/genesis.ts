@@ -15,8 +15,8 @@ import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.
 import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import type { BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
-import { listNewMarketParams } from '../../../operator/src/genesis/genesisMarket.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
+import { listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
 import { feederJson, type Layout } from './layout.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
@@ -105,6 +105,8 @@ export interface GenesisOptions {
   readonly name: string;
   /** Rules version; absent: the newest. */
   readonly format?: Version | undefined;
+  /** The version whose default parameters the market gets; absent: `format`. */
+  readonly defaultsVersion?: Version | undefined;
   readonly mechanism: string;
   readonly rate: number;
   /** Multiplies the consensus timeouts on a busy machine; 1 if absent. */
@@ -270,7 +272,10 @@ function marketOf(options: GenesisOptions): object {
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(hasTrait(mechanism, 'paysByContract') && { creditOnly: true }),
-      ...listNewMarketParams(mechanism, options.format ?? NEWEST_VERSION),
+      ...listSetupParams(
+        mechanismOf(mechanism),
+        options.defaultsVersion ?? options.format ?? NEWEST_VERSION,
+      ),
       ...placeParams(options),
       ...(paysVerifiers && { grants: { verification: VERIFICATION_GRANT } }),
       ...params,

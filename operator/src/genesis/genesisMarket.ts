@@ -86,7 +86,11 @@ export const listNewMarketParams = (mechanism: string | undefined, version: numb
 });
 
 /** Creates the JSON of a new market for a rules version. Throws USAGE and NOT_SUPPORTED. */
-export function createMarketJson(id: string, options: MarketOptions, version: number): object {
+export function createMarketJson(
+  id: string,
+  options: MarketOptions,
+  version: number,
+): { readonly params: object } {
   refuseIgnoredPrice(options, version);
   const json = marketJson(id, options);
   return {

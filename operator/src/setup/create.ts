@@ -7,7 +7,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasParam, type Mechanism } from '../../../core/src/markets.js';
+import type { Mechanism } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { ALWAYS, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
@@ -19,8 +19,7 @@ import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import type { Office } from '../console/route.js';
 import { makeFolder, writeText } from '../files/write.js';
 import { type GenesisJson, writeGenesisJson } from '../genesis/genesisFile.js';
-import { createMarketJson } from '../genesis/genesisMarket.js';
-import { priceDecimalsFor } from '../genesis/prices.js';
+import { createSetupMarket, findSetupPriceDecimals } from '../genesis/setupMarket.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
 import { useRegister } from '../register/register.js';
 import { findSettings } from '../register/settings.js';
@@ -71,8 +70,6 @@ export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
 /** A transaction still gets its block at once. */
 const MAX_IDLE_MS = 120_000;
-/** In shorter periods than this, the default deadline for readings may not fit. */
-const SHORT_PERIOD_MINUTES = 10;
 /** Marks a folder whose content is left from an interrupted setup. */
 const UNFINISHED = 'setup.part';
 const FIRST_TARIFF_META = 'firstTariff';
@@ -128,19 +125,9 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
   const country = answers.parseCountry(given.country);
   const { price, feedIn, retail } = readPrices(given, mechanism);
   const isSharing = hasTrait(mechanism, 'publishesBooks');
-  const minutes = given.intervalMinutes ?? (isSharing && answers.findIntervalMinutes(country));
-  const market = {
-    ...{ mechanism, feedIn, retail },
-    ...(minutes !== false && { periodMs: String(minutes * 60_000) }),
-    param: Object.entries({
-      ...(!isSharing && price !== undefined && { price }),
-      ...(hasParam(mechanism, 'anonymous') && { anonymous: 'true' }),
-      // A reading must arrive within the next period.
-      ...(!isSharing &&
-        minutes !== false &&
-        minutes < SHORT_PERIOD_MINUTES && { readingDeadlineMs: String(minutes * 40_000) }),
-    }),
-  };
+  const minutes =
+    given.intervalMinutes ?? (isSharing ? answers.findIntervalMinutes(country) : undefined);
+  const market = { mechanism, feedIn, retail, price, minutes };
   return {
     format: NEWEST_VERSION,
     layout: 'sheets',
@@ -148,8 +135,7 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
     time: 0,
     money: {
       currency: readCurrency(given),
-      // Four decimals leave room for a later price such as 8.03 cents.
-      priceDecimals: Math.max(4, priceDecimalsFor({ price, feedIn, retail })),
+      priceDecimals: findSetupPriceDecimals(market),
     },
     consensus: { maxIdleMs: MAX_IDLE_MS, ...given.consensus },
     centres: [{ name: 'centre', publicKey: keys.centre }],
@@ -157,7 +143,7 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
     grid: { publicKey: keys.grid },
     peers: [],
     accounts: [],
-    markets: [createMarketJson(isSharing ? 'sharing' : 'spot', market, NEWEST_VERSION)],
+    markets: [createSetupMarket(market)],
   };
 }
 

@@ -1,0 +1,49 @@
+// The market of a new community. `busbar setup` writes it, and an experiment with
+// `preset = "setup"` runs it. The demo starts from the same default parameters.
+import { hasParam, type Mechanism } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { createMarketJson, listNewMarketParams } from './genesisMarket.js';
+import { priceDecimalsFor } from './prices.js';
+
+/** Prices are decimal texts per kWh. */
+export interface SetupMarket {
+  readonly mechanism: Mechanism;
+  readonly feedIn?: string | undefined;
+  readonly retail?: string | undefined;
+  readonly price?: string | undefined;
+  /** The length of a delivery period; by default that of the mechanism. */
+  readonly minutes?: number | undefined;
+}
+
+/** In shorter periods than this, the default deadline for readings may not fit. */
+const SHORT_PERIOD_MINUTES = 10;
+/** Four decimals leave room for a later price such as 8.03 cents. */
+const MIN_PRICE_DECIMALS = 4;
+
+/**
+ * Lists the parameters that `setup` and the demo write, as a genesis file has them. Give each only
+ * from the rules version that introduced it: older experiment files ask for those of version 6.
+ */
+export const listSetupParams = (mechanism: Mechanism, version: number): object => ({
+  ...listNewMarketParams(mechanism, version),
+});
+
+/** Creates the market as the genesis file has it. Throws USAGE. */
+export function createSetupMarket(wanted: SetupMarket): { readonly params: object } {
+  const { mechanism, feedIn, retail, price, minutes } = wanted;
+  const isSharing = hasTrait(mechanism, 'publishesBooks');
+  const param: [string, string][] = [];
+  if (!isSharing && price !== undefined) param.push(['price', price]);
+  if (hasParam(mechanism, 'anonymous')) param.push(['anonymous', 'true']);
+  // A reading must arrive within the next period.
+  if (!isSharing && minutes !== undefined && minutes < SHORT_PERIOD_MINUTES)
+    param.push(['readingDeadlineMs', String(minutes * 40_000)]);
+  const period = minutes === undefined ? {} : { periodMs: String(minutes * 60_000) };
+  const options = { mechanism, feedIn, retail, param, ...period };
+  const json = createMarketJson(isSharing ? 'sharing' : 'spot', options, NEWEST_VERSION);
+  return { ...json, params: { ...listSetupParams(mechanism, NEWEST_VERSION), ...json.params } };
+}
+
+export const findSetupPriceDecimals = ({ price, feedIn, retail }: SetupMarket): number =>
+  Math.max(MIN_PRICE_DECIMALS, priceDecimalsFor({ price, feedIn, retail }));
