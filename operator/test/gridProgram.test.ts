@@ -67,7 +67,7 @@ async function run(homes: readonly Villager[], genesis: RepGenesis, options: Run
     );
   const findName = (id: Uint8Array): string | undefined =>
     names.find((name) => village.walletOf(name).id.join() === id.join());
-  return { events, listDeals, findName };
+  return { events, listDeals, findName, village };
 }
 
 test('market-reputation 1.17: the smallest subsidy moves clean energy, and is paid', async () => {
@@ -89,6 +89,28 @@ test('market-reputation 1.17: the smallest subsidy moves clean energy, and is pa
       listDeals(period).map((one) => [findName(one.seller), one.subsidy]),
     ),
     [[], [], [['sun', 20_000n]]],
+  );
+});
+
+test('market-reputation 1.17: no subsidy is paid for a bid below the floor price', async () => {
+  const homes = [
+    createHome('sun', 2000, { sellFrom: 220n }),
+    createHome('flat', -1000, {}),
+    createHome('shop', -1000, { buyUpTo: 180n }),
+  ];
+  const options = { hours: 3.6, budget: 500_000n };
+  const { events, listDeals, findName, village } = await run(homes, { green: ['sun'] }, options);
+  for (const period of [1n, 2n, 3n, 4n])
+    assert.deepEqual(
+      listDeals(period).map((one) => [findName(one.buyer), one.subsidy]),
+      [['flat', 0n]],
+    );
+  const moves = events.flatMap((one) => (one.what === 'subsidy' ? [one.subsidy] : []));
+  assert.deepEqual(moves, []);
+  const told = village.told.filter((one) => one.home === 'shop' && one.startMs > HOUR_MS);
+  assert.deepEqual(
+    told.map((one) => (one.what === 'quiet' ? one.why : one.what)),
+    ['floor', 'floor', 'floor'],
   );
 });
 

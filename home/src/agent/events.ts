@@ -18,6 +18,8 @@ export type QuietReason =
   | 'nothing'
   /** Nobody trades at the prices of its owner. */
   | 'terms'
+  /** Its bid would not be above the lowest price of the period before. */
+  | 'floor'
   /** The market does not let it choose green sellers. */
   | 'green'
   /** Too little free money for what it would lock. */

@@ -148,7 +148,12 @@ export class Outlook {
     const priced = marketAt(terms, market, period * market.periodMs) ?? market;
     if (habitOf(market) === undefined)
       return { ...at, ...this.#shared(priced, this.#atMeter(made, startMs)) };
-    const decision = decideInTime(this.#deciding(priced, startMs, made), wished);
+    const deciding = this.#deciding(priced, startMs, made);
+    // The floor price holds only for the period that is taking bids.
+    const isLater = startMs - nowMs > Number(market.periodMs);
+    const known = deciding.lastPrices;
+    const lastPrices = known && isLater ? { cep: known.cep, floor: undefined } : known;
+    const decision = decideInTime({ ...deciding, lastPrices }, wished);
     return 'bid' in decision
       ? { ...at, state: 'planned', bid: decision.bid, why: undefined }
       : { ...at, state: 'none', bid: undefined, why: decision.why };

@@ -22,6 +22,9 @@ const REASONS: { readonly [W in QuietReason]: string } = {
   nothing: 'the expected surplus or demand is too small',
   terms:
     'nobody would trade within your price limits: the grid offers the neighbours a better price',
+  floor:
+    "the market's floor price excludes it: a bid must be above the last period's lowest price, " +
+    'so raise your maximum buying price to take part',
   green: 'your trading preferences allow only green sellers, and this market cannot select them',
   money: 'the available balance does not cover the money that a bid would lock',
   late: 'the network is too slow: a sealed bid might be revealed too late',

@@ -1,8 +1,10 @@
 // The game of one leader and two groups of followers (market-reputation 1.17; papers/002, figure
 // 5). The DSO sets a subsidy, clean sellers lower their asks by it, and buyers take the cheapest.
 import { largest, sumOf, type Price, type WattHour } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
 import { boardOf, type StandingQuote } from './board.js';
 import { matchRound } from './match.js';
+import { checkFloor, floorOf, type PriceSum } from './quote.js';
 
 export interface Follower {
   readonly side: 'sell' | 'buy';
@@ -20,6 +22,8 @@ export interface SubsidyGame {
   readonly tick: bigint;
   /** No ask is below it: the feed-in price. */
   readonly lowestAsk: bigint;
+  /** Bids at or below the floor price have no effect (market-reputation 1.4). */
+  readonly floor?: PriceSum | undefined;
 }
 
 export interface SubsidyOutcome {
@@ -41,9 +45,11 @@ export function lowerAsk(
   return ask <= lowest ? ask : largest(lowest, ask - (subsidy / tick) * tick);
 }
 
-/** What the followers trade under a subsidy, by the matching of the chain. */
-export function playSubsidy(game: SubsidyGame, subsidy: bigint): SubsidyOutcome {
-  const { followers } = game;
+/** Matches the followers that the floor price admits, as the chain would. */
+function matchFollowers(game: SubsidyGame, subsidy: bigint) {
+  const followers = game.followers.filter(
+    ({ side, limit }) => checkFloor({ side, price: limit as Price }, game.floor) === undefined,
+  );
   const quotes = followers.map(
     ({ side, energyWh, limit, isClean }): StandingQuote => ({
       side,
@@ -54,7 +60,19 @@ export function playSubsidy(game: SubsidyGame, subsidy: bigint): SubsidyOutcome 
   );
   // Partner limits only put a trade off until a later bidding round.
   const board = { ...boardOf(quotes, 'both'), range: quotes.map(() => quotes.length) };
-  const matches = matchRound(quotes, board);
+  return { followers, quotes, matches: matchRound(quotes, board) };
+}
+
+/** The floor price that a period with this subsidy would leave for the next one. */
+export function predictFloor(game: SubsidyGame, subsidy: bigint): PriceSum | undefined {
+  const { quotes, matches } = matchFollowers(game, subsidy);
+  const findPrice = (index: number): bigint => present(quotes[index], 'a matched quote').price;
+  return floorOf(matches.map(({ sell, buy }) => findPrice(sell) + findPrice(buy)));
+}
+
+/** What the followers trade under a subsidy. */
+export function playSubsidy(game: SubsidyGame, subsidy: bigint): SubsidyOutcome {
+  const { followers, matches } = matchFollowers(game, subsidy);
   const clean = matches.filter(({ sell }) => followers[sell]?.isClean === true);
   const cleanWh = sumOf(clean.map(({ energyWh }) => energyWh));
   const tradedWh = sumOf(matches.map(({ energyWh }) => energyWh));

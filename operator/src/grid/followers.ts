@@ -4,14 +4,24 @@ import { largest } from '../../../core/src/amount.js';
 import { compareBytes } from '../../../core/src/bytes.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
+import { isCleared } from '../../../home/src/agent/outcome.js';
 import type { Follower } from '../../../market/src/reputation/subsidyGame.js';
+
+/** What is known of a period before its bidding begins. */
+export interface Conditions {
+  /** Ask plus bid of the cheapest trade of the period before. */
+  readonly floor?: bigint | undefined;
+  readonly subsidy?: bigint | undefined;
+}
 
 export class Followers {
   /** By period and account. */
   readonly #seen = new Map<bigint, Map<string, Follower>>();
+  readonly #conditions = new Map<bigint, Conditions>();
 
   see(news: PeriodNews, tick: bigint): void {
     const { period, phase, sellers = [], buyers = [], subsidies: [subsidy = 0n] = [] } = news;
+    this.#noteConditions(news);
     const seen = this.#seen.get(period) ?? new Map<string, Follower>();
     if (phase === 'choose') this.#seen.set(period, seen);
     for (const side of ['sell', 'buy'] as const)
@@ -21,6 +31,21 @@ export class Followers {
         const limit = isClean ? price + (subsidy / tick) * tick : price;
         seen.set(account, { side, energyWh: mostWh, limit, isClean });
       }
+  }
+
+  #noteConditions(news: PeriodNews): void {
+    const { period, lastPrices, subsidies } = news;
+    const note = (at: bigint, known: Conditions): void => {
+      this.#conditions.set(at, { ...this.#conditions.get(at), ...known });
+    };
+    note(period + 1n, { subsidy: subsidies?.[1] });
+    if (lastPrices !== undefined)
+      note(isCleared(news) ? period + 1n : period, { floor: lastPrices.floor });
+    for (const old of this.#conditions.keys()) if (old < period) this.#conditions.delete(old);
+  }
+
+  findConditions(period: bigint): Conditions {
+    return this.#conditions.get(period) ?? {};
   }
 
   /** As they would have quoted without a subsidy, in the order of their ids. */

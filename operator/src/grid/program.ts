@@ -11,7 +11,11 @@ import { type Caller, fetchPeriod, type PeriodNews } from '../../../home/src/age
 import type { Parcel } from '../../../home/src/agent/outbox.js';
 import { idOf } from '../../../home/src/agent/periodWork.js';
 import type { Draft, Wallet } from '../../../home/src/agent/wallet.js';
-import { chooseSubsidy, type SubsidyOutcome } from '../../../market/src/reputation/subsidyGame.js';
+import {
+  chooseSubsidy,
+  predictFloor,
+  type SubsidyOutcome,
+} from '../../../market/src/reputation/subsidyGame.js';
 import { pagesOf } from '../connection/allPages.js';
 import { type Published, publishedBy } from '../members/feeder.js';
 import { computeFlows, createGrid, findOverload, type FlowSource } from './branches.js';
@@ -164,7 +168,11 @@ export class GridProgram {
     const priced = pricedAt(market, (period + 2n) * market.periodMs);
     const { tick, feedIn: lowestAsk } = priced.params;
     const followers = this.#followers.list(period);
-    return followers && chooseSubsidy({ followers, budget, tick, lowestAsk });
+    if (followers === undefined) return undefined;
+    // The period in between is still taking bids. Its cheapest trade will set the floor price.
+    const { floor, subsidy = 0n } = this.#followers.findConditions(period + 1n);
+    const game = { followers, budget, tick, lowestAsk, floor };
+    return chooseSubsidy({ ...game, floor: predictFloor(game, subsidy) });
   }
 
   #sign(period: bigint, ids: readonly string[]): Parcel {
