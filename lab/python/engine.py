@@ -1,6 +1,7 @@
 """OpenDSS as an engine of Busbar; the other side is lab/src/powerFlow/opendss/engine.ts.
 
-Each line on stdin is a JSON request: the first opens a script, each further one solves steps.
+Each line on stdin is a JSON request: the first opens a script, each further one solves steps,
+or is "faults" and runs a fault study.
 Answers are frames: a letter, four bytes of length (little-endian), then JSON or doubles.
   J an answer, which ends a request    E a refusal, which ends the program    F the flow of a step
 Names from the script are never put into commands: elements are reached by the API.
@@ -18,6 +19,9 @@ os.dup2(2, 1)
 QUOTES = ['""', "''", "()", "[]", "{}"]
 # Below this part of its rated voltage a phase has no supply.
 DEAD = 0.02
+# The same for a bus, whose rated voltage a script need not state.
+DEAD_VOLTS = 5
+NOT_IN_FAULT_STUDY = {"load", "generator", "pvsystem", "storage", "capacitor"}
 
 
 class Refusal(Exception):
@@ -256,6 +260,38 @@ class Circuit:
             send(b"F", flow.tobytes())
         return None
 
+    def study_faults(self):
+        """The fault levels of the supplied buses, fed by the source alone; none if it fails."""
+        for name in dss.Circuit.AllElementNames():
+            if name.split(".")[0].lower() in NOT_IN_FAULT_STUDY:
+                dss.Circuit.SetActiveElement(name)
+                dss.CktElement.Enabled(False)
+        try:
+            dss.Text.Command("Set ControlMode=Off")
+            dss.Solution.Solve()
+            dss.Text.Command("Solve Mode=FaultStudy")
+        except DSSException:
+            return []
+        levels = [read_fault_level(i) for i in range(dss.Circuit.NumBuses())]
+        return [level for level in levels if level is not None]
+
+
+def read_fault_level(index):
+    """Of one bus, after a fault study. None if the bus has no supply."""
+    dss.Circuit.SetActiveBusi(index)
+    nodes = dss.Bus.Nodes()
+    volts, amps = abs(pairs_of(dss.Bus.Voc())), abs(pairs_of(dss.Bus.Isc()))
+    ohms = abs(pairs_of(dss.Bus.ZscMatrix()))[:: len(nodes) + 1]
+    live = [i for i, node in enumerate(nodes) if node <= 3 and volts[i] > DEAD_VOLTS]
+    if not live or not np.isfinite([amps[live], ohms[live]]).all():
+        return None
+    return {
+        "bus": dss.Bus.Name().lower(),
+        "volts": volts[live].max(),
+        "threePhaseAmps": amps[live].max() if len(live) == 3 else None,
+        "singlePhaseAmps": (volts[live] / ohms[live]).min(),
+    }
+
 
 def pairs_of(numbers):
     """Complex, with a zero at the end."""
@@ -273,7 +309,9 @@ def serve(folder):
     for line in sys.stdin.buffer:
         # Regulators and storage remember: each run begins with the script.
         circuit = circuit or Circuit(opening, folder)
-        answer(b"J", {"diverged": circuit.solve(json.loads(line))})
+        request = json.loads(line)
+        is_study = request == "faults"
+        answer(b"J", circuit.study_faults() if is_study else {"diverged": circuit.solve(request)})
         circuit = None
 
 

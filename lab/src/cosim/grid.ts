@@ -18,6 +18,7 @@ import { Working } from '../results/working.js';
 import { writeText } from '../../../operator/src/files/write.js';
 import { dayOf, equipmentIn, type Part, type StandIns, standInEquipment } from './day.js';
 import { type Day, STEPS_PER_DAY } from './day.js';
+import { reportFaults } from './faults.js';
 import { internalPrice, type Tariffs } from './internalPrice.js';
 import type { Drawn, MarketSide } from './marketSide.js';
 import { runScenario, type VoltageLimits } from './physics.js';
@@ -144,12 +145,18 @@ export async function gridResult(
     const alone = await run('scenario 1', withoutTrade(day));
     const traded = await trade(day);
     const scenarios = [alone, await run('scenario 2', traded.homes)] as const;
-    return reportOf({ feeder, day, limits, followed, scenarios }, traded, {
+    const faults = reportFaults(feeder, await feeder.computeFaultLevels());
+    const result = reportOf({ feeder, day, limits, followed, scenarios }, traded, {
       feeder:
         options.feeder ?? `a synthetic street of ${homes} homes and their loads, seed ${seed}`,
       equipment: options.day === undefined ? `from seed ${seed}` : `from ${options.day}`,
       ...{ pvPowerFactor, isTuned: tuning === TUNINGS.paper },
     });
+    const [notes, tables] = [
+      [...result.notes, faults.note],
+      [...result.tables, ...faults.tables],
+    ];
+    return { ...result, notes, tables };
   } finally {
     await feeder.close();
   }

@@ -73,6 +73,17 @@ export interface Flow {
   readonly branchLossKw: Float64Array;
 }
 
+/** The currents of bolted faults at a bus, without loads, generators and capacitors. */
+export interface FaultLevel {
+  readonly bus: string;
+  /** To ground, before the fault: the highest of its phases. */
+  readonly volts: number;
+  /** The highest current with all three phases grounded. Absent: the bus has fewer phases. */
+  readonly threePhaseAmps?: number | undefined;
+  /** The lowest current with one phase grounded. */
+  readonly singlePhaseAmps: number;
+}
+
 export interface Feeder {
   readonly engine: 'sweep' | 'opendss';
   readonly customers: readonly Customer[];
@@ -82,6 +93,8 @@ export interface Feeder {
   readonly generators: number;
   /** Each call begins with the feeder as the script leaves it. Throws FEEDER_DIVERGES. */
   solve(steps: readonly Demand[], each: (flow: Flow, step: number) => void): Promise<void>;
+  /** Of each bus that has supply. */
+  computeFaultLevels(): Promise<readonly FaultLevel[]>;
   close(): Promise<void>;
 }
 

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { assert } from '../../../../core/src/assert.js';
 import { MAX_FLOW_ITERATIONS } from '../../../../core/src/limits.js';
 import { Files } from '../dss/files.js';
-import type { Band, Demand, Feeder, Flow, Profile, Script } from '../feeder.js';
+import type { Band, Demand, FaultLevel, Feeder, Flow, Profile, Script } from '../feeder.js';
 import { diverges, TOLERANCE, WIDE_BAND } from '../feeder.js';
 import { powerIn } from '../shape.js';
 import { Program } from './program.js';
@@ -61,6 +61,7 @@ export async function openOpenDss(script: Script, band: Band, python: string): P
       if (failed !== undefined)
         throw diverges(failed, 'the feeder is overloaded there, or its controls do not settle');
     },
+    computeFaultLevels: async () => (await program.ask('faults')) as readonly FaultLevel[],
     close: () => program.close(),
   };
 }

@@ -4,6 +4,7 @@ import { type Band, type Demand, diverges, type Feeder, type Script } from '../f
 import { TOLERANCE, WIDE_BAND } from '../feeder.js';
 import type { Connected, Generator, Network } from '../network.js';
 import { powerIn } from '../shape.js';
+import { computeFaultLevels } from './faults.js';
 import { Gauges } from './gauges.js';
 import { type Shunt, Sweep } from './sweep.js';
 import { real, Tree } from './tree.js';
@@ -75,6 +76,10 @@ export function openSweep(script: Script, band: Band): Feeder {
         if (!sweep.solve(TOLERANCE)) throw diverges(demand, ADVICE);
         each(gauges.read(), step);
       }
+    },
+    async computeFaultLevels() {
+      sweep.reset();
+      return computeFaultLevels(tree, source, sweep.volts);
     },
     close: () => Promise.resolve(),
   };
