@@ -14,7 +14,7 @@ import { MAX_DATA_HOMES } from '../../core/src/limits.js';
 import { hasParam, MARKET_PARAMS, PARAM_NAMES } from '../../core/src/markets.js';
 import { type Mechanism, TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
 import { DAY_MS } from '../../core/src/time.js';
-import { type Forecast, type Guess, ownForecast } from '../../home/src/agent/forecast.js';
+import { ownForecast } from '../../home/src/agent/forecast.js';
 import { equip } from '../../lab/src/demo/equip.js';
 import { boasting } from '../../lab/src/demo/foresight.js';
 import type { Profiles } from '../../lab/src/demo/profiles.js';
@@ -27,6 +27,7 @@ import { wholeOption } from '../../operator/src/arguments.js';
 import { readData } from '../../operator/src/data/folder.js';
 import { spanOf } from '../../operator/src/data/gaps.js';
 import { marketJson, type Settings, setting } from '../../operator/src/genesis/genesisMarket.js';
+import { ForecastCache } from './support/forecastCache.js';
 
 const DATA_SETS: Readonly<Record<string, string>> = {
   gsy: 'gsy-rebase-20/community20_30days_15min.csv',
@@ -60,8 +61,7 @@ const working = new Working();
 interface Street {
   readonly title: string;
   readonly profilesIn: (periodMs: number) => Profiles;
-  /** The honest forecasts of the first run, which all later runs over these homes reuse. */
-  readonly guesses: Map<string, Guess | undefined>;
+  readonly cache: ForecastCache;
 }
 
 function selectDays(count: number): readonly [first: number, last: number] {
@@ -79,7 +79,8 @@ function selectDays(count: number): readonly [first: number, last: number] {
 
 function readStreet(name: string): Street {
   const known = DATA_SETS[name];
-  const data = readData(known === undefined ? name : join(values.folder, known), undefined);
+  const file = known === undefined ? name : join(values.folder, known);
+  const data = readData(file, undefined);
   const { fromMs, toMs } = spanOf(data);
   const [day, last] = selectDays(Math.round((toMs - fromMs) / DAY_MS));
   const homes =
@@ -89,7 +90,7 @@ function readStreet(name: string): Street {
   const read = new Map<number, Profiles>();
   return {
     title: `${name}, days ${day} to ${last}`,
-    guesses: new Map(),
+    cache: new ForecastCache(file),
     profilesIn(periodMs) {
       const profiles =
         read.get(periodMs) ?? readDays(data, { day, days: last - day + 1, homes }, periodMs);
@@ -111,16 +112,6 @@ function readSettings(option: 'param' | 'module', mechanism: Mechanism): Setting
   });
 }
 
-/** Without devices, a home's readings and forecasts are the same in every market. */
-function cacheForecast(forecast: Forecast, home: string, { guesses }: Street): Forecast {
-  if (batteries > 0) return forecast;
-  return (asked) => {
-    const key = `${home} ${asked.periodMs} ${asked.startMs} ${asked.past.length}`;
-    if (!guesses.has(key)) guesses.set(key, forecast(asked));
-    return guesses.get(key);
-  };
-}
-
 async function run(street: Street, mechanism: Mechanism, cheat?: string): Promise<Outcome> {
   const [param, module] = [readSettings('param', mechanism), readSettings('module', mechanism)];
   const overrides = marketJson('spot', { mechanism, ...PRICES, param, module });
@@ -131,12 +122,13 @@ async function run(street: Street, mechanism: Mechanism, cheat?: string): Promis
     taste: { seed, error: 0 },
     forecast: ownForecast,
     wrapForecast(forecast, home) {
-      const honest = cacheForecast(forecast, home, street);
+      const honest = batteries > 0 ? forecast : street.cache.wrap(forecast, home);
       return home === cheat ? boasting(honest) : honest;
     },
     onSettled: (done) => working.show(`${mechanism}, periods`, done, profiles.periods),
   });
   working.end();
+  street.cache.save();
   return outcomeOf(traded);
 }
 
