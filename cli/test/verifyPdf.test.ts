@@ -175,7 +175,7 @@ test('accounts and attachments that the proof does not give are named', async ()
   const booked = { ...bill.invoice, issuer: { ...bill.invoice.issuer, iban: COMMUNITY.iban } };
   const claims = { ...readClaims(createEInvoice(invoice)), account: [] };
   assert.equal(compareWithBill(claims, booked).account, COMMUNITY.iban);
-  const { faults } = compareWithText(claims, footer, COMMUNITY.iban);
+  const { faults } = compareWithText(claims, { text: footer, template: 2 }, COMMUNITY.iban);
   assert.ok(faults.includes(`the page does not show "${COMMUNITY.iban}"`));
 });
 

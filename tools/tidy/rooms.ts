@@ -33,7 +33,7 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'state' },
   { to: 'light' },
   { to: 'home' },
-  { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement|sharing)\// },
+  { to: 'rpc', only: /^rpc\/src\/(protocol|client|statement|sharing|templates)\// },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
   {
     to: 'node',
@@ -53,9 +53,9 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   consensus: [{ to: 'core' }],
   rpc: [
     { to: 'core' },
-    { to: 'market', from: /^rpc\/src\/(methods|sharing)\// },
-    { to: 'state', from: /^rpc\/src\/(methods|client|statement|sharing)\// },
-    { to: 'light', from: /^rpc\/src\/(methods|client|statement|sharing)\// },
+    { to: 'market', from: /^rpc\/src\/(methods|sharing|templates)\// },
+    { to: 'state', from: /^rpc\/src\/(methods|client|statement|sharing|templates)\// },
+    { to: 'light', from: /^rpc\/src\/(methods|client|statement|sharing|templates)\// },
   ],
   node: [
     { to: 'core' },

@@ -15,6 +15,11 @@ export const INPUT_CODES = {
     'The file does not have the expected format; the message names the field.',
     'sender',
   ),
+  UNKNOWN_TEMPLATE: code(
+    'The statement, bill or PDF uses a newer template than this program knows: install a newer ' +
+      'release.',
+    'sender',
+  ),
   UNKNOWN_FIELD: code('The input has an unknown field; the message names it.', 'sender'),
   PARAM_RANGE: code('A parameter is out of range or contradicts another one.', 'sender'),
   NOT_FOUND: code('Nothing with this name, id or height was found.', 'sender'),

@@ -7,6 +7,7 @@ import { type Seal, sealOf, statementPage } from '../../../rpc/src/statement/pag
 import { pageFaults } from '../../../rpc/src/statement/pageFaults.js';
 import { statementCsv } from '../../../rpc/src/statement/table.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
+import { readPageTemplate } from '../../../rpc/src/templates/versions.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readText } from './read.js';
 import { writeText } from './write.js';
@@ -47,10 +48,11 @@ interface Found {
   readonly html: string | undefined;
 }
 
-/** undefined: the file is something else. */
+/** undefined: the file is something else. Throws UNKNOWN_TEMPLATE. */
 export function statementIn(file: string): Found | undefined {
   const text = readText(file, MAX_STATEMENT_BYTES);
   const inPage = embeddedIn(text);
+  if (inPage !== undefined) readPageTemplate(text);
   if (inPage === undefined && !text.includes(STATEMENT_FORM)) return undefined;
   try {
     return { json: JSON.parse(inPage ?? text), html: inPage === undefined ? undefined : text };

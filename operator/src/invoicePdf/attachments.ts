@@ -2,6 +2,8 @@
 
 export const E_INVOICE_FILE = 'factur-x.xml';
 export const PROOF_FILE = 'busbar-proof.json';
+/** The entry of a PDF's document information that names the version of its template. */
+export const TEMPLATE_ENTRY = 'BusbarTemplate';
 
 const NAMESPACE = 'urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#';
 const PDFA = 'http://www.aiim.org/pdfa/ns';

@@ -6,6 +6,8 @@ import type { InvoiceData } from '../../../rpc/src/sharing/bill.js';
 import type { Told } from '../../../rpc/src/statement/form.js';
 import { digitsOf, rounded } from '../../../rpc/src/statement/numbers.js';
 import { LANGUAGES } from '../../../rpc/src/statement/words.js';
+import { PDF_LABELS } from '../../../rpc/src/templates/v1/pdfLabels.js';
+import type { TemplateVersion } from '../../../rpc/src/templates/versions.js';
 import { findIbans } from '../bank/iban.js';
 import { SETTLED } from '../billing/template.js';
 import { type BillPart, splitBill } from '../invoices/fromBill.js';
@@ -128,14 +130,28 @@ export function compareWithStatement(claims: Claims, proved: Told): Findings {
   return { faults, unproved };
 }
 
+const LABELS: Readonly<Record<TemplateVersion, typeof PDF_LABELS>> = {
+  1: PDF_LABELS,
+  2: PDF_WORDS,
+};
+
+export interface PrintedText {
+  readonly text: string;
+  readonly template: TemplateVersion;
+}
+
 /** It finds a page that was exchanged or edited, but not text that is hidden or covered. */
-export function compareWithText(claims: Claims, text: string, account?: string): Findings {
+export function compareWithText(
+  claims: Claims,
+  { text, template }: PrintedText,
+  account?: string,
+): Findings {
   const totals = readTotals(claims);
   const { number, currency, grossCents, dueCents } = totals;
   const squeeze = (spaced: string): string => spaced.replace(/\s/g, '');
   const printed = squeeze(text);
   const hasAmounts = LANGUAGES.some((language) => {
-    const { total, youPay, youReceive, nothingDue } = PDF_WORDS[language];
+    const { total, youPay, youReceive, nothingDue } = LABELS[template][language];
     const due = dueCents === 0n ? nothingDue : dueCents > 0n ? youPay : youReceive;
     const isPrinted = (label: string, cents: bigint): boolean =>
       printed.includes(squeeze(label + formatMoney({ language, currency }, magnitude(cents))));

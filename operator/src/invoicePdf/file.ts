@@ -2,8 +2,9 @@
 import { buffer } from 'node:stream/consumers';
 import { constants, deflateSync } from 'node:zlib';
 import PDFDocument from 'pdfkit';
+import { NEWEST_TEMPLATE } from '../../../rpc/src/templates/versions.js';
 import type { Printable } from '../invoices/model.js';
-import { E_INVOICE_FILE, FACTUR_X_XMP, PROOF_FILE } from './attachments.js';
+import { E_INVOICE_FILE, FACTUR_X_XMP, PROOF_FILE, TEMPLATE_ENTRY } from './attachments.js';
 import { cleanXmlText, createEInvoice } from './eInvoice.js';
 import { drawLetter } from './letter.js';
 import { findTitle } from './presentation.js';
@@ -68,7 +69,9 @@ export function createPdf(printable: Printable): Promise<Uint8Array> {
     info: {
       Title: `${findTitle(document)} ${number || `(${PDF_WORDS[language].preview})`}`,
       Author: cleanXmlText(document.community.name),
-      ...{ Creator: 'Busbar', CreationDate: date },
+      Creator: 'Busbar',
+      CreationDate: date,
+      [TEMPLATE_ENTRY as string]: String(NEWEST_TEMPLATE),
     },
   });
   drawLetter(new Sheet(pdf), printable);

@@ -2,6 +2,7 @@
 // undefined for a file that it cannot read. Versions of unpdf after 1.7 need Node.js 22.
 import { parentPort, workerData } from 'node:worker_threads';
 import { extractText, getDocumentProxy, getResolvedPDFJS } from 'unpdf';
+import { TEMPLATE_ENTRY } from './attachments.js';
 
 export interface PdfRequest {
   readonly bytes: Uint8Array;
@@ -16,6 +17,8 @@ export interface PdfContent {
   readonly others: readonly string[];
   /** Empty beyond `maxPages` pages. It includes text that is invisible or covered. */
   readonly text: string;
+  /** The version of the template, if the file names one. */
+  readonly template: string | undefined;
 }
 
 type Attachments = Record<string, { readonly filename: string; readonly content?: Uint8Array }>;
@@ -29,8 +32,10 @@ async function readContent({ bytes, names, maxPages }: PdfRequest): Promise<PdfC
   const others = Object.values(all).flatMap(({ filename }) =>
     names.includes(filename) ? [] : filename,
   );
-  if (pdf.numPages > maxPages) return { attachments, others, text: '' };
-  return { attachments, others, text: (await extractText(pdf, { mergePages: true })).text };
+  const { Custom } = (await pdf.getMetadata()).info as { Custom?: Record<string, unknown> };
+  const template = Custom?.[TEMPLATE_ENTRY]?.toString();
+  const text = pdf.numPages > maxPages ? '' : (await extractText(pdf, { mergePages: true })).text;
+  return { attachments, others, text, template };
 }
 
 // A library that does not load is our fault, and must not be reported as a damaged file.

@@ -1,6 +1,7 @@
 // Takes the e-invoice, the proof and the text out of a PDF that somebody else made.
 import { Worker } from 'node:worker_threads';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { parseTemplateVersion, type TemplateVersion } from '../../../rpc/src/templates/versions.js';
 import { MAX_STATEMENT_BYTES } from '../files/statementFile.js';
 import { E_INVOICE_FILE, PROOF_FILE } from './attachments.js';
 import type { PdfContent, PdfRequest } from './pdfReadWorker.js';
@@ -14,6 +15,7 @@ const WATCH_MS = 20;
 export interface InvoicePdf extends Pick<PdfContent, 'others' | 'text'> {
   readonly eInvoice: string;
   readonly proof: unknown;
+  readonly template: TemplateVersion;
 }
 
 async function unpack(file: string, bytes: Uint8Array): Promise<PdfContent> {
@@ -40,9 +42,10 @@ async function unpack(file: string, bytes: Uint8Array): Promise<PdfContent> {
   }
 }
 
-/** Throws FILE_FORMAT and TOO_LARGE. */
+/** Throws FILE_FORMAT, UNKNOWN_TEMPLATE and TOO_LARGE. */
 export async function readInvoicePdf(file: string, bytes: Uint8Array): Promise<InvoicePdf> {
-  const { attachments, others, text } = await unpack(file, bytes);
+  const { attachments, others, text, template: named } = await unpack(file, bytes);
+  const template = parseTemplateVersion(named);
   const refuse = (why: string): never => {
     throw new ProtocolError('FILE_FORMAT', `${file}: ${why}`, { file });
   };
@@ -60,7 +63,7 @@ export async function readInvoicePdf(file: string, bytes: Uint8Array): Promise<I
   );
   const eInvoice = readAttachment(E_INVOICE_FILE, 'the e-invoice was removed from this PDF');
   try {
-    return { eInvoice, proof: JSON.parse(proof), others, text };
+    return { eInvoice, proof: JSON.parse(proof), others, text, template };
   } catch {
     return refuse('the proof in this PDF is damaged; ask for a new copy');
   }

@@ -142,14 +142,14 @@ export async function reportPdf(
   trust: Trust | undefined,
   options: BillOptions,
 ): Promise<void> {
-  const { eInvoice, proof, others, text } = await readInvoicePdf(
+  const { eInvoice, proof, others, text, template } = await readInvoicePdf(
     file,
     readBytes(file, MAX_STATEMENT_BYTES),
   );
   const claims = readClaims(eInvoice);
   const given = { proof, claims, trust: trust ?? createSelfTrust(proof) };
   const found = (isBill(proof) ? checkBillProof : checkStatementProof)(given, options);
-  const page = compareWithText(claims, text, found.account);
+  const page = compareWithText(claims, { text, template }, found.account);
   const files = others.map((name) => `the attachment ${quote([name])}`);
   const unproved = [...page.unproved, ...files, ...found.unproved];
   const checked = { ...found, unproved, way: trust && found.way };

@@ -18,6 +18,7 @@ import {
 import { bytesOf } from '../statement/form.js';
 import { embeddedIn } from '../statement/markup.js';
 import { comparePage } from '../statement/pageFaults.js';
+import { readPageTemplate } from '../templates/versions.js';
 import {
   BILL_FORM,
   formatAmounts,
@@ -30,7 +31,7 @@ import { type BillBooks, type BookDay, type BookPoint, openBooks } from './books
 import { formatDay } from './calendar.js';
 import { countFrom, readIndexes, readTariffs, verifyLeaves } from './leaves.js';
 import { listNotices, type Notice } from './notices.js';
-import { renderBill } from './page.js';
+import { BILL_TEMPLATES } from './page.js';
 
 export interface BillFault {
   /** Which check failed. */
@@ -65,10 +66,11 @@ export function findBill(text: string): FoundBill | undefined {
 }
 
 /**
- * Throws where nothing can be said of the bill: FILE_FORMAT, WRONG_CHAIN, BAD_PROOF and the codes
- * of light-clients 3.4.
+ * Throws where nothing can be said of the bill: FILE_FORMAT, UNKNOWN_TEMPLATE, WRONG_CHAIN,
+ * BAD_PROOF and the codes of light-clients 3.4.
  */
 export function verifyBill(found: FoundBill, known: KnownGenesis | KnownHeader): CheckedBill {
+  if (found.html !== undefined) readPageTemplate(found.html);
   const bill = readBill(found.json);
   const { hops, leaves } = bill.proof;
   const way = verifyHeaders({ what: 'bill', chainId: bill.invoice.chainId, hops }, known);
@@ -209,8 +211,8 @@ function checkCorrection({ bill: { invoice } }: BillBooks): string[] {
   return addsUp ? [] : ["the correction's lines do not add up to its total"];
 }
 
-function checkPage({ bill }: BillBooks, html: string): string[] {
-  return comparePage(html, (language) => [renderBill(bill, language)]).map(
+function checkPage(books: BillBooks, html: string): string[] {
+  return comparePage(html, (language, version) => [BILL_TEMPLATES[version](books, language)]).map(
     ({ field, says, proved }) =>
       `the page shows "${says}"${field === 'page' ? '' : ` as ${field}`}, ` +
       `but its data give "${proved}"`,

@@ -1,5 +1,4 @@
-// The text of a bill in each language. Kept pages are compared with what page.ts writes, so a
-// change of wording needs a new form of the bill.
+// The text of a bill in the newest template, in each language.
 import type { Language } from '../statement/words.js';
 
 const en = {

@@ -91,6 +91,15 @@ export type Tariff = Statement['markets'][number];
 export type Neighbour = Statement['neighbours'][number];
 export type TieRow = NonNullable<Statement['ties']>[number];
 
+/** Who signed the block header under which a statement is proved. */
+export interface Seal {
+  readonly height: bigint;
+  /** Chain ms. */
+  readonly timeMs: bigint;
+  readonly hash: string;
+  readonly signers: number;
+}
+
 const misfit = (field: string, expected: string): never => {
   throw new ProtocolError('FILE_FORMAT', `${field}: expected ${expected}`, { field });
 };

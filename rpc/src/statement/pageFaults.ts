@@ -1,28 +1,29 @@
 // Whether a page says what the statement in it says. Numbers that were changed are named; all else
 // has to be what this program writes, too: with one word "you pay" becomes "you get".
+import { readPageTemplate, type TemplateVersion } from '../templates/versions.js';
 import type { Fault, Statement } from './form.js';
 import { figuresIn } from './markup.js';
-import { type Seal, statementPage } from './page.js';
+import { type Seal, STATEMENT_TEMPLATES } from './page.js';
 import { type Language, LANGUAGES } from './words.js';
 
 const SAVED = /^<!DOCTYPE html>\n<!-- saved from url=[^>\n]* -->\n/;
 
 /** `seal`: of whoever checked the statement; a page may have been made without one. */
 export const pageFaults = (html: string, statement: Statement, seal?: Seal): readonly Fault[] =>
-  comparePage(html, (language) =>
-    [seal, undefined].map((by) => statementPage(statement, language, by)),
+  comparePage(html, (language, version) =>
+    [seal, undefined].map((by) => STATEMENT_TEMPLATES[version](statement, language, by)),
   );
 
-/** `render` returns the pages that this program could have written in a language. */
+/** `render` returns the pages that this program could have written in a language and template. */
 export function comparePage(
   html: string,
-  render: (language: Language) => readonly string[],
+  render: (language: Language, version: TemplateVersion) => readonly string[],
 ): readonly Fault[] {
   const [, given] = /<html lang="(\w\w)"/.exec(html) ?? [];
   const language = LANGUAGES.find((one) => one === given) ?? 'en';
   // Mail may change the ends of lines, and browsers note whence they saved a page.
   const page = html.replaceAll('\r\n', '\n').replace(SAVED, '<!DOCTYPE html>');
-  const [own, other] = render(language)
+  const [own, other] = render(language, readPageTemplate(page))
     .map((text) => ({ text, at: alike(page, text) }))
     .sort((a, b) => b.at - a.at);
   if (own === undefined || [own.text, other?.text].includes(page)) return [];

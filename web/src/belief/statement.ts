@@ -8,6 +8,7 @@ import { knownGenesis } from '../../../rpc/src/statement/known.js';
 import { embeddedIn } from '../../../rpc/src/statement/markup.js';
 import { sealOf } from '../../../rpc/src/statement/page.js';
 import { pageFaults } from '../../../rpc/src/statement/pageFaults.js';
+import { readPageTemplate } from '../../../rpc/src/templates/versions.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { supports } from '../../../core/src/rules.js';
@@ -40,6 +41,7 @@ export async function statementTask(task: StatementTask, of: StatementNeeds): Pr
       throw new ProtocolError('BAD_PROOF', `${of.node.name}: ${checked.faults[0]?.field}`);
     return shown(checked);
   }
+  if (hasUnknownTemplate(task.text)) return { is: 'told', code: 'UNKNOWN_TEMPLATE' };
   if (task.text.includes('"busbar-bill/')) {
     // Only these bills need the arithmetic of commitments.
     const { checkBillText } = await loaded(import('./bill.js'));
@@ -73,6 +75,15 @@ async function madeBy(
     if (error instanceof ProtocolError && error.code === 'NOT_FOUND')
       return { is: 'told', code: error.code };
     throw error;
+  }
+}
+
+function hasUnknownTemplate(text: string): boolean {
+  try {
+    readPageTemplate(text);
+    return false;
+  } catch (error) {
+    return error instanceof ProtocolError && error.code === 'UNKNOWN_TEMPLATE';
   }
 }
 

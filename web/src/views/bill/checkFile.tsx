@@ -61,6 +61,8 @@ async function findIn(file: File): Promise<Found> {
   if (file.size > MAX_BYTES) return { said: [noStatement] };
   const task = { is: 'verify', text: await file.text(), language: language.value } as const;
   const verdict = await check(task, PATIENCE_MS);
+  if (verdict.is === 'told' && verdict.code === 'UNKNOWN_TEMPLATE')
+    return { said: [billWords().newerFile] };
   const bill = verdict.is === 'told' ? verdict.value?.bill : undefined;
   if (bill !== undefined) return describeBill(bill as BillVerdict);
   if (verdict.is !== 'proved') return { said: [verdict.is === 'told' ? notNow : noStatement] };

@@ -51,6 +51,7 @@ interface BillWords {
   readonly noStatement: string;
   /** Of a spreadsheet or a printed page. */
   readonly noProofs: string;
+  readonly newerFile: string;
   readonly noPdf: string;
   readonly notNow: string;
 }
@@ -111,6 +112,7 @@ const tradingWords = wordsOf<BillWords>({
     noProofs:
       'Spreadsheets and printed pages contain no proofs, so nobody can check them. Ask for the ' +
       'file that the page saves under “To print” or “For programs”.',
+    newerFile: 'A newer release of Busbar made this file. Update Busbar to check it.',
     noPdf:
       'This page cannot check a PDF. Your personal page checks the community’s invoices, and so ' +
       'does “busbar verify FILE --genesis genesis.json”. A page printed to PDF has no proofs.',
@@ -163,6 +165,7 @@ const tradingWords = wordsOf<BillWords>({
     noStatement: '这不是您社区的账单，或文件已损坏。',
     noProofs:
       '电子表格和打印件里没有证明，所以无法核对。请索取本页用“打印”或“供程序使用”保存的文件。',
+    newerFile: '此文件由较新版本的 Busbar 生成。请更新 Busbar 后再核对。',
     noPdf:
       '本页无法核对 PDF。社区开具的账单可在您的个人页面核验，也可用' +
       '“busbar verify FILE --genesis genesis.json”核验。打印成 PDF 的页面里没有证明。',
@@ -223,6 +226,8 @@ const tradingWords = wordsOf<BillWords>({
     noProofs:
       'In Tabellen und Ausdrucken stecken keine Beweise, darum kann sie niemand prüfen. Bitten ' +
       'Sie um die Datei, die diese Seite unter „Zum Drucken“ oder „Für Programme“ sichert.',
+    newerFile:
+      'Diese Datei stammt von einer neueren Busbar-Version. Aktualisieren Sie Busbar zum Prüfen.',
     noPdf:
       'Diese Seite kann kein PDF prüfen. Rechnungen der Gemeinschaft prüft Ihre persönliche ' +
       'Seite oder „busbar verify DATEI --genesis genesis.json“. Ein als PDF gedruckter Auszug ' +

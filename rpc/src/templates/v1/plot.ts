@@ -1,6 +1,6 @@
 // The picture of a statement: what was used in each row above the line, what was sold below it;
 // neighbours and grid as everywhere else by their colours, which differ on grey paper, too.
-import { escaped, quoted } from './markup.js';
+import { escaped, quoted } from '../../statement/markup.js';
 
 export interface Bar {
   /** Under it; empty: none. */
