@@ -16,7 +16,7 @@ import { outside } from './params.js';
 import { ENERGY_SOURCES, isEnergySource } from './sources.js';
 import { faultOf } from './tariffs.js';
 import { CHAIN_DAY_MS, CHAIN_HOUR_MS } from './time.js';
-import { hasTrait } from './mechanismTraits.js';
+import { hasPool, hasTrait } from './mechanismTraits.js';
 
 /** What a bilateral market may name in `beside` (settlement 1.5). */
 export function checkBeside(markets: readonly MarketConfig[]): void {
@@ -77,15 +77,15 @@ function checkPriced(market: MarketConfig): void {
     outside('readingDeadlineMs', 'must not exceed the length of a period');
   checkModules(market);
   if (hasTrait(market.mechanism, 'signsContracts')) checkDisputes(market);
-  if (hasTrait(market.mechanism, 'sharesByMeter')) checkMetered(market);
+  if (hasTrait(market.mechanism, 'sharesByMeter') && periodMs > CHAIN_HOUR_MS)
+    outside('periodMs', 'must not exceed one hour in a metered market');
+  if (hasPool(market)) checkPoolPrice(market);
 }
 
-/** Homes gain by what they share, and have it settled while they remember it (market-metered 5). */
-function checkMetered(market: MarketConfig): void {
-  const { periodMs, params } = market;
-  const { feedIn, retail, price, tick } = params;
+/** Both sides must gain by what they share (market-metered 5). */
+function checkPoolPrice(market: MarketConfig): void {
+  const { feedIn, retail, price, tick } = market.params;
   const fees = wheelingOf(market);
-  if (periodMs > CHAIN_HOUR_MS) outside('periodMs', 'must not exceed one hour in a metered market');
   if (feedIn + fees > retail)
     outside('wheeling', 'leaves no room for a price for neighbours between feedIn and retail');
   if (price % tick !== 0n) outside('price', 'must be a multiple of the tick');

@@ -2,7 +2,7 @@
 // come to without trade between neighbours. Totals, statements, homes, the page and the reports all
 // compare against this one calculation (settlement 9).
 import { least } from './amount.js';
-import { hasTrait } from './mechanismTraits.js';
+import { hasPool } from './mechanismTraits.js';
 
 /** The market parameters of one delivery period that the comparison depends on. */
 export interface GridTerms {
@@ -19,11 +19,11 @@ interface Market {
   readonly params: { readonly retail: bigint; readonly feedIn: bigint; readonly netting: boolean };
 }
 
-/** Whether a market nets import against export. Only `metered` has the parameter. */
+/** Whether a market nets import against export. Only a market with a pool does. */
 export const hasNetting = (market: {
   readonly mechanism: string;
   readonly params: { readonly netting?: unknown };
-}): boolean => hasTrait(market.mechanism, 'sharesByMeter') && market.params.netting !== false;
+}): boolean => hasPool(market) && market.params.netting !== false;
 
 /** Extracts the grid's terms from a market that has the parameters of one delivery period. */
 export const extractGridTerms = (market: Market): GridTerms => ({

@@ -61,6 +61,8 @@ export const OVERVIEW_PERIODS = 3000;
 export const OVERVIEW_DEALS = 20_000;
 /** Largest sellers, and largest buyers, that the regulator's overview names. */
 export const OVERVIEW_SHARES = 10;
+/** A household's newest failed credit windows, which a correction can still clear. */
+export const MAX_FAILED_WINDOWS = 16;
 /** Feeder meters whose last finding a node keeps for the operator's web UI. */
 export const MAX_FEEDER_FINDINGS = 64;
 /** Suspect meters that one finding of a feeder meter names. */

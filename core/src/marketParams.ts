@@ -247,6 +247,16 @@ export const MARKET_PARAMS = {
     // Households see their neighbours' orders and trades without accounts.
     anonymous: param('flag', 'anonymous', false),
   }),
+  ...assignVersion(7, {
+    // Neighbours share what their contracts leave, as in `metered` (settlement 12).
+    residualSharing: param('flag', 'residualSharing', false),
+    // Credit judges a household's bias over this time; 0: each period (market-bilateral G11).
+    creditWindowMs: param('ms', 'creditWindowMs', 0n, { max: 30n * CHAIN_DAY_MS }),
+    // A credit window stays open until its contracts reach this energy.
+    creditWindowWh: param('energy', 'creditWindowVolume', 2000n, { max: 10n ** 12n }),
+    // A window's bias is a default above this part of its contracted energy.
+    tolBiasPpm: param('ratio', 'tolBias', 400_000n, { max: PPM }),
+  }),
 } as const satisfies Record<string, Param>;
 
 export type ParamName = keyof typeof MARKET_PARAMS;

@@ -26,6 +26,7 @@ import {
   type ParamName,
 } from './marketParams.js';
 import { CHAIN_MECHANISMS, type Mechanism } from './mechanisms.js';
+import { hasPool } from './mechanismTraits.js';
 
 export {
   decimalsOf,
@@ -201,6 +202,18 @@ export const hasParam = (mechanism: Mechanism, name: ParamName): boolean => {
   return of === undefined || of.includes(mechanism);
 };
 
+/** The parameters of `metered` that a trading market has while `residualSharing` is on. */
+export const POOL_PARAMS: readonly ParamName[] = ['price', 'fixedPrice', 'netting'];
+
+interface MarketWithPool {
+  readonly mechanism: Mechanism;
+  readonly params: { readonly residualSharing: boolean };
+}
+
+/** Whether a parameter has an effect in this market, by its mechanism and its other parameters. */
+export const usesParam = ({ mechanism, params }: MarketWithPool, name: ParamName): boolean =>
+  hasParam(mechanism, name) || (params.residualSharing && POOL_PARAMS.includes(name));
+
 /** The default of a parameter, or undefined where it must be given or follows from others. */
 export function defaultOf(
   mechanism: Mechanism,
@@ -238,8 +251,8 @@ export function pricedAt(market: MarketConfig, startMs: bigint): MarketConfig {
 }
 
 /** The price between neighbours in a band: its middle, unless `fixedPrice` is on. */
-const priceIn = ({ mechanism }: MarketConfig, params: MarketParams): bigint =>
-  mechanism === 'metered' && !params.fixedPrice ? middlePrice(params) : params.price;
+const priceIn = (market: MarketConfig, params: MarketParams): bigint =>
+  hasPool(market) && !params.fixedPrice ? middlePrice(params) : params.price;
 
 /** The market in each of its bands, or as it is. */
 export const everyPrice = (market: MarketConfig): readonly MarketConfig[] =>

@@ -1,7 +1,7 @@
 // The properties of each market mechanism. Code outside a mechanism's own folder asks for a
 // property instead of comparing names, so a new mechanism declares here how the rest of Busbar
 // treats it.
-import type { Mechanism } from './markets.js';
+import type { Mechanism } from './mechanisms.js';
 
 export type Trait =
   /** Nobody bids: the market shares metered energy at a price that is known in advance. */
@@ -78,3 +78,11 @@ export function hasTrait(mechanism: string | undefined, trait: Trait): boolean {
 /** Whether meters can be enrolled in the market. */
 export const takesMeters = ({ mechanism }: { readonly mechanism?: string }): boolean =>
   !hasTrait(mechanism, 'publishesBooks');
+
+/**
+ * Whether neighbours share metered energy at the market's `price`: all of it in `metered`, and what
+ * contracts leave in a market with residual sharing.
+ */
+export const hasPool = (market: { readonly mechanism: string; readonly params: object }): boolean =>
+  hasTrait(market.mechanism, 'sharesByMeter') ||
+  ('residualSharing' in market.params && market.params.residualSharing === true);

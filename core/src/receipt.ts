@@ -6,6 +6,7 @@ import { compareBytes } from './bytes.js';
 import { HASH_BYTES, type Hash } from './hash.js';
 import type { AccountId } from './ids.js';
 import { computeListRoots, listRoot } from './merkle.js';
+import { SHARED_TOTAL_NAMES } from './shared.js';
 import { rankBytes, sortByRank } from './sort.js';
 import { TIE_TOTAL_NAMES } from './tieTotals.js';
 import { backOf, TOTAL_NAMES } from './totals.js';
@@ -100,6 +101,15 @@ export const LINE_KINDS = {
   // The part of the `total` event `number` that went over a tie (settlement 9.8); since: the first
   // `total` event that had such an event beside it.
   tieTotal: { kind: 24, fields: ['market', 'tie', 'number', 'since', ...TIE_TOTAL_NAMES] },
+  // The part of the `settlement` event `version` that went through residual sharing
+  // (settlement 12.7). That event's `energyMoney` and `fees` include it.
+  shared: {
+    kind: 25,
+    fields: ['market', 'period', 'soldWh', 'boughtWh', 'price', 'wheeling', 'version'],
+  },
+  // The part of the `total` event `number` that went through residual sharing; since: the first
+  // `total` event that had such an event beside it.
+  sharedTotal: { kind: 26, fields: ['market', 'number', 'since', ...SHARED_TOTAL_NAMES] },
 } as const;
 export type LineKind = keyof typeof LINE_KINDS;
 

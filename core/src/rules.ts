@@ -128,7 +128,12 @@ const FEATURES = {
     ],
   },
   7: {
-    rules: [],
+    rules: [
+      // A household may set price limits in any market, for residual sharing (settlement 12).
+      'limitsEverywhere',
+      // A centre may suspend a household that is suspended for its credit (market-bilateral G12).
+      'suspendsForGood',
+    ],
   },
 } as const satisfies Record<Version, Features<string>>;
 

@@ -18,3 +18,12 @@ export const splitTraded = ({ side, tradedWh, otherSideWh = 0n }: TradedLine): T
   soldWh: side === 'sell' ? tradedWh : otherSideWh,
   boughtWh: side === 'buy' ? tradedWh : otherSideWh,
 });
+
+/** What a household sold and bought in its market: by contract, and by residual sharing. */
+export function sumTraded(line: TradedLine & { readonly shared?: Traded | undefined }): Traded {
+  const { soldWh, boughtWh } = splitTraded(line);
+  return {
+    soldWh: soldWh + (line.shared?.soldWh ?? 0n),
+    boughtWh: boughtWh + (line.shared?.boughtWh ?? 0n),
+  };
+}

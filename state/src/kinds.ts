@@ -32,7 +32,7 @@ import { evidence } from './centres/evidence.js';
 import { reclaim } from './centres/reclaim.js';
 import { admit, readmit, suspend } from './tx/admit.js';
 import { cancel, revealBid, sealBid } from './tx/bids.js';
-import { isSuspended, type TxRule, type VerifyTx } from './tx/context.js';
+import { isSuspended, isSuspendedForCredit, type TxRule, type VerifyTx } from './tx/context.js';
 import { retireCertificate, transferCertificate } from './tx/certificates.js';
 import { correct } from './tx/correct.js';
 import { describeMeter } from './tx/describeMeter.js';
@@ -198,6 +198,12 @@ const GOES_ON: ReadonlySet<TxKind> = new Set([
   'keepKey',
 ]);
 
+/** A household that is suspended for its credit still shares, so it still sets its terms. */
+const setsPoolTerms = (env: TxEnv, { kind, sender }: Tx): boolean =>
+  (kind === 'limits' || kind === 'greenPreference') &&
+  supports(env.chain.version, 'limitsEverywhere') &&
+  isSuspendedForCredit(env, sender);
+
 /**
  * Why the transaction cannot stand in a block of that time on this state, or what writes it there:
  * called at once, with its place in the chain.
@@ -215,7 +221,8 @@ export function judgeTx(env: TxEnv, tx: Tx): ErrorCode | ((ledger: Ledger, place
   if (sender === undefined) return 'UNKNOWN_SENDER';
   if (isReplay(world, env.ids, tx)) return 'DUPLICATE_TX';
   if (!env.verify(sender.publicKey, tx)) return 'BAD_SIGNATURE';
-  if (isSuspended(sender, timeMs) && !GOES_ON.has(tx.kind)) return 'SUSPENDED';
+  if (isSuspended(sender, timeMs) && !GOES_ON.has(tx.kind) && !setsPoolTerms(env, tx))
+    return 'SUSPENDED';
   const held = refuseForParking(world, tx);
   if (held !== undefined) return held;
   const { verify, verifyBeacon: verifies = verifyBeacon } = env;

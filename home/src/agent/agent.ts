@@ -5,7 +5,7 @@ import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { type MarketConfig, wheelingOf } from '../../../core/src/markets.js';
 import { marketAt } from '../../../core/src/marketTerms.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { Bid } from './bid.js';
 import { addFlexibility } from './devices/flexibility.js';
 import { PeriodWork } from './periodWork.js';
@@ -253,12 +253,12 @@ export class Agent {
     const habit = habitOf(market);
     const coming = BigInt(Math.floor(nowMs / Number(market.periodMs))) + 1n;
     const comingMs = Number(coming * market.periodMs);
-    if (market.id === this.#home.market && this.#home.isByHand !== true)
-      statePreference(this.#workOf(market, coming, nowMs));
-    if (habit === undefined) {
-      if (this.#home.isByHand !== true) this.#limits.turn(this.#workOf(market, coming, nowMs));
-      return comingMs;
+    if (market.id === this.#home.market && this.#home.isByHand !== true) {
+      const next = this.#workOf(market, coming, nowMs);
+      statePreference(next);
+      if (hasPool(next.market)) this.#limits.turn(next);
     }
+    if (habit === undefined) return comingMs;
     if (habit.isOpenTo?.(this.#home) === false) return comingMs;
     if (market.id === this.#home.market && this.#home.ties !== undefined)
       offerAcross(this.#workOf(market, coming, nowMs));

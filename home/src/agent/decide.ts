@@ -26,7 +26,7 @@ import type { HomeOptions } from './home.js';
 import { limitsOf } from './limits.js';
 import { passOnSubsidy } from './markets/gridPrices.js';
 import { type ForecastQuery, netOf } from './past.js';
-import { ownStrategy, type Situation, type Wish } from './strategy.js';
+import { describePrices, ownStrategy, type Situation, type Wish } from './strategy.js';
 import type { Terms } from './terms.js';
 import type { Wished } from './wishes.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -180,7 +180,6 @@ function expected(deciding: Deciding): Guess | undefined {
 
 function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wish | undefined {
   const { home, market, startMs, lastPrices } = work;
-  const { feedIn, retail, tick } = market.params;
   const unit = 10 ** home.chain.priceDecimals;
   const situation: Situation = {
     guess: known.guess,
@@ -188,9 +187,7 @@ function wished(work: Deciding, known: Pick<Situation, 'guess' | 'credit'>): Wis
     mechanism: market.mechanism,
     startMs,
     periodMs: Number(market.periodMs),
-    feedIn: Number(feedIn) / unit,
-    retail: Number(retail) / unit,
-    tick: Number(tick) / unit,
+    ...describePrices(market, home.chain.priceDecimals),
     cep: lastPrices && Number(lastPrices.cep) / unit,
     floorPrice: lastPrices?.floor === undefined ? undefined : Number(lastPrices.floor) / 2 / unit,
     luck: home.luck?.(startMs) ?? luckOf(home, startMs),

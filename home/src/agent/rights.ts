@@ -7,7 +7,7 @@ import { contractIdOf } from '../../../core/src/listing.js';
 import { guessOf } from './decide.js';
 import { type PeriodWork, idOf } from './periodWork.js';
 import { middleOf } from './forecast.js';
-import { limitsOf } from './limits.js';
+import { computeConcessionLimits } from './limits.js';
 import type { PeriodNews, Trade } from './news.js';
 import { soldOn, TIE } from './promises.js';
 
@@ -45,7 +45,7 @@ function isMuch({ market }: PeriodWork, wh: bigint, ofWh: bigint): boolean {
 
 function offer(work: PeriodWork, { trades = [] }: PeriodNews, extra: bigint): void {
   const { home, market, period, startMs } = work;
-  const { sellFrom } = limitsOf(market, home.terms());
+  const { sellFrom } = computeConcessionLimits(market, home.terms());
   let leftWh = extra;
   for (const { buyer, index, energyWh, price: paid } of trades) {
     const wh = least(leftWh, energyWh);
@@ -69,7 +69,7 @@ function offer(work: PeriodWork, { trades = [] }: PeriodNews, extra: bigint): vo
 function take(work: PeriodWork, { rights = [], trades = [] }: PeriodNews, missing: bigint): void {
   const { home, market, period } = work;
   const { account } = home.wallet;
-  const { buyUpTo } = limitsOf(market, home.terms());
+  const { buyUpTo } = computeConcessionLimits(market, home.terms());
   const own = trades.filter(({ seller }) => seller === account);
   // Whoever sold too much may only take back what is its own.
   const fits = rights.filter(

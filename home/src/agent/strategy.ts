@@ -2,8 +2,9 @@
 // is one function; an owner's file may replace it. Whatever it says, the agent keeps to the owner's
 // terms, to the market's rules and to what the home has not promised yet (decide.ts).
 import { FULL_CREDIT } from '../../../core/src/draw.js';
-import type { Mechanism } from '../../../core/src/markets.js';
+import type { MarketConfig, Mechanism } from '../../../core/src/markets.js';
 import { type Guess, middleOf } from './forecast.js';
+import { POOL_MARGIN_PERCENT } from './limits.js';
 
 /** Energies are Wh, prices currency per kWh. */
 export interface Situation {
@@ -16,6 +17,8 @@ export interface Situation {
   /** What the grid pays, and what it charges. */
   readonly feedIn: number;
   readonly retail: number;
+  /** With residual sharing: the price at which neighbours share what no contract covers. */
+  readonly poolPrice?: number | undefined;
   /** Prices are multiples of it. */
   readonly tick: number;
   /** Performance credit, 0 to 100: missing energy costs some. undefined: there is none. */
@@ -71,8 +74,22 @@ function amountsOf({ guess, credit }: Situation): { readonly sell: number; reado
 
 type Prices = Pick<
   Situation,
-  'feedIn' | 'retail' | 'tick' | 'luck' | 'cep' | 'floorPrice' | 'hasInternalPrice'
+  'feedIn' | 'retail' | 'poolPrice' | 'tick' | 'luck' | 'cep' | 'floorPrice' | 'hasInternalPrice'
 >;
+
+/** The market's prices as a strategy gets them. */
+export function describePrices(
+  { params }: MarketConfig,
+  priceDecimals: number,
+): Pick<Situation, 'feedIn' | 'retail' | 'poolPrice' | 'tick'> {
+  const unit = 10 ** priceDecimals;
+  return {
+    feedIn: Number(params.feedIn) / unit,
+    retail: Number(params.retail) / unit,
+    poolPrice: params.residualSharing ? Number(params.price) / unit : undefined,
+    tick: Number(params.tick) / unit,
+  };
+}
 
 /** First quotes lie within this share of the tariffs' span on either side of the last CEP. */
 const CEP_SPREAD = 0.1;
@@ -89,11 +106,19 @@ function startFromCep(side: Wish['side'], cep: number, prices: Prices): number {
 }
 
 export function priceOf(side: Wish['side'], prices: Prices): number {
-  const { feedIn, retail, tick, cep } = prices;
-  if (cep !== undefined) return startFromCep(side, cep, prices);
+  const { feedIn, retail, poolPrice, tick, cep } = prices;
+  // Without a contract a home gets the grid's price, or with residual sharing nearly the pool's.
+  const margin = ((retail - feedIn) * POOL_MARGIN_PERCENT) / 100;
+  const reach = tick * Math.floor(margin / tick + 1e-6);
+  const low = poolPrice === undefined ? feedIn : Math.max(feedIn, poolPrice - reach);
+  const high = poolPrice === undefined ? retail : Math.min(retail, poolPrice + reach);
+  if (cep !== undefined) {
+    const price = startFromCep(side, cep, prices);
+    return poolPrice === undefined ? price : Math.min(high, Math.max(low, price));
+  }
   // The game would pass over the dearer of two sellers even where supply is short: all ask alike.
   const luck = prices.hasInternalPrice === true ? 0.5 : prices.luck;
-  const steps = Math.floor((retail - feedIn) / tick + 1e-6);
+  const steps = Math.floor((high - low) / tick + 1e-6);
   const pick = Math.floor(luck * (Math.floor(steps / 2) + 1));
-  return feedIn + tick * (side === 'sell' ? pick : steps - pick);
+  return low + tick * (side === 'sell' ? pick : steps - pick);
 }

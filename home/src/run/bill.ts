@@ -10,7 +10,7 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { netOf } from '../../../core/src/totals.js';
-import { splitTraded } from '../../../core/src/traded.js';
+import { sumTraded } from '../../../core/src/traded.js';
 import { ACCOUNTS, OLD_SETTLEMENTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
 import { PARKED } from '../../../state/src/parking/tables.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
@@ -59,7 +59,7 @@ export function billedIn(
   if (line === undefined) return undefined;
   const moneyOf = (of: typeof line): bigint =>
     netOf(addTiePosition(billOf(market, of, position), tied));
-  const [traded, overTies] = [splitTraded(line), computeTieAmounts(tied)];
+  const [traded, overTies] = [sumTraded(line), computeTieAmounts(tied)];
   const isCorrected = line.quality === 'corrected';
   const first = isCorrected ? read(OLD_SETTLEMENTS, { ...key, version: 1n }) : undefined;
   const owner = read(ACCOUNTS, account);

@@ -70,9 +70,10 @@ export function lookAt(given: Leaves, wanted: Wanted): Seen {
   });
   const profile = profileOf(leaves, account);
   const own = marketOf(chain, profile.market ?? '');
-  const isMetered = hasTrait(own?.mechanism, 'sharesByMeter');
+  const hasLimits =
+    hasTrait(own?.mechanism, 'sharesByMeter') || supports(chain.version, 'limitsEverywhere');
   const limits =
-    own && isMetered ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
+    own && hasLimits ? read(LIMITS, { market: own.id, account })?.terms.at(-1) : undefined;
   const mandate = supports(chain.version, 'mandate')
     ? findMandate(read, account, given.timeMs)
     : undefined;

@@ -1,9 +1,9 @@
 // Flows and the security check (market-reputation 1.9, step 3): in the order of matching, against
 // base flow and the trades passed so far. A flow is signed, away from the grid positive. Decides
 // which trades pass; what becomes of the others is the market's business.
-import { magnitude, type WattHour } from '../../../core/src/amount.js';
+import { largest, least, magnitude, type WattHour } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
-import { type Grid, type GridTrade, usesOf } from './tree.js';
+import { type Grid, type GridTrade, type LineData, usesOf } from './tree.js';
 
 /** Flow per line, signed Wh of one period. */
 export type Flows = readonly bigint[];
@@ -51,13 +51,45 @@ export function selectOverloading<T extends GridTrade>(
   baseWh: Flows,
   trades: readonly T[],
 ): readonly T[] {
-  const flows = flowsWith(grid, baseWh, trades);
-  const isCarried = grid.lines.every(({ capacityWh }, line) =>
-    isSecure(capacityWh, baseWh[line] as bigint, flows[line] as bigint),
-  );
-  if (isCarried) return [];
+  if (carriesAll(grid, baseWh, trades)) return [];
   const gate = securityGate(grid, baseWh);
   return trades.filter((trade) => !gate(trade));
+}
+
+function carriesAll(grid: Grid, baseWh: Flows, trades: readonly GridTrade[]): boolean {
+  const flows = flowsWith(grid, baseWh, trades);
+  return grid.lines.every(({ capacityWh }, line) =>
+    isSecure(capacityWh, baseWh[line] as bigint, flows[line] as bigint),
+  );
+}
+
+/** A trade in the opposite direction can make room for one that the first pass has cut. */
+const FITTING_PASSES = 2;
+
+/**
+ * Returns the energy of each divisible trade that the branches carry (settlement 12.4). All stand
+ * if the branches carry their sum; otherwise each in turn gets the room that is left.
+ */
+export function fitToCapacity(
+  grid: Grid,
+  baseWh: Flows,
+  trades: readonly GridTrade[],
+): readonly WattHour[] {
+  if (carriesAll(grid, baseWh, trades)) return trades.map(({ energyWh }) => energyWh);
+  const flows = [...baseWh];
+  const fitted = trades.map(() => 0n);
+  for (let pass = 0; pass < FITTING_PASSES; pass++)
+    trades.forEach((trade, i) => {
+      const uses = usesOf(grid, trade);
+      let moreWh = trade.energyWh - (fitted[i] as bigint);
+      for (const { line, sign } of uses) {
+        const { capacityWh } = grid.lines[line] as LineData;
+        moreWh = least(moreWh, largest(capacityWh - sign * (flows[line] as bigint), 0n));
+      }
+      for (const { line, sign } of uses) flows[line] = (flows[line] as bigint) + sign * moreWh;
+      fitted[i] = (fitted[i] as bigint) + moreWh;
+    });
+  return fitted as WattHour[];
 }
 
 /** Whether every line carries a trade; then it counts in the flows. */

@@ -7,7 +7,7 @@ import { assert, present } from '../../../core/src/assert.js';
 import type { Side } from '../../../core/src/tx.js';
 import { type ContractAccount, type ContractLine, settleContracts } from '../call/settle.js';
 import { type Allocation, allocate, type EnergyContract } from './allocate.js';
-import { type CreditState, type CreditStep, creditStep } from './credit.js';
+import { type Conduct, type CreditState, type CreditStep, creditStep } from './credit.js';
 import { type Defaults, defaultsOf } from './defaults.js';
 import { type ContractFees, contractFees, type FeeContract } from './fees.js';
 import { createPricing, type Pricing } from './pricing.js';
@@ -28,6 +28,8 @@ export interface PeriodAccount {
   readonly credit: CreditState;
   /** Since before the period: shares nothing (G5). */
   readonly suspended: boolean;
+  /** With credit windows: counts for the credit in place of the period's own conduct (G11). */
+  readonly windowConduct?: Conduct | undefined;
 }
 
 export interface PeriodContract extends EnergyContract, FeeContract {
@@ -241,7 +243,9 @@ function creditSteps(
 ): readonly (CreditStep | undefined)[] {
   const { credit } = rules;
   if (credit === undefined) return accounts.map(() => undefined);
-  return accounts.map((account, i) => creditStep(account.credit, bookOf(books, i), credit));
+  return accounts.map((account, i) =>
+    creditStep(account.credit, account.windowConduct ?? bookOf(books, i), credit),
+  );
 }
 
 /** After the step of all nodes; a free default has the ratio 0. */

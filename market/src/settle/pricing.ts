@@ -1,7 +1,7 @@
 // Penalty prices of a period after the credit step of all nodes (market-bilateral 9, D8, G10): who
 // pays nothing, and the ratio of everybody else, computed once per credit and n.
 import { present } from '../../../core/src/assert.js';
-import type { CreditState, CreditStep } from './credit.js';
+import type { Conduct, CreditState, CreditStep } from './credit.js';
 import { penaltyOf, penaltyRatio } from './penalty.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
 import type { PenaltyRules } from './rules.js';
@@ -17,7 +17,10 @@ const NO_PENALTY: Pricing = { ratioOf: () => 0n, amountOf: () => 0n };
 
 /** Ratios by the credit after the step and n as it stands (V8); `rules` absent: no penalty. */
 export function createPricing(
-  accounts: readonly { readonly credit: CreditState }[],
+  accounts: readonly {
+    readonly credit: CreditState;
+    readonly windowConduct?: Conduct | undefined;
+  }[],
   steps: readonly (CreditStep | undefined)[],
   rules: PenaltyRules | undefined,
 ): Pricing {
@@ -33,7 +36,9 @@ export function createPricing(
   };
   return {
     ratioOf: (account) => {
-      const before = present(accounts[account], 'a party of the list').credit;
+      const { credit: before, windowConduct } = present(accounts[account], 'a party of the list');
+      // With credit windows, a shortfall costs only after a window has failed (G11).
+      if (windowConduct !== undefined && before.i === 0) return 0n;
       if (rules.freeAtFullCredit && before.C === FULL_CREDIT) return 0n;
       return ratioAt(steps[account]?.after ?? before);
     },

@@ -4,7 +4,6 @@ import {
   type ChainMs,
   largest,
   least,
-  magnitude,
   type PeriodIndex,
   type Price,
   type WattHour,
@@ -17,9 +16,10 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { type SealedBid, sealedBidHash } from '../../../core/src/seal.js';
 import type { Side } from '../../../core/src/tx.js';
-import { middleOf, ownForecast } from '../../../home/src/agent/forecast.js';
+import { type Guess, ownForecast } from '../../../home/src/agent/forecast.js';
 import { MemoryKeep } from '../../../home/src/agent/keep.js';
 import { MeterPast } from '../../../home/src/agent/past.js';
+import { describePrices, ownStrategy, priceOf } from '../../../home/src/agent/strategy.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { selectLimit } from '../../../state/src/mandates/rules.js';
 import { refusePhase } from '../../../state/src/tx/orders.js';
@@ -59,21 +59,22 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
 const TAKEN: ReadonlySet<ErrorCode> = new Set(['DUPLICATE_ORDER', 'NO_ORDER']);
 
 /**
- * Half way between the grid's prices, where its own buyers and sellers meet, or the household's
- * limit if that is stricter. Undefined if the grid's price beats the limit.
+ * The home program varies its prices by chance. An aggregator always takes the end of that range at
+ * which its own buyers and sellers meet, so that it can compute a sealed price again.
  */
-export function choosePrice(
-  { params }: MarketConfig,
-  side: Side,
-  limit: bigint,
-): Price | undefined {
-  const { feedIn, retail, tick } = params;
+const MEETING_LUCK = 1 - 1e-9;
+
+/**
+ * The price of the home program's strategy, or the household's limit if that is stricter. Undefined
+ * if the grid's price beats the limit.
+ */
+export function choosePrice(market: MarketConfig, side: Side, limit: bigint): Price | undefined {
+  const { feedIn, retail, tick } = market.params;
   const roundDown = (price: bigint): bigint => price - (price % tick);
-  const middle = roundDown((feedIn + retail) / 2n);
+  const wished = priceOf(side, { luck: MEETING_LUCK, ...describePrices(market, 0) });
+  const usual = BigInt(Math.round(wished / Number(tick))) * tick;
   const price =
-    side === 'buy'
-      ? least(middle, roundDown(limit))
-      : largest(middle, roundDown(limit + tick - 1n));
+    side === 'buy' ? least(usual, roundDown(limit)) : largest(usual, roundDown(limit + tick - 1n));
   return price < feedIn || price > retail ? undefined : (price as Price);
 }
 
@@ -164,7 +165,7 @@ export class Aggregator {
   }
 
   /** Sent once in a period, so that a bid that the household cancels stays cancelled. */
-  async #bid(actor: Actor, { account, mandate }: Household, nowMs: ChainMs): Promise<void> {
+  async #bid(actor: Actor, { account, mandate, credit }: Household, nowMs: ChainMs): Promise<void> {
     const periodMs = actor.parameters.markets.find(({ id }) => id === mandate?.market)?.periodMs;
     if (mandate === null || periodMs === undefined) return;
     const period = (nowMs / BigInt(periodMs) + 1n) as PeriodIndex;
@@ -175,11 +176,27 @@ export class Aggregator {
     const phase = isSealed ? 'declare' : 'orders';
     if (refusePhase(market, { period, timeMs: nowMs }, phase) !== undefined) return;
     await this.#take(step, async () => {
-      const netWh = await this.#forecast(actor, account, { market, period });
-      const side = netWh > 0n ? 'sell' : 'buy';
+      const guess = await this.#forecast(actor, account, { market, period });
+      const isJudged = market.params.credit || market.params.creditOnly;
+      const wish =
+        guess &&
+        ownStrategy({
+          mechanism: market.mechanism,
+          startMs: Number(period * market.periodMs),
+          periodMs: Number(market.periodMs),
+          guess,
+          credit: isJudged && credit !== undefined ? Number(credit) : undefined,
+          luck: MEETING_LUCK,
+          ...describePrices(market, actor.scale.price),
+        });
+      if (wish === undefined) return undefined;
+      const { side } = wish;
       const limit = selectLimit(mandate, side);
       const price = limit === null ? undefined : choosePrice(market, side, BigInt(limit));
-      const energyWh = least(magnitude(netWh), BigInt(mandate.energyWh)) as WattHour;
+      const energyWh = least(
+        BigInt(Math.floor(wish.energyWh)),
+        BigInt(mandate.energyWh),
+      ) as WattHour;
       if (price === undefined || energyWh === 0n || energyWh < market.params.minOrderWh)
         return undefined;
       const bid: Bid = {
@@ -199,12 +216,12 @@ export class Aggregator {
     });
   }
 
-  /** Wh fed in less Wh drawn, by the home program's forecast; 0 where it cannot tell. */
+  /** Wh fed in less Wh drawn, by the home program's forecast. */
   async #forecast(
     actor: Actor,
     account: string,
     at: { market: MarketConfig; period: bigint },
-  ): Promise<bigint> {
+  ): Promise<Guess | undefined> {
     const past = this.#pasts.get(account) ?? new MeterPast(new MemoryKeep());
     this.#pasts.set(account, past);
     const from = String((past.since(-1).at(-1)?.endMs ?? -1) + 1);
@@ -217,12 +234,11 @@ export class Aggregator {
     for (const { endMs, importWh, exportWh } of readings)
       past.add({ endMs: Number(endMs), importWh: BigInt(importWh), exportWh: BigInt(exportWh) });
     const periodMs = Number(at.market.periodMs);
-    const guess = ownForecast({
+    return ownForecast({
       startMs: Number(at.period) * periodMs,
       periodMs,
       past: past.of(periodMs),
     });
-    return guess === undefined ? 0n : BigInt(Math.trunc(middleOf(guess)));
   }
 }
 

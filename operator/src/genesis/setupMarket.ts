@@ -1,8 +1,9 @@
 // The market of a new community. `busbar setup` writes it, and an experiment with
 // `preset = "setup"` runs it. The demo starts from the same default parameters.
-import { hasParam, type Mechanism } from '../../../core/src/markets.js';
+import { hasParam, MARKET_PARAMS, type Mechanism } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { createMarketJson, listNewMarketParams } from './genesisMarket.js';
 import { priceDecimalsFor } from './prices.js';
 
@@ -20,6 +21,8 @@ export interface SetupMarket {
 const SHORT_PERIOD_MINUTES = 10;
 /** Four decimals leave room for a later price such as 8.03 cents. */
 const MIN_PRICE_DECIMALS = 4;
+/** So many good days in a row earn a point of credit back, and end the penalties. */
+const WINDOWS_PER_CREDIT_POINT = 3;
 
 /**
  * Lists the parameters that `setup` and the demo write, as a genesis file has them. Give each only
@@ -27,6 +30,12 @@ const MIN_PRICE_DECIMALS = 4;
  */
 export const listSetupParams = (mechanism: Mechanism, version: number): object => ({
   ...listNewMarketParams(mechanism, version),
+  ...(hasParam(mechanism, 'residualSharing') &&
+    version >= MARKET_PARAMS.residualSharing.broughtBy && {
+      residualSharing: true,
+      creditWindowMs: DAY_MS,
+      c: WINDOWS_PER_CREDIT_POINT,
+    }),
 });
 
 /** Creates the market as the genesis file has it. Throws USAGE. */

@@ -4,8 +4,14 @@ import { largest, type PeriodIndex } from '../../../core/src/amount.js';
 import { checkMarket } from '../../../core/src/checkMarket.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { type MarketConfig, MARKET_PARAMS, PARAM_NAMES } from '../../../core/src/markets.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import {
+  middlePrice,
+  POOL_PARAMS,
+  type MarketConfig,
+  MARKET_PARAMS,
+  PARAM_NAMES,
+} from '../../../core/src/markets.js';
+import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
 import { isVersion, NEWEST_VERSION } from '../../../core/src/rules.js';
 import { CHAIN_DAY_MS } from '../../../core/src/time.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
@@ -17,7 +23,12 @@ import { configOf } from '../connection/marketConfig.js';
 import type { MarketView } from '../connection/marketNow.js';
 import { hasKind } from '../connection/rulesOfChain.js';
 import { isDated } from '../data/stamp.js';
-import { createMarketJson, marketJson, type MarketOptions } from '../genesis/genesisMarket.js';
+import {
+  type Settings,
+  createMarketJson,
+  marketJson,
+  type MarketOptions,
+} from '../genesis/genesisMarket.js';
 import { type Actor, chainNow, type NewTx } from '../signing/submit.js';
 import { timeText } from './changeList.js';
 import { choosePrice, MIDDLE } from './neighbourPrice.js';
@@ -150,22 +161,32 @@ function changed(actor: Actor, view: MarketView, options: TermsOptions): MarketC
   // Weekdays that new bands leave out keep these prices.
   const print = (price: bigint): string => printMinimal(price, actor.scale.price);
   const usual = { feedIn: print(own.params.feedIn), retail: print(own.params.retail), mechanism };
+  const isSwitched = given.some(([file]) => file === MARKET_PARAMS.residualSharing.file);
+  // The pool's parameters can be read only beside the switch that gives them an effect.
+  const implied: Settings =
+    own.params.residualSharing && !isSwitched ? [[MARKET_PARAMS.residualSharing.file, 'on']] : [];
   const isMiddle = ([file, value]: readonly [string, string]): boolean =>
-    hasTrait(mechanism, 'sharesByMeter') && file === 'price' && value === MIDDLE;
+    (hasPool(own) || isSwitched) && file === 'price' && value === MIDDLE;
   const values = given.filter((one) => !isMiddle(one));
-  const read = readAs(actor, marketJson(own.id, { ...usual, param: values }));
+  const read = readAs(actor, marketJson(own.id, { ...usual, param: [...implied, ...values] }));
   const named = PARAM_NAMES.filter((name) =>
     values.some(([file]) => MARKET_PARAMS[name].file === file),
   );
-  const params = { ...own.params, ...Object.fromEntries(named.map((n) => [n, read.params[n]])) };
-  if (!hasTrait(mechanism, 'sharesByMeter')) return { ...own, params };
+  // A pool that opens or closes takes the defaults of its parameters.
+  const isReset = isSwitched && read.params.residualSharing !== own.params.residualSharing;
+  const taken = isReset ? [...named, ...POOL_PARAMS] : named;
+  const params = { ...own.params, ...Object.fromEntries(taken.map((n) => [n, read.params[n]])) };
+  if (!hasPool({ mechanism, params })) return { ...own, params };
+  const before = isReset
+    ? { ...params, price: middlePrice(params), fixedPrice: false }
+    : own.params;
   const request = {
     named,
     wantsMiddle: given.some(isMiddle),
     version: Number(actor.parameters.version),
     priceDecimals: actor.scale.price,
   };
-  return { ...own, params: { ...params, ...choosePrice(own.params, params, request) } };
+  return { ...own, params: { ...params, ...choosePrice(before, params, request) } };
 }
 
 async function firstPeriod(

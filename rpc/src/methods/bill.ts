@@ -7,7 +7,7 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { MAX_BILL_PERIODS } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type Amounts, amountsBy, TOTAL_FIELDS, TOTAL_NAMES } from '../../../core/src/totals.js';
-import { splitTraded } from '../../../core/src/traded.js';
+import { sumTraded } from '../../../core/src/traded.js';
 import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
 import { ACCOUNTS, POSITIONS, SETTLEMENTS } from '../../../state/src/schema.js';
 import { TIE_POSITIONS } from '../../../state/src/ties/tables.js';
@@ -89,7 +89,7 @@ function withPeriod(sum: Bill, read: ReadLeaf, { market, period, account: of }: 
   const isForfeited = owner !== undefined && position?.outcome === 'NOT_REVEALED';
   const inMarket: Amounts = {
     ...billOf(market, line, position),
-    ...splitTraded(line),
+    ...sumTraded(line),
     forfeited: isForfeited ? bondOf(owner, market, position.side) : 0n,
   };
   const more = addTiePosition(inMarket, read(TIE_POSITIONS, key));

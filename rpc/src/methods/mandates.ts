@@ -13,6 +13,7 @@ import { ACCOUNTS, METERS, ORDERS } from '../../../state/src/schema.js';
 import {
   account,
   accountText,
+  count,
   cursor,
   integer,
   list,
@@ -111,6 +112,7 @@ export const mandateMethods = {
           account: accountText("the household's account"),
           mandate: mandate.nullable().describe('null: it was revoked or has expired'),
           sealed: sealedBid.nullable().describe('the bid that waits to be revealed'),
+          credit: count("the household's credit score").optional(),
         }),
       ),
     }),
@@ -127,6 +129,7 @@ export const mandateMethods = {
         account: name,
         mandate: showMandate(leaves, id, aggregator),
         sealed: showSealedBid(leaves, id, aggregator),
+        credit: leaves.read(ACCOUNTS, id)?.credit,
       }));
       return {
         aggregator: printAccount(aggregator),

@@ -1,6 +1,11 @@
 // A market by the names of parameters 3 and 4, as several answers show it; amounts in base units.
 import { z } from 'zod';
-import { hasParam, type MarketConfig, OFFSETS, type ParamName } from '../../../core/src/markets.js';
+import {
+  usesParam,
+  type MarketConfig,
+  OFFSETS,
+  type ParamName,
+} from '../../../core/src/markets.js';
 import { termsOf } from '../../../core/src/marketTerms.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { offsetOf } from '../../../state/src/boundary/schedule.js';
@@ -64,7 +69,7 @@ export const marketsNow = (view: Pick<NodeView, 'chain' | 'tip'>) =>
 export function marketView(market: MarketConfig): z.output<typeof marketConfig> {
   const { id, mechanism, periodMs, params } = market;
   const offsets = OFFSETS[mechanism].map(({ name }) => [name, offsetOf(market, name)] as const);
-  const own = Object.entries(params).filter(([name]) => hasParam(mechanism, name as ParamName));
+  const own = Object.entries(params).filter(([name]) => usesParam(market, name as ParamName));
   return {
     id,
     mechanism,

@@ -25,6 +25,8 @@ const LINES: Readonly<Record<LineKind, Closeness>> = {
   grant: 'home',
   total: 'meter',
   tieTotal: 'meter',
+  shared: 'meter',
+  sharedTotal: 'meter',
   tie: 'home',
 };
 

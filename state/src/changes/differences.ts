@@ -2,7 +2,7 @@
 import { printMinimal } from '../../../core/src/decimal.js';
 import {
   decimalsOf,
-  hasParam,
+  usesParam,
   type MarketConfig,
   MARKET_PARAMS,
   type Param,
@@ -40,7 +40,7 @@ export const differencesOf = (
   after: MarketConfig,
   priceDecimals: number,
 ): readonly string[] =>
-  PARAM_NAMES.filter((name) => hasParam(after.mechanism, name)).flatMap((name) => {
+  PARAM_NAMES.filter((name) => usesParam(after, name)).flatMap((name) => {
     const [was, is] = [before, after].map((market) => textOf(market, name, priceDecimals));
     return was === is ? [] : [`${MARKET_PARAMS[name].file} ${was} -> ${is}`];
   });

@@ -24,6 +24,7 @@ import {
   type Param,
   PARAM_NAMES,
   type ParamName,
+  usesParam,
 } from '../../../core/src/markets.js';
 import { type MarketTerms, termsOf } from '../../../core/src/marketTerms.js';
 import { equalBytes } from '../../../core/src/bytes.js';
@@ -49,6 +50,8 @@ const CHANGING: readonly ParamName[] = [
   'fixedPrice',
   'netting',
   'anonymous',
+  'residualSharing',
+  'creditWindowMs',
   'compensationPeriods',
   'deductionMax',
   'suspendBelow',
@@ -108,7 +111,7 @@ const isWritable = ({ mechanism, params, offsets }: MarketConfig, version: Versi
   PARAM_NAMES.every((name) => {
     const { isIdle } = MARKET_PARAMS[name] as Param;
     const [value, usual] = [params[name], defaultOf(mechanism, name, version)];
-    const isOwn = hasParam(mechanism, name) && isIdle !== true;
+    const isOwn = usesParam({ mechanism, params }, name) && isIdle !== true;
     return isOwn || value === usual || (Array.isArray(value) && value.length === 0);
   });
 
@@ -129,6 +132,8 @@ export const terms: ChangeRule<'terms'> = {
       return refuseRoom(context, termsFrom(period, config));
     }
     if (!equalBytes(fixedPart(before), fixedPart(config))) return 'NOT_SUPPORTED';
+    if (config.params.residualSharing && !hasParam(config.mechanism, 'residualSharing'))
+      return 'PARAM_RANGE';
     // Bids that were made anonymously stay in the blocks.
     if (before.params.anonymous && !config.params.anonymous) return 'NOT_SUPPORTED';
     if (!isSound(context, config)) return 'PARAM_RANGE';

@@ -15,6 +15,7 @@ import {
   type Param,
   PARAM_NAMES,
   type ParamName,
+  POOL_PARAMS,
   topOf,
 } from '../../../core/src/markets.js';
 import { MAX_MARKETS, MAX_ORDERS_PER_MARKET } from '../../../core/src/limits.js';
@@ -101,7 +102,14 @@ interface Source extends MarketReading {
 
 function readParams(source: Source): MarketParams {
   const parts = new Map<string, Fields>();
-  const values = PARAM_NAMES.map((name) => [name, readParam(source, name, parts)]);
+  const residualSharing = readParam(source, 'residualSharing', parts) === true;
+  // With residual sharing, these parameters are read as those of a metered market.
+  const pool: Source = { ...source, mechanism: 'metered' };
+  const values = PARAM_NAMES.map((name) => {
+    const isOfPool = residualSharing && POOL_PARAMS.includes(name);
+    if (isOfPool && name === 'netting' && !source.given.has(name)) return [name, false];
+    return [name, readParam(isOfPool ? pool : source, name, parts)];
+  });
   const read = Object.fromEntries(values) as unknown as MarketParams;
   const params = { ...read, tariffs: completeWeeks(source.given, read) };
   if ((params.price as bigint | undefined) === undefined)
@@ -145,7 +153,11 @@ function readParam(source: Source, name: ParamName, parts: Map<string, Fields>):
   const key = inner ?? top;
   const def = findDefault(source, name);
   if (!f.has(key) && def !== undefined) return def;
-  if (!hasParam(mechanism, name)) return f.refuse(key, `not a parameter of ${mechanism} markets`);
+  if (!hasParam(mechanism, name)) {
+    const isOfPool = POOL_PARAMS.includes(name) && hasParam(mechanism, 'residualSharing');
+    const unless = isOfPool ? ' without residualSharing' : '';
+    return f.refuse(key, `not a parameter of ${mechanism} markets${unless}`);
+  }
   if (!f.has(key) && param.derived !== undefined) return undefined;
   if (f.has(key) && param.broughtBy > rules.version)
     return f.refuse(key, `requires format ${param.broughtBy}, not ${rules.version}`);

@@ -22,6 +22,7 @@ export type EntryType =
   | 'lock'
   | 'unlock'
   | 'energy'
+  | 'shared-energy'
   | 'grid-purchase'
   | 'feed-in'
   | 'reward'

@@ -33,7 +33,8 @@ import {
 import { type Energy, type Home, lineOf, orderKey } from '../settlement/homes.js';
 import { meteredOf } from '../tx/reading.js';
 import type { Paid } from './paid.js';
-import { billGrid, type GridEnergy } from '../ties/gridBill.js';
+import { billGrid, type GridEnergy, subtractTraded } from '../ties/gridBill.js';
+import { addShared, type Shared } from '../settlement/residual.js';
 
 const NO_CONTRACTS = {
   soldWh: 0n,
@@ -43,6 +44,9 @@ const NO_CONTRACTS = {
   fees: 0n,
   penalty: 0n,
   shortfallWh: 0n,
+  /** Of residual sharing; the other sums do not include it. */
+  sharedSoldWh: 0n,
+  sharedBoughtWh: 0n,
 };
 /** What the paid contracts of one home add up to. */
 type Sums = typeof NO_CONTRACTS;
@@ -91,6 +95,11 @@ export function sumPaidContracts(step: MarketStep): PaidContracts {
   for (const { value } of world.entries(CONTRACTS, group))
     addDelivery(value, value.number, value.congestion);
   for (const { value } of world.entries(SHARES, group)) {
+    if (market.params.residualSharing) {
+      find(value.seller).sharedSoldWh += value.energyWh;
+      find(value.buyer).sharedBoughtWh += value.energyWh;
+      continue;
+    }
     const [, bought] = add(value, value.energyWh, value.energyWh * market.params.price);
     bought.fees += value.energyWh * wheelingOf(market);
   }
@@ -98,16 +107,18 @@ export function sumPaidContracts(step: MarketStep): PaidContracts {
 }
 
 /** The grid buys energy that was paid for and not used, and sells what was not delivered. */
-function computeGridEnergy(
-  market: MarketConfig,
-  energy: Energy,
-  { soldWh, boughtWh }: Sums,
-): GridEnergy {
-  const { importWh, exportWh } = applyNetting(energy, hasNetting(market));
-  const [restInWh, restOutWh] = [importWh - boughtWh, exportWh - soldWh];
-  const drawnWh = largest(restInWh, 0n) + largest(-restOutWh, 0n);
-  const fedWh = largest(restOutWh, 0n) + largest(-restInWh, 0n);
-  return { drawnWh, fedWh };
+function computeGridEnergy(market: MarketConfig, energy: Energy, sums: Sums): GridEnergy {
+  // With residual sharing, netting applies to what the contracts leave (settlement 12.3).
+  const isNetted = hasNetting(market) && !market.params.residualSharing;
+  const { importWh, exportWh } = applyNetting(energy, isNetted);
+  return subtractTraded({ drawnWh: importWh, fedWh: exportWh }, sums);
+}
+
+/** The part of a home's residual sharing that was paid, at the prices of its settlement record. */
+function findPaidShares(old: Settlement | undefined, sums: Sums): Shared | undefined {
+  const [soldWh, boughtWh] = [sums.sharedSoldWh as WattHour, sums.sharedBoughtWh as WattHour];
+  if (old?.shared === undefined || soldWh + boughtWh === 0n) return undefined;
+  return { ...old.shared, soldWh, boughtWh };
 }
 
 /** Without both registers the old figures stand, or nothing is billed until a reading comes. */
@@ -145,7 +156,7 @@ function draftLine(
     side: billed?.side ?? position?.side ?? side,
     declaredWh: position?.declaredWh ?? NO_ENERGY,
     tradedWh: billed?.tradedWh ?? tradedWh,
-    ...(otherSideWh > 0n && { otherSideWh }),
+    ...(otherSideWh > 0n && !step.market.params.residualSharing && { otherSideWh }),
     importWh: NO_ENERGY,
     exportWh: NO_ENERGY,
     quality: 'substitute',
@@ -198,15 +209,17 @@ export function billAtGridPrices(
   const reported = paid.isReported(account) ? old : undefined;
   const sums = contracts.get(keyText(account)) ?? NO_CONTRACTS;
   const energy = readEnergy(step, home, old);
-  const next: Settlement = {
+  const shared = findPaidShares(old, sums);
+  const unshared: Settlement = {
     ...(reported ?? draftLine(step, home, { sums, billed })),
     ...energy,
-    ...billGrid(step, account, computeGridEnergy(market, energy, sums)),
+    ...billGrid(step, account, { shared, ...computeGridEnergy(market, energy, sums) }),
     // Money that moved by contract, before delivery, stands in the position.
     energyMoney: market.params.payment === 'delivered' ? sums.energyMoney : 0n,
     fees: sums.fees as Money,
     version: (reported?.version ?? 0) + 1,
   };
+  const next = addShared(unshared, shared);
   if (reported !== undefined && BILLED_FIELDS.every((name) => next[name] === reported[name]))
     return;
   const before = ledger.balance(account);

@@ -98,16 +98,17 @@ function uncount(
   note(step.ledger, { ...periodKey(step), account: buyer }, { boughtWh: -energyWh });
 }
 
-function* endTrades(step: MarketStep, { isTradePaid }: Paid): Iterable<Action> {
+function* endTrades(step: MarketStep, { isTradePaid, isPairPaid }: Paid): Iterable<Action> {
   const { world } = step;
   const group = periodGroup(step.due);
   for (const { key, value } of world.entries(TERMS, group))
     if (value.state !== 'CANCELLED' && !isTradePaid(value.number, value.buyer))
       yield () => world.set(TERMS, key, { ...value, state: 'CANCELLED' });
   for (const { key, value } of world.entries(SHARES, group))
-    if (!isTradePaid(key.index, value.buyer))
+    if (!isPairPaid(key.index))
       yield () => {
-        uncount(step, value, value.energyWh);
+        // Residual sharing enters the totals only with the settlement record.
+        if (!step.market.params.residualSharing) uncount(step, value, value.energyWh);
         world.delete(SHARES, key);
       };
   for (const { key, value } of world.entries(TRADES, group))

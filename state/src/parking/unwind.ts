@@ -78,8 +78,8 @@ function closePeriod(step: MarketStep): void {
   const group = periodGroup(key);
   const record = world.get(CLOSED, key) ?? openPeriod(world, market, key);
   const signed = world.entries(CONTRACTS, group).filter(({ value }) => value.state !== 'CANCELLED');
-  const trades =
-    signed.length + world.entries(TRADES, group).length + world.entries(SHARES, group).length;
+  const pairs = market.params.residualSharing ? 0 : world.entries(SHARES, group).length;
+  const trades = signed.length + world.entries(TRADES, group).length + pairs;
   world.set(CLOSED, key, { ...record, status: 'settled', live: 0, trades });
   world.set(UNWOUND, key, { height: heightIn(world) });
 }

@@ -2,7 +2,14 @@
 // the old ones of everybody else, the replacements that depend on them, the grid, the home's own
 // reward. Differences are booked as they are found; each touched line gets a new version. When that
 // happens: correct.ts.
-import { money, type Money, NO_MONEY, PPM, type WattHour } from '../../../core/src/amount.js';
+import {
+  money,
+  type Money,
+  NO_MONEY,
+  PPM,
+  sumOf,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { equalBytes, keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -27,11 +34,13 @@ import { resolutionOf } from '../meters/registers.js';
 import { restoreCredit } from './credits.js';
 import { lineOf, orderKey } from './homes.js';
 import type { Judged, Judging } from './judge.js';
-import { declaredOf, dueReward } from './rewards.js';
+import { type Declared, declaredOf, dueReward } from './rewards.js';
 import { note } from '../totals/totals.js';
 import { findPeriodVersion, rulesOf } from '../versions/versions.js';
 import type { MarketStep } from '../boundary/step.js';
 import { billGrid, type GridEnergy } from '../ties/gridBill.js';
+import { correctWindow, hasCreditWindows } from './creditWindows.js';
+import { limitToUnshared, type Reallocation } from './sharedFirst.js';
 
 export interface MeteredWh {
   readonly importWh: WattHour;
@@ -66,7 +75,12 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   lines.set(keyText(account), { ...line });
   const resolutionsWh = settled.map(({ key }) => resolutionOf(world, key.account));
   const byMeters = { contracts, rules: { ...judging.rules, resolutionsWh } };
-  const { allocations, defaults } = allocateAgain(lines, byMeters);
+  const { allocations: byRegisters, defaults } = allocateAgain(lines, byMeters);
+  const allocations = step.market.params.residualSharing
+    ? limitToUnshared({ contracts, allocations: byRegisters, lines }, (one) =>
+        readDeliveredWh(step, one),
+      )
+    : byRegisters;
   const firstLines = new Map(
     settled.map(({ key, value }) => [
       keyText(key.account),
@@ -91,15 +105,50 @@ export function deliveredAgain(step: MarketStep, again: Again): number {
   });
   const changed = lineIn(lines, account);
   Object.assign(changed, rewardAgain(step, account, { line: changed, own }));
-  if (!isInDefault(account, contracts, defaults))
-    Object.assign(changed, { credit: changed.credit + restoreCredit(step, account) });
+  let restored = 0;
+  if (hasCreditWindows(step)) restored = correctOwnWindow(step, account, { line, own });
+  else if (!isInDefault(account, contracts, defaults)) restored = restoreCredit(step, account);
+  Object.assign(changed, { credit: changed.credit + restored });
   const used = sumUsed(contracts, (one) => readDeliveredWh(step, one));
   for (const [name, id] of touched) {
     const next = lineIn(lines, id);
     const rest = subtractUsed(next, used.get(name) ?? UNUSED);
-    keep(step, id, { ...next, ...billGrid(step, id, rest) });
+    keep(step, id, { ...next, ...billGrid(step, id, { shared: next.shared, ...rest }) });
   }
   return contracts.length + touched.size;
+}
+
+/** Call this before the new settlement record replaces the old one. */
+function correctOwnWindow(
+  step: MarketStep,
+  account: AccountId,
+  { line, own }: { readonly line: Settlement; readonly own: readonly Judged[] },
+): number {
+  const key = orderKey(step, account);
+  const sumPromised = (party: 'seller' | 'buyer'): bigint =>
+    sumOf(
+      own
+        .filter((one) => one.terms.kind !== 'replacement' && equalBytes(one[party], account))
+        .map(({ terms }) => terms.energyWh),
+    );
+  const promises = {
+    soldWh: sumPromised('seller'),
+    boughtWh: sumPromised('buyer'),
+    declared: readDeclared(step, account, own),
+    energy: line,
+  };
+  const old = present(step.world.get(SETTLEMENTS, key), 'a settled home');
+  return correctWindow(step, account, { promises, old });
+}
+
+function readDeclared(
+  step: MarketStep,
+  account: AccountId,
+  own: readonly Judged[],
+): Declared | undefined {
+  const position = step.world.get(POSITIONS, orderKey(step, account));
+  const replacing = own.map(({ terms }) => terms).filter(({ kind }) => kind === 'replacement');
+  return declaredOf(position, replacing);
 }
 
 const isInDefault = (
@@ -137,12 +186,6 @@ const readDeliveredWh = ({ world }: MarketStep, { at }: Judged): bigint =>
 const computeDeliveredWh = ({ isRefunded }: Judged, { deliveredWh }: Allocation): bigint =>
   isRefunded === true ? 0n : deliveredWh;
 
-interface Reallocated {
-  readonly contracts: readonly Judged[];
-  readonly allocations: readonly Allocation[];
-  readonly lines: Lines;
-}
-
 /**
  * Selects the contracts that a correction settles again: those of the corrected home, and every
  * other one whose delivery changes (settlement 3.5a).
@@ -154,7 +197,7 @@ interface Reallocated {
 function selectRenewed(
   step: MarketStep,
   account: AccountId,
-  { contracts, allocations, lines }: Reallocated,
+  { contracts, allocations, lines }: Reallocation,
 ): ReadonlySet<Judged> {
   const computeNextWh = (contract: Judged, index: number): bigint =>
     computeDeliveredWh(contract, present(allocations[index], 'an allocation each'));
@@ -207,9 +250,7 @@ export function rewardAgain(
   account: AccountId,
   { line, own }: { readonly line: Settlement; readonly own: readonly Judged[] },
 ): Pick<Settlement, 'rewardDue' | 'reward'> {
-  const position = step.world.get(POSITIONS, orderKey(step, account));
-  const replacing = own.map(({ terms }) => terms).filter(({ kind }) => kind === 'replacement');
-  const declared = declaredOf(position, replacing);
+  const declared = readDeclared(step, account, own);
   const rewardDue = dueReward(step, account, { declared, energy: line });
   // A reward that was scaled to the pool stays scaled in the same proportion.
   const isScaled = line.rewardDue > 0n && rewardDue > 0n;

@@ -170,5 +170,10 @@ export function lineOf(
       line.version,
     ],
   });
+  if (line.shared !== undefined) {
+    const { soldWh, boughtWh, price, wheeling } = line.shared;
+    const fields = [due.market, due.period, soldWh, boughtWh, price, wheeling, line.version];
+    ledger.line({ kind: 'shared', account, fields });
+  }
   addSettled(ledger, key, { market, line, old, position: world.get(POSITIONS, key) });
 }

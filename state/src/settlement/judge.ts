@@ -1,7 +1,13 @@
 // What a period comes to in markets with payment "delivered" (settlement 5.1-5.6; barrier 0 of
 // their settlement): readings are fixed, market/settle judges the whole period at once, and what is
 // due to everybody is written down with the credit after it. No money changes hands.
-import { type Money, NO_ENERGY, NO_MONEY, type WattHour } from '../../../core/src/amount.js';
+import {
+  largest,
+  type Money,
+  NO_ENERGY,
+  NO_MONEY,
+  type WattHour,
+} from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -10,7 +16,7 @@ import {
   type PeriodAccount,
   type PeriodContract,
   type SettledContract,
-  type SettledPeriod,
+  type SettledLine,
   settlePeriod,
 } from '../../../market/src/settle/period.js';
 import type { PeriodRules } from '../../../market/src/settle/rules.js';
@@ -20,16 +26,21 @@ import {
   type Delivery,
   type Position,
   POSITIONS,
+  type Settlement,
   SETTLEMENTS,
   type TradeKey,
 } from '../schema.js';
 import { resolutionOf } from '../meters/registers.js';
-import { creditOf, creditRulesOf, keepCredit, toleranceOf } from './credits.js';
+import { creditOf, creditRulesOf, endSuspension, keepCredit, toleranceOf } from './credits.js';
+import { advanceWindow, hasCreditWindows } from './creditWindows.js';
+import { addShared, type ResidualHome, type Shared, shareResidual } from './residual.js';
 import { type Energy, energyOf, homesOf, orderKey } from './homes.js';
 import { declaredOf, dueReward } from './rewards.js';
 import { note } from '../totals/totals.js';
 import type { MarketStep } from '../boundary/step.js';
-import { billGrid } from '../ties/gridBill.js';
+import { billGrid, type GridEnergy } from '../ties/gridBill.js';
+import type { Pair } from '../../../market/src/metered/share.js';
+import type { Conduct } from '../../../market/src/settle/credit.js';
 
 /** A contract that the period is judged by. */
 export interface Judged {
@@ -55,6 +66,8 @@ interface Party {
   readonly energy: Energy;
   /** What contracts used of its registers. */
   readonly used: { importWh: bigint; exportWh: bigint };
+  /** Its contracts, without replacements. */
+  readonly promised: { soldWh: bigint; boughtWh: bigint };
   /** Contracts that replace one that failed. */
   readonly replacing: Judged['terms'][];
 }
@@ -66,40 +79,72 @@ export function judgePeriod(step: MarketStep, { contracts, rules }: Judging): nu
     const { account } = home;
     const position = world.get(POSITIONS, orderKey(step, account));
     const energy = energyOf(step, home, position);
-    return { account, position, energy, used: { importWh: 0n, exportWh: 0n }, replacing: [] };
+    const used = { importWh: 0n, exportWh: 0n };
+    const promised = { soldWh: 0n, boughtWh: 0n };
+    return { account, position, energy, used, promised, replacing: [] };
   });
   const places = new Map(parties.map(({ account }, i) => [keyText(account), i]));
   const placeOf = (account: AccountId): number =>
     present(places.get(keyText(account)), 'the meters of a contract are enrolled for its period');
+  const placed = contracts.map(({ seller, buyer, terms }): PeriodContract => {
+    const contract = { seller: placeOf(seller), buyer: placeOf(buyer), ...terms };
+    const sold = present(parties[contract.seller], 'a home');
+    const bought = present(parties[contract.buyer], 'a home');
+    if (terms.kind === 'replacement') for (const one of [sold, bought]) one.replacing.push(terms);
+    else {
+      sold.promised.soldWh += terms.energyWh;
+      bought.promised.boughtWh += terms.energyWh;
+    }
+    return contract;
+  });
   const settled = settlePeriod({
     accounts: parties.map((party) => periodAccount(step, party)),
-    contracts: contracts.map(({ seller, buyer, terms }) => ({
-      seller: placeOf(seller),
-      buyer: placeOf(buyer),
-      ...terms,
-    })),
+    contracts: placed,
     rules: { ...rules, resolutionsWh: parties.map(({ account }) => resolutionOf(world, account)) },
   });
-  contracts.forEach(({ at, seller, buyer, terms }, i) => {
+  const delivered = contracts.map(({ at }, i): Pair => {
     const delivery = deliveryOf(present(settled.contracts[i], 'a contract each'));
     world.set(DELIVERIES, at, delivery);
-    const sold = present(parties[placeOf(seller)], 'a home');
-    const bought = present(parties[placeOf(buyer)], 'a home');
-    sold.used.exportWh += delivery.deliveredWh;
-    bought.used.importWh += delivery.deliveredWh;
-    if (terms.kind === 'replacement') for (const one of [sold, bought]) one.replacing.push(terms);
+    const { seller, buyer } = present(placed[i], 'a contract each');
+    present(parties[seller], 'a home').used.exportWh += delivery.deliveredWh;
+    present(parties[buyer], 'a home').used.importWh += delivery.deliveredWh;
+    return { seller, buyer, energyWh: delivery.deliveredWh };
   });
+  const findLine = (i: number): SettledLine => present(settled.accounts[i], 'a line per home');
+  const homes = parties.map((party, i) => describeResidual(party, findLine(i)));
+  const { shared, pairs } = shareResidual(step, homes, delivered);
   parties.forEach((party, i) => {
-    keepHome(step, party, present(settled.accounts[i], 'a line per home'));
+    keepHome(step, party, { line: findLine(i), shared: shared[i] });
   });
-  return parties.length + contracts.length;
+  return parties.length + contracts.length + pairs;
 }
 
-/** A home as market/settle judges it. */
-function periodAccount({ world }: MarketStep, { account, energy }: Party): PeriodAccount {
+const computeRest = ({ energy, used }: Party): GridEnergy => ({
+  drawnWh: energy.importWh - used.importWh,
+  fedWh: energy.exportWh - used.exportWh,
+});
+
+const describeResidual = (party: Party, line: SettledLine): ResidualHome => ({
+  account: party.account,
+  energy: party.energy,
+  rest: computeRest(party),
+  owed: largest(-line.energyMoney, 0n) + line.fees,
+  penalty: line.penalty,
+});
+
+/** A home as market/settle judges it. With credit windows, this adds the period to its window. */
+function periodAccount(step: MarketStep, party: Party): PeriodAccount {
+  const { world } = step;
+  const { account, energy, position, promised, replacing } = party;
+  let windowConduct: Conduct | undefined;
+  if (hasCreditWindows(step)) {
+    endSuspension(step, account);
+    const declared = declaredOf(position, replacing);
+    windowConduct = advanceWindow(step, account, { declared, energy, ...promised });
+  }
   const { green, status } = present(world.get(ACCOUNTS, account), 'a home has an account');
   const credit = creditOf(world, account);
-  return { green, credit, suspended: status === 'suspended', ...energy };
+  return { green, credit, suspended: status === 'suspended', windowConduct, ...energy };
 }
 
 const deliveryOf = (one: SettledContract): Delivery => ({
@@ -146,16 +191,17 @@ export function periodRules(step: MarketStep): PeriodRules {
 }
 
 /** What is due to a home, and its credit after the period. */
-function keepHome(step: MarketStep, party: Party, line: SettledPeriod['accounts'][number]): void {
+function keepHome(
+  step: MarketStep,
+  party: Party,
+  { line, shared }: { readonly line: SettledLine; readonly shared: Shared | undefined },
+): void {
   const { world } = step;
   const { account, position, energy, used, replacing } = party;
   const key = orderKey(step, account);
-  const { gridCharge, gridCredit } = billGrid(step, account, {
-    drawnWh: energy.importWh - used.importWh,
-    fedWh: energy.exportWh - used.exportWh,
-  });
+  const { gridCharge, gridCredit } = billGrid(step, account, { shared, ...computeRest(party) });
   const rewardDue = dueReward(step, account, { declared: declaredOf(position, replacing), energy });
-  world.set(SETTLEMENTS, key, {
+  const record: Settlement = {
     side: position?.side,
     declaredWh: position?.declaredWh ?? NO_ENERGY,
     tradedWh: position?.tradedWh ?? NO_ENERGY,
@@ -173,7 +219,8 @@ function keepHome(step: MarketStep, party: Party, line: SettledPeriod['accounts'
     version: 1,
     rewardDue,
     reward: 0n,
-  });
+  };
+  world.set(SETTLEMENTS, key, addShared(record, shared));
   note(step.ledger, key, { soldWh: used.exportWh, boughtWh: used.importWh });
   if (line.step !== undefined) keepCredit(step, account, line.step);
 }

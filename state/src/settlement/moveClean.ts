@@ -5,10 +5,11 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { deliverClean, grantBlocks } from '../certificates/clean.js';
 import { payArrears } from '../ledger/arrears.js';
 import { SHARES } from '../markets/metered/tables.js';
-import { DELIVERIES, periodGroup, type Settling, TRADES } from '../schema.js';
+import { DELIVERIES, periodGroup, type Settling, type TradeKey, TRADES } from '../schema.js';
 import { finishPart } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../boundary/step.js';
 import { nextItems } from '../boundary/lists.js';
+import { isReseller } from './residual.js';
 
 /** One part; after the last one the settlement goes on at barrier `then`. */
 export function moveClean(step: MarketStep, progress: Settling, then: number): StepResult {
@@ -17,18 +18,19 @@ export function moveClean(step: MarketStep, progress: Settling, then: number): S
   const from = progress.trade;
   if (from === 0n) grantBlocks(step, period);
   const group = periodGroup(due);
-  const shares = world.entries(SHARES, group);
-  const all = shares.length > 0 ? shares : world.entries(TRADES, group);
-  const rest = nextItems<(typeof all)[number]>(all, ({ key }) => key.index < from);
+  const isDone = ({ key }: { readonly key: TradeKey }): boolean => key.index < from;
+  const trades = nextItems(world.entries(TRADES, group), isDone);
+  const rest = [...trades, ...nextItems(world.entries(SHARES, group), isDone)];
   const part = rest.slice(0, PART_ACCOUNTS);
-  for (const { key, value } of part) {
+  part.forEach(({ key, value }, i) => {
     const { seller, buyer } = value;
     // A home's share of its own export moves no label and earns no grant (market-metered 12).
-    if (equalBytes(seller, buyer)) continue;
+    if (equalBytes(seller, buyer)) return;
     // What was shared is what the meters counted; of a trade less may have been delivered.
-    const wh = shares.length > 0 ? value.energyWh : world.get(DELIVERIES, key)?.deliveredWh;
-    deliverClean(step, { seller, buyer, period, wh: wh ?? 0n });
-  }
+    const wh = i < trades.length ? world.get(DELIVERIES, key)?.deliveredWh : value.energyWh;
+    if (i < trades.length || !isReseller(step, seller))
+      deliverClean(step, { seller, buyer, period, wh: wh ?? 0n });
+  });
   // All bills of the period are booked: what is granted pays arrears at once (settlement 3.2).
   payArrears(ledger);
   const next =

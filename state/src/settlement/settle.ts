@@ -1,12 +1,13 @@
 // settle: one delivery period, in the order of settlement 5, a barrier after each phase:
 //   0 readings fixed; the whole period judged: what is due to everybody, credits
-//   1 contracts in the order of matching: energy money, wheeling and penalties out of the locks
+//   1 contracts in the order of matching: energy money, wheeling and penalties out of the locks;
+//     then the pairs of residual sharing
 //   2 homes in ascending id: feed-in and shares of penalties, then the grid's bill and the fine;
 //     labels made
 //   3 trades: labels of clean energy moved, grants (left out where both are off)
 //   4 homes: rewards out of the pool, locks released, arrears paid, the settlement line
 // Markets differ in what they judge by, and what they pay for it. A call, whose energy is paid by
-// contract, has no first two: its barriers count from the bills (markets/call/settle.ts). Penalties
+// contract, has the first two only with residual sharing (markets/call/settle.ts). Penalties
 // rest in pool:reserve between 1 and 2; what nobody may share stays there (G7).
 import { present } from '../../../core/src/assert.js';
 import type { AccountId } from '../../../core/src/ids.js';
@@ -20,6 +21,8 @@ import { findPeriodVersion } from '../versions/versions.js';
 import { charge, type Home, lineOf, nextHomes, orderKey, releasePosition } from './homes.js';
 import { moveClean } from './moveClean.js';
 import { chargeFine, countDue, payReward, poolAtBarrier } from './rewards.js';
+import type { Unpaid } from './pool.js';
+import { listUnpaidResidual } from './residual.js';
 
 const BARRIER = { judge: 0, trades: 1, bills: 2 } as const;
 
@@ -33,13 +36,6 @@ export interface SettleRules {
   readonly again: (step: MarketStep, account: AccountId, line: Settlement) => number;
 }
 
-/** A contract whose money is to move. */
-export interface Unpaid {
-  /** Index from which the next part goes on after it. */
-  readonly next: bigint;
-  readonly pay: () => void;
-}
-
 interface Closing {
   /** All of a home is settled. */
   readonly closed?: ((step: MarketStep, account: AccountId) => void) | undefined;
@@ -50,6 +46,7 @@ export interface Contracts extends Closing {
   judge(step: MarketStep): number;
   /** Those from an index on, in the order of matching: all, or more than a part takes. */
   unpaid(step: MarketStep, from: bigint): readonly Unpaid[];
+  readonly billed?: Bills['billed'];
 }
 
 /** Of a market that pays for what was delivered (settlement 4.1). */
@@ -60,8 +57,15 @@ export function settleContracts(step: MarketStep, contracts: Contracts): StepRes
     return finishPart(step, work, { ...progress, barrier: BARRIER.trades });
   }
   if (progress.barrier !== BARRIER.trades)
-    return settleHomes(step, { first: BARRIER.bills, bill: billHome, closed: contracts.closed });
-  const rest = contracts.unpaid(step, progress.trade);
+    return settleHomes(step, {
+      first: BARRIER.bills,
+      bill: billHome,
+      billed: contracts.billed,
+      closed: contracts.closed,
+    });
+  const unpaid = contracts.unpaid(step, progress.trade);
+  const hasRoom = step.market.params.residualSharing && unpaid.length <= PART_ACCOUNTS;
+  const rest = hasRoom ? [...unpaid, ...listUnpaidResidual(step, progress.trade)] : unpaid;
   const part = rest.slice(0, PART_ACCOUNTS);
   for (const { pay } of part) pay();
   // Gains pay arrears when everything of the period is booked (settlement 3.2).
@@ -79,7 +83,7 @@ export interface Bills extends Closing {
   /** Income before bills (settlement 3.2); gives the reward that is due (a fine is paid). */
   bill(step: MarketStep, home: Home): bigint;
   /** All are billed, and labels are to be moved: says by what; gives the work. */
-  billed?(step: MarketStep): number;
+  readonly billed?: ((step: MarketStep) => number) | undefined;
 }
 
 /** Barriers from the bills on. */
@@ -137,7 +141,9 @@ function closeHomes(step: MarketStep, part: readonly Home[], progress: Settling)
   if (market.params.payment === 'delivered') ledger.noteGain(chain.system.reserve);
   // Each home still gets its settlement line, and a line of totals where the period keeps them.
   const hasTotals = supports(findPeriodVersion(chain, market, step.due.period), 'keepsTotals');
-  payArrears(ledger, part.length * (hasTotals ? 2 : 1));
+  // Residual sharing adds an event to each of the two.
+  const events = (hasTotals ? 2 : 1) * (market.params.residualSharing ? 2 : 1);
+  payArrears(ledger, part.length * events);
   part.forEach(({ account }, i) => {
     lineOf(step, account, { before: present(before[i], 'a balance per home') });
   });

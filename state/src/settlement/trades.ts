@@ -16,8 +16,9 @@ import {
 import { deliveredAgain } from './again.js';
 import { charge } from './homes.js';
 import { type Judged, judgePeriod, type Judging, periodRules } from './judge.js';
-import { type Contracts, settleContracts, type SettleRules, type Unpaid } from './settle.js';
+import { type Contracts, settleContracts, type SettleRules } from './settle.js';
 import { nextItems } from '../boundary/lists.js';
+import type { Unpaid } from './pool.js';
 
 type PriceOf = (step: MarketStep, key: TradeKey, trade: Trade) => ContractPrice;
 

@@ -25,8 +25,9 @@ import {
   publicKey,
   role,
 } from '../../../core/src/fields.js';
-import { MAX_NICKNAME_BYTES } from '../../../core/src/limits.js';
+import { MAX_FAILED_WINDOWS, MAX_NICKNAME_BYTES } from '../../../core/src/limits.js';
 import { keyIs, keyOf, single, table } from '../table.js';
+import { extendRecord } from '../../../core/src/codec/extend.js';
 
 export const ACCOUNTS = table({
   kind: 1,
@@ -172,18 +173,37 @@ export const ENROLLED = table({
   about: 'key: market id. The number of meters enrolled in the market.',
 });
 
+const CREDIT_COUNTERS = {
+  D: u32,
+  i: u32,
+  n: u32,
+  /** Chain ms from which it may be readmitted, after it fell below `suspendBelow`; else 0. */
+  readmitMs: chainMs,
+};
+
+const WINDOW_SUMS = { fromMs: chainMs, contractWh: u64, biasWh: i64 };
+const windowsField = record('credit windows', {
+  open: record('open window', WINDOW_SUMS),
+  /** Oldest first. The deduction of each is stored under its last period, which ends at `toMs`. */
+  failed: list(
+    record('failed window', { ...WINDOW_SUMS, toMs: chainMs, market, period }),
+    MAX_FAILED_WINDOWS,
+  ),
+});
+export type CreditWindows = ValueOf<typeof windowsField>;
+
 export const CREDITS = table({
   kind: 26,
   broughtBy: 1,
   key: keyIs(account),
-  value: record('credit counters', {
-    D: u32,
-    i: u32,
-    n: u32,
-    /** Chain ms from which it may be readmitted, after it fell below `suspendBelow`; else 0. */
-    readmitMs: chainMs,
-  }),
-  about: 'key: account id. The credit counters D, i and n of market-bilateral; absent: all zero.',
+  value: extendRecord(
+    record('credit counters', CREDIT_COUNTERS),
+    record('credit counters', { ...CREDIT_COUNTERS, windows: windowsField }),
+    'windows',
+  ),
+  about:
+    'key: account id. The credit counters D, i and n of market-bilateral; absent: all zero. ' +
+    '`windows` is present only once a credit window has opened (market-bilateral G11).',
 });
 export type Credits = ValueOf<typeof CREDITS.value>;
 

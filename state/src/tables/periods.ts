@@ -28,6 +28,7 @@ import {
 } from '../../../core/src/fields.js';
 import { MAX_ORDERS_OF_ACCOUNT } from '../../../core/src/limits.js';
 import { type KeyOf, keyOf, table } from '../table.js';
+import { extendRecord } from '../../../core/src/codec/extend.js';
 
 const periodKey = keyOf({ market, period });
 const accountKey = keyOf({ market, period, account });
@@ -151,7 +152,7 @@ const twoSidedSettlement = record('settlement', { ...SETTLEMENT_FIELDS, otherSid
  * are then those of the larger part, and `otherSideWh` is the smaller one. Every other settlement
  * omits that field, and so keeps the bytes of earlier versions.
  */
-const settlementField: Field<
+const unsharedSettlement: Field<
   ValueOf<typeof oneSidedSettlement> & { readonly otherSideWh?: WattHour }
 > = {
   ...twoSidedSettlement,
@@ -166,6 +167,20 @@ const settlementField: Field<
   },
 };
 
+const settlementField = extendRecord(
+  unsharedSettlement,
+  record('settlement', {
+    ...SETTLEMENT_FIELDS,
+    shared: record('shared energy', {
+      soldWh: energyWh,
+      boughtWh: energyWh,
+      price,
+      wheeling: price,
+    }),
+  }),
+  'shared',
+);
+
 export const SETTLEMENTS = table({
   kind: 19,
   broughtBy: 1,
@@ -173,8 +188,9 @@ export const SETTLEMENTS = table({
   value: settlementField,
   group: periodGroup,
   about:
-    "key: market, period, account. A meter's settlement for the period. `otherSideWh` is " +
-    'present only if the household both sold and bought (market-metered 4).',
+    "key: market, period, account. A meter's settlement for the period. `shared` is present " +
+    'only if the household took part in residual sharing (settlement 12). In its place, a ' +
+    'household that both sold and bought in `metered` has `otherSideWh` (market-metered 4).',
 });
 export type Settlement = ValueOf<typeof SETTLEMENTS.value>;
 

@@ -9,29 +9,47 @@ import { tieName } from '../../../core/src/ties.js';
 import { mapTieFields } from '../../../core/src/tieTotals.js';
 import { type Amounts, TOTAL_NAMES } from '../../../core/src/totals.js';
 import { type KeyOf, keyOf, table } from '../table.js';
+import { extendRecord } from '../../../core/src/codec/extend.js';
+import { mapSharedFields } from '../../../core/src/shared.js';
 
 const amounts = (name: string, each: Field<bigint>): Field<Amounts> =>
   record(name, Object.fromEntries(TOTAL_NAMES.map((of) => [of, each]))) as Field<Amounts>;
+
+const TOTALS_FIELDS = {
+  /** The newest one in them. */
+  period,
+  /** Lines so far. */
+  number: u64,
+  /** Settled periods in them. */
+  periods: u64,
+  /** Those that an outage held up until a newer one was settled. */
+  late: u64,
+  added: amounts('added', u64),
+  /** What corrections took back. */
+  back: amounts('taken back', u64),
+};
+
+const sharedTotals = record('shared totals', {
+  /** Number of the first `total` event that included shared energy. */
+  since: u64,
+  amounts: record(
+    'shared amounts',
+    mapSharedFields(() => u64),
+  ),
+});
 
 export const TOTALS = table({
   kind: 95,
   broughtBy: 4,
   key: keyOf({ market, account }),
-  value: record('totals', {
-    /** The newest one in them. */
-    period,
-    /** Lines so far. */
-    number: u64,
-    /** Settled periods in them. */
-    periods: u64,
-    /** Those that an outage held up until a newer one was settled. */
-    late: u64,
-    added: amounts('added', u64),
-    /** What corrections took back. */
-    back: amounts('taken back', u64),
-  }),
+  value: extendRecord(
+    record('totals', TOTALS_FIELDS),
+    record('totals', { ...TOTALS_FIELDS, shared: sharedTotals }),
+    'shared',
+  ),
   about:
-    "key: market, account. Running totals of all the account's settled periods (settlement 9).",
+    "key: market, account. Running totals of all the account's settled periods (settlement 9). " +
+    '`shared` is present only once the household has taken part in residual sharing.',
 });
 export type TotalsRecord = ValueOf<typeof TOTALS.value>;
 export type TotalsKey = KeyOf<typeof TOTALS>;

@@ -22,6 +22,13 @@ import {
   noteTieTotals,
   type TieChange,
 } from './ties.js';
+import {
+  addSharedAmounts,
+  computeSharedAmounts,
+  NOTHING_SHARED,
+  SHARED_TOTAL_NAMES,
+  type SharedEnergy,
+} from '../../../core/src/shared.js';
 
 /** By field; what is taken back is negative. */
 export type Changes = Partial<Amounts>;
@@ -75,7 +82,9 @@ export function addSettled(ledger: Ledger, key: OrderKey, settled: Settled): voi
     before === undefined ? bill : amountsBy((name) => bill[name] - before[name]),
   );
   const period = old === undefined ? key.period : undefined;
-  const number = write(ledger, key, { changes, period });
+  // A correction never changes what was shared.
+  const shared = old === undefined ? line.shared : undefined;
+  const number = write(ledger, key, { changes, period, shared });
   emitTieTotals(ledger, key, { number, takesNotes: true });
 }
 
@@ -115,17 +124,19 @@ export function billOf(market: MarketConfig, line: Settlement, position?: Positi
   // Paid before delivery, for what was traded (market-call 12).
   const paid = params.payment === 'contract' ? position : undefined;
   const traded = paid?.tradedWh ?? 0n;
-  const trades = (isSold ? 1n : -1n) * (paid?.amount ?? 0n) + line.energyMoney;
+  const shared = computeSharedAmounts(line.shared);
+  const contractMoney = line.energyMoney - shared.soldMoney + shared.boughtMoney;
+  const trades = (isSold ? 1n : -1n) * (paid?.amount ?? 0n) + contractMoney;
   // `energyMoney` is the difference of both sides where a home has sold and bought.
   const offset = (line.otherSideWh ?? 0n) * params.price;
   const gridOnly = computeGridOnly(extractGridTerms(market), line);
   return {
     importWh: line.importWh,
     exportWh: line.exportWh,
-    soldWh: isSold ? traded : 0n,
-    boughtWh: isSold ? 0n : traded,
-    soldMoney: positive(trades) + offset,
-    boughtMoney: positive(-trades) + offset,
+    soldWh: (isSold ? traded : 0n) + shared.soldWh,
+    boughtWh: (isSold ? 0n : traded) + shared.boughtWh,
+    soldMoney: positive(trades) + offset + shared.soldMoney,
+    boughtMoney: positive(-trades) + offset + shared.boughtMoney,
     gridCharge: line.gridCharge,
     gridCredit: line.gridCredit,
     reward: positive(line.reward),
@@ -156,17 +167,27 @@ interface Writing {
   readonly changes: Amounts;
   /** One that is settled for the first time. */
   readonly period: OrderKey['period'] | undefined;
+  readonly shared?: SharedEnergy | undefined;
 }
 
 /** Sums are for reading: at the end of their range they stay there (settlement 3.4). */
 const grown = (sum: bigint, more: bigint): bigint =>
   more > 0n ? least(sum + more, MAX_AMOUNT) : sum;
 
+function addShared(
+  old: TotalsRecord,
+  more: SharedEnergy | undefined,
+): Pick<TotalsRecord, 'shared'> | undefined {
+  if (more === undefined) return old.shared && { shared: old.shared };
+  const { since = old.number + 1n, amounts = NOTHING_SHARED } = old.shared ?? {};
+  return { shared: { since, amounts: addSharedAmounts(amounts, computeSharedAmounts(more)) } };
+}
+
 /** Returns the number of the event. */
 function write(
   ledger: Ledger,
   { market, account }: TotalsKey,
-  { changes, period }: Writing,
+  { changes, period, shared }: Writing,
 ): bigint {
   const { world } = ledger;
   const key = { market, account };
@@ -179,11 +200,17 @@ function write(
     late: old.late + (period !== undefined && period < old.period ? 1n : 0n),
     added: amountsBy((name) => grown(old.added[name], changes[name])),
     back: takesBack ? amountsBy((name) => grown(old.back[name], -changes[name])) : old.back,
+    ...addShared(old, shared),
   };
   world.set(TOTALS, key, next);
   const fields = [market, next.period, next.number, next.periods, next.late];
   for (const name of TOTAL_NAMES) fields.push(next.added[name]);
   for (const name of TOTAL_NAMES) fields.push(next.back[name]);
   ledger.line({ kind: 'total', account, fields });
+  if (next.shared !== undefined) {
+    const { since, amounts } = next.shared;
+    const sums = SHARED_TOTAL_NAMES.map((name) => amounts[name]);
+    ledger.line({ kind: 'sharedTotal', account, fields: [market, next.number, since, ...sums] });
+  }
   return next.number;
 }

@@ -70,8 +70,12 @@ export const suspend: TxRule<'suspend'> = (context, { body }) => {
   if (account.role === 'centre' || account.role === 'grid') return 'NOT_ALLOWED';
   // A centre must not be able to remove the regulator that the validators chose (consensus 8.5j).
   if (account.role === 'regulator' && supports(chain.version, 'appoint')) return 'NOT_ALLOWED';
-  if (account.status === 'suspended') return 'SUSPENDED';
-  return () => world.set(ACCOUNTS, body.account, { ...account, status: 'suspended' });
+  if (account.status !== 'suspended')
+    return () => world.set(ACCOUNTS, body.account, { ...account, status: 'suspended' });
+  // A suspension for low credit becomes the centre's, which does not end by itself.
+  const counters = world.get(CREDITS, body.account);
+  if (!supports(chain.version, 'suspendsForGood') || !counters?.readmitMs) return 'SUSPENDED';
+  return () => world.set(CREDITS, body.account, { ...counters, readmitMs: 0n as ChainMs });
 };
 
 export const readmit: TxRule<'readmit'> = (context, { body }) => {

@@ -10,7 +10,7 @@ import { periodTimes } from '../boundary/timing.js';
 import { STOOD_IN } from '../centres/tables.js';
 import { type Chain, marketOf } from '../chain.js';
 import type { Ledger } from '../ledger/ledger.js';
-import { type Account, ACCOUNTS, METERS, type Meter, NETWORK } from '../schema.js';
+import { type Account, ACCOUNTS, CREDITS, METERS, type Meter, NETWORK } from '../schema.js';
 import type { World } from '../world.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 
@@ -92,3 +92,13 @@ export function isEnrolled(
 /** Suspended, or its admission has run out. */
 export const isSuspended = (account: Account, timeMs: bigint): boolean =>
   account.status === 'suspended' || (account.expiresMs !== 0n && timeMs >= account.expiresMs);
+
+/** Whether low credit is the only reason for an account's suspension (market-bilateral G5). */
+export function isSuspendedForCredit(
+  { world, timeMs }: { readonly world: Pick<World, 'get'>; readonly timeMs: bigint },
+  id: AccountId,
+): boolean {
+  const account = world.get(ACCOUNTS, id);
+  if (account === undefined || (world.get(CREDITS, id)?.readmitMs ?? 0n) === 0n) return false;
+  return account.status === 'suspended' && !isSuspended({ ...account, status: 'active' }, timeMs);
+}

@@ -47,11 +47,18 @@ const findParties = ({ world, chain }: State, key: TradeKey): Parties | undefine
 export const isPaidUndisputed = ({ state, disputed }: Contract): boolean =>
   !disputed && (state === 'SETTLED' || state === 'REFUNDED');
 
+/** A pair of residual sharing has an id of the form that contracts have in other markets. */
+function findPairKey({ world, chain }: State, at: PeriodKey, id: Hash): TradeKey | undefined {
+  const key = contractKeyOf(chain.chainId, [at.market], id) as TradeKey | undefined;
+  return key !== undefined && world.get(SHARES, key) !== undefined ? key : undefined;
+}
+
 function findKey({ world, chain }: State, at: PeriodKey, id: Hash): TradeKey | undefined {
   if (!hasTrait(marketOf(chain, at.market)?.mechanism, 'signsContracts'))
     return contractKeyOf(chain.chainId, [at.market], id) as TradeKey | undefined;
   const signed = world.get(CONTRACTS, { ...at, id });
-  if (signed === undefined || signed.market !== at.market) return undefined;
+  if (signed === undefined) return findPairKey({ world, chain }, at, id);
+  if (signed.market !== at.market) return undefined;
   return { market: signed.market, period: signed.period, index: signed.number };
 }
 
@@ -107,8 +114,13 @@ function isAfterPayment({ world, chain }: State, at: PeriodKey, ids: readonly Ha
   const isEverywhere = supports(chain.version, 'disputesEverywhere');
   if (!hasTrait(market.mechanism, 'signsContracts'))
     return isEverywhere || market.params.payment === 'delivered';
-  const contracts = ids.map((id) => world.get(CONTRACTS, { ...at, id }));
-  return isEverywhere && contracts.every((one) => one !== undefined && isPaidUndisputed(one));
+  const isPaid = (id: Hash): boolean => {
+    const contract = world.get(CONTRACTS, { ...at, id });
+    return contract
+      ? isPaidUndisputed(contract)
+      : findPairKey({ world, chain }, at, id) !== undefined;
+  };
+  return isEverywhere && ids.every(isPaid);
 }
 
 export const disputeIn =

@@ -2,7 +2,7 @@
 import type { Verdict } from '../../../core/src/verification.js';
 import { allocateTrades } from '../markets/call/deliveries.js';
 import { SHARES } from '../markets/metered/tables.js';
-import { DELIVERIES, type PeriodKey, periodGroup } from '../schema.js';
+import { DELIVERIES, type PeriodKey, periodGroup, TRADES } from '../schema.js';
 import type { World } from '../world.js';
 import { VERIFIER_DUTIES } from './dutyTables.js';
 import { isPartyTo } from './measure.js';
@@ -18,7 +18,8 @@ function listSettled(world: World, at: PeriodKey): ReadonlyMap<bigint, bigint> {
       .entries(DELIVERIES, group)
       .map(({ key, value }) => [key.index, value.deliveredWh] as const),
   ];
-  if (recorded.length > 0) return new Map(recorded);
+  const hasDeliveries = world.entries(DELIVERIES, group).length > 0;
+  if (hasDeliveries || world.entries(TRADES, group).length === 0) return new Map(recorded);
   // A market that pays by contract records deliveries only for guarantees of origin and grants.
   return new Map(allocateTrades(world, at).map(({ key, deliveredWh }) => [key.index, deliveredWh]));
 }

@@ -18,8 +18,10 @@ import {
   ACCOUNTS,
   BALANCES,
   DELIVERIES,
+  OLD_SETTLEMENTS,
   type PeriodKey,
   periodGroup,
+  SETTLEMENTS,
   TRADES,
 } from '../../src/schema.js';
 import { VERIFIER_DUTIES } from '../../src/verification/dutyTables.js';
@@ -170,12 +172,19 @@ export class GrantCheck implements Check {
       findPeriodVersion(chain, market, key.period) >= EXACT_FROM_VERSION && !isUnwound(world, key);
     if (!isExact || findAmount(market, 'cleanKwh') === 0n) this.#withoutCleanGrant.add(market.id);
     const group = periodGroup(key);
-    for (const { key: at, value } of world.entries(SHARES, group))
-      this.#deliveries.set(`${group}/${at.index}`, {
+    for (const { key: at, value } of world.entries(SHARES, group)) {
+      // Energy that was bought and shared again earns nothing. A correction does not change that.
+      const name = `${group}/${at.index}`;
+      const seller = { ...key, account: value.seller };
+      const first =
+        world.get(OLD_SETTLEMENTS, { ...seller, version: 1n }) ?? world.get(SETTLEMENTS, seller);
+      const isResold = first?.shared !== undefined && first.shared.soldWh > first.exportWh;
+      this.#deliveries.set(name, {
         market: market.id,
         ...value,
-        wh: value.energyWh,
+        wh: isResold ? 0n : value.energyWh,
       });
+    }
     for (const { key: at, value } of market.mechanism === 'reputation'
       ? []
       : world.entries(TRADES, group)) {

@@ -65,7 +65,8 @@ export class PaymentCheck implements Check {
       const { retail, feedIn } = market.params;
       // Money says nothing about energy that is free. And with payment by contract, a buyer pays
       // for energy that it does not use, which the grid then gets for nothing (market-call 15).
-      if (feedIn === 0n || market.params.payment === 'contract') continue;
+      const isForfeited = market.params.payment === 'contract' && !market.params.residualSharing;
+      if (feedIn === 0n || isForfeited) continue;
       const paidWh = sum('gridCharge') / retail - sum('gridCredit') / feedIn;
       const netWh = sum('importWh') - sum('exportWh') + (this.#tiedWh.get(name) ?? 0n);
       ensure(

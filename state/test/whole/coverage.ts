@@ -37,6 +37,7 @@ const REQUIRED: readonly string[] = [
   ...['before settlement', 'after settlement', 'after expiry'].map((when) => `commit ${when}`),
   ...['commit within the chain', 'commit on a proof', 'tie frozen', 'tie paused'],
   ...['tie contract writtenOff', 'answer tie_position'],
+  ...['shared in call', 'shared in uniform', 'shared, corrected', 'failed credit window'],
   'restart',
   'corrected bill',
   ...['switch under way', 'expired sheet', 'sheet of several pages', 'parked step on sheets'],

@@ -1,7 +1,7 @@
 // Generators for governance proposals and votes, and for the conduct of validators and centres.
 import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from '../../../core/src/beaconBytes.js';
 import { UPGRADE_NOTICE_BLOCKS } from '../../../core/src/limits.js';
-import { CHAIN_MECHANISMS, hasParam, PARAM_NAMES } from '../../../core/src/markets.js';
+import { CHAIN_MECHANISMS, usesParam, PARAM_NAMES } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { firstFreeMs, mayChange } from '../../src/changes/markets.js';
@@ -56,9 +56,7 @@ function drawNewParameters(scene: Scene): readonly Body<'terms'>[] {
   const { random, memory, chain, timeMs } = scene;
   const before = memory.markets.get(scene.pickMarket());
   if (before === undefined) return [];
-  const names = PARAM_NAMES.filter(
-    (name) => mayChange(name) && hasParam(before.config.mechanism, name),
-  );
+  const names = PARAM_NAMES.filter((name) => mayChange(name) && usesParam(before.config, name));
   const drawn = varyMarket(memory.setup.style, before, random.some(names, 0.2));
   const { config } = drawn;
   memory.markets.set(config.id, drawn);

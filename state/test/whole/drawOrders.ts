@@ -10,6 +10,7 @@ import { QUOTES, SEALS } from '../../src/markets/reputation/tables.js';
 import { BOOK, ORDERS, periodGroup, REFERENCES } from '../../src/schema.js';
 import { listTrades } from './drawContracts.js';
 import type { Draft, Generator, Generators, Home, Scene, Slot } from './scene.js';
+import { hasPool } from '../../../core/src/mechanismTraits.js';
 
 const nameBid = ({ key, biddingRound }: Slot, { id }: Home): string =>
   `${periodGroup(key)}/${biddingRound}/${keyText(id)}`;
@@ -216,15 +217,13 @@ export const ORDER_GENERATORS = {
   limits: {
     rate: 0.1,
     draw: (scene) =>
-      scene.markets
-        .filter(({ mechanism }) => mechanism === 'metered')
-        .flatMap((config) =>
-          scene.random.one(scene.listHomes(config.id)).map(({ id }): Draft<'limits'> => {
-            const { random } = scene;
-            const sellFrom = random.chance(0.8) ? scene.drawPrice(config, 'sell') : undefined;
-            const buyUpTo = random.chance(0.8) ? scene.drawPrice(config, 'buy') : undefined;
-            return [id, { market: config.id, sellFrom, buyUpTo, preferGreen: random.chance(0.5) }];
-          }),
-        ),
+      scene.markets.filter(hasPool).flatMap((config) =>
+        scene.random.one(scene.listHomes(config.id)).map(({ id }): Draft<'limits'> => {
+          const { random } = scene;
+          const sellFrom = random.chance(0.8) ? scene.drawPrice(config, 'sell') : undefined;
+          const buyUpTo = random.chance(0.8) ? scene.drawPrice(config, 'buy') : undefined;
+          return [id, { market: config.id, sellFrom, buyUpTo, preferGreen: random.chance(0.5) }];
+        }),
+      ),
   },
 } satisfies Partial<Generators<TxKind>>;

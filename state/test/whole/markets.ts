@@ -17,6 +17,7 @@ import {
   PARAM_NAMES,
   type Param,
   type ParamName,
+  POOL_PARAMS,
 } from '../../../core/src/markets.js';
 import { supports, type Version } from '../../../core/src/rules.js';
 import { priceRulesHold } from '../../../market/src/settle/penalty.js';
@@ -133,6 +134,10 @@ function drawValue(style: MarketStyle, { params }: MarketConfig, name: ParamName
   const param: Param = MARKET_PARAMS[name];
   if (name === 'tick') return printMinimal(random.pick([10n, 100n]), style.priceDecimals);
   if (name === 'coefficientFloorPpm') return random.pick(['0', '-3', '-999999']);
+  // Windows of a few periods and a little energy close within a history.
+  if (name === 'creditWindowMs' && !random.chance(style.extremes))
+    return random.pick([1, 600_000, 1_800_000, 3_600_000]);
+  if (name === 'creditWindowWh' && !random.chance(style.extremes)) return random.pick(['0', '0.2']);
   if (param.kind === 'flag') return !params[name];
   if (param.kind === 'word') return random.pick(param.words ?? FREE_WORDS[name] ?? ['']);
   if (param.kind === 'tariffs') return drawTariffs(style);
@@ -186,10 +191,16 @@ export function drawMarket(style: MarketStyle, mechanism: Mechanism, id: string)
   const names = PARAM_NAMES.filter((name) => {
     // Switches and lists change which code runs, so they are varied more often than numbers.
     const isNumber = /bigint|number/.test(typeof (defaultOf(mechanism, name, version) ?? 0n));
-    const isWanted = !isNumber || MARKET_PARAMS[name].kind === 'money';
+    const isWindow = name === 'creditWindowMs' || name === 'creditWindowWh';
+    const isWanted = !isNumber || isWindow || MARKET_PARAMS[name].kind === 'money';
     return (
       hasParam(mechanism, name) && random.chance(isWanted ? Math.min(0.5, 3 * variety) : variety)
     );
   });
-  return varyMarket(style, market, names);
+  const varied = varyMarket(style, market, names);
+  // These parameters are legal only once residual sharing is on.
+  const ofPool = POOL_PARAMS.filter(
+    () => varied.config.params.residualSharing && random.chance(0.4),
+  );
+  return varyMarket(style, varied, ofPool);
 }

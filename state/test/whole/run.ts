@@ -27,6 +27,7 @@ import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
 import { OversightCheck } from './checkOversight.js';
 import { PaymentCheck } from './checkPayments.js';
+import { ResidualCheck } from './checkResidual.js';
 import { TieCheck } from './checkTies.js';
 import { TieTotalsCheck } from './checkTieTotals.js';
 import { Coverage } from './coverage.js';
@@ -77,6 +78,7 @@ export class Run {
       new TieCheck(this.coverage),
       new TieTotalsCheck(),
       new GreenCheck(),
+      new ResidualCheck(this.coverage),
       this.coverage,
     ];
   }

@@ -4,7 +4,7 @@ import { largest, least, type Price, type WattHour } from '../../../../core/src/
 import { sealBody } from '../../../../core/src/seal.js';
 import { adviceOf } from '../../../../market/src/reputation/cep.js';
 import type { Window } from '../../../../state/src/boundary/schedule.js';
-import { limitsOf } from '../limits.js';
+import { computeConcessionLimits } from '../limits.js';
 import type { PeriodNews, QuoteNews } from '../news.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Promised } from '../promises.js';
@@ -89,7 +89,7 @@ function choosePrice(
     return undefined;
   if (terms.paused || account === undefined || account.barred !== undefined) return undefined;
   const { side } = bid;
-  const { sellFrom, buyUpTo } = limitsOf(market, terms);
+  const { sellFrom, buyUpTo } = computeConcessionLimits(market, terms);
   const limit = side === 'sell' ? passOnSubsidy(work, sellFrom) : buyUpTo;
   const hasTime = biddingRound === 2 && biddingRound !== news.biddingRounds;
   const cep = hasTime ? work.lastPrices?.cep : undefined;

@@ -7,7 +7,7 @@ import { tradesAtOnce } from '../../../../state/src/markets/openBook/schedule.js
 import type { Bid } from '../bid.js';
 import type { PeriodWork } from '../periodWork.js';
 import type { Habit } from '../habit.js';
-import { limitsOf } from '../limits.js';
+import { computeConcessionLimits } from '../limits.js';
 import { tradeRights } from '../rights.js';
 import { tradedOf } from '../outcome.js';
 import type { PeriodNews } from '../news.js';
@@ -58,7 +58,7 @@ function quotesOf(
   const reference = side === 'sell' ? askMax : bidMin;
   if (reference === undefined) return undefined;
   const perPrice = quotesPerPrice(home.chain.priceDecimals);
-  const { sellFrom, buyUpTo } = limitsOf(market, home.terms());
+  const { sellFrom, buyUpTo } = computeConcessionLimits(market, home.terms());
   const { betaPpm, maxSteps, mode } = market.params;
   const rule = { side, quote: price * perPrice, reference: reference * perPrice, betaPpm };
   const reserve = (side === 'sell' ? sellFrom : buyUpTo) * perPrice;

@@ -226,12 +226,21 @@ export const settlementLine = z.object({
   otherSideWh: integer(
     'energy also traded on the other side; only in `metered` markets with `netting` off',
   ).optional(),
+  shared: z
+    .object({
+      soldWh: integer('energy sold'),
+      boughtWh: integer('energy bought'),
+      price: integer('price per kWh'),
+      wheeling: integer('network fee per kWh bought'),
+    })
+    .optional()
+    .describe('residual sharing, if any; `energyMoney` and `fees` include it, `tradedWh` does not'),
   importWh: integer('metered import'),
   exportWh: integer('metered export'),
   quality: text('metered, substitute or corrected'),
   gridCharge: integer('paid for energy from the grid'),
   gridCredit: integer('received for energy exported to the grid'),
-  energyMoney: signed("payment for the account's contracts; 0 if they were paid earlier"),
+  energyMoney: signed('payment for shared energy, and for contracts unless they were paid earlier'),
   shortfallWh: integer('contracted energy that was not delivered or taken'),
   penalty: integer('penalties paid'),
   penaltyShare: integer("share received of other accounts' penalties"),

@@ -25,6 +25,7 @@ export function recordVote(world: World, id: AccountId, right: boolean): void {
   const home = record?.creditOf ?? id;
   const counters = world.get(CREDITS, home) ?? { D: 0, i: 0, n: 0, readmitMs: 0n as ChainMs };
   const n = right ? counters.n + 1 : 0;
-  if (counters.D + counters.i + n > 0) world.set(CREDITS, home, { ...counters, n });
+  if (counters.D + counters.i + n > 0 || 'windows' in counters)
+    world.set(CREDITS, home, { ...counters, n });
   else if (world.get(CREDITS, home) !== undefined) world.delete(CREDITS, home);
 }

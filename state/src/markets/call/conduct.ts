@@ -5,12 +5,20 @@ import { NO_ENERGY, type WattHour } from '../../../../core/src/amount.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { conductOf, type OwnConduct } from '../../../../market/src/settle/conduct.js';
-import { creditStep } from '../../../../market/src/settle/credit.js';
+import { type Conduct, creditStep } from '../../../../market/src/settle/credit.js';
 import { resolutionOf } from '../../meters/registers.js';
-import { periodGroup, POSITIONS, type Settlement, type Trade, TRADES } from '../../schema.js';
+import {
+  periodGroup,
+  POSITIONS,
+  type Settlement,
+  SETTLEMENTS,
+  type Trade,
+  TRADES,
+} from '../../schema.js';
 import {
   creditOf,
   creditRulesOf,
+  endSuspension,
   keepCredit,
   restoreCredit,
   toleranceOf,
@@ -18,6 +26,14 @@ import {
 import { orderKey } from '../../settlement/homes.js';
 import type { MarketStep } from '../../boundary/step.js';
 import { oncePerList } from '../../boundary/lists.js';
+import { present } from '../../../../core/src/assert.js';
+import { splitTraded } from '../../../../core/src/traded.js';
+import {
+  advanceWindow,
+  correctWindow,
+  hasCreditWindows,
+  type PeriodPromises,
+} from '../../settlement/creditWindows.js';
 
 /** Energies of each account's trades in the order of matching, by the text of its id. */
 export type TradedBy = ReadonlyMap<string, readonly bigint[]>;
@@ -51,6 +67,16 @@ function ownConduct(step: MarketStep, account: AccountId, { energy, traded }: Me
   return conductOf({ meteredWh, energiesWh }, { resolutionsWh, ...toleranceOf(step) });
 }
 
+function readPromises(
+  step: MarketStep,
+  account: AccountId,
+  energy: Metered['energy'],
+): PeriodPromises {
+  const position = step.world.get(POSITIONS, orderKey(step, account));
+  const traded = splitTraded(position ?? { side: undefined, tradedWh: 0n });
+  return { declared: position, energy, ...traded };
+}
+
 /** Judges a home again after a correction, which gives credit back but takes none (3.5g). */
 export function judgeConductAgain(
   step: MarketStep,
@@ -59,7 +85,11 @@ export function judgeConductAgain(
 ): Pick<Settlement, 'shortfallWh' | 'credit'> {
   if (!step.market.params.creditOnly) return { shortfallWh: NO_ENERGY, credit: line.credit };
   const conduct = ownConduct(step, account, { energy: line, traded: tradedBy(step) });
-  const restored = conduct.hasDefaulted ? 0 : restoreCredit(step, account);
+  let restored = 0;
+  if (hasCreditWindows(step)) {
+    const old = present(step.world.get(SETTLEMENTS, orderKey(step, account)), 'a settled home');
+    restored = correctWindow(step, account, { promises: readPromises(step, account, line), old });
+  } else if (!conduct.hasDefaulted) restored = restoreCredit(step, account);
   return { shortfallWh: conduct.shortfallWh as WattHour, credit: line.credit + restored };
 }
 
@@ -68,10 +98,15 @@ export function judgeConduct(step: MarketStep, account: AccountId, of: Metered):
   const { world, market } = step;
   if (!market.params.creditOnly) return NO_ENERGY;
   const conduct = ownConduct(step, account, of);
+  let judged: Conduct = conduct;
+  if (hasCreditWindows(step)) {
+    endSuspension(step, account);
+    judged = advanceWindow(step, account, readPromises(step, account, of.energy));
+  }
   keepCredit(
     step,
     account,
-    creditStep(creditOf(world, account), conduct, creditRulesOf(market.params)),
+    creditStep(creditOf(world, account), judged, creditRulesOf(market.params)),
   );
   return conduct.shortfallWh as WattHour;
 }

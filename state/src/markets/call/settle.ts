@@ -2,6 +2,7 @@
 // contracts to pay: the barriers of settlement/settle.ts begin with the bills.
 //   0 readings fixed, balancing with the grid, fines (they fund the pool first, settlement 3.3)
 //   1 labels of clean energy moved, grants; 2 rewards, locks released, arrears paid, the line
+// With residual sharing the period is judged and its pairs are paid first, as in other markets.
 import { type Money, NO_ENERGY, NO_MONEY, price } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
@@ -9,60 +10,95 @@ import { balanceCash } from '../../../../market/src/call/balance.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
 import { deliverClean, hasCleanStep, produce } from '../../certificates/clean.js';
 import { payOrOwe } from '../../ledger/arrears.js';
-import { ACCOUNTS, PERIODS, POSITIONS, type Settlement, SETTLEMENTS } from '../../schema.js';
+import {
+  ACCOUNTS,
+  PERIODS,
+  type Position,
+  POSITIONS,
+  type Settlement,
+  SETTLEMENTS,
+} from '../../schema.js';
 import { keep, rewardAgain } from '../../settlement/again.js';
-import { charge, energyOf, type Home, orderKey } from '../../settlement/homes.js';
+import { charge, energyOf, type Home, homesOf, orderKey } from '../../settlement/homes.js';
 import { chargeFine, dueReward } from '../../settlement/rewards.js';
-import { settleHomes } from '../../settlement/settle.js';
+import { addShared, type ResidualHome, shareResidual } from '../../settlement/residual.js';
+import { settleContracts, settleHomes } from '../../settlement/settle.js';
 import { judgeConduct, judgeConductAgain, type TradedBy, tradedBy } from './conduct.js';
 import { deliverByContract } from './deliveries.js';
-import { billGrid, type GridBill } from '../../ties/gridBill.js';
+import { billGrid, type GridBill, type GridEnergy, subtractTraded } from '../../ties/gridBill.js';
+import { splitTraded } from '../../../../core/src/traded.js';
 
 export function settle(step: MarketStep): StepResult {
+  if (step.market.params.residualSharing)
+    return settleContracts(step, { judge: judgeAll, unpaid: () => [], billed });
   const traded = tradedBy(step);
   return settleHomes(step, {
     first: 0,
     bill: (_, home) => balanceHome(step, home, traded),
-    billed() {
-      deliverByContract(step);
-      return step.world.get(PERIODS, periodKey(step))?.trades ?? 0;
-    },
+    billed,
   });
+}
+
+function billed(step: MarketStep): number {
+  deliverByContract(step);
+  return step.world.get(PERIODS, periodKey(step))?.trades ?? 0;
 }
 
 /** At this price, the amounts of a balance are energies. */
 const UNIT = price(1n);
 
-function gridBill(
-  step: MarketStep,
-  account: AccountId,
-  of: Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>,
-): GridBill {
+type Balanced = Pick<Settlement, 'side' | 'tradedWh' | 'importWh' | 'exportWh'>;
+
+/** A buyer forfeits what it did not use (market-call 15), unless it can share it. */
+function computeRest({ market }: MarketStep, of: Balanced): GridEnergy {
   const { side, tradedWh, importWh, exportWh } = of;
+  if (market.params.residualSharing)
+    return subtractTraded({ drawnWh: importWh, fedWh: exportWh }, splitTraded({ side, tradedWh }));
   const energy = balanceCash({ side, tradedWh, importWh, exportWh, feedIn: UNIT, retail: UNIT });
-  return billGrid(step, account, { drawnWh: energy.charge, fedWh: energy.credit });
+  return { drawnWh: energy.charge, fedWh: energy.credit };
 }
 
-/** Balancing of one home. */
-function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
-  const { world, ledger, chain } = step;
+interface MeteredHome extends ResidualHome {
+  readonly position: Position | undefined;
+}
+
+function readHome(step: MarketStep, home: Home): MeteredHome {
   const { account } = home;
-  const key = orderKey(step, account);
-  const position = world.get(POSITIONS, key);
+  const position = step.world.get(POSITIONS, orderKey(step, account));
   const energy = energyOf(step, home, position);
-  const tradedWh = position?.tradedWh ?? NO_ENERGY;
-  const { importWh, exportWh } = energy;
-  const bill = gridBill(step, account, { side: position?.side, tradedWh, importWh, exportWh });
-  const { grid } = chain.system;
-  payOrOwe(ledger, { type: 'feed-in', from: grid, to: account, amount: bill.gridCredit });
-  const rewardDue = dueReward(step, account, { declared: position, energy });
-  charge(step, { account, creditor: grid, amount: bill.gridCharge, type: 'grid-purchase' });
-  chargeFine(step, account, rewardDue);
+  const traded = { side: position?.side, tradedWh: position?.tradedWh ?? NO_ENERGY };
+  return { account, position, energy, rest: computeRest(step, { ...traded, ...energy }) };
+}
+
+function judgeAll(step: MarketStep): number {
+  const traded = tradedBy(step);
+  const homes = homesOf(step).map((home) => readHome(step, home));
+  const { shared, pairs } = shareResidual(step, homes);
+  homes.forEach((home, i) => {
+    const { account, position, energy, rest } = home;
+    const bill = billGrid(step, account, { shared: shared[i], ...rest });
+    const rewardDue = dueReward(step, account, { declared: position, energy });
+    const line = judgeHome(step, home, { bill, traded, rewardDue });
+    step.world.set(SETTLEMENTS, orderKey(step, account), addShared(line, shared[i]));
+  });
+  return homes.length + pairs;
+}
+
+/** Moves the home's credit, and returns its settlement record. */
+function judgeHome(
+  step: MarketStep,
+  { account, position, energy }: MeteredHome,
+  {
+    bill,
+    traded,
+    rewardDue,
+  }: { readonly bill: GridBill; readonly traded: TradedBy; readonly rewardDue: Money },
+): Settlement {
   const shortfallWh = judgeConduct(step, account, { energy, traded });
-  world.set(SETTLEMENTS, key, {
+  return {
     side: position?.side,
     declaredWh: position?.declaredWh ?? NO_ENERGY,
-    tradedWh,
+    tradedWh: position?.tradedWh ?? NO_ENERGY,
     importWh: energy.importWh,
     exportWh: energy.exportWh,
     quality: energy.quality,
@@ -73,12 +109,30 @@ function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
     penalty: NO_MONEY,
     penaltyShare: NO_MONEY,
     fees: NO_MONEY,
-    credit: present(world.get(ACCOUNTS, account), 'a home has its account').credit,
+    credit: present(step.world.get(ACCOUNTS, account), 'a home has its account').credit,
     version: 1,
     rewardDue,
     reward: NO_MONEY,
-  });
-  const { meterId } = home;
+  };
+}
+
+/** Balancing of one home. */
+function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
+  const { world, ledger, chain } = step;
+  const { account, meterId } = home;
+  const metered = readHome(step, home);
+  const { position, energy } = metered;
+  const bill = billGrid(step, account, metered.rest);
+  const { grid } = chain.system;
+  payOrOwe(ledger, { type: 'feed-in', from: grid, to: account, amount: bill.gridCredit });
+  const rewardDue = dueReward(step, account, { declared: position, energy });
+  charge(step, { account, creditor: grid, amount: bill.gridCharge, type: 'grid-purchase' });
+  chargeFine(step, account, rewardDue);
+  world.set(
+    SETTLEMENTS,
+    orderKey(step, account),
+    judgeHome(step, metered, { bill, traded, rewardDue }),
+  );
   produce(step, { account, meterId, period: step.due.period, exportWh: energy.exportWh });
   return rewardDue;
 }
@@ -87,7 +141,8 @@ function balanceHome(step: MarketStep, home: Home, traded: TradedBy): Money {
 export function again(step: MarketStep, account: AccountId, line: Settlement): number {
   const conduct = judgeConductAgain(step, account, line);
   const reward = rewardAgain(step, account, { line, own: [] });
-  keep(step, account, { ...line, ...gridBill(step, account, line), ...conduct, ...reward });
+  const bill = billGrid(step, account, { shared: line.shared, ...computeRest(step, line) });
+  keep(step, account, { ...line, ...bill, ...conduct, ...reward });
   if (!hasCleanStep(step.chain, step.market, step.due.period)) return 1;
   const { period } = step.due;
   for (const { trade, differenceWh: wh } of deliverByContract(step))

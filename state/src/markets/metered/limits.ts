@@ -9,7 +9,8 @@ import {
 } from '../../../../core/src/amount.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
 import { defaultTerms, type Terms } from '../../../../market/src/metered/share.js';
-import { marketWith } from '../../chain.js';
+import { supports } from '../../../../core/src/rules.js';
+import { marketOf, marketWith } from '../../chain.js';
 import { PERIODS } from '../../schema.js';
 import { meterOf, type TxRule } from '../../tx/context.js';
 import type { ReadLeaf, World } from '../../world.js';
@@ -18,7 +19,10 @@ import { type DatedTerms, LIMITS, type LimitsKey, MAX_TERMS } from './tables.js'
 
 export const limits: TxRule<'limits'> = ({ world, chain, sender: home, timeMs }, tx) => {
   const { sellFrom, buyUpTo, preferGreen } = tx.body;
-  const market = marketWith(chain, 'metered', { market: tx.body.market });
+  // Limits may be set before a vote turns residual sharing on.
+  const market = supports(chain.version, 'limitsEverywhere')
+    ? (marketOf(chain, tx.body.market) ?? 'UNKNOWN_MARKET')
+    : marketWith(chain, 'metered', { market: tx.body.market });
   if (typeof market === 'string') return market;
   if (home.role !== 'prosumer') return 'NOT_ALLOWED';
   // Where it is enrolled from a later period on, its terms may be there before.

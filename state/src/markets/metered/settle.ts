@@ -11,7 +11,6 @@ import {
   type WattHour,
 } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
-import { equalBytes } from '../../../../core/src/bytes.js';
 import { extractGridTerms } from '../../../../core/src/gridOnly.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { wheelingOf } from '../../../../core/src/markets.js';
@@ -24,19 +23,15 @@ import {
   type ShareRules,
 } from '../../../../market/src/metered/share.js';
 import { keep } from '../../settlement/again.js';
-import { charge, type Energy, energyOf, homesOf, orderKey } from '../../settlement/homes.js';
-import { settleContracts, type Unpaid } from '../../settlement/settle.js';
-import { findGreenRole, makesGreen, selectPeriod } from '../../sources/lookUp.js';
+import { type Energy, energyOf, homesOf, orderKey } from '../../settlement/homes.js';
+import { describeMember, listUnpaidPairs, type Unpaid, writePairs } from '../../settlement/pool.js';
+import { settleContracts } from '../../settlement/settle.js';
 import { type MarketStep, periodKey, type StepResult } from '../../boundary/step.js';
-import { ACCOUNTS, periodGroup, type Settlement, SETTLEMENTS } from '../../schema.js';
+import { ACCOUNTS, type Settlement, SETTLEMENTS } from '../../schema.js';
 import { note } from '../../totals/totals.js';
 import { isSuspended } from '../../tx/context.js';
 import { changePeriod } from '../../tx/orders.js';
 import { freeOf } from '../../tx/standing.js';
-import { readerOf } from '../../world.js';
-import { limitsAt } from './limits.js';
-import { type Share, SHARES } from './tables.js';
-import { nextItems } from '../../boundary/lists.js';
 
 export const settle = (step: MarketStep): StepResult =>
   settleContracts(step, { judge: shareAll, unpaid });
@@ -71,23 +66,19 @@ function shareAll(step: MarketStep): number {
     world.set(SETTLEMENTS, at, lineOf(step, account, { energy, traded }));
     note(step.ledger, at, traded);
   });
-  writeShares(step, homes, shared);
+  writePairs(step, shared.pairs, { homes, firstIndex: 0n });
+  changePeriod(world, periodKey(step), () => ({ trades: shared.pairs.length }));
   return homes.length + shared.pairs.length;
 }
 
 /** Whose meter was silent shares nothing, nor who is suspended (market-metered 10). */
 function sharerOf(step: MarketStep, { account, energy }: MeteredAccount): MeteredHome {
-  const { world, market, due, timeMs } = step;
+  const { world, timeMs } = step;
   const owner = present(world.get(ACCOUNTS, account), 'a home has its account');
   const isOut = energy.quality === 'substitute' || isSuspended(owner, timeMs);
-  return {
-    importWh: energy.importWh,
-    exportWh: energy.exportWh,
-    terms: isOut ? undefined : limitsAt(readerOf(world), market, { account, period: due.period }),
-    green: makesGreen(selectPeriod(step), account),
-    buyerRole: findGreenRole(selectPeriod(step), account, 'buy'),
-    available: freeOf(world, account) as Money,
-  };
+  const { importWh, exportWh } = energy;
+  const available = freeOf(world, account);
+  return describeMember(step, { account, importWh, exportWh, isOut, available });
 }
 
 interface Matched {
@@ -132,32 +123,9 @@ function gridBill(
   return { gridCharge: rest.charge, gridCredit: rest.credit };
 }
 
-function writeShares(step: MarketStep, homes: readonly MeteredAccount[], shared: Shared): void {
-  const { world } = step;
-  const key = periodKey(step);
-  const accountOf = (home: number): AccountId => present(homes[home], 'a home').account;
-  shared.pairs.forEach(({ seller, buyer, energyWh }, i) => {
-    const at = { market: key.market, period: key.period, index: BigInt(i) };
-    world.set(SHARES, at, { seller: accountOf(seller), buyer: accountOf(buyer), energyWh });
-  });
-  changePeriod(world, key, () => ({ trades: shared.pairs.length }));
-}
-
 /** Buyers count for what they can pay, so neighbours are paid in full (7, 9). */
 const unpaid = (step: MarketStep, from: bigint): readonly Unpaid[] =>
-  nextItems(step.world.entries(SHARES, periodGroup(step.due)), ({ key }) => key.index < from).map(
-    ({ key, value }) => ({ next: key.index + 1n, pay: () => payShare(step, value) }),
-  );
-
-function payShare(step: MarketStep, { seller, buyer: account, energyWh }: Share): void {
-  const { price, wheeling } = pricesOf(step);
-  const energy = (energyWh * price) as Money;
-  // A home that gets a part of its own export back pays only the grid's fee for it.
-  if (!equalBytes(seller, account))
-    charge(step, { account, creditor: seller, amount: energy, type: 'energy' });
-  const fee = (energyWh * wheeling) as Money;
-  charge(step, { account, creditor: step.chain.system.grid, amount: fee, type: 'wheeling' });
-}
+  listUnpaidPairs(step, from, () => pricesOf(step));
 
 /** A late or corrected reading: what was shared stands, the home squares the rest (11). */
 export function again(step: MarketStep, account: AccountId, line: Settlement): number {

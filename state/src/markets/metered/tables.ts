@@ -46,7 +46,7 @@ export const SHARES = table({
   group: (k) => `${k.market}/${k.period}`,
   about:
     'key: market, period, index. Energy that one household supplied to another (market-metered ' +
-    '12).',
+    "12). With residual sharing, the indices follow those of the period's contracts.",
 });
 export type Share = ValueOf<typeof SHARES.value>;
 

@@ -1,7 +1,7 @@
 // A disputed contract that the regulator refunds (market-reputation 1.10): it counts as not
 // delivered, and both meters are settled again with the grid (settlement 3.5). The lines get a new
 // version, from which later corrections go on.
-import { type Money, NO_MONEY, type WattHour } from '../../../../core/src/amount.js';
+import { type Money, NO_MONEY, sumOf, type WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
 import type { AccountId } from '../../../../core/src/ids.js';
 import { keep } from '../../settlement/again.js';
@@ -12,8 +12,9 @@ import { releaseLock } from '../../tx/locks.js';
 import { DELIVERIES, type Settlement, SETTLEMENTS } from '../../schema.js';
 import { note } from '../../totals/totals.js';
 import type { ApplyContext } from '../../tx/context.js';
-import { type ContractEntry, NO_WH, putContract, stateAfter } from './contracts.js';
-import { extendGridBill } from '../../ties/gridBill.js';
+import { type ContractEntry, contractsOf, NO_WH, putContract, stateAfter } from './contracts.js';
+import { equalBytes } from '../../../../core/src/bytes.js';
+import { billGrid, extendGridBill, type GridBill, type GridEnergy } from '../../ties/gridBill.js';
 
 export function refund(context: ApplyContext, { key, contract }: ContractEntry): void {
   const { buyer, seller, deliveredWh, congestion, lock } = contract;
@@ -38,12 +39,30 @@ export function refund(context: ApplyContext, { key, contract }: ContractEntry):
   again(step, buyer, (line) => ({
     energyMoney: line.energyMoney + energyMoney,
     fees: (line.fees - wheeling - deliveredWh * congestion) as Money,
-    ...extendGridBill(step, buyer, { bill: line, more: { drawnWh: deliveredWh, fedWh: 0n } }),
+    ...billAgain(step, buyer, { line, more: { drawnWh: deliveredWh, fedWh: 0n } }),
   }));
   again(step, seller, (line) => ({
     energyMoney: line.energyMoney - energyMoney,
-    ...extendGridBill(step, seller, { bill: line, more: { drawnWh: 0n, fedWh: deliveredWh } }),
+    ...billAgain(step, seller, { line, more: { drawnWh: 0n, fedWh: deliveredWh } }),
   }));
+}
+
+/** The grid takes over the refunded energy. What the household has shared stands. */
+function billAgain(
+  step: MarketStep,
+  account: AccountId,
+  { line, more }: { readonly line: Settlement; readonly more: GridEnergy },
+): GridBill {
+  if (!step.market.params.residualSharing)
+    return extendGridBill(step, account, { bill: line, more });
+  const contracts = contractsOf(step.world, step.due).map(({ contract }) => contract);
+  const sumDelivered = (party: 'seller' | 'buyer'): bigint =>
+    sumOf(contracts.filter((one) => equalBytes(one[party], account)).map((one) => one.deliveredWh));
+  return billGrid(step, account, {
+    drawnWh: line.importWh - sumDelivered('buyer'),
+    fedWh: line.exportWh - sumDelivered('seller'),
+    shared: line.shared,
+  });
 }
 
 function again(

@@ -132,6 +132,7 @@ const ENTRIES: Names<EntryType> = {
   lock: ['Money reserved', 'Geld reserviert', '锁定资金'],
   unlock: ['Money released', 'Geld freigegeben', '释放资金'],
   energy: ['Energy between neighbours', 'Strom zwischen Nachbarn', '邻里电能'],
+  'shared-energy': ['Shared energy', 'Geteilter Strom', '共享电能'],
   'grid-purchase': ['Bought from the grid', 'Netzbezug', '电网购电'],
   'feed-in': ['Sold to the grid', 'Einspeisung', '上网售电'],
   reward: ['Reward', 'Belohnung', '奖励'],

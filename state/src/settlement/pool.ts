@@ -1,0 +1,88 @@
+// The pool in which neighbours share metered energy (market-metered 6-12): who takes part, the
+// pairs that are stored, and their payment. A `metered` market pools all energy; a trading market
+// pools what its contracts leave (residual.ts).
+import type { Money } from '../../../core/src/amount.js';
+import { present } from '../../../core/src/assert.js';
+import { equalBytes } from '../../../core/src/bytes.js';
+import type { AccountId } from '../../../core/src/ids.js';
+import type { MeteredHome, Pair, SharePrices } from '../../../market/src/metered/share.js';
+import { nextItems } from '../boundary/lists.js';
+import type { MarketStep } from '../boundary/step.js';
+import { limitsAt } from '../markets/metered/limits.js';
+import { SHARES, type Share } from '../markets/metered/tables.js';
+import { periodGroup } from '../schema.js';
+import { findGreenRole, makesGreen, selectPeriod } from '../sources/lookUp.js';
+import { readerOf } from '../world.js';
+import { charge } from './homes.js';
+
+/** A contract or pair whose money is to move. */
+export interface Unpaid {
+  /** Index from which the next part goes on after it. */
+  readonly next: bigint;
+  readonly pay: () => void;
+}
+
+export interface PoolMember {
+  readonly account: AccountId;
+  readonly importWh: bigint;
+  readonly exportWh: bigint;
+  /** It shares nothing in this period. */
+  readonly isOut: boolean;
+  /** The money with which it can pay its neighbours. */
+  readonly available: bigint;
+}
+
+/** Adds a household's price limits, energy source and green preference for the period. */
+export function describeMember(step: MarketStep, member: PoolMember): MeteredHome {
+  const { world, market, due } = step;
+  const { account, importWh, exportWh, isOut, available } = member;
+  return {
+    importWh,
+    exportWh,
+    terms: isOut ? undefined : limitsAt(readerOf(world), market, { account, period: due.period }),
+    green: makesGreen(selectPeriod(step), account),
+    buyerRole: findGreenRole(selectPeriod(step), account, 'buy'),
+    available: available as Money,
+  };
+}
+
+interface Numbering {
+  /** In the order by which the pairs name them. */
+  readonly homes: readonly { readonly account: AccountId }[];
+  readonly firstIndex: bigint;
+}
+
+export function writePairs(
+  { world, due }: MarketStep,
+  pairs: readonly Pair[],
+  { homes, firstIndex }: Numbering,
+): void {
+  const findAccount = (home: number): AccountId => present(homes[home], 'a home').account;
+  pairs.forEach(({ seller, buyer, energyWh }, i) => {
+    const key = { market: due.market, period: due.period, index: firstIndex + BigInt(i) };
+    world.set(SHARES, key, { seller: findAccount(seller), buyer: findAccount(buyer), energyWh });
+  });
+}
+
+/** The pairs from an index on: all, or more than one part of the step takes. */
+export const listUnpaidPairs = (
+  step: MarketStep,
+  from: bigint,
+  findPrices: (pair: Share) => SharePrices,
+): readonly Unpaid[] =>
+  nextItems(step.world.entries(SHARES, periodGroup(step.due)), ({ key }) => key.index < from).map(
+    ({ key, value }) => ({
+      next: key.index + 1n,
+      pay: () => payPair(step, value, findPrices(value)),
+    }),
+  );
+
+function payPair(step: MarketStep, pair: Share, { price, wheeling }: SharePrices): void {
+  const { seller, buyer: account, energyWh } = pair;
+  const type = step.market.params.residualSharing ? 'shared-energy' : 'energy';
+  // A home that gets a part of its own export back pays only the grid's fee for it.
+  if (!equalBytes(seller, account))
+    charge(step, { account, creditor: seller, amount: (energyWh * price) as Money, type });
+  const fee = (energyWh * wheeling) as Money;
+  charge(step, { account, creditor: step.chain.system.grid, amount: fee, type: 'wheeling' });
+}

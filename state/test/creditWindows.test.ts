@@ -1,0 +1,73 @@
+// Credit windows and suspensions that end by themselves (market-bilateral G11, G12).
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Street } from './residualStreet.js';
+
+const HOMES = ['sun', 'shade'];
+/** The street trades every third period, so the first window holds two trades. */
+const WINDOW = { creditWindowMs: 3_600_000, creditWindowVolume: '1' };
+const BIDS = { sun: 1500, shade: -1500 };
+
+for (const mechanism of ['uniform', 'call'] as const) {
+  const open = (params: object = {}) =>
+    new Street(HOMES, {
+      mechanism,
+      params: { ...WINDOW, ...(mechanism === 'call' && { creditOnly: true }), ...params },
+    });
+  const deliver = (street: Street, sun: number, silent: readonly string[] = []) =>
+    street.trade(BIDS, { sun, shade: -1500 }, silent);
+
+  test(`market-bilateral G11: errors on both sides cost nothing (${mechanism})`, () => {
+    const street = open();
+    for (const wh of [200, 2300, 2300, 200]) deliver(street, wh);
+    assert.equal(street.account('sun').credit, 100);
+    assert.equal(street.settlement('sun').penalty, 0n);
+  });
+
+  test(`market-bilateral G11: a threefold bid costs credit once a window (${mechanism})`, () => {
+    const street = open();
+    const credits = [1, 2, 3, 4].map(() => {
+      deliver(street, 500);
+      return street.account('sun').credit;
+    });
+    assert.deepEqual(credits, [100, 99, 99, 98]);
+    assert.equal(street.account('shade').credit, 100);
+    assert.equal(street.settlement('sun').penalty > 0n, mechanism === 'uniform');
+  });
+
+  test(`settlement 3.5g: a late reading clears a failed window (${mechanism})`, () => {
+    const street = open();
+    deliver(street, 1500);
+    deliver(street, 1500, ['sun']);
+    assert.equal(street.account('sun').credit, 99);
+    street.block([street.read('sun')]);
+    street.block();
+    assert.equal(street.account('sun').credit, 100);
+  });
+
+  const suspended = () => {
+    const street = open({ suspendBelow: 100 });
+    for (const wh of [500, 500]) deliver(street, wh);
+    assert.equal(street.account('sun').status, 'suspended');
+    return street;
+  };
+
+  test(`market-bilateral G12: a suspended home shares and returns by itself (${mechanism})`, () => {
+    const street = suspended();
+    street.block([street.limit('sun', { sellFrom: 100n, buyUpTo: 300n })]);
+    const statuses = Array.from({ length: 10 }, () => {
+      street.trade({}, { sun: 500, shade: -500 });
+      assert.equal(street.shared('sun'), 500);
+      return street.account('sun').status;
+    });
+    assert.deepEqual(statuses, [...Array(9).fill('suspended'), 'active']);
+  });
+
+  test(`market-bilateral G12: a centre's suspension does not end by itself (${mechanism})`, () => {
+    const street = suspended();
+    street.block([street.suspend('sun')]);
+    for (let i = 0; i < 11; i++) street.trade({}, { sun: 500, shade: -500 });
+    assert.deepEqual([street.account('sun').status, street.shared('sun')], ['suspended', 0]);
+    assert.deepEqual(street.tryBlock([street.suspend('sun')]), ['SUSPENDED']);
+  });
+}
