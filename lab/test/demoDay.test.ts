@@ -238,6 +238,7 @@ async function runDay(t: TestContext, setting: Setting): Promise<Summary> {
     priceDecimals: 3,
     wallSeconds: 10,
     forecastError: error,
+    suspended: 0,
     isGuessed: (setting.unreliable ?? 0) > 0,
     bidsOf: (period) => homes.biddersIn(period),
   });

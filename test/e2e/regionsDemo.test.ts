@@ -9,6 +9,8 @@ import { PROGRAM } from '../../operator/src/installation.js';
 
 /** From 11:00 to 13:00. */
 const NOON = ['--from', '21', '--periods', '8'];
+/** With it every contract is delivered, so the saving can be worked out from the tie's energy. */
+const FORESIGHT = ['--forecast-error', '0.05'];
 /** A machine that is too slow for one rate gets a lower one, as the demo advises. */
 const RATES = ['240', '60', '20'];
 /** Less than the silence after which the runner ends a file. */
@@ -16,7 +18,7 @@ const RUN_MS = 570_000;
 
 function runDemo(cwd: string, rate: string) {
   const small = ['--homes', '5', '--validators', '2', '--rate', rate];
-  const args = [PROGRAM, 'demo', '--regions', '2', ...NOON, ...small, '--json'];
+  const args = [PROGRAM, 'demo', '--regions', '2', ...NOON, ...small, ...FORESIGHT, '--json'];
   return spawnSync(process.execPath, args, { cwd, encoding: 'utf8', timeout: RUN_MS });
 }
 

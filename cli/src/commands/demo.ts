@@ -4,7 +4,6 @@ import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { ownForecast } from '../../../home/src/agent/forecast.js';
 import { profilesOfDay, profilesSince } from '../../../lab/src/data/day.js';
 import { readData } from '../../../operator/src/data/folder.js';
 import type { DataOptions } from '../../../operator/src/data/options.js';
@@ -61,6 +60,9 @@ Without --data the households are simulated (see --seed). With --data they come 
 example with the columns ts,household,load_kwh,pv_kwh, where ts is the start of the interval.
 "busbar data check" shows how your files will be read.
 
+Homes forecast from their own meter readings, as real homes do, with the days before --day as
+history. With --forecast-error they know their future instead, and save more than real homes would.
+
 A delivery period lasts 15 minutes; with --market neighbourhood it lasts 5 minutes (288 a day), and
 with reputation an hour (24 a day). --from and --periods select part of the day, which then takes
 only a minute or two. On a terminal, the homes and their web UI keep running afterwards until you
@@ -77,7 +79,7 @@ Examples:
   $ busbar demo --market reputation --from 12 --periods 1
   $ busbar demo --market reputation --feeder thin --from 7 --periods 2
   $ busbar demo --market bilateral --from 45 --periods 3
-  $ busbar demo --data profiles/ --season summer --day 2 --forecast-error 0 --json`;
+  $ busbar demo --data profiles/ --season summer --day 7 --json`;
 
 interface Options extends DataOptions {
   readonly dir?: string;
@@ -94,7 +96,7 @@ interface Options extends DataOptions {
   readonly reversedMeter?: string;
   readonly validators?: number;
   readonly seed: number;
-  readonly forecastError: number;
+  readonly forecastError?: number | undefined;
   readonly ownForecasts?: boolean;
   readonly unreliable: number;
   readonly batteries: number;
@@ -154,8 +156,15 @@ export function register(program: Command): void {
       wholeOption('--seed', { min: 0, max: 999_999_999 }),
       1,
     )
-    .option('--forecast-error <part>', 'largest forecast error, 0 to 0.5', errorOption, 0.05)
-    .option('--own-forecasts', 'homes forecast from their readings; ignores --forecast-error')
+    .option(
+      '--forecast-error <part>',
+      'foresight: homes know their future to within this error, 0 to 0.5',
+      errorOption,
+    )
+    .option(
+      '--own-forecasts',
+      'homes forecast from their readings (the default); ignores --forecast-error',
+    )
     .option(
       '--unreliable <n>',
       'number of homes that default on their orders, until their validators can no longer be drawn',
@@ -206,7 +215,8 @@ function errorOption(text: string): number {
   throw new ProtocolError('USAGE', '--forecast-error: expected a number from 0 to 0.5');
 }
 
-async function demo(options: Options, command: Command): Promise<void> {
+async function demo(given: Options, command: Command): Promise<void> {
+  const options = given.ownForecasts === true ? { ...given, forecastError: undefined } : given;
   const progress = new Progress(process.stderr);
   const stop = new AbortController();
   void untilSignal().then((signal) => {
@@ -347,7 +357,6 @@ async function day({ running, finalityMs }: Prepared, setting: Setting): Promise
     profiles,
     seed,
     ...{ forecastError, unreliable },
-    ...(options.ownForecasts === true && { forecast: ownForecast }),
     reversed: options.reversedMeter,
     finalityMs,
     progress,
@@ -399,14 +408,15 @@ function profilesOf(options: Options, say: Note): Profiles {
 }
 
 function dayOf(options: Options, periodMs: number, say: Note): Profiles {
-  const { data, season, day, homes, seed, fill, ownForecasts } = options;
+  const { data, season, day, homes, seed, fill } = options;
+  const needsHistory = options.forecastError === undefined;
   if (data !== undefined) {
     const read = readData(data, season, options);
     for (const line of understoodLines(understoodOf(read))) say(line);
     const wanted = { day, homes, periodMs, fill };
-    return ownForecasts === true ? profilesSince(read, wanted) : profilesOfDay(read, wanted);
+    return needsHistory ? profilesSince(read, wanted) : profilesOfDay(read, wanted);
   }
-  const daysBefore = ownForecasts === true ? GENERATED_DAYS_BEFORE : 0;
+  const daysBefore = needsHistory ? GENERATED_DAYS_BEFORE : 0;
   const all = generateProfiles({ seed, homes: homes ?? DEFAULT_HOMES, days: day, daysBefore });
   const periods = all.periods / day;
   const cut = cutProfiles(all, { from: (day - 1) * periods, periods, periodMs: PROFILE_MS });

@@ -14,6 +14,7 @@ executed, so read other people's files before you run them.
   path = "homes.csv"        # default: simulated homes
   [[run]]
   market = "uniform"
+  preset = "setup"          # a real community; without it, homes know their future
   strategy = "mine.mjs"     # default: the built-in strategy
 
 Examples:

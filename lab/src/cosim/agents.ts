@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { HOUR_MS } from '../../../core/src/time.js';
+import { describeForesight } from '../demo/foresight.js';
 import type { Homes } from '../demo/homes.js';
 import type { Profiles } from '../demo/profiles.js';
 import type { MarketSetting } from '../experiments/founding.js';
@@ -102,8 +103,8 @@ function wordsOf(options: AgentOptions): string {
   const { market, retail, feedIn } = options;
   const devices = listDevices(options);
   const parts = [
-    `Market: ${market}, with prices between feed-in ${feedIn} and retail ${retail}; homes have ` +
-      'perfect forecasts.',
+    `Market: ${market}, with prices between feed-in ${feedIn} and retail ${retail}.`,
+    describeForesight(0),
     market === INTERNAL_PRICE && USE_LESS,
     devices.length > 0 &&
       `Homes plan their devices (${devices.join('; ')}) in both scenarios: without trading ` +

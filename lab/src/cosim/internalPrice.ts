@@ -8,6 +8,7 @@ import { MAX_PRICE_STEPS } from '../../../core/src/limits.js';
 import { offerOf } from '../../../home/src/agent/markets/neighbourhood.js';
 import { type GameOptions, playGame } from '../../../market/src/internalPrice/game.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
+import { describeForesight } from '../demo/foresight.js';
 import type { HomeDay } from './day.js';
 import type { MarketSide } from './marketSide.js';
 
@@ -64,6 +65,7 @@ export function internalPrice(tariffs: Tariffs): MarketSide {
       notes: [
         `Market: the internal price, between feed-in ${tariffs.feedIn} and retail ` +
           `${tariffs.retail}. ${USE_LESS}`,
+        describeForesight(0),
       ],
     };
   };

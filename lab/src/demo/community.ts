@@ -8,7 +8,7 @@ import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type ChainClock, chainClock } from '../../../home/src/agent/clock.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
-import type { Forecast } from '../../../home/src/agent/forecast.js';
+import { ownForecast } from '../../../home/src/agent/forecast.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { Outbox, type Parcel } from '../../../home/src/agent/outbox.js';
 import { Pace } from '../../../home/src/agent/pace.js';
@@ -23,6 +23,7 @@ import { gridSecret } from '../network/files.js';
 import { MARKET_ID } from '../network/genesis.js';
 import type { Network } from '../network/network.js';
 import { FeederWatch } from './feederWatch.js';
+import { describeForesight } from './foresight.js';
 import { NewBlocks } from './newBlocks.js';
 import { Homes } from './homes.js';
 import { introductions } from './introduce.js';
@@ -42,11 +43,10 @@ export interface CommunityOptions {
   readonly endpoints: readonly NodeEndpoint[];
   readonly profiles: Profiles;
   readonly seed: number;
-  readonly forecastError: number;
+  /** Foresight: homes know their profiles to within this error. undefined: they forecast. */
+  readonly forecastError: number | undefined;
   /** So many homes promise more than they keep. */
   readonly unreliable?: number | undefined;
-  /** Of every home, from its meter; absent: it knows its profile, but for the error. */
-  readonly forecast?: Forecast | undefined;
   /** The home whose profile is that of a meter that is connected the wrong way round. */
   readonly reversed?: string | undefined;
   readonly termsOf?: ((home: string) => Terms) | undefined;
@@ -121,8 +121,10 @@ export class Community {
     this.#pace = pace;
     const isLate = pace && (() => pace.isLate);
     // Homes that know their profiles miss nothing, and keep the credit that they have.
-    const { unreliable = 0 } = options;
-    this.#isWatched = options.forecast !== undefined || unreliable > 0;
+    const { unreliable = 0, forecastError } = options;
+    const forecast = forecastError === undefined ? ownForecast : undefined;
+    if (forecastError !== undefined) say(describeForesight(forecastError));
+    this.#isWatched = forecast !== undefined || unreliable > 0;
     const accounts = this.wallets.map(({ account }) => account);
     this.#standings = new Standings(accounts);
     if (options.hasTies === true) this.#ties = new TieWatch(this.market.id, walletOptions.backend);
@@ -133,10 +135,10 @@ export class Community {
     });
     this.homes = new Homes({
       ...{ genesis, market: this.market, profiles, wallets: this.wallets, isLate },
-      ...{ forecast: options.forecast, termsOf: options.termsOf, ties: this.#ties },
+      ...{ forecast, termsOf: options.termsOf, ties: this.#ties },
       standingOf: (account) => this.#standings.of(account),
       keepOf: (home) => this.#notes.of(home),
-      taste: { seed: options.seed, error: options.forecastError, unreliable },
+      taste: { seed: options.seed, error: forecastError ?? 0, unreliable },
       send: (parcel) => this.outbox.add(parcel),
       tell: (event, home) => {
         this.keepers.note(event, home);
@@ -190,6 +192,12 @@ export class Community {
     this.#pace?.forget(dropped.length);
     const size = statSync(this.#log, { throwIfNoEntry: false })?.size ?? 0;
     if (size > MAX_LOG_BYTES) renameSync(this.#log, `${this.#log}.1`);
+  }
+
+  /** Counts the homes that were seen suspended, now or earlier in the run. */
+  async countSuspended(): Promise<number> {
+    await this.#standings.ask(this.pool.reader());
+    return this.#standings.everSuspended.size;
   }
 
   stop(): void {

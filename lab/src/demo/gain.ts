@@ -1,8 +1,7 @@
 // How much of the possible gain a run achieved. The demo, experiments and benchmarks all use this
 // one definition.
-import { sumOf } from '../../../core/src/amount.js';
-import { applyNetting, hasNetting } from '../../../core/src/gridOnly.js';
-import { type MarketConfig, pricedAt } from '../../../core/src/markets.js';
+import { least, sumOf } from '../../../core/src/amount.js';
+import { applyNetting, type GridTerms } from '../../../core/src/gridOnly.js';
 import type { Profiles } from './profiles.js';
 
 /** Money is in base units. */
@@ -10,7 +9,10 @@ export interface Gain {
   /** What all homes together saved against the grid alone. */
   readonly saved: bigint;
   readonly possible: bigint;
-  /** `saved` as a share of `possible`; undefined if no gain was possible. */
+  /**
+   * `saved` as a share of `possible`; undefined if no gain was possible. Rewards do not count,
+   * because somebody has to fund them.
+   */
   readonly percent: number | undefined;
   /** The number of homes that paid more than with the grid alone. */
   readonly worseOff: number;
@@ -21,26 +23,25 @@ export interface Gain {
  * went to that neighbour without fees.
  */
 export function computePossibleGain(
-  { homes, startMs, periods }: Profiles,
-  market: MarketConfig,
+  { homes, periods }: Profiles,
+  findTerms: (index: number) => GridTerms,
 ): bigint {
-  const isNetted = hasNetting(market);
   let possible = 0n;
   for (let i = 0; i < periods; i++) {
+    const { retail, feedIn, isNetted = false } = findTerms(i);
     const flows = homes.map(({ importWh, exportWh }) =>
       applyNetting({ importWh: importWh[i] ?? 0n, exportWh: exportWh[i] ?? 0n }, isNetted),
     );
     const importWh = sumOf(flows.map((one) => one.importWh));
     const exportWh = sumOf(flows.map((one) => one.exportWh));
-    const { params } = pricedAt(market, BigInt(startMs) + BigInt(i) * market.periodMs);
-    possible += (importWh < exportWh ? importWh : exportWh) * (params.retail - params.feedIn);
+    possible += least(importWh, exportWh) * (retail - feedIn);
   }
   return possible;
 }
 
 /** `savings` has each home's saving against the grid alone. */
-export function summariseGain(savings: readonly bigint[], possible: bigint): Gain {
+export function summariseGain(savings: readonly bigint[], possible: bigint, rewards: bigint): Gain {
   const saved = sumOf(savings);
-  const percent = possible > 0n ? (100 * Number(saved)) / Number(possible) : undefined;
+  const percent = possible > 0n ? (100 * Number(saved - rewards)) / Number(possible) : undefined;
   return { saved, possible, percent, worseOff: savings.filter((one) => one < 0n).length };
 }

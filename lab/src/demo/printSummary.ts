@@ -12,6 +12,8 @@ import {
   LINES_TITLE,
   lineColumns,
 } from './gridWords.js';
+import { describeForesight } from './foresight.js';
+import { listHeadline } from './headline.js';
 import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
 import type { ByCoefficients } from './sharing.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
@@ -49,17 +51,6 @@ export function totalsOf({ periods, homes }: Summary): Totals {
   };
 }
 
-/** Why a market may look worse than the grid here; empty: no bond was lost. */
-export function lostWords({ priceDecimals }: Summary, { forfeited }: Totals): string {
-  const amount = moneyWords(priceDecimals).currency(forfeited);
-  return forfeited === 0n
-    ? ''
-    : `; bonds of ${amount} were forfeited because this machine was too busy to reveal bids ` +
-        'in time';
-}
-
-export const BILLS_UNKNOWN = 'a check below failed, so the bills are not complete';
-
 const rounded = (value: number, decimals: number): string =>
   Number.isNaN(value) ? '0' : String(Number(value.toFixed(decimals)));
 
@@ -71,17 +62,26 @@ const sharedBills = ({ moneyMinimal }: Words, bills: ByCoefficients) => ({
   dynamic: moneyMinimal(bills.dynamic),
 });
 
+/** The JSON fields that say what the homes knew. `forecastError` applies only to `known`. */
+export const createForecastFields = ({ foresightError }: Summary) => ({
+  forecast: foresightError === undefined ? 'own' : 'known',
+  forecastError: String(foresightError ?? 0),
+  foresight: foresightError === undefined ? null : describeForesight(foresightError),
+});
+
 /** Decimal strings in kWh and currency, as everywhere at the edges. */
 export function summaryDocument(summary: Summary, report: string) {
   const totals = totalsOf(summary);
   const words = moneyWords(summary.priceDecimals);
-  const { moneyMinimal, price } = words;
+  const { moneyMinimal } = words;
+  const { gain } = summary;
+  const isKnown = areBillsKnown(summary);
   const savingOf = (gridOnly: bigint, bill: bigint): string | null =>
-    areBillsKnown(summary) ? moneyMinimal(gridOnly - bill) : null;
+    isKnown ? moneyMinimal(gridOnly - bill) : null;
   return {
     source: summary.source,
     rate: summary.rate,
-    forecastError: String(summary.forecastError),
+    ...createForecastFields(summary),
     wallSeconds: rounded(summary.wallSeconds, 1),
     energy: {
       traded: kWhMinimal(totals.tradedWh),
@@ -98,6 +98,12 @@ export function summaryDocument(summary: Summary, report: string) {
       saving: savingOf(totals.gridOnly, totals.bill),
       rewards: moneyMinimal(totals.reward),
     },
+    gain: {
+      possible: moneyMinimal(gain.possible),
+      percent: (isKnown ? gain.percent?.toFixed(1) : undefined) ?? null,
+      worseOff: isKnown ? gain.worseOff : null,
+    },
+    suspended: summary.suspended,
     chain: {
       height: String(summary.height),
       blocks: summary.blocks,
@@ -116,19 +122,7 @@ export function summaryDocument(summary: Summary, report: string) {
     stateRoots: summary.roots.map((root) => ({ ...root, height: String(root.height) })),
     supply: Object.fromEntries(Object.entries(summary.supply).map(([k, v]) => [k, String(v)])),
     checks: summary.checks,
-    periods: summary.periods.map((p) => ({
-      period: String(p.period),
-      start: new Date(p.startMs).toISOString(),
-      surplus: kWhMinimal(p.surplusWh),
-      deficit: kWhMinimal(p.deficitWh),
-      bound: kWhMinimal(p.boundWh),
-      traded: kWhMinimal(p.tradedWh),
-      trades: p.trades,
-      bids: p.bids,
-      opened: p.opened,
-      price: p.price === undefined ? null : price(p.price),
-      void: p.isVoid,
-    })),
+    periods: summary.periods.map((period) => createPeriodDocument(words, period)),
     homes: summary.homes.map((h) => ({
       ...homeDocument(words, h),
       saving: savingOf(h.gridOnly, h.bill),
@@ -145,6 +139,20 @@ const partsDocument = ({ devices, feeder, auctioneers = [], priceDecimals }: Sum
   ...(devices.length > 0 && { devices: devices.map((one) => deviceDocument(one, priceDecimals)) }),
   ...(feeder && { feeder: feederDocument(feeder, priceDecimals) }),
   ...(auctioneers.length > 0 && { auctioneers: auctioneers.map(auctioneerDocument) }),
+});
+
+const createPeriodDocument = ({ price }: Words, p: PeriodLine): object => ({
+  period: String(p.period),
+  start: new Date(p.startMs).toISOString(),
+  surplus: kWhMinimal(p.surplusWh),
+  deficit: kWhMinimal(p.deficitWh),
+  bound: kWhMinimal(p.boundWh),
+  traded: kWhMinimal(p.tradedWh),
+  trades: p.trades,
+  bids: p.bids,
+  opened: p.opened,
+  price: p.price === undefined ? null : price(p.price),
+  void: p.isVoid,
 });
 
 const homeDocument = (words: Words, h: HomeLine): object => ({
@@ -164,6 +172,8 @@ const homeDocument = (words: Words, h: HomeLine): object => ({
 });
 
 export function printSummary(summary: Summary, report: string): void {
+  printLine();
+  for (const [name, text] of listHeadline(summary)) printLine(`${name.padEnd(10)}${text}`);
   printHomes(summary);
   const { devices } = summary;
   printTable(titleDevices(devices), devices, deviceColumns(devices, summary.priceDecimals));
@@ -220,30 +230,17 @@ function printHomes(summary: Summary): void {
 
 function printFacts(summary: Summary): void {
   const totals = totalsOf(summary);
-  const { boundWh, tradedWh, bill, gridOnly, shared, reward, ...without } = totals;
+  const { shared, ...without } = totals;
   const { finalityMs, periods, sharedWh } = summary;
-  const isKnown = areBillsKnown(summary);
   const { currency } = moneyWords(summary.priceDecimals);
   const refused = Object.entries(summary.refused).map(([code, n]) => `${code} ${n}`);
   const late = Object.entries(summary.lostKinds).map(([kind, n]) => `${kind} ${n}`);
   const facts: readonly (readonly [string, string])[] = [
-    ['energy traded', `${kWh(tradedWh)} of ${kWh(boundWh)} kWh (${percent(tradedWh, boundWh)} %)`],
     ['self-sufficiency', `${summary.alone} % each alone, ${summary.community} % as a community`],
-    [
-      'bills',
-      `${isKnown ? currency(bill) : '?'} instead of ${currency(gridOnly)} with the grid alone`,
-    ],
     [
       'without a market',
       `static coefficients ${currency(shared.static)} (${kWh(sharedWh.static)} kWh shared), ` +
         `dynamic ${currency(shared.dynamic)} (${kWh(sharedWh.dynamic)} kWh)`,
-    ],
-    [
-      'saved',
-      isKnown
-        ? `${currency(gridOnly - bill)}, of which rewards ${currency(reward)}` +
-          lostWords(summary, totals)
-        : `unknown: ${BILLS_UNKNOWN}`,
     ],
     ...listVerificationFacts(summary.verification),
     [

@@ -4,8 +4,9 @@ import { deviceParts } from './deviceReport.js';
 import type { Duty } from './duty.js';
 import { dutyColumns } from './dutyWords.js';
 import { auctioneerParts, feederParts } from './gridReport.js';
-import { BILLS_UNKNOWN, lostWords, totalsOf } from './printSummary.js';
-import { dayTime, kWh, moneyWords, percent, whole } from './show.js';
+import { listHeadline } from './headline.js';
+import { totalsOf } from './printSummary.js';
+import { dayTime, kWh, moneyWords, whole } from './show.js';
 import { areBillsKnown, type HomeLine, type PeriodLine, type Summary } from './summary.js';
 import { timeOfDay } from '../../../operator/src/chainTime.js';
 import { BLUE, GREEN, GREY, ORANGE, renderFigure } from '../results/figure.js';
@@ -39,31 +40,27 @@ export function reportOf(summary: Summary): string {
 
 /** docs/markets/README.md, "Without a market". */
 const WHY_TRADE =
-  'Why trade, if sharing by coefficients is cheaper? Sharing uses meter readings, so no ' +
-  'forecast can be wrong, but it pays only the feed-in price: a home that exports gains ' +
-  'nothing, and all homes get the same terms, whatever the energy is worth to them. In the ' +
-  'market, sellers earn more than from the grid, and buyers who offer more come first.';
+  'Why trade? Not to raise the total saving: sharing by meter readings, as the metered market ' +
+  'does, needs no forecast and already achieves all of the possible gain. Its price divides that ' +
+  'gain between exporters and importers; the coefficients here are billed at the feed-in price, ' +
+  'which gives it all to importers. Bids add choice: buyers who offer more and sellers who ask ' +
+  'less come first, and the price of a contract is known before delivery.';
 
 const named = (periods: readonly PeriodLine[]): string =>
   periods.map(({ period, startMs }) => `${period} (${dayTime(startMs)})`).join(', ');
 
 function facts(summary: Summary): string {
   const totals = totalsOf(summary);
-  const { boundWh, tradedWh, bill, gridOnly, shared, reward } = totals;
+  const { bill, shared } = totals;
   const isKnown = areBillsKnown(summary);
   const { sharedWh } = summary;
   const { currency } = moneyWords(summary.priceDecimals);
   const { p50, p99 } = summary.finalityMs;
   const alone = sumOf(summary.homes.map(({ billWithoutTies }) => billWithoutTies));
   const lines = [
-    `${kWh(tradedWh)} kWh traded of ${kWh(boundWh)} kWh that neighbours could have traded ` +
-      `(${percent(tradedWh, boundWh)} %).`,
+    ...listHeadline(summary).map(([name, text]) => `${name}: ${text}`),
     `The homes' own roofs can cover ${summary.alone} % of their consumption without sharing, ` +
       `and ${summary.community} % with sharing. The rest has to come from the grid.`,
-    isKnown
-      ? `All bills together come to ${currency(bill)}; with the grid alone it would be ` +
-        `${currency(gridOnly)}. Rewards: ${currency(reward)}${lostWords(summary, totals)}.`
-      : `What the homes paid and saved is not known: ${BILLS_UNKNOWN}.`,
     ...(isKnown && alone !== bill
       ? [
           'The bills include trade with another region, without which they would come to ' +
@@ -73,7 +70,7 @@ function facts(summary: Summary): string {
     `Without a market, shared by coefficients: static ${currency(shared.static)} ` +
       `(${kWh(sharedWh.static)} kWh), dynamic ${currency(shared.dynamic)} ` +
       `(${kWh(sharedWh.dynamic)} kWh).`,
-    ...(isKnown && (shared.static < bill || shared.dynamic < bill) ? [WHY_TRADE] : []),
+    WHY_TRADE,
     `${summary.blocks} blocks and ${summary.txs} transactions in ` +
       `${summary.wallSeconds.toFixed(0)} s at rate ${summary.rate}; final after ${whole(p50)} ms ` +
       `(p50), ${whole(p99)} ms (p99).`,

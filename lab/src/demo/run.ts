@@ -130,8 +130,8 @@ async function untilChain(clock: ChainClock, chainMs: number, stop: AbortSignal)
 }
 
 /** Homes may promise each other what their meters then do not count. */
-const isGuessed = ({ forecast, unreliable = 0, reversed }: DemoOptions): boolean =>
-  forecast !== undefined || unreliable > 0 || reversed !== undefined;
+const isGuessed = ({ forecastError, unreliable = 0, reversed }: DemoOptions): boolean =>
+  forecastError === undefined || unreliable > 0 || reversed !== undefined;
 
 /** What the feeder carried, and what the auctioneers did. */
 async function placesIn(
@@ -211,6 +211,7 @@ async function finish(run: Run): Promise<Summary> {
     priceDecimals: genesis.priceDecimals,
     wallSeconds,
     forecastError: options.forecastError,
+    suspended: await run.community.countSuspended(),
     isGuessed: isGuessed(options) || devices.length > 0,
     bidsOf: (period) => homes.biddersIn(period),
   });

@@ -6,6 +6,8 @@ import type { RpcClient } from '../network/client.js';
 import type { Standing } from './homes.js';
 
 export class Standings {
+  /** The accounts that any response showed as suspended. */
+  readonly everSuspended = new Set<string>();
   readonly #accounts: readonly string[];
   readonly #known = new Map<string, Standing>();
 
@@ -30,6 +32,7 @@ export class Standings {
       if (!answer.ok || account === undefined) continue;
       const { credit, status } = answer.result;
       const barred = status === 'suspended' ? 'suspended' : undefined;
+      if (barred !== undefined) this.everSuspended.add(account);
       this.#known.set(account, {
         credit: credit === null ? undefined : Number(credit.C),
         barred,

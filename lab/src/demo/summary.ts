@@ -2,6 +2,7 @@
 // and what the chain did; and the checks that say whether the run was right. Pure.
 import { sumOf } from '../../../core/src/amount.js';
 import { sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
+import { DAY_MS } from '../../../core/src/time.js';
 import { splitTraded, type Traded, type TradedLine } from '../../../core/src/traded.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
@@ -12,6 +13,7 @@ import type { DeviceLine } from './deviceLines.js';
 import type { Duty } from './duty.js';
 import type { Verification } from './verifiers.js';
 import type { FeederSummary } from './feederSummary.js';
+import { computePossibleGain, type Gain, summariseGain } from './gain.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
@@ -84,7 +86,14 @@ export interface Summary extends OfPlaces {
   /** Of the chain's prices. */
   readonly priceDecimals: number;
   readonly wallSeconds: number;
-  readonly forecastError: number;
+  /** The largest error of homes that know their future; undefined: they forecast. */
+  readonly foresightError: number | undefined;
+  /** Whole days of meter readings that the homes had before the run. */
+  readonly historyDays: number;
+  /** Of the region's own market, without trade over ties. */
+  readonly gain: Gain;
+  /** The number of homes that were suspended at any time. */
+  readonly suspended: number;
   readonly periods: readonly PeriodLine[];
   readonly homes: readonly HomeLine[];
   /** Of validators on the credit of a home. */
@@ -139,7 +148,9 @@ export interface SummaryInput extends OfPlaces {
   /** Of the chain's prices. */
   readonly priceDecimals: number;
   readonly wallSeconds: number;
-  readonly forecastError: number;
+  /** undefined: the homes forecast from their meter readings. */
+  readonly forecastError: number | undefined;
+  readonly suspended: number;
   /** Homes guess from their meters: they may promise each other more than there then is. */
   readonly isGuessed?: boolean;
   /** How many homes wanted to bid for a period. */
@@ -165,12 +176,22 @@ export function summarise(input: SummaryInput): Summary {
     shared: bills[i] ?? { static: 0n, dynamic: 0n },
   }));
   const { latenciesMs } = counts;
+  const historyPeriods = Math.max(
+    ...profiles.homes.map(({ before }) => before?.importWh.length ?? 0),
+  );
   return {
     source: profiles.source,
     rate: input.rate,
     priceDecimals: input.priceDecimals,
     wallSeconds: input.wallSeconds,
-    forecastError: input.forecastError,
+    foresightError: input.forecastError,
+    historyDays: Math.floor((historyPeriods * input.periodMs) / DAY_MS),
+    gain: summariseGain(
+      homes.map(({ gridOnly, billWithoutTies }) => gridOnly - billWithoutTies),
+      computePossibleGain(profiles, () => input),
+      sumOf(homes.map(({ reward }) => reward)),
+    ),
+    suspended: input.suspended,
     periods,
     homes,
     duties: input.duties,
@@ -253,10 +274,8 @@ function homeLine(
   const forfeited =
     collected.forfeits?.get(account) ?? (input.bonds[index] ?? 0n) * BigInt(unopened.length);
   const conduct = sumOf(lines.map((line) => line.conduct));
-  const energyBill =
-    input.payment === 'contract'
-      ? turnoverOf(bought) - turnoverOf(sold)
-      : -sumOf(lines.map((line) => line.energyMoney));
+  const prepaid = input.payment === 'contract' ? turnoverOf(bought) - turnoverOf(sold) : 0n;
+  const energyBill = prepaid - sumOf(lines.map((line) => line.energyMoney));
   const grid = sumOf(lines.map((line) => line.gridCharge - line.gridCredit));
   const isMetered = hasTrait(input.mechanism, 'sharesByMeter');
   const importWh = sumOf(profile?.importWh ?? []);

@@ -34,7 +34,8 @@ export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>)
     ...about.notes,
     '"Possible" is the most energy that neighbours could sell each other according to their ' +
       'meter readings, in the periods of each market. "Saved" compares with the grid alone, for ' +
-      'the same readings, and "gain %" is its share of what all possible trades would save.',
+      'the same readings, and "gain %" is its share, without rewards, of what all possible ' +
+      'trades would save.',
     ...runs.flatMap(noteForesight),
     ...(hasAny(runs, 'storedWh') ? [STORED] : []),
     ...runs.flatMap(troubleOf),

@@ -1,5 +1,7 @@
 // What a run came to, period by period and home by home, by the trades and bills of its chain.
 import { sumOf } from '../../../core/src/amount.js';
+import { extractGridTerms } from '../../../core/src/gridOnly.js';
+import { pricedAt } from '../../../core/src/markets.js';
 import { allocate } from '../../../market/src/settle/allocate.js';
 import { deviceLinesOf } from '../demo/deviceLines.js';
 import { computePossibleGain, type Gain, summariseGain } from '../demo/gain.js';
@@ -51,13 +53,17 @@ export function outcomeOf(traded: Traded): Outcome {
   const { metered } = homes;
   const places = new Map(homes.all.map(({ wallet }, i) => [wallet.account, i]));
   const devices = deviceLinesOf(homes.all, { to: periods.length });
+  const rewards = sumOf(periods.flatMap(({ lines }) => lines.map(({ reward }) => reward)));
+  const possible = computePossibleGain(metered, (i) =>
+    extractGridTerms(pricedAt(market, BigInt(metered.startMs) + BigInt(i) * market.periodMs)),
+  );
   const savings = homes.all.map((_, i) =>
     sumOf(periods.map(({ bills }) => (bills[i]?.money ?? 0n) - (bills[i]?.gridOnly ?? 0n))),
   );
   return {
     ...{ priceDecimals, suspended, counts, periodMs: Number(market.periodMs) },
     hasDevices: devices.length > 0,
-    gain: summariseGain(savings, computePossibleGain(metered, market)),
+    gain: summariseGain(savings, possible, rewards),
     periods: periods.map((period, i) => {
       const { energyWh: tradedWh, price } = soldIn(period.news);
       const byContractWh = computeDeliveredWh(period, places);

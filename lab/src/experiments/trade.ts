@@ -15,7 +15,7 @@ import { keepMs, tradingPeriod } from '../../../state/src/boundary/timing.js';
 import { LISTINGS } from '../../../state/src/markets/bilateral/tables.js';
 import { extractSourcing } from '../../../home/src/agent/chain.js';
 import { readSourcing } from '../../../rpc/src/methods/leaves/account.js';
-import { ACCOUNTS, CLOSED } from '../../../state/src/schema.js';
+import { ACCOUNTS, CLOSED, SETTLEMENTS, type Settlement } from '../../../state/src/schema.js';
 import { readerOf } from '../../../state/src/world.js';
 import { Homes, type HomesOptions, type Standing } from '../demo/homes.js';
 import type { Profiles } from '../demo/profiles.js';
@@ -37,6 +37,7 @@ export interface SettledPeriod {
   readonly news: PeriodNews;
   /** In the order of the profiles. */
   readonly bills: readonly Billed[];
+  readonly lines: readonly Settlement[];
 }
 
 export interface Traded {
@@ -118,7 +119,11 @@ export async function trade(trial: Trial): Promise<Traded> {
     nowMs = chain.hasPending ? nowMs + BLOCK_MS : nextAfter(nowMs);
     const period = (first + BigInt(periods.length)) as PeriodIndex;
     if (chain.world().get(CLOSED, { market: market.id, period }) === undefined) continue;
-    periods.push({ news: await look(period), bills: billsOf(chain, founded, period) });
+    const world = chain.world();
+    const lines = founded.homes.flatMap(
+      ({ id }) => world.get(SETTLEMENTS, { market: market.id, period, account: id }) ?? [],
+    );
+    periods.push({ news: await look(period), bills: billsOf(chain, founded, period), lines });
     for (const one of founded.homes) if (standingIn(chain, one)?.barred) everSuspended.add(one);
     trial.onSettled?.(periods.length);
   }

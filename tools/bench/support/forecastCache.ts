@@ -1,5 +1,5 @@
 // Remembers the shipped forecast of each home between runs of a benchmark, because it takes about
-// half of a run's time. The file's name is a digest of the data and of the forecast's code, so a
+// a third of a run's time. The file's name is a digest of the data and of the forecast's code, so a
 // change to either starts an empty cache.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';

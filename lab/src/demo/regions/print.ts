@@ -2,7 +2,8 @@
 import { largest, sumOf } from '../../../../core/src/amount.js';
 import { timeOfDay } from '../../../../operator/src/chainTime.js';
 import { type Column, printLine, printTable } from '../../../../operator/src/print.js';
-import { printChecks, summaryDocument } from '../printSummary.js';
+import { describeForecast } from '../headline.js';
+import { createForecastFields, printChecks, summaryDocument } from '../printSummary.js';
 import { kWh, kWhMinimal, moneyWords } from '../show.js';
 import { areBillsKnown } from '../summary.js';
 import { listMissed, type RegionLine, type RegionsSummary, type TiePeriod } from './summary.js';
@@ -52,7 +53,7 @@ function describeTie(summary: RegionsSummary): object {
 /** Each of `regions` has the document of the demo of one region. */
 export function createDocument(summary: RegionsSummary, reports: Reports): object {
   const { regions, checks } = summary;
-  const { source, rate, forecastError, wallSeconds, priceDecimals } = regions[0].summary;
+  const { source, rate, wallSeconds, priceDecimals } = regions[0].summary;
   const describeRegion = (region: RegionLine): object => {
     const { name, chainId, retail, feedIn } = region;
     const own = summaryDocument(region.summary, reports.findReport(name));
@@ -60,8 +61,12 @@ export function createDocument(summary: RegionsSummary, reports: Reports): objec
     return { name, chainId, retail, feedIn, ...own, bills };
   };
   return {
-    ...{ source, rate, forecastError: String(forecastError), wallSeconds: wallSeconds.toFixed(1) },
+    source,
+    rate,
+    ...createForecastFields(regions[0].summary),
+    wallSeconds: wallSeconds.toFixed(1),
     bills: describeBills(regions, priceDecimals),
+    suspended: regions.reduce((sum, region) => sum + region.summary.suspended, 0),
     ties: [describeTie(summary)],
     regions: regions.map(describeRegion),
     checks,
@@ -83,6 +88,12 @@ export function listRegionColumns({ regions }: RegionsSummary): readonly Column<
     { title: 'alone', of: (region) => showKnown(region, region.alone) },
     { title: 'with the tie', of: (region) => showKnown(region, region.bill) },
     { title: 'saved', of: (region) => showKnown(region, region.alone - region.bill) },
+    {
+      title: 'local gain %',
+      of: ({ summary }) =>
+        areBillsKnown(summary) ? (summary.gain.percent?.toFixed(1) ?? '-') : '?',
+    },
+    { title: 'suspended', of: ({ summary }) => String(summary.suspended) },
   ];
   return [
     { title: 'region', of: ({ name }) => name },
@@ -98,7 +109,12 @@ export function listFacts(summary: RegionsSummary): readonly string[] {
   const full = periods.filter(({ isFull }) => isFull).map(({ startMs }) => timeOfDay(startMs));
   const missed = listMissed(summary).map(({ startMs }) => timeOfDay(startMs));
   const fees = sumOf(regions.map(({ importWh, end }) => importWh * end.fee));
+  const cause =
+    village.summary.foresightError === undefined
+      ? 'the homes did not expect it, or this machine was too busy'
+      : 'on a busy machine, try a lower --rate';
   return [
+    describeForecast(village.summary),
     `The ${village.name} sold ${kWh(village.exportWh)} kWh to the ${town.name}, and bought ` +
       `${kWh(village.importWh)} kWh from it.`,
     full.length === 0
@@ -109,7 +125,7 @@ export function listFacts(summary: RegionsSummary): readonly string[] {
       ? []
       : [
           `No contract was made for ${missed.join(', ')} UTC, although there was energy to ` +
-            'trade; on a busy machine, try a lower --rate.',
+            `trade; ${cause}.`,
         ]),
     `The ${debtor.name} owes the ${creditor.name} ${currency(debtor.end.balance)}. Buyers paid ` +
       `their own DSO ${currency(fees)} in fees, ${tie.fee} per kWh.`,

@@ -42,7 +42,6 @@ export interface RegionsOptions extends ScenarioOptions {
   readonly rate?: number | undefined;
   /** Of each region. */
   readonly validators?: number | undefined;
-  readonly forecastError: number;
   readonly restart: boolean;
   readonly json?: boolean | undefined;
 }
@@ -50,7 +49,7 @@ export interface RegionsOptions extends ScenarioOptions {
 /** The options of `busbar demo` that apply to two regions. */
 export const REGIONS_OPTIONS: readonly string[] = [
   ...['regions', 'market', 'dir', 'homes', 'validators', 'from', 'periods', 'rate', 'seed'],
-  ...['forecastError', 'restart', 'open', 'json'],
+  ...['forecastError', 'ownForecasts', 'restart', 'open', 'json'],
 ];
 
 interface Surroundings {
@@ -171,7 +170,7 @@ async function runDay(setting: Setting, started: Started): Promise<RegionsSummar
     if (result.status === 'rejected') throw result.reason;
     return result.value ?? [];
   });
-  const taste = { seed: options.seed, error: options.forecastError };
+  const taste = { seed: options.seed, error: options.forecastError ?? 0 };
   return stop.aborted ? undefined : summariseRegions(toPair(runs), { tie, taste });
 }
 

@@ -4,7 +4,7 @@ import type { Mechanism } from '../../../../core/src/markets.js';
 import { takesTies } from '../../../../state/src/ties/ends.js';
 import { REGION_NAMES } from '../../network/former.js';
 import { mechanismOf, periodMsOf } from '../../network/genesis.js';
-import { type Area, generateProfiles } from '../generate.js';
+import { type Area, GENERATED_DAYS_BEFORE, generateProfiles } from '../generate.js';
 import { type Profiles, resample, selectPeriods } from '../profiles.js';
 
 export interface ScenarioOptions {
@@ -12,6 +12,8 @@ export interface ScenarioOptions {
   /** Of each region. */
   readonly homes?: number | undefined;
   readonly seed: number;
+  /** Absent: the homes forecast, and need earlier days. */
+  readonly forecastError?: number | undefined;
   readonly from: number;
   readonly periods?: number | undefined;
 }
@@ -87,8 +89,9 @@ export function createScenario(options: ScenarioOptions): Scenario {
         `bids: choose one of ${Object.keys(PACES).join(', ')}`,
     );
   const periodMs = periodMsOf(mechanism);
+  const daysBefore = options.forecastError === undefined ? GENERATED_DAYS_BEFORE : 0;
   const generate = (area: Area): Profiles => {
-    const day = resample(generateProfiles({ seed, homes, days: 1, area }), periodMs);
+    const day = resample(generateProfiles({ seed, homes, days: 1, daysBefore, area }), periodMs);
     return selectPeriods(day, options, periodMs);
   };
   const [village, town] = REGION_NAMES;

@@ -59,7 +59,8 @@ export function summariseRegions(
   const energyWh = sumOf(regions.map(({ exportWh }) => exportWh));
   const isIdle = energyWh === 0n && periods.every(({ wantedWh }) => wantedWh === 0n);
   const checks = [
-    checkSavings(regions, isIdle),
+    // A wrong forecast can make a contract a loss, which is no fault of the chains.
+    ...(runs[0].summary.foresightError === undefined ? [] : [checkSavings(regions, isIdle)]),
     checkBalances(regions),
     checkFlows(regions, periods),
     ...regions.flatMap(({ name, summary }) =>
