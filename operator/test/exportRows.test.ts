@@ -30,18 +30,24 @@ function drawBlocks(seed: number): readonly Omit<Observed, 'built' | 'world'>[] 
 
 function checkSeed(seed: number): void {
   const [expected, found] = [new Map<string, bigint>(), new Map<string, bigint>()];
+  const metered = new Set<string>();
   const emit = (table: TableName, cells: readonly Cell[]): void => {
     const row = Object.fromEntries(TABLES[table].map(([name], i) => [name, cells[i]]));
     assert.equal(cells.length, TABLES[table].length);
     const period = `${row.market}/${row.period}`;
-    if (table === 'trades') addTo(found, `${period} traded`, row.energy_wh as bigint);
+    const isResidual = row.kind === 'shared' && !metered.has(row.market as string);
+    if (table === 'trades')
+      addTo(found, `${period} ${isResidual ? 'shared' : 'traded'}`, row.energy_wh as bigint);
     if (table !== 'bills') return;
-    for (const name of ['import_wh', 'export_wh', 'grid_charge'])
+    const shared = metered.has(row.market as string) ? [] : ['shared_sold_wh', 'shared_bought_wh'];
+    for (const name of ['import_wh', 'export_wh', 'grid_charge', ...shared])
       addTo(found, `${period} ${row.account} ${name}`, row[name] as bigint);
   };
   let carried: Carried = { totals: [], payments: [] };
   const unchecked = new Set<string>();
   for (const { receipts, chain, timeMs: time } of drawBlocks(seed)) {
+    for (const { id, mechanism } of chain.markets)
+      if (hasTrait(mechanism, 'sharesByMeter')) metered.add(id);
     // Each block is a run of its own, which continues from the saved state.
     const maker = new RowMaker({ ...chain, aheadMs: 0n, carried, emit });
     for (const { lines } of receipts) maker.addReceipt({ height: 1n, time, lines });
@@ -57,10 +63,17 @@ function checkSeed(seed: number): void {
         addTo(expected, `${period} traded`, fields.energyWh as bigint);
       if (kind === 'tie' && (fields.event === 'sold' || fields.event === 'bought'))
         addTo(expected, `${period} traded`, fields.energyWh as bigint);
+      const home = `${period} ${printAccount(account)}`;
+      if (kind === 'shared' && fields.version === 1) {
+        addTo(expected, `${period} shared`, fields.soldWh as bigint);
+        expected.set(`${home} shared_sold_wh`, fields.soldWh as bigint);
+        expected.set(`${home} shared_bought_wh`, fields.boughtWh as bigint);
+        // What a household gets back of its own export is no trade.
+        if (fields.soldWh !== 0n && fields.boughtWh !== 0n) unchecked.add(`${period} shared`);
+      }
       if (kind !== 'settlement') continue;
       if (isShared && fields.version === 1 && fields.side === 'sell')
         addTo(expected, `${period} traded`, fields.tradedWh as bigint);
-      const home = `${period} ${printAccount(account)}`;
       expected.set(`${home} import_wh`, fields.importWh as bigint);
       expected.set(`${home} export_wh`, fields.exportWh as bigint);
       expected.set(`${home} grid_charge`, fields.gridCharge as bigint);

@@ -42,7 +42,7 @@ test('an unsound answer is refused by its flag, and nothing is written', async (
     [{ retail: '0.3' }, /--retail do not apply/],
     [{ ...PREPAID, price: '0.4' }, /--price must lie between/],
     [{ ...PREPAID, feedIn: '0.31' }, /--feed-in must be below/],
-    [{ ...PREPAID, market: 'uniform' }, /--price does not apply/],
+    [{ ...PREPAID, market: 'uniform', price: '0.4' }, /--price must lie between/],
     [{ currency: 'euro' }, /--currency/],
     [{ url: 'energy.example' }, /--url/],
     [{ host: 'everywhere' }, /--host/],

@@ -4,7 +4,8 @@ import type { ChainMs, PeriodIndex, Price, WattHour } from '../../core/src/amoun
 import type { Side, Tx } from '../../core/src/tx.js';
 import { ACCOUNTS, SETTLEMENTS } from '../src/schema.js';
 import { CountedChain } from './auditTotals.js';
-import { PERIOD, person, QUICK, testGenesis } from './harness.js';
+import type { Blocks } from './clean.js';
+import { PERIOD, person, QUICK, type TestChain, testGenesis } from './harness.js';
 import { linesOf, type ReadLine, readingOf, revealOf, sealOf } from './trade.js';
 
 const START = 100_000_000n;
@@ -19,26 +20,35 @@ interface Options {
   /** Fields of every account in the genesis file. */
   readonly accounts?: object;
   readonly genesis?: object;
+  /** Creates what makes the blocks; by default a chain that audits its totals. */
+  readonly createBlocks?: (genesis: object) => Blocks;
+}
+
+function createAudited(genesis: object): Blocks {
+  const test = new CountedChain(genesis, QUICK);
+  return { test, block: (timeMs, txs) => test.block(timeMs, txs) };
 }
 
 /** Retail is 300, feed-in 80 and the pool's price 190; every contract is made at 200. */
 export class Street {
-  readonly chain: CountedChain;
+  readonly chain: TestChain;
   readonly lines: ReadLine[] = [];
   /** The period that was settled last. */
   period = -2n;
   timeMs = 0n;
+  readonly #blocks: Blocks;
   readonly #isSealed: boolean;
   readonly #registers = new Map<string, { imp: bigint; exp: bigint }>();
   readonly #homes: readonly string[];
 
   constructor(homes: readonly string[], options: Options = {}) {
-    const { mechanism = 'uniform', params, modules = {} } = options;
+    const { mechanism = 'uniform', params, modules = {}, createBlocks = createAudited } = options;
     const all = { feedIn: '0.08', retail: '0.30', residualSharing: true, ...params };
     const base = testGenesis(homes) as { accounts: object[] };
     const accounts = base.accounts.map((one) => ({ ...one, ...options.accounts }));
     const markets = [{ id: 'spot', mechanism, params: all, modules }];
-    this.chain = new CountedChain({ ...base, accounts, markets, ...options.genesis }, QUICK);
+    this.#blocks = createBlocks({ ...base, accounts, markets, ...options.genesis });
+    this.chain = this.#blocks.test;
     this.#isSealed = mechanism === 'call';
     this.#homes = homes;
   }
@@ -46,7 +56,7 @@ export class Street {
   /** Makes a block, and returns the codes of the transactions that it refused. */
   tryBlock(txs: readonly Tx[] = [], timeMs = this.timeMs + 1n): readonly string[] {
     this.timeMs = timeMs;
-    const { refused, receipts } = this.chain.block(timeMs, txs);
+    const { refused, receipts } = this.#blocks.block(timeMs, txs);
     this.lines.push(...linesOf(receipts));
     return refused.map(({ code }) => code);
   }

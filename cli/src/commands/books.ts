@@ -164,7 +164,7 @@ async function compareWithGrid(options: GridOptions): Promise<void> {
     bill[item] = BILL_ITEMS[item].isEnergy ? energyIn(text, field) : moneyIn(text, scale, field);
   }
   const cent = 10n ** BigInt(scale.money - CENTS);
-  const compared = compareBill(reconcile(books, parameters).homes, bill, { ppm, cent });
+  const compared = compareBill(books.members, bill, { ppm, cent });
   const rows = compared.map((one) => textsOf(one, scale.money));
   const { currency } = books.community;
   if (options.json === true)

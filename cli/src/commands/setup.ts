@@ -25,7 +25,7 @@ export function register(program: Command): void {
     .option('--country <code>', 'two letters, such as AT')
     .option('--zone <zone>', "time zone; default: the country's, if it has one")
     .option('--market <kind>', 'sharing (public grid), metered or an auction (private grid)')
-    .option('--price <price>', 'price of a shared kWh, before VAT; not for auctions')
+    .option('--price <price>', 'price of a shared kWh, before VAT; optional for auctions')
     .option('--retail <price>', 'price of a kWh from the grid; not for sharing')
     .option('--feed-in <price>', 'price that the grid pays for a kWh; not for sharing')
     .option('--from <day>', 'first day of the sharing price; default: 1 January of last year')

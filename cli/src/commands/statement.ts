@@ -6,6 +6,8 @@ import { checkStatement } from '../../../rpc/src/statement/check.js';
 import { edgesOf } from '../../../rpc/src/statement/compose.js';
 import type { Statement } from '../../../rpc/src/statement/form.js';
 import { sealOf } from '../../../rpc/src/statement/page.js';
+import { STAGES, splitSum } from '../../../rpc/src/statement/parts.js';
+import { PART_WORDS } from '../../../rpc/src/statement/partWords.js';
 import { spanWritten } from '../../../rpc/src/statement/dates.js';
 import { written } from '../../../rpc/src/statement/numbers.js';
 import { localText, rowsOf } from '../../../rpc/src/statement/span.js';
@@ -107,7 +109,8 @@ function sealFor(built: Statement, options: StatementOptions) {
   );
 }
 
-function printStatement({ span, sum, community, netting, ties = [] }: Statement): void {
+function printStatement(statement: Statement): void {
+  const { span, sum, community, netting, ties = [] } = statement;
   const { currency } = community;
   const money = (text: string): string => `${written(text.replace('-', ''), 2, 'en')} ${currency}`;
   const kwh = (text: string): string => `${written(text, 1, 'en')} kWh`;
@@ -127,6 +130,15 @@ function printStatement({ span, sum, community, netting, ties = [] }: Statement)
     );
   if (netting === 'off')
     printLine('             the community includes your own home: netting is off');
+  const parts = splitSum(statement);
+  if (parts !== undefined)
+    for (const stage of STAGES) {
+      const [bought, sold] = [parts.bought[stage], parts.sold[stage]];
+      printLine(
+        `${PART_WORDS.en.stages[stage].toLowerCase().padEnd(12)} bought ${kwh(bought.kwh)} for ` +
+          `${money(bought.money)}, sold ${kwh(sold.kwh)} for ${money(sold.money)}`,
+      );
+    }
 }
 
 /** Running totals do not say it: it is the word of the node, for the periods that it still has. */

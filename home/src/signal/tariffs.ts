@@ -3,7 +3,7 @@ import { PPM, sumOf } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type MarketTerms, marketAt } from '../../../core/src/marketTerms.js';
 import { type MarketConfig, middlePrice, pricedAt, wheelingOf } from '../../../core/src/markets.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { hasPool, hasTrait } from '../../../core/src/mechanismTraits.js';
 import {
   SHARING_PRICE_DECIMALS,
   type SharingFee,
@@ -24,7 +24,7 @@ export interface PrepaidTerms {
   readonly priceDecimals: number;
 }
 
-/** Where bids make the price, neighbours are expected to meet half way. */
+/** Where only bids make the price, neighbours are expected to meet half way. */
 export function findPrepaidTariff(of: PrepaidTerms, startMs: number): SlotTariff {
   const open = marketAt(of.terms, of.market, BigInt(startMs));
   const market = open ?? pricedAt(of.market, BigInt(startMs));
@@ -32,9 +32,10 @@ export function findPrepaidTariff(of: PrepaidTerms, startMs: number): SlotTariff
   const convert = (price: bigint): number => Number(price) / 10 ** of.priceDecimals;
   const [gridBuy, gridSell] = [convert(params.retail), convert(params.feedIn)];
   if (open === undefined) return { gridBuy, gridSell, sharedBuy: gridBuy, sharedSell: gridSell };
-  const price = hasTrait(mechanism, 'sharesByMeter') ? params.price : middlePrice(params);
+  const price = hasPool(market) ? params.price : middlePrice(params);
   const wheeling = wheelingOf(market);
-  const sellerFee = hasTrait(mechanism, 'negotiatesContracts') ? wheeling : 0n;
+  // In a pool only the buyer pays the network fee.
+  const sellerFee = hasTrait(mechanism, 'negotiatesContracts') && !hasPool(market) ? wheeling : 0n;
   const [buy, sell] = [convert(price + wheeling), convert(price - sellerFee)];
   // Nobody shares at a price that is worse for one side than the grid's.
   const isShared = buy <= gridBuy && sell >= gridSell;

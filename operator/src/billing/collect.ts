@@ -4,14 +4,22 @@
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Caller } from '../../../rpc/src/statement/build.js';
 import { added, edgesOf } from '../../../rpc/src/statement/compose.js';
-import type { Sum } from '../../../rpc/src/statement/figures.js';
+import { figureTexts, type Sum } from '../../../rpc/src/statement/figures.js';
 import type { Community } from '../../../rpc/src/statement/form.js';
 import { toldBy } from '../../../rpc/src/statement/known.js';
+import { digitsOf } from '../../../rpc/src/statement/numbers.js';
+import { type Parts, printShared, splitFigures } from '../../../rpc/src/statement/parts.js';
 import { rowsOf, type Span } from '../../../rpc/src/statement/span.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
 import { supports } from '../../../core/src/rules.js';
+import {
+  addSharedAmounts,
+  mapSharedFields,
+  NOTHING_SHARED,
+  type SharedAmounts,
+} from '../../../core/src/shared.js';
 import { hasTraded, mapTieFields, type TieSum } from '../../../core/src/tieTotals.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { amountsBy, backOf } from '../../../core/src/totals.js';
@@ -27,6 +35,8 @@ export interface InMarket {
   readonly places: readonly (string | null)[];
   /** The parts of `sum` that went over ties. */
   readonly ties: readonly TieSum[];
+  /** The part of `sum` that went through residual sharing; undefined: it never took part. */
+  readonly shared?: SharedAmounts | undefined;
 }
 
 export interface Member {
@@ -42,6 +52,8 @@ export interface Member {
   readonly quality: Quality;
   readonly markets: readonly InMarket[];
   readonly sum: Sum;
+  /** `sum` by contract, shared and grid, where its statement has them too. */
+  readonly parts?: Parts | undefined;
 }
 
 export interface Books {
@@ -69,7 +81,7 @@ type Totals = ResultOf<'account_totals'>;
 type Line = Totals['lines'][number] | undefined;
 
 export function sumBetween(older: Line, newer: Line): Sum {
-  const grown = (name: Exclude<keyof NonNullable<Line>, 'ties'>): bigint =>
+  const grown = (name: Exclude<keyof NonNullable<Line>, 'ties' | 'shared'>): bigint =>
     BigInt(newer?.[name] ?? 0) - BigInt(older?.[name] ?? 0);
   return { ...amountsBy((name) => grown(name) - grown(backOf(name))), periods: grown('periods') };
 }
@@ -82,6 +94,33 @@ function listTieSums(market: string, older: Line, newer: Line): readonly TieSum[
   });
   return sums.filter(hasTraded);
 }
+
+function sumShared(older: Line, newer: Line): SharedAmounts | undefined {
+  const now = newer?.shared;
+  return now && mapSharedFields((name) => BigInt(now[name]) - BigInt(older?.shared?.[name] ?? 0));
+}
+
+function splitMarkets(markets: readonly InMarket[], parameters: Parameters): Parts | undefined {
+  const each = markets.flatMap(({ shared }) => shared ?? []);
+  if (each.length < markets.length) return undefined;
+  const { community, markets: all } = toldBy(parameters);
+  const own = all.filter(({ id }) => markets.some(({ market }) => market === id));
+  const decimals = Number(community.moneyDecimals);
+  return splitFigures(
+    { community, markets: own },
+    figureTexts(added(markets.map(({ sum }) => sum)), decimals),
+    printShared(each.reduce(addSharedAmounts, NOTHING_SHARED), decimals),
+  );
+}
+
+/**
+ * A household's energy with the grid. Without its parts, that is what neighbours leave of the
+ * metered energy, which is negative if it traded more than flowed.
+ */
+export const computeGridWh = ({ sum, parts }: Pick<Member, 'sum' | 'parts'>) => ({
+  importWh: parts ? digitsOf(parts.bought.grid.kwh) : sum.importWh - sum.boughtWh,
+  exportWh: parts ? digitsOf(parts.sold.grid.kwh) : sum.exportWh - sum.soldWh,
+});
 
 export const listMemberTies = ({ markets }: Pick<Member, 'markets'>): readonly TieSum[] =>
   markets.flatMap(({ ties }) => ties);
@@ -126,7 +165,8 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       if (older?.place === newer?.place) continue;
       const places = lines.map((line) => line?.place ?? null);
       const ties = listTieSums(market, older, newer);
-      markets.push({ market, sum: sumBetween(older, newer), places, ties });
+      const shared = sumShared(older, newer);
+      markets.push({ market, sum: sumBetween(older, newer), places, ties, shared });
       if (newer?.closed === true) closed.add(market);
     }
     if (markets.length === 0) continue;
@@ -139,6 +179,7 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       address: book?.findAddress(account) ?? '',
       number: book?.printNumber(meter?.number ?? '') ?? meter?.number ?? '',
       ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
+      parts: splitMarkets(markets, parameters),
     });
   }
   if (members.length === 0 && wish.allowsNone !== true)

@@ -12,7 +12,13 @@ import {
   sumBreakdowns,
   type VatParties,
 } from '../invoices/vat.js';
-import { describeRegisters, describeTies, formatMoney, WORDS } from '../invoices/words.js';
+import {
+  describeParts,
+  describeRegisters,
+  describeTies,
+  formatMoney,
+  WORDS,
+} from '../invoices/words.js';
 import type { Member } from '../register/members.js';
 import { listMemberTies } from './collect.js';
 import { type InvoiceLine, invoiceOf } from './invoice.js';
@@ -85,13 +91,14 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
   const language = selectLanguage(community, member);
   const words = WORDS[language];
   const template = { decimals: CENT_DECIMALS, line: createTemplateLines(facts.terms, language) };
-  const holder = { sum: home.sum, feeDays: facts.feeDays, vat: member.vat };
+  const holder = { sum: home.sum, parts: home.parts, feeDays: facts.feeDays, vat: member.vat };
   const { lines } = invoiceOf(holder, template, moneyDecimals);
   const toCents = (units: bigint): bigint =>
     divHalfAway(units * 10n ** BigInt(CENT_DECIMALS), 10n ** BigInt(moneyDecimals));
   const [{ substituted }, unpaid] = [home.quality, toCents(home.arrears)];
   const remarks = [
     ...describeRegisters(language, facts.registers),
+    ...describeParts(language, home.parts, currency),
     ...describeTies(language, listMemberTies(home), { currency, moneyDecimals }),
     ...(substituted > 0 ? [words.estimated(substituted)] : []),
     ...(unpaid > 0n ? [words.unpaidPoints(formatMoney(language, unpaid, currency))] : []),

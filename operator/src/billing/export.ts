@@ -1,7 +1,7 @@
 // The books as files: a table for spreadsheets, JSON for programs. Figures have the names and units
 // of a statement.
 import { decimalsOf, FIGURE_NAMES, figureTexts } from '../../../rpc/src/statement/figures.js';
-import { figureTitles } from '../../../rpc/src/statement/table.js';
+import { figureTitles, listPartCells, listPartTitles } from '../../../rpc/src/statement/table.js';
 import { printTieRow } from '../../../rpc/src/statement/ties.js';
 import { TIE_WORDS } from '../../../rpc/src/statement/tieWords.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
@@ -21,11 +21,12 @@ export function booksJson(books: Books, reconciled: Reconciled) {
   const others = Object.entries(counterparts).map(([name, units]) => [name, money(units)]);
   return {
     ...{ form: BOOKS_FORM, community, span, closed: isClosed },
-    homes: members.map(({ account, name, number, arrears, quality, markets, sum }) => ({
+    homes: members.map(({ account, name, number, arrears, quality, markets, sum, parts }) => ({
       ...{ account, name, meter: number, ...figureTexts(sum, decimals), arrears: money(arrears) },
       quality,
       lines: markets.map(({ market, places }) => ({ market, places })),
       ties: listMemberTies({ markets }).map((one) => printTieRow(one, decimals)),
+      ...(parts && { parts }),
     })),
     sum: figureTexts(homes, decimals),
     counterparts: Object.fromEntries(others) as Readonly<Record<Counterpart, string>>,
@@ -77,7 +78,10 @@ export function booksCsv(books: BooksJson, language: Language): string {
   const words = WORDS[language];
   const figures = (texts: BooksJson['sum']): Cell[] =>
     FIGURE_NAMES.map((name) => ({ decimal: texts[name] }));
-  const rest = ['', ...QUALITIES.map(() => '')];
+  const isSplit = books.homes.some(({ parts }) => parts !== undefined);
+  const partTitles = isSplit ? listPartTitles(language, books.community.currency) : [];
+  const noParts = partTitles.map(() => '');
+  const rest = ['', ...QUALITIES.map(() => ''), ...noParts];
   const totalOnly = (title: string, decimal: string, account = ''): Cell[] => [
     ...[title, account, ''],
     ...FIGURE_NAMES.map((name) => (name === 'total' ? { decimal } : '')),
@@ -94,11 +98,13 @@ export function booksCsv(books: BooksJson, language: Language): string {
         ...titles,
         words.arrears,
         ...QUALITIES.map((name) => words[name]),
+        ...partTitles,
       ],
       ...books.homes.map((home) => [
         ...[home.name, home.account, home.meter],
         ...[...figures(home), { decimal: home.arrears }],
         ...QUALITIES.map((name) => String(home.quality[name])),
+        ...(home.parts ? listPartCells(home.parts).map((decimal) => ({ decimal })) : noParts),
       ]),
       [words.homes, '', '', ...figures(books.sum), ...rest],
       ...others.map(([name, amount]) => totalOnly(words[name], amount)),

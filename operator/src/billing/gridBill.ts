@@ -1,5 +1,7 @@
 // The account `grid` against the bill that the grid company really sent for the same days.
-import type { Sum } from '../../../rpc/src/statement/figures.js';
+import { sumOf } from '../../../core/src/amount.js';
+import { added } from '../../../rpc/src/statement/compose.js';
+import { computeGridWh, type Member } from './collect.js';
 
 export const BILL_ITEMS = {
   import: { title: 'energy from the grid', isEnergy: true },
@@ -39,13 +41,15 @@ export function isBeyond(ours: bigint, theirs: bigint, { ppm, least }: Tolerance
 export const BILLED_WH = 1000n;
 
 export function compareBill(
-  homes: Sum,
+  members: readonly Pick<Member, 'sum' | 'parts'>[],
   bill: GridBill,
   { ppm, cent }: { readonly ppm: bigint; readonly cent: bigint },
 ): readonly Compared[] {
+  const homes = added(members.map(({ sum }) => sum));
+  const withGrid = members.map(computeGridWh);
   const booked: Readonly<Record<BillItem, bigint>> = {
-    import: homes.importWh - homes.boughtWh,
-    export: homes.exportWh - homes.soldWh,
+    import: sumOf(withGrid.map(({ importWh }) => importWh)),
+    export: sumOf(withGrid.map(({ exportWh }) => exportWh)),
     charged: homes.gridCharge,
     credited: homes.gridCredit,
     fees: homes.fees,

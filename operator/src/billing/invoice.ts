@@ -1,10 +1,11 @@
 // The amounts of one invoice, in the smallest coin. Each line is rounded once, half away from zero,
 // and a tax is taken of the sum of its rounded lines: so whoever adds up the page gets its total.
-import { FIGURES, type Sum } from '../../../rpc/src/statement/figures.js';
+import { FIGURES } from '../../../rpc/src/statement/figures.js';
 import { divHalfAway, largest } from '../../../core/src/amount.js';
 import { computeDate } from '../../../market/src/sharing/dates.js';
 import type { VatStatus } from '../../../market/src/sharing/invoice.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
+import { computeGridWh, type Member } from './collect.js';
 import {
   type Energy,
   PERCENT_DECIMALS,
@@ -56,11 +57,13 @@ const HUNDRED = 100n * 10n ** BigInt(PERCENT_DECIMALS);
 const sumOf = (all: readonly { readonly amount: bigint }[]): bigint =>
   all.reduce((sum, { amount }) => sum + amount, 0n);
 
+type Sums = Pick<Member, 'sum' | 'parts'>;
+
 /** With `payment` "contract" neighbours are paid for what was traded: maybe more than flowed. */
-function energyOf(sum: Sum, name: Energy): bigint {
-  if (name === 'gridImportKwh') return largest(0n, sum.importWh - sum.boughtWh);
-  if (name === 'gridExportKwh') return largest(0n, sum.exportWh - sum.soldWh);
-  return FIGURES[name].of(sum);
+function energyOf(sums: Sums, name: Energy): bigint {
+  if (name === 'gridImportKwh') return largest(0n, computeGridWh(sums).importWh);
+  if (name === 'gridExportKwh') return largest(0n, computeGridWh(sums).exportWh);
+  return FIGURES[name].of(sums.sum);
 }
 
 function taxesOf(lines: readonly InvoiceLine[]): readonly Tax[] {
@@ -79,7 +82,7 @@ function taxesOf(lines: readonly InvoiceLine[]): readonly Tax[] {
 
 /** `moneyDecimals`: of the amounts in `sum`. */
 export function invoiceOf(
-  { sum, feeDays, vat }: Holder & { readonly sum: Sum },
+  { feeDays, vat, ...sums }: Holder & Sums,
   template: Pick<Template, 'line' | 'decimals'>,
   moneyDecimals: number,
 ): Invoice {
@@ -90,8 +93,8 @@ export function invoiceOf(
     const { settled, price = 0n, per = 'invoice' } = of;
     if (settled !== undefined) {
       const { sign, energy } = SETTLED[settled];
-      const amount = coins(sign * FIGURES[settled].of(sum), moneyDecimals);
-      return { of, wh: energy && energyOf(sum, energy), amount };
+      const amount = coins(sign * FIGURES[settled].of(sums.sum), moneyDecimals);
+      return { of, wh: energy && energyOf(sums, energy), amount };
     }
     if (per === 'invoice') return { of, wh: undefined, amount: coins(price, PRICE_DECIMALS) };
     if (per === 'day' || per === 'month') {
@@ -103,7 +106,7 @@ export function invoiceOf(
       const amount = coins(price * parts, PRICE_DECIMALS, PARTS_PER_MONTH);
       return { of, wh: undefined, days: feeDays.length, amount };
     }
-    const wh = energyOf(sum, per);
+    const wh = energyOf(sums, per);
     return { of, wh, amount: coins(price * wh, PRICE_DECIMALS + ENERGY_DECIMALS) };
   };
   const lines = template.line.map(lineOf).filter(({ amount, wh }) => amount !== 0n || wh);

@@ -6,7 +6,7 @@ import { priceOf, written } from '../../../rpc/src/statement/numbers.js';
 import { pageOf } from '../../../rpc/src/statement/page.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
 import { ENERGY_DECIMALS } from '../connection/client.js';
-import { describeRegisters, describeTies, WORDS } from '../invoices/words.js';
+import { describeParts, describeRegisters, describeTies, WORDS } from '../invoices/words.js';
 import { type Books, listMemberTies, type Member } from './collect.js';
 import type { Invoice, InvoiceLine } from './invoice.js';
 import type { Membership } from './membership.js';
@@ -97,6 +97,7 @@ export function invoicePage(issued: Issued): string {
   const money = { currency, moneyDecimals: Number(moneyDecimals) };
   const remarks = [
     ...describeRegisters(language, membership.registers),
+    ...describeParts(language, issued.member.parts, currency),
     ...describeTies(language, listMemberTies(issued.member), money),
   ];
   const title = `${words.title} ${number}`;

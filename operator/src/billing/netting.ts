@@ -8,7 +8,6 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { hasNetting } from '../../../core/src/gridOnly.js';
 import type { Parameters } from '../connection/client.js';
 import type { Books } from './collect.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 type Market = Parameters['markets'][number];
 
@@ -24,7 +23,7 @@ export async function listNettedMarkets(
   const startMs = largest(edgesOf(rowsOf(books.span), books.community)[0] ?? 0n, 0n);
   const netted: string[] = [];
   for (const market of markets) {
-    if (!hasTrait(market.mechanism, 'sharesByMeter') || !used.has(market.id)) continue;
+    if (!used.has(market.id)) continue;
     if (hasNetting(market) || (await hadNetting(client, market, startMs))) netted.push(market.id);
   }
   return netted;

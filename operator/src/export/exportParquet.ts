@@ -5,6 +5,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { EXPORT_PART_ROWS } from '../../../core/src/limits.js';
 import { readLine } from '../../../core/src/line.js';
 import { asHash } from '../../../core/src/hash.js';
+import { MARKET_PARAMS } from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import { isUnknownMethod } from '../../../rpc/src/client/http.js';
@@ -22,7 +23,7 @@ import {
 } from './folder.js';
 import { Part } from './part.js';
 import { EVENT_KINDS, RowMaker } from './rows.js';
-import type { TableName } from './tables.js';
+import { NEWEST_FORMAT, type TableName } from './tables.js';
 
 type Caller = Pick<RpcClient, 'call'>;
 
@@ -101,7 +102,7 @@ interface Run extends ExportOptions {
 
 function createState({ zone, fromHeight = '1' }: ExportOptions, chain: Parameters): ExportState {
   return {
-    format: 1,
+    format: NEWEST_FORMAT,
     chainId: chain.chainId,
     zone: zone ?? spanOf({}, chain).zone,
     fromHeight,
@@ -158,8 +159,16 @@ function readPage(client: Caller, { markets, version }: Parameters, cursor: stri
   const needsPayments = markets.some(({ mechanism }) => hasTrait(mechanism, 'sharesByMeter'));
   // The node of an earlier release refuses a kind that it does not know.
   const ties = supports(Number(version), 'tie') ? (['tie'] as const) : [];
-  const kinds = [...EVENT_KINDS, ...ties, ...(needsPayments ? (['entry'] as const) : [])];
-  return client.call('chain_events', { kinds, entryType: 'energy', cursor }).catch(explainRefusal);
+  const kinds = [...EVENT_KINDS, ...ties];
+  const payments = needsPayments
+    ? { kinds: [...kinds, 'entry' as const], entryType: 'energy' }
+    : { kinds };
+  // A market may have had residual sharing at any time under these rules.
+  const shared = Number(version) >= MARKET_PARAMS.residualSharing.broughtBy && {
+    kinds: [...kinds, 'entry' as const, 'shared' as const],
+    entryTypes: ['shared-energy'],
+  };
+  return client.call('chain_events', { ...payments, ...shared, cursor }).catch(explainRefusal);
 }
 
 function addPage(maker: RowMaker, { receipts }: ResultOf<'chain_events'>): void {
@@ -179,7 +188,7 @@ const findLastHeight = (cursor: string): bigint => BigInt(cursor.split(':')[0] ?
 
 async function copyEvents(client: Caller, start: ExportState, run: Run): Promise<ExportResult> {
   const { dir, parameters } = run;
-  const { chainId, zone, carried } = start;
+  const { chainId, zone, format, carried } = start;
   const tip = BigInt(parameters.at.height);
   if (BigInt(start.fromHeight) > tip + 1n)
     throw new ProtocolError('USAGE', `--from-height: the node's newest block is ${tip}`);
@@ -190,7 +199,7 @@ async function copyEvents(client: Caller, start: ExportState, run: Run): Promise
   removeUncountedParts(dir, state);
   const money = moneyOf(parameters);
   const metadata = { chainId, zone, ...money };
-  const createPart = (): Part => new Part({ dir, number: state.parts + 1, zone, metadata });
+  const createPart = (): Part => new Part({ dir, number: state.parts + 1, format, zone, metadata });
   let part = createPart();
   const rows = { trades: 0, readings: 0, bills: 0 };
   const maker = new RowMaker({
@@ -222,18 +231,28 @@ async function copyEvents(client: Caller, start: ExportState, run: Run): Promise
         rows,
         zone,
         ...money,
-        notes: listNotes(parameters, maker),
+        notes: listNotes(parameters, maker, state),
       };
     page = await readPage(client, parameters, page.next);
   }
 }
 
-function listNotes({ markets }: Parameters, { omittedBills }: RowMaker): readonly string[] {
+const OLD_FORMAT_ADVICE =
+  'this folder was begun without the columns that tell shared energy from contracts: export ' +
+  'into a new folder to get them';
+
+function listNotes(
+  { markets }: Parameters,
+  { omittedBills }: RowMaker,
+  { format }: ExportState,
+): readonly string[] {
+  const hasPool = markets.some(({ params }) => params.residualSharing === true);
   const omitted =
     `${omittedBills} settlements have no row in bills: they precede rules version 4, or are ` +
     "a household's first after --from-height";
   return [
     ...(omittedBills > 0 ? [omitted] : []),
+    ...(hasPool && format === 1 ? [OLD_FORMAT_ADVICE] : []),
     ...(markets.every(takesMeters) ? [] : [SHARING_ADVICE]),
   ];
 }

@@ -20,7 +20,7 @@ const PART_FILE = /^\.?part-(\d+)\.(parquet|draft)$/;
 
 const height = z.string().regex(/^\d+$/);
 const stateForm = z.object({
-  format: z.literal(1),
+  format: z.literal([1, 2]),
   chainId: z.string(),
   zone: z.string(),
   fromHeight: height,

@@ -8,7 +8,15 @@ import { EXPORT_BUFFER_ROWS } from '../../../core/src/limits.js';
 import { makeDirectory, syncDirectory } from '../../../node/src/directory.js';
 import { clockIn } from '../../../rpc/src/statement/span.js';
 import { namePartFiles } from './folder.js';
-import { type Cell, type ColumnType, type Row, type TableName, TABLES } from './tables.js';
+import {
+  type Cell,
+  type Column,
+  type ColumnType,
+  type FolderFormat,
+  type Row,
+  type TableName,
+  TABLES_BY_FORMAT,
+} from './tables.js';
 
 const TYPES: Readonly<Record<ColumnType, Omit<SchemaElement, 'name'>>> = {
   text: { type: 'BYTE_ARRAY', converted_type: 'UTF8', logical_type: { type: 'STRING' } },
@@ -20,15 +28,15 @@ const TYPES: Readonly<Record<ColumnType, Omit<SchemaElement, 'name'>>> = {
   },
 };
 
-const createSchema = (table: TableName): SchemaElement[] => [
-  { name: 'root', num_children: TABLES[table].length },
-  ...TABLES[table].map(
+const createSchema = (columns: readonly Column[]): SchemaElement[] => [
+  { name: 'root', num_children: columns.length },
+  ...columns.map(
     ([name, type]): SchemaElement => ({ name, repetition_type: 'REQUIRED', ...TYPES[type] }),
   ),
 ];
 
 interface OpenFile {
-  readonly table: TableName;
+  readonly columns: readonly Column[];
   readonly folder: string;
   readonly writer: ParquetWriter;
   rows: Row[];
@@ -37,6 +45,7 @@ interface OpenFile {
 export interface PartOptions {
   readonly dir: string;
   readonly number: number;
+  readonly format: FolderFormat;
   /** The time zone of the months. */
   readonly zone: string;
   /** Stored in the footer of each file. */
@@ -85,24 +94,25 @@ export class Part {
   }
 
   #open(table: TableName, key: string): OpenFile {
-    const { dir, number, metadata } = this.#options;
+    const { dir, number, format, metadata } = this.#options;
+    const columns = TABLES_BY_FORMAT[format][table];
     const folder = join(dir, key);
     makeDirectory(folder);
     const writer = new ParquetWriter({
       writer: fileWriter(join(folder, namePartFiles(number).draft)),
-      schema: createSchema(table),
+      schema: createSchema(columns),
       kvMetadata: Object.entries(metadata).map(([name, value]) => ({ key: name, value })),
     });
-    const file = { table, folder, writer, rows: [] };
+    const file = { columns, folder, writer, rows: [] };
     this.#files.set(key, file);
     return file;
   }
 
   #flush(): void {
     for (const file of this.#files.values()) {
-      const { table, writer, rows } = file;
+      const { columns, writer, rows } = file;
       if (rows.length === 0) continue;
-      const columnData = TABLES[table].map(([name], i) => ({
+      const columnData = columns.map(([name], i) => ({
         name,
         data: rows.map((row) => checkRange(name, row[i])),
       }));

@@ -10,6 +10,12 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { NamedLine } from '../../../core/src/line.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { LineKind } from '../../../core/src/receipt.js';
+import {
+  computeSharedAmounts,
+  NOTHING_SHARED,
+  SHARED_TOTAL_NAMES,
+  type SharedAmounts,
+} from '../../../core/src/shared.js';
 import { computeTieAccount } from '../../../core/src/ties.js';
 import { type Amounts, amountsBy, backOf, netOf, TOTAL_NAMES } from '../../../core/src/totals.js';
 import type { Row, TableName } from './tables.js';
@@ -38,7 +44,7 @@ type Payment = z.infer<typeof payment>;
 export const carriedForm = z.object({
   /** By market and account: the number of settled periods and the net totals, joined by commas. */
   totals: z.array(z.tuple([z.string(), z.string().regex(/^-?\d+(,-?\d+)+$/)])),
-  /** By market and period: payments of a `metered` market whose price is not known yet. */
+  /** By market and period: payments for shared energy whose price is not known yet. */
   payments: z.array(z.tuple([z.string(), z.array(payment)])),
 });
 export type Carried = z.infer<typeof carriedForm>;
@@ -54,6 +60,8 @@ interface RowMakerOptions {
 
 const readInteger = (line: NamedLine, name: string): bigint => BigInt(line.fields[name] as bigint);
 const namePeriod = ({ fields }: NamedLine): string => `${fields.market}/${fields.period}`;
+const nameSettlement = (line: NamedLine): string =>
+  `${namePeriod(line)}/${keyText(line.account)}/${line.fields.version}`;
 const isFirm = ({ fields }: NamedLine) => fields.event === 'sold' || fields.event === 'bought';
 
 function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
@@ -69,6 +77,8 @@ export class RowMaker {
   readonly #totals: Map<string, string>;
   readonly #payments: Map<string, Payment[]>;
   readonly #printed = new Map<string, string>();
+  /** The `shared` events of the current receipt, by `nameSettlement`. */
+  #shared = new Map<string, NamedLine>();
   #block: readonly [height: bigint, time: bigint] = [0n, 0n];
 
   constructor(options: RowMakerOptions) {
@@ -90,6 +100,9 @@ export class RowMaker {
     for (const line of select('reading')) this.#addReading(line);
     const contracts = select('tie').filter(isFirm);
     for (const line of contracts) this.#addTieTrade(line);
+    this.#shared = new Map(select('shared').map((line) => [nameSettlement(line), line]));
+    for (const line of select('shared'))
+      this.#addSharedTrades(line, { boughtWh: 1n, boughtMoney: readInteger(line, 'price') });
     this.#addBills(select('settlement'), select('total'), contracts);
   }
 
@@ -129,7 +142,7 @@ export class RowMaker {
       const sale = present(sales.get(nameTrade(line))?.shift(), 'a trade has both sides');
       const energyWh = readInteger(line, 'energyWh');
       const money = [sale, line].map((side) => energyWh * readInteger(side, 'price'));
-      const cells = [...this.#listParties(line), energyWh, ...money, ...this.#block];
+      const cells = [...this.#listParties(line), energyWh, ...money, ...this.#block, 'contract'];
       this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
     }
   }
@@ -139,7 +152,7 @@ export class RowMaker {
     if (line.fields.state !== 'ACTIVE' || line.fields.side !== 'buy') return;
     const energyWh = readInteger(line, 'energyWh');
     const money = (energyWh * readInteger(line, 'priceSum')) / 2n;
-    const cells = [...this.#listParties(line), energyWh, money, money, ...this.#block];
+    const cells = [...this.#listParties(line), energyWh, money, money, ...this.#block, 'contract'];
     this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
   }
 
@@ -150,15 +163,27 @@ export class RowMaker {
     const parties = [this.#print(line.account), this.#print(computeTieAccount(end, String(tie)))];
     if (event === 'bought') parties.reverse();
     const money = readInteger(line, 'amount');
-    const cells = [...parties, readInteger(line, 'energyWh'), money, money, ...this.#block];
+    const cells = [
+      ...parties,
+      readInteger(line, 'energyWh'),
+      money,
+      money,
+      ...this.#block,
+      'contract',
+    ];
     this.#options.emit('trades', [...this.#describePeriod(line), ...cells]);
   }
 
-  /** A `metered` market has no trade events, only payments, which precede the period's bills. */
+  #isMetered(line: NamedLine): boolean {
+    return hasTrait(this.#findMarket(line).mechanism, 'sharesByMeter');
+  }
+
+  /** Shared energy has no trade events, only payments, which precede the period's bills. */
   #notePayment(line: NamedLine): void {
-    if (line.fields.type !== 'energy') return;
+    const { type } = line.fields;
+    if (type !== 'shared-energy' && !(type === 'energy' && this.#isMetered(line))) return;
     const paid = -readInteger(line, 'available') - readInteger(line, 'locked');
-    if (paid <= 0n || !hasTrait(this.#findMarket(line).mechanism, 'sharesByMeter')) return;
+    if (paid <= 0n) return;
     const [height, time] = this.#block;
     const parties = this.#listParties(line);
     append(this.#payments, namePeriod(line), [...parties, `${paid}`, `${height}`, `${time}`]);
@@ -173,7 +198,7 @@ export class RowMaker {
     for (const [seller, buyer, paid, height, time] of payments) {
       const money = BigInt(paid);
       const cells = [(money * boughtWh) / boughtMoney, money, money, BigInt(height), BigInt(time)];
-      this.#options.emit('trades', [...period, seller, buyer, ...cells]);
+      this.#options.emit('trades', [...period, seller, buyer, ...cells, 'shared']);
     }
   }
 
@@ -208,7 +233,7 @@ export class RowMaker {
     }
     for (const line of [...unbilled.values()].flat()) {
       this.omittedBills++;
-      this.#addSharedTrades(line, readPurchase(line));
+      if (this.#isMetered(line)) this.#addSharedTrades(line, readPurchase(line));
     }
   }
 
@@ -228,6 +253,8 @@ export class RowMaker {
   #addBill(total: NamedLine, { isNewPeriod, cells }: Change, cause?: NamedLine): void {
     const amounts = amountsBy((name) => cells[TOTAL_NAMES.indexOf(name)] ?? 0n);
     const kind = cause === undefined ? 'reward' : isNewPeriod ? 'settlement' : 'correction';
+    const isMetered = this.#isMetered(total);
+    const shared = isMetered ? amounts : this.#findShared(isNewPeriod ? cause : undefined);
     this.#options.emit('bills', [
       this.#describePeriod(total)[0],
       ...this.#describePeriod(cause ?? total),
@@ -237,8 +264,21 @@ export class RowMaker {
       ...cells,
       netOf(amounts),
       ...this.#block,
+      ...SHARED_TOTAL_NAMES.map((name) => shared[name]),
     ]);
-    if (cause !== undefined && isNewPeriod) this.#addSharedTrades(cause, amounts);
+    if (isMetered && cause !== undefined && isNewPeriod) this.#addSharedTrades(cause, amounts);
+  }
+
+  /** Give only a first settlement: a correction never changes what was shared. */
+  #findShared(settlement: NamedLine | undefined): SharedAmounts {
+    const line = settlement && this.#shared.get(nameSettlement(settlement));
+    if (line === undefined) return NOTHING_SHARED;
+    return computeSharedAmounts({
+      soldWh: readInteger(line, 'soldWh'),
+      boughtWh: readInteger(line, 'boughtWh'),
+      price: readInteger(line, 'price'),
+      wheeling: readInteger(line, 'wheeling'),
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 // The tables of `busbar export` and their columns (docs/operators/export.md).
+import { SHARED_TOTAL_NAMES } from '../../../core/src/shared.js';
 import { TOTAL_NAMES } from '../../../core/src/totals.js';
 
 /** A time is in UTC ms. */
@@ -13,7 +14,7 @@ const BLOCK: readonly Column[] = [
   ['block_time', 'time'],
 ];
 
-export const TABLES = {
+const FIRST_COLUMNS = {
   trades: [
     ['period_start', 'time'],
     ['market', 'text'],
@@ -48,7 +49,25 @@ export const TABLES = {
   ],
 } as const satisfies Record<string, readonly Column[]>;
 
-export type TableName = keyof typeof TABLES;
+export type TableName = keyof typeof FIRST_COLUMNS;
+
+export const TABLES: Readonly<Record<TableName, readonly Column[]>> = {
+  trades: [...FIRST_COLUMNS.trades, ['kind', 'text']],
+  readings: FIRST_COLUMNS.readings,
+  bills: [
+    ...FIRST_COLUMNS.bills,
+    ...SHARED_TOTAL_NAMES.map((name): Column => [`shared_${toSnakeCase(name)}`, 'integer']),
+  ],
+};
+
+/**
+ * A folder keeps the columns that it began with, because some readers refuse files whose columns
+ * differ. A newer format only appends columns.
+ */
+export const TABLES_BY_FORMAT = { 1: FIRST_COLUMNS, 2: TABLES } as const;
+export type FolderFormat = keyof typeof TABLES_BY_FORMAT;
+export const NEWEST_FORMAT: FolderFormat = 2;
+
 export const TABLE_NAMES = Object.keys(TABLES) as readonly TableName[];
 
 /** The cells in the order of the table's columns. The first is the time that decides the month. */

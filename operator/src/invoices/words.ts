@@ -2,6 +2,7 @@
 import { printFixed } from '../../../core/src/decimal.js';
 import type { TieSum } from '../../../core/src/tieTotals.js';
 import { written } from '../../../rpc/src/statement/numbers.js';
+import { type Parts, SIDES, STAGES } from '../../../rpc/src/statement/parts.js';
 import type { Language } from '../../../rpc/src/statement/words.js';
 
 const en = {
@@ -24,6 +25,12 @@ const en = {
     `${amount} plus a fee of ${fee}.`,
   tieSold: (tie: string, kwh: string, amount: string): string =>
     `The amounts include ${kwh} kWh sold to another region over the tie ${tie}, for ${amount}.`,
+  parts: {
+    bought: (contract: string, shared: string, grid: string): string =>
+      `Bought by contract: ${contract}; shared: ${shared}; from the grid: ${grid}.`,
+    sold: (contract: string, shared: string, grid: string): string =>
+      `Sold by contract: ${contract}; shared: ${shared}; to the grid: ${grid}.`,
+  },
   registers: { import: 'Meter reading, import', export: 'Meter reading, export' },
   readings: (start: string, end: string): string => `${start} to ${end} kWh`,
   lastReading: (end: string): string => `${end} kWh at the end`,
@@ -61,6 +68,12 @@ const de: typeof en = {
   tieSold: (tie, kwh, amount) =>
     `In den Beträgen enthalten: ${kwh} kWh über die Kuppelleitung ${tie} in eine andere ` +
     `Region verkauft, für ${amount}.`,
+  parts: {
+    bought: (contract, shared, grid) =>
+      `Gekauft per Vertrag: ${contract}; geteilt: ${shared}; aus dem Netz: ${grid}.`,
+    sold: (contract, shared, grid) =>
+      `Verkauft per Vertrag: ${contract}; geteilt: ${shared}; ins Netz: ${grid}.`,
+  },
   registers: { import: 'Zählerstand Bezug', export: 'Zählerstand Einspeisung' },
   readings: (start, end) => `${start} bis ${end} kWh`,
   lastReading: (end) => `zuletzt ${end} kWh`,
@@ -90,6 +103,10 @@ const zh: typeof en = {
   tieBought: (tie, kwh, amount, fee) =>
     `其中经联络线 ${tie} 从其他区域购电 ${kwh} kWh，电费 ${amount}，另付费用 ${fee}。`,
   tieSold: (tie, kwh, amount) => `其中经联络线 ${tie} 向其他区域售电 ${kwh} kWh，电费 ${amount}。`,
+  parts: {
+    bought: (contract, shared, grid) => `按合同购电 ${contract}；共享 ${shared}；电网 ${grid}。`,
+    sold: (contract, shared, grid) => `按合同售电 ${contract}；共享 ${shared}；电网 ${grid}。`,
+  },
   registers: { import: '用电示数', export: '上网示数' },
   readings: (start, end) => `${start} 至 ${end} kWh`,
   lastReading: (end) => `期末 ${end} kWh`,
@@ -125,6 +142,25 @@ export function describeRegisters(language: Language, all: readonly RegisterSpan
     const values =
       startWh === undefined ? words.lastReading(end) : words.readings(format(startWh), end);
     return `${words.registers[direction]}${language === 'zh' ? '：' : ': '}${values}`;
+  });
+}
+
+/** One sentence for purchases and one for sales, with the amounts that the chain settled. */
+export function describeParts(
+  language: Language,
+  parts: Parts | undefined,
+  currency: string,
+): string[] {
+  if (parts === undefined) return [];
+  const sides = SIDES.filter((side) =>
+    STAGES.some((stage) => /[1-9]/.test(parts[side][stage].kwh)),
+  );
+  return sides.map((side) => {
+    const describe = (stage: (typeof STAGES)[number]): string => {
+      const { kwh, money } = parts[side][stage];
+      return `${written(kwh, 3, language)} kWh (${written(money, 2, language)} ${currency})`;
+    };
+    return WORDS[language].parts[side](describe('contract'), describe('shared'), describe('grid'));
   });
 }
 

@@ -107,8 +107,6 @@ function readPrices(given: NewCommunity, mechanism: Mechanism) {
   if (given.from !== undefined) refuse('--from applies only to sharing');
   if (feedIn === undefined || retail === undefined)
     return refuse("give the grid's prices with --feed-in and --retail");
-  if (price !== undefined && !answers.hasFixedPrice(mechanism))
-    refuse('--price does not apply to an auction, which finds its own prices');
   if (toUnits(feedIn) >= toUnits(retail)) refuse('--feed-in must be below --retail');
   if (price && (toUnits(price) < toUnits(feedIn) || toUnits(price) > toUnits(retail)))
     refuse('--price must lie between --feed-in and --retail');

@@ -12,12 +12,20 @@ import { atTip, headerOf } from './read.js';
 import { entryType } from './show.js';
 import type { NodeView } from './view.js';
 
+/** More than there are types of journal entries. */
+const MAX_ENTRY_TYPES = 64;
+
 const question = z.strictObject({
   kinds: z
     .array(z.enum(Object.keys(LINE_KINDS) as [LineKind, ...LineKind[]]))
     .max(Object.keys(LINE_KINDS).length)
     .describe('kinds of events to return: see lines.md'),
   entryType: text('return only the `entry` events of this type').optional(),
+  entryTypes: z
+    .array(text('type of a journal entry'))
+    .max(MAX_ENTRY_TYPES)
+    .describe('like `entryType`, for several types; nodes of 0.7.0 and earlier refuse it')
+    .optional(),
   cursor: cursor.describe('a height, or the `next` of a previous page; default: 1').optional(),
 });
 type Question = z.output<typeof question>;
@@ -49,7 +57,11 @@ const ANY_ACCOUNT = new Uint8Array(0);
 
 function isWanted(line: Uint8Array, asked: Question): boolean {
   if (!asked.kinds.some((kind) => isLineOf(line, kind, ANY_ACCOUNT))) return false;
-  return asked.entryType === undefined || (entryType(line) ?? asked.entryType) === asked.entryType;
+  if (asked.entryType === undefined && asked.entryTypes === undefined) return true;
+  const type = entryType(line);
+  return (
+    type === undefined || type === asked.entryType || asked.entryTypes?.includes(type) === true
+  );
 }
 
 function readPage(view: NodeView, asked: Question) {

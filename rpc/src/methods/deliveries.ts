@@ -32,6 +32,11 @@ export interface Deal {
   readonly signed?: Contract;
 }
 
+const listPairs = ({ world, market }: Omit<MarketState, 'chain'>, at: PeriodKey): readonly Deal[] =>
+  world
+    .entries(SHARES, periodGroup(at))
+    .map(({ key, value }) => ({ key, priceSum: 2n * market.params.price, ...value }));
+
 /** In the order of matching, without those that came to nothing before delivery. */
 export function listDeals({ world, market }: MarketState, at: PeriodKey): readonly Deal[] {
   if (hasTrait(market.mechanism, 'signsContracts'))
@@ -42,10 +47,7 @@ export function listDeals({ world, market }: MarketState, at: PeriodKey): readon
         const { seller, buyer, energyWh, priceSum, number: index } = signed;
         return { key: { index, ...at }, seller, buyer, energyWh, priceSum, signed };
       });
-  if (hasTrait(market.mechanism, 'sharesByMeter'))
-    return world
-      .entries(SHARES, periodGroup(at))
-      .map(({ key, value }) => ({ key, priceSum: 2n * market.params.price, ...value }));
+  if (hasTrait(market.mechanism, 'sharesByMeter')) return listPairs({ world, market }, at);
   return world
     .entries(TRADES, periodGroup(at))
     .filter(({ value }) => value.energyWh > 0n)
@@ -54,12 +56,18 @@ export function listDeals({ world, market }: MarketState, at: PeriodKey): readon
     });
 }
 
+/** The deals of the market's mechanism, and then the pairs of residual sharing. */
+export const listAllDeals = (state: MarketState, at: PeriodKey): readonly Deal[] =>
+  state.market.params.residualSharing
+    ? [...listDeals(state, at), ...listPairs(state, at)]
+    : listDeals(state, at);
+
+export const isPair = (world: World, key: TradeKey): boolean =>
+  world.get(SHARES, key) !== undefined;
+
 /** The id by which `dispute` and `resolve` name a contract or pair. */
-export const computeDealId = (
-  { chain, market }: Omit<MarketState, 'world'>,
-  key: TradeKey,
-): Uint8Array =>
-  hasTrait(market.mechanism, 'signsContracts')
+export const computeDealId = ({ world, chain, market }: MarketState, key: TradeKey): Uint8Array =>
+  hasTrait(market.mechanism, 'signsContracts') && !isPair(world, key)
     ? signedId(chain, key, key.index)
     : contractIdOf(chain.chainId, key);
 

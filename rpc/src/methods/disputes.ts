@@ -5,8 +5,14 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { CLOSED, type PeriodKey, SETTLEMENTS } from '../../../state/src/schema.js';
 import { DISPUTES } from '../../../state/src/verification/tables.js';
-import { computeDealId, disputeState, findDisputeState, listDeals } from './deliveries.js';
-import { accountText, cursor, hash, integer, list, marketId, paged, side } from './forms.js';
+import {
+  computeDealId,
+  disputeState,
+  findDisputeState,
+  isPair,
+  listAllDeals,
+} from './deliveries.js';
+import { accountText, cursor, flag, hash, integer, list, marketId, paged, side } from './forms.js';
 import { method } from './method.js';
 import { newestFirst, pageFrom, pageOfPeriods, periodsOf } from './page.js';
 import { atTip, knownMarket } from './read.js';
@@ -28,6 +34,7 @@ const delivery = z.object({
   counterparty: accountText('the other party'),
   energyWh: integer('energy of the contract or pair'),
   dispute: disputeState,
+  shared: flag('present for a pair of residual sharing').optional(),
 });
 
 function listDeliveries(
@@ -36,9 +43,10 @@ function listDeliveries(
   account: AccountId,
 ): readonly z.output<typeof delivery>[] {
   const world = view.world();
-  if ((world.get(SETTLEMENTS, { ...at, account })?.tradedWh ?? 0n) === 0n) return [];
+  const line = world.get(SETTLEMENTS, { ...at, account });
+  if (line === undefined || (line.tradedWh === 0n && line.shared === undefined)) return [];
   const state = { world, chain: view.chain, market: knownMarket(view, at.market, at.period) };
-  return listDeals(state, at)
+  return listAllDeals(state, at)
     .filter(({ seller, buyer }) => equalBytes(seller, account) || equalBytes(buyer, account))
     .map((deal) => {
       const isSeller = equalBytes(deal.seller, account);
@@ -47,6 +55,7 @@ function listDeliveries(
         side: isSeller ? 'sell' : 'buy',
         counterparty: printAccount(isSeller ? deal.buyer : deal.seller),
         dispute: findDisputeState(state, deal),
+        ...(line.shared && isPair(world, deal.key) && { shared: true }),
       };
     });
 }
@@ -81,11 +90,13 @@ export const disputeMethods = {
     params: z.strictObject({ cursor: cursor.optional() }),
     result: paged({ disputes: list(dispute) }),
     run(view, { cursor: from }) {
-      const all = view.world().entries(DISPUTES);
+      const world = view.world();
+      const all = world.entries(DISPUTES);
       const { page, ...next } = pageFrom(all, from);
       const disputes = page.map(({ key, value: { by, atMs: time } }) => {
         const { market, period } = key;
-        const id = computeDealId({ chain: view.chain, market: knownMarket(view, market) }, key);
+        const state = { world, chain: view.chain, market: knownMarket(view, market) };
+        const id = computeDealId(state, key);
         return { id, market, period, by: printAccount(by), time };
       });
       return { disputes, ...next, at: atTip(view) };

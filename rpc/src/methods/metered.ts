@@ -1,5 +1,5 @@
-// What market_period tells of a metered market (market-metered 14): the community's sums of a
-// settled period, and the limits of the account that is asked for.
+// What market_period tells of a market's pool (market-metered 14, settlement 12): the community's
+// sums of a settled period, and the limits of the account that is asked for.
 import { z } from 'zod';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { applyNetting } from '../../../core/src/gridOnly.js';
@@ -7,7 +7,7 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { splitTraded } from '../../../core/src/traded.js';
 import { limitsAt } from '../../../state/src/markets/metered/limits.js';
-import { LIMITS } from '../../../state/src/markets/metered/tables.js';
+import { LIMITS, SHARES } from '../../../state/src/markets/metered/tables.js';
 import { periodGroup, SETTLEMENTS } from '../../../state/src/schema.js';
 import type { ReadLeaf, World } from '../../../state/src/world.js';
 import { accountText, flag, integer } from './forms.js';
@@ -37,6 +37,12 @@ export const metered = z.object({
 });
 type Metered = z.output<typeof metered>;
 
+export const residualSharing = z.object({
+  price: integer('price of shared energy, per kWh'),
+  sharedWh: integer('energy shared after the contracts; null: not settled yet').nullable(),
+  limits: metered.shape.limits,
+});
+
 interface Asked {
   readonly world: World;
   readonly read: ReadLeaf;
@@ -47,22 +53,31 @@ interface Asked {
 }
 
 export function meteredView(asked: Asked): Metered {
-  const { world, read, market, period, account } = asked;
-  const terms =
-    account && !isForgotten(asked) ? limitsAt(read, market, { account, period }) : undefined;
+  const { world, market, period } = asked;
   return {
     price: market.params.price,
     community: asked.isSettled ? communityOf(world, market, period) : null,
-    ...(account &&
-      terms && {
-        limits: {
-          account: printAccount(account),
-          sellFrom: terms.sellFrom ?? null,
-          buyUpTo: terms.buyUpTo ?? null,
-          preferGreen: terms.preferGreen,
-        },
-      }),
+    ...showLimits(asked),
   };
+}
+
+export function showResidualSharing(asked: Asked): z.output<typeof residualSharing> {
+  const { world, market, period } = asked;
+  const pairs = world.entries(SHARES, periodGroup({ market: market.id, period }));
+  return {
+    price: market.params.price,
+    sharedWh: asked.isSettled ? pairs.reduce((sum, { value }) => sum + value.energyWh, 0n) : null,
+    ...showLimits(asked),
+  };
+}
+
+function showLimits(asked: Asked): Pick<Metered, 'limits'> {
+  const { read, market, period, account } = asked;
+  const terms =
+    account && !isForgotten(asked) ? limitsAt(read, market, { account, period }) : undefined;
+  if (account === undefined || terms === undefined) return {};
+  const { sellFrom = null, buyUpTo = null, preferGreen } = terms;
+  return { limits: { account: printAccount(account), sellFrom, buyUpTo, preferGreen } };
 }
 
 /** The state keeps limits as long as a period may need them: older ones are not told. */
@@ -89,7 +104,10 @@ export function communityOf(
 }
 
 /** Limits tell how a home lives: they are its own. */
-export function ownLimits(answer: Metered, sight: Sight): Metered {
+export function ownLimits<T extends Pick<Metered, 'limits'>>(
+  answer: T,
+  sight: Sight,
+): T | Omit<T, 'limits'> {
   const { limits, ...rest } = answer;
   return limits === undefined || !sight.meter(limits.account) ? rest : answer;
 }

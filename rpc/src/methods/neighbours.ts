@@ -16,11 +16,11 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { isLineOf } from '../../../core/src/receipt.js';
 
 const SUMS = {
-  soldWh: 'contracted energy sold',
-  soldFor: 'contract value of the energy sold',
+  soldWh: 'contracted or shared energy sold',
+  soldFor: 'value of that energy at its agreed prices',
   soldMoney: 'money received for the energy delivered',
-  boughtWh: 'contracted energy bought',
-  boughtFor: 'contract value of the energy bought',
+  boughtWh: 'contracted or shared energy bought',
+  boughtFor: 'value of that energy at its agreed prices',
   boughtMoney: 'money paid for the energy delivered',
 } as const;
 type Sums = Record<keyof typeof SUMS, bigint>;
@@ -34,6 +34,15 @@ const neighbour = z.object({
   boughtWh: sum('boughtWh'),
   boughtFor: sum('boughtFor'),
   boughtMoney: sum('boughtMoney'),
+  shared: z
+    .object({
+      soldWh: integer('energy sold'),
+      soldMoney: integer('money received'),
+      boughtWh: integer('energy bought'),
+      boughtMoney: integer('money paid, without the network fee'),
+    })
+    .describe('the part of these sums that went through residual sharing, if any')
+    .optional(),
 });
 
 export const neighbourMethods = {
@@ -49,22 +58,21 @@ export const neighbourMethods = {
     }),
     result: paged({ neighbours: list(neighbour) }),
     run(view, { account: of, from, to, cursor: next }) {
-      const sums = new Map<string, { readonly id: AccountId; readonly sums: Sums }>();
+      const sums = new Map<string, Neighbour>();
       const blocks = { from: from > AROUND_MS ? from - AROUND_MS : 0n, to: to + AROUND_MS };
       const query = { ...blocks, ...(next !== undefined && { cursor: next }) };
       const paidPrices: PaidPrices = new Map();
       const { entries: _, ...page } = scanLines(view, query, (bytes) => {
         // Lines come newest first, so a settlement comes before the payments that it sums up.
-        if (view.chain.terms.length > 0 && isLineOf(bytes, 'settlement', of))
+        if (view.chain.terms.length > 0 && PRICED.some((kind) => isLineOf(bytes, kind, of)))
           notePaidPrice(view.chain, paidPrices, readLine(bytes));
         if (!KINDS.some((kind) => isLineOf(bytes, kind, of))) return undefined;
         const deal = dealIn(view.chain, readLine(bytes), { from, to, paidPrices });
         if (deal === undefined) return undefined;
         const name = keyText(deal.with);
-        const known = sums.get(name) ?? { id: deal.with, sums: { ...NOTHING } };
-        for (const [field, amount] of Object.entries(deal.sums))
-          known.sums[field as keyof Sums] += amount;
-        sums.set(name, known);
+        const known = sums.get(name) ?? { id: deal.with, sums: NOTHING };
+        const shared = deal.isResidual ? addSums(known.shared ?? NOTHING, deal.sums) : known.shared;
+        sums.set(name, { id: known.id, sums: addSums(known.sums, deal.sums), shared });
         return undefined;
       });
       // The account of a tie is no neighbour: `account_totals` has what went over it.
@@ -72,7 +80,7 @@ export const neighbourMethods = {
         .filter(({ id }) => view.world().get(TIES, id) === undefined)
         .sort((a, b) => compareBytes(a.id, b.id));
       return {
-        neighbours: all.map((one) => ({ account: printAccount(one.id), ...one.sums })),
+        neighbours: all.map(showNeighbour),
         ...page,
       };
     },
@@ -87,6 +95,7 @@ export const neighbourMethods = {
 /** Contracts are made before delivery, and paid after it. */
 const AROUND_MS = 86_400_000n;
 const KINDS = ['trade', 'deal', 'entry'] as const;
+const PRICED = ['settlement', 'shared'] as const;
 const NOTHING: Sums = {
   ...{ soldWh: 0n, soldFor: 0n, soldMoney: 0n },
   ...{ boughtWh: 0n, boughtFor: 0n, boughtMoney: 0n },
@@ -95,6 +104,26 @@ const NOTHING: Sums = {
 interface Deal {
   readonly with: AccountId;
   readonly sums: Partial<Sums>;
+  readonly isResidual?: boolean;
+}
+
+interface Neighbour {
+  readonly id: AccountId;
+  readonly sums: Sums;
+  readonly shared?: Sums | undefined;
+}
+
+function addSums(known: Sums, more: Partial<Sums>): Sums {
+  const sums = { ...known };
+  for (const [field, amount] of Object.entries(more)) sums[field as keyof Sums] += amount;
+  return sums;
+}
+
+function showNeighbour({ id, sums, shared }: Neighbour): z.output<typeof neighbour> {
+  const all = { account: printAccount(id), ...sums };
+  if (shared === undefined) return all;
+  const { soldWh, soldMoney, boughtWh, boughtMoney } = shared;
+  return { ...all, shared: { soldWh, soldMoney, boughtWh, boughtMoney } };
 }
 
 interface Times {
@@ -108,6 +137,8 @@ type PaidPrices = Map<string, bigint>;
 
 function notePaidPrice(chain: Chain, prices: PaidPrices, line: NamedLine | undefined): void {
   const { market, period, energyMoney, tradedWh, importWh, exportWh } = line?.fields ?? {};
+  if (line?.kind === 'shared') prices.set(`${market}/${period}`, line.fields.price as bigint);
+  if (!hasTrait(marketOf(chain, String(market))?.mechanism, 'sharesByMeter')) return;
   if (typeof energyMoney !== 'bigint' || typeof tradedWh !== 'bigint' || tradedWh === 0n) return;
   // Without netting a home can buy and sell in one period. The line then has the net money and the
   // larger of the two energies, and their ratio is not the price.
@@ -117,7 +148,7 @@ function notePaidPrice(chain: Chain, prices: PaidPrices, line: NamedLine | undef
 }
 
 /**
- * Finds the price of a metered period. Receipts outlive the terms in the state: for a period whose
+ * Finds the price of a period's pool. Receipts outlive the terms in the state: for a period whose
  * terms are forgotten, only its settlement gives the price.
  */
 function findSharedPrice(
@@ -144,13 +175,15 @@ function dealIn(chain: Chain, line: NamedLine | undefined, times: Times): Deal |
   if (beginsAt < from || beginsAt >= to) return undefined;
   if (line.kind !== 'entry') return contractIn(line, other);
   const { type, available, locked } = line.fields;
-  if (type !== 'energy') return undefined;
+  const isResidual = type === 'shared-energy';
+  if (type !== 'energy' && !isResidual) return undefined;
   const money = (available as bigint) + (locked as bigint);
-  // Where nobody makes contracts, all energy of a period has one price.
-  const price = hasTrait(market.mechanism, 'sharesByMeter')
-    ? findSharedPrice(chain, market, { period: period as bigint, paidPrices })
-    : undefined;
-  return { with: other, sums: paidFor(money, price) };
+  // All shared energy of a period has one price.
+  const price =
+    isResidual || hasTrait(market.mechanism, 'sharesByMeter')
+      ? findSharedPrice(chain, market, { period: period as bigint, paidPrices })
+      : undefined;
+  return { with: other, sums: paidFor(money, price), isResidual };
 }
 
 function paidFor(money: bigint, price: bigint | undefined): Partial<Sums> {

@@ -11,7 +11,7 @@ import {
   computeDealId,
   type Deal,
   findDisputeState,
-  listDeals,
+  listAllDeals,
   type MarketState,
 } from './deliveries.js';
 import { accountText, count, flag, hash, integer, marketId } from './forms.js';
@@ -86,7 +86,7 @@ export function listOpenDisputes(view: NodeView, markets: readonly MarketConfig[
       const at: PeriodKey = { market: id, period };
       const state = { world, chain: view.chain, market: knownMarket(view, id, period) };
       const votes = countVerdicts(world, at);
-      return listDeals(state, at)
+      return listAllDeals(state, at)
         .filter((deal) => findDisputeState(state, deal) === 'open')
         .map((deal) => describeDispute(state, deal, votes.get(deal.key.index)));
     });

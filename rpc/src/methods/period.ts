@@ -47,7 +47,13 @@ import {
 import { hideParties } from './anonymous.js';
 import { own } from './hide.js';
 import { marketConfig, marketView } from './marketConfig.js';
-import { metered, meteredView, ownLimits } from './metered.js';
+import {
+  metered,
+  meteredView,
+  ownLimits,
+  residualSharing,
+  showResidualSharing,
+} from './metered.js';
 import { method } from './method.js';
 import { order } from './order.js';
 import { pageFrom } from './page.js';
@@ -157,6 +163,7 @@ export const periodMethods = {
         .optional(),
       reputation: reputation.describe('`reputation` markets only').optional(),
       metered: metered.describe('`metered` markets only').optional(),
+      residualSharing: residualSharing.describe('markets with residual sharing only').optional(),
       verification: verification.describe('present while validators verify deliveries').optional(),
       settlement: z.object({
         versions: count('0: not settled yet'),
@@ -164,7 +171,9 @@ export const periodMethods = {
       }),
     }),
     run: periodView,
-    forHomes(whole, sight) {
+    forHomes(all, sight) {
+      const pool = all.residualSharing;
+      const whole = pool ? { ...all, residualSharing: ownLimits(pool, sight) } : all;
       const { market, reputation: ranked, metered: shared } = whole;
       if (shared !== undefined) return { ...whole, metered: ownLimits(shared, sight) };
       const answer = whole.clearing
@@ -206,6 +215,7 @@ function periodView(view: NodeView, query: Question) {
   const state = { market: limitRounds(read, market, period), period, timeMs, record, isPast };
   const { sealed = 0, revealed = 0, live = 0, readings = 0 } = record ?? {};
   const at = { world, leaves, market, key };
+  const pool = { world, read, market, period, account: of, isSettled: closed !== undefined };
   return {
     market: market.id,
     mechanism: market.mechanism,
@@ -222,12 +232,8 @@ function periodView(view: NodeView, query: Question) {
     clearing: hasCleared(state) ? clearingView(at, query) : null,
     ...(record?.status === 'adjust' && { references: referencesView(at) }),
     ...(market.mechanism === 'reputation' && { reputation: reputationView(at, query) }),
-    ...(market.mechanism === 'metered' && {
-      metered: meteredView({
-        ...{ world, read, market, period, account: of },
-        isSettled: closed !== undefined,
-      }),
-    }),
+    ...(market.mechanism === 'metered' && { metered: meteredView(pool) }),
+    ...(market.params.residualSharing && { residualSharing: showResidualSharing(pool) }),
     ...verificationOf(world, key),
     settlement: {
       versions: closed === undefined ? 0 : newestVersion(world, key),

@@ -7,6 +7,7 @@ import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { isLineOf } from '../../../core/src/receipt.js';
+import { mapSharedFields, SHARED_TOTAL_FIELDS } from '../../../core/src/shared.js';
 import { mapTieFields, TIE_TOTAL_FIELDS } from '../../../core/src/tieTotals.js';
 import { backOf, TOTAL_FIELDS, TOTAL_NAMES, type Totals } from '../../../core/src/totals.js';
 import { totalsSince } from '../../../core/src/upgrades.js';
@@ -39,6 +40,11 @@ const tieLine = z.object({
   ...mapTieFields((name) => integer(TIE_TOTAL_FIELDS[name])),
 });
 
+const sharedLine = z.object({
+  place: lineAt.shape.place,
+  ...mapSharedFields((name) => integer(SHARED_TOTAL_FIELDS[name])),
+});
+
 const totalLine = lineAt.extend({
   market: marketId,
   period: integer('the newest delivery period included'),
@@ -49,6 +55,9 @@ const totalLine = lineAt.extend({
   ...sums,
   ties: list(tieLine)
     .describe('the part of these totals that went over each tie; absent: the household used none')
+    .optional(),
+  shared: sharedLine
+    .describe('the part of these totals that went through residual sharing; absent: none yet')
     .optional(),
 });
 
@@ -118,29 +127,39 @@ async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint)
   }));
   const { fields } = showLine(present(lines[line], 'the index names a line that is there'));
   const shown = fields as unknown as Omit<z.output<typeof totalLine>, keyof LineAt | 'closed'>;
-  const ties = listTieLines(lines, { account: of, market: market.id, number: shown.number }).map(
-    ({ index, ...one }) => ({ place: `${height}:${receipt}:${index}`, ...one }),
-  );
-  const place = `${height}:${receipt}:${line}`;
-  return { place, height, time, closed, ...shown, ...(ties.length > 0 && { ties }) };
+  const total = { account: of, market: market.id, number: shown.number };
+  const printPlace = (index: number): string => `${height}:${receipt}:${index}`;
+  const ties = listParts(lines, total, 'tieTotal').map((one) => ({
+    place: printPlace(one.index),
+    tie: String(one.fields.tie),
+    ...mapTieFields((name) => one.fields[name] as bigint),
+  }));
+  const [shared] = listParts(lines, total, 'sharedTotal').map((one) => ({
+    place: printPlace(one.index),
+    ...mapSharedFields((name) => one.fields[name] as bigint),
+  }));
+  const parts = { ...(ties.length > 0 && { ties }), ...(shared && { shared }) };
+  return { place: printPlace(line), height, time, closed, ...shown, ...parts };
 }
 
 const ANY_ACCOUNT = new Uint8Array(0);
 
-/** The `tieTotal` events of a `total` event. They sort after all `total` events of a receipt. */
-function listTieLines(
-  lines: readonly Uint8Array[],
-  total: { readonly account: AccountId; readonly market: string; readonly number: bigint },
-) {
+interface Total {
+  readonly account: AccountId;
+  readonly market: string;
+  readonly number: bigint;
+}
+
+/** The events that give a part of a `total` event. They sort after all `total` events. */
+function listParts(lines: readonly Uint8Array[], total: Total, kind: 'tieTotal' | 'sharedTotal') {
   const found = [];
   for (let index = lines.length - 1; index >= 0; index--) {
     const bytes = lines[index] as Uint8Array;
     if (isLineOf(bytes, 'total', ANY_ACCOUNT)) break;
-    if (!isLineOf(bytes, 'tieTotal', total.account)) continue;
+    if (!isLineOf(bytes, kind, total.account)) continue;
     const { fields } = showLine(bytes);
-    if (fields.market !== total.market || fields.number !== total.number) continue;
-    const amounts = mapTieFields((name) => fields[name] as bigint);
-    found.unshift({ index, tie: String(fields.tie), ...amounts });
+    if (fields.market === total.market && fields.number === total.number)
+      found.unshift({ index, fields });
   }
   return found;
 }

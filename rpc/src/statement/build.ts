@@ -9,6 +9,7 @@ import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
 import { supports } from '../../../core/src/rules.js';
 import { hasTraded, sumTieAmounts, type TieSum } from '../../../core/src/tieTotals.js';
+import { NOTHING_SHARED } from '../../../core/src/shared.js';
 import { amountsBy } from '../../../core/src/totals.js';
 import { UPGRADES_LEAF } from '../../../core/src/upgrades.js';
 import type { ResultOf, RpcClient } from '../client/typedClient.js';
@@ -26,6 +27,7 @@ import type { Sum } from './figures.js';
 import type { Community, Neighbour, Statement } from './form.js';
 import { toldBy } from './known.js';
 import { type Dealt, neighbourRows } from './neighbours.js';
+import { composeShared } from './shared.js';
 import { localText, rowsOf, type Span } from './span.js';
 import { computeTieSum, printTieRow } from './ties.js';
 
@@ -51,7 +53,7 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const edges = edgesOf(rowsOf(span), facts.community).map((ms) => largest(ms, 0n));
   const keepsTotals = supports(version, 'keepsTotals');
   const isWhole = keepsTotals && (edges[0] ?? 0n) >= (await wholeSince(node, account));
-  const { sums, ties, proof } = await (isWhole ? proved : told)(node, facts, edges);
+  const { sums, ties, shared, proof } = await (isWhole ? proved : told)(node, facts, edges);
   const neighbours = wish.withNeighbours
     ? await neighboursOf(node, { facts, edges, sum: subtractTies(sums.all, ties) }).catch(
         omitIfPruned,
@@ -66,7 +68,7 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const netting = mayShareWithItself && { netting: 'off' };
   const decimals = Number(facts.community.moneyDecimals);
   const rows = ties.length === 0 ? undefined : ties.map((one) => printTieRow(one, decimals));
-  return { ...compose({ ...facts, neighbours, ties: rows }, sums), ...netting, proof };
+  return { ...compose({ ...facts, neighbours, ties: rows, shared }, sums), ...netting, proof };
 }
 
 function subtractTies(sum: Sum, ties: readonly TieSum[]): Sum {
@@ -80,7 +82,7 @@ function omitIfPruned(error: unknown): readonly Neighbour[] {
   throw error;
 }
 
-interface Figured extends Pick<Statement, 'proof'> {
+interface Figured extends Pick<Statement, 'proof' | 'shared'> {
   readonly sums: Sums;
   readonly ties: readonly TieSum[];
 }
@@ -94,7 +96,10 @@ async function wholeSince(node: Caller, account: string): Promise<bigint> {
 /** By two proved lines for each row. */
 async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Promise<Figured> {
   const totals = await totalsAt(node, facts.account, edges);
-  const places = totals.flatMap(({ lines }) => lines).filter((place) => place !== '');
+  const isSplit = totals.every(({ shared }) => shared.at(-1) !== '');
+  const places = totals
+    .flatMap(({ lines, shared }) => (isSplit ? [...lines, ...shared] : lines))
+    .filter((place) => place !== '');
   const way = await wayBeyond(node, facts.community, newestOf(places));
   const proofs = await proofsOf(node, places, way.height);
   const marks = totals.map(
@@ -103,16 +108,20 @@ async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Pro
       lines: lines.map((place) => lineIn(proofs.get(place))),
     }),
   );
-  const proven = totals.map(({ market, lines }) => ({
+  const findProof = (place: string): string => proofs.get(place) ?? '';
+  const proven = totals.map(({ market, lines, shared }) => ({
     market,
-    lines: lines.map((place) => proofs.get(place) ?? ''),
+    lines: lines.map(findProof),
+    ...(isSplit && { shared: shared.map(findProof) }),
   }));
+  const sharedMarks = totals.map(({ shared }) => shared.map((place) => lineIn(proofs.get(place))));
   const upgrades = await upgradesAt(node, way.height);
   const ties = await proveTies(node, totals, way.height);
   const proof = { hops: way.hops, marks: proven, upgrades };
   return {
     sums: provedSums(facts, marks),
     ties: ties.map(({ sum }) => sum),
+    shared: isSplit ? composeShared(sharedMarks, rowsOf(facts.span), facts.community) : undefined,
     proof: ties.length === 0 ? proof : { ...proof, ties: ties.map(({ ends }) => ends) },
   };
 }
@@ -173,6 +182,8 @@ interface TotalsOf {
   readonly lines: readonly string[];
   /** The events `tieTotal` beside each of them. */
   readonly ties: readonly TiePlaces[];
+  /** The place of the `sharedTotal` event beside each of them, or empty. */
+  readonly shared: readonly string[];
 }
 
 type TiePlaces = readonly { readonly tie: string; readonly place: string }[];
@@ -202,6 +213,7 @@ interface TotalsQuestion {
 async function totalsIn(node: Caller, { account, edges, market }: TotalsQuestion) {
   const lines: string[] = [];
   const ties: TiePlaces[] = [];
+  const shared: string[] = [];
   let [own, markets] = [market, [] as readonly string[]];
   for (let from = 0; from < edges.length; from += MAX_TOTALS) {
     const at = edges.slice(from, from + MAX_TOTALS).map(String);
@@ -209,9 +221,10 @@ async function totalsIn(node: Caller, { account, edges, market }: TotalsQuestion
     const found = await node.call('account_totals', asked);
     lines.push(...found.lines.map((line) => line?.place ?? ''));
     ties.push(...found.lines.map((line) => line?.ties ?? []));
+    shared.push(...found.lines.map((line) => line?.shared?.place ?? ''));
     [own, markets] = [found.market, found.markets];
   }
-  return { market: own ?? '', markets, lines, ties };
+  return { market: own ?? '', markets, lines, ties, shared };
 }
 
 const newestOf = (places: readonly string[]): bigint =>
@@ -307,13 +320,21 @@ async function neighboursOf(
 
 function addDealt(
   sums: Map<string, Dealt>,
-  { account, ...more }: ResultOf<'account_neighbours'>['neighbours'][number],
+  { account, shared, ...more }: ResultOf<'account_neighbours'>['neighbours'][number],
 ): void {
   const known = sums.get(account);
   const plus = (name: keyof typeof more): bigint => (known?.[name] ?? 0n) + BigInt(more[name]);
+  const plusShared = (name: keyof Dealt['shared']): bigint =>
+    (known?.shared ?? NOTHING_SHARED)[name] + BigInt(shared?.[name] ?? 0);
   sums.set(account, {
     ...{ account, soldWh: plus('soldWh'), soldFor: plus('soldFor'), soldMoney: plus('soldMoney') },
     ...{ boughtWh: plus('boughtWh'), boughtFor: plus('boughtFor') },
     boughtMoney: plus('boughtMoney'),
+    shared: {
+      soldWh: plusShared('soldWh'),
+      soldMoney: plusShared('soldMoney'),
+      boughtWh: plusShared('boughtWh'),
+      boughtMoney: plusShared('boughtMoney'),
+    },
   });
 }

@@ -34,6 +34,7 @@ import {
 import { localText, type RowOf, rowsOf } from './span.js';
 import { provedSince } from './begin.js';
 import { neighbourFaults } from './neighbours.js';
+import { verifyShared } from './shared.js';
 import { verifyTies } from './ties.js';
 
 /** What the reader has, and no node can change. */
@@ -97,7 +98,8 @@ export function checkStatement(json: unknown, known: KnownGenesis | KnownHeader)
   if (!('genesis' in known && known.isWhole)) checkBegin(statement, rows, header);
   const facts = { ...statement, ...factsOf(statement, { known, marks }) };
   const ties = verifyTies(facts, { header, marks });
-  const proved = compose({ ...facts, ties }, provedSums(facts, marks));
+  const shared = verifyShared(facts, { header, marks, rows });
+  const proved = compose({ ...facts, ties, shared }, provedSums(facts, marks));
   const faults = [...differences(statement, proved), ...neighbourFaults(proved)];
   return { statement, proved, faults, ...way };
 }
@@ -335,6 +337,10 @@ function differences(statement: Statement, proved: Told): readonly Fault[] {
   compare(statement.sum, proved.sum, {});
   proved.ties?.forEach((tie, i) => {
     compare(statement.ties?.[i] ?? {}, tie, { under: `ties.${i}.` });
+  });
+  compare(statement.shared?.sum ?? {}, proved.shared?.sum ?? {}, { under: 'shared.' });
+  proved.shared?.rows.forEach((row, i) => {
+    compare(statement.shared?.rows[i] ?? {}, row, { row: row.of, under: 'shared.' });
   });
   proved.rows.forEach((row, i) => {
     compare(statement.rows[i] ?? {}, row, { row: row.of });

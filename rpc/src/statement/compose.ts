@@ -12,7 +12,8 @@ export interface Marks {
   readonly lines: readonly (NamedLine | undefined)[];
 }
 
-export interface Facts extends Pick<Told, 'account' | 'name' | 'span' | 'neighbours' | 'ties'> {
+export interface Facts
+  extends Pick<Told, 'account' | 'name' | 'span' | 'neighbours' | 'ties' | 'shared'> {
   readonly community: Community;
   readonly markets: readonly Tariff[];
 }
@@ -101,5 +102,6 @@ export function compose(facts: Facts, sums: Sums): Told {
     rows,
     neighbours: facts.neighbours,
     ...(facts.ties !== undefined && { ties: facts.ties }),
+    ...(facts.shared !== undefined && { shared: facts.shared }),
   };
 }

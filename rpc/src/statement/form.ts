@@ -12,6 +12,13 @@ export const STATEMENT_FORM = 'busbar-statement/1';
 const figures = Object.fromEntries(FIGURE_NAMES.map((name) => [name, 'text'])) as {
   readonly [N in keyof FigureTexts]: 'text';
 };
+const sharedFigures = {
+  boughtKwh: 'text',
+  boughtMoney: 'text',
+  soldKwh: 'text',
+  soldMoney: 'text',
+  fees: 'text',
+} as const;
 const set = {
   set: ['list', { id: 'text', publicKey: 'text' }],
   beaconListRoot: 'text',
@@ -72,10 +79,21 @@ const SHAPE = {
       },
     ],
   ],
+  /**
+   * The part of `sum` and of each row that went through residual sharing; the rest of their trades
+   * was by contract. Absent unless the household has taken part in it in each of its markets.
+   */
+  shared: ['maybe', { sum: sharedFigures, rows: ['list', { of: 'text', ...sharedFigures }] }],
   proof: {
     hops: HOPS,
-    /** Where each row begins and the last one ends: a line `total`, or nothing before the first. */
-    marks: ['list', { market: 'text', lines: ['list', 'text'] }],
+    /**
+     * Where each row begins and the last one ends: a `total` event, or nothing before the first.
+     * `shared` has the `sharedTotal` event beside each of them in the same way.
+     */
+    marks: [
+      'list',
+      { market: 'text', lines: ['list', 'text'], shared: ['maybe', ['list', 'text']] },
+    ],
     /** The leaf of the state that tells when the rules changed; no value: they never did. */
     upgrades: ['maybe', { value: 'text', proof: 'text' }],
     /** For each tie, its `tieTotal` events at the first mark (or nothing) and at the last. */
@@ -89,6 +107,8 @@ export type Told = Omit<Statement, 'proof'>;
 export type Community = Statement['community'];
 export type Tariff = Statement['markets'][number];
 export type Neighbour = Statement['neighbours'][number];
+export type SharedPart = NonNullable<Statement['shared']>;
+export type SharedTexts = SharedPart['sum'];
 export type TieRow = NonNullable<Statement['ties']>[number];
 
 /** Who signed the block header under which a statement is proved. */

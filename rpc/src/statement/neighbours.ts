@@ -3,6 +3,7 @@
 import { divHalfAway } from '../../../core/src/amount.js';
 import { parseDecimal, printFixed } from '../../../core/src/decimal.js';
 import { accountIn } from '../../../core/src/ids.js';
+import type { SharedAmounts } from '../../../core/src/shared.js';
 import { decimalsOf, FIGURES, type FigureName, type Sum } from './figures.js';
 import type { Fault, Neighbour, Told } from './form.js';
 
@@ -15,6 +16,8 @@ export interface Dealt {
   readonly boughtWh: bigint;
   readonly boughtFor: bigint;
   readonly boughtMoney: bigint;
+  /** The part of these sums that went through residual sharing. */
+  readonly shared: Omit<SharedAmounts, 'fees'>;
 }
 
 const COLUMNS = ['boughtKwh', 'boughtMoney', 'soldKwh', 'soldMoney'] as const;
@@ -25,10 +28,17 @@ type Amounts = Readonly<Record<Column, bigint>>;
 const delivered = (energyWh: bigint, paid: bigint, worth: bigint): bigint =>
   worth === 0n ? 0n : divHalfAway(energyWh * paid, worth);
 
+/** Shared energy is always delivered in full, and has another price than the contracts. */
+function sumDelivered(dealt: Dealt, side: 'bought' | 'sold'): bigint {
+  const [sharedWh, sharedMoney] = [dealt.shared[`${side}Wh`], dealt.shared[`${side}Money`]];
+  const [paid, worth] = [dealt[`${side}Money`] - sharedMoney, dealt[`${side}For`] - sharedMoney];
+  return sharedWh + delivered(dealt[`${side}Wh`] - sharedWh, paid, worth);
+}
+
 const amountsOf = (dealt: Dealt): Amounts => ({
-  boughtKwh: delivered(dealt.boughtWh, dealt.boughtMoney, dealt.boughtFor),
+  boughtKwh: sumDelivered(dealt, 'bought'),
   boughtMoney: dealt.boughtMoney,
-  soldKwh: delivered(dealt.soldWh, dealt.soldMoney, dealt.soldFor),
+  soldKwh: sumDelivered(dealt, 'sold'),
   soldMoney: dealt.soldMoney,
 });
 

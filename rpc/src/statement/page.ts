@@ -9,6 +9,8 @@ import type { Checked } from './check.js';
 import { spanWritten } from './dates.js';
 import type { Seal, Statement } from './form.js';
 import { embedded } from './markup.js';
+import { splitSum } from './parts.js';
+import { renderSplitBreakdown, renderSplitRows } from './partTables.js';
 import { TIE_WORDS } from './tieWords.js';
 import { type Language, WORDS } from './words.js';
 
@@ -33,14 +35,15 @@ export function statementPage(statement: Statement, language: Language, seal?: S
   const words = WORDS[language];
   const view: v1.View = { statement, language, words, tieWords: TIE_WORDS[language] };
   const time = spanWritten(language, statement.span.from, statement.span.to);
+  const parts = splitSum(statement);
   return pageOf({ language, title: `${words.title}, ${time}` }, [
     renderHeader(statement.community.name, words.title),
     v1.renderHousehold(view),
     v1.renderAmount(view, time),
     v1.renderChart(view),
-    v1.renderBreakdown(view),
+    parts ? renderSplitBreakdown(view, parts) : v1.renderBreakdown(view),
     v1.renderNeighbours(view) + v1.renderTies(view),
-    v1.renderRows(view),
+    parts ? renderSplitRows(view) : v1.renderRows(view),
     v1.renderSeal(view, seal),
     embedded(statement),
   ]);

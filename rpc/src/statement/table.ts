@@ -3,6 +3,8 @@
 import { FIGURE_NAMES, type FigureName } from './figures.js';
 import type { Told } from './form.js';
 import { MARKS } from './numbers.js';
+import { type Parts, SIDES, STAGES, splitRow } from './parts.js';
+import { PART_WORDS } from './partWords.js';
 import type { Language } from './words.js';
 
 /** Tells spreadsheets that the text is UTF-8. */
@@ -52,14 +54,32 @@ export const figureTitles = (language: Language, currency: string): readonly str
     .slice(1)
     .map((title, i) => (isMoney(FIGURE_NAMES[i] as FigureName) ? `${title} (${currency})` : title));
 
-export function statementCsv({ rows, community }: Told, language: Language): string {
+/** The titles of the columns that follow all others where energy was shared. */
+export function listPartTitles(language: Language, currency: string): readonly string[] {
+  const names = SIDES.flatMap((side) => STAGES.map((stage) => PART_WORDS[language][side][stage]));
+  return names.flatMap((name) => [`${name} (kWh)`, `${name} (${currency})`]);
+}
+
+/** In the order of `listPartTitles`. */
+export const listPartCells = (parts: Parts): readonly string[] =>
+  SIDES.flatMap((side) =>
+    STAGES.flatMap((stage) => [parts[side][stage].kwh, parts[side][stage].money]),
+  );
+
+export function statementCsv(statement: Told, language: Language): string {
+  const { rows, community, shared } = statement;
   const { decimal } = MARKS[language];
   const between = decimal === ',' ? ';' : ',';
   const head = [TITLES[language][0] ?? '', ...figureTitles(language, community.currency)];
-  const lines = settledRows(rows).map((row) => [
-    row.of.replace('T', ' '),
-    ...FIGURE_NAMES.map((name) => row[name].replace('.', decimal)),
-  ]);
+  if (shared !== undefined) head.push(...listPartTitles(language, community.currency));
+  const lines = settledRows(rows).map((row) => {
+    const parts = splitRow(statement, row);
+    const figures = [
+      ...FIGURE_NAMES.map((name) => row[name]),
+      ...(parts ? listPartCells(parts) : []),
+    ];
+    return [row.of.replace('T', ' '), ...figures.map((text) => text.replace('.', decimal))];
+  });
   const text = [head.map(cell), ...lines].map((cells) => cells.join(between));
   return `${BYTE_ORDER_MARK}${text.join('\r\n')}\r\n`;
 }

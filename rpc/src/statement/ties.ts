@@ -34,16 +34,23 @@ interface Proved {
   readonly marks: readonly Marks[];
 }
 
-const isBeside = (line: NamedLine, total: NamedLine | undefined): boolean =>
+/** Whether an event gives a part of this `total` event. */
+export const isBeside = (line: NamedLine, total: NamedLine | undefined): boolean =>
   total !== undefined &&
   equalBytes(line.account, total.account) &&
   line.fields.market === total.fields.market &&
   numberOf(line) === numberOf(total);
 
-function readProvedLine(header: Header, hex: string): NamedLine | undefined {
-  const event = verifyEventProof(header, bytesOf(hex, 'proof.ties'));
+const PROOF_FIELDS = { tieTotal: 'proof.ties', sharedTotal: 'proof.marks' } as const;
+
+export function readProvedLine(
+  header: Header,
+  hex: string,
+  kind: keyof typeof PROOF_FIELDS,
+): NamedLine | undefined {
+  const event = verifyEventProof(header, bytesOf(hex, PROOF_FIELDS[kind]));
   const line = event.code === 'ok' ? readLine(event.line) : undefined;
-  return line?.kind === 'tieTotal' ? line : undefined;
+  return line?.kind === kind ? line : undefined;
 }
 
 /** undefined: the proofs are not those of one tie at the statement's first and last marks. */
@@ -51,13 +58,13 @@ function verifyTie(
   ends: { readonly first: string; readonly last: string },
   { header, marks }: Proved,
 ): TieSum | undefined {
-  const last = readProvedLine(header, ends.last);
+  const last = readProvedLine(header, ends.last, 'tieTotal');
   const totals = marks.find(({ market }) => market === last?.fields.market)?.lines ?? [];
   if (last === undefined || !isBeside(last, totals.at(-1))) return undefined;
   // Without this check, earlier trades could be passed off as those of the span.
   const isNew = (last.fields.since as bigint) > numberOf(totals[0]);
   if (ends.first === '') return isNew ? computeTieSum(undefined, last) : undefined;
-  const first = readProvedLine(header, ends.first);
+  const first = readProvedLine(header, ends.first, 'tieTotal');
   if (first?.fields.tie !== last.fields.tie || first === undefined) return undefined;
   return isBeside(first, totals[0]) ? computeTieSum(first, last) : undefined;
 }

@@ -1,10 +1,13 @@
 // What do I pay or get, and why? The amount of a month or a day, what it is made of, and its days
 // or hours, each of which opens. All of it is proved before it is shown.
 import type { Statement } from '../../../../rpc/src/statement/form.js';
+import { negate, SIDES, STAGES, splitSum } from '../../../../rpc/src/statement/parts.js';
+import { PART_WORDS } from '../../../../rpc/src/statement/partWords.js';
 import { Lead } from '../../kit/lead.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { SharingNote, isOnlySharing } from '../../kit/sharing.js';
+import { language } from '../../show/language.js';
 import { amountText, day, energyText, month } from '../../show/numbers.js';
 import { isAway } from '../../source/call.js';
 import { hrefOf, route } from '../../source/route.js';
@@ -101,7 +104,8 @@ function Shown({ billed, name, isOpen }: ShownProps) {
       </p>
       {isOpen && <p class="small quiet">{say.settledUntil(settledUntil.replace('T', ' '))}</p>}
       <Section title={say.madeOf}>
-        <Parts sum={sum} />
+        <Parts statement={statement} />
+        {statement.shared && <p class="small quiet">{PART_WORDS[language.value].explanation}</p>}
       </Section>
       {statement.ties !== undefined && <Ties ties={statement.ties} />}
       <Rows statement={statement} />
@@ -111,15 +115,31 @@ function Shown({ billed, name, isOpen }: ShownProps) {
   );
 }
 
-type Sum = Statement['sum'];
+type PartRow = readonly [label: string, kWh: string | undefined, amount: string];
 
-function Parts({ sum }: { readonly sum: Sum }) {
-  const say = billWords();
-  const rows: readonly (readonly [string, string | undefined, string])[] = [
+function listEnergyRows(statement: Statement): readonly PartRow[] {
+  const parts = splitSum(statement);
+  if (parts !== undefined)
+    return SIDES.flatMap((side) =>
+      STAGES.map((stage): PartRow => {
+        const { kwh, money } = parts[side][stage];
+        const amount = side === 'bought' ? negate(money) : money;
+        return [PART_WORDS[language.value][side][stage], kwh, amount];
+      }),
+    );
+  const [say, { sum }] = [billWords(), statement];
+  return [
     [say.boughtNeighbours, sum.boughtKwh, `-${sum.boughtMoney}`],
     [say.soldNeighbours, sum.soldKwh, sum.soldMoney],
     [say.boughtGrid, undefined, `-${sum.gridCharge}`],
     [say.soldGrid, undefined, sum.gridCredit],
+  ];
+}
+
+function Parts({ statement }: { readonly statement: Statement }) {
+  const [say, { sum }] = [billWords(), statement];
+  const rows: readonly PartRow[] = [
+    ...listEnergyRows(statement),
     [say.rewards, undefined, sum.rewards],
     [say.fees, undefined, `-${sum.fees}`],
     [say.penalties, undefined, `-${sum.penalties}`],

@@ -1,8 +1,9 @@
 // The household's contracts or pairs of one settled period, each with a button to dispute it or
 // with the state of its dispute (settlement 10).
 import { useState } from 'preact/hooks';
+import { PART_WORDS } from '../../../../rpc/src/statement/partWords.js';
 import { Section } from '../../kit/section.js';
-import { wordsOf } from '../../show/language.js';
+import { language, wordsOf } from '../../show/language.js';
 import { energy } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import { who } from '../../source/who.js';
@@ -57,11 +58,14 @@ export function Disputes({ account, market, period }: DisputesProps) {
   return (
     <Section title={say.title}>
       <ul class="rows level">
-        {rows.map(({ id, side, counterparty, energyWh, dispute }) => (
+        {rows.map(({ id, side, counterparty, energyWh, dispute, shared }) => (
           <li key={id}>
             <span>
               {side === 'sell' ? soldTo : boughtFrom} <Neighbour account={counterparty} />
-              <span class="small quiet why">{energy(energyWh, 3)}</span>
+              <span class="small quiet why">
+                {energy(energyWh, 3)}
+                {shared && ` · ${PART_WORDS[language.value].stages.shared}`}
+              </span>
             </span>
             {dispute === 'possible' ? (
               <button type="button" class="soft" onClick={() => choose(id)}>

@@ -45,6 +45,18 @@ export function sumTies(steps: readonly Step[], settlement: Entry) {
   return { income: sum('sold', 'amount') - sum('bought', 'amount'), fees: sum('bought', 'fee') };
 }
 
+/** The shared energy that a settlement event includes. Money is income, without the fee. */
+export function findShared(steps: readonly Step[], settlement: Entry) {
+  const line = steps
+    .find(({ lines }) => lines.includes(settlement))
+    ?.lines.find(
+      (one) => one.kind === 'shared' && fieldOf(one, 'version') === fieldOf(settlement, 'version'),
+    );
+  const read = (name: string): number => (line === undefined ? 0 : numberOf(line, name));
+  const [soldWh, boughtWh, price] = [read('soldWh'), read('boughtWh'), read('price')];
+  return { soldWh, boughtWh, price, money: (soldWh - boughtWh) * price };
+}
+
 /** The first rule that fits names the step; with the line that tells it. */
 const RULES: readonly {
   readonly name: StepName;
@@ -63,7 +75,10 @@ const RULES: readonly {
   { name: 'refused', tells: ({ kind }) => kind === 'refused' },
   { name: 'lost', tells: ({ fields }) => fields.type === 'forfeit' },
   { name: 'read', tells: ({ kind }) => kind === 'reading' },
-  { name: 'paid', tells: ({ fields }) => fields.type === 'energy' },
+  {
+    name: 'paid',
+    tells: ({ fields }) => fields.type === 'energy' || fields.type === 'shared-energy',
+  },
   // Both give the deposit back, or what of it no lock needs.
   { name: 'withdrawn', tells: ({ fields }, isSealing) => isSealing && isBack(fields.type) },
   { name: 'opened', tells: ({ fields }) => isBack(fields.type) },

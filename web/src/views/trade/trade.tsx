@@ -2,11 +2,13 @@
 // proof and arithmetic.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { PART_WORDS } from '../../../../rpc/src/statement/partWords.js';
 import { Lead } from '../../kit/lead.js';
 import { applyNetting, computeGridOnly, type GridTerms } from '../../../../core/src/gridOnly.js';
 import { Seal } from '../../kit/seal.js';
 import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
+import { language } from '../../show/language.js';
 import { clock, day, energy, money, price } from '../../show/numbers.js';
 import { useTold } from '../../source/live.js';
 import { route } from '../../source/route.js';
@@ -16,7 +18,16 @@ import { Neighbour } from '../market/neighbour.js';
 import { Disputes } from './disputes.js';
 import { findGridTerms } from './gridTerms.js';
 import { type About, isThatLine } from './proof.js';
-import { type Entry, fieldOf, isTieEvent, numberOf, type Step, stepsOf, sumTies } from './steps.js';
+import {
+  type Entry,
+  fieldOf,
+  findShared,
+  isTieEvent,
+  numberOf,
+  type Step,
+  stepsOf,
+  sumTies,
+} from './steps.js';
 import { tradeWords } from './words.js';
 
 const EVERY_MS = 5000;
@@ -73,14 +84,21 @@ interface SumOf {
 /** Money of a settled period; what was paid before it is in the trades. */
 function sumOf(line: Entry, steps: readonly Step[], params: Params): SumOf {
   const of = (name: string): number => numberOf(line, name);
-  const traded = params.payment === 'contract' ? tradedMoney(steps) : of('energyMoney');
+  const shared = findShared(steps, line);
+  const traded = sumContracts(line, steps, params);
   const conduct = of('penaltyShare') - of('penalty') - of('fees') + of('reward');
   const counted = { importWh: BigInt(of('importWh')), exportWh: BigInt(of('exportWh')) };
   const gridOnly = params.grid && Number(computeGridOnly(params.grid, counted).income);
   const ties = sumTies(steps, line);
   const grid = of('gridCredit') - of('gridCharge');
-  return { total: traded + ties.income - ties.fees + grid + conduct, gridOnly };
+  return { total: traded + shared.money + ties.income - ties.fees + grid + conduct, gridOnly };
 }
+
+/** `energyMoney` includes shared energy, and lacks contracts that were paid before delivery. */
+const sumContracts = (line: Entry, steps: readonly Step[], { payment }: Params): number =>
+  payment === 'contract'
+    ? tradedMoney(steps)
+    : numberOf(line, 'energyMoney') - findShared(steps, line).money;
 
 const tradedMoney = (steps: readonly Step[]): number =>
   steps
@@ -269,12 +287,17 @@ function Settlement({ line, steps, params }: SettlementProps) {
   const [retail, feedIn] = [Number(params.grid?.retail ?? 0), Number(params.grid?.feedIn ?? 0)];
   const explain = (amount: number, at: number): string =>
     at === 0 ? '' : `${energy(amount / at, 3)} × ${price(at)}`;
-  const traded = params.payment === 'contract' ? tradedMoney(steps) : of('energyMoney');
+  const shared = findShared(steps, line);
+  const traded = sumContracts(line, steps, params);
   const reward = of('reward');
+  const { bought, sold, stages } = PART_WORDS[language.value];
+  const [sharedOut, sharedIn] = [shared.soldWh * shared.price, shared.boughtWh * shared.price];
   const ties = sumTies(steps, line);
   const rows: readonly (readonly [string, string, number])[] = [
-    [say.neighbours, '', traded],
+    [sharedOut + sharedIn > 0 ? stages.contract : say.neighbours, '', traded],
     [say.regions, '', ties.income],
+    [bought.shared, explain(sharedIn, shared.price), -sharedIn],
+    [sold.shared, explain(sharedOut, shared.price), sharedOut],
     [say.gridCharge, explain(of('gridCharge'), retail), -of('gridCharge')],
     [say.gridCredit, explain(of('gridCredit'), feedIn), of('gridCredit')],
     [reward < 0 ? say.fine : say.reward, '', reward],

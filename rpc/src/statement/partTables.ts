@@ -1,0 +1,105 @@
+// The two tables of a statement with shared energy, in the newest template: the breakdown of the
+// amount, and the rows. Both show "by contract", "shared" and "grid".
+import type { View } from '../templates/v1/statement.js';
+import { rowWritten } from './dates.js';
+import { escaped, figure, filled } from './markup.js';
+import { priceOf, rounded, written } from './numbers.js';
+import { computeResoldKwh, negate, type Parts, SIDES, STAGES, splitRow } from './parts.js';
+import { PART_WORDS } from './partWords.js';
+import { settledRows } from './table.js';
+
+const MONEY_DECIMALS = 2;
+const PRICE_DECIMALS = 3;
+
+const isZero = (text: string): boolean => !/[1-9]/.test(text);
+
+const renderRow = (cells: readonly string[], kind = ''): string =>
+  `<tr class="${kind}">${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`;
+const renderTitles = (titles: readonly string[]): string =>
+  `<tr>${titles.map((title) => `<th>${escaped(title)}</th>`).join('')}</tr>`;
+const renderMoney = ({ language }: View, name: string, text: string): string =>
+  figure(name, written(text, MONEY_DECIMALS, language));
+
+function renderPartRows(view: View, parts: Parts): readonly string[] {
+  const { language } = view;
+  return SIDES.flatMap((side) =>
+    STAGES.flatMap((stage) => {
+      const { kwh, money } = parts[side][stage];
+      if (isZero(kwh) && isZero(money)) return [];
+      const name = `${side}.${stage}`;
+      const price = priceOf(money, kwh, PRICE_DECIMALS);
+      return renderRow([
+        escaped(PART_WORDS[language][side][stage]),
+        `${figure(`${name}.energy`, written(kwh, 1, language))} kWh`,
+        price ? figure(`${name}.price`, written(price, PRICE_DECIMALS, language)) : '',
+        renderMoney(view, name, side === 'bought' ? negate(money) : money),
+      ]);
+    }),
+  );
+}
+
+function renderExplanation({ statement, language }: View, parts: Parts): string {
+  const { explanation, resold } = PART_WORDS[language];
+  const kwh = rounded(computeResoldKwh(statement.sum, parts), 1);
+  const energy = `${figure('resold', written(kwh, 1, language))} kWh`;
+  const more = isZero(kwh) ? '' : ` ${filled(resold, { energy })}`;
+  return `<p class="quiet">${escaped(explanation)}${more}</p>`;
+}
+
+export function renderSplitBreakdown(view: View, parts: Parts): string {
+  const { statement, words } = view;
+  const { sum, community } = statement;
+  const renderAmount = (label: string, [name, text]: readonly [string, string], kind = '') =>
+    renderRow([escaped(label), '', '', renderMoney(view, name, text)], kind);
+  const others = [
+    ['rewards', sum.rewards],
+    ['fees', negate(sum.fees)],
+    ['penalties', negate(sum.penalties)],
+  ] as const;
+  const titles = ['', words.energy, words.price, `${words.amount} (${community.currency})`];
+  return [
+    `<h2>${escaped(words.amountIs)}</h2><table><thead>${renderTitles(titles)}</thead><tbody>`,
+    ...renderPartRows(view, parts),
+    ...others
+      .filter(([, text]) => !isZero(rounded(text, MONEY_DECIMALS)))
+      .map((one) => renderAmount(words[one[0]], one)),
+    renderAmount(words.sum, ['total.sum', sum.total], 'sum'),
+    renderAmount(words.gridOnly, ['gridOnly.sum', sum.gridOnly], 'after'),
+    renderAmount(words.saved, ['saved.sum', sum.saved], 'after'),
+    `</tbody></table>${renderExplanation(view, parts)}`,
+  ].join('');
+}
+
+export function renderSplitRows(view: View): string {
+  const { statement, words, language } = view;
+  const length = statement.rows[0]?.of.length;
+  const isHours = length === '2026-12-01T00:00'.length;
+  const heading = isHours ? words.hours : length === '2026-12'.length ? words.months : words.days;
+  const rows = settledRows(statement.rows).map((row) => {
+    const parts = splitRow(statement, row);
+    const energies = SIDES.flatMap((side) =>
+      STAGES.map((stage) => {
+        const kwh = parts?.[side][stage].kwh ?? '';
+        const name = `${row.of}.${side}.${stage}`;
+        return isZero(kwh) ? '' : figure(name, written(kwh, isHours ? 2 : 1, language));
+      }),
+    );
+    return renderRow([
+      escaped(rowWritten(language, row.of)),
+      ...energies,
+      renderMoney(view, `${row.of}.total`, row.total),
+      renderMoney(view, `${row.of}.gridOnly`, row.gridOnly),
+    ]);
+  });
+  const sides = SIDES.map(
+    (side) => `<th colspan="3" style="text-align:center">${escaped(words[side])} (kWh)</th>`,
+  );
+  const stages = STAGES.map((stage) => PART_WORDS[language].stages[stage]);
+  const amount = `${words.amount} (${statement.community.currency})`;
+  return (
+    `<section><h2>${escaped(heading)}</h2><table class="rows times"><thead>` +
+    `<tr><th></th>${sides.join('')}<th colspan="2"></th></tr>` +
+    `${renderTitles([words.time, ...stages, ...stages, amount, words.gridOnly])}</thead>` +
+    `<tbody>${rows.join('')}</tbody></table></section>`
+  );
+}
