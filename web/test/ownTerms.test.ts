@@ -30,3 +30,16 @@ test('"only green" keeps buying where the chain can ensure it, and not before', 
     ['limits', '300'],
   ]);
 });
+
+test('settlement 12: a browser sets limits in an auction only with residual sharing', () => {
+  const change = (residualSharing: boolean): Terms => {
+    const params = { feedIn: '0.08', retail: '0.30', residualSharing };
+    const auctions = [{ id: 'spot', mechanism: 'uniform', params }];
+    const [auction] = readOnce(testGenesis(['ann'], { markets: auctions })).markets;
+    const terms = new OwnTerms({ market: auction, known: { profile: {} } as never });
+    terms.change({ sellFrom: 140n });
+    return terms.read();
+  };
+  assert.equal(change(true).sellFrom, 140n);
+  assert.throws(() => change(false), { code: 'NOT_SUPPORTED' });
+});

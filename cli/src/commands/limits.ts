@@ -1,5 +1,6 @@
-// `busbar limits`: the prices at which a home shares with its neighbours in a metered market
-// (market-metered 1). What no option names stays as it is.
+// `busbar limits`: the prices at which a home shares with its neighbours, in a metered market
+// (market-metered 1) or by residual sharing (settlement 12).
+// What no option names stays as it is.
 import type { Command } from 'commander';
 import type { Price } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
@@ -9,7 +10,7 @@ import { pointed, priceIn } from '../../../operator/src/arguments.js';
 import type { Scale } from '../../../operator/src/connection/client.js';
 import {
   type MarketView,
-  marketThatIs,
+  marketOf,
   periodNow,
 } from '../../../operator/src/connection/marketNow.js';
 import { printJson, printLine } from '../../../operator/src/print.js';
@@ -20,7 +21,7 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { withSubmit } from '../options/signing.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { hasPool } from '../../../core/src/mechanismTraits.js';
 
 interface LimitsOptions extends SubmitOptions {
   readonly market?: string;
@@ -34,7 +35,8 @@ interface LimitsOptions extends SubmitOptions {
 const HELP = `
 The limits apply from the next delivery period until you change them. A household that has never set
 limits trades at any price. While selling or buying is paused, that side trades only with the grid;
-set a price to resume it.
+set a price to resume it. In a market with bids, they apply to the energy that is shared after the
+contracts, and not to the bids.
 
 Examples:
   $ busbar limits --key home.json --dir ./net                     # what holds now
@@ -43,8 +45,8 @@ Examples:
 
 export function register(program: Command): void {
   withSubmit(program.command('limits'))
-    .description("set or show a household's price limits in a metered market")
-    .option('--market <id>', 'a metered market; required if the chain has several')
+    .description("set or show a household's price limits for shared energy")
+    .option('--market <id>', 'a market that shares energy; required if the chain has several')
     .option('--sell-from <price>', 'sell to neighbours only at this price per kWh or more')
     .option(
       '--buy-up-to <price>',
@@ -64,23 +66,22 @@ interface Limits {
   readonly preferGreen: boolean;
 }
 
-function meteredMarket(actor: Actor, name: string | undefined): MarketView {
-  if (name !== undefined) return marketThatIs(actor, name, 'metered');
-  const all = actor.parameters.markets.filter(({ mechanism }) =>
-    hasTrait(mechanism, 'sharesByMeter'),
-  );
+function findMarketWithPool(actor: Actor, name: string | undefined): MarketView {
+  const named = name === undefined ? actor.parameters.markets : [marketOf(actor, name)];
+  const all = named.filter(hasPool);
   const [first] = all;
   if (first === undefined)
     throw new ProtocolError(
       'WRONG_MECHANISM',
-      'this chain has no metered market: price limits apply only to markets with the metered ' +
-        'mechanism',
+      `${name === undefined ? 'no market of this chain shares' : `${name} does not share`} ` +
+        'energy by meter: price limits apply only to a metered market, or to one with ' +
+        'residualSharing',
     );
   if (all.length === 1) return first;
   const ids = all.map(({ id }) => id).join(', ');
   throw new ProtocolError(
     'USAGE',
-    `the chain has several metered markets: use --market to choose one of ${ids}`,
+    `several markets of this chain share energy: use --market to choose one of ${ids}`,
   );
 }
 
@@ -88,8 +89,14 @@ function meteredMarket(actor: Actor, name: string | undefined): MarketView {
 async function limitsNow(actor: Actor, market: string): Promise<Limits> {
   const period = await periodNow(actor, market);
   const account = printAccount(actor.account);
-  const { metered } = await actor.client.call('market_period', { market, period, account });
-  const now = metered?.limits;
+  const found = await actor.client.call('market_period', { market, period, account });
+  const pool = found.metered ?? found.residualSharing;
+  if (pool === undefined)
+    throw new ProtocolError(
+      'WRONG_MECHANISM',
+      `${market} does not share energy yet: set limits once its residual sharing has begun`,
+    );
+  const now = pool.limits;
   if (now === undefined)
     throw new ProtocolError(
       'RPC_TOKEN',
@@ -131,7 +138,7 @@ function wordsOf({ sellFrom, buyUpTo, preferGreen }: Limits, scale: Scale) {
 
 async function limits(options: LimitsOptions): Promise<void> {
   const actor = await openActor(options);
-  const market = meteredMarket(actor, options.market).id;
+  const market = findMarketWithPool(actor, options.market).id;
   const now = await limitsNow(actor, market);
   const { sellFrom, buyUpTo, pauseSelling, pauseBuying, preferGreen } = options;
   const asked = [sellFrom, buyUpTo, pauseSelling, pauseBuying, preferGreen];

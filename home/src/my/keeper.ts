@@ -77,12 +77,13 @@ export class Keeper implements MyKeeper {
 
   readonly my_home: MyKeeper['my_home'] = () => {
     const { keeper, name, wallet, chain, clock, market, terms, attention, nodes } = this.#options;
-    const { id, mechanism, periodMs } = market() ?? {};
+    const { id, mechanism, periodMs, params } = market() ?? {};
+    const pool = params?.residualSharing === true && { residualSharing: true };
     return {
       ...{ keeper, name, account: wallet.account, chain },
       now: whole(clock.now()),
       rate: clock.rate,
-      market: id && mechanism ? { id, mechanism, periodMs: String(periodMs) } : null,
+      market: id && mechanism ? { id, mechanism, periodMs: String(periodMs), ...pool } : null,
       terms: shownTerms(terms.read()),
       flow: this.#flow(),
       meterReported: this.#hasMeterReported(),

@@ -82,6 +82,7 @@ const home = z.object({
       id: marketId,
       mechanism: text('mechanism of the market'),
       periodMs: integer('length of a delivery period, ms'),
+      residualSharing: flag('present if neighbours share what their contracts leave').optional(),
     })
     .nullable()
     .describe("the market that settles the home's meter; null: none, or not known yet"),

@@ -1,7 +1,9 @@
-// The terms of a home in a browser. In a metered market they stand on the chain, and hold whether a
-// page is open or not (market-metered 1). Elsewhere it bids nothing by itself, so it has none.
+// The terms of a home in a browser. In a market with a pool they stand on the chain, and hold
+// whether a page is open or not (market-metered 1). It bids nothing by itself, so elsewhere it has
+// none.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { hasPool } from '../../../core/src/mechanismTraits.js';
 import { extractSourcing, type Sourcing } from '../../../home/src/agent/chain.js';
 import { findPendingPreference } from '../../../home/src/agent/green.js';
 import { limitsIn, limitsText, termsFrom } from '../../../home/src/agent/markets/metered.js';
@@ -22,7 +24,7 @@ export class OwnTerms {
 
   readonly read = (): Terms => {
     const { market, known } = this.#trading;
-    if (market?.mechanism !== 'metered') return DEFAULT_TERMS;
+    if (market === undefined || !hasPool(market)) return DEFAULT_TERMS;
     const sourcing = this.#sourcing;
     const onChain = termsFrom(market, known?.limits, sourcing);
     const describe = (terms: Terms): string => limitsText(limitsIn(market, terms, { sourcing }));
@@ -34,7 +36,7 @@ export class OwnTerms {
   };
 
   readonly change = (changes: Partial<Terms>): void => {
-    this.#metered();
+    this.#requirePool();
     this.#wanted = { ...this.read(), ...changes };
   };
 
@@ -44,7 +46,7 @@ export class OwnTerms {
     const preference = findPendingPreference(terms, { sourcing: before });
     // The preference goes first, and both hold from the next period on.
     const sourcing = before && { ...before, preference: preference ?? before.preference };
-    const limits = toJson(limitsIn(this.#metered(), terms, { sourcing }));
+    const limits = toJson(limitsIn(this.#requirePool(), terms, { sourcing }));
     try {
       if (preference !== undefined) await hand('greenPreference', { market: '', preference });
       await hand('limits', limits as Body);
@@ -59,9 +61,9 @@ export class OwnTerms {
     return known && extractSourcing(known.profile);
   }
 
-  #metered(): MarketConfig {
+  #requirePool(): MarketConfig {
     const { market } = this.#trading;
-    if (market?.mechanism === 'metered') return market;
+    if (market !== undefined && hasPool(market)) return market;
     throw new ProtocolError('NOT_SUPPORTED', 'a browser does not bid automatically');
   }
 }

@@ -87,3 +87,6 @@ export async function findOut(): Promise<void> {
 }
 
 const AGAIN_MS = 2000;
+
+/** Whether the home's neighbours share what their contracts leave. */
+export const hasResidualSharing = (): boolean => who.value?.home?.market?.residualSharing === true;

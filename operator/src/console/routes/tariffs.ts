@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { largest, least } from '../../../../core/src/amount.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
-import { hasTrait, takesMeters } from '../../../../core/src/mechanismTraits.js';
+import { hasPool, hasTrait, takesMeters } from '../../../../core/src/mechanismTraits.js';
 import { SHARING_KEYS } from '../../../../core/src/sharing.js';
 import { HOUR_MS } from '../../../../core/src/time.js';
 import { createLocalDay, parseDay } from '../../../../rpc/src/sharing/calendar.js';
@@ -77,19 +77,21 @@ async function listPrepaidMarkets({ client }: Office) {
   const { markets } = await client.call('market_list', {});
   const nowMs = Number(await finalTime(client));
   return markets.filter(takesMeters).map((market) => {
-    const sharesByMeter = hasTrait(market.mechanism, 'sharesByMeter');
     const all = market.terms ?? [{ from: '0', closed: false, params: market.params }];
     const terms = all.map(({ from, closed, params: shown }) => {
       const { retail, feedIn, price, fixedPrice, tariffs } = configOf({
         ...market,
         params: shown,
       }).params;
-      const hasOnePrice = sharesByMeter && (fixedPrice || tariffs.length === 0);
+      const sharesEnergy = hasPool({ mechanism: market.mechanism, params: shown });
+      const hasOnePrice = sharesEnergy && (fixedPrice || tariffs.length === 0);
       return {
         ...{ fromMs: Number(from), isClosed: closed, retail, feedIn, bands: tariffs },
+        sharesEnergy,
         price: hasOnePrice ? price : undefined,
       };
     });
+    const sharesByMeter = hasTrait(market.mechanism, 'sharesByMeter');
     return { id: market.id, isOpen: (terms[0]?.fromMs ?? 0) <= nowMs, sharesByMeter, terms };
   });
 }

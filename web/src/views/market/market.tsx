@@ -19,6 +19,7 @@ import { PriceChanges } from './priceChanges.js';
 import { Prices } from './prices.js';
 import type { Market, OfMarket, OfPeriod } from './props.js';
 import { Reputed } from './reputation.js';
+import { ResidualSharing } from './residualSharing.js';
 import { useLast, useNow } from './time.js';
 import { marketWords } from './words.js';
 import { Worth } from './worth.js';
@@ -102,6 +103,7 @@ function One(of: OfMarket) {
       {account !== undefined && isBid && <Orders {...{ market, account, nowMs }} />}
       {period !== undefined &&
         OWN[market.mechanism]?.map((Part, i) => <Part key={i} {...{ ...of, period }} />)}
+      <ResidualSharing {...of} />
       <PriceChanges market={market.id} />
       <MapLink market={market} />
       <Prices {...of} />

@@ -53,7 +53,7 @@ const words = wordsOf<MeteredWords>({
 });
 
 /** The newest period whose meters have all had their time. */
-function settledBefore({ periodMs, params }: Market, nowMs: number): string {
+export function settledBefore({ periodMs, params }: Market, nowMs: number): string {
   const lateMs = Number(params.readingDeadlineMs);
   return String(Math.max(0, Math.floor((nowMs - lateMs) / Number(periodMs)) - 1));
 }

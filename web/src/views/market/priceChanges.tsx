@@ -1,5 +1,5 @@
 // The price changes that the validators have approved and that are still to come.
-import { hasTrait } from '../../../../core/src/mechanismTraits.js';
+import { hasPool } from '../../../../core/src/mechanismTraits.js';
 import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { price, time } from '../../show/numbers.js';
@@ -14,6 +14,8 @@ const words = wordsOf({
     retail: 'From the grid, per kWh',
     feedIn: 'To the grid, per kWh',
     tariffs: 'The prices by time of day change.',
+    poolOn: 'Neighbours begin to share the energy that their contracts leave.',
+    poolOff: 'Energy without a contract is no longer shared, and goes to or comes from the grid.',
     closed: 'No more energy goes between neighbours. The grid supplies you.',
   },
   zh: {
@@ -23,6 +25,8 @@ const words = wordsOf({
     retail: '从电网取电，每 kWh',
     feedIn: '向电网送电，每 kWh',
     tariffs: '分时电价将会调整。',
+    poolOn: '合同之外的剩余电量开始由邻居共享。',
+    poolOff: '合同之外的电量不再共享，改与电网结算。',
     closed: '邻居之间不再互供电量，由电网供电。',
   },
   de: {
@@ -32,6 +36,8 @@ const words = wordsOf({
     retail: 'Aus dem Netz, je kWh',
     feedIn: 'Ins Netz, je kWh',
     tariffs: 'Die Preise nach Tageszeit ändern sich.',
+    poolOn: 'Nachbarn teilen von da an den Strom, den ihre Verträge übrig lassen.',
+    poolOff: 'Strom ohne Vertrag wird nicht mehr geteilt, sondern mit dem Netz abgerechnet.',
     closed: 'Unter Nachbarn fließt kein Strom mehr. Das Netz versorgt Sie.',
   },
 });
@@ -48,7 +54,7 @@ function describeChange(mechanism: string, before: Terms, { from, closed, params
   const differs = (name: string): boolean =>
     JSON.stringify(params[name]) !== JSON.stringify(before.params[name]);
   const isFlat = hasFlatPrices(params);
-  const hasPrice = hasTrait(mechanism, 'sharesByMeter') && (isFlat || params.fixedPrice === true);
+  const hasPrice = hasPool({ mechanism, params }) && (isFlat || params.fixedPrice === true);
   const names = [
     ...(hasPrice ? (['price'] as const) : []),
     ...(isFlat ? (['retail', 'feedIn'] as const) : []),
@@ -56,12 +62,19 @@ function describeChange(mechanism: string, before: Terms, { from, closed, params
   const wasFlat = hasFlatPrices(before.params);
   const prices = (closed ? [] : names.filter((name) => differs(name) || wasFlat !== isFlat)).map(
     (name) => {
-      const old = wasFlat ? `${price(String(before.params[name]))} → ` : '';
+      const old =
+        wasFlat && name in before.params ? `${price(String(before.params[name]))} → ` : '';
       return { name: words()[name], text: old + price(String(params[name])) };
     },
   );
-  const note = closed ? words().closed : differs('tariffs') ? words().tariffs : undefined;
-  return note === undefined && prices.length === 0 ? [] : [{ from, prices, note }];
+  const notes = [
+    ...(differs('tariffs') ? [words().tariffs] : []),
+    ...(differs('residualSharing')
+      ? [params.residualSharing ? words().poolOn : words().poolOff]
+      : []),
+  ];
+  const note = closed ? words().closed : notes.join(' ');
+  return note === '' && prices.length === 0 ? [] : [{ from, prices, note }];
 }
 
 export function PriceChanges({ market: id }: { readonly market: string }) {

@@ -10,6 +10,7 @@ interface MarketWords {
   readonly until: (time: string) => string;
   readonly next: (from: string, to: string) => string;
   readonly noTrade: string;
+  readonly onlyShared: string;
   readonly undecided: string;
   /** It is decided, and there is no price. */
   readonly unwanted: string;
@@ -33,6 +34,7 @@ const tradingWords = wordsOf<MarketWords>({
   en: {
     until: (time) => `{} per kWh between neighbours until ${time}`,
     next: (from, to) => `Next, ${from} to ${to}`,
+    onlyShared: '{} per kWh for shared energy: there are no contracts at the moment',
     noTrade: '{} per kWh from the grid: no neighbour trades at the moment',
     undecided: 'not decided yet',
     unwanted: 'no trades between neighbours',
@@ -73,6 +75,7 @@ const tradingWords = wordsOf<MarketWords>({
   zh: {
     until: (time) => `{} 是邻里间每 kWh 的电价，至 ${time}`,
     next: (from, to) => `接下来，${from} 至 ${to}`,
+    onlyShared: '{} 是共享电量每 kWh 的电价，目前没有合同',
     noTrade: '{} 是电网每 kWh 的电价，目前没有邻居在交易',
     undecided: '尚未确定',
     unwanted: '届时没有邻居交易',
@@ -113,6 +116,7 @@ const tradingWords = wordsOf<MarketWords>({
   de: {
     until: (time) => `{} je kWh unter Nachbarn, bis ${time}`,
     next: (from, to) => `Danach, ${from} bis ${to}`,
+    onlyShared: '{} je kWh für geteilten Strom: Gerade gibt es keine Verträge',
     noTrade: '{} je kWh aus dem Netz: Gerade handelt kein Nachbar',
     undecided: 'noch offen',
     unwanted: 'dann handelt kein Nachbar',

@@ -56,13 +56,16 @@ export function Worth({ market, account, nowMs }: OfMarket) {
   // Until then nobody knows whether somebody trades.
   if (params === undefined || (told === undefined && isBid)) return null;
   const grid = [params.retail, params.feedIn].map((one) => price(String(one)));
+  // Without a contract, neighbours still share at the price of the pool.
+  const pooled = params.residualSharing === true ? String(params.price) : undefined;
+  const without = pooled === undefined ? say.noTrade : say.onlyShared;
   const unknown = !isBid ? '' : isDecided ? say.unwanted : say.undecided;
   return (
     <>
       <div class="worth">
         <div>
-          <Lead text={now === undefined ? say.noTrade : say.until(clock(endMs))}>
-            {price(now ?? String(params.retail))}
+          <Lead text={now === undefined ? without : say.until(clock(endMs))}>
+            {price(now ?? pooled ?? String(params.retail))}
             {told !== undefined && now !== undefined && <Seal seal={told.seal} />}
           </Lead>
           {isBid && account && <Own {...{ account, market, period: running }} isRunning />}

@@ -58,7 +58,7 @@ const EDGE = 64;
 
 interface FlowProps {
   readonly flow: MyFlow;
-  /** In a metered market, the periods of today; undefined in a market with contracts. */
+  /** The periods of today; undefined in a market in which only contracts count. */
   readonly shared: readonly MyPeriod[] | undefined;
 }
 

@@ -8,7 +8,7 @@ import { isMetered } from '../../show/withoutTrading.js';
 import { my } from '../../source/call.js';
 import { useMy } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
-import { findOut, who } from '../../source/who.js';
+import { hasResidualSharing, findOut, who } from '../../source/who.js';
 import { nextWords } from './nextWords.js';
 
 const TermsSheet = defer(async () => (await import('./terms.js')).TermsSheet);
@@ -68,7 +68,7 @@ export function Next({ terms }: { readonly terms: MyTerms }) {
   const [wanted, want] = useState<boolean>();
   useEffect(() => want(undefined), [terms.paused]);
   const paused = wanted ?? terms.paused;
-  const { next, trading, byHand, terms: ofTerms } = nextWords();
+  const { next, trading, share, byHand, terms: ofTerms } = nextWords();
   const change = async (isOn: boolean): Promise<void> => {
     want(!isOn);
     try {
@@ -78,23 +78,22 @@ export function Next({ terms }: { readonly terms: MyTerms }) {
       want(undefined);
     }
   };
-  // A key in this browser bids nothing by itself: there is nothing to pause. Without bids the chain
-  // keeps its terms.
+  // A key in this browser bids nothing by itself, so its terms apply only to shared energy.
   const isByHand = who.value?.home?.keeper === 'browser' && !isMetered.value;
+  const hasTerms = !isByHand || hasResidualSharing();
   return (
     <Section
       title={next}
       aside={
-        !isByHand && (
+        hasTerms && (
           <button class="plain small quiet" onClick={() => open(true)}>
             {ofTerms}
           </button>
         )
       }
     >
-      {isByHand ? (
-        <a href={hrefOf('market')}>{byHand}</a>
-      ) : (
+      {isByHand && <a href={hrefOf('market')}>{byHand}</a>}
+      {hasTerms && (
         <label class="switch">
           <input
             type="checkbox"
@@ -102,7 +101,7 @@ export function Next({ terms }: { readonly terms: MyTerms }) {
             checked={!paused}
             onChange={({ currentTarget }) => void change(currentTarget.checked)}
           />
-          {trading}
+          {isByHand ? share : trading}
         </label>
       )}
       <ul class="rows">

@@ -15,6 +15,7 @@ interface NextWords {
   readonly untraded: string;
   readonly quiet: Readonly<Record<QuietReason, string>>;
   readonly trading: string;
+  readonly share: string;
   readonly byHand: string;
   readonly terms: string;
 }
@@ -46,6 +47,7 @@ const words = wordsOf<NextWords>({
       late: 'The network is too slow for a safe bid. Nothing was locked.',
     },
     trading: 'Trading',
+    share: 'Share with neighbours',
     byHand: 'Buy or sell by hand',
     terms: 'My preferences',
   },
@@ -74,6 +76,7 @@ const words = wordsOf<NextWords>({
       late: '网络太慢，无法安全出价。没有锁定任何金额。',
     },
     trading: '交易',
+    share: '与邻居共享',
     byHand: '手动买卖',
     terms: '我的条件',
   },
@@ -103,6 +106,7 @@ const words = wordsOf<NextWords>({
       late: 'Das Netzwerk ist zu langsam für ein sicheres Gebot. Nichts wurde gebunden.',
     },
     trading: 'Handel',
+    share: 'Mit Nachbarn teilen',
     byHand: 'Von Hand kaufen oder verkaufen',
     terms: 'Meine Preise',
   },

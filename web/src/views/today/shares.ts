@@ -6,8 +6,8 @@ import type { MyFlow, MyPeriod } from '../../../../home/src/my/my.js';
 const RECENT_MS = 3 * HOUR_MS;
 
 /**
- * Estimates the neighbours' part of the present flow in a metered market, W. No contract fixes it
- * there, so it takes their share in the last settled period. Returns undefined if that period is
+ * Estimates the neighbours' part of the present flow in a market with a pool, W. No contract fixes
+ * it there, so it takes their share in the last settled period. Returns undefined if that period is
  * old, or its energy flowed the other way.
  */
 export function estimateNeighboursW(

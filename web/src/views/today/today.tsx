@@ -11,7 +11,7 @@ import { dayStart, money, monthStart } from '../../show/numbers.js';
 import { isMetered } from '../../show/withoutTrading.js';
 import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
-import { maySetUp, who } from '../../source/who.js';
+import { hasResidualSharing, maySetUp, who } from '../../source/who.js';
 import { savedIn, savedInMonth } from './saved.js';
 import { todayWords } from './words.js';
 
@@ -100,7 +100,10 @@ function OwnDay({ first }: { readonly first: MyHomeAnswer }) {
       </div>
       {flow !== null && (
         <Section title={todayWords().now}>
-          <Flow flow={flow} shared={isMetered.value ? periods : undefined} />
+          <Flow
+            flow={flow}
+            shared={isMetered.value || hasResidualSharing() ? periods : undefined}
+          />
         </Section>
       )}
       {market && meterReported && <History nowMs={nowMs} periodMs={Number(market.periodMs)} />}

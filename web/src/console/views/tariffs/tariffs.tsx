@@ -87,7 +87,7 @@ function NewPrices({ market, old }: { market: Market; old: Terms }): JSX.Element
   const [shown, setShown] = useState<ResultOf<'tariffs_previewProposal'> & { given: Proposal }>();
   const { priceDecimals, currency } = unit.value;
   const write = (units?: bigint) => (units === undefined ? '' : writeAmount(units, priceDecimals));
-  const names = PRICES.filter((name) => name !== 'price' || market.sharesByMeter);
+  const names = PRICES.filter((name) => name !== 'price' || old.sharesEnergy);
   const preview = async (values: Values): Promise<void> => {
     const changed = names.filter((name) => values[name] && values[name] !== write(old[name]));
     const prices = changed.map((name) => [name, readDecimal(values[name], priceDecimals)]);
