@@ -252,3 +252,14 @@ test('market-reputation 1.6: who wants green energy alone chooses green sellers'
   const traded = village.told.flatMap((event) => (event.what === 'traded' ? [event.home] : []));
   assert.deepEqual(traded.sort(), ['flat', 'sun']);
 });
+
+test('settlement 12: a home says that its unsold energy may still be shared', async () => {
+  const market = { ...spot('uniform'), params: { ...PARAMS, residualSharing: true } };
+  const village = new Village([market], [{ name: 'sun', netWh: 900 }]);
+  for (let ms = 1000; ms < PERIOD_MS; ms += PERIOD_MS / 15) await village.step(ms);
+  const event = village.told.find(({ what }) => what === 'untraded') ?? assert.fail('no news');
+  assert.match(
+    sentenceOf(event, { currency: 'EUR', priceDecimals: 3 }),
+    /0\.9 kWh, so they are shared with neighbours or traded with the grid\.$/,
+  );
+});

@@ -63,6 +63,13 @@ test('a market with orders is anonymous', async () => {
   }
 });
 
+test('an auction takes --price as the price of its residual sharing', async () => {
+  const dir = join(root, 'auction-price');
+  const { config } = await createCommunity({ ...SOUND, ...PREPAID, market: 'call', dir });
+  const { params } = readOwnGenesis(loadOptions(config)).markets[0] ?? assert.fail();
+  assert.deepEqual([params.residualSharing, params.price], [true, 1200n]);
+});
+
 test('without a terminal a missing answer is named by its flag', async () => {
   const given = { name: NAME, country: 'US', zone: 'America/Denver', ...PREPAID, price: '0.2' };
   for (const name of Object.keys(given)) {

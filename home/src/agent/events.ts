@@ -121,6 +121,8 @@ export type AgentEvent = Happening & {
   readonly atMs: number;
   readonly startMs: number;
   readonly market: string;
+  /** Energy without a contract is shared before it goes to the grid (settlement 12). */
+  readonly isResidualShared?: true;
 };
 
 const FOR_A_PERSON: ReadonlySet<AgentEvent['what']> = new Set([

@@ -17,6 +17,8 @@ import type { Promised, Promises } from './promises.js';
 import type { Draft, Signed, Window } from './wallet.js';
 import { scheduleOf } from '../../../state/src/schedules.js';
 
+const POOL = { isResidualShared: true } as const;
+
 /** Transactions are handed in this long after a boundary at the earliest, chain ms. */
 const AFTER_MS = 1;
 
@@ -128,7 +130,8 @@ export class PeriodWork {
   tell(happening: Happening): void {
     const { startMs, nowMs: atMs } = this;
     // A spread that adds fields is slow (STYLE.md).
-    this.home.tell(Object.assign({}, happening, { atMs, startMs, market: this.market.id }));
+    const about = { atMs, startMs, market: this.market.id };
+    this.home.tell(Object.assign({}, happening, about, this.market.params.residualSharing && POOL));
   }
 }
 

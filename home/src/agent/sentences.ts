@@ -65,14 +65,17 @@ function describeTradeGain({ side, gain }: TradeEvent, writing: Writing): string
   return `${amount} ${direction} than the grid ${isSale ? 'pays' : 'charges'}`;
 }
 
+const SHARED_OR_GRID = 'shared with neighbours or traded with the grid';
+
 function describeTrade(event: TradeEvent, price: string, writing: Writing): string {
   const { what, side, energyWh, restWh } = event;
+  const fate = event.isResidualShared ? SHARED_OR_GRID : 'traded with the grid';
   if (what === 'tieTraded' && energyWh === 0n)
-    return `no other region took the offer, so the ${kWh(restWh)} are traded with the grid`;
+    return `no other region took the offer, so the ${kWh(restWh)} are ${fate}`;
   const [did, to] = side === 'sell' ? ['sold', 'to'] : ['bought', 'from'];
   const where = what === 'tieTraded' ? ` ${to} another region` : '';
   const gain = describeTradeGain(event, writing);
-  const rest = restWh > 0n ? `; the other ${kWh(restWh)} are traded with the grid` : '';
+  const rest = restWh > 0n ? `; the other ${kWh(restWh)} are ${fate}` : '';
   return `the home ${did} ${kWh(energyWh)}${where} at ${price}, ${gain}${rest}`;
 }
 
@@ -104,6 +107,8 @@ function said(event: AgentEvent, writing: Writing): string {
     case 'tieOffer':
       return `in other regions, ${describeBid(event, price(event.price))}`;
     case 'untraded':
+      if (event.isResidualShared)
+        return `no bid matched the home's ${kWh(event.energyWh)}, so they are ${SHARED_OR_GRID}`;
       return event.side === 'sell'
         ? `nobody bought the ${kWh(event.energyWh)} on offer, so the energy goes to the grid`
         : `nobody sold the ${kWh(event.energyWh)} needed, so the grid supplies the energy`;

@@ -11,6 +11,7 @@ import type { Seal, Statement } from './form.js';
 import { embedded } from './markup.js';
 import { splitSum } from './parts.js';
 import { renderSplitBreakdown, renderSplitRows } from './partTables.js';
+import { PART_WORDS } from './partWords.js';
 import { TIE_WORDS } from './tieWords.js';
 import { type Language, WORDS } from './words.js';
 
@@ -32,10 +33,10 @@ export const pageOf = (
 
 /** Give a seal only if `checkStatement` found no fault: the page then says that it is proved. */
 export function statementPage(statement: Statement, language: Language, seal?: Seal): string {
-  const words = WORDS[language];
+  const parts = splitSum(statement);
+  const words = { ...WORDS[language], ...(parts && PART_WORDS[language].energies) };
   const view: v1.View = { statement, language, words, tieWords: TIE_WORDS[language] };
   const time = spanWritten(language, statement.span.from, statement.span.to);
-  const parts = splitSum(statement);
   return pageOf({ language, title: `${words.title}, ${time}` }, [
     renderHeader(statement.community.name, words.title),
     v1.renderHousehold(view),

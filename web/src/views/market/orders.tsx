@@ -7,6 +7,7 @@ import { Section } from '../../kit/section.js';
 import { refusalOf } from '../../kit/refusal.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, dayStart, energy, price, shortDay, unit } from '../../show/numbers.js';
+import { poolWords } from '../../show/withPool.js';
 import { useMy, useTold } from '../../source/live.js';
 import { hrefOf } from '../../source/route.js';
 import { who } from '../../source/who.js';
@@ -215,7 +216,9 @@ function Line({ order, market, account, nowMs }: LineProps) {
         {textOf(order)}
         {isShort && (
           <span class="small quiet why">
-            {words().grid(order.side === 'sell', order.state === 'unmatched')}{' '}
+            {market.params.residualSharing === true
+              ? poolWords().rest
+              : words().grid(order.side === 'sell', order.state === 'unmatched')}{' '}
             {market.mechanism === 'call' && <Helped {...{ order, market, account }} />}
           </span>
         )}

@@ -4,6 +4,7 @@ import { auctionGraph, nodeIn } from '../../../../market/src/neighbourhood/graph
 import { Section } from '../../kit/section.js';
 import { wordsOf } from '../../show/language.js';
 import { clock, energy } from '../../show/numbers.js';
+import { poolWords } from '../../show/withPool.js';
 import { useTold } from '../../source/live.js';
 import type { Market, OfPeriod } from './props.js';
 import { useLast } from './time.js';
@@ -115,7 +116,7 @@ function Way({ market, account, newest }: WayProps) {
           </li>
         ))}
         <li class={restWh > 0 ? 'grid' : ''}>
-          <b>{say.grid}</b>
+          <b>{market.params.residualSharing === true ? poolWords().place : say.grid}</b>
           <span class="small quiet">{did(restWh)}</span>
         </li>
       </ol>

@@ -4,6 +4,7 @@ import type { MyPlan, MyTerms } from '../../../../home/src/my/my.js';
 import { defer } from '../../kit/deferred.js';
 import { Section } from '../../kit/section.js';
 import { clock, energy, price } from '../../show/numbers.js';
+import { describeUnmatched } from '../../show/withPool.js';
 import { isMetered } from '../../show/withoutTrading.js';
 import { my } from '../../source/call.js';
 import { useMy } from '../../source/live.js';
@@ -28,7 +29,8 @@ function reasonOf({ by, side, lasts }: MyPlan): string {
 }
 
 function quietOf({ side, state, why }: MyPlan): string | undefined {
-  if (state === 'untraded') return nextWords().untraded;
+  if (state === 'untraded')
+    return hasResidualSharing() ? describeUnmatched() : nextWords().untraded;
   return side === null ? nextWords().quiet[why ?? 'nothing'] : undefined;
 }
 

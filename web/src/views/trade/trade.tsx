@@ -10,6 +10,7 @@ import { Section } from '../../kit/section.js';
 import { Trouble } from '../../kit/trouble.js';
 import { language } from '../../show/language.js';
 import { clock, day, energy, money, price } from '../../show/numbers.js';
+import { describeUnmatched } from '../../show/withPool.js';
 import { useTold } from '../../source/live.js';
 import { route } from '../../source/route.js';
 import { provedEvent, type Seal as SealOf } from '../../source/told.js';
@@ -45,7 +46,11 @@ export function TradeView() {
   if (config === undefined) return <Trouble of={markets.trouble} />;
   const isForgotten = asked.trouble?.code === 'HISTORY_PRUNED';
   if (parameters === undefined && !isForgotten) return <Trouble of={asked.trouble} />;
-  const params = { payment: config.params.payment, grid: findGridTerms(config, parameters) };
+  const params = {
+    payment: config.params.payment,
+    grid: findGridTerms(config, parameters),
+    hasPool: (parameters ?? config).params.residualSharing === true,
+  };
   const periodMs = Number(config.periodMs);
   const startMs = Number(period) * periodMs;
   const about = { account, market, period, periodMs };
@@ -72,6 +77,7 @@ export function TradeView() {
 
 interface Params {
   readonly payment: unknown;
+  readonly hasPool: boolean;
   /** Of the period itself; undefined: the node has forgotten them. */
   readonly grid: GridTerms | undefined;
 }
@@ -187,13 +193,14 @@ function StepView({ step, steps, params, about: of }: StepProps) {
   const { time, height } = tells;
   const { step: names, about, block } = tradeWords();
   const seal = useSeal(step, of);
+  const note = name === 'notTraded' && params.hasPool ? describeUnmatched() : about[name];
   return (
     <li>
       <p>
         <b>{names[name]}</b> <span class="quiet">{clock(time)}</span>
         <Seal seal={seal} />
       </p>
-      {about[name] !== undefined && <p class="small quiet">{about[name]}</p>}
+      {note !== undefined && <p class="small quiet">{note}</p>}
       <table class="sums">
         <tbody>
           {step.lines.map((line) => (
