@@ -12,6 +12,7 @@ import {
 import { readIntervalFiles } from '../../operator/src/intervals/read.js';
 import { openWorkbook } from '../../operator/src/intervals/xlsx.js';
 import { loadSample, readContent, readOne, summarise, writeFolder } from './intervalFiles.js';
+import { createWorkbook, formatEdaSheet } from './workbooks.js';
 
 const PLAIN = strToU8(loadSample('plain.csv'));
 
@@ -25,32 +26,6 @@ function patchDirectory(zip: Uint8Array, offset: number, value: number): Uint8Ar
 }
 const CHECKSUM = 16;
 const SIZE = 24;
-
-function createWorkbook(sheets: Record<string, string>): Uint8Array {
-  const names = Object.keys(sheets);
-  const tabs = names.map((name) => `<sheet name="${name}" r:id="${name}"/>`);
-  const links = names.map((name) => `<Relationship Id="${name}" Target="/xl/${name}.xml"/>`);
-  const parts = [
-    ['workbook.xml', `<workbook><sheets>${tabs.join('')}</sheets></workbook>`],
-    ['_rels/workbook.xml.rels', `<Relationships>${links.join('')}</Relationships>`],
-    [
-      'sharedStrings.xml',
-      '<sst><si><r><t>A &amp;</t></r><r><t> B</t></r><rPh><t>x</t></rPh></si></sst>',
-    ],
-    [
-      'styles.xml',
-      '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0.0 &quot;kWh&quot;;[Red]0"/>' +
-        '</numFmts><cellXfs><xf numFmtId="164"/><xf numFmtId="22"/>' +
-        '<xf numFmtId="14"/><xf numFmtId="20"/></cellXfs>' +
-        '</styleSheet>',
-    ],
-    ...names.map((name) => [
-      `${name}.xml`,
-      `<worksheet><sheetData>${sheets[name]}</sheetData></worksheet>`,
-    ]),
-  ];
-  return zipSync(Object.fromEntries(parts.map(([name, xml = '']) => [`xl/${name}`, strToU8(xml)])));
-}
 
 test('folders and nested archives are read in order, and no file is dropped in silence', () => {
   const inner = zipSync({ 'c.xml': strToU8(loadSample('eda.xml')) });
@@ -142,4 +117,19 @@ test('of any other workbook, the sheet with data is read and the others are name
   const file = readContent(createWorkbook({ Info: `<row>${formatText('Export')}</row>`, data }));
   assert.deepEqual(summarise(file), ['consumption metered 1 4/0/0']);
   assert.match(file.notes.join(), /the sheet "Info" was left out/);
+});
+
+test("a workbook in the EDA portal's layout is read, whatever a copy of its sheet says", () => {
+  const Energiedaten = formatEdaSheet(2026);
+  const expected = [
+    ...['consumption metered 9.6 96/0/0', 'consumption shared 4.8 96/0/0'],
+    ...['consumption metered 9.6 96/0/0', 'consumption shared 0.96 96/0/0'],
+    ...['generation metered 19.2 96/0/0', 'generation surplus 13.44 96/0/0'],
+    'generation shared 5.76 96/0/0',
+  ];
+  assert.deepEqual(summarise(readContent(createWorkbook({ Energiedaten }))), expected);
+  const copy = Energiedaten.replaceAll('<v>0.05</v>', '<v>0.06</v>');
+  const file = readContent(createWorkbook({ Energiedaten, 'Energiedaten-Kopie': copy }));
+  assert.deepEqual(summarise(file), expected);
+  assert.match(file.notes.join(), /only "Energiedaten" was read/);
 });

@@ -236,6 +236,25 @@ test('plain: faulty rows are refused with their line', () => {
     );
 });
 
+test('a padded, explained or lower-case code reads like the plain one', () => {
+  for (const [name, plain, spelt] of [
+    ['eda-report.csv', ';QH;', ';QH (viertelstündlich);'],
+    ['eda-report.csv', ';L1;', ';L1 (Echtwert);'],
+    ['eda.xml', '2.9.0 G.03', '2.9.0  g.03'],
+    ['nem12.csv', ',30,', ',030,'],
+    ['sdat-e66.xml', '>15<', '>015<'],
+    ['mscons.txt', '1.29.0', '01.29.00'],
+    ['green-button.xml', '>72<', '>072<'],
+    ['enedis.json', 'PT15M', 'PT015M'],
+    ['fluvius.json', '"READ"', '"Read"'],
+  ] as const) {
+    const sample = loadSample(name);
+    assert.ok(sample.includes(plain), name);
+    const { series } = readContent(sample.replaceAll(plain, spelt));
+    assert.deepEqual(series, readContent(sample).series, `${name}: ${spelt}`);
+  }
+});
+
 test('a unit, code or product that is not understood is left out by name', () => {
   for (const [name, known, unknown] of [
     ['eda-report.csv', 'Restüberschuss bei EG', 'Blindenergie'],

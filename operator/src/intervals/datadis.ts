@@ -83,7 +83,7 @@ function addReading(
     ? 'measured'
     : 'provisional';
   for (const field of ['generationEnergyKWh', 'selfConsumptionEnergyKWh'] as const)
-    if ((reading[field] ?? '0') !== '0') into.note(`${field} was left out`);
+    if (Number(reading[field] ?? 0) !== 0) into.note(`${field} was left out`);
   const energies = [
     ['consumption', reading.consumptionKWh],
     ['generation', reading.surplusEnergyKWh],

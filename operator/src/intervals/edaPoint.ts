@@ -15,9 +15,11 @@ export type EdaMeasure = 'metered' | 'participating' | 'shared' | 'surplus' | 'p
 type PointKey = Omit<SeriesKey, 'quantity'>;
 
 export function parseEdaQuality(into: Collector, text: string): Quality {
-  if (text === 'L1') return 'measured';
-  if (text === 'L2') return 'substitute';
-  if (text !== 'L3') into.note(`values of quality ${quote(text)} count as provisional`);
+  const level = text === 'L1' ? '1' : /^L([123])(?:\s*\(.*\))?$/i.exec(text)?.[1];
+  if (level === '1') return 'measured';
+  if (level === '2') return 'substitute';
+  if (text === '') into.note('values without a quality (L1 to L3) count as provisional');
+  else if (level === undefined) into.note(`values of quality ${quote(text)} count as provisional`);
   return 'provisional';
 }
 

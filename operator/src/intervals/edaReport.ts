@@ -27,10 +27,11 @@ const MEASURES: Record<Direction, readonly (readonly [RegExp, EdaMeasure | undef
     [/^gesamt-?\/.{1,2}berschusserzeugung/, 'plantSurplus'],
   ],
 };
-const DURATIONS_MS = new Map([
-  ['QH', HOUR_MS / 4],
-  ['H', HOUR_MS],
-]);
+/** By the beginning of the cell: the portal explains its code, as in `QH (viertelstündlich)`. */
+const DURATIONS_MS: readonly (readonly [RegExp, number])[] = [
+  [/^(QH\b|(PT)?0*15(?!\d)|viertel)/i, HOUR_MS / 4],
+  [/^(H\b|(PT)?0*60(?!\d)|PT1H|st.{1,2}ndlich)/i, HOUR_MS],
+];
 /** A spreadsheet's day number, in a cell that has lost its date format. */
 const DAY_NUMBER = /^\d{5}([.,]\d+)?$/;
 const NO_DATA = /^(keine daten|no data)/i;
@@ -78,6 +79,7 @@ export function readEdaReport(into: Collector, table: Table, options: DataOption
     width = row.cells.length;
     if (row.cells.slice(first.cells.length + 1).some((cell) => cell !== ''))
       into.refuse('the row has more cells than the header');
+    if (time === '') return into.note(`row ${row.line} has no time, and was left out`);
     const stamp = isDayNumber ? parseDayNumber(time) : parseStamp(time);
     if (columns.every(({ index }) => !row.cells[index]) && !clock.exists(stamp.localMs)) return;
     const { localMs, offsetMs } = stamp;
@@ -112,7 +114,7 @@ function listColumns(
     };
     if (point === '') return code === '' ? [] : leaveOut(`column ${index + 1} names no point`);
     if (code === '' || NO_DATA.test(code)) return leaveOut(`${point} has no data`);
-    const direction = findCell('energydirection', index).toLowerCase();
+    const direction = findCell('energydirection', index).toLowerCase().split(/[\s(]/)[0];
     if (direction !== 'consumption' && direction !== 'generation')
       return into.refuse(`the direction of ${point} is neither CONSUMPTION nor GENERATION`);
     const name = code.toLowerCase().replace(/\s+/g, ' ');
@@ -122,7 +124,7 @@ function listColumns(
       return leaveOut(`the unknown ${direction} series ${quote(code)} was left out`);
     if (known[1] === undefined) return [];
     const interval = findCell('meteringinterval', index) || 'QH';
-    const durationMs = DURATIONS_MS.get(/^(15|viertel)/i.test(interval) ? 'QH' : interval);
+    const durationMs = DURATIONS_MS.find(([start]) => start.test(interval))?.[1];
     if (durationMs === undefined)
       return leaveOut(`${point} was left out: its interval is ${quote(interval)}, not QH or H`);
     const list = points.openList({ point, direction, versionMs: undefined }, known[1]);

@@ -27,7 +27,8 @@ export function readEdaXml(into: Collector, root: XmlElement): void {
     const energies = listChildren(directory, 'Energy');
     for (const data of energies.flatMap((energy) => listChildren(energy, 'EnergyData'))) {
       const { MeterCode: code = '', UOM: unit } = data.attributes;
-      const [direction, measure] = METER_CODES.get(code) ?? [];
+      const [direction, measure] =
+        METER_CODES.get(code.trim().replace(/\s+/g, ' ').toUpperCase()) ?? [];
       const exponent = findUnitExponent(unit);
       if (direction === undefined || measure === undefined || exponent === undefined) {
         into.note(`the series ${quote(code)} in ${quote(unit)} was left out`);

@@ -28,7 +28,7 @@ export const isEnedis = (json: unknown): boolean => hasKey(json, 'meter_reading'
 export function readEnedis(into: Collector, json: unknown): void {
   const curve = checkShape(into, createSchema(), json).meter_reading;
   const { unit, aggregate = 'average' } = curve.reading_type;
-  if (unit !== 'W' || aggregate !== 'average')
+  if (unit.toUpperCase() !== 'W' || aggregate.toLowerCase() !== 'average')
     into.refuse(
       `${quote(aggregate)} in ${quote(unit)} is no load curve; download mean powers in W`,
     );
@@ -49,7 +49,9 @@ export function readEnedis(into: Collector, json: unknown): void {
   const clock = new LocalClock(into, into.useZone('Europe/Paris'), 'end');
   const parseStamp = createStampParser(into);
   for (const { value, date, interval_length, measure_type = 'B' } of curve.interval_reading) {
-    const minutes = /^PT(\d{1,2})M$/.exec(interval_length ?? '')?.[1];
+    const minutes = /^PT0*(\d{1,2})M$/i.exec(
+      interval_length?.replace(/^PT0?1H$/i, 'PT60M') ?? '',
+    )?.[1];
     if (minutes === undefined) into.refuse(`the value of ${date} has no length such as PT30M`);
     const { localMs, offsetMs } = parseStamp(date);
     const endMs = offsetMs === undefined ? clock.resolve(localMs) : localMs - offsetMs;

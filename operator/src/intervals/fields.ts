@@ -20,6 +20,10 @@ const UNIT_EXPONENTS: ReadonlyMap<string, number> = new Map([
 export const findUnitExponent = (unit: string | undefined): number | undefined =>
   UNIT_EXPONENTS.get(unit?.trim().toLowerCase() ?? '');
 
+/** A numeric code without the zeros, sign or empty decimals with which senders pad it. */
+export const trimCode = (text: string): string =>
+  text.trim().replace(/^\+?0*(\d+?)(?:[.,]0+)?$/, '$1');
+
 export const quote = (text: string | undefined): string => `"${(text ?? '').slice(0, 80)}"`;
 
 /** A copy to keep: a cell is a slice, which holds the text of its whole file or piece in memory. */

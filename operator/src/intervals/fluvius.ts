@@ -85,7 +85,7 @@ function sumRegisters(
       continue;
     }
     microKwh = (microKwh ?? 0n) + parseEnergy(into, register.value, exponent);
-    const isMeasured = /^(READ|VAL)$/.test(register.validationState ?? '');
+    const isMeasured = /^(READ|VAL)$/i.test(register.validationState ?? '');
     quality = pickWorseQuality(quality, isMeasured ? 'measured' : 'provisional');
   }
   return microKwh === undefined ? undefined : { microKwh, quality };

@@ -3,7 +3,7 @@
 import { basename, extname } from 'node:path';
 import { AS_WRITTEN } from '../data/calendar.js';
 import type { Collector } from './collector.js';
-import { parseEnergy, parseVersion, quote } from './fields.js';
+import { parseEnergy, parseVersion, quote, trimCode } from './fields.js';
 import type { Quality } from './series.js';
 import { findElement, findText, listChildren, type XmlElement } from './xml.js';
 
@@ -17,6 +17,9 @@ const QUALITIES = new Map<string, Quality>([
   ['18', 'measured'],
   ['19', 'measured'],
 ]);
+
+const readCode = (element: XmlElement | undefined, path: string): string =>
+  trimCode(findText(element, path) ?? '');
 
 const listLinks = (entry: XmlElement | undefined, ...relations: string[]): string[] =>
   listChildren(entry, 'link')
@@ -50,7 +53,7 @@ export function readGreenButton(into: Collector, feed: XmlElement): void {
       into.note(`readings with ${obstacle} were left out`);
       continue;
     }
-    const flow = findText(type, 'flowDirection') || '0';
+    const flow = readCode(type, 'flowDirection') || '0';
     if (flow === '0') into.note('readings without a flow direction were read as consumption');
     const series = into.openSeries({
       point:
@@ -70,7 +73,7 @@ export function readGreenButton(into: Collector, feed: XmlElement): void {
         startMs: Number(findText(value, 'timePeriod/start') || Number.NaN) * 1000,
         durationMs: Number(seconds) * 1000,
         microKwh: parseEnergy(into, findText(value, 'value') ?? '', exponent),
-        quality: QUALITIES.get(code ?? '0') ?? 'provisional',
+        quality: QUALITIES.get(trimCode(code ?? '0')) ?? 'provisional',
       });
     }
   }
@@ -90,7 +93,7 @@ function findObstacle(
   type: XmlElement | undefined,
   usagePoint: XmlElement | undefined,
 ): string | undefined {
-  const service = findText(usagePoint, 'content/UsagePoint/ServiceCategory/kind') || '0';
+  const service = readCode(usagePoint, 'content/UsagePoint/ServiceCategory/kind') || '0';
   if (service !== '0') return `the service kind ${quote(service)}`;
   const accepted: Record<string, RegExp> = {
     uom: new RegExp(`^${WATT_HOURS}$`),
@@ -101,7 +104,7 @@ function findObstacle(
     powerOfTenMultiplier: /^(-?\d)?$/,
   };
   for (const [field, values] of Object.entries(accepted)) {
-    const value = findText(type, field) ?? '';
+    const value = readCode(type, field);
     if (!values.test(value)) return `${field} ${quote(value)}`;
   }
   return undefined;

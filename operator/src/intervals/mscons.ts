@@ -3,7 +3,14 @@
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Calendar } from '../data/calendar.js';
 import type { Collector } from './collector.js';
-import { findUnitExponent, parseEnergy, parseInstant, parseVersion, quote } from './fields.js';
+import {
+  findUnitExponent,
+  parseEnergy,
+  parseInstant,
+  parseVersion,
+  quote,
+  trimCode,
+} from './fields.js';
 import type { IntervalValue, Quality } from './series.js';
 
 /** The elements of a segment, each as its components; the first is the tag. */
@@ -102,8 +109,9 @@ class Message {
     else if (tag === 'NAD') this.#point = '';
     else if (tag === 'LOC' && first[0] === '172') this.#point = second[0] || second[3] || '';
     else if (tag === 'LIN') this.#code = '';
-    else if (tag === 'PIA' && first[0] === '5') this.#code = second[0] ?? '';
-    else if (tag === 'BGM' && third[0] === CANCELLATION)
+    else if (tag === 'PIA' && first[0] === '5')
+      this.#code = (second[0] ?? '').replace(/\d+/g, trimCode);
+    else if (tag === 'BGM' && trimCode(third[0] ?? '') === CANCELLATION)
       this.#into.refuse('this message cancels an earlier one; import the message that replaces it');
     else if (tag === 'UNT' && Number(first[0]) !== this.#segments)
       this.#into.refuse(`a message has ${this.#segments} segments, but its UNT says ${first[0]}`);
@@ -128,7 +136,7 @@ class Message {
     this.#quantity = undefined;
     const [qualifier = '', amount = '', unit] = parts;
     const exponent = findUnitExponent(unit || 'kWh');
-    const quality = QUALITIES.get(qualifier);
+    const quality = QUALITIES.get(trimCode(qualifier));
     if (!INTERVAL_ENERGY.test(this.#code))
       into.note(`the OBIS code ${quote(this.#code)} was left out`);
     else if (exponent === undefined) into.note(`values in ${quote(unit)} were left out`);

@@ -4,7 +4,7 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { readStamp } from '../data/stamp.js';
 import { type Collector, pickWorseQuality } from './collector.js';
-import { findUnitExponent, parseEnergy, quote } from './fields.js';
+import { findUnitExponent, parseEnergy, quote, trimCode } from './fields.js';
 import type { Quality } from './series.js';
 import type { Table } from './table.js';
 
@@ -80,7 +80,10 @@ function parseCreation(into: Collector, text: string): number | undefined {
 }
 
 function readChannel(into: Collector, cells: readonly string[]): Channel | 'ignored' {
-  const [, point = '', configuration = '', , suffix = '', , , unit, minutes = ''] = cells;
+  const [, point = '', , , , , , unit] = cells;
+  const configuration = (cells[2] ?? '').toUpperCase();
+  const suffix = (cells[4] ?? '').toUpperCase();
+  const minutes = trimCode(cells[8] ?? '');
   const exponent = findUnitExponent(unit);
   if (!/^[EB].$/.test(suffix) || exponent === undefined) {
     into.note(`${point}: the channel ${quote(suffix)} in ${quote(unit)} was left out`);
@@ -97,7 +100,7 @@ function readDay(into: Collector, channel: Channel, cells: readonly string[]): D
   const [, date = ''] = cells;
   const stamp = /^\d{8}$|^\d{4}-\d\d-\d\d$/.test(date) ? readStamp(date, 'dmy') : undefined;
   if (stamp === undefined) into.refuse(`${quote(date)} is not a date such as 20260401`);
-  const flag = /^([AEFNSV])\d*$/.exec(cells[2 + count] ?? '')?.[1];
+  const flag = /^([AEFNSV])\d*$/.exec(cells[2 + count]?.toUpperCase() ?? '')?.[1];
   if (flag === undefined) into.refuse(`expected ${count} values and then a quality flag`);
   const energies = BigInt64Array.from(cells.slice(2, 2 + count), (text) =>
     text === '' && flag === NO_DATA ? 0n : parseEnergy(into, text, exponent),
@@ -108,7 +111,7 @@ function readDay(into: Collector, channel: Channel, cells: readonly string[]): D
 
 function applyEvent(into: Collector, { flags }: Day, cells: readonly string[]): void {
   const [first, last] = [Number(cells[1]), Number(cells[2])];
-  const flag = /^([AEFNS])\d*$/.exec(cells[3] ?? '')?.[1];
+  const flag = /^([AEFNS])\d*$/.exec(cells[3]?.toUpperCase() ?? '')?.[1];
   if (flag === undefined || !(first >= 1 && first <= last && last <= flags.length))
     into.refuse(`expected a range within 1 to ${flags.length}, and a quality flag`);
   flags.fill(flag, first - 1, last);

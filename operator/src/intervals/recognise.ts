@@ -1,4 +1,5 @@
 // Recognises the format of one file by its content, and hands it to that format's reader.
+import { ProtocolError } from '../../../core/src/errors.js';
 import type { DataOptions } from '../data/options.js';
 import { decodeText } from '../data/text.js';
 import { Collector, type FileContent } from './collector.js';
@@ -15,7 +16,7 @@ import { isNem12, readNem12 } from './nem12.js';
 import { isPlainTable, readPlainTable } from './plain.js';
 import { isSdat, readSdatBlock } from './sdat.js';
 import { createSheetTable, listCsvTables, splitText, type Table } from './table.js';
-import { openWorkbook } from './xlsx.js';
+import { openWorkbook, type Sheet } from './xlsx.js';
 import { parseXml } from './xml.js';
 import { isZip } from './zip.js';
 
@@ -25,6 +26,7 @@ interface Format<Input> {
   read(into: Collector, input: Input, options: DataOptions): void;
 }
 
+const EDA_SHEET = 'Energiedaten';
 const TABLE_FORMATS: readonly Format<Table>[] = [
   { name: 'EDA report', matches: isEdaReport, read: readEdaReport },
   { name: 'NEM12', matches: isNem12, read: readNem12 },
@@ -45,19 +47,41 @@ export function readKnownFormat(
   bytes: Uint8Array,
   options: DataOptions,
 ): FileContent | undefined {
+  if (isZip(bytes)) return readWorkbook(file, openWorkbook(file, bytes), options);
   const into = new Collector(file);
-  const format = isZip(bytes) ? readWorkbook(into, bytes, options) : readText(into, bytes, options);
+  const format = readText(into, bytes, options);
   return format === undefined ? undefined : into.finish(format);
 }
 
-/** This function and those below return the name of the format that they have read. */
+/** Where edited copies contradict the EDA portal's own sheet, only that sheet is read. */
 function readWorkbook(
+  file: string,
+  sheets: readonly Sheet[],
+  options: DataOptions,
+): FileContent | undefined {
+  const into = new Collector(file);
+  const format = readSheets(into, sheets, options);
+  if (format === undefined) return undefined;
+  try {
+    return into.finish(format);
+  } catch (error) {
+    const own = sheets.filter(({ name }) => name === EDA_SHEET);
+    const hasCopies = sheets.some(({ name }) => name !== EDA_SHEET && name.startsWith(EDA_SHEET));
+    if (!(error instanceof ProtocolError) || own.length === 0 || !hasCopies) throw error;
+    const alone = new Collector(file);
+    alone.note(`the sheets contradict each other, so only ${quote(EDA_SHEET)} was read`);
+    return alone.finish(readSheets(alone, own, options) ?? format);
+  }
+}
+
+/** This function and those below return the name of the format that they have read. */
+function readSheets(
   into: Collector,
-  bytes: Uint8Array,
+  sheets: readonly Sheet[],
   options: DataOptions,
 ): string | undefined {
   let name: string | undefined;
-  for (const sheet of openWorkbook(into.file, bytes)) {
+  for (const sheet of sheets) {
     const table = createSheetTable(sheet);
     const format = TABLE_FORMATS.find(({ matches }) => matches(table));
     format?.read(into, table, options);

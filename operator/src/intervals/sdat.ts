@@ -2,7 +2,14 @@
 // product.
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { Collector } from './collector.js';
-import { findUnitExponent, parseEnergy, parseInstant, parseVersion, quote } from './fields.js';
+import {
+  findUnitExponent,
+  parseEnergy,
+  parseInstant,
+  parseVersion,
+  quote,
+  trimCode,
+} from './fields.js';
 import type { Quality, Quantity } from './series.js';
 import { findElement, findText, listChildren, type XmlElement } from './xml.js';
 
@@ -17,7 +24,7 @@ export const isSdat = ({ name }: XmlElement): boolean => /^ValidatedMeteredData(
 
 /** A code stands in its element, or in a child that names the code list. */
 const readCode = (element: XmlElement | undefined): string =>
-  element?.children[0]?.text ?? element?.text ?? '';
+  trimCode(element?.children[0]?.text ?? element?.text ?? '');
 
 /** Reads one `MeteringData`; `root` holds the header, which precedes it. */
 export function readSdatBlock(into: Collector, block: XmlElement, root: XmlElement): void {
@@ -65,8 +72,8 @@ function readPeriod(
   into: Collector,
   block: XmlElement,
 ): Record<'fromMs' | 'durationMs' | 'count', number> {
-  const minutes = findText(block, 'Resolution/Resolution') ?? '';
-  if (findText(block, 'Resolution/Unit') !== 'MIN' || !/^[1-9]\d*$/.test(minutes))
+  const minutes = trimCode(findText(block, 'Resolution/Resolution') ?? '');
+  if (findText(block, 'Resolution/Unit')?.toUpperCase() !== 'MIN' || !/^[1-9]\d*$/.test(minutes))
     into.refuse('the resolution is not a number of minutes (MIN)');
   const fromMs = parseInstant(into, findText(block, 'Interval/StartDateTime'));
   const toMs = parseInstant(into, findText(block, 'Interval/EndDateTime'));
