@@ -1,8 +1,10 @@
 // What a member must know about a bill even where it is valid. The notices follow from the chain's
 // leaves, so an operator cannot leave one off the page.
+import { printMinimal } from '../../../core/src/decimal.js';
 import type { Language } from '../statement/words.js';
 import * as v1 from '../templates/v1/notices.js';
 import type { BillBooks } from './books.js';
+import { type RecomputedShares, recomputeDeliveredShares } from './deliveredShares.js';
 import { BILL_WORDS, type NoticeKind } from './words.js';
 
 export interface Notice {
@@ -14,5 +16,27 @@ export interface Notice {
 export const formatNotice = ({ kind, values }: Notice, language: Language = 'en'): string =>
   v1.fillNotice(BILL_WORDS[language].notices[kind], values);
 
+function describeShares({ point, key, differing, first, ...sums }: RecomputedShares): Notice {
+  const hasFraction = key === 'static' && point.direction === 'consumption';
+  const values = {
+    point: point.id,
+    key: hasFraction ? `${key}, ${printMinimal(point.fractionPpm, 4)} %` : key,
+    billed: printMinimal(sums.billedMicroKwh, 6),
+    expected: printMinimal(sums.expectedMicroKwh, 6),
+  };
+  if (differing === 0) return { kind: 'shareAgrees', values };
+  return { kind: 'shareDiffers', values: { count: String(differing), first, ...values } };
+}
+
 /** The notices of the newest template and of `busbar verify`. Add or remove a notice here. */
-export const listNotices = (books: BillBooks): Notice[] => v1.listNotices(books);
+export function listNotices(books: BillBooks): Notice[] {
+  const recomputed = recomputeDeliveredShares(books.days);
+  const isChecked = recomputed.every(({ differing }) => differing === 0);
+  const notices = v1
+    .listNotices(books)
+    .filter(
+      ({ kind, values }) =>
+        !(isChecked && kind === 'shareNotChecked' && values.key === 'as-delivered'),
+    );
+  return [...notices, ...recomputed.map(describeShares)];
+}

@@ -62,6 +62,13 @@ const en = {
       'shares and prices behind it are not checked.',
     shareNotChecked:
       'Share not checked: under the key "{key}" it does not follow from the public sums.',
+    shareAgrees:
+      'Share checked: {point} has {billed} kWh, and the key "{key}" gives {expected} kWh from ' +
+      'the public sums. No interval differs by more than 1 Wh.',
+    shareDiffers:
+      'Share differs: {point} has {billed} kWh, but the key "{key}" gives {expected} kWh. ' +
+      'Intervals that differ by more than 1 Wh: {count}, from {first}. Compare the share with ' +
+      "your grid operator's figures.",
     retroactiveTariff:
       'Retroactive tariff: it holds from {from}, but was published on {published}.',
     retroactiveIndex:
@@ -142,6 +149,13 @@ const de: BillWords = {
       'Messwerte, Anteile und Preise dahinter.',
     shareNotChecked:
       'Anteil nicht geprüft: Beim Schlüssel „{key}“ folgt er nicht aus den öffentlichen Summen.',
+    shareAgrees:
+      'Anteil geprüft: {point} hat {billed} kWh, der Schlüssel „{key}“ ergibt aus den ' +
+      'öffentlichen Summen {expected} kWh. Kein Intervall weicht um mehr als 1 Wh ab.',
+    shareDiffers:
+      'Anteil weicht ab: {point} hat {billed} kWh, der Schlüssel „{key}“ ergibt aber {expected} ' +
+      'kWh. Intervalle mit mehr als 1 Wh Abweichung: {count}, ab {first}. Vergleichen Sie den ' +
+      'Anteil mit den Werten Ihres Netzbetreibers.',
     retroactiveTariff:
       'Rückwirkender Tarif: Er gilt ab {from}, wurde aber erst am {published} veröffentlicht.',
     retroactiveIndex:
@@ -212,6 +226,12 @@ const zh: BillWords = {
   notices: {
     correction: '这是一份更正。只有合计金额与链上记录核对；其背后的电量、份额和电价未经核验。',
     shareNotChecked: '份额未核验：在“{key}”分配方式下，无法由公开的合计推出份额。',
+    shareAgrees:
+      '份额已核验：{point} 为 {billed} kWh，按“{key}”由公开的合计算得 {expected} kWh。' +
+      '各时段的差异均不超过 1 Wh。',
+    shareDiffers:
+      '份额不符：{point} 为 {billed} kWh，按“{key}”应为 {expected} kWh。自 {first} 起有 {count} ' +
+      '个时段的差异超过 1 Wh。请与电网公司的数据核对。',
     retroactiveTariff: '追溯生效的电价：自 {from} 起适用，但于 {published} 才公布。',
     retroactiveIndex: '追溯生效的指数：“{name}”的价格于 {published} 才公布，未与其来源核对。',
     partOfRun: '本次结算共 {all} 天，{point} 只计入 {count} 天。请与合同核对日期。',
