@@ -14,7 +14,7 @@ import { writeBills } from '../../operator/src/sharing/bills.js';
 import { openBooks } from '../../operator/src/sharing/books.js';
 import { type CloseOptions, closeRun, type RunReport } from '../../operator/src/sharing/close.js';
 import { publishTariff } from '../../operator/src/sharing/publishPrices.js';
-import { setUpSharing } from '../../operator/src/sharing/setUp.js';
+import { type SetUp, setUpSharing } from '../../operator/src/sharing/setUp.js';
 import { readTariffFile } from '../../operator/src/sharing/tariffFile.js';
 import { type Actor, openActor } from '../../operator/src/signing/submit.js';
 import { createLocalDay, parseDay } from '../../rpc/src/sharing/calendar.js';
@@ -63,7 +63,7 @@ export function formatRows(rows: readonly DayRows[], intervalMs: number): string
   return `ts,point,direction,kwh,quality,version,quantity,minutes\n${lines.join('\n')}\n`;
 }
 
-export interface CommunityOptions {
+export interface CommunityOptions extends Pick<SetUp, 'fallbackKey' | 'onDifference'> {
   /** The points of each member. */
   readonly members: readonly (readonly (string | (Partial<NewPoint> & { id: string }))[])[];
   readonly key?: string;
@@ -95,7 +95,8 @@ export class SharingCommunity {
     const actor = await openActor({ dir: node.dir, key: node.file('centre.json') });
     const community = new SharingCommunity(node, actor, intervalMs);
     const { register } = community;
-    await setUpSharing(register, actor.client, { zone: ZONE, key });
+    const { fallbackKey, onDifference } = options;
+    await setUpSharing(register, actor.client, { zone: ZONE, key, fallbackKey, onDifference });
     register.transact(() => {
       for (const [i, points] of members.entries()) {
         const member = addMember(register, { name: `Member ${i + 1}` }).id;

@@ -3,7 +3,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { PPM, sumOf } from '../../core/src/amount.js';
-import { allocateShares, computeExpectedShare, listDifferences } from '../src/sharing/allocate.js';
+import {
+  allocateShares,
+  computeExpectedShare,
+  computeSumRounding,
+  listDifferences,
+} from '../src/sharing/allocate.js';
 import {
   type Direction,
   type PointShares,
@@ -49,11 +54,11 @@ test('as-delivered keeps the consumers’ figures and moves the producers’', (
 });
 
 test('as-delivered names what is impossible, and what the key does not give', () => {
-  const impossible = [user('a', 9000n, { delivered: [5001n] }), roof('r', 5000n)];
+  const impossible = [user('a', 9000n, { delivered: [7000n] }), roof('r', 5000n)];
   const named = { id: 'a', direction: 'consumption', interval: 0, computed: 5000n };
   assert.deepEqual(share('as-delivered', impossible), [5000n, 5000n]);
   assert.deepEqual(listDifferences(impossible), [
-    { ...named, kind: 'unreconciled', delivered: 5001n },
+    { ...named, kind: 'unreconciled', delivered: 7000n },
   ]);
   assert.deepEqual(listDifferences([user('a', 9000n, { delivered: [10n] }), roof('r', 5000n)]), [
     { ...named, kind: 'recomputed', delivered: 10n },
@@ -150,22 +155,37 @@ test('every key balances within the measured sums, whatever the order of the poi
   fc.assert(fc.property(fc.constantFrom(...SHARING_KEYS), communities, holds), { numRuns: 600 });
 });
 
-test('as-delivered changes a consumer’s figure only if it must, and then names it', () => {
+test('as-delivered changes a consumer’s figure only if it must, and names more than rounding', () => {
   const holds = (points: PointValues[]): void => {
     const shares = allocateShares('as-delivered', points);
     const named = listDifferences(points).filter((one) => one.kind === 'unreconciled');
     const users = points.filter((point) => point.direction === 'consumption');
+    const rounding = computeSumRounding(points.map(({ delivered }) => delivered));
     for (let at = 0; at < INTERVALS; at++) {
       const booked = sumOf(users.map((point) => point.delivered?.[at] ?? 0n));
       const isPossible = (['consumption', 'generation'] as const).every(
         (direction) => booked <= sumSide(shares, direction, at).measured,
       );
       for (const point of users) {
-        const isKept = shares[points.indexOf(point)]?.shared[at] === (point.delivered?.[at] ?? 0n);
+        const cut =
+          (point.delivered?.[at] ?? 0n) - (shares[points.indexOf(point)]?.shared[at] ?? 0n);
         const isNamed = named.some(({ id, interval }) => id === point.id && interval === at);
-        assert.ok(isKept !== isNamed && (isKept || !isPossible));
+        assert.ok(cut === 0n || !isPossible);
+        assert.equal(isNamed, cut > (rounding[at] ?? 1000n));
       }
     }
   };
   fc.assert(fc.property(communities, holds), { numRuns: 300 });
+});
+
+test('the figures of a DSO that only rounds are no difference', () => {
+  const holds = (points: PointValues[], unit: bigint): void => {
+    const exact = allocateShares('dynamic', points);
+    const rounded = points.map((point, i) => ({
+      ...point,
+      delivered: exact[i]?.shared.map((share) => ((share + unit / 2n) / unit) * unit),
+    }));
+    assert.deepEqual(listDifferences(rounded), []);
+  };
+  fc.assert(fc.property(communities, fc.constantFrom(10n, 1000n), holds), { numRuns: 300 });
 });

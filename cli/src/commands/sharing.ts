@@ -30,6 +30,8 @@ export function register(program: Command): void {
   withReading(add('init', 'set up or change the community', 'init --zone Europe/Vienna'))
     .option('--zone <zone>', "time zone of the community's days; needed the first time")
     .option('--key <key>', 'dynamic (default), static, priority or as-delivered')
+    .option('--fallback-key <key>', 'for as-delivered, until files carry shares; or none')
+    .option('--on-difference <what>', "stop or warn if a close departs from the DSO's shares")
     .option('--market <id>', 'the sharing market, if the chain has several')
     .option('--name <text>', "name on invoices; default: the chain's name")
     .option('--address <text>', 'postal address on invoices')
@@ -61,6 +63,7 @@ export function register(program: Command): void {
     .option('--date <day>', 'date of the invoices; default: today')
     .option('--allow-gaps', 'count missing values as 0')
     .option('--allow-provisional', 'bill provisional and live values')
+    .option('--allow-differences', "bill shares that differ from the DSO's")
     .option('--dry-run', 'show invoices and findings; store and send nothing')
     .addHelpText('after', CLOSE_HELP)
     .action(run.runClose);

@@ -2,7 +2,7 @@
 // (docs/markets/sharing.md). Under every key, shared consumption equals shared generation, and
 // neither exceeds what its side measured. Units left over by rounding go to the largest
 // remainders, then to the smallest ids, so the order of the points never matters.
-import { least, magnitude, PPM, sumOf } from '../../../core/src/amount.js';
+import { largest, least, magnitude, PPM, sumOf } from '../../../core/src/amount.js';
 import { assert } from '../../../core/src/assert.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -171,7 +171,23 @@ export function computeExpectedShare(
 }
 
 /** DSOs round their figures to whole Wh at the coarsest. */
-const DSO_ROUNDING_MICRO_KWH = 1000n;
+export const DSO_ROUNDING_MICRO_KWH = 1000n;
+
+/**
+ * For each interval, how far rounding alone can move a sum of the DSO's figures: half a unit of
+ * their last decimal for each figure, and at least the rounding of one. `delivered` has one list
+ * for each point.
+ */
+export function computeSumRounding(delivered: readonly (Amounts | undefined)[]): bigint[] {
+  const lists = delivered.filter((amounts) => amounts !== undefined);
+  let unit = DSO_ROUNDING_MICRO_KWH;
+  for (const amounts of lists)
+    for (const amount of amounts) while (amount % unit !== 0n) unit /= 10n;
+  return (lists[0] ?? []).map((_, interval) => {
+    const count = lists.filter((amounts) => amounts[interval] !== 0n).length;
+    return largest(DSO_ROUNDING_MICRO_KWH, (unit * BigInt(count)) / 2n);
+  });
+}
 
 export interface Difference {
   readonly id: string;
@@ -188,7 +204,7 @@ export interface Difference {
 
 /**
  * Where the DSO's figures differ by more than its rounding from what `as-delivered` books or from
- * what `key` gives, sorted by interval. A consumer's figure that is not kept is always listed.
+ * what `key` gives, sorted by interval.
  */
 export function listDifferences(
   points: readonly PointValues[],
@@ -197,6 +213,7 @@ export function listDifferences(
   const sorted = [...sortSide(points, 'consumption'), ...sortSide(points, 'generation')];
   const booked = allocateShares('as-delivered', sorted);
   const recomputed = allocateShares(key, sorted);
+  const sumRounding = computeSumRounding(sorted.map(({ delivered }) => delivered));
   const differences = sorted.flatMap((point, i): Difference[] => {
     const { id, direction } = point;
     const isConsumer = direction === 'consumption';
@@ -205,10 +222,12 @@ export function listDifferences(
     return point.metered.flatMap((_, interval): Difference[] => {
       const delivered = point.delivered?.[interval] ?? 0n;
       const kept = booked[i]?.shared[interval] as bigint;
-      if (magnitude(kept - delivered) > (isConsumer ? 0n : DSO_ROUNDING_MICRO_KWH))
+      const rounding = sumRounding[interval] ?? DSO_ROUNDING_MICRO_KWH;
+      if (magnitude(kept - delivered) > rounding)
         return [{ id, direction, interval, kind: 'unreconciled', delivered, computed: kept }];
       const computed = recomputed[i]?.shared[interval] as bigint;
-      if (magnitude(computed - delivered) <= DSO_ROUNDING_MICRO_KWH) return [];
+      if (magnitude(computed - delivered) <= (isConsumer ? DSO_ROUNDING_MICRO_KWH : rounding))
+        return [];
       return [{ id, direction, interval, kind: 'recomputed', delivered, computed }];
     });
   });

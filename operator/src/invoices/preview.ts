@@ -3,6 +3,7 @@ import { sumOf } from '../../../core/src/amount.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import { listDefects, type PdfDefect } from '../invoicePdf/defects.js';
 import type { Community } from '../register/community.js';
+import type { ShareDifference } from '../sharing/dsoShares.js';
 import type { Issued } from './issue.js';
 import type { BillingDocument } from './model.js';
 import type { BillingFinding, Rehearsal } from './rehearsal.js';
@@ -16,14 +17,15 @@ export type MemberWarning = 'noName' | 'notRegistered' | 'noAddress' | 'noIban' 
 /** `noIban`: members are asked to pay. `noVatId`: the documents show VAT, or reverse it. */
 export type CommunityWarning = 'noAddress' | 'noCountry' | 'noIban' | 'noVatId';
 
-/** Why a close would be refused. The operator may accept `gap` and `provisional`. */
+/** Why a close would be refused. The operator may accept the last three. */
 export type CloseObstacle =
   | 'interrupted'
   | 'notOver'
   | 'earlierOpen'
   | 'noName'
   | 'gap'
-  | 'provisional';
+  | 'provisional'
+  | 'difference';
 
 /** Amounts are gross. */
 export interface PreviewAmounts {
@@ -62,6 +64,7 @@ export interface BillingPreview {
   readonly rows: readonly PreviewRow[];
   readonly sums: PreviewAmounts;
   readonly findings: readonly BillingFinding[];
+  readonly differences: readonly ShareDifference[];
   readonly communityWarnings: readonly CommunityWarning[];
   readonly defects: readonly PdfDefect[];
   readonly obstacles: readonly CloseObstacle[];
@@ -144,7 +147,7 @@ export function presentRehearsal(
   community: Community,
   known: Readonly<Record<'interrupted' | 'earlierOpen', boolean>>,
 ): BillingPreview {
-  const { issued, findings, currency } = rehearsal;
+  const { issued, findings, currency, differences = [] } = rehearsal;
   const byMember = new Map<number, Issued[]>();
   for (const one of issued)
     byMember.set(one.member.id, [...(byMember.get(one.member.id) ?? []), one]);
@@ -152,6 +155,7 @@ export function presentRehearsal(
   return {
     ...{ from: formatDay(rehearsal.firstDay), to: formatDay(rehearsal.lastDay), currency },
     ...{ rows, findings, sums: sumAmounts(issued) },
+    differences,
     communityWarnings: listCommunityWarnings(community, listAll(issued)),
     defects: listDefects(listAll(issued)),
     obstacles: listTrue<CloseObstacle>({
@@ -159,6 +163,7 @@ export function presentRehearsal(
       noName: rows.some(({ warnings }) => warnings.includes('noName')),
       gap: findings.some(({ kind }) => kind === 'gap'),
       provisional: findings.some(({ kind }) => kind === 'provisional'),
+      difference: rehearsal.stopsAtDifference === true && differences.length > 0,
     }),
   };
 }

@@ -1,5 +1,6 @@
 // What a billing run would issue, as each kind of market reports it to the preview.
 import type { Direction } from '../../../market/src/sharing/model.js';
+import type { ShareDifference } from '../sharing/dsoShares.js';
 import type { Issued } from './issue.js';
 
 /** All that was found of one kind at one meter. */
@@ -26,6 +27,9 @@ export interface Rehearsal {
   readonly currency: string;
   readonly issued: readonly Issued[];
   readonly findings: readonly BillingFinding[];
+  /** These two are of `sharing` markets. */
+  readonly differences?: readonly ShareDifference[];
+  readonly stopsAtDifference?: boolean;
   /** The ids that the close would give to homes which are not in the register yet. */
   readonly newMembers: readonly number[];
 }

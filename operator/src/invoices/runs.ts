@@ -111,7 +111,8 @@ export async function backUpHeldRuns(
   }
 }
 
-export type CloseWish = SpanWish & Pick<CloseOptions, 'allowGaps' | 'allowProvisional' | 'date'>;
+export type CloseWish = SpanWish &
+  Pick<CloseOptions, 'allowGaps' | 'allowProvisional' | 'allowDifferences' | 'date'>;
 
 export interface ClosedRun extends RunSummary {
   /** `resumed`: an interrupted close was finished. `unchanged`: the run had been closed before. */

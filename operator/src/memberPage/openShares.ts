@@ -8,7 +8,7 @@ import { createLocalDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
 import { openDayCache } from '../register/dayCache.js';
 import { coversDay, listPoints, type Point } from '../register/points.js';
-import { readSettings } from '../register/settings.js';
+import { findFirstShareDay, readSettings, selectDayKey } from '../register/settings.js';
 import { readDay } from '../register/values.js';
 import { collectPoint, MIN_HIDING_MEMBERS } from '../sharing/days.js';
 import { roundDayShare } from '../sharing/status.js';
@@ -25,8 +25,9 @@ const MAX_POINT_DAYS = 4000;
  * arrived, and its next change on the one whose values follow.
  */
 function allocateDay(register: Register, day: number, all: readonly Point[]): DayShares {
-  const { zone, intervalMs, key } = readSettings(register);
-  const calendar = createLocalDay(zone, day, intervalMs);
+  const settings = readSettings(register);
+  const key = selectDayKey(register, settings, day);
+  const calendar = createLocalDay(settings.zone, day, settings.intervalMs);
   const kinds = new Set<string>();
   const findings = { add: ({ kind }: { kind: string }): void => void kinds.add(kind) };
   const source = { calendar, key, findings, lookUp: readDay(register, day) };
@@ -51,7 +52,8 @@ function allocateDay(register: Register, day: number, all: readonly Point[]): Da
 
 function openShares(register: Register) {
   const points = listPoints(register);
-  const cache = openDayCache<DayShares>(register, 'shares', [readSettings(register), points]);
+  const facts = [readSettings(register), points, findFirstShareDay(register)];
+  const cache = openDayCache<DayShares>(register, 'shares', facts);
   const obtain = (day: number) => cache.obtain(day, () => allocateDay(register, day, points));
   return { find: cache.find, obtain, pointCount: points.length };
 }

@@ -12,7 +12,13 @@ import { openDayCache } from './dayCache.js';
 import { Calendar } from './delivery.js';
 import { listMembers } from './members.js';
 import { coversDay, listPoints, normalisePoint, type Point } from './points.js';
-import { readFirstKeptDay, readSettings, type Settings } from './settings.js';
+import {
+  findFirstShareDay,
+  readFirstKeptDay,
+  readSettings,
+  type Settings,
+  selectDayKey,
+} from './settings.js';
 import { chooseDelivery, type Delivery, readQuality } from './values.js';
 
 /** By the quality byte of an interval, from worst to best. */
@@ -79,11 +85,15 @@ function openSurvey(register: Register): Survey {
   };
 }
 
-function readDeliveries({ register, settings }: Survey, day: number): Map<string, Delivery[]> {
+function readDeliveries(
+  register: Register,
+  day: number,
+  needsShares: boolean,
+): Map<string, Delivery[]> {
   const rows = register.all<Delivery & { point: string; direction: Direction; quantity: Quantity }>(
     `SELECT point, direction, quantity, source, versionMs, data FROM deliveries
      WHERE day = ? AND (quantity = 'metered' OR ?)`,
-    ...[day, Number(settings.key === 'as-delivered')],
+    ...[day, Number(needsShares)],
   );
   const bySeries = new Map<string, Delivery[]>();
   for (const row of rows) {
@@ -97,13 +107,14 @@ type Graded = Omit<PointGrade, 'number' | 'name'>;
 
 /** The points that are not complete on a day. It needs the same series as `collectPoint`. */
 function gradeDay(survey: Survey, day: number): Graded[] {
-  const bySeries = readDeliveries(survey, day);
+  const needsShares = selectDayKey(survey.register, survey.settings, day) === 'as-delivered';
+  const bySeries = readDeliveries(survey.register, day, needsShares);
   const slots = survey.calendar.getDay(day).clockMinutes.length;
   return survey.points.flatMap((point) => {
     if (!coversDay(point, day)) return [];
     const { id, direction, key } = point;
     const needed = [bySeries.get(`metered ${key}`) ?? []];
-    if (survey.settings.key === 'as-delivered') {
+    if (needsShares) {
       const fallback = direction === 'generation' ? bySeries.get(`surplus ${key}`) : [];
       const shares = bySeries.get(`shared ${key}`) ?? fallback;
       if (shares !== undefined) needed.push(shares);
@@ -129,7 +140,8 @@ const compareGrades = (a: Graded, b: Graded): number =>
 
 /** Returns a function that gives a day's incomplete points, the worst first. */
 function openGrades(survey: Survey): (day: number) => PointGrade[] {
-  const cache = openDayCache<Graded[]>(survey.register, 'grades', [survey.settings, survey.points]);
+  const facts = [survey.settings, survey.points, findFirstShareDay(survey.register)];
+  const cache = openDayCache<Graded[]>(survey.register, 'grades', facts);
   return (day) =>
     cache
       .obtain(day, () => gradeDay(survey, day).sort(compareGrades))

@@ -5,7 +5,7 @@ import type { IntervalFile } from '../intervals/series.js';
 import type { Register } from './database.js';
 import { type Calendar, fillGaps, packSeries } from './delivery.js';
 import { coversDay, listHolders, normalisePoint, type PointName } from './points.js';
-import { readFirstKeptDay } from './settings.js';
+import { readFirstKeptDay, recordShareDay } from './settings.js';
 import { type Source, storeSourceFile } from './sources.js';
 import {
   chooseDelivery,
@@ -206,6 +206,10 @@ export function importFile(
         versionMs: delivery.versionMs,
         data: delivery.data,
       });
+    const shares = kept.filter(
+      (one) => one.quantity === 'shared' && one.direction === 'consumption',
+    );
+    for (const day of new Set(shares.map((one) => one.day))) recordShareDay(register, day);
     if (isWhole && known?.isStored !== 1) {
       storeSourceFile(register, hash, file.bytes);
       register.run('UPDATE sources SET isStored = 1, name = ? WHERE id = ?', file.name, source);

@@ -9,6 +9,10 @@ export interface Settings {
   readonly zone: string;
   readonly intervalMs: number;
   readonly key: SharingKey;
+  /** Under `as-delivered`, the key of the days before the DSO's first share. */
+  readonly fallbackKey?: SharingKey | undefined;
+  /** What a close does if it would bill other shares than the DSO booked; by default `warn`. */
+  readonly onDifference?: 'stop' | 'warn' | undefined;
   /** The id of the market on the chain. */
   readonly market: string;
   readonly currency: string;
@@ -46,6 +50,39 @@ export function writeSettings(register: Register, settings: Settings): void {
       );
     register.writeMeta('settings', settings);
   });
+}
+
+const FIRST_SHARE_DAY_META = 'firstShareDay';
+
+/** The first day for which the DSO delivered a consumer's share. */
+export const findFirstShareDay = (register: Register): number | undefined =>
+  register.readMeta<number>(FIRST_SHARE_DAY_META);
+
+export function recordShareDay(register: Register, day: number): void {
+  if (day < (findFirstShareDay(register) ?? Number.POSITIVE_INFINITY))
+    register.writeMeta(FIRST_SHARE_DAY_META, day);
+}
+
+/** Earlier releases imported shares without recording their first day. */
+export function recordImportedShares(register: Register): void {
+  const first = register.get<{ day: number }>(
+    `SELECT day FROM deliveries WHERE quantity = 'shared' AND direction = 'consumption'
+     ORDER BY day LIMIT 1`,
+  );
+  if (first !== undefined) recordShareDay(register, first.day);
+}
+
+/**
+ * The key by which an open day is billed. Once a DSO has begun to deliver shares, a day without
+ * them has a gap, and is not billed by the fallback key.
+ */
+export function selectDayKey(
+  register: Register,
+  { key, fallbackKey = key }: Pick<Settings, 'key' | 'fallbackKey'>,
+  day: number,
+): SharingKey {
+  if (key !== 'as-delivered') return key;
+  return day >= (findFirstShareDay(register) ?? Number.POSITIVE_INFINITY) ? key : fallbackKey;
 }
 
 export const readRetention = (register: Register): Retention =>

@@ -73,6 +73,8 @@ const MAX_IDLE_MS = 120_000;
 /** Marks a folder whose content is left from an interrupted setup. */
 const UNFINISHED = 'setup.part';
 const FIRST_TARIFF_META = 'firstTariff';
+/** A new community bills the DSO's shares where its files carry them. */
+const DSO_SHARES = { key: 'as-delivered', fallbackKey: 'dynamic', onDifference: 'stop' } as const;
 const PRIVATE = { flag: 'wx', mode: 0o600, flush: true } as const;
 
 interface FirstTariff {
@@ -234,7 +236,8 @@ export async function finishSetUp(office: Office): Promise<void> {
   const first = register.readMeta<FirstTariff | null>(FIRST_TARIFF_META);
   if (!first) return;
   const { name, zone } = readCommunity(register);
-  if (findSettings(register) === undefined) await setUpSharing(register, client, { name, zone });
+  if (findSettings(register) === undefined)
+    await setUpSharing(register, client, { name, zone, ...DSO_SHARES });
   const unindexed = { index: undefined, factorPpm: 0n, floor: undefined, cap: undefined };
   const price = [{ ...ALWAYS, ...unindexed, base: toUnits(first.price) }];
   const prices = { buy: price, sell: price, restBuy: undefined, restSell: undefined };

@@ -127,7 +127,7 @@ function auditValues(audit: Auditing, { day, leaf }: AuditedDay): boolean {
   const billed = readDayPoints(register, findNewestVersion(register, day));
   const source = {
     calendar: audit.findCalendar(day),
-    key: leaf.key,
+    key: billed[0]?.key ?? leaf.key,
     lookUp: readDay(register, day),
   };
   let isPending = false;

@@ -1,4 +1,5 @@
 // Closes a billing run: freezes it in the register, then publishes it (docs/operators/sharing.md).
+import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { SHARING_DAYS, SHARING_RUNS } from '../../../state/src/markets/sharing/tables.js';
@@ -8,12 +9,13 @@ import { markClosed, markMailsUncertain, takeSeries } from '../invoices/runTable
 import { checkFirstDay, checkNoneLeftOpen, parseSpan, type SpanWish } from '../invoices/span.js';
 import type { Register } from '../register/database.js';
 import { listPoints } from '../register/points.js';
-import { readFirstKeptDay } from '../register/settings.js';
+import { readFirstKeptDay, selectDayKey } from '../register/settings.js';
 import { accountAt, type Actor, bytesOf } from '../signing/submit.js';
 import { addSupplierIndexes } from './bills.js';
 import { type Books, fetchPrices, openBooks, readLeaf } from './books.js';
 import { describeFinding, type Finding, type OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
+import type { ShareDifference } from './dsoShares.js';
 import type { RunPlan } from './freeze.js';
 import { findUnfinishedRun, listDays, listRuns, type Run, saveRun } from './frozen.js';
 import { listInvoices } from './invoices.js';
@@ -27,6 +29,8 @@ export interface CloseOptions extends SpanWish {
   readonly date?: string | undefined;
   readonly allowGaps?: boolean | undefined;
   readonly allowProvisional?: boolean | undefined;
+  /** Bills shares that differ from those which the DSO booked. */
+  readonly allowDifferences?: boolean | undefined;
   /** Computes everything, and neither stores nor sends anything. */
   readonly dryRun?: boolean | undefined;
   readonly onProgress?: OnProgress | undefined;
@@ -50,14 +54,19 @@ export interface RunReport {
     readonly name: string;
     readonly totalCents: bigint;
   }[];
-  /** Known only to the command that freezes the run. */
+  /** These two are known only to the command that freezes the run. */
   readonly findings: readonly Finding[];
+  readonly differences: readonly ShareDifference[];
 }
 
 /** Findings that a message names; its data have all. */
 export const MAX_NAMED_FINDINGS = 20;
 
-function checkFindings(findings: readonly Finding[], options: CloseOptions): void {
+function checkFindings(
+  findings: readonly Finding[],
+  { register, settings }: Books,
+  options: CloseOptions,
+): void {
   const refused = findings.filter(
     ({ kind }) =>
       (kind === 'gap' && options.allowGaps !== true) ||
@@ -70,11 +79,46 @@ function checkFindings(findings: readonly Finding[], options: CloseOptions): voi
     .map((one) => `${one.kind === 'gap' ? 'missing' : one.kind} at ${describeFinding(one)}`);
   const more = refused.length - named.length;
   if (more > 0) named.push(`and ${more} more`);
+  const needsShares = refused.some(({ kind, first }) => {
+    const day = parseDay(first.slice(0, 'YYYY-MM-DD'.length));
+    return kind === 'gap' && selectDayKey(register, settings, day) === 'as-delivered';
+  });
+  const hint = needsShares
+    ? "The key as-delivered needs the DSO's shares as well as the metered values; if the DSO " +
+      'does not deliver them for every point, change the key. '
+    : '';
   throw new ProtocolError(
     'CHECK_FAILED',
-    `nothing was closed, because values are ${named.join('; ')}. Import the final values, close ` +
-      'fewer days, or accept them and let a later run correct them',
+    `nothing was closed, because values are ${named.join('; ')}. ${hint}Import the final ` +
+      'values, close fewer days, or accept them and let a later run correct them',
     { findings: kinds.join(' ') },
+  );
+}
+
+function checkDifferences(
+  differences: readonly ShareDifference[],
+  { settings }: Books,
+  options: CloseOptions,
+): void {
+  if (differences.length === 0 || settings.onDifference !== 'stop') return;
+  if (options.allowDifferences === true || options.dryRun === true) return;
+  const named = differences.slice(0, MAX_NAMED_FINDINGS).map((one) => {
+    const [billed, booked] = [one.billedMicroKwh, one.bookedMicroKwh].map((microKwh) =>
+      printMinimal(microKwh, 6),
+    );
+    return `${one.member} ${one.name} (${one.direction}) ${billed} kWh, booked ${booked} kWh`;
+  });
+  if (differences.length > named.length)
+    named.push(`and ${differences.length - named.length} more`);
+  const remedy = differences.some(({ isAdjusted }) => isAdjusted)
+    ? "The DSO's shares of consumers and producers do not add up. Check that the member list " +
+      'has every metering point and its factor, ask the DSO for complete values,'
+    : "Change the key to as-delivered to bill the DSO's shares,";
+  throw new ProtocolError(
+    'CHECK_FAILED',
+    'nothing was closed, because the invoices would have other shares than the DSO booked: ' +
+      `${named.join('; ')}. ${remedy} or accept the differences`,
+    { findings: 'difference' },
   );
 }
 
@@ -152,17 +196,28 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
   const plan: Omit<RunPlan, 'issueDay'> = {
     ...{ ...span, chainId: actor.chainId, onProgress: options.onProgress },
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
-    checkFindings: (findings) => checkFindings(findings, options),
+    checkFindings({ findings, differences }) {
+      checkFindings(findings, books, options);
+      checkDifferences(differences, books, options);
+    },
   };
   const freeze = (): RunReport => {
     const series = takeSeries(register, { isNewRun: closed === undefined });
-    const { findings, issued } = freezeWithDocuments(register, { ...plan, issueDay, series });
+    const { findings, differences, issued } = freezeWithDocuments(register, {
+      ...plan,
+      issueDay,
+      series,
+    });
     check();
     if (options.dryRun !== true)
       saveRunDocuments(register, { ...span, day: issueDay, stage: 'frozen' }, issued);
     if (closed !== undefined) markMailsUncertain(register, run);
     const outcome = options.dryRun === true ? 'dry-run' : 'closed';
-    return { ...reportRun(books, listRuns(register).at(-1) as Run, outcome), findings };
+    return {
+      ...reportRun(books, listRuns(register).at(-1) as Run, outcome),
+      findings,
+      differences,
+    };
   };
   return options.dryRun === true ? register.rehearse(freeze) : register.transact(freeze);
 }
@@ -172,7 +227,10 @@ function reportRun(books: Books, run: Run, outcome: RunReport['outcome']): RunRe
   return {
     ...{ run: run.run, from: formatDay(run.firstDay), to: formatDay(run.lastDay), outcome },
     ...{ currency: books.settings.currency, sharedMicroKwh: boughtMicroKwh },
-    ...{ totalCents, correctionCents, findings: [] },
+    totalCents,
+    correctionCents,
+    findings: [],
+    differences: [],
     invoices: listInvoices(books.register, run).map(({ data }) => ({
       ...{ number: data.number, kind: data.kind, member: data.member.number },
       ...{ name: data.member.name, totalCents: BigInt(data.totalCents) },
@@ -200,7 +258,8 @@ async function prepareRun(books: Books, actor: Actor, options: CloseOptions): Pr
 
 /**
  * Closes the open days up to the one given, or finishes an interrupted close. Throws CHECK_FAILED
- * for gaps and provisional values, NOT_FOUND for missing prices, CONFLICT during another close.
+ * for gaps, provisional values and shares that differ from the DSO's, NOT_FOUND for missing prices,
+ * CONFLICT during another close.
  */
 export function closeRun(
   register: Register,

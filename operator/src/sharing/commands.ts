@@ -23,7 +23,7 @@ import {
 import type { Register } from '../register/database.js';
 import { selectMember } from '../register/editMember.js';
 import { type OpenOptions, useRegister } from '../register/register.js';
-import { readSettings } from '../register/settings.js';
+import { readSettings, type Settings } from '../register/settings.js';
 import { openCentre, type SubmitOptions } from '../signing/submit.js';
 import { auditBooks } from './audit.js';
 import { writeBills } from './bills.js';
@@ -31,7 +31,7 @@ import { openBooks } from './books.js';
 import { type CloseOptions, closeRun, type RunReport } from './close.js';
 import { saveSupplier } from './invoices.js';
 import { readPriceSeries } from './priceSeries.js';
-import { createProgress, printFindings, printResult } from './printFindings.js';
+import { createProgress, printDifferences, printFindings, printResult } from './printFindings.js';
 import { publishIndex, publishTariff } from './publishPrices.js';
 import { type SetUp, setUpSharing } from './setUp.js';
 import { previewMember, readStatus } from './status.js';
@@ -57,6 +57,11 @@ const loadNativeModule = (): unknown => openCrypto(() => undefined);
 
 const formatKwh = (microKwh: bigint): string => printMinimal(microKwh, 6);
 
+function printFallback({ key, fallbackKey }: Settings): void {
+  if (key === 'as-delivered' && fallbackKey !== undefined)
+    printLine(`Until the DSO's files carry shares, days are billed by the key ${fallbackKey}.`);
+}
+
 export async function runInit(options: Options & SetUp): Promise<void> {
   const client = openClient(options);
   const setUp = (register: Register) => setUpSharing(register, client, options);
@@ -67,6 +72,9 @@ export async function runInit(options: Options & SetUp): Promise<void> {
     printLine(
       `Days in ${zone}, intervals of ${intervalMs / 60_000} minutes, money in ${currency}.`,
     );
+    printFallback(settings);
+    if (settings.onDifference === 'stop')
+      printLine('A close stops if it would bill other shares than the DSO booked.');
   });
 }
 
@@ -116,6 +124,7 @@ export async function runStatus(options: Options): Promise<void> {
   printResult(status, options, () => {
     const { community, key, zone, runs, open, completeUntil, pendingCorrections } = status;
     printLine(`${community}: key ${key}, ${zone}`);
+    printFallback(status);
     printTable('Runs', runs, [
       { title: 'run', of: ({ run }) => String(run), right: true },
       { title: 'days', of: ({ from, to }) => `${from} to ${to}` },
@@ -168,13 +177,18 @@ const OUTCOMES: Readonly<Record<RunReport['outcome'], string>> = {
 const FLAGS: Readonly<Record<string, string>> = {
   gap: '--allow-gaps',
   provisional: '--allow-provisional',
+  difference: '--allow-differences',
 };
 
 /** The console shows the same errors, so only the command names its options. */
 function nameFlags(error: unknown): never {
   if (!(error instanceof ProtocolError) || error.data.findings === undefined) throw error;
   const flags = String(error.data.findings).replace(/\w+/g, (kind) => FLAGS[kind] ?? kind);
-  const hint = `To accept them, give ${flags}; \`busbar sharing status\` lists them all`;
+  const more =
+    error.data.findings === 'difference'
+      ? '--dry-run lists them all, and `busbar sharing init --key KEY` changes the key'
+      : '`busbar sharing status` lists them all';
+  const hint = `To accept them, give ${flags}; ${more}`;
   throw new ProtocolError(error.code, `${error.message}. ${hint}`);
 }
 
@@ -207,6 +221,7 @@ export async function runClose(options: SubmitOptions & CloseOptions): Promise<v
       { title: currency, of: (invoice) => printFixed(invoice.totalCents, 2), right: true },
     ]);
     printFindings(report.findings);
+    printDifferences(report.differences);
     const [total, corrected] = [totalCents, correctionCents].map((cents) => printFixed(cents, 2));
     const money = `invoices ${total} ${currency}, corrections ${corrected} ${currency}`;
     printLine(`Shared ${formatKwh(sharedMicroKwh)} kWh; ${money}.`);

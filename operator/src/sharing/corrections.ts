@@ -48,6 +48,8 @@ export const hasSameValues = (a: HeldPoint, b: HeldPoint): boolean =>
 export interface ChangedDay extends DayVersion {
   readonly calendar: LocalDay;
   readonly sums: FrozenSums;
+  /** That of `sums`, unless the DSO's shares have arrived for a day billed by the fallback key. */
+  readonly key: SharingKey;
   readonly before: readonly FrozenPoint[];
   /** With the values and holders in force. A holder's settings stay as they were billed. */
   readonly after: readonly FrozenPoint[];
@@ -106,18 +108,30 @@ export function* listChangedDays(
   for (const version of versions) {
     const { day } = version;
     const sums = readSums(register, version);
-    if (sums === undefined || !runs.some((run) => run.firstDay <= day && day <= run.lastDay))
-      continue;
+    const run = runs.find(({ firstDay, lastDay }) => firstDay <= day && day <= lastDay);
+    if (sums === undefined || run === undefined) continue;
     const [calendar, sources] = [findCalendar(day), new Set<number>()];
-    const source = { calendar, key: sums.key, lookUp: readDay(register, day), sources };
+    const lookUp = readDay(register, day);
     const before = readDayPoints(register, version);
-    const after = listHeldNow(day, before, holders).map((point) => ({
-      ...{ ...point, key: sums.key },
+    const held = listHeldNow(day, before, holders);
+    const hasShares = (point: PointName): boolean =>
+      point.direction === 'generation' ||
+      (lookUp(point, 'shared')?.qualities.every(Boolean) ?? false);
+    const isBooked =
+      run.key === 'as-delivered' &&
+      held.some(({ direction }) => direction === 'consumption') &&
+      held.every(hasShares);
+    const key = isBooked ? run.key : sums.key;
+    const source = { calendar, key, lookUp, sources };
+    const after = held.map((point) => ({
+      ...point,
+      key,
       ...collectPoint(point, source),
     }));
     const changed = [...listUnmatched(after, before), ...listUnmatched(before, after)];
     const points = [...new Set(changed.map(({ id }) => id))];
-    if (points.length > 0) yield { ...version, calendar, sums, before, after, points, sources };
+    if (points.length > 0)
+      yield { ...version, calendar, sums, key, before, after, points, sources };
   }
 }
 
@@ -162,9 +176,9 @@ export function sumPoints(
 
 /** The new version of a day. Its sums stay in the register: the chain never sees them. */
 export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: FrozenPoint[] } {
-  const { sums: old, before, after, calendar } = changed;
+  const { sums: old, key, before, after, calendar } = changed;
   const all = [...after, ...createStandIns(changed)];
-  const shares = allocateShares(old.key, all);
+  const shares = allocateShares(key, all);
   // One stand-in for several members is inexact, so unchanged intervals keep their shares.
   const billed = new Map(before.map((point) => [namePoint(point), point]));
   const olds = after.map((point) => billed.get(namePoint(point)));
@@ -183,7 +197,7 @@ export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: 
     const shared = anew.map((share, at) => (isChanged[at] ? share : (point.shared[at] ?? 0n)));
     return { ...point, measured, shared, blinding: new Uint8Array(0), commitment: undefined };
   });
-  const sums = sumPoints(old.key, calendar.clockMinutes.length, points);
+  const sums = sumPoints(key, calendar.clockMinutes.length, points);
   const [consumption, generation] = DIRECTIONS.map((direction) => {
     const computeGrowth = (read: (point: FrozenPoint) => bigint): bigint => {
       const [now = 0n, then = 0n] = [after, before].map((some) =>
@@ -199,7 +213,7 @@ export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: 
       ...{ measured: sums[direction].measured, shared: sums[direction].shared },
     };
   }) as [FrozenSums['consumption'], FrozenSums['generation']];
-  return { sums: { key: old.key, consumption, generation }, points: points.slice(0, after.length) };
+  return { sums: { key, consumption, generation }, points: points.slice(0, after.length) };
 }
 
 export interface CorrectionContext {

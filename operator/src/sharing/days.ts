@@ -1,15 +1,12 @@
 // Collects one day's values from the register for the allocation, and finds what an operator must
 // know before the day is billed (docs/operators/sharing.md).
-import { largest } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { applyFactor, listDifferences } from '../../../market/src/sharing/allocate.js';
 import { formatInterval } from '../../../market/src/sharing/dates.js';
 import type { Direction, LocalDay, SharingKey } from '../../../market/src/sharing/model.js';
 import { createLocalDay } from '../../../rpc/src/sharing/calendar.js';
-import type { Quantity } from '../intervals/series.js';
-import type { PointName } from '../register/points.js';
 import type { Settings } from '../register/settings.js';
-import type { DayValues } from '../register/values.js';
+import { findBookedShares, type LookUpValues } from './dsoShares.js';
 import type { HeldPoint } from './frozen.js';
 
 /** Reports the progress of long work. */
@@ -67,7 +64,7 @@ export function createCalendars({ zone, intervalMs }: Settings): (day: number) =
 export interface DaySource {
   readonly calendar: LocalDay;
   readonly key: SharingKey;
-  readonly lookUp: (point: PointName, quantity: Quantity) => DayValues | undefined;
+  readonly lookUp: LookUpValues;
   /** Receives gaps and provisional values. */
   readonly findings?: Pick<Findings, 'add'>;
   /** Receives the ids of the files that supplied values. */
@@ -84,17 +81,12 @@ export function collectPoint(
   const own = lookUp(point, 'metered');
   const metered = own?.microKwh ?? zeros();
   const needed = [own];
-  let delivered: readonly bigint[] | undefined;
-  if (key === 'as-delivered') {
-    const shared = lookUp(point, 'shared');
-    const surplus = direction === 'generation' && !shared ? lookUp(point, 'surplus') : undefined;
-    if (direction === 'consumption' || (shared ?? surplus)) needed.push(shared ?? surplus);
-    delivered =
-      shared?.microKwh ??
-      surplus?.microKwh.map((left, i) =>
-        largest(applyFactor(metered[i] ?? 0n, factorPpm) - left, 0n),
-      );
-  }
+  const needsShares = key === 'as-delivered';
+  const booked = needsShares
+    ? findBookedShares({ id, direction, factorPpm, metered }, lookUp)
+    : undefined;
+  if (needsShares && (direction === 'consumption' || booked !== undefined)) needed.push(booked);
+  const delivered = booked?.microKwh;
   for (const values of needed) for (const source of values?.sources ?? []) sources?.add(source);
   for (let at = 0; findings !== undefined && at < metered.length; at++) {
     const isMissing = needed.some((values) => values?.qualities[at] === undefined);

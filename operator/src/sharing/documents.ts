@@ -13,8 +13,7 @@ import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { readSettings } from '../register/settings.js';
 import { findSavingCents } from './bills.js';
-import type { Finding } from './days.js';
-import { type FrozenBill, freezeRun, type RunPlan } from './freeze.js';
+import { type FrozenBill, freezeRun, type RunFindings, type RunPlan } from './freeze.js';
 import { findSupplier, type MemberDay } from './invoices.js';
 
 const MICRO_KWH_PER_WH = 1000n;
@@ -80,7 +79,7 @@ function describeCorrection(bill: FrozenBill, { side }: BillPart, language: Lang
 export function freezeWithDocuments(
   register: Register,
   plan: RunPlan,
-): { readonly findings: readonly Finding[]; readonly issued: readonly Issued[] } {
+): RunFindings & { readonly issued: readonly Issued[] } {
   const community = readCommunity(register);
   const { currency } = readSettings(register);
   const issuing = { register, community, currency, run: plan.run, day: plan.issueDay };
@@ -103,5 +102,5 @@ export function freezeWithDocuments(
     const documents = completeDrafts(issuing, { member, isCorrection }, drafts);
     issued.push({ member, isCorrection, documents, days: listChartDays(days) });
   };
-  return { findings: freezeRun(register, { ...plan, onBill }), issued };
+  return { issued, ...freezeRun(register, { ...plan, onBill }) };
 }

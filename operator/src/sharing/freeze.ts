@@ -21,7 +21,7 @@ import { formatNumber } from '../invoices/runTable.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { coversDay, listPoints, type Point } from '../register/points.js';
-import { readSettings, type Settings } from '../register/settings.js';
+import { readSettings, type Settings, selectDayKey } from '../register/settings.js';
 import { listSources } from '../register/sources.js';
 import { readDay } from '../register/values.js';
 import {
@@ -42,6 +42,7 @@ import {
   inspectDay,
   type OnProgress,
 } from './days.js';
+import { ShareComparison, type ShareDifference } from './dsoShares.js';
 import {
   type FrozenPoint,
   type FrozenSums,
@@ -69,13 +70,19 @@ export interface FrozenBill extends Pick<Correction, 'corrected'> {
   readonly remarkKinds: readonly RemarkKind[];
 }
 
+/** What the operator must know about the days of a run. */
+export interface RunFindings {
+  readonly findings: readonly Finding[];
+  readonly differences: readonly ShareDifference[];
+}
+
 export interface RunPlan extends Pick<Run, 'run' | 'firstDay' | 'lastDay'> {
   readonly chainId: Hash;
   readonly prices: Prices;
   /** The local day on which the invoices are issued. */
   readonly issueDay: number;
   /** Called when the days are allocated; it throws to refuse them. */
-  readonly checkFindings: (findings: readonly Finding[]) => void;
+  readonly checkFindings: (found: RunFindings) => void;
   /** The series of the numbers; empty unless the register was restored. */
   readonly series?: string;
   readonly onBill?: (bill: FrozenBill) => void;
@@ -89,6 +96,7 @@ interface Freezing extends RunPlan {
   readonly points: readonly Point[];
   readonly findCalendar: (day: number) => LocalDay;
   readonly findings: Findings;
+  readonly comparison: ShareComparison;
   readonly sources: Set<number>;
   readonly exposed: Map<number, number>;
 }
@@ -123,7 +131,7 @@ function checkSums(day: number, sums: FrozenSums): void {
 
 function freezeDay(freezing: Freezing, day: number): void {
   const { register, chainId, run, findings, sources } = freezing;
-  const { key } = freezing.settings;
+  const key = selectDayKey(register, freezing.settings, day);
   const calendar = freezing.findCalendar(day);
   const source = { calendar, key, lookUp: readDay(register, day), findings, sources };
   const held = freezing.points
@@ -139,6 +147,7 @@ function freezeDay(freezing: Freezing, day: number): void {
     const context = { chainId, kind: 'day', point: point.id, day, run, values } as const;
     return { blinding: deriveBlinding(member.secret, context), ...values };
   });
+  freezing.comparison.addDay(points, source.lookUp);
   const sums = sumPoints(key, calendar.clockMinutes.length, points);
   checkSums(day, sums);
   saveDay(register, { run, day }, { sums, points });
@@ -223,11 +232,13 @@ function freezeInvoices(freezing: Freezing, run: Run): void {
 }
 
 /** Throws NOT_FOUND for a missing tariff, group or price, TOO_LARGE, and as `checkFindings`. */
-export function freezeRun(register: Register, plan: RunPlan): readonly Finding[] {
+export function freezeRun(register: Register, plan: RunPlan): RunFindings {
   const settings = readSettings(register);
+  const members = new Map(listMembers(register).map((member) => [member.id, member]));
   const freezing: Freezing = {
     ...{ ...plan, register, settings, findCalendar: createCalendars(settings) },
-    members: new Map(listMembers(register).map((member) => [member.id, member])),
+    members,
+    comparison: new ShareComparison(members),
     points: listPoints(register),
     ...{ findings: new Findings(), sources: new Set<number>(), exposed: new Map() },
   };
@@ -238,7 +249,8 @@ export function freezeRun(register: Register, plan: RunPlan): readonly Finding[]
     freezeDay(freezing, day);
     plan.onProgress?.('allocating days', i + 1, days.length);
   }
-  plan.checkFindings(freezing.findings.list());
+  const found = { findings: freezing.findings.list(), differences: freezing.comparison.list() };
+  plan.checkFindings(found);
   freezeChangedDays(freezing);
   const sources = listSources(register);
   const run: Run = {
@@ -254,5 +266,5 @@ export function freezeRun(register: Register, plan: RunPlan): readonly Finding[]
   for (const { id, salt, hash } of files)
     register.run('INSERT INTO run_sources VALUES (?, ?, ?)', run.run, id, hashSalted(salt, hash));
   freezeInvoices(freezing, run);
-  return freezing.findings.list();
+  return found;
 }

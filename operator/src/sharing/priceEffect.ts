@@ -13,6 +13,7 @@ import {
 import type { PointShares, SharingKey } from '../../../market/src/sharing/model.js';
 import { listMembers, type Member } from '../register/members.js';
 import { coversDay, listPoints } from '../register/points.js';
+import { selectDayKey } from '../register/settings.js';
 import { listValueDays, readDay } from '../register/values.js';
 import { type Books, fetchIndex } from './books.js';
 import { collectPoint, createCalendars, type DaySource, type OnProgress } from './days.js';
@@ -53,19 +54,20 @@ class Tally {
   sharedMicroKwh = 0n;
   /** By member, in 10^-17 currency. */
   readonly #amounts = new Map<number, bigint>();
-  readonly #scenario: Scenario;
+  readonly #tariff: Scenario['tariff'];
   readonly #members: ReadonlyMap<number, Member>;
   readonly #indexes: readonly IndexPart[];
 
   constructor(scenario: Scenario, members: readonly Member[], indexes: readonly IndexPart[]) {
-    this.#scenario = scenario;
+    this.#tariff = scenario.tariff;
     this.#members = new Map(members.map((member) => [member.id, member]));
     this.#indexes = indexes;
   }
 
-  addDay(points: ReturnType<typeof listPoints>, source: Omit<DaySource, 'key'>): void {
-    const { key, tariff } = this.#scenario;
-    const held = points.map((point) => collectPoint(point, { ...source, key }));
+  addDay(points: ReturnType<typeof listPoints>, source: DaySource): void {
+    const { key } = source;
+    const tariff = this.#tariff;
+    const held = points.map((point) => collectPoint(point, source));
     const shares = allocateShares(key, held);
     const byMember = new Map<Member, InvoicePoint[]>();
     for (const [i, { id, direction, metered, member: holder }] of held.entries()) {
@@ -112,7 +114,10 @@ export async function computePriceEffect(
       for (const [i, day] of days.entries()) {
         const source = { calendar: findCalendar(day), lookUp: readDay(register, day) };
         const held = points.filter((point) => coversDay(point, day));
-        for (const tally of [before, after]) tally.addDay(held, source);
+        const selectKey = ({ key }: Scenario): SharingKey =>
+          selectDayKey(register, { ...settings, key }, day);
+        before.addDay(held, { key: selectKey(scenarios[0]), ...source });
+        after.addDay(held, { key: selectKey(scenarios[1]), ...source });
         onProgress?.('days', i + 1, days.length);
       }
     } catch (error) {

@@ -82,6 +82,7 @@ export async function describeSharingPrices(books: Books) {
   const firstOpenDay = findFirstOpenDay(register);
   return {
     key: settings.key,
+    fallbackKey: settings.fallbackKey,
     versions: versions.sort((a, b) => a.fromDay - b.fromDay),
     indexes: await Promise.all(indexes),
     /** The first day that is billed next, once there are values. */

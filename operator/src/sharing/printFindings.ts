@@ -1,7 +1,9 @@
 // What `busbar sharing` and `busbar audit` print: progress, findings and JSON.
-import { type JsonOption, printDiagnostic, printJson, printLine } from '../print.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import { type JsonOption, printDiagnostic, printJson, printLine, printTable } from '../print.js';
 import { MAX_NAMED_FINDINGS } from './close.js';
 import { describeFinding, type Finding, type FindingKind, type OnProgress } from './days.js';
+import type { ShareDifference } from './dsoShares.js';
 
 const PROGRESS_MS = 2000;
 
@@ -30,6 +32,18 @@ const TITLES: Readonly<Record<FindingKind, string>> = {
   unreconciled: "The DSO's shares do not add up, and were adjusted",
   recomputed: "The DSO's shares are booked, but differ from our recomputation",
 };
+
+export function printDifferences(differences: readonly ShareDifference[]): void {
+  if (differences.length === 0) return;
+  printTable('Warning: the invoices have other shares than the DSO booked (kWh)', differences, [
+    { title: 'member', of: ({ member, name }) => `${member} ${name}` },
+    { title: 'direction', of: ({ direction }) => direction },
+    { title: 'billed', of: (one) => printFixed(one.billedMicroKwh, 6), right: true },
+    { title: 'booked', of: (one) => printFixed(one.bookedMicroKwh, 6), right: true },
+    { title: 'intervals', of: ({ intervals }) => String(intervals), right: true },
+    { title: 'days', of: ({ from, to }) => (from === to ? from : `${from} to ${to}`) },
+  ]);
+}
 
 export function printFindings(findings: readonly Finding[]): void {
   for (const [kind, title] of Object.entries(TITLES)) {

@@ -57,7 +57,7 @@ export async function rehearseRun(
     // Days whose values cannot have arrived yet would only be reported as gaps.
     const knownDay = Math.max(firstDay, listValueDays(register).at(-1) ?? firstDay);
     const lastDay = isOver ? askedDay : Math.min(askedDay, knownDay);
-    const { findings, issued } = freezeWithDocuments(register, {
+    const { findings, differences, issued } = freezeWithDocuments(register, {
       ...{ run: listRuns(register).length + 1, firstDay, lastDay, issueDay: today, prices },
       chainId: chainId as RunPlan['chainId'],
       ...{ checkFindings: () => undefined, onProgress: wish.onProgress },
@@ -65,6 +65,8 @@ export async function rehearseRun(
     return {
       ...{ firstDay, lastDay, isOver, issued, currency: settings.currency, newMembers: [] },
       findings: groupFindings(register, findings),
+      differences,
+      stopsAtDifference: settings.onDifference === 'stop',
     };
   });
 }

@@ -10,7 +10,12 @@ import { marketOf } from '../connection/marketNow.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { MAX_FIELD_CHARS } from '../register/limits.js';
-import { findSettings, type Settings, writeSettings } from '../register/settings.js';
+import {
+  findSettings,
+  recordImportedShares,
+  type Settings,
+  writeSettings,
+} from '../register/settings.js';
 import { CHAIN_META } from './books.js';
 import { listRuns } from './frozen.js';
 
@@ -18,6 +23,9 @@ import { listRuns } from './frozen.js';
 export interface SetUp {
   readonly zone?: string | undefined;
   readonly key?: string | undefined;
+  /** A key other than `as-delivered`, or `none`. */
+  readonly fallbackKey?: string | undefined;
+  readonly onDifference?: string | undefined;
   readonly market?: string | undefined;
   readonly name?: string | undefined;
   readonly address?: string | undefined;
@@ -42,6 +50,30 @@ function selectMarket(parameters: Parameters, id: string | undefined) {
   throw new ProtocolError('WRONG_MECHANISM', `${why}: see docs/operators/sharing.md`);
 }
 
+/** A setting that was never given stays absent. */
+function parseShareSettings(
+  given: SetUp,
+  old?: Settings,
+): Pick<Settings, 'fallbackKey' | 'onDifference'> {
+  const parse = <Word extends string>(
+    flag: string,
+    text: string | undefined,
+    words: readonly Word[],
+  ): Word | undefined => {
+    const word = words.find((one) => one === text);
+    if (word !== undefined || text === undefined) return word;
+    throw new ProtocolError('USAGE', `${flag}: expected one of ${words.join(', ')}`);
+  };
+  const keys = ['dynamic', 'static', 'priority', 'none'] as const;
+  const fallbackKey = parse('--fallback-key', given.fallbackKey, keys) ?? old?.fallbackKey;
+  const onDifference =
+    parse('--on-difference', given.onDifference, ['stop', 'warn'] as const) ?? old?.onDifference;
+  return {
+    ...(fallbackKey !== undefined && fallbackKey !== 'none' && { fallbackKey }),
+    ...(onDifference !== undefined && { onDifference }),
+  };
+}
+
 function createSettings(parameters: Parameters, given: SetUp, old?: Settings): Settings {
   const market = selectMarket(parameters, given.market ?? old?.market);
   const zone = given.zone ?? old?.zone;
@@ -61,6 +93,7 @@ function createSettings(parameters: Parameters, given: SetUp, old?: Settings): S
     key,
     market: market.id,
     currency: parameters.money.currency,
+    ...parseShareSettings(given, old),
   };
 }
 
@@ -90,6 +123,7 @@ export async function setUpSharing(
         'chain, market and zone cannot change after the first run',
       );
     writeSettings(register, settings);
+    if (given.fallbackKey !== undefined) recordImportedShares(register);
     const issuer = readIssuer(register);
     const { address = issuer.address, vatId = issuer.vatId, iban = issuer.iban } = given;
     writeCommunity(register, { address, vatId, iban });

@@ -3,12 +3,12 @@ import { divHalfAway, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
 import { computeDate } from '../../../market/src/sharing/dates.js';
-import type { Direction, PointShares } from '../../../market/src/sharing/model.js';
+import type { Direction, PointShares, SharingKey } from '../../../market/src/sharing/model.js';
 import { formatDay } from '../../../rpc/src/sharing/calendar.js';
 import type { Register } from '../register/database.js';
 import type { Member } from '../register/members.js';
 import { coversDay, listPoints } from '../register/points.js';
-import { readSettings, type Settings } from '../register/settings.js';
+import { readSettings, type Settings, selectDayKey } from '../register/settings.js';
 import { listValueDays, readDay } from '../register/values.js';
 import { listChangedDays } from './corrections.js';
 import { collectPoint, createCalendars, type Finding, Findings, type OnProgress } from './days.js';
@@ -35,17 +35,19 @@ function listOpenDays(register: Register): number[] {
 function visitOpenDays(
   register: Register,
   options: { readonly findings?: Findings; readonly onProgress?: OnProgress | undefined },
-  visit: (day: number, points: readonly HeldPoint[]) => void,
+  visit: (day: number, points: readonly HeldPoint[], key: SharingKey) => void,
 ): number[] {
   const settings = readSettings(register);
   const [findCalendar, points] = [createCalendars(settings), listPoints(register)];
   const days = listOpenDays(register);
   for (const [i, day] of days.entries()) {
     const lookUp = readDay(register, day);
-    const source = { ...options, calendar: findCalendar(day), key: settings.key, lookUp };
+    const key = selectDayKey(register, settings, day);
+    const source = { ...options, calendar: findCalendar(day), key, lookUp };
     visit(
       day,
       points.flatMap((point) => (coversDay(point, day) ? collectPoint(point, source) : [])),
+      key,
     );
     options.onProgress?.('reading days', i + 1, days.length);
   }
@@ -112,9 +114,8 @@ export function previewMember(
   onProgress?: OnProgress,
 ): Preview {
   return register.read(() => {
-    const { key } = readSettings(register);
     const days: PreviewDay[] = [];
-    const open = visitOpenDays(register, { onProgress }, (day, points) => {
+    const open = visitOpenDays(register, { onProgress }, (day, points, key) => {
       if (!points.some((point) => point.member === member.id)) return;
       const shares = allocateShares(key, points);
       for (const [i, { id, direction, metered, member: holder }] of points.entries()) {

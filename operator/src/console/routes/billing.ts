@@ -48,14 +48,16 @@ export const billingRoutes = {
       ...span,
       allowGaps: z.boolean().optional(),
       allowProvisional: z.boolean().optional(),
+      allowDifferences: z.boolean().optional(),
     }),
     isLong: true,
     needsPassword: ({ month, to }) => (month ?? to) !== undefined,
-    describe: ({ month, to, allowGaps, allowProvisional }) =>
+    describe: ({ month, to, allowGaps, allowProvisional, allowDifferences }) =>
       [
         month ?? to ?? 'resume',
         allowGaps && 'with gaps',
         allowProvisional && 'with provisional values',
+        allowDifferences && "with shares that differ from the DSO's",
       ]
         .filter(Boolean)
         .join(', '),

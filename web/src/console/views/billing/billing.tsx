@@ -30,7 +30,11 @@ function ClosePart(props: { readonly preview: Preview; readonly status: Status }
   const { obstacles } = preview;
   const close = (values: Readonly<Record<string, string>>) =>
     action.run(async (onProgress) => {
-      const allowed = { allowGaps: 'gap' in values, allowProvisional: 'provisional' in values };
+      const allowed = {
+        allowGaps: 'gap' in values,
+        allowProvisional: 'provisional' in values,
+        allowDifferences: 'difference' in values,
+      };
       const closed = await call(
         'billing_close',
         { month: status.next?.month, ...allowed },
@@ -38,7 +42,11 @@ function ClosePart(props: { readonly preview: Preview; readonly status: Status }
       );
       if (route.value.view === 'billing') location.hash = hrefOf('billing', [String(closed.run)]);
     });
-  const consents = { gap: words().allowGaps, provisional: words().allowProvisional };
+  const consents = {
+    gap: words().allowGaps,
+    provisional: words().allowProvisional,
+    difference: words().allowDifferences,
+  };
   return (
     <Form onSubmit={close}>
       {Object.entries(consents)

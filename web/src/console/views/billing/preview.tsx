@@ -8,6 +8,7 @@ import { type Column, Table } from '../../kit/controls.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
+import { Differences } from './differences.js';
 import { useSearch } from './search.js';
 import { words } from './words.js';
 
@@ -118,6 +119,7 @@ export function PreviewPart(props: {
       <p class="small quiet">
         {words().previewSpan(formatDate(preview.from), formatDate(preview.to))} · {words().negative}
       </p>
+      <Differences differences={preview.differences} />
       <Remarks preview={preview} />
       {search}
       <div class="long-table">

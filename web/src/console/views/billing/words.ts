@@ -69,6 +69,20 @@ const en = {
   more: (count: number) => `and ${count} more`,
   allowGaps: 'Count missing values as 0 and correct them later',
   allowProvisional: 'Bill provisional values and correct them later',
+  allowDifferences: "Bill these amounts although they differ from the grid operator's",
+  differences: {
+    title: 'The invoices have other shares than the grid operator booked',
+    why:
+      'Suppliers bill whatever the grid operator did not book as shared, so members would pay ' +
+      'for the difference twice, or not at all.',
+    otherKey: 'To bill the booked shares, choose “As the grid operator did” as the key.',
+    unbalanced:
+      'The booked shares of consumers and producers do not add up. Check that every metering ' +
+      'point is entered, and ask the grid operator for complete values.',
+    toKey: 'Go to the prices',
+    billed: 'On the invoice',
+    booked: 'Grid operator',
+  },
   close: (month: string) => `Close ${month}`,
   interrupted: 'The close was interrupted. Nothing is lost.',
   held: 'The month is closed, but its backup failed. Nothing can be sent until a backup succeeds.',
@@ -169,6 +183,20 @@ export const words = wordsOf<typeof en>({
     more: (count) => `und ${count} weitere`,
     allowGaps: 'Fehlende Werte als 0 zählen und später korrigieren',
     allowProvisional: 'Vorläufige Werte abrechnen und später korrigieren',
+    allowDifferences: 'Diese Mengen abrechnen, obwohl sie von denen des Netzbetreibers abweichen',
+    differences: {
+      title: 'Die Rechnungen enthalten andere Anteile, als der Netzbetreiber gebucht hat',
+      why:
+        'Was der Netzbetreiber nicht als geteilt gebucht hat, verrechnet der Lieferant. ' +
+        'Mitglieder würden die Differenz doppelt oder gar nicht bezahlen.',
+      otherKey: 'Für die gebuchten Anteile wählen Sie den Schlüssel „Wie der Netzbetreiber“.',
+      unbalanced:
+        'Die gebuchten Anteile von Verbrauchern und Erzeugern gehen nicht auf. Prüfen Sie, ob ' +
+        'alle Zählpunkte eingetragen sind, und bitten Sie den Netzbetreiber um vollständige Werte.',
+      toKey: 'Zu den Preisen',
+      billed: 'Auf der Rechnung',
+      booked: 'Netzbetreiber',
+    },
     close: (month) => `${month} abschließen`,
     interrupted: 'Der Abschluss wurde unterbrochen. Nichts ging verloren.',
     held:
@@ -260,6 +288,17 @@ export const words = wordsOf<typeof en>({
     more: (count) => `另有 ${count} 位`,
     allowGaps: '将缺失数据按 0 计算，之后再更正',
     allowProvisional: '按暂定值结算，之后再更正',
+    allowDifferences: '即使与电网公司的数据不同，仍按这些电量结算',
+    differences: {
+      title: '账单中的份额与电网公司登记的不同',
+      why: '电网公司未登记为共享的电量由售电公司收费，因此成员会为差额重复付费或漏付。',
+      otherKey: '如需按登记的份额结算，请将分配方式改为“以电网公司为准”。',
+      unbalanced:
+        '用电方与发电方的登记份额合计不符。请检查是否已录入所有计量点，并向电网公司索取完整数据。',
+      toKey: '前往价格',
+      billed: '账单电量',
+      booked: '电网公司',
+    },
     close: (month) => `结算${month}`,
     interrupted: '结账被中断，没有任何损失。',
     held: '本月已结账，但备份失败。备份成功之前无法发送。',

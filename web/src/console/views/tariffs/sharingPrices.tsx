@@ -29,6 +29,7 @@ const words = wordsOf({
     final: 'A published price never changes. Known prices are skipped.',
     ...{ key: 'How the energy is divided', change: 'Use this key' },
     keyHint: 'The key holds for all days that are not closed yet.',
+    fallback: (key: string) => `Until its files carry shares, the key is “${key}”.`,
     keys: {
       dynamic: ['By consumption', 'In proportion to what each member uses at that moment.'],
       static: [
@@ -51,6 +52,7 @@ const words = wordsOf({
     final: 'Ein veröffentlichter Preis ändert sich nie. Bekannte Preise werden übersprungen.',
     ...{ key: 'So wird die Energie aufgeteilt', change: 'Diesen Schlüssel verwenden' },
     keyHint: 'Der Schlüssel gilt für alle Tage, die noch nicht abgeschlossen sind.',
+    fallback: (key) => `Bis seine Dateien Anteile enthalten, gilt „${key}“.`,
     keys: {
       dynamic: ['Nach Verbrauch', 'Im Verhältnis dazu, was jedes Mitglied gerade verbraucht.'],
       static: [
@@ -76,6 +78,7 @@ const words = wordsOf({
     final: '价格一经发布便不可更改。已有的价格会被跳过。',
     ...{ key: '电量的分配方式', change: '使用此分配方式' },
     keyHint: '该方式适用于所有尚未结算的日期。',
+    fallback: (key) => `在其文件包含份额之前，采用“${key}”。`,
     keys: {
       dynamic: ['按用电量', '按各成员当时的用电量比例分配。'],
       static: ['按固定份额', '每位成员最多获得自己的份额，未用完的送入电网。'],
@@ -128,7 +131,8 @@ function IndexPrices({ name, untilMs }: Sharing['indexes'][number]): JSX.Element
   );
 }
 
-function AllocationKey({ current }: { readonly current: Key }): JSX.Element {
+function AllocationKey({ sharing }: { readonly sharing: Sharing }): JSX.Element {
+  const { key: current, fallbackKey } = sharing;
   const action = useAction();
   const [shown, setShown] = useState<{ key: Key; effect: ResultOf<'tariffs_previewKey'> }>();
   const preview = (key: Key) =>
@@ -150,6 +154,9 @@ function AllocationKey({ current }: { readonly current: Key }): JSX.Element {
             <span>
               <b>{keys[key][0]}</b>
               <small class="quiet below">{keys[key][1]}</small>
+              {key === 'as-delivered' && fallbackKey !== undefined && (
+                <small class="quiet below">{words().fallback(keys[fallbackKey][0] ?? '')}</small>
+              )}
             </span>
           </button>
         ))}
@@ -199,7 +206,7 @@ export function SharingPrices({ sharing }: { readonly sharing: Sharing }): JSX.E
           {sharing.indexes.map((index) => (
             <IndexPrices key={index.name} {...index} />
           ))}
-          <AllocationKey current={sharing.key} />
+          <AllocationKey sharing={sharing} />
         </div>
       </div>
     </>
