@@ -44,13 +44,14 @@ const EDA_COLUMNS = [
   [3, 'GENERATION', 'Gesamte gemeinschaftliche Erzeugung [KWH]', 0.2],
   [3, 'GENERATION', 'Gesamt/Überschusserzeugung, Gemeinschaftsüberschuss [KWH]', 0.14],
 ] as const;
+type EdaColumn = (typeof EDA_COLUMNS)[number];
 
 /** The sheet `Energiedaten` for 30 April, with invented values and the portal's spellings. */
 export function formatEdaSheet(year: number): string {
   const formatCell = (cell: string | number): string =>
     typeof cell === 'number' ? `<c><v>${cell}</v></c>` : `<c t="str"><v>${cell}</v></c>`;
-  const formatRow = (first: string, read: (column: (typeof EDA_COLUMNS)[number]) => unknown[]) =>
-    `<row>${first}${(EDA_COLUMNS.flatMap(read) as (string | number)[]).map(formatCell).join('')}</row>`;
+  const formatRow = (first: string, read: (column: EdaColumn) => (string | number)[]): string =>
+    `<row>${first}${EDA_COLUMNS.flatMap(read).map(formatCell).join('')}</row>`;
   const day = (Date.UTC(year, 3, 30) - Date.UTC(1899, 11, 30)) / DAY_MS;
   return [
     `<row>${formatCell('Sample with invented values')}</row>`,

@@ -155,7 +155,7 @@ test('every key balances within the measured sums, whatever the order of the poi
   fc.assert(fc.property(fc.constantFrom(...SHARING_KEYS), communities, holds), { numRuns: 600 });
 });
 
-test('as-delivered changes a consumer’s figure only if it must, and names more than rounding', () => {
+test('as-delivered changes a consumer’s figure only if it must, and names the cut', () => {
   const holds = (points: PointValues[]): void => {
     const shares = allocateShares('as-delivered', points);
     const named = listDifferences(points).filter((one) => one.kind === 'unreconciled');
