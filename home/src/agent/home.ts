@@ -4,6 +4,7 @@ import type { MarketConfig } from '../../../core/src/markets.js';
 import type { KeyPair } from '../../../node/src/crypto/backend.js';
 import type { Bid } from './bid.js';
 import type { ChainFacts, OpenTie, OwnAccount } from './chain.js';
+import type { SettledEnergy } from './devices/demand.js';
 import type { AgentEvent } from './events.js';
 import type { Forecast, Guess } from './forecast.js';
 import type { Keep } from './keep.js';
@@ -64,6 +65,8 @@ export interface HomeTies {
 export interface Devices {
   /** Before the agent bids: plans again where something has changed. */
   turn(sight: Sight, nowMs: number): void;
+  /** Takes each of the home's bills, which show when neighbours lack energy. */
+  settle(settled: SettledEnergy): void;
   /** What the meter would have counted without them: no forecast is to learn their plan. */
   house(past: readonly Counted[], periodMs: number): readonly Counted[];
   /** What the meter will count of a guess of the house. */

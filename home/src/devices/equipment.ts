@@ -7,7 +7,7 @@ import type { Car } from '../agent/devices/stay.js';
 import type { Equipment } from '../agent/devices/steward.js';
 import type { DeviceSettings } from './settings.js';
 
-export type Described = Pick<DeviceSettings, DeviceName | 'evcc'>;
+export type Described = Pick<DeviceSettings, DeviceName | 'evcc' | 'flexible'>;
 
 const unitsOf = (kilo: number): bigint => BigInt(Math.round(kilo * 1000));
 const minuteIn = (text: string): number => present(minuteOf(text), 'the form has read the time');
@@ -31,6 +31,7 @@ export function equipmentOf(described: Described, priceDecimals: number): Equipm
       lossPercent: BigInt(battery.lossPercent),
       wear: parsePrice(battery.wearPerKwh, 'battery.wearPerKwh'),
       reserveWh: (unitsOf(battery.capacityKwh) * BigInt(battery.reservePercent)) / 100n,
+      ...(battery.sellToNeighbours === true && { sellsToNeighbours: true }),
       ...(described.evcc?.batteryModes && { modes: described.evcc.batteryModes }),
     },
     car: car && convertLoad({ from: car.pluggedFrom, ...car }),

@@ -20,6 +20,7 @@ import {
   type DeviceStatus,
   describeForLog,
   doingOf,
+  explainSaleObstacle,
   type PlannedPeriod,
   periodOf,
   type Showing,
@@ -222,6 +223,7 @@ export class RunningDevices {
     const all: (readonly [about: string, text: string | undefined])[] = [
       ...this.#ways.map((way, i) => [`way ${i}`, way.trouble()] as const),
       ...(this.#evcc?.troubles ?? []),
+      ['battery sales', explainSaleObstacle(this.#showing)],
       ...this.steward.devices.flatMap((device) => {
         const { name } = device;
         const [silent, refused] = [this.#whySilent(device), this.#refused.get(name)];

@@ -27,6 +27,8 @@ const battery = z.strictObject({
   /** What each kWh that it gives costs of its life, in the currency. */
   wearPerKwh: price.default('0'),
   reservePercent: z.int().min(0).max(99).default(10),
+  /** Whether it sells to neighbours what the home will not need; absent: no. */
+  sellToNeighbours: z.boolean().optional(),
 });
 
 const car = z.strictObject({

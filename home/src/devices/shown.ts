@@ -6,6 +6,7 @@ import type { BatteryMode } from '../agent/devices/battery.js';
 import type { Report } from '../agent/devices/heard.js';
 import { type DeviceName, labelDevice, type LoadName } from '../agent/devices/names.js';
 import { findStay, meterWhOf, type Step } from '../agent/devices/plan.js';
+import type { SaleObstacle } from '../agent/devices/sales.js';
 import type { MinuteAt } from '../agent/devices/stay.js';
 import type { Device, Equipment, Steward } from '../agent/devices/steward.js';
 import { batteryWords, CAR_WORDS, GENERATOR_WORDS, LOAD_WORDS } from '../agent/devices/words.js';
@@ -160,6 +161,25 @@ export function whyAstray({ name, targets: { astray } }: Device): string | undef
     `${deedOf(astray.movedWh, ['took', 'gave'])}. Check the program that controls it, because ` +
     'trades that rely on it may fail'
   );
+}
+
+const SALE_OBSTACLES: Readonly<Record<Exclude<SaleObstacle, 'paused'>, string>> = {
+  modes:
+    'evcc cannot make a battery export at a set power. Remove "batteryModes" from home.json and ' +
+    'control the battery by power targets',
+  market:
+    'this market shares no energy without a contract. Ask the operator to turn on its parameter ' +
+    '"residualSharing"',
+  limit:
+    "your lowest selling price is above the market's sharing price. Lower it with " +
+    '"busbar home terms"',
+};
+
+/** undefined: the battery sells to neighbours, or its owner does not want it to. */
+export function explainSaleObstacle({ steward: { saleObstacle } }: Showing): string | undefined {
+  if (saleObstacle === undefined || saleObstacle === 'paused') return undefined;
+  const why = SALE_OBSTACLES[saleObstacle];
+  return `the battery cannot sell to neighbours, because ${why}, or remove "sellToNeighbours"`;
 }
 
 /** undefined: it will be ready. */

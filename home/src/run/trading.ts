@@ -100,6 +100,8 @@ export class Trading {
   constructor(options: TradingOptions) {
     this.#options = options;
     this.#bill = new Bill(options.keep);
+    for (const billed of this.#bill.between(0, Number.POSITIVE_INFINITY))
+      options.agent.devices?.settle(billed);
     this.#green = new GreenHomes(options.nodes);
     this.#ties = new KnownTies(options);
   }
@@ -287,6 +289,7 @@ export class Trading {
     if (parking !== undefined) this.#bill.trackParked(parking.asked, parking.parked);
     for (const { period, billed } of bills) {
       const isNews = this.#bill.take(period, billed);
+      if (isNews) this.#options.agent.devices?.settle(billed);
       if (!isNews || market?.mechanism !== 'metered') continue;
       const own = marketOf(home.chain, market.id, period) ?? market;
       this.#options.agent.tell(sharedIn(own, billed, home.clock.now()));

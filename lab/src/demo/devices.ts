@@ -91,7 +91,9 @@ export class DemoDevices {
     const { equipment, keep } = options;
     this.#options = options;
     this.equipment = equipment;
-    this.steward = new Steward({ ...equipment, keep, minuteAt: utcMinuteAt });
+    // Unlike a real home, a simulated one offers flexibility unless its profile says no.
+    const withholdsFlexibility = options.profile.devices?.flexible === false;
+    this.steward = new Steward({ ...equipment, keep, minuteAt: utcMinuteAt, withholdsFlexibility });
     // A battery begins empty: nothing that it gives is a gift.
     const [storedWh, carNeedsWh] = [equipment.battery?.reserveWh, equipment.car?.needsWh];
     this.#counters = [

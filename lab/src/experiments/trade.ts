@@ -31,6 +31,8 @@ export interface Trial
   readonly profiles: Profiles;
   /** So many periods are settled. */
   readonly onSettled?: ((periods: number) => void) | undefined;
+  /** Gets the bills of each period, in the order of the homes, as soon as it is settled. */
+  readonly onBills?: (bills: readonly Billed[], homes: Homes, market: MarketConfig) => void;
 }
 
 export interface SettledPeriod {
@@ -123,8 +125,10 @@ export async function trade(trial: Trial): Promise<Traded> {
     const lines = founded.homes.flatMap(
       ({ id }) => world.get(SETTLEMENTS, { market: market.id, period, account: id }) ?? [],
     );
-    periods.push({ news: await look(period), bills: billsOf(chain, founded, period), lines });
     for (const one of founded.homes) if (standingIn(chain, one)?.barred) everSuspended.add(one);
+    const bills = billsOf(chain, founded, period);
+    periods.push({ news: await look(period), bills, lines });
+    trial.onBills?.(bills, homes, market);
     trial.onSettled?.(periods.length);
   }
   const credits = founded.homes.map(

@@ -3,7 +3,15 @@
 // empty the cheapest offers so far are taken, where it would run over the dearest are dropped.
 // Costs only ever rise with the amount, so this finds the best of all plans (decision 0042).
 import { largest, least } from '../../../../core/src/amount.js';
-import { ascending, energyOf, type Range, type Slot, stretchesOf, within } from './slot.js';
+import {
+  ascending,
+  energyOf,
+  type Range,
+  type Slot,
+  type Stretch,
+  stretchesOf,
+  within,
+} from './slot.js';
 
 /**
  * `normal` keeps the meter at 0, `hold` does so without discharging and `holdcharge` without
@@ -25,6 +33,8 @@ export interface Battery {
   readonly reserveWh: bigint;
   /** It can only be switched between these, which include `normal`; absent: it takes any power. */
   readonly modes?: readonly BatteryMode[] | undefined;
+  /** Its owner lets it sell what the home will not need (sales.ts). */
+  readonly sellsToNeighbours?: boolean | undefined;
 }
 
 const PERCENT = 100n;
@@ -156,6 +166,22 @@ export function planBattery(
 
 const upTo = (mostWh: bigint): Range => ({ leastWh: 0n, mostWh });
 
+/** The first Wh of an export get the price of the slot's sale, but never more than they save. */
+function listDischargeStretches(slot: Slot, fromWh: bigint): readonly Stretch[] {
+  const { sale, houseWh, buy, generator } = slot;
+  if (sale === undefined || fromWh >= 0n) return stretchesOf(slot, fromWh, houseWh);
+  const soldFromWh = largest(fromWh, -sale.wh);
+  const price = least(sale.price, least(buy, generator?.cost ?? buy));
+  return [
+    ...stretchesOf(slot, fromWh, soldFromWh),
+    ...stretchesOf(slot, soldFromWh, 0n).map((one) => ({
+      ...one,
+      price: largest(one.price, price),
+    })),
+    ...stretchesOf(slot, 0n, houseWh),
+  ];
+}
+
 function offersIn(
   slot: Slot,
   index: number,
@@ -164,7 +190,7 @@ function offersIn(
   const { houseWh, lengthMs } = slot;
   const mostWh = energyOf(battery.mostW, lengthMs);
   return [
-    ...stretchesOf(slot, houseWh - computeGivableWh(battery, slot), houseWh),
+    ...listDischargeStretches(slot, houseWh - computeGivableWh(battery, slot)),
     ...stretchesOf(slot, houseWh, houseWh + mostWh),
   ].map(({ fromWh, toWh, price, strain, isPeak }) => {
     const cost =

@@ -2,13 +2,15 @@
 // energy will probably cost, and what the home has traded.
 import { largest, least } from '../../../../core/src/amount.js';
 import { marketAt } from '../../../../core/src/marketTerms.js';
-import { pricedAt } from '../../../../core/src/markets.js';
+import { type MarketConfig, pricedAt } from '../../../../core/src/markets.js';
 import { houseGuessOf } from '../decide.js';
 import { standsFor } from '../farAhead.js';
 import { habitOf } from '../habits.js';
 import type { Sight } from '../home.js';
 import { BID, computeFirmWh } from '../promises.js';
+import type { Demand } from './demand.js';
 import type { Gain } from './gains.js';
+import { priceDemand } from './sales.js';
 import { energyOf, type Range, type Slot, scaledUp } from './slot.js';
 import { hasTrait } from '../../../../core/src/mechanismTraits.js';
 
@@ -46,6 +48,8 @@ export interface Span {
   readonly gainAt: (startMs: number) => Gain;
   /** The cost of a generator, which must not export for a price that the plan only hopes for. */
   readonly sellsUpTo?: bigint | undefined;
+  /** Absent: the battery does not sell to neighbours. */
+  readonly demandAt?: ((startMs: number) => Demand) | undefined;
 }
 
 export class Horizon {
@@ -53,7 +57,7 @@ export class Horizon {
   readonly #needs = new Map<number, bigint>();
   #newestMs: number | undefined;
 
-  slots(sight: Sight, { fromMs, toMs, gainAt, sellsUpTo }: Span): readonly Slot[] {
+  slots(sight: Sight, { fromMs, toMs, gainAt, sellsUpTo, demandAt }: Span): readonly Slot[] {
     const { home, market } = sight;
     const periodMs = Number(market.periodMs);
     const firstMs = fromMs - (fromMs % periodMs);
@@ -71,10 +75,14 @@ export class Horizon {
       // Once bids are made, whatever else flows does so to or from the grid.
       const isClosed = habitOf(market) !== undefined && (i === 0 || promised.has(startMs));
       const gain = isClosed || paused ? NO_GAIN : gainAt(startMs);
-      const prices = pricesAt(sight, startMs, { gain, sellsUpTo });
+      const terms = findMarketAt(sight, startMs);
+      const sale = demandAt && priceDemand(demandAt(startMs), terms);
+      // The gain of past sales holds for their quantity only, which `sale` alone knows.
+      const prices = pricesAt(terms, { gain: demandAt ? { ...gain, sell: 0n } : gain, sellsUpTo });
       return {
         ...{ startMs: Math.max(startMs, fromMs), lengthMs, ...prices },
         houseWh: partOf(this.#needIn(sight, standsFor(startMs, firstMs, periodMs))) ?? 0n,
+        sale: sale && { wh: partOf(sale.wh) ?? 0n, price: sale.price },
         promised: { leastWh: partOf(leastWh), mostWh: partOf(mostWh) },
         connection: {
           leastWh: account && -energyOf(account.pMaxExportW, lengthMs),
@@ -103,9 +111,12 @@ interface Hope extends Pick<Span, 'sellsUpTo'> {
   readonly gain: Gain;
 }
 
-function pricesAt({ home, market }: Sight, startMs: number, { gain, sellsUpTo }: Hope) {
+export function findMarketAt({ home, market }: Sight, startMs: number): MarketConfig {
   const at = BigInt(startMs);
-  const { params } = marketAt(home.chain.terms ?? [], market, at) ?? pricedAt(market, at);
+  return marketAt(home.chain.terms ?? [], market, at) ?? pricedAt(market, at);
+}
+
+function pricesAt({ params }: MarketConfig, { gain, sellsUpTo }: Hope) {
   const buy = largest(params.feedIn, params.retail - gain.buy);
   const hoped = least(buy, params.feedIn + gain.sell);
   return { buy, sell: largest(params.feedIn, least(hoped, sellsUpTo ?? hoped)) };

@@ -15,6 +15,7 @@ import { isThere, type Stay } from './car.js';
 import { LOAD_PLANNERS } from './loads.js';
 import { chooseModes, computeModeWh, findModeHold } from './modes.js';
 import { DEVICE_NAMES, type DeviceName, LOAD_NAMES, type LoadName } from './names.js';
+import { limitSales } from './sales.js';
 import { computeGeneratedWh, energyOf, type Range, type Slot, within } from './slot.js';
 
 /** A controllable generator, such as a combined heat and power unit. */
@@ -42,6 +43,7 @@ export type BatteryReason =
   /** It gives. */
   | 'house'
   | 'dear'
+  | 'neighbours'
   /** It would do something else, had the home not traded. */
   | 'promise'
   /** It rests. */
@@ -116,7 +118,7 @@ function describeGenerator(generator: Generator, slot: Slot): Slot['generator'] 
 
 /** Plans the loads, and returns the slots with them as a part of the house. */
 function planLoads(planning: Planning) {
-  const { generator } = planning;
+  const { battery, generator } = planning;
   const peakWh = planning.slots.reduce((most, { houseWh }) => least(most, houseWh), 0n) / 2n;
   let slots: readonly Slot[] = planning.slots.map((slot) => ({
     peakWh,
@@ -131,7 +133,7 @@ function planLoads(planning: Planning) {
     loads[name] = explainLoad(stay, slots, taken);
     slots = addToHouse(slots, taken);
   }
-  return { slots, loads };
+  return { slots: battery ? limitSales(battery, slots) : slots, loads };
 }
 
 export function planDevices(planning: Planning): DevicePlan {
@@ -246,11 +248,17 @@ function batterySteps(
   });
 }
 
+/** Whether the battery exports for the slot's sale, beyond what the home has promised. */
+const isSale = ({ sale, houseWh, promised }: Slot, wh: bigint): boolean =>
+  sale !== undefined && houseWh + wh >= -sale.wh && houseWh + wh < (promised.mostWh ?? 0n);
+
 function reasonOf(
   { capacityWh, reserveWh }: Battery,
-  { houseWh }: Slot,
+  slot: Slot,
   { wh, storedWh }: Pick<BatteryStep, 'wh' | 'storedWh'>,
 ): BatteryReason {
+  const { houseWh } = slot;
+  if (isSale(slot, wh)) return 'neighbours';
   if (wh > 0n && houseWh + wh <= 0n) return 'surplus';
   if (wh > 0n) return storedWh < reserveWh ? 'reserve' : 'cheap';
   if (wh < 0n) return houseWh + wh >= 0n ? 'house' : 'dear';
@@ -262,6 +270,8 @@ function reasonOf(
 function holdOf(battery: Battery, slot: Slot, wh: bigint): Range {
   const { promised, houseWh, buy } = slot;
   const meterWh = houseWh + wh;
+  // A steady export keeps the street's supply predictable, and hides the home's own load.
+  if (isSale(slot, wh)) return { leastWh: meterWh, mostWh: meterWh };
   if (isPromised(slot)) {
     const isAtEnd = wh !== 0n && (meterWh === promised.leastWh || meterWh === promised.mostWh);
     return isAtEnd ? { leastWh: meterWh, mostWh: meterWh } : promised;

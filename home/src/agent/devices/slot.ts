@@ -9,6 +9,12 @@ export interface Range {
   readonly mostWh?: bigint | undefined;
 }
 
+/** An export that neighbours will probably buy without a bid, and its expected price per kWh. */
+export interface Sale {
+  readonly wh: bigint;
+  readonly price: bigint;
+}
+
 export interface Slot {
   /** Chain ms. Of the period that runs, what is left of it. */
   readonly startMs: number;
@@ -26,6 +32,8 @@ export interface Slot {
   readonly peakWh?: bigint | undefined;
   /** A sale is being considered for this slot. */
   readonly isForSale?: boolean | undefined;
+  /** Open to the battery alone. */
+  readonly sale?: Sale | undefined;
   /** What the home's generator can supply in this slot, and its cost in base units per kWh. */
   readonly generator?: { readonly mostWh: bigint; readonly cost: bigint } | undefined;
 }

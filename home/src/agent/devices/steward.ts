@@ -13,9 +13,10 @@ import type { Keep } from '../keep.js';
 import { type Counted, netOf } from '../past.js';
 import { type Battery, storedOf } from './battery.js';
 import type { Stay } from './car.js';
+import { NeighbourDemand, type SettledEnergy } from './demand.js';
 import { Gains } from './gains.js';
 import { Heard, type Report } from './heard.js';
-import { Horizon, periodsBidFor, promisedFrom } from './horizon.js';
+import { findMarketAt, Horizon, periodsBidFor, promisedFrom } from './horizon.js';
 import { DEVICE_NAMES, type DeviceName, type LoadName } from './names.js';
 import {
   type DevicePlan,
@@ -26,6 +27,7 @@ import {
   planDevices,
   planMeterWh,
 } from './plan.js';
+import { findSaleObstacle, type SaleObstacle } from './sales.js';
 import { energyOf, within } from './slot.js';
 import { type Car, isWithinHours, type MinuteAt, type Moment, nextAt, stayOf } from './stay.js';
 import { type Target, Targets, targetOf } from './targets.js';
@@ -66,9 +68,12 @@ export class Steward implements Devices {
   readonly #options: StewardOptions;
   readonly #gains: Gains;
   readonly #horizon = new Horizon();
+  readonly #demand = new NeighbourDemand();
+  #saleObstacle: SaleObstacle | undefined;
   #plan: (DevicePlan & Planning) | undefined;
   /** All that the plan was made from, in short. */
   #madeOf = '';
+  #house: { readonly inputs: readonly unknown[]; readonly past: readonly Counted[] } | undefined;
   #periodMs: number | undefined;
   #nowMs = 0;
 
@@ -97,6 +102,10 @@ export class Steward implements Devices {
     return this.#plan;
   }
 
+  get saleObstacle(): SaleObstacle | undefined {
+    return this.#saleObstacle;
+  }
+
   /** undefined: there is none, and the device does as it does by itself. */
   target(name: DeviceName, nowMs: number): Target | undefined {
     const [step, device] = [this.#plan?.steps[0], this.#device(name)];
@@ -118,7 +127,20 @@ export class Steward implements Devices {
     this.#gains.note(event);
   }
 
+  settle(settled: SettledEnergy): void {
+    if (this.#options.battery?.sellsToNeighbours === true) this.#demand.add(settled);
+  }
+
   house(past: readonly Counted[], periodMs: number): readonly Counted[] {
+    // One plan asks for some thirty forecasts, all from the same past.
+    const reports = this.devices.flatMap(({ heard }) => [heard.last, heard.standing(this.#nowMs)]);
+    const inputs = [past, periodMs, ...reports];
+    if (this.#house === undefined || this.#house.inputs.some((one, i) => one !== inputs[i]))
+      this.#house = { inputs, past: this.#subtractDevices(past, periodMs) };
+    return this.#house.past;
+  }
+
+  #subtractDevices(past: readonly Counted[], periodMs: number): readonly Counted[] {
     return past.flatMap((counted) => {
       const movedWh = this.#movedIn(counted.startMs, periodMs);
       if (movedWh === undefined) return [];
@@ -145,13 +167,16 @@ export class Steward implements Devices {
       const offWh = meterWhOf(step) - (step.battery?.wh ?? 0n) - restWh;
       return within(wh + offWh, { leastWh: -energyOf(generator.mostW, periodMs), mostWh: 0n }) - wh;
     };
+    // A sale to neighbours needs no bid, and a contract would take away the choice to stop it.
+    const batteryStep =
+      step?.battery?.why === 'neighbours'
+        ? { ...step.battery, hold: { leastWh: 0n, mostWh: 0n } }
+        : step?.battery;
     const withDevices = (overWh: number): number => {
       const unheldWh = fixedWh - BigInt(Math.round(overWh));
       const restWh = unheldWh + adjustGenerator(unheldWh);
       const at = { restWh, ms: periodMs };
-      return -Number(
-        restWh + (battery && step?.battery ? following(battery, step.battery, at) : 0n),
-      );
+      return -Number(restWh + (battery && batteryStep ? following(battery, batteryStep, at) : 0n));
     };
     const { low, likely, middle = likely, high } = guess;
     return {
@@ -175,6 +200,7 @@ export class Steward implements Devices {
     // Plans go on from a device's reports, but neighbours must not rely on one that fails.
     if (this.devices.some(({ targets }) => startMs - targets.astrayMs <= FLEXIBILITY_PAUSE_MS))
       return 0n;
+    if (side === 'sell' && this.#isSelling && plan.generator === undefined) return 0n;
     const { buy, sell } = step.slot;
     const prices =
       side === 'sell'
@@ -196,6 +222,11 @@ export class Steward implements Devices {
     return largest(0n, moreWh - (plan.battery === undefined ? BigInt(Math.ceil(errorWh)) : 0n));
   }
 
+  /** The battery's spare energy goes to neighbours without bids. */
+  get #isSelling(): boolean {
+    return this.#options.battery?.sellsToNeighbours === true && this.#saleObstacle === undefined;
+  }
+
   get #isBatterySilent(): boolean {
     const battery = this.#device('battery');
     return battery !== undefined && battery.heard.standing(this.#nowMs) === undefined;
@@ -208,7 +239,15 @@ export class Steward implements Devices {
     const standings = this.devices.map(({ heard }) => heard.standing(nowMs));
     const newest = sight.home.past.of(periodMs).at(-1);
     const partMs = Math.ceil(periodMs / PLANS_PER_PERIOD);
+    const { battery } = this.#options;
+    if (battery?.sellsToNeighbours === true)
+      this.#saleObstacle = findSaleObstacle(
+        battery,
+        findMarketAt(sight, startMs),
+        sight.home.terms(),
+      );
     const madeOf = [
+      this.#isSelling && this.#demand.revision,
       ...[startMs, newest?.startMs, this.#isReleased(sight)],
       this.#device('car')?.heard.last?.charger?.runs?.map(({ toMs }) => toMs),
       ...standings.map((one) => one && `${Math.floor(one.atMs / partMs)} ${one.isPlugged}`),
@@ -244,6 +283,7 @@ export class Steward implements Devices {
       fromMs,
       toMs: Math.max(startMs + DAY_MS, ...[stay, appliance, heatPump].map((one) => one?.toMs ?? 0)),
       sellsUpTo: generator?.cost,
+      demandAt: this.#isSelling ? this.#demand.estimate(sight.market, startMs) : undefined,
       gainAt: this.#gains.expected(sight.home.past.of(periodMs), fromMs),
     });
     const storedWh = this.#at('battery', fromMs)?.storedWh;

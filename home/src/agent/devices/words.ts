@@ -7,6 +7,7 @@ export const BATTERY_WORDS: Readonly<Record<BatteryReason, string>> = {
   reserve: 'fills up its reserve',
   house: 'supplies the home, which is cheaper than buying',
   dear: 'exports while the selling price is high',
+  neighbours: 'sells to neighbours what the home will not need',
   promise: 'covers the trades agreed with neighbours',
   full: 'is full',
   empty: 'is down to its reserve',
