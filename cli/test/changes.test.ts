@@ -9,7 +9,9 @@ import * as changes from '../src/commands/changes.js';
 import * as market from '../src/commands/market.js';
 import * as withdraw from '../src/commands/withdraw.js';
 import { TestNode } from './testNode.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 
+const NEXT = NEWEST_VERSION + 1;
 const VALIDATORS = ['v1', 'v2', 'v3', 'v4'].map((name) => ({
   ...{ name, organisation: name },
   publicKey: toHex(person(name).key),
@@ -22,7 +24,7 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
   t.after(() => node.stop());
   node.view.block(1000n);
   const { test: chain } = node.view;
-  const proposal = chain.tx(person('v1'), 'upgrade', { market: '', version: 7, height: 100n });
+  const proposal = chain.tx(person('v1'), 'upgrade', { market: '', version: NEXT, height: 100n });
   node.view.block(2000n, [proposal]);
   const id = toHex(proposal.id);
   const ask = async (...args: string[]) => {
@@ -31,7 +33,7 @@ test('validators see what is proposed, and their votes decide it', async (t) => 
     return out;
   };
   const list = await ask('changes');
-  assert.match(list, /rules version 7 from height 100\b/);
+  assert.match(list, new RegExp(`rules version ${NEXT} from height 100\\b`));
   assert.match(list, /for: v1\n/);
   assert.match(list, /needs 2 more approvals before .*; not voted yet: v\d, v\d, v\d/);
 
@@ -60,7 +62,7 @@ test('a centre that validates has the name of the validator; rules know both', a
   t.after(() => node.stop());
   const { view } = node;
   view.block(1000n);
-  const body = { market: '', version: 7, height: 100n };
+  const body = { market: '', version: NEXT, height: 100n };
   view.block(2000n, [view.test.tx(person('centre'), 'upgrade', body)]);
   const { out } = await node.run(['changes', '--all', '--dir', node.dir]);
   assert.match(out, /proposed by oak, .*\n {2}for: oak\n/);
@@ -74,7 +76,7 @@ test('a proposer withdraws a proposal by command, and the list says so', async (
   const node = await TestNode.start({ genesis, modules, keys: ['v1', 'v2'] });
   t.after(() => node.stop());
   node.view.block(1000n);
-  const body = { market: '', version: 7, height: 100n };
+  const body = { market: '', version: NEXT, height: 100n };
   const proposal = node.view.test.tx(person('v1'), 'upgrade', body);
   node.view.block(2000n, [proposal]);
   const signed = (name: string) => [

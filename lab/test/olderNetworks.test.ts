@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
-import { supports, VERSIONS } from '../../core/src/rules.js';
+import { NEWEST_VERSION, supports, VERSIONS } from '../../core/src/rules.js';
 import { findNetwork, type LocalOptions, makeNetwork } from '../src/network/local.js';
 
 const parent = mkdtempSync(join(tmpdir(), 'busbar-older-'));
@@ -32,7 +32,9 @@ for (const rules of VERSIONS.slice(0, -1))
         continue;
       }
       assert.equal((await makeNetwork(dir, wanted, FRESH)).genesis.format, rules);
-      assert.throws(() => findNetwork(dir, { ...wanted, rules: 6 }), { code: 'CONFIG' });
+      assert.throws(() => findNetwork(dir, { ...wanted, rules: NEWEST_VERSION }), {
+        code: 'CONFIG',
+      });
     }
   });
 

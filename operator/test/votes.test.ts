@@ -11,6 +11,7 @@ import { castVote, listOpenVotes } from '../src/governance/votes.js';
 import { listRoster } from '../src/members/roster.js';
 import { useRegister } from '../src/register/register.js';
 import { type Actor, openActor, submitTx } from '../src/signing/submit.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 
 const validators = ['centre', 'v2', 'v3', 'v4'].map((name) => ({
   ...{ name, organisation: name, publicKey: toHex(person(name).key) },
@@ -28,7 +29,8 @@ test('the console votes on prices, and sends an upgrade to the terminal', async 
   const office = { client, openCentre: async () => centre };
   const from = '1970-02-01T00:00Z';
   await submitTx(other, (await createTerms(other, 'spot', { retail: '0.99', from })).tx, {});
-  await submitTx(other, { kind: 'upgrade', body: { market: '', version: 7, height: 100n } }, {});
+  const body = { market: '', version: NEWEST_VERSION + 1, height: 100n };
+  await submitTx(other, { kind: 'upgrade', body }, {});
 
   const [upgrade = assert.fail(), terms = assert.fail()] = await listOpenVotes(office);
   assert.deepEqual(

@@ -9,8 +9,9 @@ import { CHANGES, PLANNED } from '../src/changes/tables.js';
 import { assertRestores } from './audit.js';
 import { person, QUICK, TestChain, testGenesis } from './harness.js';
 import { assertRefused } from './refused.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 
-const NEXT = 7;
+const NEXT = NEWEST_VERSION + 1;
 const VALIDATORS = ['v1', 'v2', 'v3', 'v4'].map((name) => ({
   ...{ name, organisation: name },
   publicKey: toHex(person(name).key),
