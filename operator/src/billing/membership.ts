@@ -97,6 +97,7 @@ export async function readMemberships(
   const edges = listDays(firstDay, lastDay + 1).map((day) => String(findDayStart(books, day)));
   const { markets } = await node.call('chain_parameters', {});
   const all: HomeMembership[] = [];
+  const starts: bigint[] = [];
   for (const home of members) {
     onProgress?.(all.length, members.length);
     const { sums, lastPeriods } = await readDaySums(node, home, edges);
@@ -110,24 +111,32 @@ export async function readMemberships(
       lengthMs += sum.periods * periodMs;
     }
     const times = { startMs: largest(endMs - lengthMs, 0n), endMs };
+    starts.push(times.startMs);
     all.push({
       ...{ home, from: formatDay(first), to: formatDay(last), feeDays },
       days: feeDays.map((day) => createChartDay(day, sums[day - firstDay] as Sum)),
       registers: settled.length > 0 ? await readRegisters(node, home, times) : [],
     });
   }
-  return all.map((one) => ({ ...one, feeDays: dropDayOfMove(one, all) }));
+  return all.map((one) => ({ ...one, feeDays: dropDayOfMove(one, all, starts) }));
 }
 
-function dropDayOfMove(own: HomeMembership, all: readonly HomeMembership[]): readonly number[] {
+/** `starts` has the start of each home's first settled period. */
+function dropDayOfMove(
+  own: HomeMembership,
+  all: readonly HomeMembership[],
+  starts: readonly bigint[],
+): readonly number[] {
   const place = all.indexOf(own);
+  const isLater = (i: number): boolean =>
+    starts[i] === starts[place] ? i > place : (starts[i] ?? 0n) > (starts[place] ?? 0n);
   const hasSuccessor = all.some(
     (other, i) =>
       other.home.number !== '' &&
       other.home.number === own.home.number &&
       other.feeDays[0] === own.feeDays.at(-1) &&
-      // Of two homes that both have this one day, one pays for it.
-      (own.feeDays.length > 1 || other.feeDays.length > 1 ? i !== place : i > place),
+      // Of two homes that both have this one day, the later one pays for it.
+      (own.feeDays.length > 1 || other.feeDays.length > 1 ? i !== place : isLater(i)),
   );
   return hasSuccessor ? own.feeDays.slice(0, -1) : own.feeDays;
 }
