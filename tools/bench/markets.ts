@@ -3,8 +3,8 @@
 //   npm run bench -- markets [--data gsy,summer,winter,spring|FILE] [--days 8-21 | --half 1|2]
 //     [--markets call,uniform] [--param NAME=VALUE]... [--module NAME=on|off]... [--homes N]
 //     [--batteries N] [--seed N] [--cheat auto|H01,H02] [--folder ../shared/data]
-// With --cheat, each named home in turn bids three times its energy, by default on gsy days 8 to
-// 21. `auto` names the homes with the most export and the most import.
+// With --cheat, each named home then bids three times its energy, by default on gsy days 8 to 21.
+// `auto` names the homes with the most export and the most import.
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { sumOf } from '../../core/src/amount.js';
@@ -141,7 +141,8 @@ function printRow([name = '', ...cells]: readonly (string | number)[]): void {
 const formatMoney = ({ priceDecimals }: Outcome, units: bigint): string =>
   (Number(units) / 10 ** (priceDecimals + 3)).toFixed(2);
 
-async function printGains(street: Street): Promise<void> {
+async function printGains(street: Street): Promise<ReadonlyMap<Mechanism, Outcome>> {
+  const outcomes = new Map<Mechanism, Outcome>();
   printRow([
     'market',
     'saved',
@@ -155,6 +156,7 @@ async function printGains(street: Street): Promise<void> {
   for (const mechanism of mechanisms) {
     const began = performance.now();
     const outcome = await run(street, mechanism);
+    outcomes.set(mechanism, outcome);
     const { gain, periods, homes, suspended } = outcome;
     const possibleWh = Number(sumOf(periods.map((one) => one.possibleWh)));
     const byContractWh = Number(sumOf(periods.map((one) => one.byContractWh)));
@@ -169,6 +171,7 @@ async function printGains(street: Street): Promise<void> {
       ((performance.now() - began) / 1000).toFixed(0),
     ]);
   }
+  return outcomes;
 }
 
 function listCheats({ homes }: Profiles, wanted: string): readonly string[] {
@@ -178,7 +181,12 @@ function listCheats({ homes }: Profiles, wanted: string): readonly string[] {
   return [...new Set([findLargest('exportWh'), findLargest('importWh')])];
 }
 
-async function printCheats(street: Street, wanted: string): Promise<void> {
+async function printCheats(
+  street: Street,
+  wanted: string,
+  outcomes: ReadonlyMap<Mechanism, Outcome>,
+): Promise<void> {
+  console.log();
   printRow([
     'market',
     'home',
@@ -189,8 +197,8 @@ async function printCheats(street: Street, wanted: string): Promise<void> {
     'threefold',
     'suspended',
   ]);
-  for (const mechanism of mechanisms.filter((one) => hasParam(one, 'minOrderWh'))) {
-    const honest = await run(street, mechanism);
+  for (const [mechanism, honest] of outcomes) {
+    if (!hasParam(mechanism, 'minOrderWh')) continue;
     for (const cheat of listCheats(street.profilesIn(periodMsOf(mechanism)), wanted)) {
       const index = honest.homes.findIndex(({ name }) => name === cheat);
       const before = honest.homes[index];
@@ -213,5 +221,6 @@ const usualSets = values.cheat === undefined ? Object.keys(DATA_SETS) : ['gsy'];
 for (const name of values.data?.split(',') ?? usualSets) {
   const street = readStreet(name);
   console.log(`\n${street.title}`);
-  await (values.cheat === undefined ? printGains(street) : printCheats(street, values.cheat));
+  const outcomes = await printGains(street);
+  if (values.cheat !== undefined) await printCheats(street, values.cheat, outcomes);
 }

@@ -16,7 +16,7 @@ import type { Layout as StateLayout } from '../../../core/src/sheets.js';
 import { CONSENSUS_RANGES } from '../../../core/src/params.js';
 import type { BeaconJson } from '../../../operator/src/signing/beaconClaim.js';
 import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
-import { listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
+import { listSetupModules, listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
 import { feederJson, type Layout } from './layout.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
@@ -257,7 +257,9 @@ function marketOf(options: GenesisOptions): object {
     ),
   );
   const takesOrders = hasParam(mechanismOf(mechanism), 'minOrderWh');
+  const version = options.defaultsVersion ?? options.format ?? NEWEST_VERSION;
   const modules = {
+    ...listSetupModules(mechanismOf(mechanism), version),
     ...(layout?.lines && { security: true }),
     ...(paysVerifiers && { points: true }),
   };
@@ -272,10 +274,7 @@ function marketOf(options: GenesisOptions): object {
       ...(takesOrders && minOrder !== undefined && { minOrder }),
       // Elsewhere conduct counts by itself, or nobody promises anything.
       ...(hasTrait(mechanism, 'paysByContract') && { creditOnly: true }),
-      ...listSetupParams(
-        mechanismOf(mechanism),
-        options.defaultsVersion ?? options.format ?? NEWEST_VERSION,
-      ),
+      ...listSetupParams(mechanismOf(mechanism), version),
       ...placeParams(options),
       ...(paysVerifiers && { grants: { verification: VERIFICATION_GRANT } }),
       ...params,

@@ -24,19 +24,31 @@ const MIN_PRICE_DECIMALS = 4;
 /** So many good days in a row earn a point of credit back, and end the penalties. */
 const WINDOWS_PER_CREDIT_POINT = 3;
 
+const hasResidualSharing = (mechanism: Mechanism, version: number): boolean =>
+  hasParam(mechanism, 'residualSharing') && version >= MARKET_PARAMS.residualSharing.broughtBy;
+
 /**
  * Lists the parameters that `setup` and the demo write, as a genesis file has them. Give each only
  * from the rules version that introduced it: older experiment files ask for those of version 6.
  */
 export const listSetupParams = (mechanism: Mechanism, version: number): object => ({
   ...listNewMarketParams(mechanism, version),
-  ...(hasParam(mechanism, 'residualSharing') &&
-    version >= MARKET_PARAMS.residualSharing.broughtBy && {
-      residualSharing: true,
-      creditWindowMs: DAY_MS,
-      c: WINDOWS_PER_CREDIT_POINT,
-    }),
+  ...(hasResidualSharing(mechanism, version) && {
+    residualSharing: true,
+    creditWindowMs: DAY_MS,
+    c: WINDOWS_PER_CREDIT_POINT,
+    ...(hasParam(mechanism, 'creditOnly') && { creditOnly: true }),
+  }),
 });
+
+/**
+ * Lists the modules that `setup` and the demo turn on. Where only delivered energy is paid, an
+ * inflated bid would take contracts from the neighbours at no cost, so credit and penalties apply.
+ */
+export const listSetupModules = (mechanism: Mechanism, version: number): object =>
+  hasResidualSharing(mechanism, version) && !hasTrait(mechanism, 'paysByContract')
+    ? { credit: true, penalty: true }
+    : {};
 
 /** Creates the market as the genesis file has it. Throws USAGE. */
 export function createSetupMarket(wanted: SetupMarket): { readonly params: object } {
@@ -51,7 +63,12 @@ export function createSetupMarket(wanted: SetupMarket): { readonly params: objec
   const period = minutes === undefined ? {} : { periodMs: String(minutes * 60_000) };
   const options = { mechanism, feedIn, retail, param, ...period };
   const json = createMarketJson(isSharing ? 'sharing' : 'spot', options, NEWEST_VERSION);
-  return { ...json, params: { ...listSetupParams(mechanism, NEWEST_VERSION), ...json.params } };
+  const modules = listSetupModules(mechanism, NEWEST_VERSION);
+  return {
+    ...json,
+    params: { ...listSetupParams(mechanism, NEWEST_VERSION), ...json.params },
+    ...(Object.keys(modules).length > 0 && { modules }),
+  };
 }
 
 export const findSetupPriceDecimals = ({ price, feedIn, retail }: SetupMarket): number =>
