@@ -70,9 +70,13 @@ test('own data and an own strategy give the bills worked out by hand, twice the 
   assert.deepEqual(tables.runs, [
     {
       ...{ run: 'uniform', market: 'uniform', possibleKwh: 4, tradedKwh: 4, deliveredKwh: 4 },
-      ...{ price: 0.2, bills: 12.88, saved: 0.88, worseOff: 0 },
+      ...{ price: 0.2, bills: 12.88, saved: 0.88, worseOff: 0, gainPercent: 100, suspended: 0 },
     },
   ]);
+  assert.deepEqual(tables.bought, [
+    { run: 'uniform', byContractKwh: 4, sharedKwh: 0, gridKwh: 44 },
+  ]);
+  assert.match(JSON.parse(out).notes.join(), /uniform: Foresight: .* exactly/);
   assert.match(written('homes.csv'), /uniform,'=roof<b>,4,0,-1.12,0.48,0\r\n/);
   assert.match(written('homes.csv'), /uniform,flat,0,4,14,0.4,0\r\n/);
   assert.match(written('saved.svg'), /=roof&lt;b&gt;/);

@@ -25,7 +25,9 @@ function summarise(books: Books) {
     const summary = {
       priceDecimals: 3,
       periods: [{ period: 1n, startMs: region.profiles.startMs }],
-      homes: [{ bill: 0n, gridOnly: 0n, billWithoutTies: side === 0 ? exportWh : townSaving }],
+      homes: [{ bill: 0n, gridOnly: 0n }],
+      savedByTies: side === 0 ? exportWh : townSaving,
+      foresightError: 0.05,
       checks: [{ name: 'settled', ok: side === 0 || isSettled, detail: 'period 1' }],
     } as unknown as Summary;
     const flow = side === 0 ? { exportWh, importWh: 0n } : { exportWh: 0n, importWh };

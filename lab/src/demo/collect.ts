@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
+import type { Traded } from '../../../core/src/traded.js';
 import { fetchPeriod, type PeriodNews, type PeriodOf } from '../../../home/src/agent/news.js';
 import type { NodeEndpoint, RpcClient } from '../network/client.js';
 import type { NodePool } from './pool.js';
@@ -12,6 +13,7 @@ export interface SettledLine {
   readonly account: string;
   readonly tradedWh: bigint;
   readonly otherSideWh?: bigint;
+  readonly shared?: Traded | undefined;
   readonly side: 'buy' | 'sell' | null;
   readonly importWh: bigint;
   readonly exportWh: bigint;
@@ -20,7 +22,7 @@ export interface SettledLine {
   readonly gridCharge: bigint;
   readonly gridCredit: bigint;
   readonly reward: bigint;
-  /** Payment "delivered": money of its contracts, income positive; 0 with payment "contract". */
+  /** Money of shared energy, and of contracts unless they were prepaid; income is positive. */
   readonly energyMoney: bigint;
   /** Shares less penalties and fees. */
   readonly conduct: bigint;
@@ -217,6 +219,10 @@ async function linesOf(
         quality: line.quality,
         tradedWh: BigInt(line.tradedWh),
         otherSideWh: BigInt(line.otherSideWh ?? 0),
+        shared: line.shared && {
+          soldWh: BigInt(line.shared.soldWh),
+          boughtWh: BigInt(line.shared.boughtWh),
+        },
         importWh: BigInt(line.importWh),
         exportWh: BigInt(line.exportWh),
         gridCharge: BigInt(line.gridCharge),

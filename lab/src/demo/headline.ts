@@ -1,5 +1,6 @@
 // The five lines with which the demo's reports open, on the terminal and in HTML.
 import { sumOf } from '../../../core/src/amount.js';
+import { sumSplits } from './energySplit.js';
 import { describeForesight } from './foresight.js';
 import { kWh, moneyWords } from './show.js';
 import { areBillsKnown, type Summary } from './summary.js';
@@ -41,8 +42,14 @@ function describeGain({ gain, priceDecimals }: Summary): string {
 }
 
 function describeEnergy({ periods }: Summary): string {
-  const sum = (field: 'tradedWh' | 'boundWh'): string => kWh(sumOf(periods.map((p) => p[field])));
-  return `${sum('tradedWh')} kWh traded, of ${sum('boundWh')} kWh possible`;
+  const { byContract, shared, grid } = sumSplits(periods.map(({ split }) => split));
+  const possibleWh = sumOf(periods.map(({ boundWh }) => boundWh));
+  const isResold = byContract.boughtWh + shared.boughtWh > possibleWh;
+  return (
+    `bought ${kWh(byContract.boughtWh)} kWh by contract, ${kWh(shared.boughtWh)} shared and ` +
+    `${kWh(grid.boughtWh)} from the grid; neighbours could supply ${kWh(possibleWh)}` +
+    (isResold ? ', and some energy changed hands twice after a wrong forecast' : '')
+  );
 }
 
 export function listHeadline(summary: Summary): readonly (readonly [name: string, text: string])[] {

@@ -12,6 +12,8 @@ import {
   LINES_TITLE,
   lineColumns,
 } from './gridWords.js';
+import { type EnergySplit, sumSplits } from './energySplit.js';
+import { createSplitDocument, ENERGY_COLUMNS, ENERGY_TITLE } from './energyTable.js';
 import { describeForesight } from './foresight.js';
 import { listHeadline } from './headline.js';
 import { dayTime, kWh, kWhMinimal, moneyWords, percent, whole } from './show.js';
@@ -22,6 +24,7 @@ import { listVerificationFacts } from './verifiers.js';
 export interface Totals {
   readonly boundWh: bigint;
   readonly tradedWh: bigint;
+  readonly split: EnergySplit;
   readonly bill: bigint;
   readonly gridOnly: bigint;
   readonly shared: ByCoefficients;
@@ -38,6 +41,7 @@ export function totalsOf({ periods, homes }: Summary): Totals {
   return {
     boundWh: sum(periods, (p) => p.boundWh),
     tradedWh: sum(periods, (p) => p.tradedWh),
+    split: sumSplits(periods.map(({ split }) => split)),
     bill: sum(homes, (h) => h.bill),
     gridOnly: sum(homes, (h) => h.gridOnly),
     shared: {
@@ -89,6 +93,7 @@ export function summaryDocument(summary: Summary, report: string) {
       percentOfBound: percent(totals.tradedWh, totals.boundWh),
       sharedStatic: kWhMinimal(summary.sharedWh.static),
       sharedDynamic: kWhMinimal(summary.sharedWh.dynamic),
+      settled: createSplitDocument(totals.split),
     },
     selfSufficiency: { alone: String(summary.alone), community: String(summary.community) },
     bills: {
@@ -148,6 +153,7 @@ const createPeriodDocument = ({ price }: Words, p: PeriodLine): object => ({
   deficit: kWhMinimal(p.deficitWh),
   bound: kWhMinimal(p.boundWh),
   traded: kWhMinimal(p.tradedWh),
+  settled: createSplitDocument(p.split),
   trades: p.trades,
   bids: p.bids,
   opened: p.opened,
@@ -163,6 +169,7 @@ const homeDocument = (words: Words, h: HomeLine): object => ({
   export: kWhMinimal(h.exportWh),
   bought: kWhMinimal(h.boughtWh),
   sold: kWhMinimal(h.soldWh),
+  settled: createSplitDocument(h.split),
   bill: words.moneyMinimal(h.bill),
   gridOnly: words.moneyMinimal(h.gridOnly),
   ...sharedBills(words, h.shared),
@@ -175,6 +182,7 @@ export function printSummary(summary: Summary, report: string): void {
   printLine();
   for (const [name, text] of listHeadline(summary)) printLine(`${name.padEnd(10)}${text}`);
   printHomes(summary);
+  printTable(ENERGY_TITLE, summary.homes, ENERGY_COLUMNS);
   const { devices } = summary;
   printTable(titleDevices(devices), devices, deviceColumns(devices, summary.priceDecimals));
   printFacts(summary);
@@ -216,8 +224,6 @@ function printHomes(summary: Summary): void {
     { title: 'PV', of: (h) => (h.hasPv ? 'yes' : '') },
     { title: 'import kWh', of: (h) => kWh(h.importWh), right: true },
     { title: 'export kWh', of: (h) => kWh(h.exportWh), right: true },
-    { title: 'bought', of: (h) => kWh(h.boughtWh), right: true },
-    { title: 'sold', of: (h) => kWh(h.soldWh), right: true },
     { title: 'grid only', of: (h) => currency(h.gridOnly), right: true },
     { title: 'static', of: (h) => currency(h.shared.static), right: true },
     { title: 'dynamic', of: (h) => currency(h.shared.dynamic), right: true },

@@ -1,8 +1,9 @@
 // The report of a run: one HTML file that needs nothing from anywhere, with plots as inline SVG.
-import { sumOf } from '../../../core/src/amount.js';
 import { deviceParts } from './deviceReport.js';
 import type { Duty } from './duty.js';
 import { dutyColumns } from './dutyWords.js';
+import { CHANNEL_TITLES, CHANNELS } from './energySplit.js';
+import { ENERGY_COLUMNS, ENERGY_TITLE } from './energyTable.js';
 import { auctioneerParts, feederParts } from './gridReport.js';
 import { listHeadline } from './headline.js';
 import { totalsOf } from './printSummary.js';
@@ -27,6 +28,11 @@ export function reportOf(summary: Summary): string {
     billsPlot(summary),
     sufficiencyPlot(summary),
     homesTable(summary),
+    `<h2>${ENERGY_TITLE}</h2>`,
+    renderTable(
+      ENERGY_COLUMNS.map(({ title }) => title),
+      summary.homes.map((home) => ENERGY_COLUMNS.map(({ of }) => of(home))),
+    ),
     ...deviceParts(summary),
     ...(summary.duties.length > 0
       ? ['<h2>Validators</h2>', creditPlot(summary), dutiesTable(summary)]
@@ -56,7 +62,7 @@ function facts(summary: Summary): string {
   const { sharedWh } = summary;
   const { currency } = moneyWords(summary.priceDecimals);
   const { p50, p99 } = summary.finalityMs;
-  const alone = sumOf(summary.homes.map(({ billWithoutTies }) => billWithoutTies));
+  const alone = bill + summary.savedByTies;
   const lines = [
     ...listHeadline(summary).map(([name, text]) => `${name}: ${text}`),
     `The homes' own roofs can cover ${summary.alone} % of their consumption without sharing, ` +
@@ -79,7 +85,7 @@ function facts(summary: Summary): string {
       ? []
       : [
           'Periods without bids, because this machine was too busy: ' +
-            `${named(totals.withoutBids)}. All their energy went to or came from the grid.`,
+            `${named(totals.withoutBids)}. They have no contracts.`,
         ]),
   ];
   return `<ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`;
@@ -91,12 +97,12 @@ function energyPlot({ periods }: Summary): string {
     unit: 'kWh per period',
     label: (i) => timeOfDay(periods[i]?.startMs ?? 0),
     series: [
-      {
-        name: 'traded',
-        colour: GREEN,
-        kind: 'bars',
-        values: periods.map((p) => Number(p.tradedWh) / KWH),
-      },
+      ...(['byContract', 'shared'] as const).map((channel) => ({
+        name: CHANNEL_TITLES[channel],
+        colour: channel === 'shared' ? GREY : GREEN,
+        kind: 'bars' as const,
+        values: periods.map(({ split }) => Number(split[channel].boughtWh) / KWH),
+      })),
       {
         name: 'surplus',
         colour: ORANGE,
@@ -220,17 +226,12 @@ function homesTable(summary: Summary): string {
   const isKnown = areBillsKnown(summary);
   const { currency } = moneyWords(priceDecimals);
   return renderTable(
-    [
-      ...['home', 'PV', 'import kWh', 'export kWh', 'bought', 'sold', 'grid only', 'static'],
-      ...['dynamic', 'bill', 'reward'],
-    ],
+    ['home', 'PV', 'import kWh', 'export kWh', 'grid only', 'static', 'dynamic', 'bill', 'reward'],
     homes.map((h) => [
       h.name,
       h.hasPv ? 'yes' : '',
       kWh(h.importWh),
       kWh(h.exportWh),
-      kWh(h.boughtWh),
-      kWh(h.soldWh),
       currency(h.gridOnly),
       currency(h.shared.static),
       currency(h.shared.dynamic),
@@ -280,11 +281,12 @@ function checksTable({ checks, roots, periods, priceDecimals }: Summary): string
     String(p.period),
     dayTime(p.startMs),
     kWh(p.boundWh),
-    kWh(p.tradedWh),
+    ...CHANNELS.map((channel) => kWh(p.split[channel].boughtWh)),
     p.price === undefined ? '' : price(p.price),
     p.isVoid ? 'void' : p.isWithoutBids ? 'no bids' : '',
   ]);
-  const head = ['period', 'delivery from (UTC)', 'bound kWh', 'traded kWh', 'price', ''];
+  const bought = CHANNELS.map((channel) => `${CHANNEL_TITLES[channel]} kWh`);
+  const head = ['period', 'delivery from (UTC)', 'bound kWh', ...bought, 'price', ''];
   return (
     `${renderChecks(checks)}<h2>State roots</h2>` +
     `${renderTable(['node', 'height', 'state root'], nodes)}` +

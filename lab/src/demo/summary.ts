@@ -3,22 +3,22 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { sumGridOnlyIncome } from '../../../core/src/gridOnly.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { splitTraded, type Traded, type TradedLine } from '../../../core/src/traded.js';
+import { sumTraded, type Traded } from '../../../core/src/traded.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import type { OutboxCounts } from '../../../home/src/agent/outbox.js';
 import { quantile } from '../../../home/src/agent/quantile.js';
 import type { Auctioneer } from './auctioneers.js';
-import type { Collected } from './collect.js';
+import type { Collected, SettledLine } from './collect.js';
 import type { DeviceLine } from './deviceLines.js';
 import type { Duty } from './duty.js';
 import type { Verification } from './verifiers.js';
+import { type EnergySplit, splitEnergy, sumSplits } from './energySplit.js';
 import type { FeederSummary } from './feederSummary.js';
 import { computePossibleGain, type Gain, summariseGain } from './gain.js';
 import { balanceOf, type Profiles, selfSufficiency } from './profiles.js';
 import type { RunRecord } from './record.js';
 import { energyOf, soldIn, turnoverOf } from './sold.js';
 import { type ByCoefficients, shareDay } from './sharing.js';
-import { sumTiedMoney } from './tiedLines.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 
 export interface PeriodLine {
@@ -28,7 +28,9 @@ export interface PeriodLine {
   readonly surplusWh: bigint;
   readonly deficitWh: bigint;
   readonly boundWh: bigint;
+  /** Contracts as agreed; in `metered`, the shared energy. */
   readonly tradedWh: bigint;
+  readonly split: EnergySplit;
   readonly trades: number;
   /** Bids that homes had, and those that were opened in time. */
   readonly bids: number;
@@ -51,11 +53,10 @@ export interface HomeLine {
   readonly exportWh: bigint;
   readonly boughtWh: bigint;
   readonly soldWh: bigint;
+  readonly split: EnergySplit;
   /** In which it traded most; undefined: it traded nothing. */
   readonly bestPeriod: bigint | undefined;
   readonly bill: bigint;
-  /** The bill if the energy of its contracts over ties had gone to or come from the grid. */
-  readonly billWithoutTies: bigint;
   readonly gridOnly: bigint;
   /** Without a market, shared by coefficients. */
   readonly shared: ByCoefficients;
@@ -90,8 +91,10 @@ export interface Summary extends OfPlaces {
   readonly foresightError: number | undefined;
   /** Whole days of meter readings that the homes had before the run. */
   readonly historyDays: number;
-  /** Of the region's own market, without trade over ties. */
+  /** Trade over ties can lift it above what is possible between neighbours. */
   readonly gain: Gain;
+  /** How much higher the bills would be without trade over ties. */
+  readonly savedByTies: bigint;
   /** The number of homes that were suspended at any time. */
   readonly suspended: number;
   readonly periods: readonly PeriodLine[];
@@ -179,6 +182,7 @@ export function summarise(input: SummaryInput): Summary {
   const historyPeriods = Math.max(
     ...profiles.homes.map(({ before }) => before?.importWh.length ?? 0),
   );
+  const possible = computePossibleGain(profiles, () => input);
   return {
     source: profiles.source,
     rate: input.rate,
@@ -187,10 +191,11 @@ export function summarise(input: SummaryInput): Summary {
     foresightError: input.forecastError,
     historyDays: Math.floor((historyPeriods * input.periodMs) / DAY_MS),
     gain: summariseGain(
-      homes.map(({ gridOnly, billWithoutTies }) => gridOnly - billWithoutTies),
-      computePossibleGain(profiles, () => input),
+      homes.map(({ gridOnly, bill }) => gridOnly - bill),
+      possible,
       sumOf(homes.map(({ reward }) => reward)),
     ),
+    savedByTies: computeTieSaving(input, sumOf(homes.map(({ gridOnly }) => gridOnly)) - possible),
     suspended: input.suspended,
     periods,
     homes,
@@ -217,6 +222,40 @@ export function summarise(input: SummaryInput): Summary {
   };
 }
 
+/**
+ * Without ties, residual sharing leaves only the region's net flow to the grid, at `netCost`. Money
+ * between neighbours cancels out, so the saving is that cost less what left the region.
+ */
+function computeTieSaving({ collected, accounts }: SummaryInput, netCost: bigint): bigint {
+  const { tied = [], settled } = collected;
+  if (tied.length === 0) return 0n;
+  const lines = [...settled.values()].flat().filter(({ account }) => accounts.includes(account));
+  const grid = sumOf(lines.map(({ gridCharge, gridCredit }) => gridCharge - gridCredit));
+  return netCost - grid - sumOf(tied.map(({ paid }) => paid));
+}
+
+/** Sums the settled energy of some accounts in some periods. */
+function sumSettled(
+  { collected, mechanism, retail, feedIn }: SummaryInput,
+  periods: readonly bigint[],
+  accounts: readonly string[],
+): EnergySplit {
+  const isMetered = hasTrait(mechanism, 'sharesByMeter');
+  const split = (period: bigint, line: SettledLine): EnergySplit => {
+    const tie = collected.tied?.find(
+      (one) => one.period === period && one.account === line.account,
+    );
+    return splitEnergy(line, { retail, feedIn, isMetered, tiedWh: tie?.boughtWh });
+  };
+  return sumSplits(
+    periods.flatMap((period) =>
+      (collected.settled.get(period) ?? [])
+        .filter(({ account }) => accounts.includes(account))
+        .map((line) => split(period, line)),
+    ),
+  );
+}
+
 const newsOf = (input: SummaryInput, period: bigint): PeriodNews | undefined =>
   input.collected.periods.get(period);
 
@@ -229,6 +268,7 @@ function periodLine(input: SummaryInput, period: bigint, index: number): PeriodL
     startMs: Number(period) * input.periodMs,
     ...balanceOf(input.profiles, index),
     tradedWh,
+    split: sumSettled(input, [period], input.accounts),
     trades: trades.length,
     bids: input.bidsOf(period),
     opened: openedOf(input.mechanism, news),
@@ -252,8 +292,8 @@ function openedOf(mechanism: string, news: PeriodNews | undefined): number {
   return (hasTrait(mechanism, 'sealsBids') ? news?.revealed : news?.sealed) ?? 0;
 }
 
-const sumTraded = (lines: readonly TradedLine[], direction: keyof Traded): bigint =>
-  sumOf(lines.map((line) => splitTraded(line)[direction]));
+const sumLines = (lines: readonly SettledLine[], direction: keyof Traded): bigint =>
+  sumOf(lines.map((line) => sumTraded(line)[direction]));
 
 function homeLine(
   input: SummaryInput,
@@ -280,8 +320,9 @@ function homeLine(
   const isMetered = hasTrait(input.mechanism, 'sharesByMeter');
   const importWh = sumOf(profile?.importWh ?? []);
   const exportWh = sumOf(profile?.exportWh ?? []);
-  const tied = sumTiedMoney(collected, account, input);
-  const bill = energyBill + grid - reward - conduct + forfeited + tied.paid;
+  const tied = (collected.tied ?? []).filter((line) => line.account === account);
+  const bill =
+    energyBill + grid - reward - conduct + forfeited + sumOf(tied.map(({ paid }) => paid));
   return {
     name: profile?.name ?? '',
     account,
@@ -289,11 +330,11 @@ function homeLine(
     importWh,
     exportWh,
     // Where nobody bids, settlement alone says who shared how much.
-    boughtWh: isMetered ? sumTraded(lines, 'boughtWh') : energyOf(bought),
-    soldWh: isMetered ? sumTraded(lines, 'soldWh') : energyOf(sold),
+    boughtWh: isMetered ? sumLines(lines, 'boughtWh') : energyOf(bought),
+    soldWh: isMetered ? sumLines(lines, 'soldWh') : energyOf(sold),
+    split: sumSettled(input, input.periods, [account]),
     bestPeriod: bestOf(collected.settled, account),
     bill,
-    billWithoutTies: bill + tied.saved,
     gridOnly: profile === undefined ? 0n : -sumGridOnlyIncome(profile, () => input),
     reward,
     forfeited,
@@ -380,7 +421,7 @@ function energyConserved({ collected, profiles, periods, accounts }: SummaryInpu
       if (home === undefined) return true;
       return home.importWh[i] === line.importWh && home.exportWh[i] === line.exportWh;
     });
-    return sumTraded(lines, 'soldWh') !== sumTraded(lines, 'boughtWh') || !asMetered;
+    return sumLines(lines, 'soldWh') !== sumLines(lines, 'boughtWh') || !asMetered;
   });
   const unsettled = periods.filter((period) => collected.settled.get(period)?.length === 0);
   const substitutes = [...collected.settled.values()]

@@ -1,6 +1,4 @@
-// What the homes of a run traded over ties, as the chain has it, and what that saved them
-// (ties 7.2).
-import { sumOf } from '../../../core/src/amount.js';
+// What the homes of a run traded over ties, as the chain has it (ties 7.2).
 import type { RpcClient } from '../network/client.js';
 
 /** One home's contracts of one settled period. */
@@ -9,9 +7,8 @@ export interface TiedLine {
   readonly period: bigint;
   /** With the fees; a seller's is negative. */
   readonly paid: bigint;
-  /** What its trades with neighbours left for the ties and the grid. */
-  readonly drawnWh: bigint;
-  readonly fedWh: bigint;
+  /** A seller's is negative. */
+  readonly boughtWh: bigint;
 }
 
 interface Asked {
@@ -34,40 +31,12 @@ export async function fetchTiedLines(
       if (!answer.ok) throw answer.error;
       const { account, position } = answer.result;
       if (position === null) continue;
-      const { side, amount, fees, grid } = position;
+      const { side, energyWh, amount, fees, grid } = position;
       if (grid === null) return undefined;
       const paid = side === 'sell' ? -BigInt(amount) : BigInt(amount) + BigInt(fees);
-      lines.push({
-        ...{ account, period, paid },
-        ...{ drawnWh: BigInt(grid.drawnWh), fedWh: BigInt(grid.fedWh) },
-      });
+      const boughtWh = side === 'sell' ? -BigInt(energyWh) : BigInt(energyWh);
+      lines.push({ account, period, paid, boughtWh });
     }
   }
   return lines;
-}
-
-interface GridMoney {
-  readonly account: string;
-  readonly gridCharge: bigint;
-  readonly gridCredit: bigint;
-}
-
-interface Books {
-  readonly tied?: readonly TiedLine[];
-  readonly settled: ReadonlyMap<bigint, readonly GridMoney[]>;
-}
-
-/** What a home paid over ties, and how much more the grid would have cost for the same energy. */
-export function sumTiedMoney(
-  { tied = [], settled }: Books,
-  account: string,
-  { retail, feedIn }: { readonly retail: bigint; readonly feedIn: bigint },
-): { readonly paid: bigint; readonly saved: bigint } {
-  const own = tied.filter((line) => line.account === account);
-  const savings = own.map(({ period, paid, drawnWh, fedWh }) => {
-    const billed = settled.get(period)?.find((line) => line.account === account);
-    const { gridCharge = 0n, gridCredit = 0n } = billed ?? {};
-    return drawnWh * retail - fedWh * feedIn - (gridCharge - gridCredit + paid);
-  });
-  return { paid: sumOf(own.map(({ paid }) => paid)), saved: sumOf(savings) };
 }

@@ -2,6 +2,7 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
+import { CHANNEL_TITLES, CHANNELS } from '../demo/energySplit.js';
 import { describeForesight } from '../demo/foresight.js';
 import { dayTime } from '../demo/show.js';
 import { type Chart, type Result, type ResultTable, tableOf } from '../results/result.js';
@@ -40,7 +41,7 @@ export function comparisonOf(runs: Runs, about: Pick<Result, 'title' | 'notes'>)
     ...(hasAny(runs, 'storedWh') ? [STORED] : []),
     ...runs.flatMap(troubleOf),
   ];
-  const tables = [runsTable(runs), homesTable(runs), periodsTable(runs)];
+  const tables = [runsTable(runs), homesTable(runs), periodsTable(runs), createBoughtTable(runs)];
   return { title: about.title, notes, tables, charts: chartsOf(runs) };
 }
 
@@ -101,6 +102,17 @@ function runsTable(runs: Runs): ResultTable {
     { name: 'suspended', title: 'suspended', of: ({ suspended }) => suspended },
   ]);
 }
+
+const createBoughtTable = (runs: Runs): ResultTable =>
+  tableOf({ name: 'bought', title: 'Energy that the homes bought' }, runs, [
+    { name: 'run', title: 'run', of: ({ name }) => name },
+    ...CHANNELS.map((channel) => ({
+      name: `${channel}Kwh`,
+      title: `${CHANNEL_TITLES[channel]} kWh`,
+      decimals: 2,
+      of: ({ periods }: Outcome) => kWh(sumOf(periods.map(({ split }) => split[channel].boughtWh))),
+    })),
+  ]);
 
 function meanPrice(run: Outcome): number | null {
   const tradedWh = sumOf(run.periods.map((one) => one.tradedWh));

@@ -1,9 +1,11 @@
 // What a run came to, period by period and home by home, by the trades and bills of its chain.
-import { sumOf } from '../../../core/src/amount.js';
-import { extractGridTerms } from '../../../core/src/gridOnly.js';
+import { largest, least, sumOf } from '../../../core/src/amount.js';
+import { applyNetting, extractGridTerms, type GridTerms } from '../../../core/src/gridOnly.js';
 import { pricedAt } from '../../../core/src/markets.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { allocate } from '../../../market/src/settle/allocate.js';
 import { deviceLinesOf } from '../demo/deviceLines.js';
+import { type EnergySplit, splitEnergy, sumSplits } from '../demo/energySplit.js';
 import { computePossibleGain, type Gain, summariseGain } from '../demo/gain.js';
 import { balanceOf } from '../demo/profiles.js';
 import { soldIn } from '../demo/sold.js';
@@ -14,10 +16,12 @@ export interface PeriodOutcome {
   /** The most that neighbours could have sold each other, by their meters. */
   readonly possibleWh: bigint;
   readonly tradedWh: bigint;
-  /** What both meters bore out of it. */
+  /** What the meters confirm between neighbours, by contract or shared. */
   readonly deliveredWh: bigint;
   /** The part of `deliveredWh` that was agreed before delivery. */
   readonly byContractWh: bigint;
+  /** Of all homes, as it was billed. */
+  readonly split: EnergySplit;
   /** Mean, base units per kWh; undefined: nothing was traded. */
   readonly price: bigint | undefined;
 }
@@ -54,9 +58,10 @@ export function outcomeOf(traded: Traded): Outcome {
   const places = new Map(homes.all.map(({ wallet }, i) => [wallet.account, i]));
   const devices = deviceLinesOf(homes.all, { to: periods.length });
   const rewards = sumOf(periods.flatMap(({ lines }) => lines.map(({ reward }) => reward)));
-  const possible = computePossibleGain(metered, (i) =>
-    extractGridTerms(pricedAt(market, BigInt(metered.startMs) + BigInt(i) * market.periodMs)),
-  );
+  const findTerms = (i: number): GridTerms =>
+    extractGridTerms(pricedAt(market, BigInt(metered.startMs) + BigInt(i) * market.periodMs));
+  const possible = computePossibleGain(metered, findTerms);
+  const isMetered = hasTrait(market.mechanism, 'sharesByMeter');
   const savings = homes.all.map((_, i) =>
     sumOf(periods.map(({ bills }) => (bills[i]?.money ?? 0n) - (bills[i]?.gridOnly ?? 0n))),
   );
@@ -67,11 +72,17 @@ export function outcomeOf(traded: Traded): Outcome {
     periods: periods.map((period, i) => {
       const { energyWh: tradedWh, price } = soldIn(period.news);
       const byContractWh = computeDeliveredWh(period, places);
+      const terms = { isMetered, ...findTerms(i) };
+      const split = sumSplits(period.lines.map((line) => splitEnergy(line, terms)));
+      const sharedWh = market.params.residualSharing
+        ? computeResidualWh(period, { split, byContractWh, terms })
+        : (period.news.shared?.energyWh ?? 0n);
       return {
         ...{ startMs: Number(period.news.period * market.periodMs), tradedWh, price },
         possibleWh: balanceOf(metered, i).boundWh,
-        deliveredWh: byContractWh + (period.news.shared?.energyWh ?? 0n),
+        deliveredWh: byContractWh + sharedWh,
         byContractWh,
+        split,
       };
     }),
     homes: homes.all.map(({ profile: { name } }, i) => {
@@ -88,6 +99,19 @@ export function outcomeOf(traded: Traded): Outcome {
       };
     }),
   };
+}
+
+interface Settled {
+  readonly split: EnergySplit;
+  readonly byContractWh: bigint;
+  readonly terms: GridTerms;
+}
+
+/** Leaves out shared energy that only undid a contract, which no meter counted. */
+function computeResidualWh({ lines }: SettledPeriod, settled: Settled): bigint {
+  const { split, byContractWh, terms } = settled;
+  const importWh = sumOf(lines.map((line) => applyNetting(line, terms.isNetted === true).importWh));
+  return least(split.shared.boughtWh, largest(importWh - split.grid.boughtWh - byContractWh, 0n));
 }
 
 /** Computes how much of a period's contracts both meters confirm. */

@@ -2,8 +2,9 @@
 import { largest, sumOf } from '../../../../core/src/amount.js';
 import { timeOfDay } from '../../../../operator/src/chainTime.js';
 import { type Column, printLine, printTable } from '../../../../operator/src/print.js';
+import { CHANNEL_TITLES } from '../energySplit.js';
 import { describeForecast } from '../headline.js';
-import { createForecastFields, printChecks, summaryDocument } from '../printSummary.js';
+import { createForecastFields, printChecks, summaryDocument, totalsOf } from '../printSummary.js';
 import { kWh, kWhMinimal, moneyWords } from '../show.js';
 import { areBillsKnown } from '../summary.js';
 import { listMissed, type RegionLine, type RegionsSummary, type TiePeriod } from './summary.js';
@@ -83,13 +84,16 @@ export function listRegionColumns({ regions }: RegionsSummary): readonly Column<
     { title: 'with PV', of: ({ summary }) => String(summary.homes.filter((h) => h.hasPv).length) },
     { title: 'retail', of: ({ retail }) => retail },
     { title: 'feed-in', of: ({ feedIn }) => feedIn },
-    { title: 'local kWh', of: ({ summary }) => kWh(sumOf(summary.periods.map((p) => p.tradedWh))) },
+    ...(['byContract', 'shared'] as const).map((channel) => ({
+      title: `${CHANNEL_TITLES[channel]} kWh`,
+      of: ({ summary }: RegionLine) => kWh(totalsOf(summary).split[channel].boughtWh),
+    })),
     { title: 'grid only', of: ({ gridOnly }) => currency(gridOnly) },
     { title: 'alone', of: (region) => showKnown(region, region.alone) },
     { title: 'with the tie', of: (region) => showKnown(region, region.bill) },
     { title: 'saved', of: (region) => showKnown(region, region.alone - region.bill) },
     {
-      title: 'local gain %',
+      title: 'gain %',
       of: ({ summary }) =>
         areBillsKnown(summary) ? (summary.gain.percent?.toFixed(1) ?? '-') : '?',
     },

@@ -15,7 +15,7 @@ export interface RegionRun extends Region {
 
 export interface RegionLine extends RegionRun {
   readonly bill: bigint;
-  /** With the same meter readings and local trades, but without the tie. */
+  /** With the same meter readings, but without the tie. */
   readonly alone: bigint;
   readonly gridOnly: bigint;
   readonly exportWh: bigint;
@@ -75,11 +75,12 @@ export const listMissed = ({ periods }: RegionsSummary): readonly TiePeriod[] =>
   periods.filter(({ wantedWh, soldWh }) => wantedWh > 0n && sumOf(soldWh) === 0n);
 
 function sumRegion(run: RegionRun): RegionLine {
-  const { homes } = run.summary;
+  const { homes, savedByTies } = run.summary;
+  const bill = sumOf(homes.map((home) => home.bill));
   return {
     ...run,
-    bill: sumOf(homes.map(({ bill }) => bill)),
-    alone: sumOf(homes.map(({ billWithoutTies }) => billWithoutTies)),
+    bill,
+    alone: bill + savedByTies,
     gridOnly: sumOf(homes.map(({ gridOnly }) => gridOnly)),
     exportWh: sumOf(run.end.flows.map(({ exportWh }) => exportWh)),
     importWh: sumOf(run.end.flows.map(({ importWh }) => importWh)),
