@@ -1,4 +1,4 @@
-// Nodes of the first release, the last release and this build form one network, and nodes of the
+// Nodes of the releases with a packed program and of this build form one network, and nodes of the
 // last release are updated one by one while it runs. Blocks continue, no height has two hashes,
 // and a transaction submitted to an old node becomes final on the new ones.
 import assert from 'node:assert/strict';
@@ -53,12 +53,11 @@ async function together(
 }
 
 /** A network that all of them can run: its rules are those of the first release. */
-test('nodes of the first and the last release form one network with this build', async () => {
-  const first = present(releases().at(0), 'a release');
-  const last = present(releases().at(-1), 'a release');
-  assert.deepEqual(listPackedReleases(), [first, last]);
+test('nodes of three releases form one network with this build', async () => {
+  const [first = '', between = '', last = ''] = listPackedReleases();
+  assert.deepEqual([first, last], [releases().at(0), releases().at(-1)]);
   const [oldest, newest] = [unpackProgram(first), unpackProgram(last)];
-  await together(first, [oldest, newest, oldest, newest, newest], async (net) => {
+  await together(first, [oldest, unpackProgram(between), oldest, newest, newest], async (net) => {
     for (const name of [...OLD, 'validator-3']) await pay(net, name, net.names);
   });
 });

@@ -1,6 +1,6 @@
 // Keeps what a release promises; run on the build of that release, whose stored networks lie in its
 // folder already: the reference pages, the answers about those networks, and the program, small.
-//   node dist/test/released/keep.js COMMIT [version|reference|program|answers|commands ...]
+//   node dist/test/released/keep.js COMMIT [version|reference|program|answers|commands|statements]
 import {
   cpSync,
   mkdirSync,
@@ -14,7 +14,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { assert, present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
+import { LANGUAGES } from '../../rpc/src/statement/words.js';
 import {
   byProgram,
   type Commands,
@@ -103,6 +105,35 @@ async function packCommands(release: string, dir: string): Promise<void> {
   keepCommands(release, { files, offline, online });
 }
 
+/** A statement of the stored day, for another home in each language. */
+async function packStatements(release: string, dir: string): Promise<void> {
+  const program = unpackProgram(release);
+  mkdirSync(fileOf(release, 'documents'), { recursive: true });
+  for (const name of networksOf(release)) {
+    const net = new StoredNetwork(unpackNetwork(release, name, dir));
+    const names = ['genesis.json'];
+    try {
+      // A statement waits for a new block, so all nodes run.
+      await Promise.all(net.names.map((one) => net.open(one)));
+      const node = present(net.nodes.get(ASKED), 'the node that is asked');
+      const { time } = await node.client.call('node_status', {});
+      const day = ['--day', new Date(Number(time)).toISOString().slice(0, 10), '--zone', 'UTC'];
+      for (const [i, language] of LANGUAGES.entries()) {
+        const { account } = present(net.summary.homes[i], 'a home for each language');
+        const files = [`statement-${language}.html`, ...(i === 0 ? ['statement.json'] : [])];
+        const out = ['--language', language, '--out', ...files.map((file) => `DIR/${file}`)];
+        const args = ['statement', account, ...day, '--genesis', 'DIR/genesis.json', ...out];
+        const printed = await byProgram(program, net.dir, node)(args);
+        assert(typeof printed !== 'string', `the release writes a statement, not ${printed}`);
+        names.push(...files);
+      }
+    } finally {
+      await net.close();
+    }
+    keepArchive(release, `documents/${name}`, { dir: net.dir, names });
+  }
+}
+
 async function packReference(release: string): Promise<void> {
   for (const page of PAGES)
     cpSync(join(ROOT, 'docs/reference', page), fileOf(release, 'reference', page));
@@ -120,6 +151,7 @@ const PARTS: Readonly<Record<string, (release: string, dir: string) => Promise<v
   program: packProgram,
   answers: packAnswers,
   commands: packCommands,
+  statements: packStatements,
 };
 
 async function main([release, ...names]: readonly string[]): Promise<void> {

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { toHex } from '../../core/src/bytes.js';
 import type { Version } from '../../core/src/rules.js';
-import { runSeed } from '../../state/test/whole/scenario.js';
+import { runSeed, type ScenarioOptions } from '../../state/test/whole/scenario.js';
 import {
   buildBlocks,
   findDifference,
@@ -40,12 +40,21 @@ const release: StateMachine & { readonly NEWEST_VERSION: Version } = Object.assi
   ...(await Promise.all(MODULES.map(load))),
 );
 
+/**
+ * Odd seeds begin under the release's own rules version, and even seeds under each older one in
+ * turn. Two of three seeds use the layout `sheets` once their version has it: odd seeds from the
+ * genesis file on, even seeds after an upgrade and a vote.
+ */
+function selectOptions(seed: number): ScenarioOptions {
+  const newest = release.NEWEST_VERSION;
+  const version = (seed % 2 === 1 ? newest : 1 + ((seed / 2) % (newest - 1))) as Version;
+  const highestVersion = seed % 4 === 0 ? newest : version;
+  return { version, highestVersion, hasTwin: seed % 3 !== 0, injectsBugs: false };
+}
+
 /** The history ends before a block at which the release throws: no chain has such a block. */
 function record(seed: number): StoredHistory {
-  const highestVersion = release.NEWEST_VERSION;
-  const version = (1 + (seed % highestVersion)) as Version;
-  const options = { version, highestVersion: seed % 3 === 0 ? highestVersion : version };
-  const { history } = runSeed(seed, { ...options, injectsBugs: false });
+  const { history } = runSeed(seed, selectOptions(seed));
   const { genesis } = history;
   const blocks = history.blocks.map(({ timeMs, round, proposer, candidates, upgradeTo }) => ({
     timeMs: `${timeMs}`,

@@ -61,17 +61,26 @@ export function keepArchive(
   writeFileSync(fileOf(release, `${name}${ARCHIVE}`), brotliCompressSync(tar, { params }));
 }
 
-/** Networks that a release stored, by the market they trade on. */
-export const networksOf = (release: string): readonly string[] =>
-  readdirSync(fileOf(release))
+/** The names of the archives in a folder of a release; none if the release lacks that folder. */
+export function listArchives(release: string, folder: string): readonly string[] {
+  const dir = fileOf(release, folder);
+  return (existsSync(dir) ? readdirSync(dir) : [])
     .filter((name) => name.endsWith(ARCHIVE))
     .map((name) => name.slice(0, -ARCHIVE.length))
-    .filter((name) => name !== PROGRAM)
     .sort();
+}
+
+export function unpackArchive(release: string, name: string, dir: string): void {
+  untar(release, name, ['-C', dir]);
+}
+
+/** Networks that a release stored, by the market they trade on. */
+export const networksOf = (release: string): readonly string[] =>
+  listArchives(release, '.').filter((name) => name !== PROGRAM);
 
 /** Unpacks a network below `parent`; gives its folder. */
 export function unpackNetwork(release: string, name: string, parent: string): string {
-  untar(release, name, ['-C', parent]);
+  unpackArchive(release, name, parent);
   const dir = join(parent, name);
   for (const node of readdirSync(dir)) {
     const config = join(dir, node, 'node.toml');
@@ -89,7 +98,7 @@ export function unpackProgram(release: string): string {
   const dir = join(ROOT, '.cache', 'released', release);
   rmSync(dir, { recursive: true, force: true });
   mkdirSync(dir, { recursive: true });
-  untar(release, PROGRAM, ['-C', dir]);
+  unpackArchive(release, PROGRAM, dir);
   return join(dir, 'bin', 'busbar.js');
 }
 

@@ -1,0 +1,124 @@
+// node dist/test/released/keepCommunities.js COMMIT CHECKOUT [sharing|prepaid]
+// Lets the built checkout of a release set up a community of each kind, bill a month, import
+// payments, and write documents and a backup. Keeps all of it in the folder of the release.
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { present } from '../../core/src/assert.js';
+import * as files from '../../operator/test/monthFiles.js';
+import { until } from '../e2e/devNetwork.js';
+import { COMMUNITY_KINDS, Community, type CommunityKind, HOMES, HOUR_MS } from './community.js';
+import { fileOf, keepArchive } from './stored.js';
+
+const LANGUAGES = ['en', 'de', 'zh'] as const;
+/** The end of April 2026 in Vienna. */
+const MONTH_END_MS = Date.parse('2026-04-30T22:00:00Z');
+const SETUP = ['--name', 'Linden & <Co>', '--country', 'AT', '--port', '0', '--host', '127.0.0.1'];
+
+async function setUpSharing(community: Community): Promise<void> {
+  await community.start(...SETUP, '--market', 'sharing', '--price', '0.12');
+  const { site } = community;
+  const upload = await site.upload('members.csv', files.formatMemberList());
+  await site.call('members_importList', { upload, mayChangePayment: true });
+  const report = await site.upload('april.csv', files.formatReport('2026-04-01', 30));
+  await site.call('data_import', { uploads: [report] });
+  for (const [i, language] of LANGUAGES.entries())
+    await site.call('members_save', { id: i + 1, details: { language } });
+}
+
+async function admitHome(community: Community, n: number): Promise<void> {
+  const { site } = community;
+  const name = files.nameMember(n);
+  const mandate = { iban: files.createIban(n), mandate: `MANDATE-${n}`, mandateDate: '2026-03-01' };
+  const contact = { name, address: `Side Road ${n}a`, language: LANGUAGES[n - 1] ?? 'en' };
+  await site.call('members_save', { details: { ...contact, ...mandate } });
+  const limits = { maxImport: '17', maxExport: '10', money: '20' };
+  const { file, fileName } = await site.call('members_invite', { name, ...limits });
+  fs.writeFileSync(join(community.parent, fileName), file);
+  const meter = ['--number', `1ABC001234567${n}`, '--import', '0', '--export', '0'];
+  const joined = community.run('home', 'join', fileName, '--dir', `home-${n}`, ...meter);
+  const { number, digits } = await until(
+    'a request to join',
+    async () => (await site.call('members_invitations', {})).requests[0],
+  );
+  await site.call('members_admit', { number, digits });
+  await joined;
+}
+
+async function setUpPrepaid(community: Community): Promise<void> {
+  const prices = ['--price', '0.19', '--feed-in', '0.08', '--retail', '0.30'];
+  await community.start(...SETUP, '--market', 'metered', ...prices, '--interval', '60');
+  const terms = { vatPercent: '20', creditVatPercent: '0', monthlyFee: '30' };
+  await community.site.call('billing_setTerms', terms);
+  for (const n of HOMES.keys()) await admitHome(community, n + 1);
+  // The registers count from the first reading, four hours before the month ends. It can be closed
+  // once the first hour of May is settled.
+  for (let hours = 0; hours <= 7; hours++)
+    await community.submitReadings(MONTH_END_MS + (hours - 4) * HOUR_MS, hours);
+}
+
+/** The first three members have one language each. */
+async function saveDocuments(community: Community, kind: CommunityKind): Promise<void> {
+  const { site, parent, dir } = community;
+  const folder = join(parent, 'documents');
+  fs.mkdirSync(folder);
+  fs.copyFileSync(join(dir, 'genesis.json'), join(folder, 'genesis.json'));
+  for (const [i, language] of LANGUAGES.entries()) {
+    const rows = await site.call('billing_documents', { member: i + 1 });
+    for (const { number } of rows) {
+      const pdf = await site.download('billing_pdf', { number });
+      fs.writeFileSync(join(folder, `invoice-${number}-${language}.pdf`), pdf);
+    }
+    const own = ['--language', language, '--dir', dir];
+    if (kind === 'sharing') {
+      await community.run('sharing', 'bills', '--out', language, ...own);
+      const pages = fs.readdirSync(join(parent, language)).filter((one) => one.endsWith('.html'));
+      const page = join(parent, language, present(pages.sort()[i], 'a bill'));
+      fs.copyFileSync(page, join(folder, `bill-${language}.html`));
+    } else {
+      const { account } = (await site.call('members_get', { id: i + 1 })).details;
+      const span = ['--month', '2026-04', '--zone', 'Europe/Vienna'];
+      const out = ['--out', join(folder, `statement-${language}.html`)];
+      await community.run('statement', account, ...span, ...own, ...out);
+    }
+  }
+}
+
+async function record(community: Community, kind: CommunityKind): Promise<void> {
+  await (kind === 'sharing' ? setUpSharing : setUpPrepaid)(community);
+  const { site, parent } = community;
+  await site.call('settings_save', files.COMMUNITY);
+  await site.call('billing_close', { month: '2026-04' });
+  // The last invoice stays open.
+  await community.importPayments((await community.collect()).slice(0, -1));
+  await saveDocuments(community, kind);
+  const { name } = await site.call('backups_create', {});
+  const { folder } = await site.call('backups_list', {});
+  fs.copyFileSync(join(folder, name), join(parent, 'community.backup'));
+  const answers = await community.describe();
+  await community.stop();
+  for (const backup of fs.readdirSync(folder).filter((one) => one.endsWith('.backup')))
+    fs.rmSync(join(folder, backup));
+  const recorded = JSON.stringify({ stoppedMs: community.nowMs, answers });
+  fs.writeFileSync(join(parent, 'recorded.json'), recorded);
+}
+
+const [release = '', checkout = '', only] = process.argv.slice(2);
+for (const kind of COMMUNITY_KINDS.filter((one) => one === (only ?? one))) {
+  const parent = fs.mkdtempSync(join(tmpdir(), 'busbar-keep-'));
+  const startMs = MONTH_END_MS + (kind === 'sharing' ? 34 : -5.5) * HOUR_MS;
+  const community = new Community(parent, resolve(checkout, 'bin/busbar.js'), startMs);
+  try {
+    await record(community, kind);
+    const names = ['community', 'community.backup', 'recorded.json'];
+    if (kind === 'prepaid') names.push(...HOMES.map((home) => `${home}/keys`));
+    for (const folder of ['communities', 'documents'])
+      fs.mkdirSync(fileOf(release, folder), { recursive: true });
+    keepArchive(release, `communities/${kind}`, { dir: parent, names });
+    keepArchive(release, `documents/${kind}`, { dir: join(parent, 'documents'), names: ['.'] });
+    console.log(`kept the ${kind} community`);
+  } finally {
+    await community.stop();
+    fs.rmSync(parent, { recursive: true, force: true });
+  }
+}
