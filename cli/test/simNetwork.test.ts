@@ -1,6 +1,6 @@
 // `busbar sim network`, and figures 5 to 7 of papers/003 that are made of the same runs.
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -124,4 +124,23 @@ test('it says where a node has more to send in a day than its uplink carries', a
       (await told(`--validators 7 --latency 100 --bandwidth 0.256 --load ${load}`)).notes.join(),
     );
   assert.deepEqual([await says(1), await says(10)], [false, true]);
+});
+
+test('the gain of an experiment is set against the running cost', async () => {
+  const file = 'examples/experiments/payback.toml';
+  const market = await runCommand([sim], ['sim', 'market', file, '--out', dir, '--json']);
+  const { saved } = JSON.parse(market.out).tables.runs[0];
+  const { out } = await run(`--node-price 8 --traffic-price 0.01 --experiment ${file} --json`);
+  const { balance, costs, all } = JSON.parse(out).tables;
+  const [{ gain, cost, net, homes, breakEvenHomes }] = balance;
+  assert.ok(saved > 0 && Math.abs(gain - 30 * saved) < 1e-3, `${gain} for ${saved} a day`);
+  assert.equal(cost, costs[0].total);
+  assert.ok(Math.abs(net - (gain - cost)) < 1e-3);
+  assert.equal(breakEvenHomes, Math.ceil(cost / (gain / homes)));
+  assert.ok(all[0].txPerSecond < 0.1, 'ten homes send a reading each quarter of an hour');
+
+  const foreseeing = join(dir, 'foresight.toml');
+  writeFileSync(foreseeing, '[[run]]\nmarket = "call"\n');
+  await assert.rejects(run(`--node-price 8 --experiment ${foreseeing}`), /know their future/);
+  await assert.rejects(run(`--experiment ${file}`), /needs a cost/);
 });

@@ -43,6 +43,7 @@ interface Options extends ResultOptions {
   readonly nodePrice?: string;
   readonly trafficPrice?: string;
   readonly homes?: string;
+  readonly experiment?: string;
 }
 
 const HELP = `
@@ -55,6 +56,7 @@ Example:
   $ busbar sim network --validators 4,16,64 --latency 10,100,1000,3000 --fit-timeouts
   $ busbar sim network --validators 16 --loss 0,5,20
   $ busbar sim network --validators 4,16 --node-price 8 --traffic-price 0.01 --homes 200
+  $ busbar sim network --node-price 8 --experiment examples/experiments/payback.toml
   $ busbar sim network --advise --validators 25 --latency 40 --bandwidth 10 --load 50`;
 
 const longOf = (flags: string): string => flags.split(' ')[0] as string;
@@ -90,8 +92,13 @@ function wishIn({ wanted, mostValidators: most }: Options) {
   };
 }
 
-function parsePrices({ nodePrice, trafficPrice, homes }: Options): Prices | undefined {
+function parsePrices({ nodePrice, trafficPrice, homes, experiment }: Options): Prices | undefined {
   if ((nodePrice ?? trafficPrice) === undefined) {
+    if (experiment !== undefined)
+      throw new ProtocolError(
+        'USAGE',
+        '--experiment needs a cost: add --node-price or --traffic-price',
+      );
     if (homes === undefined) return undefined;
     throw new ProtocolError('USAGE', '--homes shares a cost: add --node-price or --traffic-price');
   }
@@ -107,8 +114,12 @@ function parsePrices({ nodePrice, trafficPrice, homes }: Options): Prices | unde
 }
 
 /** Refuses what is wrong, and gives the work. Throws USAGE, PARAM_RANGE. */
-async function workFor(options: Options, lists: Lists): Promise<(progress: Progress) => Result> {
-  const [wish, prices] = [wishIn(options), parsePrices(options)];
+async function workFor(
+  options: Options,
+  lists: Lists,
+  prices: Prices | undefined,
+): Promise<(progress: Progress) => Result> {
+  const wish = wishIn(options);
   const { adviceResult, settingsOf, sweepResult } = await import(
     '../../../lab/src/sizing/experiments.js'
   );
@@ -119,7 +130,7 @@ async function workFor(options: Options, lists: Lists): Promise<(progress: Progr
         'USAGE',
         '--wanted and --most-validators can only be used with --advise',
       );
-    const isChosen = lists.validators !== undefined || lists.latencyMs !== undefined;
+    const isChosen = (lists.validators ?? lists.latencyMs ?? options.experiment) !== undefined;
     const settings = settingsOf(isChosen ? lists : { ...DEFAULT_SWEEP, ...lists }, fits);
     return (progress) => sweepResult(settings, progress, prices);
   }
@@ -133,9 +144,17 @@ async function workFor(options: Options, lists: Lists): Promise<(progress: Progr
 }
 
 async function run(options: Options, command: Command): Promise<void> {
-  const work = await workFor(options, listsIn(command));
+  const [lists, prices] = [listsIn(command), parsePrices(options)];
+  let work = await workFor(options, lists, prices);
   prepareFolder(options);
   const working = new Working();
+  // The experiment may take minutes, so it runs only after every option has been checked.
+  if (options.experiment !== undefined && prices !== undefined) {
+    const { computeLoad, measureGains } = await import('../../../lab/src/sizing/gains.js');
+    const gains = await measureGains(options.experiment, working).finally(() => working.end());
+    const loaded = { txPerSecond: [computeLoad(gains)], ...lists };
+    work = await workFor(options, loaded, { gains, ...prices });
+  }
   const result = work((what, done, of) => working.show(what, done, of));
   working.end();
   await showResult(result, options);
@@ -154,6 +173,11 @@ export function registerNetwork(sim: Command): void {
     .option('--node-price <money>', 'monthly price of one node; adds a table of running costs')
     .option('--traffic-price <money>', 'price of each GB that a node sends; adds the same table')
     .option('--homes <n>', 'with a price: number of households that share the running costs')
+    .option(
+      '--experiment <file>',
+      'with a price: run this experiment of `sim market`, and set its gain against the running ' +
+        'cost; its transactions give the default of --load',
+    )
     .option('--fit-timeouts', 'raise both timeouts to four times the latency, up to 10 s')
     .option(
       '--advise',

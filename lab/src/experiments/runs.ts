@@ -20,7 +20,16 @@ const GIVES = {
 
 /** Throws what is wrong with the data, a run or its code. */
 export async function runExperiment(experiment: Experiment, working: Working): Promise<Result> {
-  const { title, seed, retail, feedIn, runs } = experiment;
+  const { outcomes, notes } = await tradeRuns(experiment, working);
+  return comparisonOf(outcomes, { title: experiment.title, notes });
+}
+
+/** The outcome of each run, and sentences about the data. Throws like `runExperiment`. */
+export async function tradeRuns(
+  experiment: Experiment,
+  working: Working,
+): Promise<{ readonly outcomes: readonly NamedOutcome[]; readonly notes: readonly string[] }> {
+  const { seed, retail, feedIn, runs } = experiment;
   const days = daysOf(
     experiment.data,
     seed,
@@ -52,7 +61,7 @@ export async function runExperiment(experiment: Experiment, working: Working): P
     const foresightError = run.forecast === undefined ? run.forecastError : undefined;
     outcomes.push({ name: run.name, market: run.market, foresightError, ...outcomeOf(traded) });
   }
-  return comparisonOf(outcomes, { title, notes: [about, ...days.notes] });
+  return { outcomes, notes: [about, ...days.notes] };
 }
 
 function trialOf(experiment: Experiment, run: Run, days: Days): Trial {
