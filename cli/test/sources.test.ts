@@ -1,6 +1,6 @@
 // `account source`, `account green` and the templates of `contract propose` (energy-sources 6).
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { pairsGenesis } from '../../state/test/bilateral.js';
 import * as account from '../src/commands/account.js';
@@ -54,4 +54,31 @@ test('energy-sources 6: a template has a source, and its price follows the tarif
     await desk.refused('ann', 'contract', 'submit', node.file('deal.json')),
     'WRONG_SOURCE',
   );
+});
+
+test('energy-sources 7: both parties sign the source, and the chain holds the seller to it', async (t) => {
+  const genesis = pairsGenesis({ homes: ['ann', 'bob'], validators: 1 });
+  const keys = ['ann', 'bob', 'centre', 'v0'];
+  const desk = await Desk.open(t, { genesis, modules: [account, contract], keys });
+  const { node } = desk;
+  const [deal, forged] = [node.file('deal.json'), node.file('forged.json')];
+  const setSource = (source: string): Promise<unknown> =>
+    desk.does('centre', 'account', 'source', node.idOf('bob'), source);
+  await setSource('wind');
+  await desk.does(
+    'bob',
+    ...['contract', 'propose', '--market', 'pairs', '--side', 'sell', '--with', node.idOf('ann')],
+    ...['--period', '6', '--energy', '1', '--price', '0.6', '--source', 'wind', '--out', deal],
+  );
+  const terms = JSON.parse(readFileSync(deal, 'utf8'));
+  for (const source of ['green', undefined]) {
+    writeFileSync(forged, JSON.stringify({ ...terms, source }));
+    assert.equal(await desk.refused('ann', 'contract', 'submit', forged), 'BAD_SIGNATURE');
+  }
+  await setSource('solar');
+  assert.equal(await desk.refused('ann', 'contract', 'submit', deal), 'WRONG_SOURCE');
+  await setSource('wind');
+  const id = String((await desk.does('ann', 'contract', 'submit', deal)).id);
+  const shown = await node.run(['contract', 'show', id, '--dir', node.dir]);
+  assert.match(shown.out, /source\n.* wind\n/);
 });

@@ -4,6 +4,7 @@ import { concatBytes, u64be } from './bytes.js';
 import { encodeWire, optional, record, u32, type ValueOf } from './codec/codec.js';
 import { account, energyWh, hash, market, period, price } from './fields.js';
 import { asHash, type Hash, sha256 } from './hash.js';
+import type { ContractSource } from './sources.js';
 
 /** Fields of the transaction `list` that the other party signs too. */
 export const listingFields = {
@@ -23,12 +24,16 @@ export const listingFields = {
   noteHash: hash,
 };
 const listingField = record('listing', listingFields);
-export type ListingTerms = ValueOf<typeof listingField>;
+export type ListingTerms = ValueOf<typeof listingField> & {
+  /** From rules version 7: the source that the seller must have (energy-sources 7). */
+  readonly source?: ContractSource;
+};
 
-/** What the party that does not send the listing signs: ["listing", chainId, fields]. */
+/** What the party that does not send the listing signs: ["listing", chainId, fields, source?]. */
 export function listingBytes(chainId: Hash, terms: ListingTerms): Uint8Array {
   const fields = listingField.toWire(terms) as readonly (string | bigint | number | null)[];
-  return encodeWire(['listing', chainId, ...fields]);
+  const source = terms.source === undefined ? [] : [terms.source];
+  return encodeWire(['listing', chainId, ...fields, ...source]);
 }
 
 export interface ContractKey {

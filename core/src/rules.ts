@@ -128,6 +128,7 @@ const FEATURES = {
     ],
   },
   7: {
+    kinds: ['listWithSource'],
     rules: [
       // A household may set price limits in any market, for residual sharing (settlement 12).
       'limitsEverywhere',

@@ -11,6 +11,14 @@ export const isEnergySource = (text: string): text is EnergySource =>
 
 export const isGreenSource = (source: EnergySource): boolean => source !== 'other';
 
+/** What a contract may ask of its seller: one source, or any green one (energy-sources 7). */
+export const CONTRACT_SOURCES = [...ENERGY_SOURCES, 'green'] as const;
+export type ContractSource = (typeof CONTRACT_SOURCES)[number];
+export const contractSource = oneOf(...CONTRACT_SOURCES);
+
+export const meetsSource = (source: EnergySource, agreed: ContractSource): boolean =>
+  agreed === 'green' ? isGreenSource(source) : agreed === source;
+
 /** The source of an account for which the centre has vouched for none. */
 export const deriveSource = (isGreen: boolean): EnergySource => (isGreen ? 'solar' : 'other');
 

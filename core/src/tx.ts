@@ -56,7 +56,7 @@ import { METER_BODIES } from './meters.js';
 import { SHARING_BODIES } from './sharing.js';
 import { SIGNATURE_BYTES } from './ed25519.js';
 import { Slab } from './slab.js';
-import { SOURCE_BODIES } from './sources.js';
+import { contractSource, SOURCE_BODIES } from './sources.js';
 import { TIE_BODIES } from './ties.js';
 
 export { ROLES, type Role, role, type Side, side } from './fields.js';
@@ -250,6 +250,13 @@ const TRADE_BODIES = records({
   },
   list: {
     ...listingFields,
+    /** The other party's signature over the same fields (tag "listing"). */
+    signature,
+  },
+  listWithSource: {
+    ...listingFields,
+    /** The source that the seller must have in every period. */
+    source: contractSource,
     /** The other party's signature over the same fields (tag "listing"). */
     signature,
   },

@@ -1,5 +1,5 @@
 // Contract templates: named files with a source and a price rule, from which `contract propose`
-// takes its energy and price (energy-sources 6). The chain sees only the resulting terms.
+// takes its energy, price and source (energy-sources 6). The chain sees only the resulting terms.
 import { join } from 'node:path';
 import { z } from 'zod';
 import { largest, least, PPM, type Price } from '../../core/src/amount.js';
@@ -9,7 +9,13 @@ import { printAccount } from '../../core/src/ids.js';
 import { MAX_LISTING_PERIODS } from '../../core/src/limits.js';
 import type { ListingTerms } from '../../core/src/listing.js';
 import type { MarketParams } from '../../core/src/markets.js';
-import { deriveSource, ENERGY_SOURCES, isGreenSource } from '../../core/src/sources.js';
+import { supports } from '../../core/src/rules.js';
+import {
+  CONTRACT_SOURCES,
+  type ContractSource,
+  deriveSource,
+  meetsSource,
+} from '../../core/src/sources.js';
 import { energyIn, priceIn } from './arguments.js';
 import type { Scale } from './connection/client.js';
 import { configOf } from './connection/marketConfig.js';
@@ -22,7 +28,7 @@ const PRICE_RULES = 'expected {"fixed": "0.2"} or {"between": "0.5"} with an opt
 
 const form = z.strictObject({
   description: z.string().optional(),
-  source: z.enum([...ENERGY_SOURCES, 'green']).optional(),
+  source: z.enum(CONTRACT_SOURCES).optional(),
   /** kWh in each period. */
   energy: z.string().optional(),
   price: z.union(
@@ -92,37 +98,55 @@ async function fetchPrice(actor: Actor, deal: Deal, rule: Template['price']): Pr
   return first as Price;
 }
 
-async function checkSource(actor: Actor, deal: Deal, wanted: Template['source']): Promise<void> {
-  if (wanted === undefined) return;
+async function checkSource(actor: Actor, deal: Deal, wanted: ContractSource): Promise<void> {
   const seller = await actor.client.call('account_get', { account: printAccount(deal.seller) });
   const source = seller.source ?? deriveSource(seller.green === true);
-  if (wanted === 'green' ? isGreenSource(source) : wanted === source) return;
+  if (meetsSource(source, wanted)) return;
   throw new ProtocolError(
     'WRONG_SOURCE',
-    `the template is for ${wanted} energy, but the seller's source is ${source}: choose another ` +
-      'template or seller, or ask the trading centre to correct the source',
+    `the contract is for ${wanted} energy, but the seller's source is ${source}: choose another ` +
+      'source or seller, or ask the trading centre to correct the source',
   );
 }
 
+/** Before rules version 7, a template's source is checked here but is no part of the terms. */
+async function resolveSource(
+  actor: Actor,
+  deal: Deal,
+  { named, ofTemplate }: Record<'named' | 'ofTemplate', ContractSource | undefined>,
+): Promise<Pick<ListingTerms, 'source'>> {
+  const source = named ?? ofTemplate;
+  if (source === undefined) return {};
+  await checkSource(actor, deal, source);
+  if (supports(Number(actor.parameters.version), 'listWithSource')) return { source };
+  if (named === undefined) return {};
+  throw new ProtocolError('USAGE', '--source needs rules version 7: upgrade the chain, or omit it');
+}
+
 export interface AmountOptions {
+  readonly source?: ContractSource;
   readonly template?: string;
   readonly energy?: string;
   readonly price?: string;
 }
 
-/** Energy and price of a proposal. Options take precedence over the template. */
+/** Energy, price and source of a proposal. Options take precedence over the template. */
 export async function resolveAmounts(
   actor: Actor,
   deal: Deal,
   options: AmountOptions,
-): Promise<Pick<ListingTerms, 'energyWh' | 'price'>> {
+): Promise<Pick<ListingTerms, 'energyWh' | 'price' | 'source'>> {
   const template = options.template === undefined ? undefined : readTemplate(options.template);
   const energy = options.energy ?? template?.energy;
   if (energy === undefined)
     throw new ProtocolError('USAGE', 'give --energy, or a --template that has "energy"');
   const energyWh = energyIn(energy);
-  await checkSource(actor, deal, template?.source);
-  if (options.price !== undefined) return { energyWh, price: priceIn(options.price, actor.scale) };
+  const source = await resolveSource(actor, deal, {
+    named: options.source,
+    ofTemplate: template?.source,
+  });
+  if (options.price !== undefined)
+    return { energyWh, price: priceIn(options.price, actor.scale), ...source };
   if (template === undefined) throw new ProtocolError('USAGE', 'give --price or --template');
-  return { energyWh, price: await fetchPrice(actor, deal, template.price) };
+  return { energyWh, price: await fetchPrice(actor, deal, template.price), ...source };
 }

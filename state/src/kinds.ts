@@ -100,6 +100,7 @@ const RULES: Rules = {
   curtail,
   offer,
   list,
+  listWithSource: list,
   ballot,
   confirmListing,
   offerRight,

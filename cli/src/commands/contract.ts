@@ -1,7 +1,7 @@
 // `busbar contract propose|submit|vote|confirm|show|list`: a contract that two negotiate elsewhere.
 // One party writes the terms and signs them, the other looks at the file and submits it; validators
 // vote; both confirm.
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
@@ -9,6 +9,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash, sha256, ZERO_HASH } from '../../../core/src/hash.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { listingBytes, type ListingTerms } from '../../../core/src/listing.js';
+import { CONTRACT_SOURCES, type ContractSource } from '../../../core/src/sources.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import {
   openAccount,
@@ -52,6 +53,7 @@ interface ProposeOptions extends SubmitOptions {
   readonly energy?: string;
   readonly price?: string;
   readonly template?: string;
+  readonly source?: ContractSource;
   readonly count: string;
   readonly note?: string;
   readonly replaces?: string;
@@ -83,6 +85,12 @@ export function register(program: Command): void {
     .option('--energy <kWh>', 'energy in each period; required unless the template has it')
     .option('--price <price>', 'currency per kWh; required without a template')
     .option('--template <name>', 'source and price rule from templates/NAME.json, or from a file')
+    .addOption(
+      new Option(
+        '--source <source>',
+        "the seller's energy source, as part of the signed terms",
+      ).choices(CONTRACT_SOURCES),
+    )
     .option('--count <n>', 'number of periods', '1')
     .option('--note <file>', 'file with further terms; only its hash goes on the chain')
     .option('--replaces <id>', 'contract of the current period that the new contract replaces')
@@ -165,7 +173,10 @@ async function submit(path: string, options: SubmitOptions): Promise<void> {
       `${path}: your key does not belong to either party of the contract: give the seller's ` +
         "or the buyer's key with --key FILE",
     );
-  await submitAndPrint(actor, { kind: 'list', body: { ...terms, signature } }, options);
+  const { source } = terms;
+  const body = { ...terms, signature };
+  if (source === undefined) await submitAndPrint(actor, { kind: 'list', body }, options);
+  else await submitAndPrint(actor, { kind: 'listWithSource', body: { ...body, source } }, options);
 }
 
 type Listing = NonNullable<Found['listing']>;
@@ -239,6 +250,7 @@ interface Row {
   readonly buyer: string;
   readonly energyWh: string;
   readonly price: string;
+  readonly source?: string | undefined;
 }
 
 function printPage(page: ResultOf<'account_contracts'>, scale: Scale): void {
@@ -260,5 +272,8 @@ function printRows(title: string, rows: readonly Row[], scale: Scale): void {
     { title: 'buyer', of: (c) => c.buyer },
     { title: 'kWh', of: (c) => printMinimal(BigInt(c.energyWh), ENERGY_DECIMALS), right: true },
     { title: 'price', of: (c) => printMinimal(BigInt(c.price), scale.price), right: true },
+    ...(rows.some(({ source }) => source !== undefined)
+      ? [{ title: 'source', of: (c: Row) => c.source ?? '-' }]
+      : []),
   ]);
 }

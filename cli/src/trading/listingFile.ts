@@ -12,6 +12,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
 import type { ListingTerms } from '../../../core/src/listing.js';
+import { CONTRACT_SOURCES } from '../../../core/src/sources.js';
 import { readText } from '../../../operator/src/files/read.js';
 import { bytesOf } from '../../../operator/src/signing/submit.js';
 
@@ -34,6 +35,7 @@ const form = z.strictObject({
   price: integer,
   replaces: hex(32).nullable(),
   noteHash: hex(32),
+  source: z.enum(CONTRACT_SOURCES).optional(),
   signature: hex(64),
 });
 
@@ -57,6 +59,7 @@ export function printTerms({ chainId, terms, signature }: SignedTerms): z.infer<
     price: price.toString(),
     replaces: replaces === undefined ? null : toHex(replaces),
     noteHash: toHex(noteHash),
+    ...(terms.source !== undefined && { source: terms.source }),
     signature: toHex(signature),
   };
 }
@@ -83,6 +86,7 @@ export function readTerms(path: string): SignedTerms {
     price: BigInt(f.price) as Price,
     replaces: f.replaces === null ? undefined : asHash(bytesOf(f.replaces)),
     noteHash: asHash(bytesOf(f.noteHash)),
+    ...(f.source !== undefined && { source: f.source }),
   };
   return { chainId: f.chainId, terms, signature: bytesOf(f.signature) };
 }

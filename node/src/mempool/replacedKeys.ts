@@ -10,14 +10,14 @@ import type { Mempool } from './mempool.js';
 
 /** Its sender, and whose signature it carries besides. */
 function signersOf(tx: Tx): readonly AccountId[] {
-  if (tx.kind === 'list') return [tx.body.seller, tx.body.buyer];
+  if (tx.kind === 'list' || tx.kind === 'listWithSource') return [tx.body.seller, tx.body.buyer];
   const household = tx.kind === 'join' ? tx.body.creditOf : undefined;
   return household === undefined ? [tx.sender] : [tx.sender, household];
 }
 
 /** Of the one who signs it besides its sender; undefined: nobody does. */
 export function otherKeyOf(world: World, tx: Tx): PublicKey | undefined {
-  if (tx.kind !== 'list' && tx.kind !== 'join') return undefined;
+  if (tx.kind !== 'list' && tx.kind !== 'listWithSource' && tx.kind !== 'join') return undefined;
   const other = signersOf(tx).find((id) => !equalBytes(id, tx.sender));
   return other && world.get(ACCOUNTS, other)?.publicKey;
 }

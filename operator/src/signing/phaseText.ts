@@ -18,6 +18,7 @@ const PHASES: { readonly [kind in TxKind]?: string } = {
   choose: 'choose',
   sign: 'sign',
   list: 'listing',
+  listWithSource: 'listing',
   ballot: 'review',
   confirmListing: 'confirm',
 };

@@ -151,7 +151,7 @@ function contractsView(view: NodeView, account: AccountId, past: Past) {
   return {
     contracts: page.flatMap((item) => ('trade' in item ? [item.trade] : [])),
     signed: page.flatMap((item) => ('signed' in item ? [item.signed] : [])),
-    listings: listings.map(({ key, value }) => listingView(key.id, value)),
+    listings: listings.map(({ key, value }) => listingView(leaves, key.id, value)),
     ...next,
     at: leaves.at,
   };

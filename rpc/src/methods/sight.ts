@@ -70,6 +70,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   curtail: 'public',
   offer: 'public',
   list: 'public',
+  listWithSource: 'public',
   ballot: 'public',
   confirmListing: 'public',
   offerRight: 'public',
@@ -141,8 +142,9 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[30, 31],
   // Keys that are announced.
   33,
-  // Energy sources.
+  // Energy sources, of households and of listings.
   155,
+  230,
   // The chain, its rules and its markets; keys, credit.
   ...[3, 4, 5, 6, 7, 8, 15, 20, 22, 23, 26, 85, 97, 98, 99, 100, 101, 102],
   // What markets publish: trades, open books, references, boards, prices, standings, feeder.

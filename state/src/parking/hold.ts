@@ -62,6 +62,7 @@ const NEW_ORDERS: ReadonlySet<TxKind> = new Set([
   'flex',
   'offer',
   'list',
+  'listWithSource',
   'offerRight',
   'tieOffer',
 ]);
@@ -70,6 +71,7 @@ const NEW_ORDERS: ReadonlySet<TxKind> = new Set([
 const INDEPENDENT: ReadonlySet<TxKind> = new Set([
   'forecast',
   'list',
+  'listWithSource',
   'ballot',
   'confirmListing',
   'terms',

@@ -3,6 +3,7 @@
 import { least, type PeriodIndex } from '../../../core/src/amount.js';
 import { contractIdOf } from '../../../core/src/listing.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { CONTRACT_SOURCES } from '../../../core/src/sources.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { marketOf } from '../../src/chain.js';
 import { LISTINGS, RIGHTS } from '../../src/markets/bilateral/tables.js';
@@ -175,6 +176,17 @@ export const CONTRACT_GENERATORS = {
         .flatMap((slot) => drawListing(scene, slot)),
       ...listBilateral(scene).flatMap((config) => drawReplacement(scene, config)),
     ],
+  },
+  listWithSource: {
+    rate: 0.3,
+    draw: (scene) =>
+      scene.random
+        .some(scene.listSlots('listing').slice(0, 2), 0.4)
+        .flatMap((slot) => drawListing(scene, slot))
+        .map(([sender, body]): Draft<'listWithSource'> => {
+          const source = scene.random.pick([...CONTRACT_SOURCES, 'green', 'other'] as const);
+          return [sender, { ...body, source }];
+        }),
   },
   verify: {
     rate: 0.3,

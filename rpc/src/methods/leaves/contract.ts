@@ -9,6 +9,7 @@ import { DISPUTES } from '../../../../state/src/verification/tables.js';
 import {
   CONTRACTS,
   type Listing,
+  LISTING_SOURCES,
   LISTINGS,
 } from '../../../../state/src/markets/bilateral/tables.js';
 import { CONTRACTS as SIGNED } from '../../../../state/src/markets/reputation/tables.js';
@@ -28,7 +29,8 @@ interface Found {
 export function contractAt(leaves: Leaves, id: Hash): Found {
   const { read, chain } = leaves;
   const own = read(LISTINGS, { id, startMs: 0n });
-  if (own !== undefined) return { contract: null, listing: listingView(id, own), signed: null };
+  if (own !== undefined)
+    return { contract: null, listing: listingView(leaves, id, own), signed: null };
   const markets = chain.markets.map((market) => market.id);
   const key = contractKeyOf(chain.chainId, markets, id) as TradeKey | undefined;
   const found = key && tradeOf(leaves, key);
@@ -42,7 +44,7 @@ export function contractAt(leaves: Leaves, id: Hash): Found {
   const isOfOthers = found.after !== null && isAnonymous(chain);
   const from =
     found.listing && !isOfOthers && read(LISTINGS, { id: asHash(found.listing), startMs: 0n });
-  const made = found.listing && from ? listingView(found.listing, from) : null;
+  const made = found.listing && from ? listingView(leaves, found.listing, from) : null;
   return { key, contract: found, listing: made, signed: null };
 }
 
@@ -75,12 +77,13 @@ export function tradeOf(
   };
 }
 
-export function listingView(id: Uint8Array, stored: Listing): ListingView {
+export function listingView({ read, chain }: Leaves, id: Uint8Array, stored: Listing): ListingView {
   const { seller, buyer, committee, ballots, replaces, ...rest } = stored;
   const { startMs: _start, place: _place, ...shown } = rest;
   return {
     id,
     ...shown,
+    ...(supports(chain.version, 'listWithSource') && read(LISTING_SOURCES, { id: asHash(id) })),
     seller: printAccount(seller),
     buyer: printAccount(buyer),
     replaces: replaces ?? null,

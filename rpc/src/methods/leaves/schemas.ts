@@ -155,6 +155,7 @@ export const listing = z.object({
   price: integer('per kWh'),
   replaces: hash('contract that this listing replaces').nullable(),
   noteHash: hash("hash of the parties' side agreement"),
+  source: text('energy source in the signed terms: solar, wind, hydro, other or green').optional(),
   committee: list(accountText('ids')).describe('validators that review the listing'),
   ballots: list(
     z.object({

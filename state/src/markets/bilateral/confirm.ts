@@ -9,7 +9,7 @@ import type { MarketConfig } from '../../../../core/src/markets.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { marketWith } from '../../chain.js';
 import { available, locked } from '../../ledger/ledger.js';
-import type { Listing } from './tables.js';
+import { type Listing, LISTING_SOURCES } from './tables.js';
 import { note } from '../../totals/totals.js';
 import type { ApplyContext, TxRule } from '../../tx/context.js';
 import { moveLock } from '../../tx/locks.js';
@@ -38,7 +38,7 @@ export const confirmListing: TxRule<'confirmListing'> = (context, { body, sender
   const { deliveryStart, deliveryEnd } = periodTimes(market, before.period);
   const endMs = before.replaces === undefined ? deliveryStart : deliveryEnd;
   if (timeMs >= endMs) return 'WRONG_PHASE';
-  const refusal = checkTerms(context, market, before);
+  const refusal = checkTerms(context, market, { ...world.get(LISTING_SOURCES, { id }), ...before });
   if (refusal !== undefined) return refusal;
   const confirmed = { ...before, [CONFIRMED[side]]: true };
   const isDouble = confirmed.sellerConfirmed && confirmed.buyerConfirmed;

@@ -5,7 +5,7 @@ import { MAX_LISTING_PERIODS } from '../../../../core/src/limits.js';
 import { CHAIN_DAY_MS } from '../../../../core/src/time.js';
 import type { StepContext } from '../../boundary/step.js';
 import { periodGroup, type PeriodKey, TRADES, EXPIRE_EVERY_MS } from '../../schema.js';
-import { LISTINGS, OFFERS, rightGroup, RIGHTS } from './tables.js';
+import { LISTING_SOURCES, LISTINGS, OFFERS, rightGroup, RIGHTS } from './tables.js';
 import type { World } from '../../world.js';
 import type { Retention } from '../../parking/hold.js';
 
@@ -25,7 +25,11 @@ export function* oldListings(
   const before = due.period * EXPIRE_EVERY_MS - longest;
   for (const group of world.oldGroups(LISTINGS, before).filter((startMs) => !keepsTime(startMs)))
     for (const { key } of world.entries(LISTINGS, group.toString()))
-      yield () => world.delete(LISTINGS, key);
+      yield () => {
+        world.delete(LISTINGS, key);
+        const { id } = key;
+        if (world.get(LISTING_SOURCES, { id }) !== undefined) world.delete(LISTING_SOURCES, { id });
+      };
 }
 
 export function* lapsedOffers({ world, due }: StepContext): Iterable<() => void> {

@@ -12,8 +12,8 @@ import type { VerifySignature } from '../../../../core/src/vote.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { type Chain, marketWith } from '../../chain.js';
 import { ACCOUNTS, PERIODS } from '../../schema.js';
-import { LISTED } from './tables.js';
-import type { CheckContext, TxRule } from '../../tx/context.js';
+import { LISTED, LISTING_SOURCES } from './tables.js';
+import type { CheckContext, Writes } from '../../tx/context.js';
 import { openPeriod, refusePhase } from '../../tx/orders.js';
 import type { World } from '../../world.js';
 import { checkRoom } from '../../tx/standing.js';
@@ -21,7 +21,9 @@ import { committeeFor } from './duty.js';
 import { countListed, putListing } from './listing.js';
 import { checkBothFunds, checkTerms } from './terms.js';
 
-export function listedTerms({ body }: TxOf<'list'>): ListingTerms {
+type ListingTx = TxOf<'list'> | TxOf<'listWithSource'>;
+
+export function listedTerms({ body }: ListingTx): ListingTerms {
   const { signature, ...terms } = body;
   return signature && terms;
 }
@@ -29,7 +31,7 @@ export function listedTerms({ body }: TxOf<'list'>): ListingTerms {
 /** Of the party that did not send the listing; undefined: there is no such account. */
 function countersignatureOf(
   { world, chain }: { readonly world: World; readonly chain: Chain },
-  tx: TxOf<'list'>,
+  tx: ListingTx,
 ): SignedBytes | undefined {
   const { seller, buyer, signature } = tx.body;
   const other = world.get(ACCOUNTS, equalBytes(tx.sender, seller) ? buyer : seller);
@@ -39,7 +41,7 @@ function countersignatureOf(
 
 function isCountersigned(
   context: { readonly world: World; readonly chain: Chain },
-  tx: TxOf<'list'>,
+  tx: ListingTx,
   verify: VerifySignature,
 ): boolean {
   const other = countersignatureOf(context, tx);
@@ -57,7 +59,7 @@ function checkTime(
   return timeMs >= deliveryStart && timeMs < deliveryEnd ? undefined : 'WRONG_PHASE';
 }
 
-export const list: TxRule<'list'> = (context, tx) => {
+export const list = (context: CheckContext, tx: ListingTx): ErrorCode | Writes => {
   const { body, sender } = tx;
   const { world, chain, timeMs } = context;
   const market = marketWith(chain, 'bilateral', body);
@@ -79,8 +81,10 @@ export const list: TxRule<'list'> = (context, tx) => {
     const isReplacement = terms.replaces !== undefined;
     const included = (timeMs / market.periodMs) as PeriodIndex;
     const reviewed = { ...terms, id: tx.id, period: included };
+    const { source, ...stored } = terms;
+    if (source !== undefined) world.set(LISTING_SOURCES, { id: tx.id }, { source });
     putListing(world, tx.id, {
-      ...terms,
+      ...stored,
       startMs: periodTimes(market, terms.period).deliveryStart as ChainMs,
       place,
       state: isReplacement ? 'APPROVED' : 'LISTED',

@@ -25,6 +25,7 @@ import {
 import type { AccountId } from '../../../../core/src/ids.js';
 import { MAX_LISTING_PERIODS, MAX_VALIDATORS } from '../../../../core/src/limits.js';
 import { listingFields } from '../../../../core/src/listing.js';
+import { contractSource } from '../../../../core/src/sources.js';
 import { periodGroup, type TradeKey } from '../../tables/periods.js';
 import { keyIs, keyOf, keyWith, table } from '../../table.js';
 
@@ -78,6 +79,14 @@ export const LISTINGS = table({
   about: 'key: transaction id. A listing (a proposed contract) with its review and confirmations.',
 });
 export type Listing = ValueOf<typeof LISTINGS.value>;
+
+export const LISTING_SOURCES = table({
+  kind: 230,
+  broughtBy: 7,
+  key: keyOf({ id: hash }),
+  value: record('source of a listing', { source: contractSource }),
+  about: "key: transaction id. The energy source in a listing's signed terms.",
+});
 
 export const CONTRACTS = table({
   kind: 52,
@@ -140,4 +149,12 @@ export const DUTIES = table({
   about: 'key: market id. The validators that verify in the current period of a bilateral market.',
 });
 
-export const BILATERAL_TABLES = [OFFERS, LISTINGS, CONTRACTS, LISTED, RIGHTS, DUTIES] as const;
+export const BILATERAL_TABLES = [
+  OFFERS,
+  LISTINGS,
+  CONTRACTS,
+  LISTED,
+  RIGHTS,
+  DUTIES,
+  LISTING_SOURCES,
+] as const;

@@ -8,9 +8,10 @@ import type { AccountId } from '../../../../core/src/ids.js';
 import { MAX_LISTING_PERIODS } from '../../../../core/src/limits.js';
 import { contractKeyOf, type ListingTerms } from '../../../../core/src/listing.js';
 import { type MarketConfig, wheelingOf } from '../../../../core/src/markets.js';
+import { meetsSource } from '../../../../core/src/sources.js';
 import type { Side } from '../../../../core/src/tx.js';
 import { checkPrice, checkQuantity } from '../../../../market/src/order.js';
-import { refusesSeller } from '../../sources/lookUp.js';
+import { findSource, refusesSeller } from '../../sources/lookUp.js';
 import { periodTimes } from '../../boundary/timing.js';
 import { type Chain, marketOf } from '../../chain.js';
 import {
@@ -172,7 +173,10 @@ function checkPeriod(
   const parties = [terms.seller, terms.buyer];
   const settler = settlerOf(at, market, { parties, period });
   if (settler === undefined) return 'NOT_ENROLLED';
-  if (refusesSeller({ world: at.world, market, period }, terms)) return 'WRONG_SOURCE';
+  const inPeriod = { world: at.world, market, period };
+  if (refusesSeller(inPeriod, terms)) return 'WRONG_SOURCE';
+  if (terms.source !== undefined && !meetsSource(findSource(inPeriod, terms.seller), terms.source))
+    return 'WRONG_SOURCE';
   const trades = at.world.get(PERIODS, { market: settler.id, period })?.trades ?? 0;
   if (trades >= market.params.maxOrders) return 'BOOK_FULL';
   const replaced = terms.replaces && replacedBy(at, terms, settler);

@@ -49,6 +49,11 @@ const KINDS: Names<TxKind> = {
   curtail: ['Curtailment', 'Abregelung', '限电'],
   offer: ['Offer', 'Angebot', '挂牌'],
   list: ['Contract proposed', 'Vertrag vorgeschlagen', '提交合同'],
+  listWithSource: [
+    'Contract proposed, with its source',
+    'Vertrag mit Energiequelle vorgeschlagen',
+    '提交注明能源类型的合同',
+  ],
   ballot: ['Vote on a contract', 'Stimme zu einem Vertrag', '合同表决'],
   confirmListing: ['Contract confirmed', 'Vertrag bestätigt', '确认合同'],
   offerRight: ['Resale offered', 'Weiterverkauf angeboten', '挂牌转售'],
