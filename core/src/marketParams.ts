@@ -256,6 +256,8 @@ export const MARKET_PARAMS = {
     creditWindowWh: param('energy', 'creditWindowVolume', 2000n, { max: 10n ** 12n }),
     // A window's bias is a default above this part of its contracted energy.
     tolBiasPpm: param('ratio', 'tolBias', 400_000n, { max: PPM }),
+    // The share of a trade's energy that each branch on its path loses (market-reputation 1.18).
+    branchLossPpm: param('ratio', 'branchLoss', 0n, { max: PPM / 10n, of: REPUTATION }),
   }),
 } as const satisfies Record<string, Param>;
 

@@ -130,6 +130,8 @@ const FEATURES = {
   7: {
     kinds: ['listWithSource'],
     rules: [
+      // A contract may carry a fee for line losses (market-reputation 1.18).
+      'allocatesLosses',
       // A household may set price limits in any market, for residual sharing (settlement 12).
       'limitsEverywhere',
       // A centre may suspend a household that is suspended for its credit (market-bilateral G12).

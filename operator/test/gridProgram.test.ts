@@ -134,6 +134,16 @@ test('market-reputation 1.9: a buyer avoids a fee, or declines above its limit',
   assert.deepEqual(await listSellers([], { buyUpTo: 249n }), []);
 });
 
+test('market-reputation 1.18: a buyer counts the loss fee against its limit', async () => {
+  // The mean price is 0.150, and the branch loses 10 % at the retail price of 0.300.
+  const countDeals = async (buyUpTo: bigint): Promise<number> => {
+    const homes = [createBidder('far', 500, 0.14), createBidder('flat', -500, 0.16, { buyUpTo })];
+    const genesis = { feeder, nodes: { far: 'hill', flat: 'root' }, params: { branchLoss: '0.1' } };
+    return (await run(homes, genesis, { hours: 0.3 })).listDeals(1n).length;
+  };
+  assert.deepEqual([await countDeals(180n), await countDeals(179n)], [1, 0]);
+});
+
 test('market-reputation 1.9: killed at every turn, the program curtails no Wh twice', async () => {
   const homes = [createBidder('far', 900, 0.1), createBidder('flat', -900, 0.2)];
   const flows = {

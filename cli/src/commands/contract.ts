@@ -231,6 +231,10 @@ async function show(id: string, options: SubmitOptions): Promise<void> {
   printRows('Contract', contract === null ? [] : [contract], scale);
   printRows('Listing', listing === null ? [] : [listing], scale);
   printSigned('Contract', signed === null ? [] : [signed], scale);
+  if (signed?.lossPpm === undefined || signed.lossFee === undefined) return;
+  const percent = printMinimal(BigInt(signed.lossPpm), 4);
+  const fee = printMinimal(BigInt(signed.lossFee), scale.price);
+  printLine(`Line losses: ${percent} % of the energy; the buyer pays the DSO ${fee} per kWh.`);
 }
 
 type Signed = NonNullable<Found['signed']>;

@@ -97,6 +97,8 @@ export interface PeriodNews {
   readonly auctions?: AuctionNews | undefined;
   /** Per clean kWh, in this period and the next. */
   readonly subsidies?: readonly bigint[];
+  /** The most that a buyer pays for line losses, per kWh. */
+  readonly maxLossFee?: bigint;
   /** Quotes that stand, best price first. */
   readonly sellers?: readonly QuoteNews[];
   readonly buyers?: readonly QuoteNews[];
@@ -258,10 +260,11 @@ const overloadsOf = ({ rounds }: NonNullable<PeriodView['reputation']>): readonl
 function readRounds(
   reputation: NonNullable<PeriodView['reputation']>,
   phases: PeriodView['phases'],
-): Pick<PeriodNews, 'overloads' | 'biddingRounds' | 'lastPrices'> {
-  const { cep, floor } = reputation;
+): Pick<PeriodNews, 'overloads' | 'biddingRounds' | 'lastPrices' | 'maxLossFee'> {
+  const { cep, floor, maxLossFee } = reputation;
   return {
     overloads: overloadsOf(reputation),
+    ...(maxLossFee !== undefined && { maxLossFee: BigInt(maxLossFee) }),
     biddingRounds: phases.filter(({ name }) => name === 'reveal').length,
     ...(cep !== null && {
       lastPrices: { cep: BigInt(cep), floor: floor === null ? undefined : BigInt(floor) },

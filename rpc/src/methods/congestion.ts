@@ -11,6 +11,7 @@ import { type Flows, flowsWith } from '../../../market/src/grid/flow.js';
 import type { Grid, GridTrade } from '../../../market/src/grid/tree.js';
 import { termsOf } from '../../../state/src/markets/neighbourhood/contracts.js';
 import { buyerLock, contractsOf } from '../../../state/src/markets/reputation/contracts.js';
+import { splitPathFee } from '../../../state/src/markets/reputation/losses.js';
 import { checkedGrid, publishedFor } from '../../../state/src/markets/reputation/network.js';
 import { BIDDINGS, GRID_DATA } from '../../../state/src/markets/reputation/tables.js';
 import {
@@ -148,8 +149,10 @@ const nodeOf = (world: World, id: AccountId): string => world.get(ACCOUNTS, id)?
 function carriedIn(world: World, key: PeriodKey): readonly Carried[] {
   const signedOnes = contractsOf(world, key)
     .filter(({ contract }) => contract.state !== 'CANCELLED')
-    .map(({ contract }) => {
-      const { biddingRound, energyWh, curtailedWh, congestion } = contract;
+    .map((entry) => {
+      const { contract } = entry;
+      const { biddingRound, energyWh, curtailedWh } = contract;
+      const { congestion } = splitPathFee(world, entry);
       return {
         ...{ biddingRound, energyWh, curtailedWh, congestion },
         ...{ seller: contract.seller, buyer: contract.buyer },

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import type { PeriodIndex, WattHour } from '../../../core/src/amount.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { computeLoss, measureLongestPath } from '../../../market/src/grid/losses.js';
 import { usesOf } from '../../../market/src/grid/tree.js';
 import { checkedGrid, gridDataOf } from '../../../state/src/markets/reputation/network.js';
 import type { QuoteEntry } from '../../../state/src/markets/reputation/quotes.js';
@@ -41,6 +42,13 @@ export function showSubsidies({ world, market, key }: At) {
     return budget > 0n ? subsidy : 0n;
   };
   return { subsidy: find(key.period), nextSubsidy: find(key.period + 1n) };
+}
+
+/** The highest loss fee of any pair. A fee for each seller would reveal where it is. */
+export function showLossFee({ leaves, market }: At): { readonly maxLossFee?: bigint } {
+  const grid = checkedGrid(leaves.chain, market);
+  if (grid === undefined || market.params.branchLossPpm === 0n) return {};
+  return { maxLossFee: computeLoss(measureLongestPath(grid), market.params).fee };
 }
 
 /** By the newest board. A quote lists a branch if it is on the side of it that adds to the flow. */

@@ -34,7 +34,14 @@ import {
   text,
 } from './forms.js';
 import { compareByPrice } from './anonymous.js';
-import { createQuotePricer, lineFee, quotePrices, showSubsidies, subsidies } from './gridPrices.js';
+import {
+  createQuotePricer,
+  lineFee,
+  quotePrices,
+  showLossFee,
+  showSubsidies,
+  subsidies,
+} from './gridPrices.js';
 import { signedContract } from './leaves/schemas.js';
 import { pageFrom } from './page.js';
 import type { Leaves } from './read.js';
@@ -68,6 +75,7 @@ export const reputation = z.object({
   ),
   ...subsidies,
   wheeling: integer("the period's network fee (P_T) per kWh"),
+  maxLossFee: integer('highest fee for line losses of any pair, per kWh; absent: none').optional(),
   floor: integer(
     'floor price of the last closed period; returned only for the newest periods',
   ).nullable(),
@@ -104,6 +112,7 @@ export function reputationView(
   return {
     board: boardView(at),
     ...showSubsidies(at),
+    ...showLossFee(at),
     rounds: roundsView(at),
     wheeling: all[0]?.contract.wheeling ?? wheelingOf(world, market, key.period),
     floor: prices?.floor ?? null,

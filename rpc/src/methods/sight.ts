@@ -155,6 +155,8 @@ const PUBLIC_LEAVES: ReadonlySet<number> = new Set([
   ...[108, 109, 110, 111],
   // Heralds and their keys; terms of markets; who verifies deliveries.
   ...[105, 106, 112, 113],
+  // Line losses of contracts, whose ids name nobody.
+  231,
   // Numbers of bidding rounds.
   ...[165, 166],
   // The result of the election.

@@ -20,7 +20,12 @@ import {
 } from '../schema.js';
 import { SHARES } from '../markets/metered/tables.js';
 import { TERMS } from '../markets/neighbourhood/tables.js';
-import { CONTRACTS, DELIVERY_PERIODS, PERIOD_ROUNDS } from '../markets/reputation/tables.js';
+import {
+  CONTRACTS,
+  DELIVERY_PERIODS,
+  LOSSES,
+  PERIOD_ROUNDS,
+} from '../markets/reputation/tables.js';
 import { CONTRACTS as NEGOTIATED } from '../markets/bilateral/tables.js';
 import { payArrears } from '../ledger/arrears.js';
 import { endedChanges } from '../changes/change.js';
@@ -139,6 +144,7 @@ function* periodRemovals(world: World, market: MarketConfig, key: PeriodKey): It
   yield* removals(world, EQUILIBRIA, group);
   yield* removals(world, VERIFIED, group);
   yield* removals(world, CONTRACTS, group);
+  yield* removals(world, LOSSES, group);
   yield* removals(world, SHARES, group);
   yield* listExpiredPositions(world, key);
   if (world.get(UNWOUND, key) !== undefined) yield () => world.delete(UNWOUND, key);

@@ -48,13 +48,13 @@ const computeFee = (buyer: QuoteNews, seller: QuoteNews): bigint =>
 export function weighFees(
   { home, market }: Pick<PeriodWork, 'home' | 'market'>,
   own: QuoteNews,
-  sellers: readonly QuoteNews[],
+  { sellers, maxLossFee }: { readonly sellers: readonly QuoteNews[]; readonly maxLossFee: bigint },
 ): readonly QuoteNews[] | undefined {
   // An order by hand may bid above the owner's usual limit.
   const limit = largest(own.price, limitsOf(market, home.terms()).buyUpTo);
   // Twice the price, so that the mean of bid and ask stays whole.
   const costs = sellers.map((seller) => {
-    const fee = computeFee(own, seller);
+    const fee = computeFee(own, seller) + maxLossFee;
     return { seller, fee, cost: own.price + seller.price + 2n * fee };
   });
   if (costs.every(({ fee }) => fee === 0n)) return undefined;

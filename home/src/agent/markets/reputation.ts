@@ -42,12 +42,12 @@ function readBoard(work: PeriodWork, { side }: Promised, news: PeriodNews): Boar
 }
 
 function choose(work: PeriodWork, bid: Promised, news: PeriodNews): void {
-  const { timeMs, sellers = [], buyers = [], overloads = [] } = news;
+  const { timeMs, sellers = [], buyers = [], overloads = [], maxLossFee = 0n } = news;
   const within = work.windowAt('choose', timeMs);
   const own = buyers.find(({ account }) => account === work.home.wallet.account);
   if (bid.side !== 'buy' || within === undefined || own === undefined) return;
   const affordable = sellers.filter(({ price }) => price <= own.price);
-  const weighed = weighFees(work, own, affordable);
+  const weighed = weighFees(work, own, { sellers: affordable, maxLossFee });
   const named = rankSellers(work, weighed ?? affordable, weighed !== undefined);
   const wanted = named ?? affordable;
   const energyWh = wanted.length === 0 ? undefined : lessOf(own, overloads, within.biddingRound);

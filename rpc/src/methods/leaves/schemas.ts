@@ -185,8 +185,10 @@ export const signedContract = z.object({
   curtailedWh: integer('energy that was curtailed'),
   deliveredWh: own(integer('delivered energy, once the contract is settled')),
   priceSum: integer('bid + ask'),
-  wheeling: integer('per kWh'),
+  wheeling: integer('network fee per kWh, including `lossFee`'),
   congestion: integer('per kWh'),
+  lossPpm: integer('share of the energy that the lines lose; absent: none').optional(),
+  lossFee: integer('what the buyer pays the DSO for those losses, per kWh').optional(),
   lock: integer("the buyer's locked money"),
   signed: z.object({
     buyer: flag('the buyer has signed'),

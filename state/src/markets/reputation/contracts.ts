@@ -15,6 +15,7 @@ import type { Chain } from '../../chain.js';
 import type { Ledger } from '../../ledger/ledger.js';
 import { periodGroup, type PeriodKey } from '../../schema.js';
 import type { World } from '../../world.js';
+import { splitPathFee } from './losses.js';
 import {
   type Contract,
   type ContractKey,
@@ -111,11 +112,12 @@ export function putContract(
   const before = world.get(CONTRACTS, key);
   world.set(CONTRACTS, key, next);
   if (before?.state === next.state) return;
+  const { congestion, lossFee } = splitPathFee(world, { key, contract: next });
   for (const side of ['sell', 'buy'] as const) {
     const [account, other] =
       side === 'sell' ? [next.seller, next.buyer] : [next.buyer, next.seller];
     const parts = [next.state, side, other, next.energyWh, next.deliveredWh];
-    const prices = [next.priceSum, next.wheeling, next.congestion, next.biddingRound];
+    const prices = [next.priceSum, next.wheeling + lossFee, congestion, next.biddingRound];
     const fields = [key.market, key.period, key.id, ...parts, ...prices];
     ledger.line({ kind: 'deal', account, fields });
   }

@@ -23,6 +23,7 @@ import type { ApplyContext, CheckContext, TxRule } from '../../tx/context.js';
 import { POSITIONS } from '../../schema.js';
 import { releaseLock, sellerLockOf } from '../../tx/locks.js';
 import { buyerLock, type ContractEntry, contractsOf, putContract } from './contracts.js';
+import { splitPathFee } from './losses.js';
 import { checkedGrid, flowsSoFar, gridDataOf, onGrid, looksAtLines } from './network.js';
 import { GRID_DATA, QUOTES } from './tables.js';
 
@@ -115,7 +116,8 @@ function pushersOf(
     );
   const byBuyer = new Map<string, Pushing>();
   for (const entry of contractsOf(world, key).filter(pushes)) {
-    const { buyer, energyWh, congestion } = entry.contract;
+    const { buyer, energyWh } = entry.contract;
+    const { congestion } = splitPathFee(world, entry);
     const of = byBuyer.get(keyText(buyer)) ?? {
       contracts: [],
       loadWh: 0n as WattHour,

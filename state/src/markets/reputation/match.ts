@@ -1,6 +1,6 @@
 // clear of a bidding round (market-reputation 1.7, 1.9, 1.10): matches by board and choices,
-// each buyer covering its congestion fee, then the check of lines; what passes becomes a contract,
-// and its part of the locks moves there. A pair that fails stays with its quotes.
+// each buyer covering its congestion and loss fees, then the check of lines; what passes becomes a
+// contract, and its part of the locks moves there. A pair that fails stays with its quotes.
 import {
   type Money,
   NO_MONEY,
@@ -13,7 +13,8 @@ import { computeAlias, isAnonymous } from '../../../../core/src/anonymity.js';
 import { keyText } from '../../../../core/src/bytes.js';
 import { congestionFee, type Forecast } from '../../../../market/src/grid/congestion.js';
 import { securityCheck } from '../../../../market/src/grid/flow.js';
-import type { Grid } from '../../../../market/src/grid/tree.js';
+import { computeLoss, type Loss } from '../../../../market/src/grid/losses.js';
+import { type Grid, usesOf } from '../../../../market/src/grid/tree.js';
 import type { Choice } from '../../../../market/src/reputation/choose.js';
 import { type Match, matchRound } from '../../../../market/src/reputation/match.js';
 import { available, locked } from '../../ledger/ledger.js';
@@ -26,7 +27,7 @@ import { biddingOf, type BoardNow, boardNow, nodeAt, voidRound } from './board.j
 import { deliveryPeriod, NO_WH, putContract, signedId } from './contracts.js';
 import { checkedGrid, flowsSoFar, gridDataOf, onGrid, wheelingOf } from './network.js';
 import { quoteLockOf } from './quotes.js';
-import { type Contract, DELIVERY_PERIODS, type Quote, QUOTES } from './tables.js';
+import { type Contract, DELIVERY_PERIODS, LOSSES, type Quote, QUOTES } from './tables.js';
 
 export function clear(step: MarketStep): StepResult {
   const { world, ledger } = step;
@@ -57,8 +58,9 @@ function isTooLate({ market, due, timeMs }: MarketStep): boolean {
 }
 
 interface Pair extends Match {
-  /** Per kWh. */
+  /** Per kWh, with the fee for losses. */
   readonly congestion: Price;
+  readonly loss?: Loss;
 }
 
 function pairsOf(step: MarketStep, now: BoardNow): readonly Pair[] {
@@ -88,7 +90,10 @@ function coveredPairs(
   const { flowsWh, flagged, fees } = biddingOf(step);
   const forecast: Forecast = { flowsWh, flagged, fees: fees as readonly Price[] };
   const reserved = new Map<number, bigint>();
-  const feeOf = (match: Match): bigint => congestionFee(grid, forecast, tradeIn(grid, now, match));
+  const findLoss = (match: Match): Loss =>
+    computeLoss(usesOf(grid, tradeIn(grid, now, match)).length, step.market.params);
+  const feeOf = (match: Match): bigint =>
+    congestionFee(grid, forecast, tradeIn(grid, now, match)) + match.energyWh * findLoss(match).fee;
   const accepts = (match: Match): boolean => {
     const { account } = present(now.entries[match.buy], 'a quote of the board').key;
     const all = (reserved.get(match.buy) ?? 0n) + feeOf(match);
@@ -97,7 +102,11 @@ function coveredPairs(
     return true;
   };
   return matchRound(now.quotes, now.board, { choices, accepts }).map((match) => {
-    return { ...match, congestion: (feeOf(match) / match.energyWh) as Price };
+    return {
+      ...match,
+      congestion: (feeOf(match) / match.energyWh) as Price,
+      loss: findLoss(match),
+    };
   });
 }
 
@@ -175,6 +184,8 @@ function propose(step: MarketStep, now: BoardNow, pair: Pair): void {
     buyerIsGood: undefined,
   };
   const id = signedId(chain, at, counts.contracts);
+  if (pair.loss !== undefined && pair.loss.lossPpm > 0n)
+    world.set(LOSSES, { ...at, id }, { ...at, ...pair.loss });
   putContract(step, { ...at, id }, contract);
   const { subsidy, budget } = gridDataOf(world, market, due.period);
   const contracts = counts.contracts + 1n;

@@ -28,6 +28,7 @@ import {
   stateAfter,
 } from './contracts.js';
 import { END_OF_DISPUTES } from './later.js';
+import { splitPathFee } from './losses.js';
 import { refund } from './refund.js';
 import { ofContracts } from './sign.js';
 import { type Contract, QUOTES } from './tables.js';
@@ -46,13 +47,15 @@ const ending = ({ state }: Contract): ContractEvent =>
 /** Seller and grid are paid separately, labels and grants come with it, all in one step. */
 function payContract(at: Paying, { key, contract }: ContractEntry): void {
   const { ledger, world, chain } = at;
-  const { market, period, number, buyer, seller, congestion, deliveredWh } = contract;
+  const { market, period, number, buyer, seller, deliveredWh } = contract;
+  const { congestion, lossFee } = splitPathFee(world, { key, contract });
   const delivery = world.get(DELIVERIES, { market, period, index: number });
   const { energyMoney, wheeling } = present(delivery, 'a delivered contract has its delivery');
   const from = locked(buyer);
   const grid = available(chain.system.grid);
   ledger.post({ type: 'energy', from, to: available(seller), amount: energyMoney });
-  ledger.post({ type: 'wheeling', from, to: grid, amount: wheeling });
+  const networkFee = (wheeling + deliveredWh * lossFee) as Money;
+  ledger.post({ type: 'wheeling', from, to: grid, amount: networkFee });
   const fee = (deliveredWh * congestion) as Money;
   ledger.post({ type: 'congestion', from, to: grid, amount: fee });
   const subsidy = paySubsidy(at, contract);

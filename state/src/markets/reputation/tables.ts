@@ -135,7 +135,7 @@ export const CONTRACTS = table({
     priceSum: u64,
     /** The buyer's own quote. */
     bid: price,
-    /** P_T and the congestion fee, per kWh. */
+    /** Per kWh: P_T, and the congestion fee plus any fee of LOSSES. */
     wheeling: price,
     congestion: price,
     /** Of the buyer, and of the seller. */
@@ -301,6 +301,15 @@ export const PERIOD_ROUNDS = table({
   about: "key: market, period. With `adaptiveRounds`: the period's number of bidding rounds.",
 });
 
+export const LOSSES = table({
+  kind: 231,
+  broughtBy: 7,
+  key: keyWith({ id: hash }, { market, period }),
+  value: record('losses of a contract', { market, period, lossPpm: u64, fee: price }),
+  group: periodGroup,
+  about: "key: contract id. The contract's line losses, and the fee per kWh that pays for them.",
+});
+
 export const REPUTATION_TABLES = [
   SEALS,
   QUOTES,
@@ -314,4 +323,5 @@ export const REPUTATION_TABLES = [
   REGISTERED,
   RECENT_ROUNDS,
   PERIOD_ROUNDS,
+  LOSSES,
 ] as const;
