@@ -40,6 +40,8 @@ const REQUIRED: readonly string[] = [
   ...['shared in call', 'shared in uniform', 'shared, corrected', 'failed credit window'],
   'restart',
   'corrected bill',
+  'contract with a source',
+  'contract with losses',
   ...['switch under way', 'expired sheet', 'sheet of several pages', 'parked step on sheets'],
   ...['forgotten block', 'proved value', 'proved absence', 'answer account_bill'],
 ];

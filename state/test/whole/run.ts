@@ -22,6 +22,7 @@ import { readOnce } from '../harness.js';
 import { GreenCheck } from './drawSources.js';
 import { BillingCheck } from './checkBilling.js';
 import { BoundsCheck } from './checkBounds.js';
+import { ContractTermsCheck } from './checkContractTerms.js';
 import { ElectionCheck } from './checkElection.js';
 import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
@@ -77,6 +78,7 @@ export class Run {
       new PaymentCheck(this),
       new TieCheck(this.coverage),
       new TieTotalsCheck(),
+      new ContractTermsCheck(this.coverage),
       new GreenCheck(),
       new ResidualCheck(this.coverage),
       this.coverage,
