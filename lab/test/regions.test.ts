@@ -20,7 +20,7 @@ interface Books {
 function summarise(books: Books) {
   const { from = NOON, exportWh = CAPACITY_WH, importWh = exportWh, isSettled = true } = books;
   const { townBalance = 200n * importWh, townSaving = 100n * importWh } = books;
-  const { regions, tie } = createScenario({ seed: 1, from, periods: 1 });
+  const { regions, tie } = createScenario({ seed: 1, from, periods: 1, forecastError: 0.05 });
   const runs = mapPair(regions, (region, side) => {
     const summary = {
       priceDecimals: 3,

@@ -6,7 +6,7 @@ import { TRADING_MECHANISMS } from '../../core/src/mechanisms.js';
 import { hasTrait } from '../../core/src/mechanismTraits.js';
 import { ownForecast } from '../../home/src/agent/forecast.js';
 import { sumSplits } from '../src/demo/energySplit.js';
-import { GENERATED_DAYS_BEFORE, generateProfiles } from '../src/demo/generate.js';
+import { generateProfiles } from '../src/demo/generate.js';
 import { resample } from '../src/demo/profiles.js';
 import { outcomeOf } from '../src/experiments/outcome.js';
 import { trade } from '../src/experiments/trade.js';
@@ -15,12 +15,7 @@ import { periodMsOf } from '../src/network/genesis.js';
 const SEED = 1;
 /** Credit is judged once a day, so the homes also trade after a verdict. */
 const DAYS = 2;
-const street = generateProfiles({
-  seed: SEED,
-  homes: 5,
-  days: DAYS,
-  daysBefore: GENERATED_DAYS_BEFORE,
-});
+const street = generateProfiles({ seed: SEED, homes: 4, days: DAYS, daysBefore: 2 });
 
 for (const mechanism of TRADING_MECHANISMS.filter((one) => !hasTrait(one, 'sharesByMeter')))
   test(`${mechanism}: 98 % of the possible gain, and no home loses or is suspended`, async () => {

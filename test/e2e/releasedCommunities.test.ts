@@ -13,6 +13,8 @@ import { Community, HOUR_MS, type Recorded } from '../released/community.js';
 import { missing } from '../released/questions.js';
 import { listArchives, releases, unpackArchive } from '../released/stored.js';
 
+const UNSENT_MAIL = /\.(mail: waiting became uncertain|mailReason: +became restored)$/;
+
 /** The ports of the recording may be in use. */
 async function moveToFreePorts({ dir }: Community): Promise<void> {
   const ports = await findFreePorts(ANY_PORTS);
@@ -81,10 +83,12 @@ for (const release of releases())
       });
 
       await restored.start('--restore', join(parent, 'community.backup'), '--old-machine-off');
-      // After a restore, bank files are held until the operator has imported the statements.
-      assert.deepEqual(missing(recorded.answers, await restored.describe(), false), [
-        '.bank.isHeld: false became true',
-      ]);
+      // A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md).
+      const changes = missing(recorded.answers, await restored.describe(), false);
+      assert.deepEqual(
+        changes.filter((change) => !UNSENT_MAIL.test(change)),
+        ['.bank.isHeld: false became true'],
+      );
       await restored.stop();
 
       await moveToFreePorts(opened);

@@ -1,6 +1,6 @@
 // A community of `busbar setup`, run by a given program and operated through its console. The same
 // steps record a release's community (keepCommunities.ts) and continue it with today's build. Its
-// processes run on a shifted clock, so a month ends at once, and the day of the test does not matter.
+// processes run on a shifted clock, so a month ends at once and today's date does not matter.
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -9,7 +9,18 @@ export interface Broken {
   readonly reason: string;
 }
 
-export const BROKEN: readonly Broken[] = [];
+export const BROKEN: readonly Broken[] = [
+  ...['dev', 'genesis new'].map((command) => ({
+    release: 'a219cf1',
+    name: `busbar ${command} --rules: default`,
+    reason: 'in every release, a new chain uses the newest rules version',
+  })),
+  {
+    release: 'a219cf1',
+    name: 'busbar demo --forecast-error: default',
+    reason: 'homes that knew their future showed a saving that no real home would get',
+  },
+];
 
 const halfTicks = 'it refused contracts at the mean of two quotes, which may be half a tick';
 const nettedGridOnly =

@@ -125,7 +125,7 @@ function fieldsOf(text: string): readonly string[] {
 }
 
 /** Of words, as "sell, buy"; more may be taken later. */
-const isChoice = (form: string): boolean => /^[\w-]+(, [\w-]+)+$/.test(form);
+const isChoice = (form: string): boolean => /^(list of )?[\w-]+(, [\w-]+)+$/.test(form);
 
 const methods: Read = (out, sections) => {
   for (const { title, text, rows } of sections.slice(1)) {
