@@ -1,5 +1,6 @@
 // The test runner behind `npm test` and `npm run test:long`. It runs the cheapest stage first and
-// stops after a failed stage. Its last line is 'N passed, N failed'; running no test is a failure.
+// stops after a failed stage. Its last line is 'N passed, N failed, N skipped'; running no test is
+// a failure.
 import { parseArgs } from 'node:util';
 import { summariseFailures } from './testFailures.js';
 import {
@@ -100,11 +101,11 @@ async function runStages(stages: readonly Stage[], keepsGoing: boolean): Promise
     outcomes.push(outcome);
     if (outcome.failed > 0 && !keepsGoing) break;
   }
-  const { passed, failed, failures } = sumOutcomes(outcomes);
-  const skipped = stages.slice(outcomes.length).map(({ name }) => name);
-  if (skipped.length > 0) console.log(`== not run without --keep-going: ${skipped.join(', ')}`);
+  const { passed, failed, skipped, failures } = sumOutcomes(outcomes);
+  const notRun = stages.slice(outcomes.length).map(({ name }) => name);
+  if (notRun.length > 0) console.log(`== not run without --keep-going: ${notRun.join(', ')}`);
   for (const report of summariseFailures(failures)) console.log(`\n${report}`);
-  console.log(`${passed} passed, ${failed} failed`);
+  console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   return failed === 0 && passed > 0 ? 0 : 1;
 }
 

@@ -11,6 +11,7 @@ import { FailureLog } from './testFailures.js';
 export interface Outcome {
   readonly passed: number;
   readonly failed: number;
+  readonly skipped: number;
   /** A short report of each failure, to be repeated at the end of the output. */
   readonly failures: readonly string[];
 }
@@ -54,6 +55,7 @@ export function endAllFiles(): void {
 export const sumOutcomes = (outcomes: readonly Outcome[]): Outcome => ({
   passed: outcomes.reduce((sum, { passed }) => sum + passed, 0),
   failed: outcomes.reduce((sum, { failed }) => sum + failed, 0),
+  skipped: outcomes.reduce((sum, { skipped }) => sum + skipped, 0),
   failures: outcomes.flatMap(({ failures }) => failures),
 });
 
@@ -99,9 +101,9 @@ export async function runTool(args: readonly string[], run: TestRun): Promise<Ou
     run.print(line);
   };
   const { status } = await runNode(args, { ...run, print });
-  if (status === 0) return { passed: 1, failed: 0, failures: [] };
+  if (status === 0) return { passed: 1, failed: 0, skipped: 0, failures: [] };
   const failures = log.describe(`== failed (${status}): node ${args.join(' ')}`);
-  return { passed: 0, failed: 1, failures };
+  return { passed: 0, failed: 1, skipped: 0, failures };
 }
 
 /** Only files with properties get the module that seeds them, because it takes time to load. */
@@ -131,14 +133,20 @@ async function runFile(file: string, run: TestRun, isRetry = false): Promise<Out
     const isLast = hasFailed || isRetry;
     run.print(isLast ? silent : `${silent}; it runs once more`);
     if (!isLast) return runFile(file, run, true);
-    return { passed: 0, failed: 1, failures: log.describe(`${heading} (it stopped printing)`) };
+    return {
+      passed: 0,
+      failed: 1,
+      skipped: 0,
+      failures: log.describe(`${heading} (it stopped printing)`),
+    };
   }
   const passed = totals.get('pass') ?? 0;
   const failed = (totals.get('fail') ?? 0) + (totals.get('cancelled') ?? 0);
-  if (failed > 0) return { passed, failed, failures: log.describe(heading) };
-  if (status === 0 && totals.get('tests')) return { passed, failed, failures: [] };
+  const skipped = totals.get('skipped') ?? 0;
+  if (failed > 0) return { passed, failed, skipped, failures: log.describe(heading) };
+  if (status === 0 && totals.get('tests')) return { passed, failed, skipped, failures: [] };
   const reason = status === 0 ? 'it ran no test' : `it ended with ${status}`;
-  return { passed, failed: 1, failures: log.describe(`${heading} (${reason})`) };
+  return { passed, failed: 1, skipped, failures: log.describe(`${heading} (${reason})`) };
 }
 
 /** Starts the files in the given order. No test at all is a failure too. */
@@ -157,5 +165,5 @@ export async function runTestFiles(files: readonly string[], run: TestRun): Prom
   await Promise.all(Array.from({ length: run.atOnce }, work));
   const sum = sumOutcomes(outcomes);
   if (sum.passed + sum.failed > 0) return sum;
-  return { passed: 0, failed: 1, failures: ['== failed: no test ran'] };
+  return { passed: 0, failed: 1, skipped: 0, failures: ['== failed: no test ran'] };
 }

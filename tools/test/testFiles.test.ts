@@ -32,12 +32,12 @@ test('tests are counted, and a file without any, or with a bad end, fails', asyn
     empty: '',
     status: `test('a', () => {}); process.on('exit', () => { process.exitCode = 3; });`,
   });
-  assert.deepEqual(count, { passed: 4, failed: 3 });
+  assert.deepEqual(count, { passed: 4, failed: 3, skipped: 1 });
   const named = failures.map((report) => /\w+(?=\.mjs)/.exec(report)?.[0]);
   assert.deepEqual(named.sort(), ['bad', 'empty', 'status']);
   assert.match(told, /^== \[\d\/4\] \S+good\.mjs: [\d.]+ s$/m);
   assert.match(told, /^== \[\d\/4\] \S+bad\.mjs: [\d.]+ s, FAILED$/m);
-  assert.deepEqual((await run({})).count, { passed: 0, failed: 1 });
+  assert.deepEqual((await run({})).count, { passed: 0, failed: 1, skipped: 0 });
 });
 
 test('a file that locks up is named and tried once more, unless it had failed', async () => {
@@ -51,7 +51,7 @@ test('a file that locks up is named and tried once more, unless it had failed', 
     },
     5000,
   );
-  assert.deepEqual(count, { passed: 1, failed: 2 });
+  assert.deepEqual(count, { passed: 1, failed: 2, skipped: 0 });
   const again = told.match(/\w+(?=\.mjs printed nothing .* once more)/g);
   assert.deepEqual(again?.sort(), ['always', 'once']);
 });
@@ -78,5 +78,10 @@ test('a crash and a failed tool are reported with their last lines', async () =>
   const tool = await runTool(['-e', 'console.error(6 * 7); process.exitCode = 3'], options);
   assert.equal(tool.failed, 1);
   assert.match(tool.failures.join(), /^== failed \(3\).*\n42$/);
-  assert.deepEqual(await runTool(['-e', ''], options), { passed: 1, failed: 0, failures: [] });
+  assert.deepEqual(await runTool(['-e', ''], options), {
+    passed: 1,
+    failed: 0,
+    skipped: 0,
+    failures: [],
+  });
 });
