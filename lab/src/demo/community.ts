@@ -8,7 +8,7 @@ import { present } from '../../../core/src/assert.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
 import { type ChainClock, chainClock } from '../../../home/src/agent/clock.js';
 import type { AgentEvent } from '../../../home/src/agent/events.js';
-import { ownForecast } from '../../../home/src/agent/forecast.js';
+import { type Forecast, ownForecast } from '../../../home/src/agent/forecast.js';
 import type { PeriodNews } from '../../../home/src/agent/news.js';
 import { Outbox, type Parcel } from '../../../home/src/agent/outbox.js';
 import { Pace } from '../../../home/src/agent/pace.js';
@@ -73,6 +73,14 @@ const MAX_LOG_BYTES = 10 << 20;
 
 export const monotonic = (): number => performance.now();
 
+/** A contract for a period after the run would move money that no bill of the run shows. */
+const forecastUntilEnd =
+  (profiles: Profiles): Forecast =>
+  (asked) => {
+    const endMs = profiles.startMs + profiles.periods * asked.periodMs;
+    return asked.startMs < endMs || profiles.repeats === true ? ownForecast(asked) : undefined;
+  };
+
 export class Community {
   readonly clock: ChainClock;
   readonly market: MarketConfig;
@@ -122,7 +130,7 @@ export class Community {
     const isLate = pace && (() => pace.isLate);
     // Homes that know their profiles miss nothing, and keep the credit that they have.
     const { unreliable = 0, forecastError } = options;
-    const forecast = forecastError === undefined ? ownForecast : undefined;
+    const forecast = forecastError === undefined ? forecastUntilEnd(profiles) : undefined;
     if (forecastError !== undefined) say(describeForesight(forecastError));
     this.#isWatched = forecast !== undefined || unreliable > 0;
     const accounts = this.wallets.map(({ account }) => account);
