@@ -6,6 +6,7 @@ import { compareBytes } from './bytes.js';
 import { HASH_BYTES, type Hash } from './hash.js';
 import type { AccountId } from './ids.js';
 import { computeListRoots, listRoot } from './merkle.js';
+import { EXCESS_NAMES } from './excess.js';
 import { SHARED_TOTAL_NAMES } from './shared.js';
 import { rankBytes, sortByRank } from './sort.js';
 import { TIE_TOTAL_NAMES } from './tieTotals.js';
@@ -107,9 +108,12 @@ export const LINE_KINDS = {
     kind: 25,
     fields: ['market', 'period', 'soldWh', 'boughtWh', 'price', 'wheeling', 'version'],
   },
-  // The part of the `total` event `number` that went through residual sharing; since: the first
-  // `total` event that had such an event beside it.
-  sharedTotal: { kind: 26, fields: ['market', 'number', 'since', ...SHARED_TOTAL_NAMES] },
+  // The part of the `total` event `number` that went through residual sharing, and the excess over
+  // the meter (settlement 12.8); since: the first `total` event that had such an event beside it.
+  sharedTotal: {
+    kind: 26,
+    fields: ['market', 'number', 'since', ...SHARED_TOTAL_NAMES, ...EXCESS_NAMES],
+  },
 } as const;
 export type LineKind = keyof typeof LINE_KINDS;
 

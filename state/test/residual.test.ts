@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sumOf } from '../../core/src/amount.js';
+import { equalBytes } from '../../core/src/bytes.js';
 import { readGenesis } from '../src/genesis/genesis.js';
 import { person, testGenesis } from './harness.js';
 import { Street } from './residualStreet.js';
@@ -32,6 +33,40 @@ test('settlement 12.2: in a call, energy that was bought and not used is shared'
   street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -400, idle: -500 });
   const resold = 500n * 190n + 100n * 80n;
   assert.deepEqual(listCash(street), [1000n * 200n, resold - 1000n * 200n, -500n * 190n]);
+});
+
+/** The excess of purchases and of sales in a home's newest `sharedTotal` event. */
+function findExcess(street: Street, home: string) {
+  const { fields } =
+    street.lines
+      .filter(({ kind, account }) => kind === 'sharedTotal' && equalBytes(account, street.id(home)))
+      .at(-1) ?? {};
+  return fields && [fields.excessBoughtWh, fields.excessSoldWh];
+}
+
+test('settlement 12.8: the excess needs no pair, and holds after corrections at any price', () => {
+  for (const feedIn of ['0.08', '0']) {
+    const street = new Street(HOMES, { mechanism: 'call', params: { feedIn } });
+    street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -400 });
+    assert.deepEqual(findExcess(street, 'shade'), [600n, 600n]);
+    assert.equal(findExcess(street, 'sun'), undefined);
+    street.correct('shade', { imp: 1200n });
+    assert.deepEqual(findExcess(street, 'shade'), [0n, 0n]);
+    street.correct('sun', { exp: 300n });
+    assert.deepEqual(findExcess(street, 'sun'), [700n, 700n]);
+  }
+});
+
+test('settlement 12.8: forfeited energy is not sold, and version 6 records no excess', () => {
+  for (const [format, expected] of [
+    [7, [600n, 0n]],
+    [6, undefined],
+  ] as const) {
+    const params = { residualSharing: undefined };
+    const street = new Street(HOMES, { mechanism: 'call', params, genesis: { format } });
+    street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -400 });
+    assert.deepEqual(findExcess(street, 'shade'), expected);
+  }
 });
 
 test("settlement 12.2: in a call, a seller's shortfall is covered by a neighbour", () => {

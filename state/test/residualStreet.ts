@@ -77,8 +77,8 @@ export class Street {
     return readingOf(this.chain, home, { end: end * PERIOD, ...registers });
   }
 
-  /** Trades, meters and settles every third period. The meters of `silent` report too late. */
-  trade(bids: Energies, metered: Energies, silent: readonly string[] = []): void {
+  /** Trades the period three after the last one, up to the start of its delivery. */
+  bid(bids: Energies): void {
     this.period += 3n;
     const { chain, period } = this;
     const opensMs = (period - 1n) * PERIOD;
@@ -102,6 +102,12 @@ export class Street {
     this.block([], opensMs + 180_000n);
     if (this.#isSealed) this.block(orders.map((one) => revealOf(chain, one)));
     for (const ms of [240_000n, 300_000n, 600_000n, 780_000n, PERIOD]) this.block([], opensMs + ms);
+  }
+
+  /** Trades, meters and settles every third period. The meters of `silent` report too late. */
+  trade(bids: Energies, metered: Energies, silent: readonly string[] = []): void {
+    this.bid(bids);
+    const { period } = this;
     this.block(this.#homes.map((home) => this.read(home, period)));
     for (const ms of [300_000n, 600_000n, PERIOD]) this.block([], period * PERIOD + ms);
     for (const [home, wh] of Object.entries(metered)) this.#count(home, wh);

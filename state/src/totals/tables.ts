@@ -10,6 +10,7 @@ import { mapTieFields } from '../../../core/src/tieTotals.js';
 import { type Amounts, TOTAL_NAMES } from '../../../core/src/totals.js';
 import { type KeyOf, keyOf, table } from '../table.js';
 import { extendRecord } from '../../../core/src/codec/extend.js';
+import { mapExcessFields } from '../../../core/src/excess.js';
 import { mapSharedFields } from '../../../core/src/shared.js';
 
 const amounts = (name: string, each: Field<bigint>): Field<Amounts> =>
@@ -30,11 +31,15 @@ const TOTALS_FIELDS = {
 };
 
 const sharedTotals = record('shared totals', {
-  /** Number of the first `total` event that included shared energy. */
+  /** Number of the first `total` event that included shared energy or an excess. */
   since: u64,
   amounts: record(
     'shared amounts',
     mapSharedFields(() => u64),
+  ),
+  excess: record(
+    'excess',
+    mapExcessFields(() => i64),
   ),
 });
 
@@ -49,7 +54,7 @@ export const TOTALS = table({
   ),
   about:
     "key: market, account. Running totals of all the account's settled periods (settlement 9). " +
-    '`shared` is present only once the household has taken part in residual sharing.',
+    '`shared` is present only once the household has shared energy or an excess (settlement 12.8).',
 });
 export type TotalsRecord = ValueOf<typeof TOTALS.value>;
 export type TotalsKey = KeyOf<typeof TOTALS>;

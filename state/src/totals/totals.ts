@@ -13,6 +13,14 @@ import type { Ledger } from '../ledger/ledger.js';
 import type { OrderKey, PeriodKey, Position, Settlement } from '../schema.js';
 import { findPeriodVersion } from '../versions/versions.js';
 import { NOTED, TOTALS, type TotalsKey, type TotalsRecord } from './tables.js';
+import {
+  addExcess,
+  type Excess,
+  EXCESS_NAMES,
+  hasExcess,
+  NO_EXCESS,
+} from '../../../core/src/excess.js';
+import { computeExcess, limitExcess } from './excess.js';
 import type { TiePosition } from '../ties/tables.js';
 import {
   addTieTotals,
@@ -84,14 +92,18 @@ export function addSettled(ledger: Ledger, key: OrderKey, settled: Settled): voi
   const period = old === undefined ? key.period : undefined;
   // A correction never changes what was shared.
   const shared = old === undefined ? line.shared : undefined;
-  const number = write(ledger, key, { changes, period, shared });
+  const excess = computeExcess(ledger, key, { market, changes });
+  const number = write(ledger, key, { changes, period, shared, excess });
   emitTieTotals(ledger, key, { number, takesNotes: true });
 }
 
 /** Money of a period that is settled, at once: its settlement line does not tell of it. */
 export function addLate(ledger: Ledger, key: OrderKey, changes: Changes): void {
   if (!keeps(ledger, key) || Object.values(changes).every((amount) => amount === 0n)) return;
-  const number = write(ledger, key, { changes: plus(NOTHING, changes), period: undefined });
+  const market = present(marketOf(ledger.chain, key.market, key.period), 'a period is of a market');
+  const all = plus(NOTHING, changes);
+  const excess = computeExcess(ledger, key, { market, changes: all });
+  const number = write(ledger, key, { changes: all, period: undefined, excess });
   emitTieTotals(ledger, key, { number, takesNotes: false });
 }
 
@@ -168,27 +180,33 @@ interface Writing {
   /** One that is settled for the first time. */
   readonly period: OrderKey['period'] | undefined;
   readonly shared?: SharedEnergy | undefined;
+  readonly excess: Excess;
 }
 
 /** Sums are for reading: at the end of their range they stay there (settlement 3.4). */
 const grown = (sum: bigint, more: bigint): bigint =>
   more > 0n ? least(sum + more, MAX_AMOUNT) : sum;
 
-function addShared(
-  old: TotalsRecord,
-  more: SharedEnergy | undefined,
-): Pick<TotalsRecord, 'shared'> | undefined {
-  if (more === undefined) return old.shared && { shared: old.shared };
-  const { since = old.number + 1n, amounts = NOTHING_SHARED } = old.shared ?? {};
-  return { shared: { since, amounts: addSharedAmounts(amounts, computeSharedAmounts(more)) } };
+function addShared(old: TotalsRecord, more: Writing): Pick<TotalsRecord, 'shared'> | undefined {
+  if (more.shared === undefined && !hasExcess(more.excess))
+    return old.shared && { shared: old.shared };
+  const {
+    since = old.number + 1n,
+    amounts = NOTHING_SHARED,
+    excess = NO_EXCESS,
+  } = old.shared ?? {};
+  return {
+    shared: {
+      since,
+      amounts: addSharedAmounts(amounts, computeSharedAmounts(more.shared)),
+      excess: limitExcess(addExcess(excess, more.excess)),
+    },
+  };
 }
 
 /** Returns the number of the event. */
-function write(
-  ledger: Ledger,
-  { market, account }: TotalsKey,
-  { changes, period, shared }: Writing,
-): bigint {
+function write(ledger: Ledger, { market, account }: TotalsKey, writing: Writing): bigint {
+  const { changes, period } = writing;
   const { world } = ledger;
   const key = { market, account };
   const old = world.get(TOTALS, key) ?? NEW;
@@ -200,7 +218,7 @@ function write(
     late: old.late + (period !== undefined && period < old.period ? 1n : 0n),
     added: amountsBy((name) => grown(old.added[name], changes[name])),
     back: takesBack ? amountsBy((name) => grown(old.back[name], -changes[name])) : old.back,
-    ...addShared(old, shared),
+    ...addShared(old, writing),
   };
   world.set(TOTALS, key, next);
   const fields = [market, next.period, next.number, next.periods, next.late];
@@ -208,8 +226,9 @@ function write(
   for (const name of TOTAL_NAMES) fields.push(next.back[name]);
   ledger.line({ kind: 'total', account, fields });
   if (next.shared !== undefined) {
-    const { since, amounts } = next.shared;
+    const { since, amounts, excess } = next.shared;
     const sums = SHARED_TOTAL_NAMES.map((name) => amounts[name]);
+    for (const name of EXCESS_NAMES) sums.push(excess[name]);
     ledger.line({ kind: 'sharedTotal', account, fields: [market, next.number, since, ...sums] });
   }
   return next.number;

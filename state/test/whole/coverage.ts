@@ -38,6 +38,7 @@ const REQUIRED: readonly string[] = [
   ...['commit within the chain', 'commit on a proof', 'tie frozen', 'tie paused'],
   ...['tie contract writtenOff', 'answer tie_position'],
   ...['shared in call', 'shared in uniform', 'shared, corrected', 'failed credit window'],
+  'excess over the meter',
   'restart',
   'corrected bill',
   'contract with a source',

@@ -28,6 +28,7 @@ import { GrantCheck } from './checkGrants.js';
 import { MoneyCheck } from './checkMoney.js';
 import { OversightCheck } from './checkOversight.js';
 import { PaymentCheck } from './checkPayments.js';
+import { ExcessCheck } from './checkExcess.js';
 import { ResidualCheck } from './checkResidual.js';
 import { TieCheck } from './checkTies.js';
 import { TieTotalsCheck } from './checkTieTotals.js';
@@ -81,6 +82,7 @@ export class Run {
       new ContractTermsCheck(this.coverage),
       new GreenCheck(),
       new ResidualCheck(this.coverage),
+      new ExcessCheck(this.coverage),
       this.coverage,
     ];
   }
