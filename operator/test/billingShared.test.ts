@@ -21,6 +21,7 @@ import { statementPage } from '../../rpc/src/statement/page.js';
 import { pageFaults } from '../../rpc/src/statement/pageFaults.js';
 import {
   computeResoldKwh,
+  limitToMeter,
   type PartSide,
   STAGES,
   splitSum,
@@ -39,22 +40,31 @@ import { reconcile } from '../src/billing/reconcile.js';
 import { exportParquet } from '../src/export/exportParquet.js';
 import { createSetupMarket } from '../src/genesis/setupMarket.js';
 import { describeParts } from '../src/invoices/words.js';
+import { readMemberships } from '../src/billing/membership.js';
+import { readPrepaidEnergy } from '../src/memberPage/prepaid.js';
+import { listPrepaidPrices } from '../src/memberPage/prices.js';
+import { listSpareHours } from '../../web/src/views/today/spareHours.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 
 const HOMES = ['sun', 'roof', 'shade', 'idle'];
 const SPAN = { from: DAY, to: DAY, zone: 'UTC' };
 
+function tradeThrice(street: Street): void {
+  street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -1000 });
+  street.trade({ sun: 1000, shade: -1000 }, { sun: 1600, roof: 400, shade: -2000, idle: -1000 });
+  // `shade` uses less than it has bought.
+  street.trade({ sun: 2000, shade: -2000 }, { sun: 2000, roof: 1000, shade: -500, idle: -2000 });
+}
+
 /** Contracts are made at 0.20 and energy is shared at 0.15. `roof` and `idle` never bid. */
-function runStreet(mechanism: 'uniform' | 'call', more: object = {}) {
+function runStreet(mechanism: 'uniform' | 'call', more: object = {}, trade = tradeThrice) {
   const { params } = createSetupMarket({ mechanism, feedIn: '0.08', retail: '0.3', price: '0.15' });
   const views: FakeView[] = [];
   const createBlocks = (genesis: object) =>
     views[views.push(new FakeView(genesis)) - 1] as FakeView;
   const street = new Street(HOMES, { mechanism, params: { ...params, ...more }, createBlocks });
   const view = views[0] as FakeView;
-  street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -1000 });
-  street.trade({ sun: 1000, shade: -1000 }, { sun: 1600, roof: 400, shade: -2000, idle: -1000 });
-  // `shade` uses less than it has bought.
-  street.trade({ sun: 2000, shade: -2000 }, { sun: 2000, roof: 1000, shade: -500, idle: -2000 });
+  trade(street);
   street.block();
   const client = clientOf(view);
   const findAccount = (home: string): string => printAccount(street.id(home));
@@ -80,7 +90,7 @@ test('settlement 12: a statement verifies, and its parts add up to meter and mon
       const add = (side: PartSide, unit: 'kwh' | 'money'): bigint =>
         sumOf(STAGES.map((stage) => digitsOf(parts[side][stage][unit])));
       const isReseller = street === call.street && home === 'shade';
-      const resoldWh = digitsOf(computeResoldKwh(sum, parts));
+      const resoldWh = digitsOf(computeResoldKwh(statement));
       assert.equal(resoldWh, isReseller ? 1500n : 0n, home);
       assert.equal(add('bought', 'kwh') - resoldWh, digitsOf(sum.importKwh), home);
       assert.equal(add('sold', 'kwh') - resoldWh, digitsOf(sum.exportKwh), home);
@@ -181,6 +191,103 @@ test('the books, the bill of the grid and invoices count resold energy once', as
   const netted = runStreet('uniform', { netting: true }).client;
   const withNetting = await netted.call('chain_parameters', {});
   assert.deepEqual(await listNettedMarkets(netted, books, withNetting), ['spot']);
+});
+
+test('settlement 12.8: grid energy is exact across the vote that turns sharing on', async () => {
+  const unshared = { residualSharing: false, price: undefined, netting: undefined };
+  const { client, build, known, findAccount } = runStreet('call', unshared, (street) => {
+    const { chain } = street;
+    const market = chain.at.chain.markets[0] ?? assert.fail();
+    const params = { ...market.params, residualSharing: true, price: 150n, retail: 400n };
+    const body = { market: 'spot', period: 4n as never, config: { ...market, params } };
+    const proposal = chain.tx(person('v1'), 'terms', body);
+    street.block([proposal]);
+    const vote = { market: '', change: proposal.id, yes: true };
+    for (const name of ['v2', 'v3', 'v4'])
+      street.tryBlock([chain.tx(person(name), 'approve', vote)]);
+    // `shade` forfeits 600 Wh, draws 700 Wh, and sells 300 Wh back. It never shares.
+    street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -400, idle: -100 });
+    street.trade({}, { shade: -700 });
+    street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -700 });
+    street.correct('shade', { imp: 1750n });
+  });
+  const statement = await build('shade');
+  assert.equal(faultsIn(statement, known), '');
+  assert.deepEqual(listKwh(statement, 'bought'), ['2.000', '0.000', '0.700']);
+  assert.deepEqual(listKwh(statement, 'sold'), ['0.000', '0.000', '0.350']);
+  assert.equal(figuresIn(statementPage(statement, 'en')).get('resold'), '0.4');
+  const shared = statement.shared ?? assert.fail();
+  const forged = { ...shared, sum: { ...shared.sum, excessBoughtKwh: '0.000' } };
+  assert.equal(faultsIn({ ...statement, shared: forged }, known), ' shared.excessBoughtKwh');
+  const parameters = await client.call('chain_parameters', {});
+  const { members } = await collectBooks(client, { parameters, span: SPAN });
+  const [drawn, fed] = compareBill(members, {}, { ppm: 0n, cent: 0n });
+  assert.deepEqual([drawn?.chain, fed?.chain], [800n, 350n]);
+  const shade = members.find(({ account }) => account === findAccount('shade')) ?? assert.fail();
+  const line = [{ text: '', settled: 'gridCharge', taxIncluded: false } as const];
+  const invoice = invoiceOf({ ...shade, feeDays: [], vat: 'liable' }, { decimals: 2, line }, 6);
+  assert.deepEqual([invoice.lines[0]?.wh, invoice.total], [700n, 28n]);
+});
+
+test('settlement 12.8: charts and hints count resold energy once', async () => {
+  const client = call.client as RpcClient;
+  const chain = await client.call('chain_parameters', {});
+  const account = call.findAccount('shade');
+  const books = await collectBooks(client, { parameters: chain, span: SPAN });
+  const own = (await readMemberships(client, books)).find(({ home }) => home.account === account);
+  assert.deepEqual([own?.days[0]?.importWh, own?.days[0]?.sharedImportWh], [3500, 3000]);
+  const { total } = await readPrepaidEnergy(
+    { client, chain, account },
+    { ...SPAN, to: '1970-01-02' },
+  );
+  assert.deepEqual(total?.shared, { importWh: 3000, exportWh: 0 });
+  const statement = await call.build('shade');
+  const { boughtKwh, soldKwh } = limitToMeter(statement.sum, statement.shared?.sum);
+  assert.deepEqual([boughtKwh, soldKwh], ['3.000', '0.000']);
+  // The second answer is from an event of the past, and the third from the state.
+  const resold = runStreet('call', {}, (street) => {
+    tradeThrice(street);
+    street.trade({}, { idle: 1 });
+  });
+  const at = ['0', String(8 * 900_000), '99999999999'];
+  const { sums } = await resold.client.call('community_totals', { at });
+  assert.deepEqual(
+    sums.map((sum) => sum?.excessBoughtWh),
+    [undefined, '1500', '1500'],
+  );
+  const [start = null, , end = null] = sums;
+  assert.deepEqual(listSpareHours([start, end], []), [true]);
+});
+
+test('a statement names no neighbour for a contract that is paid and not yet settled', async () => {
+  const { build } = runStreet('call', {}, (street) => {
+    street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -1000 });
+    street.bid({ sun: 2000, shade: -2000 });
+  });
+  const { neighbours } = await build('shade');
+  assert.deepEqual(
+    neighbours.map(({ boughtKwh }) => boughtKwh),
+    ['1.000'],
+  );
+});
+
+test("a member's prices name shared energy, and follow the grid's bands", async () => {
+  const tariffs = [
+    { from: '00:00', retail: '0.2', feedIn: '0.08' },
+    { from: '12:00', retail: '0.4', feedIn: '0.08' },
+  ];
+  const list = async (more: object) => {
+    const { client, findAccount } = runStreet('call', more, () => {});
+    const chain = await client.call('chain_parameters', {});
+    const of = { client: client as RpcClient, chain, account: findAccount('shade') };
+    const [{ prices = [] } = {}] = await listPrepaidPrices(of, 'UTC');
+    return prices.slice(0, 2).map(({ kind, bands, highest }) => [kind, bands[0]?.base, highest]);
+  };
+  assert.deepEqual(await list({ tariffs, price: undefined }), [
+    ['sharedBuy', 140n, 240n],
+    ['sharedSell', 140n, 240n],
+  ]);
+  assert.deepEqual((await list({ tariffs }))[0], ['sharedBuy', 150n, undefined]);
 });
 
 const folder = mkdtempSync(join(tmpdir(), 'busbar-shared-'));

@@ -20,6 +20,16 @@ test('who bought more than it used got the rest from nobody', () => {
   assert.equal(sum?.part, 1);
 });
 
+test('settlement 12.8: energy that was sold again counts as shared once', () => {
+  const resold = {
+    ...totals('6500', '7000', '6000'),
+    excessBoughtWh: '1500',
+    excessSoldWh: '1500',
+  };
+  const sum = sumOf([totals('0', '0', '0'), resold], [0, 1]);
+  assert.deepEqual([sum?.sharedWh, sum?.fromGridWh, sum?.toGridWh], [5500n, 1000n, 500n]);
+});
+
 test('days before enough homes were there are left out', () => {
   const told = [
     totals('0', '0', '0'),

@@ -6,7 +6,7 @@ import { checkStatement } from '../../../rpc/src/statement/check.js';
 import { edgesOf } from '../../../rpc/src/statement/compose.js';
 import type { Statement } from '../../../rpc/src/statement/form.js';
 import { sealOf } from '../../../rpc/src/statement/page.js';
-import { STAGES, splitSum } from '../../../rpc/src/statement/parts.js';
+import { limitToMeter, STAGES, splitSum } from '../../../rpc/src/statement/parts.js';
 import { PART_WORDS } from '../../../rpc/src/statement/partWords.js';
 import { spanWritten } from '../../../rpc/src/statement/dates.js';
 import { written } from '../../../rpc/src/statement/numbers.js';
@@ -121,8 +121,9 @@ function printStatement(statement: Statement): void {
     `${word}      ${money(sum.total)}, ${money(sum.saved)} ${than} than with the grid alone`,
   );
   const whom = netting === 'off' ? 'the community' : 'neighbours';
-  printLine(`used         ${kwh(sum.importKwh)}, including ${kwh(sum.boughtKwh)} from ${whom}`);
-  printLine(`fed in       ${kwh(sum.exportKwh)}, including ${kwh(sum.soldKwh)} to ${whom}`);
+  const { boughtKwh: fromKwh, soldKwh: toKwh } = limitToMeter(sum, statement.shared?.sum);
+  printLine(`used         ${kwh(sum.importKwh)}, including ${kwh(fromKwh)} from ${whom}`);
+  printLine(`fed in       ${kwh(sum.exportKwh)}, including ${kwh(toKwh)} to ${whom}`);
   for (const { tie, boughtKwh, boughtMoney, fees, soldKwh, soldMoney } of ties)
     printLine(
       `of these     over the tie ${tie}: bought ${kwh(boughtKwh)} for ${money(boughtMoney)} plus ` +

@@ -7,9 +7,16 @@ import { added, edgesOf } from '../../../rpc/src/statement/compose.js';
 import { figureTexts, type Sum } from '../../../rpc/src/statement/figures.js';
 import type { Community } from '../../../rpc/src/statement/form.js';
 import { toldBy } from '../../../rpc/src/statement/known.js';
-import { digitsOf } from '../../../rpc/src/statement/numbers.js';
 import { type Parts, printShared, splitFigures } from '../../../rpc/src/statement/parts.js';
 import { rowsOf, type Span } from '../../../rpc/src/statement/span.js';
+import {
+  addExcess,
+  computeGridEnergy,
+  type Directions,
+  type Excess,
+  NO_EXCESS,
+  subtractExcess,
+} from '../../../core/src/excess.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
@@ -37,6 +44,8 @@ export interface InMarket {
   readonly ties: readonly TieSum[];
   /** The part of `sum` that went through residual sharing; undefined: it never took part. */
   readonly shared?: SharedAmounts | undefined;
+  /** Of `sum` over the meter (settlement 12.8); absent: none. */
+  readonly excess?: Excess;
 }
 
 export interface Member {
@@ -52,6 +61,8 @@ export interface Member {
   readonly quality: Quality;
   readonly markets: readonly InMarket[];
   readonly sum: Sum;
+  /** Of `sum` over the meter (settlement 12.8); absent: none. */
+  readonly excess?: Excess | undefined;
   /** `sum` by contract, shared and grid, where its statement has them too. */
   readonly parts?: Parts | undefined;
 }
@@ -100,27 +111,24 @@ function sumShared(older: Line, newer: Line): SharedAmounts | undefined {
   return now && mapSharedFields((name) => BigInt(now[name]) - BigInt(older?.shared?.[name] ?? 0));
 }
 
-function splitMarkets(markets: readonly InMarket[], parameters: Parameters): Parts | undefined {
+const sumExcess = (markets: readonly InMarket[]): Excess =>
+  markets.flatMap(({ excess }) => excess ?? []).reduce(addExcess, NO_EXCESS);
+
+function splitMarkets(markets: readonly InMarket[], community: Community): Parts | undefined {
   const each = markets.flatMap(({ shared }) => shared ?? []);
   if (each.length < markets.length) return undefined;
-  const { community, markets: all } = toldBy(parameters);
-  const own = all.filter(({ id }) => markets.some(({ market }) => market === id));
   const decimals = Number(community.moneyDecimals);
+  const shared = { ...each.reduce(addSharedAmounts, NOTHING_SHARED), ...sumExcess(markets) };
   return splitFigures(
-    { community, markets: own },
+    { community },
     figureTexts(added(markets.map(({ sum }) => sum)), decimals),
-    printShared(each.reduce(addSharedAmounts, NOTHING_SHARED), decimals),
+    printShared(shared, decimals),
   );
 }
 
-/**
- * A household's energy with the grid. Without its parts, that is what neighbours leave of the
- * metered energy, which is negative if it traded more than flowed.
- */
-export const computeGridWh = ({ sum, parts }: Pick<Member, 'sum' | 'parts'>) => ({
-  importWh: parts ? digitsOf(parts.bought.grid.kwh) : sum.importWh - sum.boughtWh,
-  exportWh: parts ? digitsOf(parts.sold.grid.kwh) : sum.exportWh - sum.soldWh,
-});
+/** Before rules version 7, this is negative if the household traded more than flowed. */
+export const computeGridWh = ({ sum, excess }: Pick<Member, 'sum' | 'excess'>): Directions =>
+  computeGridEnergy({ ...sum, ...excess });
 
 export const listMemberTies = ({ markets }: Pick<Member, 'markets'>): readonly TieSum[] =>
   markets.flatMap(({ ties }) => ties);
@@ -166,7 +174,8 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       const places = lines.map((line) => line?.place ?? null);
       const ties = listTieSums(market, older, newer);
       const shared = sumShared(older, newer);
-      markets.push({ market, sum: sumBetween(older, newer), places, ties, shared });
+      const excess = subtractExcess(newer?.shared, older?.shared);
+      markets.push({ market, sum: sumBetween(older, newer), places, ties, shared, excess });
       if (newer?.closed === true) closed.add(market);
     }
     if (markets.length === 0) continue;
@@ -179,7 +188,8 @@ export async function collectBooks(node: Caller, wish: BooksWish): Promise<Books
       address: book?.findAddress(account) ?? '',
       number: book?.printNumber(meter?.number ?? '') ?? meter?.number ?? '',
       ...{ arrears: BigInt(arrears ?? 0), markets, sum: added(markets.map(({ sum }) => sum)) },
-      parts: splitMarkets(markets, parameters),
+      excess: sumExcess(markets),
+      parts: splitMarkets(markets, community),
     });
   }
   if (members.length === 0 && wish.allowsNone !== true)

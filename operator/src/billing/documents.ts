@@ -91,7 +91,7 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
   const language = selectLanguage(community, member);
   const words = WORDS[language];
   const template = { decimals: CENT_DECIMALS, line: createTemplateLines(facts.terms, language) };
-  const holder = { sum: home.sum, parts: home.parts, feeDays: facts.feeDays, vat: member.vat };
+  const holder = { sum: home.sum, excess: home.excess, feeDays: facts.feeDays, vat: member.vat };
   const { lines } = invoiceOf(holder, template, moneyDecimals);
   const toCents = (units: bigint): bigint =>
     divHalfAway(units * 10n ** BigInt(CENT_DECIMALS), 10n ** BigInt(moneyDecimals));

@@ -41,7 +41,7 @@ export function isBeyond(ours: bigint, theirs: bigint, { ppm, least }: Tolerance
 export const BILLED_WH = 1000n;
 
 export function compareBill(
-  members: readonly Pick<Member, 'sum' | 'parts'>[],
+  members: readonly Pick<Member, 'sum' | 'excess'>[],
   bill: GridBill,
   { ppm, cent }: { readonly ppm: bigint; readonly cent: bigint },
 ): readonly Compared[] {

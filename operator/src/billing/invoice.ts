@@ -57,7 +57,7 @@ const HUNDRED = 100n * 10n ** BigInt(PERCENT_DECIMALS);
 const sumOf = (all: readonly { readonly amount: bigint }[]): bigint =>
   all.reduce((sum, { amount }) => sum + amount, 0n);
 
-type Sums = Pick<Member, 'sum' | 'parts'>;
+type Sums = Pick<Member, 'sum' | 'excess'>;
 
 /** With `payment` "contract" neighbours are paid for what was traded: maybe more than flowed. */
 function energyOf(sums: Sums, name: Energy): bigint {

@@ -90,8 +90,8 @@ export async function writeInvoices(options: InvoiceOptions): Promise<void> {
     const n = String(first + BigInt(i)).padStart(NUMBER_DIGITS, '0');
     const parts: Readonly<Record<string, string>> = { n, from: span.from, to: span.to };
     const number = template.number.replace(/\{(n|from|to)\}/g, (_, name) => parts[name] ?? '');
-    const { sum, parts: split } = member;
-    const holder = { ...membership, sum, parts: split, vat: book.findVat(member.account) };
+    const { sum, excess } = member;
+    const holder = { ...membership, sum, excess, vat: book.findVat(member.account) };
     const invoice = invoiceOf(holder, template, Number(community.moneyDecimals));
     const issued = { books, template, member, membership, invoice, number, date };
     const file = fileName(n, member.name || member.number);

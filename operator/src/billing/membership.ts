@@ -1,5 +1,13 @@
 // The days on which each home of a prepaid market took part, with their energy and its meter's
 // readings (docs/operators/invoices.md).
+import {
+  addExcess,
+  computeNeighbourEnergy,
+  type Excess,
+  NO_EXCESS,
+  subtractExcess,
+  type TradedEnergy,
+} from '../../../core/src/excess.js';
 import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
@@ -35,7 +43,7 @@ export function findDayStart({ community, span }: Pick<Books, 'community' | 'spa
 
 /** `edges` are the starts of the days, and the end of the last. */
 async function readDaySums(node: Caller, home: Home, edges: readonly string[]) {
-  const byMarket: Sum[][] = [];
+  const byMarket: { sum: Sum; excess: Excess }[][] = [];
   const lastPeriods = new Map<string, bigint>();
   for (const { market } of home.markets) {
     const lines: Parameters<typeof sumBetween>[0][] = [];
@@ -43,10 +51,21 @@ async function readDaySums(node: Caller, home: Home, edges: readonly string[]) {
       const asked = { account: home.account, market, at: edges.slice(from, from + MAX_TOTALS) };
       lines.push(...(await node.call('account_totals', asked)).lines);
     }
-    byMarket.push(lines.slice(1).map((line, i) => sumBetween(lines[i], line)));
+    byMarket.push(
+      lines
+        .slice(1)
+        .map((line, i) => ({
+          sum: sumBetween(lines[i], line),
+          excess: subtractExcess(line?.shared, lines[i]?.shared),
+        })),
+    );
     lastPeriods.set(market, BigInt(lines.at(-1)?.period ?? 0));
   }
-  const sums = edges.slice(1).map((_, i) => added(byMarket.map((days) => days[i] as Sum)));
+  const sums = edges.slice(1).map((_, i) => {
+    const day = byMarket.flatMap((days) => days[i] ?? []);
+    const excess = day.map((one) => one.excess).reduce(addExcess, NO_EXCESS);
+    return { ...added(day.map(({ sum }) => sum)), ...excess };
+  });
   return { sums, lastPeriods };
 }
 
@@ -114,7 +133,7 @@ export async function readMemberships(
     starts.push(times.startMs);
     all.push({
       ...{ home, from: formatDay(first), to: formatDay(last), feeDays },
-      days: feeDays.map((day) => createChartDay(day, sums[day - firstDay] as Sum)),
+      days: feeDays.map((day) => createChartDay(day, sums[day - firstDay] as TradedEnergy)),
       registers: settled.length > 0 ? await readRegisters(node, home, times) : [],
     });
   }
@@ -142,14 +161,13 @@ function dropDayOfMove(
 }
 
 /** Corrections and contracts can put a day's figures outside what a chart can stack. */
-export function createChartDay(
-  day: number,
-  sum: Pick<Sum, 'importWh' | 'exportWh' | 'boughtWh' | 'soldWh'>,
-): ChartDay {
-  const clamp = (wh: bigint, most = Infinity): number => Math.min(Math.max(Number(wh), 0), most);
-  const [importWh, exportWh] = [clamp(sum.importWh), clamp(sum.exportWh)];
+export function createChartDay(day: number, sum: TradedEnergy): ChartDay {
+  const shared = computeNeighbourEnergy(sum);
   return {
-    ...{ day: formatDay(day), importWh, sharedImportWh: clamp(sum.boughtWh, importWh) },
-    ...{ exportWh, sharedExportWh: clamp(sum.soldWh, exportWh) },
+    day: formatDay(day),
+    importWh: Number(largest(sum.importWh, 0n)),
+    sharedImportWh: Number(shared.importWh),
+    exportWh: Number(largest(sum.exportWh, 0n)),
+    sharedExportWh: Number(shared.exportWh),
   };
 }

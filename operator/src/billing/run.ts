@@ -4,7 +4,7 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { findLocalDay, formatDay, parseDay } from '../../../rpc/src/sharing/calendar.js';
 import { buildStatement } from '../../../rpc/src/statement/build.js';
 import { toldBy } from '../../../rpc/src/statement/known.js';
-import { digitsOf } from '../../../rpc/src/statement/numbers.js';
+import { findSharedRow, readEnergy } from '../../../rpc/src/statement/parts.js';
 import { fetchFirstBlockMs } from '../chainTime.js';
 import type { Parameters } from '../connection/client.js';
 import type { Office } from '../console/route.js';
@@ -173,16 +173,14 @@ export async function loadStatement(
   try {
     const statement = await buildStatement(client, { account, span, withNeighbours: false });
     // A statement of one day lists hours, and a long one lists months.
-    const rows =
+    const days =
       firstDay === lastDay
-        ? [{ ...statement.sum, of: span.from }]
-        : statement.rows.filter(({ of }) => of.length === DATE_CHARS);
-    const days = rows.map((row) =>
-      createChartDay(parseDay(row.of), {
-        ...{ importWh: digitsOf(row.importKwh), boughtWh: digitsOf(row.boughtKwh) },
-        ...{ exportWh: digitsOf(row.exportKwh), soldWh: digitsOf(row.soldKwh) },
-      }),
-    );
+        ? [createChartDay(firstDay, readEnergy(statement.sum, statement.shared?.sum))]
+        : statement.rows
+            .filter(({ of }) => of.length === DATE_CHARS)
+            .map((row) =>
+              createChartDay(parseDay(row.of), readEnergy(row, findSharedRow(statement, row))),
+            );
     return { days, proof: { kind: 'statement', statement } };
   } catch (error) {
     if (error instanceof ProtocolError && ['NOT_FOUND', 'HISTORY_PRUNED'].includes(error.code))

@@ -49,7 +49,8 @@ export interface PriceList {
   /** Added to what the member pays. */
   readonly vatPpm: bigint;
   readonly prices: readonly {
-    readonly kind: 'buy' | 'sell' | 'restBuy' | 'restSell';
+    /** `sharedBuy` and `sharedSell` hold only for what contracts leave (settlement 12). */
+    readonly kind: 'buy' | 'sell' | 'sharedBuy' | 'sharedSell' | 'restBuy' | 'restSell';
     readonly bands: readonly PriceBand[];
     /** For a price that varies with the time of day between `bands[0].base` and this. */
     readonly highest?: bigint | undefined;

@@ -1,4 +1,5 @@
 // A member's energy and money in a prepaid market, from the running totals of their own account.
+import { computeNeighbourEnergy, mapExcessFields } from '../../../core/src/excess.js';
 import { parseAccount } from '../../../core/src/ids.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
@@ -61,11 +62,14 @@ export async function readPrepaidEnergy(of: PrepaidAccount, span: Span): Promise
         grow((line) => readNet(line, field)),
       );
     const [importWh, exportWh] = [count('importWh'), count('exportWh')];
-    // Some auctions settle what was contracted, which can exceed what the meter counted.
-    const shared = {
-      importWh: Math.min(importWh, count('boughtWh')),
-      exportWh: Math.min(exportWh, count('soldWh')),
-    };
+    const near = computeNeighbourEnergy({
+      importWh: BigInt(importWh),
+      exportWh: BigInt(exportWh),
+      boughtWh: BigInt(count('boughtWh')),
+      soldWh: BigInt(count('soldWh')),
+      ...mapExcessFields((name) => BigInt(grow((line) => Number(line?.shared?.[name] ?? 0)))),
+    });
+    const shared = { importWh: Number(near.importWh), exportWh: Number(near.exportWh) };
     return [{ startMs, importWh, exportWh, shared, isProvisional: false }];
   });
   return { buckets, periodMs: HOUR_MS, total: sumEnergy(buckets), isOpen: false, isPending: false };

@@ -1,4 +1,6 @@
 // The prices that hold for one member, followed by the changes that are already decided.
+import { MARKET_PARAMS } from '../../../core/src/marketParams.js';
+import { middlePrice, wheelingOf } from '../../../core/src/markets.js';
 import { ALWAYS, type PriceBand, SHARING_PRICE_DECIMALS } from '../../../core/src/sharingTariff.js';
 import { findTariff } from '../../../market/src/sharing/invoice.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
@@ -48,28 +50,55 @@ const createBand = (base: bigint): PriceBand => ({
   ...{ index: undefined, floor: undefined, cap: undefined },
 });
 
-/** `marketConfig` writes a band of the grid's tariff as [season, minute, retail, feedIn]. */
-const GRID_PRICES = [
-  { kind: 'restBuy', name: 'retail', column: 2 },
-  { kind: 'restSell', name: 'feedIn', column: 3 },
-] as const;
+type Price = PriceList['prices'][number];
 
-function listMarketPrices(params: Params): Pick<PriceList, 'prices' | 'fees'> {
+/** The range of a price over the bands of the grid's tariff. */
+function createRange(kind: Price['kind'], prices: readonly bigint[]): Price {
+  const all = [...prices].sort((a, b) => Number(a - b));
+  const [lowest = 0n, highest = lowest] = [all[0], all.at(-1)];
+  return { kind, bands: [createBand(lowest)], highest: highest > lowest ? highest : undefined };
+}
+
+function listMarketPrices(params: Params, version: number): Pick<PriceList, 'prices' | 'fees'> {
   const read = (name: string): bigint => BigInt(String(params[name] ?? 0));
-  const bands = (params.tariffs ?? []) as readonly (readonly string[])[];
-  const grid = GRID_PRICES.map(({ kind, name, column }) => {
-    const all = bands.map((band) => BigInt(band[column] ?? 0)).sort((a, b) => Number(a - b));
-    const [lowest = read(name), highest = lowest] = [all[0], all.at(-1)];
-    return { kind, bands: [createBand(lowest)], highest: highest > lowest ? highest : undefined };
-  });
-  // Only a market that shares by the meter has one price for neighbours.
-  const kinds = params.price === undefined ? [] : (['buy', 'sell'] as const);
-  const shared = kinds.map((kind) => ({ kind, bands: [createBand(read('price'))] }));
-  const amount = read('wheelingC1') + read('wheelingC2') + read('wheelingC3');
-  const hasFee = params.wheelingOn === true && amount > 0n;
+  // `marketConfig` writes a band of the grid's tariff as [season, minute, retail, feedIn].
+  const bands = ((params.tariffs ?? []) as readonly (readonly string[])[]).map((band) => ({
+    retail: BigInt(band[2] ?? 0),
+    feedIn: BigInt(band[3] ?? 0),
+  }));
+  const grid = bands.length > 0 ? bands : [{ retail: read('retail'), feedIn: read('feedIn') }];
+  const fees = {
+    wheelingOn: params.wheelingOn === true,
+    wheelingC1: read('wheelingC1'),
+    wheelingC2: read('wheelingC2'),
+    wheelingC3: read('wheelingC3'),
+  };
+  const followsBands =
+    bands.length > 0 &&
+    params.fixedPrice !== true &&
+    version >= MARKET_PARAMS.residualSharing.broughtBy;
+  const pool = followsBands
+    ? bands.map((band) => middlePrice({ ...band, ...fees, tick: read('tick') }))
+    : [read('price')];
+  // Only a market with a pool has a price, and contracts have their own.
+  const kinds =
+    params.residualSharing === true
+      ? (['sharedBuy', 'sharedSell'] as const)
+      : (['buy', 'sell'] as const);
+  const amount = wheelingOf({ params: fees });
   return {
-    prices: [...shared, ...grid],
-    fees: hasFee ? [{ name: '', per: 'kWh-bought', amount }] : [],
+    prices: [
+      ...(params.price === undefined ? [] : kinds.map((kind) => createRange(kind, pool))),
+      createRange(
+        'restBuy',
+        grid.map(({ retail }) => retail),
+      ),
+      createRange(
+        'restSell',
+        grid.map(({ feedIn }) => feedIn),
+      ),
+    ],
+    fees: amount > 0n ? [{ name: '', per: 'kWh-bought', amount }] : [],
   };
 }
 
@@ -82,6 +111,12 @@ export async function listPrepaidPrices(of: PrepaidAccount, zone: string): Promi
     if (closed) return [];
     const day = i === 0 ? undefined : findLocalDay(zone, Number(from) + findAheadMs(chain));
     const head = { from: day === undefined ? undefined : formatDay(day), vatPpm: 0n };
-    return [{ ...head, decimals: Number(chain.money.priceDecimals), ...listMarketPrices(params) }];
+    return [
+      {
+        ...head,
+        decimals: Number(chain.money.priceDecimals),
+        ...listMarketPrices(params, Number(chain.version)),
+      },
+    ];
   });
 }

@@ -1,5 +1,6 @@
 // The hours in which the community usually generates more than it shares. The hint comes only from
 // sums that are published anyway, and gives two hours of the clock for a week or more, no amounts.
+import { computeGridEnergy, subtractEnergy } from '../../../core/src/excess.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { createLocalDay, formatDay } from '../../../rpc/src/sharing/calendar.js';
@@ -80,11 +81,11 @@ async function fetchPrepaidDay(of: PrepaidCommunity, day: number): Promise<Spare
   const edges = [...rows.map(({ fromMs }) => fromMs), rows.at(-1)?.toMs ?? 0];
   const at = edges.map((ms) => String(Math.max(0, ms - of.aheadMs)));
   const { sums } = await of.client.call('community_totals', { at });
-  const spareWh = sums.map((sum) =>
-    sum?.exportWh ? Number(sum.exportWh) - Number(sum.soldWh) : Number.NaN,
-  );
-  const hasSpare = (i: number): boolean =>
-    (spareWh[i + 1] ?? 0) - (spareWh[i] ?? 0) >= MIN_SPARE_WH;
+  const hasSpare = (i: number): boolean => {
+    const [from, to] = [sums[i], sums[i + 1]];
+    if (!from?.exportWh || !to?.exportWh) return false;
+    return computeGridEnergy(subtractEnergy(to, from)).exportWh >= MIN_SPARE_WH;
+  };
   return new Set(rows.flatMap((row, i) => (hasSpare(i) ? Number(row.of.slice(11, 13)) : [])));
 }
 

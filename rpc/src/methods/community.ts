@@ -2,11 +2,21 @@
 // running totals of each (settlement 9). A day or a year is the difference of two. Sums alone, and
 // none of so few homes that a neighbour could work out what another one used (decision 0021).
 import { z } from 'zod';
+import {
+  addExcess,
+  EXCESS_FIELDS,
+  type Excess,
+  type ExcessField,
+  hasExcess,
+  mapExcessFields,
+  NO_EXCESS,
+} from '../../../core/src/excess.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { keyText } from '../../../core/src/bytes.js';
-import { readLine } from '../../../core/src/line.js';
+import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { MAX_COMMUNITY_TOTALS } from '../../../core/src/limits.js';
+import { isLineOf } from '../../../core/src/receipt.js';
 import {
   type Amounts,
   amountsBy,
@@ -21,7 +31,7 @@ import { TOTALS, type TotalsKey } from '../../../state/src/totals/tables.js';
 import { receiptsAt } from './eventProof.js';
 import { count, integer, list, signed, stated } from './forms.js';
 import { method } from './method.js';
-import { sinceOf } from './totals.js';
+import { ANY_ACCOUNT, sinceOf } from './totals.js';
 import { atTip, keptFor, readArchived } from './read.js';
 import type { NodeView, TotalLineAt } from './view.js';
 
@@ -35,6 +45,7 @@ const sums = z.object({
   soldWh: integer('sold to neighbours and over ties'),
   boughtWh: integer('bought from neighbours and over ties'),
   saved: signed('total saving compared with using only the grid'),
+  ...mapExcessFields((name) => signed(`${EXCESS_FIELDS[name]}; absent: 0`).optional()),
 });
 type Sums = z.output<typeof sums>;
 
@@ -98,7 +109,8 @@ interface Moment {
 }
 
 interface Part {
-  readonly sum: { readonly [F in keyof Sums]: bigint };
+  readonly sum: { readonly [F in Exclude<keyof Sums, ExcessField>]: bigint };
+  readonly excess: Excess;
   /** At most LEAST_HOMES of the accounts, and of those that have fed in. */
   readonly homes: readonly string[];
   readonly makers: readonly string[];
@@ -108,10 +120,12 @@ interface OfHome {
   /** A home that moved has totals in two markets. */
   readonly account: string;
   readonly own: Amounts;
+  readonly excess: Excess;
 }
 
 const NOBODY: Part = {
   sum: { importWh: 0n, exportWh: 0n, soldWh: 0n, boughtWh: 0n, saved: 0n },
+  excess: NO_EXCESS,
   ...{ homes: [], makers: [] },
 };
 const MAX_KEPT = 1000;
@@ -162,7 +176,11 @@ async function updateMoment(view: NodeView, ms: bigint, old: Moment | undefined)
     if (record.period <= period) {
       const own = amountsBy((name) => record.added[name] - record.back[name]);
       open.push(key);
-      newest.push({ account: keyText(key.account), own });
+      newest.push({
+        account: keyText(key.account),
+        own,
+        excess: record.shared?.excess ?? NO_EXCESS,
+      });
     } else if (period >= 0n) {
       const place = await view.totalLine({ ...key, period });
       if (place !== undefined) places.push(place);
@@ -188,12 +206,39 @@ function totalsAt(view: NodeView, places: readonly TotalLineAt[]): readonly OfHo
   }
   return [...heights].flatMap(([height, ofBlock]) => {
     const receipts = receiptsAt(view, height);
+    const excesses = new Map<number, ReadonlyMap<string, Excess>>();
     return ofBlock.map(({ receipt, line }) => {
-      const bytes = present(receipts[receipt]?.lines[line], 'the index names a line');
-      const { account, fields } = present(readLine(bytes), 'a stored line is known');
-      return { account: keyText(account), own: between(fields as unknown as Totals) };
+      const lines = receipts[receipt]?.lines ?? [];
+      const bytes = present(lines[line], 'the index names a line');
+      const total = present(readLine(bytes), 'a stored line is known');
+      const byTotal = excesses.get(receipt) ?? readExcesses(lines);
+      excesses.set(receipt, byTotal);
+      return {
+        account: keyText(total.account),
+        own: between(total.fields as unknown as Totals),
+        excess: byTotal.get(printTotalKey(total)) ?? NO_EXCESS,
+      };
     });
   });
+}
+
+const printTotalKey = ({ account, fields }: NamedLine): string =>
+  `${fields.market}/${fields.number}/${keyText(account)}`;
+
+/** From the `sharedTotal` events of a receipt, which sort after all its `total` events. */
+function readExcesses(lines: readonly Uint8Array[]): ReadonlyMap<string, Excess> {
+  const found = new Map<string, Excess>();
+  for (let index = lines.length - 1; index >= 0; index--) {
+    const bytes = lines[index] as Uint8Array;
+    if (isLineOf(bytes, 'total', ANY_ACCOUNT)) break;
+    if (!isLineOf(bytes, 'sharedTotal', ANY_ACCOUNT)) continue;
+    const line = present(readLine(bytes), 'a stored line is known');
+    found.set(
+      printTotalKey(line),
+      mapExcessFields((name) => line.fields[name] as bigint),
+    );
+  }
+  return found;
 }
 
 function addHomes(part: Part, more: readonly OfHome[]): Part {
@@ -205,12 +250,17 @@ function addHomes(part: Part, more: readonly OfHome[]): Part {
       sum[name] += own[name];
     sum.saved += netOf(own) - gridOnlyOf(own);
   }
-  return { sum, homes: [...homes], makers: [...makers] };
+  const excess = more.map((home) => home.excess).reduce(addExcess, part.excess);
+  return { sum, excess, homes: [...homes], makers: [...makers] };
 }
 
 /** Where nobody had a part yet, there is nothing to hide: all of it is 0. */
-function hideFew({ sum, homes, makers }: Part): Sums | null {
+function hideFew({ sum, excess, homes, makers }: Part): Sums | null {
   const isFew = ({ length }: readonly string[]): boolean => length > 0 && length < LEAST_HOMES;
   if (isFew(homes)) return null;
-  return { ...sum, exportWh: isFew(makers) ? null : sum.exportWh };
+  return {
+    ...sum,
+    exportWh: isFew(makers) ? null : sum.exportWh,
+    ...(hasExcess(excess) && excess),
+  };
 }

@@ -1,6 +1,7 @@
 // account_totals: running totals of a home at some moments (settlement 9). A bill of any span is
 // the difference of two of them, and event_proof proves each.
 import { z } from 'zod';
+import { EXCESS_FIELDS, mapExcessFields } from '../../../core/src/excess.js';
 import type { PeriodIndex } from '../../../core/src/amount.js';
 import { present } from '../../../core/src/assert.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
@@ -15,7 +16,7 @@ import { firstPeriodFrom } from '../../../state/src/boundary/timing.js';
 import { marketOf } from '../../../state/src/chain.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
 import { readerOf } from '../../../state/src/world.js';
-import { account, flag, integer, list, marketId, stated, text } from './forms.js';
+import { account, flag, integer, list, marketId, signed, stated, text } from './forms.js';
 import { receiptsAt } from './eventProof.js';
 import { refused } from './hide.js';
 import { type LineAt, lineAt } from './lines.js';
@@ -43,6 +44,7 @@ const tieLine = z.object({
 const sharedLine = z.object({
   place: lineAt.shape.place,
   ...mapSharedFields((name) => integer(SHARED_TOTAL_FIELDS[name])),
+  ...mapExcessFields((name) => signed(EXCESS_FIELDS[name])),
 });
 
 const totalLine = lineAt.extend({
@@ -57,7 +59,10 @@ const totalLine = lineAt.extend({
     .describe('the part of these totals that went over each tie; absent: the household used none')
     .optional(),
   shared: sharedLine
-    .describe('the part of these totals that went through residual sharing; absent: none yet')
+    .describe(
+      'the part of these totals that went through residual sharing, and their excess over ' +
+        'the meter (settlement 12.8); absent: neither yet',
+    )
     .optional(),
 });
 
@@ -137,12 +142,13 @@ async function lineOf(view: NodeView, { market, account: of }: Home, ms: bigint)
   const [shared] = listParts(lines, total, 'sharedTotal').map((one) => ({
     place: printPlace(one.index),
     ...mapSharedFields((name) => one.fields[name] as bigint),
+    ...mapExcessFields((name) => one.fields[name] as bigint),
   }));
   const parts = { ...(ties.length > 0 && { ties }), ...(shared && { shared }) };
   return { place: printPlace(line), height, time, closed, ...shown, ...parts };
 }
 
-const ANY_ACCOUNT = new Uint8Array(0);
+export const ANY_ACCOUNT = new Uint8Array(0);
 
 interface Total {
   readonly account: AccountId;

@@ -1,12 +1,13 @@
 // Makes a statement from what a node, or a home, answers. Nothing of it is believed here: whoever
 // has the genesis file checks what comes out (check.ts).
-import { largest } from '../../../core/src/amount.js';
+import { largest, least } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeEventProof } from '../../../core/src/eventProof.js';
 import { decodeHeader, headerHash } from '../../../core/src/header.js';
 import { type NamedLine, readLine } from '../../../core/src/line.js';
 import { MAX_TOTALS } from '../../../core/src/limits.js';
+import { MARKET_PARAMS } from '../../../core/src/marketParams.js';
 import { supports } from '../../../core/src/rules.js';
 import { hasTraded, sumTieAmounts, type TieSum } from '../../../core/src/tieTotals.js';
 import { NOTHING_SHARED } from '../../../core/src/shared.js';
@@ -19,6 +20,7 @@ import {
   compose,
   edgesOf,
   type Facts,
+  findSettledMs,
   type Marks,
   provedSums,
   type Sums,
@@ -53,9 +55,16 @@ export async function buildStatement(node: Caller, wish: Wish): Promise<Statemen
   const edges = edgesOf(rowsOf(span), facts.community).map((ms) => largest(ms, 0n));
   const keepsTotals = supports(version, 'keepsTotals');
   const isWhole = keepsTotals && (edges[0] ?? 0n) >= (await wholeSince(node, account));
-  const { sums, ties, shared, proof } = await (isWhole ? proved : told)(node, facts, edges);
+  const { sums, ties, shared, proof, settledMs } = await (isWhole ? proved : told)(
+    node,
+    facts,
+    edges,
+  );
+  // A `call` pays its contracts before their period enters the totals.
+  const isCut = version >= MARKET_PARAMS.residualSharing.broughtBy;
+  const settled = isCut ? edges.map((ms) => least(ms, settledMs)) : edges;
   const neighbours = wish.withNeighbours
-    ? await neighboursOf(node, { facts, edges, sum: subtractTies(sums.all, ties) }).catch(
+    ? await neighboursOf(node, { facts, edges: settled, sum: subtractTies(sums.all, ties) }).catch(
         omitIfPruned,
       )
     : [];
@@ -85,6 +94,8 @@ function omitIfPruned(error: unknown): readonly Neighbour[] {
 interface Figured extends Pick<Statement, 'proof' | 'shared'> {
   readonly sums: Sums;
   readonly ties: readonly TieSum[];
+  /** End of the newest period in the sums, chain ms. */
+  readonly settledMs: bigint;
 }
 
 /** A chain that took up totals later has nothing in them of the time before. */
@@ -120,6 +131,7 @@ async function proved(node: Caller, facts: Facts, edges: readonly bigint[]): Pro
   const proof = { hops: way.hops, marks: proven, upgrades };
   return {
     sums: provedSums(facts, marks),
+    settledMs: findSettledMs(facts, marks),
     ties: ties.map(({ sum }) => sum),
     shared: isSplit ? composeShared(sharedMarks, rowsOf(facts.span), facts.community) : undefined,
     proof: ties.length === 0 ? proof : { ...proof, ties: ties.map(({ ends }) => ends) },
@@ -169,6 +181,7 @@ async function told(node: Caller, facts: Facts, edges: readonly bigint[]): Promi
   return {
     sums: { rows, all: added(rows), settledUntil, markets },
     ties: [],
+    settledMs: until,
     proof: { hops: [], marks: [] },
   };
 }

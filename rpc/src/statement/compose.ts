@@ -55,15 +55,21 @@ export function edgesOf(rows: readonly RowOf[], { aheadMs }: Community): readonl
   return edges.map((ms) => BigInt(ms) - BigInt(aheadMs));
 }
 
-/** End of the newest period in any of the lines, local time. */
-function settledUntil({ community, markets, span }: Facts, marks: readonly Marks[]): string {
+/** End of the newest period in any of the lines, chain ms; 0: there is none. */
+export function findSettledMs({ markets }: Facts, marks: readonly Marks[]): bigint {
   const ends = marks.flatMap(({ market, lines }) => {
     const last = lines.at(-1);
     const periodMs = BigInt(markets.find(({ id }) => id === market)?.periodMs ?? 0);
-    return last === undefined ? [] : [(periodIn(last) + 1n) * periodMs + BigInt(community.aheadMs)];
+    return last === undefined ? [] : [(periodIn(last) + 1n) * periodMs];
   });
-  const end = ends.reduce((most, one) => (one > most ? one : most), 0n);
-  return end === 0n ? '' : localText(span.zone, Number(end));
+  return ends.reduce((most, one) => (one > most ? one : most), 0n);
+}
+
+/** End of the newest period in any of the lines, local time. */
+function settledUntil(facts: Facts, marks: readonly Marks[]): string {
+  const endMs = findSettledMs(facts, marks);
+  const aheadMs = BigInt(facts.community.aheadMs);
+  return endMs === 0n ? '' : localText(facts.span.zone, Number(endMs + aheadMs));
 }
 
 /** What a statement is made of. */

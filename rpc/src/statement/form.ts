@@ -18,6 +18,8 @@ const sharedFigures = {
   soldKwh: 'text',
   soldMoney: 'text',
   fees: 'text',
+  excessBoughtKwh: 'text',
+  excessSoldKwh: 'text',
 } as const;
 const set = {
   set: ['list', { id: 'text', publicKey: 'text' }],
@@ -81,7 +83,8 @@ const SHAPE = {
   ],
   /**
    * The part of `sum` and of each row that went through residual sharing; the rest of their trades
-   * was by contract. Absent unless the household has taken part in it in each of its markets.
+   * was by contract. The excess gives the grid's energy (settlement 12.8). Absent unless the
+   * household has a `sharedTotal` event in each of its markets.
    */
   shared: ['maybe', { sum: sharedFigures, rows: ['list', { of: 'text', ...sharedFigures }] }],
   proof: {

@@ -10,7 +10,7 @@ import { spanWritten } from './dates.js';
 import type { Seal, Statement } from './form.js';
 import { embedded } from './markup.js';
 import { splitSum } from './parts.js';
-import { renderSplitBreakdown, renderSplitRows } from './partTables.js';
+import { renderSplitBreakdown, renderSplitChart, renderSplitRows } from './partTables.js';
 import { PART_WORDS } from './partWords.js';
 import { TIE_WORDS } from './tieWords.js';
 import { type Language, WORDS } from './words.js';
@@ -41,7 +41,7 @@ export function statementPage(statement: Statement, language: Language, seal?: S
     renderHeader(statement.community.name, words.title),
     v1.renderHousehold(view),
     v1.renderAmount(view, time),
-    v1.renderChart(view),
+    parts ? renderSplitChart(view) : v1.renderChart(view),
     parts ? renderSplitBreakdown(view, parts) : v1.renderBreakdown(view),
     v1.renderNeighbours(view) + v1.renderTies(view),
     parts ? renderSplitRows(view) : v1.renderRows(view),

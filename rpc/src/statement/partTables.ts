@@ -1,10 +1,19 @@
-// The two tables of a statement with shared energy, in the newest template: the breakdown of the
-// amount, and the rows. Both show "by contract", "shared" and "grid".
-import type { View } from '../templates/v1/statement.js';
+// The chart and two tables of a statement with shared energy, in the newest template: the breakdown
+// of the amount, and the rows. Both show "by contract", "shared" and "grid".
+import { renderChart, type View } from '../templates/v1/statement.js';
 import { rowWritten } from './dates.js';
 import { escaped, figure, filled } from './markup.js';
 import { priceOf, rounded, written } from './numbers.js';
-import { computeResoldKwh, negate, type Parts, SIDES, STAGES, splitRow } from './parts.js';
+import {
+  computeResoldKwh,
+  findSharedRow,
+  limitToMeter,
+  negate,
+  type Parts,
+  SIDES,
+  STAGES,
+  splitRow,
+} from './parts.js';
 import { PART_WORDS } from './partWords.js';
 import { settledRows } from './table.js';
 
@@ -38,12 +47,21 @@ function renderPartRows(view: View, parts: Parts): readonly string[] {
   );
 }
 
-function renderExplanation({ statement, language }: View, parts: Parts): string {
+function renderExplanation({ statement, language }: View, { bought, sold }: Parts): string {
   const { explanation, resold } = PART_WORDS[language];
-  const kwh = rounded(computeResoldKwh(statement.sum, parts), 1);
+  const kwh = rounded(computeResoldKwh(statement), 1);
   const energy = `${figure('resold', written(kwh, 1, language))} kWh`;
   const more = isZero(kwh) ? '' : ` ${filled(resold, { energy })}`;
-  return `<p class="quiet">${escaped(explanation)}${more}</p>`;
+  // A market without residual sharing has these parts too, once a household has an excess.
+  const hasShared = !isZero(bought.shared.kwh) || !isZero(sold.shared.kwh);
+  return `<p class="quiet">${hasShared ? escaped(explanation) : ''}${more}</p>`;
+}
+
+/** The bars show metered energy. Without prices, the grid's part is what neighbours leave of it. */
+export function renderSplitChart(view: View): string {
+  const { statement } = view;
+  const rows = statement.rows.map((row) => limitToMeter(row, findSharedRow(statement, row)));
+  return renderChart({ ...view, statement: { ...statement, rows, markets: [] } });
 }
 
 export function renderSplitBreakdown(view: View, parts: Parts): string {

@@ -1,11 +1,17 @@
 // Splits a statement's energy and money into the three stages of settlement: by contract, shared,
 // and with the grid (settlement 12). The page, the CSV file and the web UI show these parts.
-import { largest } from '../../../core/src/amount.js';
+import { largest, least } from '../../../core/src/amount.js';
 import { printFixed } from '../../../core/src/decimal.js';
+import {
+  computeGridEnergy,
+  computeNeighbourEnergy,
+  type Excess,
+  type TradedEnergy,
+} from '../../../core/src/excess.js';
 import type { SharedAmounts } from '../../../core/src/shared.js';
 import type { FigureTexts } from './figures.js';
 import type { SharedTexts, Told } from './form.js';
-import { digitsOf, rounded } from './numbers.js';
+import { digitsOf } from './numbers.js';
 
 export const STAGES = ['contract', 'shared', 'grid'] as const;
 export type Stage = (typeof STAGES)[number];
@@ -26,44 +32,56 @@ const printKwh = (wh: bigint): string => printFixed(wh, ENERGY_DECIMALS);
 export const negate = (text: string): string =>
   text.startsWith('-') ? text.slice(1) : /[1-9]/.test(text) ? `-${text}` : text;
 
-export const printShared = (amounts: SharedAmounts, moneyDecimals: number): SharedTexts => ({
+/** The difference of two `sharedTotal` events. */
+export type SharedSum = SharedAmounts & Excess;
+
+export const printShared = (amounts: SharedSum, moneyDecimals: number): SharedTexts => ({
   boughtKwh: printKwh(amounts.boughtWh),
   boughtMoney: printFixed(amounts.boughtMoney, moneyDecimals),
   soldKwh: printKwh(amounts.soldWh),
   soldMoney: printFixed(amounts.soldMoney, moneyDecimals),
   fees: printFixed(amounts.fees, moneyDecimals),
+  excessBoughtKwh: printKwh(amounts.excessBoughtWh),
+  excessSoldKwh: printKwh(amounts.excessSoldWh),
 });
 
-type Prices = Pick<Told, 'community' | 'markets'>;
+/** The energy of a row or of the whole span, with the excess that belongs to it. */
+export const readEnergy = (of: FigureTexts, shared: SharedTexts | undefined): TradedEnergy => ({
+  importWh: digitsOf(of.importKwh),
+  exportWh: digitsOf(of.exportKwh),
+  boughtWh: digitsOf(of.boughtKwh),
+  soldWh: digitsOf(of.soldKwh),
+  excessBoughtWh: digitsOf(shared?.excessBoughtKwh ?? '0'),
+  excessSoldWh: digitsOf(shared?.excessSoldKwh ?? '0'),
+});
 
-/**
- * Running totals have the grid's money but not its energy. At one price the money gives the energy
- * exactly. Otherwise it is what neighbours leave of the metered energy.
- */
-function computeGridWh({ community, markets }: Prices, of: FigureTexts) {
-  const restInWh = digitsOf(of.importKwh) - digitsOf(of.boughtKwh);
-  const restOutWh = digitsOf(of.exportKwh) - digitsOf(of.soldKwh);
-  const [only] = markets.length === 1 ? markets : [];
-  const divide = (money: string, price = ''): bigint | undefined => {
-    const decimals = Number(community.moneyDecimals) - ENERGY_DECIMALS;
-    const perWh = price === '' ? 0n : digitsOf(rounded(price, decimals));
-    return perWh > 0n ? digitsOf(money) / perWh : undefined;
-  };
-  const inWh = divide(of.gridCharge, only?.retail) ?? largest(restInWh, restInWh - restOutWh);
-  const outWh = divide(of.gridCredit, only?.feedIn) ?? largest(inWh, 0n) - restInWh + restOutWh;
-  return { bought: largest(inWh, 0n), sold: largest(outWh, 0n) };
+export const findSharedRow = (
+  { shared }: Told,
+  row: { readonly of: string },
+): SharedTexts | undefined => shared?.rows.find(({ of }) => of === row.of);
+
+/** The figures with only the trades that the meter counted, where the statement tells them. */
+export function limitToMeter<T extends FigureTexts>(of: T, shared: SharedTexts | undefined): T {
+  if (shared === undefined) return of;
+  const { importWh, exportWh } = computeNeighbourEnergy(readEnergy(of, shared));
+  return { ...of, boughtKwh: printKwh(importWh), soldKwh: printKwh(exportWh) };
 }
 
 /** `of` and `shared` belong to the same row, or both to the whole span. */
-export function splitFigures(prices: Prices, of: FigureTexts, shared: SharedTexts): Parts {
-  const gridWh = computeGridWh(prices, of);
+export function splitFigures(
+  { community }: Pick<Told, 'community'>,
+  of: FigureTexts,
+  shared: SharedTexts,
+): Parts {
+  const grid = computeGridEnergy(readEnergy(of, shared));
+  const gridWh = { bought: grid.importWh, sold: grid.exportWh };
   const split = (side: PartSide, gridMoney: string): Parts[PartSide] => {
     const [kwh, money] = [`${side}Kwh`, `${side}Money`] as const;
     const contractMoney = digitsOf(of[money]) - digitsOf(shared[money]);
     return {
       contract: {
         kwh: printKwh(digitsOf(of[kwh]) - digitsOf(shared[kwh])),
-        money: printFixed(contractMoney, Number(prices.community.moneyDecimals)),
+        money: printFixed(contractMoney, Number(community.moneyDecimals)),
       },
       shared: { kwh: shared[kwh], money: shared[money] },
       grid: { kwh: printKwh(gridWh[side]), money: gridMoney },
@@ -74,7 +92,7 @@ export function splitFigures(prices: Prices, of: FigureTexts, shared: SharedText
 
 /** undefined: the statement does not tell contracts from shared energy. */
 export function splitRow(statement: Told, row: Told['rows'][number]): Parts | undefined {
-  const shared = statement.shared?.rows.find(({ of }) => of === row.of);
+  const shared = findSharedRow(statement, row);
   return shared && splitFigures(statement, row, shared);
 }
 
@@ -85,7 +103,7 @@ export const splitSum = (statement: Told): Parts | undefined =>
  * By how much both sides exceed the meter: energy that was bought by contract and not used is sold
  * again, and a seller buys what it did not deliver.
  */
-export function computeResoldKwh({ importKwh }: FigureTexts, { bought }: Parts): string {
-  const boughtWh = STAGES.reduce((sum, stage) => sum + digitsOf(bought[stage].kwh), 0n);
-  return printKwh(largest(boughtWh - digitsOf(importKwh), 0n));
+export function computeResoldKwh({ shared }: Told): string {
+  const { excessBoughtKwh = '0', excessSoldKwh = '0' } = shared?.sum ?? {};
+  return printKwh(largest(least(digitsOf(excessBoughtKwh), digitsOf(excessSoldKwh)), 0n));
 }

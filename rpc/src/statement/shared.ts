@@ -1,12 +1,13 @@
 // What a statement says of residual sharing: the differences of the `sharedTotal` events beside
 // its running totals (settlement 12.7).
+import { mapExcessFields } from '../../../core/src/excess.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Header } from '../../../core/src/header.js';
 import type { NamedLine } from '../../../core/src/line.js';
-import { mapSharedFields, type SharedAmounts } from '../../../core/src/shared.js';
+import { mapSharedFields } from '../../../core/src/shared.js';
 import { type Marks, numberOf } from './compose.js';
 import type { Community, SharedPart, Statement } from './form.js';
-import { printShared } from './parts.js';
+import { printShared, type SharedSum } from './parts.js';
 import type { RowOf } from './span.js';
 import { isBeside, readProvedLine } from './ties.js';
 
@@ -16,13 +17,14 @@ export type SharedMarks = readonly (NamedLine | undefined)[];
 const readAmount = (line: NamedLine | undefined, name: string): bigint =>
   (line?.fields[name] ?? 0n) as bigint;
 
-const sumBetween = (markets: readonly SharedMarks[], from: number, to: number): SharedAmounts =>
-  mapSharedFields((name) =>
+function sumBetween(markets: readonly SharedMarks[], from: number, to: number): SharedSum {
+  const sum = (name: string): bigint =>
     markets.reduce(
-      (sum, lines) => sum + readAmount(lines[to], name) - readAmount(lines[from], name),
+      (all, lines) => all + readAmount(lines[to], name) - readAmount(lines[from], name),
       0n,
-    ),
-  );
+    );
+  return { ...mapSharedFields(sum), ...mapExcessFields(sum) };
+}
 
 export function composeShared(
   markets: readonly SharedMarks[],

@@ -12,6 +12,8 @@ const words = wordsOf({
     title: 'Your prices',
     buy: 'From neighbours, you pay',
     sell: 'To neighbours, you get',
+    sharedBuy: 'For shared energy, you pay',
+    sharedSell: 'For shared energy, you get',
     restBuy: 'From the grid, you pay',
     restSell: 'To the grid, you get',
     fee: 'Grid fee',
@@ -27,11 +29,14 @@ const words = wordsOf({
     from: (date: string) => `From ${date}`,
     vat: (rate: string) => `${rate} VAT is added to what you pay.`,
     varies: 'The price between neighbours changes with supply and demand.',
+    contracts: 'Contracts have their own prices. Shared energy is what they leave.',
   },
   de: {
     title: 'Ihre Preise',
     buy: 'Von Nachbarn, Sie zahlen',
     sell: 'An Nachbarn, Sie erhalten',
+    sharedBuy: 'Für geteilten Strom zahlen Sie',
+    sharedSell: 'Für geteilten Strom erhalten Sie',
     restBuy: 'Aus dem Netz, Sie zahlen',
     restSell: 'Ins Netz, Sie erhalten',
     fee: 'Netzentgelt',
@@ -47,11 +52,14 @@ const words = wordsOf({
     from: (date) => `Ab ${date}`,
     vat: (rate) => `Auf das, was Sie zahlen, kommen ${rate} Umsatzsteuer.`,
     varies: 'Der Preis zwischen Nachbarn richtet sich nach Angebot und Nachfrage.',
+    contracts: 'Verträge haben eigene Preise. Geteilt wird, was sie übrig lassen.',
   },
   zh: {
     title: '您的电价',
     buy: '用邻居的电，您支付',
     sell: '送电给邻居，您获得',
+    sharedBuy: '用共享电量，您支付',
+    sharedSell: '送出共享电量，您获得',
     restBuy: '用电网的电，您支付',
     restSell: '送电给电网，您获得',
     fee: '过网费',
@@ -67,6 +75,7 @@ const words = wordsOf({
     from: (date) => `自 ${date} 起`,
     vat: (rate) => `您支付的金额另加 ${rate} 增值税。`,
     varies: '邻居之间的电价随供需变化。',
+    contracts: '合同另有各自的价格，合同之外的剩余电量为共享电量。',
   },
 });
 
@@ -153,6 +162,7 @@ export function Prices({ home }: { readonly home: Home }): JSX.Element | null {
   const lists = home.prices.filter((list) => listRows(list).length > 0);
   if (lists.length === 0) return null;
   const isVariable = !home.isSharing && !lists[0]?.prices.some(({ kind }) => kind === 'buy');
+  const hasPool = lists[0]?.prices.some(({ kind }) => kind === 'sharedBuy');
   return (
     <section class="section prices">
       <header>
@@ -175,7 +185,7 @@ export function Prices({ home }: { readonly home: Home }): JSX.Element | null {
           {list.vatPpm > 0n && <p class="small quiet">{words().vat(formatPpm(list.vatPpm))}</p>}
         </div>
       ))}
-      {isVariable && <p class="small quiet">{words().varies}</p>}
+      {isVariable && <p class="small quiet">{words()[hasPool ? 'contracts' : 'varies']}</p>}
     </section>
   );
 }

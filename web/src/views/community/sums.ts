@@ -1,6 +1,6 @@
 // What all homes together used and shared, day by day: differences of their running totals.
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
-import { least } from '../../../../core/src/amount.js';
+import { computeNeighbourEnergy, subtractEnergy } from '../../../../core/src/excess.js';
 import { DAY_MS } from '../../../../core/src/time.js';
 import { dayOfMonth, dayStart } from '../../show/numbers.js';
 
@@ -41,18 +41,15 @@ type Told = ResultOf<'community_totals'>['sums'];
 type Totals = NonNullable<Told[number]>;
 
 function between(newer: Totals, older: Totals): Omit<CommunitySum, 'days'> {
-  const of = (name: 'importWh' | 'soldWh' | 'boughtWh' | 'saved'): bigint =>
-    BigInt(newer[name]) - BigInt(older[name]);
-  const usedWh = of('importWh');
-  // Who bought more than it used has sold the rest to the grid.
-  const sharedWh = least(of('boughtWh'), usedWh);
+  const energy = subtractEnergy(newer, older);
+  const usedWh = energy.importWh;
+  const { importWh: sharedWh, exportWh: givenWh } = computeNeighbourEnergy(energy);
   const isTold = newer.exportWh !== null && older.exportWh !== null;
-  const givenWh = isTold ? BigInt(newer.exportWh) - BigInt(older.exportWh) : undefined;
   return {
     sharedWh,
     fromGridWh: usedWh - sharedWh,
-    toGridWh: givenWh && givenWh - least(of('soldWh'), givenWh),
-    saved: of('saved'),
+    toGridWh: isTold ? energy.exportWh - givenWh : undefined,
+    saved: BigInt(newer.saved) - BigInt(older.saved),
     part: usedWh === 0n ? undefined : Number(sharedWh) / Number(usedWh),
   };
 }

@@ -1,4 +1,5 @@
 // The hours in which neighbours have power to spare, from the community's hourly totals.
+import { computeGridEnergy, subtractEnergy } from '../../../../core/src/excess.js';
 import type { ResultOf } from '../../../../rpc/src/client/typedClient.js';
 
 export type Totals = ResultOf<'community_totals'>['sums'];
@@ -19,13 +20,17 @@ export function listSpareHours(
   return totals.slice(1).map((to, hour) => {
     const from = totals[hour];
     if (!to || !from) return undefined;
-    const grow = (name: keyof typeof to): number => Number(to[name]) - Number(from[name]);
+    const energy = subtractEnergy(to, from);
+    const grid = computeGridEnergy(energy);
     const own = ownWh[hour] ?? 0;
     const hasExports = to.exportWh !== null && from.exportWh !== null;
-    if (grow('importWh') === 0 && !(hasExports && grow('exportWh') > 0)) return undefined;
+    if (energy.importWh === 0n && !(hasExports && energy.exportWh > 0n)) return undefined;
     // The exports of fewer than three homes are private.
-    if (!hasExports) return own === 0 && grow('boughtWh') >= COVERED * grow('importWh');
-    return grow('exportWh') - grow('soldWh') - own >= LEAST_SPARE_WH;
+    if (!hasExports)
+      return (
+        own === 0 && Number(energy.importWh - grid.importWh) >= COVERED * Number(energy.importWh)
+      );
+    return Number(grid.exportWh) - own >= LEAST_SPARE_WH;
   });
 }
 
