@@ -72,7 +72,8 @@ test('a seller stops where nobody buys, and remembers that on the next day', () 
   assert.deepEqual(findOffer(0), { wh: 25n, price: 190n });
   const unsold = { startMs: 0, importWh: 0n, exportWh: 25n, soldWh: 0n, boughtWh: 0n };
   demand.add({ isGuess: true, ...unsold });
-  assert.notEqual(findOffer(2 * PERIOD_MS), undefined, 'a missing reading says nothing');
+  assert.equal(findOffer(2 * PERIOD_MS), undefined, 'nothing is shared without readings');
+  assert.notEqual(findOffer(DAY_MS), undefined, 'a missing reading says nothing of the demand');
   demand.add(unsold);
   assert.deepEqual([findOffer(2 * PERIOD_MS), findOffer(DAY_MS)], [undefined, undefined]);
   assert.notEqual(findOffer(DAY_MS / 2), undefined);

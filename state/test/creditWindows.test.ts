@@ -1,6 +1,8 @@
 // Credit windows and suspensions that end by themselves (market-bilateral G11, G12).
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { CREDITS } from '../src/schema.js';
+import { PERIOD, person } from './harness.js';
 import { Street } from './residualStreet.js';
 
 const HOMES = ['sun', 'shade'];
@@ -69,5 +71,28 @@ for (const mechanism of ['uniform', 'call'] as const) {
     for (let i = 0; i < 11; i++) street.trade({}, { sun: 500, shade: -500 });
     assert.deepEqual([street.account('sun').status, street.shared('sun')], ['suspended', 0]);
     assert.deepEqual(street.tryBlock([street.suspend('sun')]), ['SUSPENDED']);
+  });
+
+  const ruined = () => {
+    const street = open();
+    while (street.account('sun').status === 'active') deliver(street, 300);
+    return street;
+  };
+
+  test(`market-bilateral G12: a centre ends the suspension that it took over (${mechanism})`, () => {
+    const street = ruined();
+    street.block([street.suspend('sun')]);
+    const body = { market: '', account: street.id('sun') };
+    street.block([street.chain.tx(person('centre'), 'readmit', body)]);
+    street.trade({}, {});
+    const { status, credit } = street.account('sun');
+    assert.deepEqual([status, credit], ['active', 60]);
+  });
+
+  test(`market-bilateral G12: a home returns with a new window (${mechanism})`, () => {
+    const street = ruined();
+    while (street.account('sun').status !== 'active') street.trade({}, {});
+    const window = street.chain.world().get(CREDITS, street.id('sun'))?.windows?.open;
+    assert.ok(window && window.fromMs > (street.period - 3n) * PERIOD && window.contractWh === 0n);
   });
 }

@@ -120,6 +120,18 @@ test('settlement 12.5: energy that is bought and shared again moves no guarantee
   assert.equal(sumOf(counts), 2n);
 });
 
+test('settlement 12.5: a seller that covers its shortfall from the pool gets no guarantee', () => {
+  const street = new Street(HOMES, {
+    mechanism: 'call',
+    modules: { certificates: true },
+    accounts: { green: true },
+  });
+  street.trade({ sun: 2000, shade: -2000 }, { shade: -2000, idle: 2000 });
+  assert.equal(street.shared('sun'), -2000);
+  const events = street.lines.flatMap(({ kind, fields }) => (kind === 'label' ? fields.event : []));
+  assert.ok(events.length > 0 && !events.includes('bought'), events.join());
+});
+
 test('settlement 12.6: a late reading gives a contract only the energy that was not shared', () => {
   const street = new Street(HOMES);
   street.trade({ sun: 1000, shade: -1000 }, { sun: 1000, shade: -1000, idle: 700 }, ['sun']);

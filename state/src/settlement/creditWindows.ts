@@ -14,7 +14,7 @@ import {
 import type { Conduct } from '../../../market/src/settle/credit.js';
 import { type MarketStep, periodKey } from '../boundary/step.js';
 import { resolutionOf } from '../meters/registers.js';
-import { CREDITS, type CreditWindows } from '../schema.js';
+import { ACCOUNTS, CREDITS, type CreditWindows } from '../schema.js';
 import { NO_CREDITS, restoreCredit } from './credits.js';
 
 /** What a household promised for a period, without replacement contracts, and what it metered. */
@@ -63,6 +63,12 @@ export function advanceWindow(
     world.get(CREDITS, account)?.windows ?? {};
   // A period that is settled late does not reopen a window that has been judged.
   if (startMs < open.fromMs) return STILL_OPEN;
+  const next = { fromMs: toMs, ...NO_BIAS };
+  // Otherwise the few contracts from before a suspension would be judged as a whole window.
+  if (world.get(ACCOUNTS, account)?.status === 'suspended') {
+    writeWindows(step, account, { open: next, failed });
+    return STILL_OPEN;
+  }
   const sums = { fromMs: open.fromMs, ...addBias(open, period) };
   const { creditWindowMs, creditWindowWh } = market.params;
   const isFull = sums.contractWh > 0n && sums.contractWh >= creditWindowWh;
@@ -72,7 +78,6 @@ export function advanceWindow(
   }
   const hasDefaulted = hasFailed(step, account, sums);
   const all = hasDefaulted ? [...failed, { toMs, ...periodKey(step), ...sums }] : failed;
-  const next = { fromMs: toMs, ...NO_BIAS };
   writeWindows(step, account, { open: next, failed: all.slice(-MAX_FAILED_WINDOWS) });
   return { hasContract: true, hasDefaulted, contractWh: sums.contractWh };
 }

@@ -9,7 +9,7 @@ import { DELIVERIES, periodGroup, type Settling, type TradeKey, TRADES } from '.
 import { finishPart } from '../boundary/progress.js';
 import { type MarketStep, PART_ACCOUNTS, type StepResult } from '../boundary/step.js';
 import { nextItems } from '../boundary/lists.js';
-import { isReseller } from './residual.js';
+import { isPassedOn } from './residual.js';
 
 /** One part; after the last one the settlement goes on at barrier `then`. */
 export function moveClean(step: MarketStep, progress: Settling, then: number): StepResult {
@@ -28,7 +28,7 @@ export function moveClean(step: MarketStep, progress: Settling, then: number): S
     if (equalBytes(seller, buyer)) return;
     // What was shared is what the meters counted; of a trade less may have been delivered.
     const wh = i < trades.length ? world.get(DELIVERIES, key)?.deliveredWh : value.energyWh;
-    if (i < trades.length || !isReseller(step, seller))
+    if (i < trades.length || !isPassedOn(step, value))
       deliverClean(step, { seller, buyer, period, wh: wh ?? 0n });
   });
   // All bills of the period are booked: what is granted pays arrears at once (settlement 3.2).

@@ -154,13 +154,20 @@ export function addShared(line: Settlement, shared: Shared | undefined): Settlem
 }
 
 /**
- * Whether a household has shared more than its meter exported. The rest is energy that it bought
- * and did not use, so none of what it shared earns a guarantee of origin (settlement 12.5).
+ * Whether a pair's seller has shared more than its meter exported, or its buyer more than its meter
+ * imported. That party only passes energy on, so the pair moves no guarantee (settlement 12.5).
  */
-export function isReseller(step: MarketStep, account: AccountId): boolean {
+export function isPassedOn(
+  step: MarketStep,
+  pair: { readonly seller: AccountId; readonly buyer: AccountId },
+): boolean {
   if (!step.market.params.residualSharing) return false;
-  const line = step.world.get(SETTLEMENTS, orderKey(step, account));
-  return line?.shared !== undefined && line.shared.soldWh > line.exportWh;
+  const seller = step.world.get(SETTLEMENTS, orderKey(step, pair.seller));
+  const buyer = step.world.get(SETTLEMENTS, orderKey(step, pair.buyer));
+  return (
+    (seller?.shared !== undefined && seller.shared.soldWh > seller.exportWh) ||
+    (buyer?.shared !== undefined && buyer.shared.boughtWh > buyer.importWh)
+  );
 }
 
 /** Each pair is paid at the prices in its buyer's settlement record. */

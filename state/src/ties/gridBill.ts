@@ -40,11 +40,16 @@ const splitPosition = ({ side, energyWh }: TiePosition): Traded =>
 export const computeTiedBill = (position: TiePosition, energy: GridEnergy): GridBill =>
   priceEnergy(position, subtractTraded(energy, splitPosition(position)));
 
-/** What a household's firm contracts over ties leave of its energy. */
+/**
+ * What a household's contracts over ties leave for residual sharing. A purchase that still waits for
+ * its proof is left out too, or the household would buy that energy twice.
+ */
 export function subtractTies(step: MarketStep, account: AccountId, energy: GridEnergy): GridEnergy {
   const { market, period } = step.due;
   const position = step.world.get(TIE_POSITIONS, { market, period, account });
-  return position === undefined ? energy : subtractTraded(energy, splitPosition(position));
+  if (position === undefined) return energy;
+  const { drawnWh, fedWh } = subtractTraded(energy, splitPosition(position));
+  return { drawnWh: largest(drawnWh - position.pendingWh, 0n), fedWh };
 }
 
 /** What residual sharing and netting leave for the grid. */

@@ -75,7 +75,11 @@ export const suspend: TxRule<'suspend'> = (context, { body }) => {
   // A suspension for low credit becomes the centre's, which does not end by itself.
   const counters = world.get(CREDITS, body.account);
   if (!supports(chain.version, 'suspendsForGood') || !counters?.readmitMs) return 'SUSPENDED';
-  return () => world.set(CREDITS, body.account, { ...counters, readmitMs: 0n as ChainMs });
+  return () => {
+    // A later `readmit` keeps the credit, so it is raised now.
+    world.set(ACCOUNTS, body.account, { ...account, credit: chain.consensus.readmitCredit });
+    world.set(CREDITS, body.account, { ...counters, D: 0, n: 0, readmitMs: 0n as ChainMs });
+  };
 };
 
 export const readmit: TxRule<'readmit'> = (context, { body }) => {

@@ -173,12 +173,16 @@ export class GrantCheck implements Check {
     if (!isExact || findAmount(market, 'cleanKwh') === 0n) this.#withoutCleanGrant.add(market.id);
     const group = periodGroup(key);
     for (const { key: at, value } of world.entries(SHARES, group)) {
-      // Energy that was bought and shared again earns nothing. A correction does not change that.
+      // Energy that a party only passes on earns nothing. A correction does not change that.
       const name = `${group}/${at.index}`;
-      const seller = { ...key, account: value.seller };
-      const first =
-        world.get(OLD_SETTLEMENTS, { ...seller, version: 1n }) ?? world.get(SETTLEMENTS, seller);
-      const isResold = first?.shared !== undefined && first.shared.soldWh > first.exportWh;
+      const [seller, buyer] = [value.seller, value.buyer].map(
+        (account) =>
+          world.get(OLD_SETTLEMENTS, { ...key, account, version: 1n }) ??
+          world.get(SETTLEMENTS, { ...key, account }),
+      );
+      const isResold =
+        (seller?.shared !== undefined && seller.shared.soldWh > seller.exportWh) ||
+        (buyer?.shared !== undefined && buyer.shared.boughtWh > buyer.importWh);
       this.#deliveries.set(name, {
         market: market.id,
         ...value,

@@ -47,7 +47,7 @@ function observe(
   settled: SettledEnergy | undefined,
   market: MarketConfig,
 ): Observation | undefined {
-  if (settled === undefined) return undefined;
+  if (settled === undefined || settled.isGuess === true) return undefined;
   const metered = { importWh: settled.importWh ?? 0n, exportWh: settled.exportWh ?? 0n };
   const { importWh, exportWh } = applyNetting(metered, market.params.netting);
   // What a contract brought beyond the meter was passed on, and is left out.
@@ -69,7 +69,6 @@ export class NeighbourDemand {
   }
 
   add(settled: SettledEnergy): void {
-    if (settled.isGuess === true) return;
     this.#settled.set(settled.startMs, settled);
     this.#revision++;
     for (const startMs of this.#settled.keys())
@@ -100,7 +99,9 @@ export class NeighbourDemand {
     const currentMs = nowMs - (nowMs % periodMs);
     const oldestMs = currentMs - Math.max(RECENT_MS, 2 * periodMs);
     for (let startMs = currentMs - periodMs; startMs >= oldestMs; startMs -= periodMs) {
-      const observed = observe(this.#settled.get(startMs), market);
+      const settled = this.#settled.get(startMs);
+      // While the readings are missing, every export goes to the grid.
+      const observed = settled?.isGuess === true ? { share: 0 } : observe(settled, market);
       if (observed !== undefined) return { startMs, ...observed };
     }
     return undefined;
