@@ -12,7 +12,8 @@ interface Plan {
   readonly holders: readonly number[];
   /** Validators that see no proposal of round 0. */
   readonly deaf: readonly number[];
-  readonly voters: number;
+  /** Whose prevotes are withheld first: the committee's are needed for its certificate. */
+  readonly voters: readonly number[];
 }
 
 /**
@@ -26,7 +27,7 @@ function isKept({ holders, deaf, voters }: Plan, to: number, from: number, m: Me
   if (m.type !== 'vote' || m.vote.step !== PREVOTE || m.vote.blockHash.length === 0) return false;
   const { round } = m.vote;
   if (holders[round] === to) return false;
-  const others = Array.from({ length: voters }, (_, node) => node).filter(
+  const others = voters.filter(
     (node) => node !== to && !deaf.includes(node) && node !== holders[0],
   );
   return others.slice(0, round + 1).includes(from);
@@ -43,7 +44,8 @@ export const locksOfTwoRounds: Ending = {
     const outside = members.filter((_, place) => !committee(0).members.has(place));
     const inside = members.filter((node) => !outside.includes(node));
     const [first = 0, second = 0] = inside;
-    const plan = { holders: [first, second], deaf: outside.slice(0, 2), voters: members.length };
+    const voters = [...outside, ...inside.toReversed()];
+    const plan = { holders: [first, second], deaf: outside.slice(0, 2), voters };
     town.cluster.network.faults.keeps = (to, from, message) => isKept(plan, to, from, message);
     const lockOf = (node: number) => {
       const lock = town.nodes[node]?.lock();
