@@ -19,7 +19,7 @@ const street = generateProfiles({ seed: SEED, homes: 4, days: DAYS, daysBefore: 
 
 for (const mechanism of TRADING_MECHANISMS.filter((one) => !hasTrait(one, 'sharesByMeter')))
   test(`${mechanism}: 98 % of the possible gain, and no home loses or is suspended`, async () => {
-    const { gain, suspended, periods } = outcomeOf(
+    const { gain, suspended, periods, counts } = outcomeOf(
       await trade({
         market: { mechanism, preset: 'setup', retail: '0.30', feedIn: '0.08' },
         profiles: resample(street, periodMsOf(mechanism)),
@@ -29,6 +29,7 @@ for (const mechanism of TRADING_MECHANISMS.filter((one) => !hasTrait(one, 'share
     );
     assert.ok((gain.percent ?? 0) >= 98, `${gain.percent} %`);
     assert.deepEqual({ worseOff: gain.worseOff, suspended }, { worseOff: 0, suspended: 0 });
+    assert.equal(counts.refused.SUSPECT, undefined);
     // Sharing alone would pass too, so contracts must have been delivered as well.
     const { byContract, shared } = sumSplits(periods.map(({ split }) => split));
     assert.ok(byContract.boughtWh > 0n && shared.boughtWh > 0n);

@@ -11,6 +11,8 @@ import { PROGRAM } from '../../operator/src/installation.js';
 
 interface Summary {
   readonly verification: { readonly homesDrawn: readonly number[]; readonly wrong: number };
+  readonly gain: { readonly percent: string };
+  readonly validators: readonly { readonly credit: number }[];
   readonly energy: { readonly traded: string; readonly bound: string };
   readonly checks: readonly {
     readonly name: string;
@@ -38,6 +40,8 @@ interface Part {
   /** In place of the fastest that the machine holds. */
   readonly rate?: number;
   readonly feeder?: string;
+  /** In place of `--forecast-error 0`. */
+  readonly flags?: readonly string[];
 }
 
 const USUAL: Part = { from: 45, periods: 3 };
@@ -45,6 +49,8 @@ const PARTS: Readonly<Record<string, Part>> = {
   // Households are drawn only in periods whose readings arrive early; one such period is enough.
   uniform: { ...USUAL, periods: 6 },
   continuous: USUAL,
+  // The shipped forecast, in a run that ends while homes could still trade.
+  call: { ...USUAL, rate: 180, flags: ['--unreliable', '1', '--homes', '8'] },
   'two-round': { ...USUAL, rate: 180 },
   // Its listings are approved by the validators' own nodes.
   bilateral: { ...USUAL, rate: 180 },
@@ -58,7 +64,7 @@ async function demo(market: string, part: Part): Promise<Summary> {
   try {
     const [from, periods] = [String(part.from), String(part.periods)];
     const args = [PROGRAM, 'demo', '--dir', join(dir, 'net'), '--market', market, '--json'];
-    args.push('--from', from, '--periods', periods, '--forecast-error', '0');
+    args.push('--from', from, '--periods', periods, ...(part.flags ?? ['--forecast-error', '0']));
     if (part.rate !== undefined) args.push('--rate', String(part.rate));
     if (part.feeder !== undefined) args.push('--feeder', part.feeder);
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -104,6 +110,13 @@ for (const [market, part] of Object.entries(PARTS))
     assert.ok(Number(energy.traded) > 0, `${energy.traded} of ${energy.bound} kWh`);
     assert.equal(verification.wrong, 0);
     if (market === 'uniform') assert.ok(verification.homesDrawn.some((homes) => homes > 0));
+    if (market === 'call') {
+      assert.ok(Number(summary.gain.percent) >= 98, `${summary.gain.percent} %`);
+      assert.ok(
+        (summary.validators[0]?.credit ?? 100) < 100,
+        'the unreliable home kept its credit',
+      );
+    }
     if (market === 'reputation') assertCongested(summary);
     if (market === 'neighbourhood') assertAuctioned(summary);
   });

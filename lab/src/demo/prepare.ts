@@ -3,7 +3,14 @@
 // made again before the clock starts; in the run nothing changes.
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { connectionKw, DEMO_CONSENSUS, leadMsOf, periodMsOf } from '../network/genesis.js';
+import { hasParam } from '../../../core/src/markets.js';
+import {
+  connectionKw,
+  DEMO_CONSENSUS,
+  leadMsOf,
+  mechanismOf,
+  periodMsOf,
+} from '../network/genesis.js';
 import { type Network, type RunningNetwork, removeNetwork } from '../network/network.js';
 import { computeSlowdown } from './cpuShare.js';
 import { fastestRate, measureFinality, measureLoad, untilConnected } from './measure.js';
@@ -175,10 +182,14 @@ interface Trading {
   readonly market?: string | undefined;
   readonly retail: string;
   readonly feedIn: string;
+  readonly unreliable?: number | undefined;
 }
 
 /** What the genesis of a demo takes from its homes. */
-export const genesisFor = ({ retail, feedIn, market }: Trading, { homes, startMs }: Profiles) => ({
+export const genesisFor = (
+  { retail, feedIn, market, unreliable = 0 }: Trading,
+  { homes, startMs }: Profiles,
+) => ({
   names: homes.map(({ name }) => name),
   // One meter cannot tell a generator's exports from the roof's.
   green: (i: number) =>
@@ -192,6 +203,9 @@ export const genesisFor = ({ retail, feedIn, market }: Trading, { homes, startMs
   feedIn,
   currency: 'EUR',
   minOrder: MIN_ORDER_KWH,
+  // A credit window lasts as long as the demo, so its defaults would cost nothing until the end.
+  ...(unreliable > 0 &&
+    hasParam(mechanismOf(market), 'creditWindowMs') && { params: { creditWindowMs: 0 } }),
   // Orders for the first delivery are taken before it.
   chainStartMs: startMs - leadMsOf(market),
 });

@@ -24,6 +24,12 @@ const MIN_PRICE_DECIMALS = 4;
 /** So many good days in a row earn a point of credit back, and end the penalties. */
 const WINDOWS_PER_CREDIT_POINT = 3;
 
+/**
+ * With the defaults of `neighbourhood`, an error of 20 Wh counts towards a ban from bidding. Credit
+ * windows judge the bids instead, so only an error above the whole bid and 0.5 kWh is flagged.
+ */
+const FORECAST_TOLERANCE = { mismatchAt: '1', mismatchMin: '0.5' };
+
 const hasResidualSharing = (mechanism: Mechanism, version: number): boolean =>
   hasParam(mechanism, 'residualSharing') && version >= MARKET_PARAMS.residualSharing.broughtBy;
 
@@ -38,6 +44,7 @@ export const listSetupParams = (mechanism: Mechanism, version: number): object =
     creditWindowMs: DAY_MS,
     c: WINDOWS_PER_CREDIT_POINT,
     ...(hasParam(mechanism, 'creditOnly') && { creditOnly: true }),
+    ...(hasParam(mechanism, 'mismatchAtPpm') && FORECAST_TOLERANCE),
   }),
 });
 
