@@ -48,4 +48,21 @@ test("the console bills the DSO's shares, or asks", { skip: noBrowser }, async (
   await page.getByRole('button', { name: `Close April ${YEAR}` }).click();
   await page.getByRole('button', { name: 'Download all PDFs' }).waitFor();
   assert.equal((await site.call('billing_documents', {})).length, 3);
+
+  // A share that the DSO replaces after the close is the only difference not yet accepted.
+  const row = `${YEAR}-04-30T10:00:00Z,${nameEdaPoint(1)},consumption,7,shared,15`;
+  const late = `ts,point,direction,kwh,quantity,minutes,version\n${row},${YEAR}-12-01T00:00:00Z\n`;
+  await site.call('data_import', { uploads: [await site.upload('late.csv', late)] });
+  const next = await site.call('billing_preview', { month: `${YEAR}-05` });
+  assert.ok(next.obstacles.includes('difference'));
+  assert.deepEqual(
+    next.differences.map(({ name, cause, intervals }) => [name, cause, intervals]),
+    [['Member 1', 'closedKey', 1]],
+  );
+  await page.goto(`${site.url}console/#/billing/open`);
+  await page.reload();
+  await page.getByRole('button', { name: 'Show the preview' }).click();
+  await page.getByRole('row', { name: /Member 1.*Already closed/ }).waitFor();
+  await page.getByText('Closed days keep their key.').waitFor();
+  await page.getByLabel(/^Bill these amounts although/).waitFor();
 });

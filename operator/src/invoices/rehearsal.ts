@@ -1,12 +1,13 @@
 // What a billing run would issue, as each kind of market reports it to the preview.
 import type { Direction } from '../../../market/src/sharing/model.js';
+import type { FindingKind } from '../sharing/days.js';
 import type { ShareDifference } from '../sharing/dsoShares.js';
 import type { Issued } from './issue.js';
 
 /** All that was found of one kind at one meter. */
 export interface BillingFinding {
   /** `estimated` is of prepaid markets; docs/operators/sharing.md explains the others. */
-  readonly kind: 'gap' | 'provisional' | 'exposed' | 'unreconciled' | 'recomputed' | 'estimated';
+  readonly kind: FindingKind | 'estimated';
   /** The holder's `id` and name. `exposed` has no holder and no point. */
   readonly member: number | undefined;
   readonly name: string;

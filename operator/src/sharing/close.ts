@@ -15,7 +15,7 @@ import { addSupplierIndexes } from './bills.js';
 import { type Books, fetchPrices, openBooks, readLeaf } from './books.js';
 import { describeFinding, type Finding, type OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
-import type { ShareDifference } from './dsoShares.js';
+import type { DifferenceCause, ShareDifference } from './dsoShares.js';
 import type { RunPlan } from './freeze.js';
 import { findUnfinishedRun, listDays, listRuns, type Run, saveRun } from './frozen.js';
 import { listInvoices } from './invoices.js';
@@ -95,6 +95,31 @@ function checkFindings(
   );
 }
 
+const REMEDIES: Readonly<Record<DifferenceCause, string>> = {
+  adjusted:
+    "The DSO's shares of consumers and producers do not add up. Check that the member list has " +
+    'every metering point and its factor, ask the DSO for complete values, ' +
+    'or accept the differences',
+  incomplete:
+    "The DSO's shares are incomplete, so the fallback key bills those days. Import the shares of " +
+    'every consumer and interval, or accept the differences',
+  otherKey: "Change the key to as-delivered to bill the DSO's shares, or accept the differences",
+  closedKey:
+    "Closed days keep their key, so no run bills the DSO's shares for them. If the shares are " +
+    'wrong, import corrected ones; otherwise accept the differences, ' +
+    'and settle them with the members',
+};
+
+function describeDifference(difference: ShareDifference): string {
+  const { member, name, direction, from, to } = difference;
+  const [billed, booked] = [difference.billedMicroKwh, difference.bookedMicroKwh].map((microKwh) =>
+    printMinimal(microKwh, 6),
+  );
+  const days = from === to ? `day ${from}` : `days ${from} to ${to}`;
+  const when = difference.isClosed ? ` on the closed ${days}` : '';
+  return `${member} ${name} (${direction}) ${billed} kWh, booked ${booked} kWh${when}`;
+}
+
 function checkDifferences(
   differences: readonly ShareDifference[],
   { settings }: Books,
@@ -102,23 +127,15 @@ function checkDifferences(
 ): void {
   if (differences.length === 0 || settings.onDifference !== 'stop') return;
   if (options.allowDifferences === true || options.dryRun === true) return;
-  const named = differences.slice(0, MAX_NAMED_FINDINGS).map((one) => {
-    const [billed, booked] = [one.billedMicroKwh, one.bookedMicroKwh].map((microKwh) =>
-      printMinimal(microKwh, 6),
-    );
-    return `${one.member} ${one.name} (${one.direction}) ${billed} kWh, booked ${booked} kWh`;
-  });
+  const named = differences.slice(0, MAX_NAMED_FINDINGS).map(describeDifference);
   if (differences.length > named.length)
     named.push(`and ${differences.length - named.length} more`);
-  const remedy = differences.some(({ isAdjusted }) => isAdjusted)
-    ? "The DSO's shares of consumers and producers do not add up. Check that the member list " +
-      'has every metering point and its factor, ask the DSO for complete values,'
-    : "Change the key to as-delivered to bill the DSO's shares,";
+  const causes = [...new Set(differences.map(({ cause }) => cause))];
   throw new ProtocolError(
     'CHECK_FAILED',
     'nothing was closed, because the invoices would have other shares than the DSO booked: ' +
-      `${named.join('; ')}. ${remedy} or accept the differences`,
-    { findings: 'difference' },
+      `${named.join('; ')}. ${causes.map((cause) => REMEDIES[cause]).join('. ')}`,
+    { findings: 'difference', causes: causes.join(' ') },
   );
 }
 

@@ -184,9 +184,12 @@ const FLAGS: Readonly<Record<string, string>> = {
 function nameFlags(error: unknown): never {
   if (!(error instanceof ProtocolError) || error.data.findings === undefined) throw error;
   const flags = String(error.data.findings).replace(/\w+/g, (kind) => FLAGS[kind] ?? kind);
+  const keyHint = String(error.data.causes).includes('otherKey')
+    ? ', and `busbar sharing init --key KEY` changes the key'
+    : '';
   const more =
     error.data.findings === 'difference'
-      ? '--dry-run lists them all, and `busbar sharing init --key KEY` changes the key'
+      ? `--dry-run lists them all${keyHint}`
       : '`busbar sharing status` lists them all';
   const hint = `To accept them, give ${flags}; ${more}`;
   throw new ProtocolError(error.code, `${error.message}. ${hint}`);

@@ -23,6 +23,7 @@ import {
 } from '../register/points.js';
 import { readDay } from '../register/values.js';
 import { collectPoint } from './days.js';
+import type { LookUpValues } from './dsoShares.js';
 import {
   type DayVersion,
   type FrozenPoint,
@@ -45,7 +46,11 @@ export const isSameList = (a: readonly bigint[] = [], b: readonly bigint[] = [])
 export const hasSameValues = (a: HeldPoint, b: HeldPoint): boolean =>
   isSameList(a.metered, b.metered) && isSameList(a.delivered, b.delivered);
 
-export interface ChangedDay extends DayVersion {
+/** A closed day for which values have arrived, or holders were edited, since the last run. */
+export interface TouchedDay extends DayVersion {
+  /** The run that first billed the day. */
+  readonly billedIn: Run;
+  readonly lookUp: LookUpValues;
   readonly calendar: LocalDay;
   readonly sums: FrozenSums;
   /** That of `sums`, unless the DSO's shares have arrived for a day billed by the fallback key. */
@@ -53,7 +58,7 @@ export interface ChangedDay extends DayVersion {
   readonly before: readonly FrozenPoint[];
   /** With the values and holders in force. A holder's settings stay as they were billed. */
   readonly after: readonly FrozenPoint[];
-  /** The numbers of the points that differ. */
+  /** The numbers of the points that differ; without any, the day needs no correction. */
   readonly points: readonly string[];
   readonly sources: ReadonlySet<number>;
 }
@@ -98,11 +103,11 @@ function listUnmatched(
 }
 
 /** A run is final once retention has deleted any of its days. */
-export function* listChangedDays(
+export function* readTouchedDays(
   register: Register,
   findCalendar: (day: number) => LocalDay,
   versions: readonly DayVersion[] = listTouchedDays(register),
-): Generator<ChangedDay> {
+): Generator<TouchedDay> {
   const runs = listRuns(register).filter((run) => hasAllDays(register, run));
   const holders = listPoints(register);
   for (const version of versions) {
@@ -130,16 +135,36 @@ export function* listChangedDays(
     }));
     const changed = [...listUnmatched(after, before), ...listUnmatched(before, after)];
     const points = [...new Set(changed.map(({ id }) => id))];
-    if (points.length > 0)
-      yield { ...version, calendar, sums, key, before, after, points, sources };
+    yield {
+      ...version,
+      billedIn: run,
+      lookUp,
+      calendar,
+      sums,
+      key,
+      before,
+      after,
+      points,
+      sources,
+    };
   }
+}
+
+/** The touched days that the next run corrects. */
+export function* listChangedDays(
+  register: Register,
+  findCalendar: (day: number) => LocalDay,
+  versions?: readonly DayVersion[],
+): Generator<TouchedDay> {
+  for (const touched of readTouchedDays(register, findCalendar, versions))
+    if (touched.points.length > 0) yield touched;
 }
 
 /**
  * Erased members still count in the others' shares. For each direction, one stand-in takes what
  * the day's sums hold beyond the remaining points. It exists only in memory.
  */
-function createStandIns({ day, sums, before }: ChangedDay): FrozenPoint[] {
+function createStandIns({ day, sums, before }: TouchedDay): FrozenPoint[] {
   return DIRECTIONS.flatMap((direction) => {
     const side = before.filter((point) => point.direction === direction);
     const all = sums[direction];
@@ -175,7 +200,7 @@ export function sumPoints(
 }
 
 /** The new version of a day. Its sums stay in the register: the chain never sees them. */
-export function allocateAgain(changed: ChangedDay): { sums: FrozenSums; points: FrozenPoint[] } {
+export function allocateAgain(changed: TouchedDay): { sums: FrozenSums; points: FrozenPoint[] } {
   const { sums: old, key, before, after, calendar } = changed;
   const all = [...after, ...createStandIns(changed)];
   const shares = allocateShares(key, all);

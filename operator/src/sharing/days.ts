@@ -1,5 +1,6 @@
 // Collects one day's values from the register for the allocation, and finds what an operator must
 // know before the day is billed (docs/operators/sharing.md).
+import { PPM, sumOf } from '../../../core/src/amount.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { applyFactor, listDifferences } from '../../../market/src/sharing/allocate.js';
 import { formatInterval } from '../../../market/src/sharing/dates.js';
@@ -15,7 +16,13 @@ export type OnProgress = (step: string, done: number, total: number) => void;
 /** With fewer members on one side of an interval, the public sums show their values. */
 export const MIN_HIDING_MEMBERS = 3;
 
-export type FindingKind = 'gap' | 'provisional' | 'exposed' | 'unreconciled' | 'recomputed';
+export type FindingKind =
+  | 'gap'
+  | 'provisional'
+  | 'partial'
+  | 'exposed'
+  | 'unreconciled'
+  | 'recomputed';
 
 /** Consecutive intervals with the same finding. */
 export interface Finding {
@@ -106,13 +113,10 @@ function listExposed(side: readonly HeldPoint[], at: number): number[] {
   return [...members];
 }
 
-/**
- * Adds the intervals whose sums show members' values, and those that the DSO booked otherwise.
- * `exposed` counts the former by member.
- */
-export function inspectDay(
+/** Adds the intervals whose sums show members' values. `exposed` counts them by member. */
+export function inspectExposure(
   points: readonly HeldPoint[],
-  { calendar, key, findings }: DaySource,
+  { calendar, findings }: DaySource,
   exposed: Map<number, number>,
 ): void {
   const sides = DIRECTIONS.map((direction) => ({
@@ -128,11 +132,38 @@ export function inspectDay(
     });
     for (const member of new Set(shown)) exposed.set(member, (exposed.get(member) ?? 0) + 1);
   }
+}
+
+/** Adds the intervals whose delivered shares do not add up, or do not follow from a key. */
+export function inspectDeliveredShares(
+  points: readonly HeldPoint[],
+  { calendar, key, findings }: DaySource,
+): void {
   if (key !== 'as-delivered') return;
-  // DSOs apply the static key where the community has reported fractions.
-  const dsoKey = points.some(({ fractionPpm }) => fractionPpm > 0n) ? 'static' : 'dynamic';
+  // DSOs apply the static key where the community has reported fractions. Fractions above the
+  // whole cannot be the DSO's, and must not refuse a closed day, on which nobody can edit them.
+  const consumers = points.filter(({ direction }) => direction === 'consumption');
+  const isPossible = sumOf(consumers.map(({ fractionPpm }) => fractionPpm)) <= PPM;
+  const hasFractions = points.some(({ fractionPpm }) => fractionPpm > 0n);
+  const dsoKey = hasFractions && isPossible ? 'static' : 'dynamic';
   for (const { kind, id, direction, interval } of listDifferences(points, dsoKey))
     findings?.add({ kind, point: id, direction }, calendar, interval);
+}
+
+/** Adds the shares that are missing on a closed day for which the DSO has delivered others. */
+export function inspectPartialShares(
+  points: readonly HeldPoint[],
+  { calendar, lookUp, findings }: DaySource,
+): void {
+  const booked = points.map((point) => findBookedShares(point, lookUp));
+  if (!points.some(({ direction }, i) => direction === 'consumption' && booked[i])) return;
+  for (const [i, { id, direction }] of points.entries()) {
+    // Some DSOs deliver no figures for producers.
+    if (direction === 'generation' && booked[i] === undefined) continue;
+    for (const at of calendar.clockMinutes.keys())
+      if (booked[i]?.qualities[at] === undefined)
+        findings?.add({ kind: 'partial', point: id, direction }, calendar, at);
+  }
 }
 
 export function describeFinding({ point, direction, first, last, intervals }: Finding): string {

@@ -27,29 +27,34 @@ import { readDay } from '../register/values.js';
 import {
   allocateAgain,
   type Correction,
-  listChangedDays,
   listCorrectedRuns,
   NO_GROUP,
   prepareCorrections,
+  readTouchedDays,
   selectPrices,
   sumPoints,
+  type TouchedDay,
 } from './corrections.js';
 import {
   collectPoint,
   createCalendars,
   type Finding,
   Findings,
-  inspectDay,
+  inspectDeliveredShares,
+  inspectExposure,
+  inspectPartialShares,
   type OnProgress,
 } from './days.js';
-import { ShareComparison, type ShareDifference } from './dsoShares.js';
+import { type ComparedDay, ShareComparison, type ShareDifference } from './dsoShares.js';
 import {
   type FrozenPoint,
   type FrozenSums,
+  listAcceptedShares,
   listDays,
-  listRuns,
+  listTouchedDays,
   type Run,
   readMemberPoints,
+  saveAcceptedShares,
   saveDay,
   saveRun,
 } from './frozen.js';
@@ -70,7 +75,7 @@ export interface FrozenBill extends Pick<Correction, 'corrected'> {
   readonly remarkKinds: readonly RemarkKind[];
 }
 
-/** What the operator must know about the days of a run. */
+/** What the operator must know about the days of a run, and about touched closed days. */
 export interface RunFindings {
   readonly findings: readonly Finding[];
   readonly differences: readonly ShareDifference[];
@@ -129,6 +134,13 @@ function checkSums(day: number, sums: FrozenSums): void {
   }
 }
 
+/** Under `stop`, a run with a difference is frozen only if the operator accepts it. */
+function compareShares({ register, settings, comparison }: Freezing, day: ComparedDay): void {
+  const differing = comparison.addDay(day);
+  if (settings.onDifference !== 'stop') return;
+  for (const [point, shares] of differing) saveAcceptedShares(register, point, shares);
+}
+
 function freezeDay(freezing: Freezing, day: number): void {
   const { register, chainId, run, findings, sources } = freezing;
   const key = selectDayKey(register, freezing.settings, day);
@@ -137,7 +149,8 @@ function freezeDay(freezing: Freezing, day: number): void {
   const held = freezing.points
     .filter((point) => coversDay(point, day))
     .map((point) => collectPoint(point, source));
-  inspectDay(held, source, freezing.exposed);
+  inspectExposure(held, source, freezing.exposed);
+  inspectDeliveredShares(held, source);
   const tariff = findTariff(freezing.prices.tariffs, day);
   const shares = allocateShares(key, held);
   const points = held.map((point, i): FrozenPoint => {
@@ -147,25 +160,46 @@ function freezeDay(freezing: Freezing, day: number): void {
     const context = { chainId, kind: 'day', point: point.id, day, run, values } as const;
     return { blinding: deriveBlinding(member.secret, context), ...values };
   });
-  freezing.comparison.addDay(points, source.lookUp);
+  compareShares(freezing, { points, lookUp: source.lookUp, runKey: freezing.settings.key });
   const sums = sumPoints(key, calendar.clockMinutes.length, points);
   checkSums(day, sums);
   saveDay(register, { run, day }, { sums, points });
 }
 
-function freezeChangedDays(freezing: Freezing): void {
-  const { register, run, findCalendar, sources, prices, members } = freezing;
-  const runs = listRuns(register);
-  for (const changed of listChangedDays(register, findCalendar)) {
-    const { day } = changed;
-    const { tariffs } = selectPrices(prices, runs.find(({ lastDay }) => day <= lastDay) as Run);
-    const after = changed.after.map((point) => {
-      if (point.group !== NO_GROUP) return point;
-      const member = members.get(point.member) as Member;
-      return { ...point, group: findGroup(findTariff(tariffs, day), member) };
-    });
-    saveDay(register, { run, day }, allocateAgain({ ...changed, after }));
-    for (const source of changed.sources) sources.add(source);
+/** Stores the new version of a closed day, and returns its points. */
+function correctDay(freezing: Freezing, changed: TouchedDay): FrozenPoint[] {
+  const { register, run, sources, prices, members } = freezing;
+  const { day } = changed;
+  const { tariffs } = selectPrices(prices, changed.billedIn);
+  const after = changed.after.map((point) => {
+    if (point.group !== NO_GROUP) return point;
+    const member = members.get(point.member) as Member;
+    return { ...point, group: findGroup(findTariff(tariffs, day), member) };
+  });
+  const corrected = allocateAgain({ ...changed, after });
+  saveDay(register, { run, day }, corrected);
+  for (const source of changed.sources) sources.add(source);
+  return corrected.points;
+}
+
+/** Late shares can differ from the billed ones without changing the day, so all are compared. */
+function freezeTouchedDays(freezing: Freezing): void {
+  const { register, findCalendar, findings } = freezing;
+  const versions = listTouchedDays(register);
+  let done = 0;
+  for (const touched of readTouchedDays(register, findCalendar, versions)) {
+    const { calendar, key, lookUp, sums, before, billedIn } = touched;
+    const isChanged = touched.points.length > 0;
+    const points = isChanged ? correctDay(freezing, touched) : before;
+    const erasedPoints = sums.consumption.count + sums.generation.count - before.length;
+    const source = { calendar, key, lookUp, findings };
+    inspectPartialShares(points, source);
+    // Without the erased members' figures, the others cannot add up.
+    if (isChanged && erasedPoints === 0) inspectDeliveredShares(points, source);
+    const listAccepted = (point: FrozenPoint) => listAcceptedShares(register, point);
+    const closed = { erasedPoints, listAccepted };
+    compareShares(freezing, { points, lookUp, runKey: billedIn.key, closed });
+    freezing.onProgress?.('checking closed days', ++done, versions.length);
   }
   register.run('UPDATE run_days SET isTouched = 0 WHERE isTouched = 1');
 }
@@ -245,13 +279,13 @@ export function freezeRun(register: Register, plan: RunPlan): RunFindings {
   const days = listDays(plan);
   const { tariffs } = plan.prices;
   const used = new Set(days.map((day) => tariffs.indexOf(findTariff(tariffs, day)) + 1));
+  freezeTouchedDays(freezing);
   for (const [i, day] of days.entries()) {
     freezeDay(freezing, day);
     plan.onProgress?.('allocating days', i + 1, days.length);
   }
   const found = { findings: freezing.findings.list(), differences: freezing.comparison.list() };
   plan.checkFindings(found);
-  freezeChangedDays(freezing);
   const sources = listSources(register);
   const run: Run = {
     ...{ run: plan.run, firstDay: plan.firstDay, lastDay: plan.lastDay, key: settings.key },

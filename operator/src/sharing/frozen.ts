@@ -109,6 +109,32 @@ export function saveCommitment(
   );
 }
 
+/** An interval of a point's day in which the billed share is not the one that the DSO booked. */
+export type DifferingShare = readonly [interval: bigint, billed: bigint, booked: bigint];
+
+export function saveAcceptedShares(
+  register: Register,
+  { day, member, direction, id }: FrozenPoint,
+  shares: readonly DifferingShare[],
+): void {
+  register.run(
+    'INSERT INTO accepted_shares VALUES (?, ?, ?, ?, ?)',
+    ...[member, day, direction, id, packValues(shares.flat())],
+  );
+}
+
+export function listAcceptedShares(register: Register, point: FrozenPoint): DifferingShare[] {
+  const rows = register.all<{ shares: Uint8Array }>(
+    'SELECT shares FROM accepted_shares WHERE member = ? AND day = ? AND direction = ? AND id = ?',
+    ...[point.member, point.day, point.direction, point.id],
+  );
+  const values = rows.flatMap(({ shares }) => unpackValues(shares));
+  return Array.from({ length: values.length / 3 }, (_, i) => {
+    const [interval = 0n, billed = 0n, booked = 0n] = values.slice(3 * i, 3 * i + 3);
+    return [interval, billed, booked];
+  });
+}
+
 /** Undefined once retention has deleted the day. */
 export function readSums(register: Register, { run, day }: DayVersion): FrozenSums | undefined {
   const sql = 'SELECT sums FROM run_days WHERE day = ? AND run = ?';

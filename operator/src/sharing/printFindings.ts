@@ -28,6 +28,7 @@ export function printResult<Result>(result: Result, options: JsonOption, print: 
 const TITLES: Readonly<Record<FindingKind, string>> = {
   gap: 'Missing values',
   provisional: 'Provisional values',
+  partial: "The DSO's shares for closed days are incomplete; import the missing ones",
   exposed: "Fewer than three members have a value, so the public sums show those members' values",
   unreconciled: "The DSO's shares do not add up, and were adjusted",
   recomputed: "The DSO's shares are booked, but differ from our recomputation",
@@ -42,6 +43,7 @@ export function printDifferences(differences: readonly ShareDifference[]): void 
     { title: 'booked', of: (one) => printFixed(one.bookedMicroKwh, 6), right: true },
     { title: 'intervals', of: ({ intervals }) => String(intervals), right: true },
     { title: 'days', of: ({ from, to }) => (from === to ? from : `${from} to ${to}`) },
+    { title: 'run', of: ({ isClosed }) => (isClosed ? 'earlier' : 'this') },
   ]);
 }
 

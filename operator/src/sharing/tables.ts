@@ -72,6 +72,16 @@ CREATE TRIGGER point_changed AFTER UPDATE ON points BEGIN ${markHolderChanges('N
 CREATE TRIGGER point_removed AFTER DELETE ON points BEGIN ${markHolderChanges('OLD')} END;
 `;
 
+// The differences from the DSO's shares that the operator accepted. Files often repeat closed days,
+// and the same difference must not stop a close again.
+const ACCEPTED_SHARES_SCHEMA = `
+CREATE TABLE accepted_shares (
+  member INTEGER NOT NULL REFERENCES members ON DELETE CASCADE, day INTEGER NOT NULL,
+  direction TEXT NOT NULL, id TEXT NOT NULL, shares BLOB NOT NULL
+) STRICT;
+CREATE INDEX accepted_shares_by_member ON accepted_shares (member, day);
+`;
+
 /** The first day after the last run, or before any run the first day with a value. */
 export function findFirstOpenDay(register: Register): number | undefined {
   const last = listRuns(register).at(-1);
@@ -119,7 +129,7 @@ function exportMember(register: Register, { id: member }: Member): unknown {
 
 export const RUN_TABLES: RegisterExtension = {
   name: 'runs',
-  migrations: [FIRST_SCHEMA],
+  migrations: [FIRST_SCHEMA, ACCEPTED_SHARES_SCHEMA],
   listObstacles,
   exportMember,
   eraseMember: (register, { id: member }) =>
@@ -130,6 +140,7 @@ export const RUN_TABLES: RegisterExtension = {
     findSettings(register) && (findUnfinishedRun(register)?.firstDay ?? findFirstOpenDay(register)),
   applyRetention(register, { valuesBeforeDay, invoicesBeforeDay }) {
     register.run('DELETE FROM run_points WHERE day < ?', valuesBeforeDay);
+    register.run('DELETE FROM accepted_shares WHERE day < ?', valuesBeforeDay);
     if (register.run('DELETE FROM run_days WHERE day < ?', valuesBeforeDay).changes > 0)
       register.writeMeta('firstKeptDay', Math.max(readFirstKeptDay(register), valuesBeforeDay));
     register.run('DELETE FROM invoices WHERE day < ?', invoicesBeforeDay);

@@ -4,6 +4,7 @@ import { language } from '../../../show/language.js';
 import { hrefOf } from '../../../source/route.js';
 import type { ResultOf } from '../../kit/api.js';
 import { type Column, Table } from '../../kit/controls.js';
+import { formatDate } from '../../kit/format.js';
 import { words } from './words.js';
 
 type Difference = ResultOf<'billing_preview'>['differences'][number];
@@ -19,15 +20,19 @@ export function Differences(props: {
   const { differences } = props;
   if (differences.length === 0) return null;
   const texts = words().differences;
+  const causes = [...new Set(differences.map(({ cause }) => cause))];
   const columns: Column<Difference>[] = [
     {
       title: words().member,
-      render: ({ name, member, direction }) => (
+      render: ({ name, member, direction, isClosed, from, to }) => (
         <>
           <bdi>{name || member}</bdi>
           <small class="quiet below">
             {direction === 'consumption' ? words().bought : words().sold}
           </small>
+          {isClosed && (
+            <small class="quiet below">{texts.closed(formatDate(from), formatDate(to))}</small>
+          )}
         </>
       ),
     },
@@ -39,21 +44,20 @@ export function Differences(props: {
       <p class="note alarm" role="alert">
         <b>{texts.title}</b>
         <br />
-        {texts.why}{' '}
-        {differences.some(({ isAdjusted }) => isAdjusted) ? (
-          texts.unbalanced
-        ) : (
-          <>
-            {texts.otherKey} <a href={hrefOf('tariffs')}>{texts.toKey}</a>
-          </>
-        )}
+        {texts.why}
+        {causes.map((cause) => (
+          <span key={cause}>
+            <br />
+            {texts[cause]} {cause === 'otherKey' && <a href={hrefOf('tariffs')}>{texts.toKey}</a>}
+          </span>
+        ))}
       </p>
       <div class="long-table">
         <Table
           label={texts.title}
           rows={differences}
           columns={columns}
-          findKey={({ member, direction }) => `${direction} ${member}`}
+          findKey={(row) => `${row.direction} ${row.member} ${row.cause} ${row.isClosed}`}
           empty=""
         />
       </div>

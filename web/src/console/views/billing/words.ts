@@ -39,6 +39,7 @@ const en = {
   findings: {
     gap: 'Values are missing',
     provisional: 'Values are provisional',
+    partial: "The grid operator's shares for closed days are incomplete; import the missing ones",
     exposed:
       'At times fewer than three members fed in, or drew power, so the totals show their values',
     unreconciled: "The grid operator's shares do not add up and were adjusted",
@@ -76,9 +77,16 @@ const en = {
       'Suppliers bill whatever the grid operator did not book as shared, so members would pay ' +
       'for the difference twice, or not at all.',
     otherKey: 'To bill the booked shares, choose “As the grid operator did” as the key.',
-    unbalanced:
+    adjusted:
       'The booked shares of consumers and producers do not add up. Check that every metering ' +
       'point is entered, and ask the grid operator for complete values.',
+    incomplete:
+      'The booked shares are incomplete, so those days are billed by our own calculation. Import ' +
+      'the shares of every consumer and interval, or accept the differences below.',
+    closedKey:
+      'Closed days keep their key. If the booked shares are wrong, import corrected ones. ' +
+      'Otherwise accept the differences below, and settle them with the members.',
+    closed: (from: string, to: string) => `Already closed: ${from} to ${to}`,
     toKey: 'Go to the prices',
     billed: 'On the invoice',
     booked: 'Grid operator',
@@ -152,6 +160,9 @@ export const words = wordsOf<typeof en>({
     findings: {
       gap: 'Werte fehlen',
       provisional: 'Werte sind vorläufig',
+      partial:
+        'Die Anteile des Netzbetreibers für abgeschlossene Tage sind unvollständig; importieren ' +
+        'Sie die fehlenden',
       exposed:
         'Zeitweise gab es weniger als drei Einspeiser oder Verbraucher; die Summen zeigen ihre' +
         ' Werte',
@@ -190,9 +201,18 @@ export const words = wordsOf<typeof en>({
         'Was der Netzbetreiber nicht als geteilt gebucht hat, verrechnet der Lieferant. ' +
         'Mitglieder würden die Differenz doppelt oder gar nicht bezahlen.',
       otherKey: 'Für die gebuchten Anteile wählen Sie den Schlüssel „Wie der Netzbetreiber“.',
-      unbalanced:
+      adjusted:
         'Die gebuchten Anteile von Verbrauchern und Erzeugern gehen nicht auf. Prüfen Sie, ob ' +
         'alle Zählpunkte eingetragen sind, und bitten Sie den Netzbetreiber um vollständige Werte.',
+      incomplete:
+        'Die gebuchten Anteile sind unvollständig, daher gilt für diese Tage unsere Berechnung. ' +
+        'Importieren Sie die Anteile aller Verbraucher und Intervalle, oder akzeptieren Sie ' +
+        'unten die Abweichungen.',
+      closedKey:
+        'Abgeschlossene Tage behalten ihren Schlüssel. Sind die gebuchten Anteile falsch, ' +
+        'importieren Sie korrigierte. Andernfalls akzeptieren Sie unten die Abweichungen und ' +
+        'gleichen sie mit den Mitgliedern aus.',
+      closed: (from, to) => `Bereits abgeschlossen: ${from} bis ${to}`,
       toKey: 'Zu den Preisen',
       billed: 'Auf der Rechnung',
       booked: 'Netzbetreiber',
@@ -264,6 +284,7 @@ export const words = wordsOf<typeof en>({
     findings: {
       gap: '数据缺失',
       provisional: '数据为暂定值',
+      partial: '电网公司给出的已结账日期的份额不完整，请导入缺少的部分',
       exposed: '部分时段发电或用电的成员少于三位，公开的合计会显示他们的数值',
       unreconciled: '电网公司给出的份额合计不符，已作调整',
       recomputed: '电网公司给出的份额与我们的计算不同',
@@ -293,8 +314,13 @@ export const words = wordsOf<typeof en>({
       title: '账单中的份额与电网公司登记的不同',
       why: '电网公司未登记为共享的电量由售电公司收费，因此成员会为差额重复付费或漏付。',
       otherKey: '如需按登记的份额结算，请将分配方式改为“以电网公司为准”。',
-      unbalanced:
+      adjusted:
         '用电方与发电方的登记份额合计不符。请检查是否已录入所有计量点，并向电网公司索取完整数据。',
+      incomplete:
+        '登记的份额不完整，因此这些日期按我们的计算结算。请导入所有用电方各时段的份额，或在下方接受差异。',
+      closedKey:
+        '已结账的日期保留原分配方式。如登记的份额有误，请导入更正后的数据；否则请在下方接受差异，并与成员另行结清。',
+      closed: (from, to) => `已结账：${from} 至 ${to}`,
       toKey: '前往价格',
       billed: '账单电量',
       booked: '电网公司',
